@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "results/text/shown.h"
-#include "scenarios/loader/scenario.h"
+#include "scenarios/loader/secrets.h"
 
 // What a terminal or a CI runner must not see is written as bash, zsh and ksh read it: $'a\nb'.
 static bool put_hidden(struct results_text *text, const char *word)

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "scenarios/loader/loader.h"
+#include "scenarios/config/decode.h"
 
 static bool is_letter(char c)
 {

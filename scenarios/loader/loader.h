@@ -156,14 +156,7 @@ void scenario_warning_take(struct scenario_loader *loader, const struct scenario
 // `text` for a message: at most 60 bytes, no control characters.
 const char *scenario_quote(struct scenario_loader *loader, const char *text);
 // Marks lines whose text must reach no message.
-// The end of the first word in `text` that marks a secret key; NULL if there is none.
-const char *scenario_secret_end(const char *text, size_t size);
-// How far a line of YAML is indented, the dashes of lists included.
-size_t scenario_indentation(const char *line, size_t size);
 void scenario_secret_add(struct scenario_loader *loader, const struct scenario_node *node);
-// Whether a path is that of a secret key of Flink's configuration. Names of one's own (a stage
-// "tokenize") are no secrets.
-bool scenario_path_is_secret(const char *path);
 struct scenario_place scenario_no_place(void);
 struct scenario_place scenario_file_place(const struct scenario_file *file);  // the file as a whole
 

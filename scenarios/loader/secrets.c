@@ -4,7 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "scenarios/loader/loader.h"
+#include "scenarios/loader/secrets.h"
 
 // The words of GlobalConfiguration's sensitive keys in Flink, and access-key.
 static const char *const secret_words[] = {
