@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The arrows between the folders are the arrows between the targets:
-#   cli -> campaigns -> results -> scenarios -> models -> sim,   models -> recovery.
+# The targets have the same dependencies as the folders; see docs/architecture.md.
 cmake_minimum_required(VERSION 3.21)
 project(recoup VERSION 0.2.0 LANGUAGES C)
 
@@ -50,7 +49,7 @@ if(TARGET recoup_host AND RECOUP_EXAMPLES)
     add_subdirectory(examples)
 endif()
 if(NOT RECOUP_LIBRARY_ONLY)
-    foreach(folder sim models scenarios/loader)
+    foreach(folder sim models util scenarios/loader)
         add_subdirectory(${folder})
     endforeach()
     # All scenarios' fingerprints in one program, for tests on other CPUs and C libraries.
@@ -60,7 +59,8 @@ if(RECOUP_CORE_ONLY)
     return()
 endif()
 if(NOT RECOUP_LIBRARY_ONLY)
-    foreach(folder results campaigns cli packaging)
+    include(RecoupLibraries)
+    foreach(folder importers flink inspect results campaigns advisor cli packaging)
         add_subdirectory(${folder})
     endforeach()
 endif()

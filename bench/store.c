@@ -20,7 +20,7 @@
 #include <sqlite3.h>
 #include <unistd.h>
 
-#include "results/log/reading.h"
+#include "inspect/reading.h"
 
 #define SECOND INT64_C(1000000000)
 

@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "campaigns/pool.h"
+#include "campaigns/pool/pool.h"
 #include "models/run.h"
 #include "scenarios/loader/sweep/sweep.h"
-#include "results/run/memory.h"
 #include "sim/error.h"
+#include "util/memory_limit.h"
 
 enum { ANSWER_RECORD, ANSWER_FAILURE };
 

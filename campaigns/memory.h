@@ -4,7 +4,7 @@
 #ifndef RECOUP_CAMPAIGNS_MEMORY_H
 #define RECOUP_CAMPAIGNS_MEMORY_H
 
-#include "results/run/memory.h"
+#include "util/memory_limit.h"
 
 static inline uint64_t campaign_memory_share(uint32_t workers)
 {

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 recoup_folder(recoup_cli)
-target_link_libraries(recoup_cli PUBLIC campaigns scenarios_print)
+target_link_libraries(recoup_cli PUBLIC advisor inspect scenarios_print)
 target_compile_definitions(recoup_cli PRIVATE RECOUP_VERSION="${PROJECT_VERSION}")
 recoup_commit(recoup_cli)
 add_executable(recoup main.c)

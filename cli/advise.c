@@ -10,7 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "campaigns/advise.h"
+#include "advisor/advise/advise.h"
 #include "cli/drill.h"
 #include "cli/fleet.h"
 #include "cli/lint_config.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "cli/command.h"
-#include "cli/nearest.h"
+#include "util/nearest.h"
 
 static uint32_t option_find(const struct cli_command *command, const char *name, size_t size)
 {

@@ -6,13 +6,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "campaigns/bless.h"
+#include "campaigns/regression/baseline_text.h"
+#include "campaigns/regression/bless.h"
 #include "cli/output.h"
 #include "cli/program.h"
 #include "cli/signals.h"
-#include "results/regression/baseline_text.h"
-#include "results/run/memory.h"
-#include "results/text/shown.h"
+#include "util/memory_limit.h"
+#include "util/shown.h"
 
 static const struct cli_option bless_options[] = {
     {"why", "TEXT", NULL, false, "the reason, one line; it is kept in the baseline"},

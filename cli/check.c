@@ -7,13 +7,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "campaigns/check.h"
-#include "campaigns/pool.h"
+#include "campaigns/pool/pool.h"
+#include "campaigns/regression/check.h"
+#include "campaigns/regression/check_report.h"
 #include "cli/output.h"
 #include "cli/program.h"
 #include "cli/signals.h"
-#include "results/regression/check_report.h"
-#include "results/text/replace_file.h"
+#include "util/replace_file.h"
 
 #define WORKERS_MAX 4096u
 

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "results/text/text.h"
+#include "util/text.h"
 
 #define CLI_OPTIONS_MAX 24u     // of one command
 #define CLI_ARGUMENTS_MAX 4096u // words behind the command

@@ -3,7 +3,7 @@
 // `recoup diff`: where two runs part.
 #include <string.h>
 
-#include "campaigns/diff.h"
+#include "campaigns/regression/diff.h"
 #include "cli/output.h"
 #include "cli/overrides.h"
 #include "cli/program.h"

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "advisor/postmortem/drill.h"
 #include "cli/output.h"
-#include "results/postmortem/drill.h"
 
 static int print(struct cli_many *shared, struct drill *drill, const struct campaign_many *many)
 {

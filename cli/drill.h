@@ -4,7 +4,7 @@
 #ifndef RECOUP_CLI_DRILL_H
 #define RECOUP_CLI_DRILL_H
 
-#include "campaigns/advise.h"
+#include "advisor/advise/advise.h"
 #include "cli/many.h"
 
 // `options` has the configuration, and the job where there is one. Returns the exit code.

@@ -5,15 +5,15 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "campaigns/explain.h"
-#include "cli/nearest.h"
+#include "campaigns/regression/explain.h"
 #include "cli/output.h"
 #include "cli/overrides.h"
 #include "cli/program.h"
 #include "cli/signals.h"
-#include "results/run/memory.h"
-#include "results/text/replace_file.h"
 #include "sim/error.h"
+#include "util/memory_limit.h"
+#include "util/nearest.h"
+#include "util/replace_file.h"
 
 static const struct cli_option explain_options[] = {
     {"finding", "N", NULL, false, "the N-th finding of the run"},

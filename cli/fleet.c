@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "campaigns/fleet/fleet.h"
+#include "advisor/fleet/fleet.h"
 #include "cli/output.h"
 
 struct fleet_command {

@@ -4,7 +4,7 @@
 #ifndef RECOUP_CLI_FLEET_H
 #define RECOUP_CLI_FLEET_H
 
-#include "campaigns/advise.h"
+#include "advisor/advise/advise.h"
 #include "cli/many.h"
 
 // `options` has the configuration, and no job. Returns the exit code.

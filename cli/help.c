@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/nearest.h"
 #include "cli/output.h"
 #include "cli/program.h"
-#include "results/doctor/doctor.h"
+#include "flink/hazards/doctor.h"
+#include "util/nearest.h"
 
 #define HELP_COLUMN 26u
 #define HELP_WIDTH 80u

@@ -7,7 +7,7 @@
 
 #include "cli/output.h"
 #include "cli/program.h"
-#include "results/import/import.h"
+#include "importers/import.h"
 
 static const struct cli_option import_options[] = {
     {"o", "DIR", NULL, false, "the folder that takes the scenarios (the working directory)"},

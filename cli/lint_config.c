@@ -7,10 +7,10 @@
 #include <string.h>
 #include <time.h>
 
-#include "cli/nearest.h"
 #include "cli/output.h"
-#include "results/doctor/doctor.h"
+#include "flink/hazards/doctor.h"
 #include "scenarios/loader/flink_keys.h"
+#include "util/nearest.h"
 
 #define CASES_MAX 4096u
 #define STDIN_BYTES_MAX (CONFIG_FILE_BYTES_MAX + 1u)

@@ -3,13 +3,13 @@
 // `recoup list`: what may stand in a scenario, and what a run is judged by.
 #include <string.h>
 
-#include "cli/nearest.h"
 #include "cli/output.h"
-#include "cli/shipped.h"
 #include "cli/program.h"
+#include "cli/shipped.h"
 #include "results/run/lists.h"
 #include "scenarios/loader/options.h"
 #include "scenarios/loader/sweep/sweep.h"
+#include "util/nearest.h"
 
 enum list_format { LIST_TEXT, LIST_JSON, LIST_MARKDOWN, LIST_SCHEMA, LIST_FORMATS };
 

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "campaigns/pool.h"
+#include "campaigns/pool/pool.h"
 #include "cli/output.h"
 #include "cli/pipes.h"
 

@@ -11,7 +11,7 @@
 #include "cli/command.h"
 #include "cli/output.h"
 #include "results/database/merge.h"
-#include "results/text/output_file.h"
+#include "util/output_file.h"
 
 static bool is_same_file(const char *path, const char *other)
 {

@@ -13,7 +13,7 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "results/text/shown.h"
+#include "util/shown.h"
 
 #define WIDTH_DEFAULT 80u
 

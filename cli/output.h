@@ -8,10 +8,10 @@
 #include <stdio.h>
 
 #include "cli/command.h"
-#include "results/text/output_file.h"
-#include "results/text/page.h"
-#include "results/text/text.h"
 #include "scenarios/loader/scenario.h"
+#include "util/output_file.h"
+#include "util/page.h"
+#include "util/text.h"
 
 // Makes descriptors 0 to 2 exist, so that no file is opened as one of them, and turns writing to a
 // closed pipe or over a size limit into errors.

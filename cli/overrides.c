@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "cli/output.h"
-#include "results/text/shell.h"
 #include "scenarios/loader/loader.h"
+#include "util/shell.h"
 
 static int collect_one(struct cli_overrides *overrides, const char *name, const char *value)
 {

@@ -11,8 +11,8 @@
 #include "cli/overrides.h"
 #include "cli/program.h"
 #include "results/play/page.h"
-#include "results/text/output_file.h"
-#include "results/text/replace_file.h"
+#include "util/output_file.h"
+#include "util/replace_file.h"
 
 static const struct cli_option play_options[] = {
     {"o", "FILE", NULL, false, "where the page goes (the scenario's name with .html)"},

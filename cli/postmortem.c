@@ -3,9 +3,9 @@
 // `recoup postmortem`: what the logs tell of a crash.
 #include <string.h>
 
+#include "advisor/postmortem/postmortem.h"
 #include "cli/output.h"
 #include "cli/program.h"
-#include "results/postmortem/postmortem.h"
 
 static const struct cli_option postmortem_options[] = {
     {"scenario", "FILE", NULL, false, "the job as a scenario: what it predicts, beside what was"},

@@ -7,16 +7,16 @@
 #include <unistd.h>
 
 #include "campaigns/scenario_files.h"
-#include "cli/nearest.h"
 #include "cli/output.h"
 #include "cli/pipes.h"
 #include "cli/shipped.h"
+#include "importers/import.h"
 #include "models/version.h"
 #include "recoup_commit.h"
-#include "results/import/import.h"
 #include "results/run/run.h"
-#include "results/text/shell.h"
 #include "scenarios/config/config.h"
+#include "util/nearest.h"
+#include "util/shell.h"
 
 #ifndef RECOUP_VERSION
 #error "RECOUP_VERSION is defined by the build"

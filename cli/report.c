@@ -5,14 +5,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/nearest.h"
 #include "cli/output.h"
 #include "cli/program.h"
 #include "cli/signals.h"
 #include "results/database/parts.h"
 #include "results/report/overview.h"
-#include "results/text/output_file.h"
-#include "results/text/replace_file.h"
+#include "util/nearest.h"
+#include "util/output_file.h"
+#include "util/replace_file.h"
 
 static const struct cli_option report_options[] = {
     {"o", "FILE", NULL, false, "where the report goes (DB with .html; - for the terminal)"},

@@ -8,21 +8,21 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "campaigns/record.h"
+#include "campaigns/regression/record.h"
 #include "cli/many.h"
 #include "cli/output.h"
 #include "cli/overrides.h"
 #include "cli/program.h"
 #include "cli/signals.h"
+#include "inspect/export.h"
 #include "models/run.h"
 #include "results/database/database.h"
-#include "results/log/export.h"
-#include "results/run/memory.h"
 #include "results/run/report.h"
 #include "results/run/result_json.h"
 #include "results/run/trace_file.h"
-#include "results/text/replace_file.h"
 #include "sim/error.h"
+#include "util/memory_limit.h"
+#include "util/replace_file.h"
 
 static const struct cli_option run_options[] = {
     {"seed", "N", NULL, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},

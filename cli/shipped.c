@@ -14,7 +14,7 @@
 
 #include "campaigns/scenario_files.h"
 #include "cli/output.h"
-#include "results/text/json.h"
+#include "util/json.h"
 
 #define SHIPPED_FOLDER "/share/recoup/scenarios/"
 

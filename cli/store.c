@@ -5,15 +5,15 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/nearest.h"
 #include "cli/output.h"
 #include "cli/program.h"
 #include "cli/signals.h"
-#include "results/import/event_log.h"
-#include "results/import/event_recover.h"
-#include "results/log/recover.h"
-#include "results/log/replay.h"
-#include "results/log/verify.h"
+#include "flink/eventlog/event_log.h"
+#include "flink/eventlog/event_recover.h"
+#include "inspect/recover.h"
+#include "inspect/replay.h"
+#include "inspect/verify.h"
+#include "util/nearest.h"
 
 #define PROGRESS_TERMINAL_NS INT64_C(100000000)
 #define PROGRESS_LINE_NS INT64_C(5000000000)

@@ -10,7 +10,7 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "campaigns/pool.h"
+#include "campaigns/pool/pool.h"
 #include "campaigns/sweep/sweep.h"
 #include "cli/output.h"
 #include "cli/program.h"

@@ -1,84 +1,31 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A room each. The arrows between them are the arrows between the targets; text/ and run/ need
-# neither SQLite nor GSL.
-pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3>=3.37) # tables are STRICT
-pkg_check_modules(GSL REQUIRED IMPORTED_TARGET gsl)
+# One target per folder, with the same dependencies as the folders. run/ needs neither SQLite nor
+# GSL, because it is also compiled for the browser.
 
-# results_room(NAME ROOM...): results/NAME, which may use these rooms.
+# results_room(NAME FOLDER...): results/NAME, which may use these folders.
 function(results_room name)
     recoup_room(results_${name} ${name})
     target_compile_definitions(results_${name} PRIVATE RECOUP_VERSION="${PROJECT_VERSION}")
-    target_link_libraries(results_${name} PUBLIC scenarios)
+    target_link_libraries(results_${name} PUBLIC flink_hazards)
     foreach(room ${ARGN})
         target_link_libraries(results_${name} PUBLIC results_${room})
     endforeach()
 endfunction()
 
-results_room(text)
-results_room(run text)
-results_room(statistics run text)
-results_room(database run statistics text)
+results_room(run)
+results_room(statistics run)
+results_room(database run statistics)
 target_link_libraries(results_database PUBLIC scenarios_sweep)
-results_room(survey database statistics text)
+results_room(survey database statistics)
 results_room(web)
-results_room(figures survey run text web)
-results_room(recommend database statistics run text)
-results_room(report figures survey recommend database run text web)
-results_room(regression database text)
-results_room(log text)
-results_room(doctor run text)
-results_room(advise doctor recommend statistics run text)
-results_room(fleet advise database doctor statistics run text)
-results_room(import run text)
-results_room(play web run text)
-results_room(postmortem import doctor statistics run text)
+results_room(figures survey run web)
+results_room(recommend database statistics run)
+results_room(report figures survey recommend database run web)
+results_room(play web run)
 add_library(results INTERFACE)
-foreach(room report recommend regression log advise fleet import play postmortem)
-    target_link_libraries(results INTERFACE results_${room})
-endforeach()
-
-# SQLite and GSL serve --db alone, but as shared libraries they would be loaded and relocated by
-# every run: about 1 ms of the 3 ms that a trivial run may take. Archives cost nothing until used.
-set(archives)
-if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
-    foreach(name sqlite3 gsl gslcblas)
-        find_library(RECOUP_ARCHIVE_${name} lib${name}.a HINTS ${SQLITE_LIBDIR} ${GSL_LIBDIR})
-        mark_as_advanced(RECOUP_ARCHIVE_${name})
-        if(RECOUP_ARCHIVE_${name})
-            list(APPEND archives ${RECOUP_ARCHIVE_${name}})
-        endif()
-    endforeach()
-endif()
-list(LENGTH archives found)
-foreach(room statistics database survey figures report recommend fleet)
-    if(found EQUAL 3)
-        target_include_directories(results_${room} PRIVATE ${SQLITE_INCLUDE_DIRS}
-            ${GSL_INCLUDE_DIRS})
-        target_link_libraries(results_${room} PRIVATE ${archives} m dl pthread)
-    else()
-        target_link_libraries(results_${room} PRIVATE PkgConfig::SQLITE PkgConfig::GSL)
-    endif()
-endforeach()
-
-# results/import reads others' files with jansson, zstd and zlib: as archives where these are, too, but
-# for zlib, whose security fixes Debian wants to reach every program.
-foreach(name jansson zstd z)
-    string(TOUPPER ${name} upper)
-    pkg_search_module(${upper} REQUIRED IMPORTED_TARGET ${name} lib${name} ${name}lib)
-    set(library PkgConfig::${upper})
-    if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT name STREQUAL "z")
-        find_library(RECOUP_ARCHIVE_${name} lib${name}.a HINTS ${${upper}_LIBDIR})
-        mark_as_advanced(RECOUP_ARCHIVE_${name})
-        if(RECOUP_ARCHIVE_${name})
-            set(library ${RECOUP_ARCHIVE_${name}})
-            target_include_directories(results_import PRIVATE ${${upper}_INCLUDE_DIRS})
-            target_include_directories(results_postmortem PRIVATE ${${upper}_INCLUDE_DIRS})
-        endif()
-    endif()
-    target_link_libraries(results_import PRIVATE ${library})
-    if(name STREQUAL "jansson") # logs may be JSON, too
-        target_link_libraries(results_postmortem PRIVATE ${library})
-    endif()
+target_link_libraries(results INTERFACE results_report results_recommend results_play)
+foreach(room statistics database survey figures report recommend)
+    target_link_libraries(results_${room} PRIVATE recoup_sqlite_gsl)
 endforeach()
 
 # What the report page carries, as C (results/web/web.h).

@@ -11,7 +11,7 @@
 #include "campaigns/sweep/parts.h"
 #include "models/version.h"
 #include "results/database/parts.h"
-#include "results/text/units.h"
+#include "util/units.h"
 
 #define LOOK_TRIALS 24u
 #define LOOK_TRIAL_NS INT64_C(2000000000) // no new trial is begun after this

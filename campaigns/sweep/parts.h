@@ -7,7 +7,7 @@
 #ifndef RECOUP_CAMPAIGNS_SWEEP_PARTS_H
 #define RECOUP_CAMPAIGNS_SWEEP_PARTS_H
 
-#include "campaigns/pool.h"
+#include "campaigns/pool/pool.h"
 #include "campaigns/sweep/sweep.h"
 #include "results/database/writer.h"
 

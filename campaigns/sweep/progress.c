@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #include "campaigns/sweep/parts.h"
-#include "results/text/units.h"
+#include "util/units.h"
 
 #define PROGRESS_NS INT64_C(1000000000)
 

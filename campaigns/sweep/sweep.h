@@ -7,7 +7,7 @@
 #define RECOUP_CAMPAIGNS_SWEEP_SWEEP_H
 
 #include "results/database/plan.h"
-#include "results/text/text.h"
+#include "util/text.h"
 
 #define CAMPAIGN_ATTEMPTS_MAX 5u // of one run, by --retry
 

@@ -9,9 +9,9 @@
 #include "campaigns/sweep/parts.h"
 #include "models/version.h"
 #include "results/database/parts.h"
-#include "results/text/page.h"
-#include "results/text/shell.h"
-#include "results/text/units.h"
+#include "util/page.h"
+#include "util/shell.h"
+#include "util/units.h"
 
 #define TABLE_ROWS 40u
 #define TABLE_LABEL_MAX 23u // what the numbers leave of 80 columns

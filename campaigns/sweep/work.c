@@ -14,8 +14,8 @@
 #include "models/run.h"
 #include "results/database/identity.h"
 #include "results/run/record.h"
-#include "results/text/units.h"
 #include "sim/error.h"
+#include "util/units.h"
 
 #define WORK_SCENARIOS 64u    // kept loaded
 #define WORK_TWINS (1u << 16) // makespans without faults that are remembered

@@ -5,7 +5,7 @@
 #define RECOUP_PACKAGING_MANUAL_H
 
 #include "cli/command.h"
-#include "results/text/text.h"
+#include "util/text.h"
 
 // recoup(1), and recoup-COMMAND(1).
 void manual_program(struct results_text *page, const char *version);

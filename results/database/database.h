@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "results/run/run.h"
-#include "results/text/text.h"
+#include "util/text.h"
 
 #define RESULTS_DATABASE_APPLICATION_ID 0x52435550 // "RCUP"
 #define RESULTS_DATABASE_VERSION 3                 // PRAGMA user_version

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "results/text/json.h"
+#include "util/json.h"
 
 const char *results_axis_kind_name(enum scenario_axis_kind kind)
 {

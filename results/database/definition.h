@@ -2,8 +2,8 @@
 #ifndef RECOUP_RESULTS_DATABASE_DEFINITION_H
 #define RECOUP_RESULTS_DATABASE_DEFINITION_H
 
-#include "results/text/text.h"
 #include "scenarios/loader/sweep/sweep.h"
+#include "util/text.h"
 
 // What a sweep asks, as one JSON object: axes with their values, `where`, replications, random
 // numbers, measures. Column `definition` of table `sweep`. No paths of files, which depend on where

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "models/run.h"
-#include "results/run/memory.h"
 #include "sim/arena.h"
 #include "sim/fingerprint.h"
+#include "util/memory_limit.h"
 
 #define DEPTH_MAX 12u // of a path
 

@@ -6,9 +6,9 @@
 #define RECOUP_RESULTS_DATABASE_RERUN_H
 
 #include "models/result.h"
-#include "results/text/text.h"
 #include "scenarios/loader/scenario.h"
 #include "sim/trace.h"
+#include "util/text.h"
 
 // A scenario file with the values of a canonical text ("path = value" lines); without name, seed
 // and expectations. False when the text is not one.

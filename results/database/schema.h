@@ -4,7 +4,7 @@
 #ifndef RECOUP_RESULTS_DATABASE_SCHEMA_H
 #define RECOUP_RESULTS_DATABASE_SCHEMA_H
 
-#include "results/text/text.h"
+#include "util/text.h"
 
 // Appends the statements that create all tables in an empty file, application id and version
 // included; the views are made by results_database_views, since they depend on the axes.

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "results/text/text.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/assert.h"
+#include "util/text.h"
 
 void results_metric_sql(const struct scenario_metric *metric, struct results_text *sql)
 {

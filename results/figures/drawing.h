@@ -5,8 +5,8 @@
 #ifndef RECOUP_RESULTS_FIGURES_DRAWING_H
 #define RECOUP_RESULTS_FIGURES_DRAWING_H
 
-#include "results/text/markup.h"
-#include "results/text/scale.h"
+#include "util/markup.h"
+#include "util/scale.h"
 
 #define DRAWING_WIDE 720.0    // of a page
 #define DRAWING_NARROW 344.0  // of a phone

@@ -5,9 +5,9 @@
 #ifndef RECOUP_RESULTS_PLAY_FILES_H
 #define RECOUP_RESULTS_PLAY_FILES_H
 
-#include "results/text/json.h"
-#include "results/text/text.h"
 #include "scenarios/loader/scenario.h"
+#include "util/json.h"
+#include "util/text.h"
 
 #define RESULTS_PLAY_FILES_MAX 64u
 #define RESULTS_PLAY_CONFIG "config-file.yaml" // what --set config-file=FILE means in the page

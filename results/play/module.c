@@ -8,8 +8,8 @@
 #include "models/run.h"
 #include "results/run/report.h"
 #include "results/run/result_json.h"
-#include "results/text/json.h"
 #include "sim/arena.h"
+#include "util/json.h"
 
 #define ARENA_BYTES (UINT64_C(1) << 30) // a browser gives a page at most 4 GiB
 #define SETS_MAX 64u

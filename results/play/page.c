@@ -9,8 +9,8 @@
 #include "results/play/assets.h"
 #include "results/play/files.h"
 #include "results/run/crash_curve.h"
-#include "results/text/json.h"
-#include "results/text/markup.h"
+#include "util/json.h"
+#include "util/markup.h"
 
 static void put_settings(struct results_json *json, const struct results_play_page *page)
 {

@@ -6,7 +6,7 @@
 #define RECOUP_RESULTS_PLAY_PAGE_H
 
 #include "results/play/settings.h"
-#include "results/text/text.h"
+#include "util/text.h"
 
 struct results_play_page { // everything here is borrowed
     const struct scenario *scenario;

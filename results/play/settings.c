@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "models/run.h"
-#include "results/run/memory.h"
 #include "scenarios/loader/options.h"
 #include "sim/arena.h"
+#include "util/memory_limit.h"
 
 #define CONFIG "config."
 #define POLICY "config.recoup."

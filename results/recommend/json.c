@@ -8,7 +8,7 @@
 
 #include "results/recommend/parts.h"
 #include "results/statistics/warnings.h"
-#include "results/text/json.h"
+#include "util/json.h"
 
 struct writer {
     const struct recommendation *r;

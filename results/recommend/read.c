@@ -10,8 +10,8 @@
 #include "results/database/parts.h"
 #include "results/database/statement.h"
 #include "results/recommend/parts.h"
-#include "results/text/label.h"
 #include "sim/assert.h"
+#include "util/label.h"
 
 #define POINTS_MAX (UINT32_C(1) << 20)
 #define OF_PROFILE " AND (?2 IS NULL OR point.profile = ?2)"

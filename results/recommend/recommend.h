@@ -11,9 +11,9 @@
 #include "results/statistics/factorial.h"
 #include "results/statistics/sensitivity.h"
 #include "results/statistics/statistics.h"
-#include "results/text/page.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/arena.h"
+#include "util/page.h"
 
 #define RECOMMEND_BOUNDS_MAX 8u
 #define RECOMMEND_TERMS_MAX 8u

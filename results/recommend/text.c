@@ -12,9 +12,9 @@
 #include "results/recommend/parts.h"
 #include "results/run/report_parts.h"
 #include "results/statistics/warnings.h"
-#include "results/text/label.h"
-#include "results/text/units.h"
 #include "scenarios/loader/loader.h"
+#include "util/label.h"
+#include "util/units.h"
 
 #define INDENT 13u
 #define NEIGHBOURS_MAX 12u

@@ -8,9 +8,9 @@
 #include "results/recommend/what_if.h"
 #include "results/run/report_parts.h"
 #include "results/statistics/warnings.h"
-#include "results/text/json.h"
-#include "results/text/shell.h"
 #include "scenarios/loader/flink_keys.h"
+#include "util/json.h"
+#include "util/shell.h"
 
 #define LEAST_NS 1000 // of a time that is shown
 #define SHOWN_MAX 20u // changes of one effect; the others are counted

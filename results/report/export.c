@@ -11,7 +11,7 @@
 #include "results/report/parts.h"
 #include "results/run/columns.h"
 #include "results/survey/parts.h"
-#include "results/text/json.h"
+#include "util/json.h"
 
 #define FIXED_COLUMNS 9
 

@@ -8,7 +8,7 @@
 
 #include "results/figures/figures.h"
 #include "results/survey/survey.h"
-#include "results/text/text.h"
+#include "util/text.h"
 
 enum overview_figure {
     OVERVIEW_PARETO,

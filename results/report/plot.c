@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "results/report/parts.h"
-#include "results/text/json.h"
+#include "util/json.h"
 
 #define CRASHES_MAX 3000u // dots of a plot of crashes
 

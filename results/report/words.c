@@ -10,9 +10,9 @@
 #include "results/database/definition.h"
 #include "results/database/statement.h"
 #include "results/report/parts.h"
-#include "results/text/shell.h"
 #include "scenarios/loader/loader.h"
 #include "sim/assert.h"
+#include "util/shell.h"
 
 #define HANGING_TOLD 3u // points that the first sentence names
 

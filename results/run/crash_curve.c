@@ -8,9 +8,9 @@
 
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
-#include "results/text/json.h"
-#include "results/text/units.h"
 #include "scenarios/loader/loader.h"
+#include "util/json.h"
+#include "util/units.h"
 
 struct results_death results_death_of(const struct scenario *scenario)
 {

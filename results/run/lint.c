@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "results/run/run.h"
-#include "results/text/json.h"
-#include "results/text/page.h"
-#include "results/text/shown.h"
+#include "util/json.h"
+#include "util/page.h"
+#include "util/shown.h"
 
 // Shares of the width in percent; with two blanks between them they fill a line of 100 columns.
 #define LINT_PATH_PERCENT 48u

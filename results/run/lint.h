@@ -4,8 +4,8 @@
 #ifndef RECOUP_RESULTS_RUN_LINT_H
 #define RECOUP_RESULTS_RUN_LINT_H
 
-#include "results/text/text.h"
 #include "scenarios/loader/scenario.h"
+#include "util/text.h"
 
 #define RESULTS_ADVICE_MAX 8u
 
@@ -26,7 +26,7 @@ struct results_lint_choice {
 };
 
 // Every chosen value: path, value, origin, source, aligned within `width` columns (brought within
-// the bounds of results/text/page.h). What does not fit its column goes on a line of its own,
+// the bounds of util/page.h). What does not fit its column goes on a line of its own,
 // wrapped; nothing is cut, so a single word that is longer than a line sticks out.
 void results_lint_text(const struct scenario *scenario, const struct results_lint_choice *choice,
                        uint32_t width, struct results_text *text);

@@ -2,9 +2,9 @@
 #include "results/run/lists.h"
 
 #include "models/invariants.h"
-#include "results/text/json.h"
-#include "results/text/text.h"
 #include "scenarios/loader/metrics.h"
+#include "util/json.h"
+#include "util/text.h"
 
 static int print_text(FILE *out, struct results_text *text)
 {

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "results/text/units.h"
+#include "util/units.h"
 
 _Static_assert(RESULTS_PAGE_WIDTH_MIN >= RESULTS_UNITS_SIZE + 1, "room for a sign");
 

@@ -6,7 +6,7 @@
 #define RECOUP_RESULTS_RUN_MANY_H
 
 #include "results/run/record.h"
-#include "results/text/page.h"
+#include "util/page.h"
 
 // What `recoup run --runs` tells of; the first is the one that the page speaks of.
 #define RESULTS_MANY_METRICS(X)                                                                    \

@@ -4,9 +4,9 @@
 // unit (1 ns, 1 byte).
 #include <math.h>
 
-#include "results/run/hazards.h"
+#include "flink/hazards/hazards.h"
 #include "results/run/many.h"
-#include "results/text/json.h"
+#include "util/json.h"
 
 static void put_rounded(struct results_json *json, const char *key, double value)
 {

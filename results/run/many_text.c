@@ -5,11 +5,11 @@
 #include <math.h>
 #include <string.h>
 
-#include "results/run/hazards.h"
+#include "flink/hazards/hazards.h"
 #include "results/run/many.h"
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
-#include "results/text/units.h"
+#include "util/units.h"
 
 #define LABEL 22u
 #define VALUE 14u

@@ -5,8 +5,8 @@
 #include <inttypes.h>
 
 #include "results/run/run.h"
-#include "results/text/units.h"
 #include "sim/assert.h"
+#include "util/units.h"
 
 // Its moment came, and there was nothing to strike.
 static void say_missed(const struct model_config *config, const struct model_fault *fault,

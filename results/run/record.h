@@ -10,7 +10,7 @@
 
 #include "results/run/columns.h"
 #include "results/run/run.h"
-#include "results/text/text.h"
+#include "util/text.h"
 
 struct results_record_lost {
     char stage[MODEL_NAME_MAX];

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/run/hazards.h"
+#include "flink/hazards/hazards.h"
 #include "results/run/report_parts.h"
-#include "results/text/units.h"
+#include "util/units.h"
 
 #define REPORT_BAR_MAX 40u
 #define REPORT_BAR_MIN 4u

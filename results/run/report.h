@@ -6,7 +6,7 @@
 #define RECOUP_RESULTS_RUN_REPORT_H
 
 #include "results/run/run.h"
-#include "results/text/page.h"
+#include "util/page.h"
 
 #define RESULTS_REPORT_LINES 35u // that a page aims at, on a terminal of 80 columns or more
 

@@ -7,7 +7,7 @@
 
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
-#include "results/text/units.h"
+#include "util/units.h"
 
 #define LOST_STAGE_COLUMNS 20u
 #define LOST_TIME_COLUMNS 11u

@@ -6,7 +6,7 @@
 #define RECOUP_RESULTS_RUN_REPORT_PARTS_H
 
 #include "results/run/run.h"
-#include "results/text/page.h"
+#include "util/page.h"
 
 #define REPORT_INDENT 12u // columns of the labels at the left
 

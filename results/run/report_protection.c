@@ -2,7 +2,7 @@
 //
 // The page's part on what protection cost.
 #include "results/run/report_parts.h"
-#include "results/text/units.h"
+#include "util/units.h"
 
 static uint64_t requests_total(const struct model_result *r)
 {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/run/result_json.h"
 
-#include "results/run/hazards.h"
-#include "results/text/json.h"
+#include "flink/hazards/hazards.h"
+#include "util/json.h"
 
 #define RESULT_SCHEMA 1
 

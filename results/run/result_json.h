@@ -5,7 +5,7 @@
 #define RECOUP_RESULTS_RUN_RESULT_JSON_H
 
 #include "results/run/run.h"
-#include "results/text/text.h"
+#include "util/text.h"
 
 // Appends the object and a line feed.
 void results_run_json(const struct results_run *run, struct results_text *text);

@@ -13,7 +13,7 @@
 
 #include "models/result.h"
 #include "results/run/trace_names.h"
-#include "results/text/json.h"
+#include "util/json.h"
 
 #define TRACE_FLUSH_BYTES ((size_t)1 << 16)
 #define TRACE_SEEN_MIN UINT32_C(256)

@@ -19,8 +19,8 @@
 #define RECOUP_RESULTS_RUN_TRACE_FILE_H
 
 #include "models/config.h"
-#include "results/text/text.h"
 #include "sim/trace.h"
+#include "util/text.h"
 
 // (track, lane) pairs that are named; later ones show under their numbers.
 #define RESULTS_TRACE_LANES_MAX (UINT32_C(1) << 22)

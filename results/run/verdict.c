@@ -2,7 +2,7 @@
 //
 // The verdict of a run in a few sentences.
 #include "results/run/report.h"
-#include "results/text/units.h"
+#include "util/units.h"
 
 static bool any_fired(const struct model_result *r)
 {

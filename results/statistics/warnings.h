@@ -8,7 +8,7 @@
 #include <stdint.h>
 
 #include "results/statistics/statistics.h"
-#include "results/text/text.h"
+#include "util/text.h"
 
 // X(NAME, "name", "what it means and what to do")
 #define RESULTS_WARNINGS(X)                                                                        \

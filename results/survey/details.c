@@ -12,9 +12,9 @@
 #include <xxhash.h>
 
 #include "results/survey/parts.h"
-#include "results/text/label.h"
 #include "scenarios/loader/loader.h"
 #include "sim/assert.h"
+#include "util/label.h"
 
 // --- axes ----------------------------------------------------------------------------------------
 

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "results/survey/parts.h"
-#include "results/text/label.h"
 #include "sim/assert.h"
+#include "util/label.h"
 
 const struct survey_metric_fact *survey_metric_fact(enum survey_metric metric)
 {

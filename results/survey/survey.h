@@ -12,8 +12,8 @@
 #include "models/result.h"
 #include "results/database/database.h"
 #include "results/statistics/warnings.h"
-#include "results/text/scale.h"
 #include "sim/arena.h"
+#include "util/scale.h"
 
 #define SURVEY_AXES_MAX 64u
 #define SURVEY_GROUPS_MAX 24u // values of an axis that figures tell apart; of more

@@ -24,7 +24,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "scenarios/config/memory.h"
+#include "util/region.h"
 
 #define CONFIG_SETTINGS_MAX 4096u // of one file; more is an error
 #define CONFIG_FILE_BYTES_MAX (UINT32_C(4) << 20)

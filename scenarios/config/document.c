@@ -5,8 +5,8 @@
 #include <string.h>
 #include <yaml.h>
 
-#include "scenarios/config/decode.h"
 #include "scenarios/config/parts.h"
+#include "util/decode.h"
 
 struct composer {
     yaml_parser_t parser;

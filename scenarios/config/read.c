@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "scenarios/config/parts.h"
-#include "scenarios/config/decode.h"
+#include "util/decode.h"
 
 #define WHERE                                                                                      \
     "Flink's configuration stands in conf/config.yaml, under spec.flinkConfiguration of a "        \

@@ -2,7 +2,7 @@
 # With what the loader stands on: Flink's configuration in all its wrappers.
 recoup_folder(scenarios ../config)
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
-target_link_libraries(scenarios PUBLIC models PRIVATE PkgConfig::YAML)
+target_link_libraries(scenarios PUBLIC models recoup_util PRIVATE PkgConfig::YAML)
 # The core does without sweeps and their Sobol sequence of GSL, and without lists of what there is.
 if(NOT RECOUP_CORE_ONLY)
     pkg_check_modules(GSL REQUIRED IMPORTED_TARGET gsl)

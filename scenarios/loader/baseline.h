@@ -2,7 +2,7 @@
 //
 // Baselines: what the runs of one scenario gave when somebody accepted it. One file a scenario,
 // read as strictly as a scenario, with the same messages; written by
-// results/regression/baseline_text.h.
+// campaigns/regression/baseline_text.h.
 //
 //     version: 2                           # of this format; 1 had no `model`, which was 1
 //     baseline: trim                       # the scenario's name

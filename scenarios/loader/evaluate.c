@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/loader/amount.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/metrics.h"
+#include "util/amount.h"
 
 static bool is_unit(const struct scenario_metric *metric, const char *unit)
 {

@@ -18,8 +18,8 @@
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/options.h"
 #include "scenarios/loader/scenario.h"
-#include "scenarios/config/decode.h"
-#include "scenarios/config/memory.h"
+#include "util/decode.h"
+#include "util/region.h"
 
 #define SCENARIO_FILE_BYTES_MAX (UINT32_C(1) << 20)
 #define SCENARIO_TRACE_BYTES_MAX (UINT32_C(64) << 20)

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "scenarios/loader/loader.h"
+#include "util/shown.h"
 
 #define MESSAGE_BYTES 1024u
 #define QUOTE_BYTES 60u
@@ -390,4 +391,27 @@ size_t scenario_message_format(const struct scenario_message *message, const cha
         buffer[out.wanted < size ? out.wanted : size - 1] = '\0';
     }
     return out.wanted;
+}
+
+void results_message(struct results_text *text, const struct scenario_message *message,
+                     const char *severity)
+{
+    struct scenario_message one = *message;
+    struct results_text file;
+    struct results_text whole;
+    size_t size;
+
+    results_text_init(&file);
+    results_text_init(&whole);
+    results_shown(&file, message->file != NULL ? message->file : "");
+    one.file = results_text_string(&file);
+    size = scenario_message_format(&one, severity, NULL, 0);
+    results_text_repeat(&whole, " ", size + 1);
+    if (!whole.failed) {
+        (void)scenario_message_format(&one, severity, whole.data, size + 1);
+        results_shown_lines(text, whole.data, size);
+    }
+    text->failed = text->failed || whole.failed || file.failed;
+    results_text_release(&file);
+    results_text_release(&whole);
 }

@@ -10,7 +10,8 @@
 #include <stdint.h>
 
 #include "models/result.h"
-#include "scenarios/loader/secrets.h"
+#include "util/secrets.h"
+#include "util/text.h"
 
 #define SCENARIO_ERRORS_MAX 20u
 
@@ -126,5 +127,9 @@ bool scenario_value_scale(const char *value, uint32_t times, uint32_t parts,
 // length that was wanted, as snprintf does).
 size_t scenario_message_format(const struct scenario_message *message, const char *severity,
                                char *buffer, size_t size);
+
+// Appends a message about the input as scenario_message_format writes it, ready to be printed.
+void results_message(struct results_text *text, const struct scenario_message *message,
+                     const char *severity);
 
 #endif

@@ -4,9 +4,9 @@
 // is excused.
 #include "check.h"
 
-#include "campaigns/record.h"
-#include "results/regression/baseline_check.h"
-#include "results/regression/baseline_text.h"
+#include "campaigns/regression/record.h"
+#include "campaigns/regression/baseline_check.h"
+#include "campaigns/regression/baseline_text.h"
 
 static void record(struct results_trail *trail)
 {

@@ -4,8 +4,8 @@
 // the same however little the journal remembers.
 #include "check.h"
 
-#include "campaigns/causes.h"
-#include "campaigns/record.h"
+#include "campaigns/regression/causes.h"
+#include "campaigns/regression/record.h"
 #include "scenarios/loader/scenario.h"
 #include "sim/error.h"
 

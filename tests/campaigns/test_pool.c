@@ -11,7 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "campaigns/pool.h"
+#include "campaigns/pool/pool.h"
 
 #define ITEMS_MAX 20000u
 

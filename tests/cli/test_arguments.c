@@ -2,7 +2,7 @@
 #include "check.h"
 
 #include "cli/command.h"
-#include "cli/nearest.h"
+#include "util/nearest.h"
 #include "cli/overrides.h"
 
 static const char *best(const char *typed, const char *const *known)

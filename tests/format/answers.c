@@ -7,9 +7,9 @@
 // the verification, and what the library's reader says under the policies of either profile:
 // {"kind":"read","profile":...,"result":...,"error":...,"records":...,"lost":...,"counted":{file:
 // bytes that count}}. Exit 0; 2: a directory cannot be read.
-#include "results/log/dump.h"
-#include "results/log/reading.h"
-#include "results/log/verify.h"
+#include "inspect/dump.h"
+#include "inspect/reading.h"
+#include "inspect/verify.h"
 
 #include <stdio.h>
 #include <string.h>

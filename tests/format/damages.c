@@ -10,8 +10,8 @@
 // Left out is what no reader can tell from a shorter log: a newest file that is cut at the end of
 // one of its records, and a master's first file that is cut to nothing.
 #define _XOPEN_SOURCE 700
-#include "results/log/recover.h"
-#include "results/log/verify.h"
+#include "inspect/recover.h"
+#include "inspect/verify.h"
 
 #include <dirent.h>
 #include <inttypes.h>

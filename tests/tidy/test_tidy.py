@@ -64,12 +64,12 @@ class Tidy(unittest.TestCase):
         self.finds('recovery/a.c', '#include "sim/queue.h"\n', 'recovery/a.c:1: includes')
 
     def test_rooms(self):
-        self.finds('results/text/a.c', LICENCE + '#include "results/run/run.h"\n',
-                   'results/text/a.c:2: includes', 'only include from results/text')
+        self.finds('results/web/a.c', LICENCE + '#include "results/run/run.h"\n',
+                   'results/web/a.c:2: includes', 'only include from results/web')
         self.finds('models/worker/a.c', LICENCE + '#include "models/checks/table.h"\n' + POISON,
                    'models/worker/a.c:2: includes')
         self.finds('results/new/a.c', LICENCE, 'results/new/a.c:1: results/new/ is a new room')
-        self.assertEqual(tidy({'results/run/a.c': LICENCE + '#include "results/text/json.h"\n'}),
+        self.assertEqual(tidy({'results/run/a.c': LICENCE + '#include "util/json.h"\n'}),
                          (0, ''))
 
     def test_crowds(self):

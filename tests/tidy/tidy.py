@@ -26,15 +26,16 @@ ASSERTIONS_PER_FUNCTION = 1.5
 ASSERTING_FOLDERS = ('recovery', 'sim', 'models')
 
 # Which folders a folder may include from; tests and benchmarks may use all.
-ARROWS = {
+LAYERS = ('util', 'scenarios', 'importers', 'flink', 'results', 'campaigns', 'advisor', 'cli')
+ARROWS = {layer: {*LAYERS[:i + 1], 'models', 'sim', 'recovery'} for i, layer in enumerate(LAYERS)}
+ARROWS.update({
     'recovery': {'recovery'},
     'sim': {'sim'},
     'models': {'models', 'sim', 'recovery'},
-    'scenarios': {'scenarios', 'models', 'sim', 'recovery'},
-    'results': {'results', 'scenarios', 'models', 'sim', 'recovery'},
-    'campaigns': {'campaigns', 'results', 'scenarios', 'models', 'sim', 'recovery'},
-    'cli': {'cli', 'campaigns', 'results', 'scenarios', 'models', 'sim', 'recovery'},
-}
+    'util': {'util', 'sim'},
+    'inspect': {'inspect', 'util', 'models', 'sim', 'recovery'},
+    'cli': ARROWS['cli'] | {'inspect'},
+})
 
 # Which rooms of its own top folder a room may include from, by the folder or the single header. A
 # file in a top folder itself may use its rooms, but for those of models/: there the headers lie on
@@ -53,29 +54,25 @@ ROOMS = {
     'scenarios/loader': {'scenarios/config'},
     'scenarios/loader/sweep': {'scenarios/loader'},
     'scenarios/loader/print': {'scenarios/loader', 'scenarios/loader/sweep'},
-    'results/text': set(),
+    'flink/hazards': set(),
+    'flink/logs': set(),
+    'flink/eventlog': set(),
     'results/web': set(),
-    'results/run': {'results/text'},
-    'results/log': {'results/text'},
-    'results/statistics': {'results/text', 'results/run'},
-    'results/database': {'results/text', 'results/run', 'results/statistics'},
-    'results/regression': {'results/text', 'results/database'},
-    'results/recommend': {'results/text', 'results/run', 'results/statistics', 'results/database'},
-    'results/survey': {'results/text', 'results/statistics', 'results/database'},
-    'results/figures': {'results/text', 'results/web', 'results/run', 'results/survey'},
-    'results/report': {'results/text', 'results/web', 'results/run', 'results/database',
-                       'results/survey', 'results/figures', 'results/recommend'},
-    'results/doctor': {'results/text', 'results/run'},
-    'results/advise': {'results/text', 'results/run', 'results/statistics', 'results/recommend',
-                       'results/doctor'},
-    'results/fleet': {'results/text', 'results/run', 'results/statistics', 'results/database',
-                      'results/doctor', 'results/advise'},
-    'results/import': {'results/text', 'results/run'},
-    'results/play': {'results/text', 'results/web', 'results/run'},
-    'results/postmortem': {'results/text', 'results/run', 'results/statistics', 'results/doctor',
-                           'results/import'},
-    'campaigns/sweep': {'campaigns'},
-    'campaigns/fleet': {'campaigns'},
+    'results/run': set(),
+    'results/statistics': {'results/run'},
+    'results/database': {'results/run', 'results/statistics'},
+    'results/recommend': {'results/run', 'results/statistics', 'results/database'},
+    'results/survey': {'results/statistics', 'results/database'},
+    'results/figures': {'results/web', 'results/run', 'results/survey'},
+    'results/report': {'results/web', 'results/run', 'results/database', 'results/survey',
+                       'results/figures', 'results/recommend'},
+    'results/play': {'results/web', 'results/run'},
+    'campaigns/pool': set(),
+    'campaigns/sweep': {'campaigns', 'campaigns/pool'},
+    'campaigns/regression': {'campaigns', 'campaigns/pool'},
+    'advisor/advise': set(),
+    'advisor/fleet': {'advisor/advise'},
+    'advisor/postmortem': set(),
 }
 ROOM_FILES_MAX = 40    # C files of a folder; a source and its header count once
 ROOM_PREFIX_MAX = 5    # of them that share a prefix, which then is the name of a folder
@@ -99,7 +96,7 @@ BANNED = {
 }
 SLEEPS = r'sleep|usleep|nanosleep|clock_nanosleep|thrd_sleep'
 LIBM = r'powf?|expf?|logf?|log2|log10|log1p|expm1|tgamma|lgamma|sin|cos|tan|fma'
-BANNED_FREE = ('recovery/host/', 'campaigns/', 'cli/', 'tests/', 'bench/')
+BANNED_FREE = ('recovery/host/', 'campaigns/', 'advisor/fleet/', 'cli/', 'tests/', 'bench/')
 
 # Split, so that this file does not find itself.
 MACHINE_WORDS = [r'/ho' r'me/\w', r'/ro' r'ot/', r'/Use' r'rs/\w', r'/wo' r'rk/',

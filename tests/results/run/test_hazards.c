@@ -7,7 +7,7 @@
 #include "check.h"
 
 #include "models/invariants.h"
-#include "results/run/hazards.h"
+#include "flink/hazards/hazards.h"
 #include "scenarios/loader/loader.h"
 #include "tests/results/support_result.h"
 
@@ -30,7 +30,7 @@ static void assert_explained(const char *id, const struct model_config *config)
     char heading[64] = "\n### ";
 
     if (hazard == NULL)
-        fail_msg("%s is not in results/run/hazards.c", id);
+        fail_msg("%s is not in flink/hazards/hazards.c", id);
     for (size_t i = 0; hazard->section[i] != '\0'; i++) {
         heading[5 + i] = (char)toupper((unsigned char)hazard->section[i]);
         heading[6 + i] = '\n';

@@ -330,7 +330,7 @@ static void WorkersGoByTheirOwnKeys(void **state)
     struct scenario s;
     (void)state;
     support_load_more(&s, "profile: flink-1.20\n"
-                          "config-file: ../../results/doctor/kept/compose-workers.yaml\n");
+                          "config-file: ../../flink/hazards/kept/compose-workers.yaml\n");
     assert_i64(s.config.timeouts.registration_initial_timeout_ns, 20 * SECOND);
     assert_i64(s.config.timeouts.worker_registration_timeout_ns, 300 * SECOND); // not the master's
     assert_true(s.config.worker_policy.recovery_enabled);

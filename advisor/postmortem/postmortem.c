@@ -1,0 +1,432 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
+#include "advisor/postmortem/postmortem.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+
+#include "advisor/postmortem/judge.h"
+#include "advisor/postmortem/predict.h"
+#include "scenarios/loader/scenario.h"
+#include "util/json.h"
+#include "util/shown.h"
+#include "util/units.h"
+
+#define NS_PER_MS INT64_C(1000000)
+#define DAY_MS INT64_C(86400000)
+#define PHASES 5u
+
+struct phase {
+    const char *name; // as in results of runs; detect and elect cannot be told apart in logs
+    const char *until;
+    int64_t from_ms, to_ms; // 0: not in the logs
+    int64_t predicted_ns;
+};
+
+static void find_phases(const struct story_failover *f, const struct model_failover *predicted,
+                        struct phase phases[PHASES])
+{
+    const int64_t ends_ms[PHASES] = {f->leads_ms, f->recovers_ms, f->replayed_ms, f->running_ms,
+                                     f->works_ms};
+    static const char *const names[PHASES][2] = {
+        {"detect, elect", "another JobManager led"},
+        {"start", "it had the job, and looked for the event log"},
+        {"replay", "it had read that"},
+        {"wait for workers", "the job was RUNNING again"},
+        {"redeploy", "a subtask was started"}};
+    int64_t from_ms = f->death_ms;
+
+    for (uint32_t i = 0; i < PHASES; i++) {
+        phases[i] = (struct phase){names[i][0], names[i][1], from_ms, ends_ms[i], 0};
+        from_ms = ends_ms[i] != 0 ? ends_ms[i] : from_ms;
+    }
+    if (predicted != NULL) {
+        const int64_t *ns = predicted->phase_ns;
+
+        phases[0].predicted_ns = ns[MODEL_PHASE_DETECT] + ns[MODEL_PHASE_ELECT];
+        phases[1].predicted_ns = ns[MODEL_PHASE_START];
+        phases[2].predicted_ns = ns[MODEL_PHASE_REPLAY];
+        phases[3].predicted_ns = ns[MODEL_PHASE_WAIT_WORKERS] + ns[MODEL_PHASE_RECONCILE];
+        phases[4].predicted_ns = ns[MODEL_PHASE_REDEPLOY];
+    }
+}
+
+// --- text ----------------------------------------------------------------------------------------
+
+// "13:05:12.345", in the zone of the log.
+static void put_clock(struct results_text *page, int64_t ms)
+{
+    int64_t day_ms = ms % DAY_MS;
+
+    results_text_format(page, "%02" PRId64 ":%02" PRId64 ":%02" PRId64 ".%03" PRId64,
+                        day_ms / 3600000, day_ms / 60000 % 60, day_ms / 1000 % 60, day_ms % 1000);
+}
+
+// "on 2026-12-18 ", where the deaths were not all on one day.
+static void put_day(struct results_text *page, const struct story *story, int64_t ms)
+{
+    time_t seconds = (time_t)(ms / 1000);
+    struct tm day;
+    bool differs = false;
+
+    for (uint32_t i = 0; i < story->n_failovers; i++) {
+        differs = differs || story->failovers[i].death_ms / DAY_MS != ms / DAY_MS;
+    }
+    if (differs && gmtime_r(&seconds, &day) != NULL) {
+        results_text_format(page, "on %04d-%02d-%02d ", day.tm_year + 1900, day.tm_mon + 1,
+                            day.tm_mday);
+    }
+}
+
+static void put_quote(struct results_text *page, const struct story *story, uint32_t event)
+{
+    const struct story_event *e = &story->events[event];
+
+    results_text_add(page, "          ");
+    results_shown(page, story->processes[e->file].file);
+    results_text_format(page, ":%" PRIu64 ": ", e->line);
+    results_shown(page, e->text != NULL ? e->text : "");
+    results_text_char(page, '\n');
+}
+
+static void put_outage(struct results_text *page, const struct story_failover *f,
+                       const struct model_failover *predicted)
+{
+    static const char *const how[] = {
+        [STORY_DEATH_HUNG] = "it hung",
+        [STORY_DEATH_STOPPED] = "it was stopped",
+        [STORY_DEATH_CONNECTION] = "TaskManagers lost the connection",
+        [STORY_DEATH_SILENT] = "its log ends; it may have died later"};
+    struct phase phases[PHASES];
+    char duration[RESULTS_UNITS_SIZE];
+    int64_t end_ms = f->works_ms != 0 ? f->works_ms : f->running_ms;
+
+    results_text_format(page, "Outage    %s%s from ",
+                        end_ms != 0 && f->how == STORY_DEATH_SILENT ? "at most " : "",
+                        end_ms == 0 ? "without an end" : results_duration(duration,
+                                                            (end_ms - f->death_ms) * NS_PER_MS));
+    put_clock(page, f->death_ms);
+    results_text_format(page, " on: %s", how[f->how]);
+    if (f->how == STORY_DEATH_HUNG) {
+        results_text_add(page, " until ");
+        put_clock(page, f->back_ms);
+    }
+    results_text_char(page, '\n');
+    find_phases(f, predicted, phases);
+    for (uint32_t i = 0; i < PHASES; i++) {
+        if (phases[i].to_ms == 0) {
+            continue;
+        }
+        results_text_format(page, "  %-17s %9s", phases[i].name,
+                            results_duration(duration,
+                                             (phases[i].to_ms - phases[i].from_ms) * NS_PER_MS));
+        if (predicted != NULL) {
+            results_text_format(page, ", predicted %9s",
+                                results_duration(duration, phases[i].predicted_ns));
+        }
+        results_text_format(page, "  until %s\n", phases[i].until);
+    }
+    if (predicted != NULL) {
+        results_text_format(page, "Predicted %s, and %" PRIu64 " of %" PRIu64
+                                  " finished subtasks kept\n",
+                            results_duration(duration, predicted->outage_ns),
+                            predicted->finished_recovered,
+                            predicted->finished_recovered + predicted->finished_forgotten);
+    }
+}
+
+static void put_kept(struct results_text *page, const struct judge_verdict *v,
+                     const struct story_failover *f)
+{
+    if (f->finished == 0) {
+        results_text_add(page, "Kept      no subtask had finished\n");
+        return;
+    }
+    if (!v->failed && !story_is_settled(f)) {
+        results_text_format(page, "Kept      not known: the next JobManager died, or its log ends, "
+                                  "before the job was\n          RUNNING again; %" PRIu32
+                                  " subtasks had finished\n", f->finished);
+        return;
+    }
+    results_text_format(page, "Kept      %" PRIu32 " of %" PRIu32 " finished subtasks",
+                        f->finished - f->rerun, f->finished);
+    if (v->dropped && f->rerun > f->taken_back) {
+        results_text_format(page, "; outputs were deleted, and %" PRIu32
+                                  " had to run again", f->rerun);
+    } else {
+        if (f->rerun > 0) {
+            results_text_format(page, "; %" PRIu32 " had to run again", f->rerun);
+        }
+        results_text_add(page, v->dropped ? "; then their outputs were deleted" : "");
+    }
+    results_text_add(page, v->failed  ? ", and the job FAILED\n"
+                           : v->hangs ? "; then the job did nothing\n"
+                                      : "\n");
+}
+
+static void put_cause(struct results_text *page, const struct story *story,
+                      const struct judge_cause *cause, const char *head)
+{
+    results_text_format(page, "%s%s%s%s\n", head, cause->id != NULL ? cause->id : "",
+                        cause->id != NULL ? ": " : "", cause->sentence);
+    if (cause->doubt != NULL) {
+        results_text_format(page, "          %s\n", cause->doubt);
+    }
+    if (cause->evidence != STORY_NONE) {
+        put_quote(page, story, cause->evidence);
+    }
+}
+
+static void put_lines(struct results_text *page, const struct judge_verdict *v)
+{
+    const char *head = "Against   ";
+
+    for (uint32_t i = 0; i < v->n_causes; i++) {
+        const struct judge_cause *cause = &v->causes[i];
+        uint32_t n = cause->finding == NULL ? 0 : cause->finding->n_lines;
+
+        for (uint32_t k = 0; k < n; k++) {
+            char line[256];
+
+            (void)config_line(NULL, cause->finding->lines[k].key, cause->finding->lines[k].value,
+                              line, sizeof line);
+            results_text_format(page, "%s%s\n", head, line);
+            head = "          ";
+        }
+        if (n == 0) {
+            results_text_format(page, "%s%s%s\n", head,
+                                cause->advice != NULL ? cause->advice : "recoup help ",
+                                cause->advice != NULL ? "" : cause->id);
+            head = "          ";
+        }
+    }
+}
+
+static void put_missing(struct results_text *page, const struct story *story,
+                        const struct story_failover *f, const struct judge_verdict *v)
+{
+    bool workers = false;
+
+    for (uint32_t i = 0; i < story->n_processes; i++) {
+        workers = workers || !story->processes[i].leads;
+    }
+    results_text_add(page, "Not shown when the election noticed the death");
+    if (f->how == STORY_DEATH_SILENT) {
+        results_text_add(page, "; when exactly that was");
+    }
+    if (!workers) {
+        results_text_add(page, "; what the\n          TaskManagers did: add their logs");
+    }
+    if (!v->configured) {
+        results_text_add(page, "; the configuration");
+    }
+    results_text_char(page, '\n');
+}
+
+static void put_failover(struct results_text *page, const struct story *story,
+                         const struct story_failover *f, const struct model_failover *predicted)
+{
+    const struct story_event *after = &story->events[f->after];
+    struct judge_verdict verdict;
+
+    judge(&verdict, story, f);
+    results_text_format(page, "Job %s: its JobManager %s ", after->job,
+                        f->how == STORY_DEATH_STOPPED ? "was stopped"
+                        : f->how == STORY_DEATH_HUNG  ? "hung"
+                                                      : "died");
+    put_day(page, story, f->death_ms);
+    results_text_add(page, f->how == STORY_DEATH_SILENT ? "after " : "at ");
+    put_clock(page, f->death_ms);
+    results_text_format(page, "%s%s\n",
+                        story->processes[after->process].version[0] != '\0' ? ", Flink " : "",
+                        story->processes[after->process].version);
+    put_outage(page, f, predicted);
+    put_kept(page, &verdict, f);
+    for (uint32_t i = 0; i < verdict.n_causes; i++) {
+        put_cause(page, story, &verdict.causes[i], i == 0 ? "Why       " : "And       ");
+    }
+    put_lines(page, &verdict);
+    put_missing(page, story, f, &verdict);
+    judge_release(&verdict);
+}
+
+// --- JSON ----------------------------------------------------------------------------------------
+
+static void json_causes(struct results_json *json, const struct story *story,
+                        const struct judge_verdict *v)
+{
+    results_json_key(json, "causes");
+    results_json_array(json);
+    for (uint32_t i = 0; i < v->n_causes; i++) {
+        const struct judge_cause *cause = &v->causes[i];
+        const struct story_event *e =
+            cause->evidence == STORY_NONE ? NULL : &story->events[cause->evidence];
+
+        results_json_object(json);
+        results_json_put_string(json, "rule", cause->id);
+        results_json_put_string(json, "what", cause->sentence);
+        results_json_put_bool(json, "certain", cause->doubt == NULL);
+        results_json_put_string(json, "file",
+                                e == NULL ? NULL : story->processes[e->file].file);
+        results_json_put_u64(json, "line", e == NULL ? 0 : e->line);
+        results_json_key(json, "settings");
+        results_json_object(json);
+        for (uint32_t k = 0; cause->finding != NULL && k < cause->finding->n_lines; k++) {
+            results_json_put_string(json, cause->finding->lines[k].key,
+                                    cause->finding->lines[k].value);
+        }
+        results_json_end_object(json);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}
+
+static void json_phases(struct results_json *json, const struct phase phases[PHASES],
+                        bool predicted)
+{
+    static const char *const names[PHASES] = {"detect_elect", "start", "replay", "wait_workers",
+                                              "redeploy"};
+
+    results_json_object(json);
+    for (uint32_t i = 0; i < PHASES; i++) {
+        if (predicted) {
+            results_json_put_i64(json, names[i], phases[i].predicted_ns / NS_PER_MS);
+        } else if (phases[i].to_ms != 0) {
+            results_json_put_i64(json, names[i], phases[i].to_ms - phases[i].from_ms);
+        }
+    }
+    results_json_end_object(json);
+}
+
+static void json_failover(struct results_json *json, const struct story *story,
+                          const struct story_failover *f, const struct model_failover *predicted)
+{
+    static const char *const hows[] = {[STORY_DEATH_HUNG] = "hung",
+                                       [STORY_DEATH_STOPPED] = "stopped",
+                                       [STORY_DEATH_CONNECTION] = "connection",
+                                       [STORY_DEATH_SILENT] = "silent"};
+    struct phase phases[PHASES];
+    struct judge_verdict verdict;
+
+    judge(&verdict, story, f);
+    find_phases(f, predicted, phases);
+    results_json_object(json);
+    results_json_put_string(json, "job", story->events[f->after].job);
+    results_json_put_string(json, "flink",
+                            story->processes[story->events[f->after].process].version);
+    results_json_put_i64(json, "died_at_ms", f->death_ms);
+    results_json_put_string(json, "seen_by", hows[f->how]);
+    results_json_key(json, "phases_ms");
+    json_phases(json, phases, false);
+    if (predicted != NULL) {
+        results_json_key(json, "predicted_ms");
+        json_phases(json, phases, true);
+        results_json_put_u64(json, "predicted_kept", predicted->finished_recovered);
+    }
+    results_json_put_u64(json, "finished", f->finished);
+    results_json_put_u64(json, "ran_again", f->rerun);
+    results_json_put_bool(json, "outputs_deleted", verdict.dropped);
+    results_json_put_string(json, "state",
+                            f->end == STORY_NONE ? NULL : story->events[f->end].state);
+    json_causes(json, story, &verdict);
+    results_json_end_object(json);
+    judge_release(&verdict);
+}
+
+// --- the whole -----------------------------------------------------------------------------------
+
+static void put_story(struct results_text *page, const struct story *story,
+                      const struct model_result *predicted, bool asked, bool json)
+{
+    struct results_json out;
+
+    results_json_init(&out, page);
+    if (json) {
+        results_json_object(&out);
+        results_json_key(&out, "failovers");
+        results_json_array(&out);
+    }
+    for (uint32_t i = 0; i < story->n_failovers; i++) {
+        const struct model_failover *p =
+            i < predicted->n_failovers ? &predicted->failovers[i] : NULL;
+
+        if (json) {
+            json_failover(&out, story, &story->failovers[i], p);
+        } else {
+            results_text_add(page, i > 0 ? "\n" : "");
+            put_failover(page, story, &story->failovers[i], p);
+        }
+    }
+    if (json) {
+        results_json_end_array(&out);
+        results_json_end_object(&out);
+        results_text_char(page, '\n');
+    } else if (story->n_failovers == 0) {
+        results_text_add(page, story->n_jobs == 0
+                                   ? "No job started in these logs; name the JobManagers'.\n"
+                               : story->orphan != STORY_NONE
+                                   ? "Nothing can be told: the log of the old JobManager is "
+                                     "missing.\n"
+                                   : "No JobManager took over a job in these logs; name those "
+                                     "of the old and of the new one.\n");
+    } else if (asked && predicted->n_failovers < story->n_failovers) {
+        results_text_add(page, "Predicted the scenario's job has ended before the last of these "
+                               "deaths\n");
+    } else if (story->n_together > 1) {
+        results_text_format(page, "\nNote      %" PRIu32 " jobs were taken over together. Flink "
+                                  "does not say whose recovery a line is\n          about: times "
+                                  "may be another job's.\n",
+                            story->n_together);
+    }
+}
+
+// A crash of which nothing is told, as the log of the JobManager that died is missing.
+static void complain_of_orphan(const struct story *story, struct results_text *errors)
+{
+    const struct story_event *start = &story->events[story->orphan];
+    char text[192];
+    struct scenario_message message = {.text = text,
+                                       .file = story->processes[start->file].file,
+                                       .line = (uint32_t)start->line,
+                                       .column = 1};
+
+    (void)snprintf(text, sizeof text,
+                   "another JobManager had job %s before; add its log, which kubectl logs "
+                   "--previous prints, or your collector has",
+                   start->job);
+    results_message(errors, &message, NULL);
+}
+
+enum results_postmortem results_postmortem(const char *const *files, uint32_t n_files,
+                                           const char *scenario, bool json,
+                                           struct results_text *page, struct results_text *errors)
+{
+    struct model_result predicted = {.n_failovers = 0};
+    struct story story;
+    enum results_postmortem outcome = RESULTS_POSTMORTEM_TOLD;
+
+    memset(&story, 0, sizeof story);
+    for (uint32_t i = 0; i < n_files; i++) {
+        if (!story_read(&story, files[i], errors)) {
+            outcome = RESULTS_POSTMORTEM_INVALID;
+        }
+    }
+    outcome = story.n_logs == 0 ? RESULTS_POSTMORTEM_INVALID : outcome;
+    if (story.failed || (outcome == RESULTS_POSTMORTEM_TOLD && !story_tell(&story))) {
+        outcome = RESULTS_POSTMORTEM_NO_MEMORY;
+    } else if (outcome == RESULTS_POSTMORTEM_TOLD && scenario != NULL &&
+               !predict(&predicted, scenario, &story, errors)) {
+        outcome = RESULTS_POSTMORTEM_INVALID;
+    } else if (outcome == RESULTS_POSTMORTEM_TOLD) {
+        if (story.orphan != STORY_NONE) {
+            complain_of_orphan(&story, errors);
+        }
+        put_story(page, &story, &predicted, scenario != NULL, json);
+        outcome = story.n_failovers == 0 ? RESULTS_POSTMORTEM_QUIET : outcome;
+    }
+    model_result_release(&predicted);
+    story_release(&story);
+    return outcome;
+}

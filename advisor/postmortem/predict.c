@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "advisor/postmortem/predict.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "models/run.h"
+#include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/scenario.h"
+#include "scenarios/loader/storage_profiles.h"
+#include "util/memory_limit.h"
+#include "util/shown.h"
+
+#define FAULT_SIZE 80u
+#define SETS_MAX 256u
+#define TRIALS_MAX 16u // runs that look for the moment
+
+// Settings, each ended by a zero.
+struct sets {
+    struct results_text texts;
+    const char *list[SETS_MAX];
+    uint32_t n;
+};
+
+// The deaths as faults of a scenario, one behind the other; the first `first_ms` after its start.
+static void write_faults(const struct story *story, int64_t first_ms, char *texts,
+                         const char **faults)
+{
+    int64_t start_ms = story->failovers[0].death_ms - first_ms;
+
+    for (uint32_t i = 0; i < story->n_failovers; i++) {
+        const struct story_failover *f = &story->failovers[i];
+
+        faults[i] = texts + (size_t)i * FAULT_SIZE;
+        if (f->how == STORY_DEATH_HUNG) {
+            (void)snprintf(texts + (size_t)i * FAULT_SIZE, FAULT_SIZE,
+                           "{at: %" PRId64 " ms, freeze: master, for: %" PRId64 " ms}",
+                           f->death_ms - start_ms, f->back_ms - f->death_ms);
+            continue;
+        }
+        (void)snprintf(texts + (size_t)i * FAULT_SIZE, FAULT_SIZE,
+                       "{at: %" PRId64 " ms, %s: master}", f->death_ms - start_ms,
+                       f->how == STORY_DEATH_STOPPED ? "terminate" : "kill");
+    }
+}
+
+// Whether a setting decides something in a simulation. A storage of somebody's own is none that
+// Recoup knows; then the scenario's counts.
+static bool is_modelled(const struct config_setting *setting)
+{
+    return !setting->overridden && scenario_flink_keys_find(setting->key) != NULL &&
+           (strstr(setting->key, "storageDir") == NULL ||
+            scenario_storage_scheme_of(setting->value) != NULL);
+}
+
+static void add_set(struct sets *sets, const char *key, const char *value)
+{
+    if (sets->n < SETS_MAX) {
+        results_text_format(&sets->texts, "config.%s='%s'", key, value);
+        results_text_char(&sets->texts, '\0');
+        sets->n++;
+    }
+}
+
+// What the scenario says of Flink and the JobManager had not read is Flink's default.
+static void write_defaults(const char *path, const struct config *logged, struct sets *sets)
+{
+    struct scenario scenario;
+    bool good = scenario_load(&scenario, path, NULL) == SCENARIO_OK; // else told by the first run
+
+    for (uint32_t i = 0; good && i < scenario.n_values; i++) {
+        const struct scenario_value *value = &scenario.values[i];
+        const char *key = strncmp(value->path, "config.", 7) == 0 ? value->path + 7 : NULL;
+        struct scenario_flink_value flinks;
+
+        if (key == NULL || value->origin == SCENARIO_PRESET || value->origin == SCENARIO_DEFAULT ||
+            scenario_flink_keys_find(key) == NULL) {
+            continue;
+        }
+        flinks = scenario_flink_value(logged, CONFIG_MASTER, key);
+        if (!flinks.is_set && flinks.text[0] != '\0') {
+            add_set(sets, key, flinks.text);
+        }
+    }
+    scenario_release(&scenario);
+}
+
+// What the new JobManager had read, as far as Recoup models it: it counts for the scenario's job.
+static void write_sets(const struct story *story, const char *scenario, struct sets *sets)
+{
+    static const char enabled[] = "execution.batch.job-recovery.enabled";
+    const struct story_event *after = &story->events[story->failovers[0].after];
+    const struct results_text *lines = &story->processes[after->process].settings;
+    const char *at;
+    struct config_file file;
+    bool known = lines->size > 0 &&
+                 config_parse(&file, "flink-conf.yaml", lines->data, lines->size) == CONFIG_OK;
+
+    for (uint32_t i = 0; known && i < file.configs[0].n_settings; i++) {
+        const struct config_setting *setting = &file.configs[0].settings[i];
+
+        if (is_modelled(setting)) {
+            add_set(sets, setting->key, setting->value);
+        }
+    }
+    if (known) {
+        write_defaults(scenario, &file.configs[0], sets);
+    }
+    if (known && config_find(&file.configs[0], CONFIG_MASTER, enabled) == NULL) {
+        add_set(sets, enabled, "false");
+    }
+    at = results_text_string(&sets->texts);
+    for (uint32_t i = 0; i < sets->n; i++) {
+        sets->list[i] = at;
+        at += strlen(at) + 1;
+    }
+    if (lines->size > 0) {
+        config_release(&file);
+    }
+}
+
+static bool run(struct model_result *result, const char *path,
+                const struct scenario_overrides *overrides, struct results_text *errors)
+{
+    struct model_run_options options = {.invariants = MODEL_INVARIANTS_OFF};
+    struct scenario scenario;
+    struct sim_arena arena;
+    bool good = scenario_load(&scenario, path, overrides) == SCENARIO_OK;
+
+    for (uint32_t i = 0; i < scenario.n_errors; i++) {
+        results_message(errors, &scenario.errors[i], NULL);
+    }
+    if (good) { // those of the command line stand behind the scenario's own
+        scenario.config.faults += scenario.config.n_faults - overrides->n_faults;
+        scenario.config.n_faults = overrides->n_faults;
+    }
+    sim_arena_init(&arena, results_memory_share(1));
+    if (good && model_run_pair(&scenario.config, &options, &arena, result, NULL) != 0) {
+        struct scenario_message message = {.file = path, .text = "is too large to be run here"};
+
+        results_message(errors, &message, NULL);
+        good = false;
+    }
+    sim_arena_release(&arena);
+    scenario_release(&scenario);
+    return good;
+}
+
+struct trial {
+    const struct story *story;
+    const char *scenario;
+    struct scenario_overrides overrides;
+    char *texts;
+    const char **faults;
+    struct results_text *errors;
+};
+
+// Runs the scenario with the first death at that time, and keeps the result in the place of the one
+// before.
+static bool try_at(struct trial *t, int64_t first_ms, struct model_result *result)
+{
+    model_result_release(result);
+    memset(result, 0, sizeof *result);
+    write_faults(t->story, first_ms, t->texts, t->faults);
+    return run(result, t->scenario, &t->overrides, t->errors);
+}
+
+// How many subtasks had finished at the first death. UINT64_MAX: the job had ended before.
+static uint64_t finished_of(const struct model_result *result)
+{
+    return result->n_failovers == 0 ? UINT64_MAX
+                                    : result->failovers[0].finished_recovered +
+                                          result->failovers[0].finished_forgotten;
+}
+
+// A cluster is seldom as fast as the scenario. What a crash costs depends on how far the job was,
+// so it strikes when as many subtasks have finished as had then, or about so many.
+static bool strike(struct trial *t, struct model_result *result)
+{
+    const struct story_failover *first = &t->story->failovers[0];
+    int64_t at_ms = first->death_ms - t->story->events[first->before].at_ms;
+    int64_t low_ms = 0;
+    int64_t high_ms = -1; // not found yet
+    int64_t best_ms = at_ms;
+    bool good = try_at(t, at_ms, result);
+
+    for (uint32_t i = 0; i < TRIALS_MAX && good && finished_of(result) != first->finished; i++) {
+        bool late = finished_of(result) > first->finished;
+
+        best_ms = finished_of(result) != UINT64_MAX ? at_ms : best_ms;
+        low_ms = late ? low_ms : at_ms;
+        high_ms = late ? at_ms : high_ms;
+        at_ms = high_ms < 0 ? 2 * at_ms + 1 : low_ms + (high_ms - low_ms) / 2;
+        good = try_at(t, at_ms, result);
+    }
+    return good && (finished_of(result) != UINT64_MAX || try_at(t, best_ms, result));
+}
+
+bool predict(struct model_result *result, const char *scenario, const struct story *story,
+             struct results_text *errors)
+{
+    struct trial t = {.story = story, .scenario = scenario, .errors = errors};
+    struct sets sets = {.n = 0};
+    bool good;
+
+    memset(result, 0, sizeof *result);
+    t.texts = calloc((size_t)story->n_failovers + 1, FAULT_SIZE);
+    t.faults = calloc((size_t)story->n_failovers + 1, sizeof *t.faults);
+    good = t.texts != NULL && t.faults != NULL;
+    if (good && story->n_failovers > 0) {
+        write_sets(story, scenario, &sets);
+        t.overrides = (struct scenario_overrides){.faults = t.faults,
+                                                  .n_faults = story->n_failovers,
+                                                  .sets = sets.list,
+                                                  .n_sets = sets.n};
+        good = strike(&t, result);
+    }
+    results_text_release(&sets.texts);
+    free(t.texts);
+    free(t.faults);
+    return good;
+}

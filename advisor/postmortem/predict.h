@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a scenario of the job says of the crashes that the logs show.
+#ifndef RECOUP_ADVISOR_POSTMORTEM_PREDICT_H
+#define RECOUP_ADVISOR_POSTMORTEM_PREDICT_H
+
+#include "flink/logs/story.h"
+#include "models/result.h"
+
+// Runs the scenario with the deaths of the story in the place of its own faults: the first when as
+// many subtasks have finished as had then, others as long after it as they were. `result` has a
+// failover for each that came in time; to be released. False after a message.
+bool predict(struct model_result *result, const char *scenario, const struct story *story,
+             struct results_text *errors);
+
+#endif

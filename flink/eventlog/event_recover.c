@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "flink/eventlog/event_recover.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flink/eventlog/event_log.h"
+#include "util/json.h"
+
+#define NO_STAGE UINT32_MAX
+
+struct recovery {
+    struct results_flink_counts counts;
+    const struct model_config *config;
+    uint32_t *stages; // of the scenario, for each of the log; NO_STAGE without a scenario
+    uint64_t kept;
+};
+
+// --- which stage is which ------------------------------------------------------------------------
+
+static bool is_matched(const struct recovery *r, uint32_t stage, uint32_t n)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        if (r->stages[i] == stage) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Flink initializes a stage behind all that it reads from. Its names are not in the log, so that
+// the scenario's next stage of this parallelism is the one.
+static uint32_t match(const struct recovery *r, uint32_t n)
+{
+    uint32_t parallelism = r->counts.stages[n].parallelism;
+
+    for (uint32_t k = 0; k < r->config->n_stages; k++) {
+        const struct model_stage *stage = &r->config->stages[k];
+        bool fits = !is_matched(r, k, n) && (stage->parallelism == 0 || parallelism == 0 ||
+                                             stage->parallelism == parallelism);
+
+        for (uint32_t i = 0; i < stage->n_inputs && fits; i++) {
+            fits = is_matched(r, stage->inputs[i].stage, n);
+        }
+        if (fits) {
+            return k;
+        }
+    }
+    return NO_STAGE;
+}
+
+static bool match_all(struct recovery *r, const char *folder, struct results_text *message)
+{
+    for (uint32_t i = 0; i < r->counts.n_stages; i++) {
+        r->stages[i] = r->config == NULL ? NO_STAGE : match(r, i);
+        if (r->config != NULL && r->stages[i] == NO_STAGE) {
+            results_text_format(message,
+                                "%s: stage %" PRIu32 " of the log, of parallelism %" PRIu32
+                                ", is none of the scenario's; give the scenario of this job",
+                                folder, i, r->counts.stages[i].parallelism);
+            return false;
+        }
+    }
+    return true;
+}
+
+// --- what is kept --------------------------------------------------------------------------------
+
+// Whether a source is under way that cannot snapshot its splits: then all of it starts anew.
+static bool starts_anew(const struct recovery *r, uint32_t stage)
+{
+    const struct results_flink_stage *s = &r->counts.stages[stage];
+    const struct model_coordinator *coordinator =
+        r->stages[stage] == NO_STAGE ? NULL : &r->config->stages[r->stages[stage]].coordinator;
+
+    return coordinator != NULL && coordinator->present && !coordinator->batch_snapshot &&
+           s->counted < s->parallelism;
+}
+
+static uint64_t kept_of(const struct recovery *r, uint32_t stage)
+{
+    return starts_anew(r, stage) ? 0 : r->counts.stages[stage].counted;
+}
+
+static const char *name_of(const struct recovery *r, uint32_t stage)
+{
+    return r->stages[stage] == NO_STAGE ? r->counts.stages[stage].vertex
+                                        : r->config->stages[r->stages[stage]].name;
+}
+
+static void put_text(const struct recovery *r, struct results_text *page)
+{
+    const struct results_flink_counts *c = &r->counts;
+
+    results_text_add(page, r->config == NULL
+                               ? "assumed: every source can snapshot its splits; --scenario tells\n"
+                               : "");
+    results_text_add(page, "assumed: each TaskManager reports all that the log says it holds\n");
+    if (c->wiped) {
+        results_text_format(page,
+                            "a new JobMaster refuses the log and starts over: %" PRIu64
+                            " finished subtasks run again; recoup store verify says why\n",
+                            c->finished);
+        return;
+    }
+    if (c->hangs) {
+        results_text_format(page,
+                            "a new JobMaster applies %" PRIu64 " records and finds nothing left to "
+                            "run: unless the job has ended, it waits for ever; cancel it and "
+                            "submit it anew (docs/flink-hazards.md#first-second)\n",
+                            c->records);
+        return;
+    }
+    results_text_format(page,
+                        "a new JobMaster applies %" PRIu64 " records and keeps %" PRIu64
+                        " of %" PRIu64 " finished subtasks; %" PRIu64 " run again\n",
+                        c->records, r->kept, c->finished, c->finished - r->kept);
+    if (c->damages > 0) {
+        results_text_add(page, "the log is damaged, and what cannot be read runs again, too: "
+                               "recoup store verify says where\n");
+    }
+    for (uint32_t i = 0; i < c->n_stages; i++) {
+        results_text_format(page,
+                            "stage %" PRIu32 " %s: parallelism %" PRIu32
+                            ", finished in the files %" PRIu64 ", kept %" PRIu64 "%s\n",
+                            i, name_of(r, i), c->stages[i].parallelism, c->stages[i].finished,
+                            kept_of(r, i),
+                            starts_anew(r, i) ? "; it cannot snapshot its splits, and starts anew"
+                                              : "");
+    }
+}
+
+static void put_json(const struct recovery *r, struct results_text *page)
+{
+    struct results_json json;
+
+    results_json_init(&json, page);
+    results_json_object(&json);
+    results_json_put_string(&json, "result", r->counts.wiped   ? "failed"
+                                            : r->counts.hangs ? "hangs"
+                                                              : "recovered");
+    results_json_put_u64(&json, "records", r->counts.records);
+    results_json_put_u64(&json, "damages", r->counts.damages);
+    results_json_put_u64(&json, "finished", r->counts.finished);
+    results_json_put_u64(&json, "kept", r->kept);
+    results_json_key(&json, "stages");
+    results_json_array(&json);
+    for (uint32_t i = 0; i < r->counts.n_stages; i++) {
+        results_json_object(&json);
+        results_json_put_string(&json, "vertex", r->counts.stages[i].vertex);
+        results_json_put_string(&json, "name", r->stages[i] == NO_STAGE ? NULL : name_of(r, i));
+        results_json_put_u64(&json, "parallelism", r->counts.stages[i].parallelism);
+        results_json_put_u64(&json, "finished", r->counts.stages[i].finished);
+        results_json_put_u64(&json, "kept", kept_of(r, i));
+        results_json_put_bool(&json, "starts_anew", starts_anew(r, i));
+        results_json_end_object(&json);
+    }
+    results_json_end_array(&json);
+    results_json_end_object(&json);
+    results_text_char(page, '\n');
+}
+
+enum results_flink_recovery results_flink_log_recover(const char *folder,
+                                                      const struct model_config *config, bool json,
+                                                      struct results_text *page,
+                                                      struct results_text *message)
+{
+    struct recovery r = {.config = config};
+    enum results_flink_recovery outcome = RESULTS_FLINK_UNREAD;
+
+    if (results_flink_log_count(folder, &r.counts, message)) {
+        r.stages = calloc((size_t)r.counts.n_stages + 1, sizeof *r.stages);
+        outcome = r.counts.wiped || r.counts.hangs ? RESULTS_FLINK_NOT_RECOVERED
+                  : r.counts.damages > 0           ? RESULTS_FLINK_DAMAGED
+                                                   : RESULTS_FLINK_RECOVERED;
+        if (r.stages == NULL) {
+            results_text_format(message, "%s: out of memory", folder);
+            outcome = RESULTS_FLINK_UNREAD;
+        } else if (!match_all(&r, folder, message)) {
+            outcome = RESULTS_FLINK_OTHER_JOB;
+        }
+    }
+    if (outcome != RESULTS_FLINK_UNREAD && outcome != RESULTS_FLINK_OTHER_JOB) {
+        for (uint32_t i = 0; i < r.counts.n_stages; i++) {
+            r.kept += kept_of(&r, i);
+        }
+        (json ? put_json : put_text)(&r, page);
+    }
+    free(r.counts.stages);
+    free(r.stages);
+    return outcome;
+}

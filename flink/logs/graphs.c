@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "flink/logs/graphs.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+// The number of a graph from 1; 0: out of memory. Subtasks of one follow each other, so that the
+// search mostly ends with the number before.
+static uint32_t number_of(struct story *story, uint64_t id, uint32_t before)
+{
+    if (before != 0 && story->graphs[before - 1].id == id) {
+        return before;
+    }
+    for (uint32_t i = 0; i < story->n_graphs; i++) {
+        if (story->graphs[i].id == id) {
+            return i + 1;
+        }
+    }
+    if (story->n_graphs == story->graphs_capacity) {
+        uint32_t capacity = story->graphs_capacity == 0 ? 16 : 2 * story->graphs_capacity;
+        struct story_graph *grown = realloc(story->graphs, (size_t)capacity * sizeof *grown);
+
+        if (grown == NULL) {
+            return 0;
+        }
+        story->graphs = grown;
+        story->graphs_capacity = capacity;
+    }
+    story->graphs[story->n_graphs++] = (struct story_graph){.id = id, .at_ms = INT64_MAX};
+    return story->n_graphs;
+}
+
+// A job's subtasks are scheduled, or taken from the event log, right after it has switched to that.
+static bool begins_graph(const struct story_event *event)
+{
+    return event->sign == SIGN_JOB_STATE && (strcmp(event->state, "RUNNING") == 0 ||
+                                             strcmp(event->state, "RECONCILING") == 0);
+}
+
+bool story_find_graphs(struct story *story)
+{
+    const char *job = NULL;
+    uint32_t number = 0;
+
+    for (uint32_t i = 0; i < story->n_events; i++) {
+        struct story_event *event = &story->events[i];
+        struct story_graph *graph;
+
+        job = i > 0 && event->process != story->events[i - 1].process ? NULL : job;
+        job = begins_graph(event) ? event->job : job;
+        if (event->graph == 0) {
+            continue;
+        }
+        number = number_of(story, event->graph, number);
+        if (number == 0) {
+            return false;
+        }
+        event->graph = number;
+        graph = &story->graphs[number - 1];
+        // The next JobManager tells of it, too, among those of other jobs that it recovers.
+        if (job != NULL && event->at_ms < graph->at_ms && graph->process != event->process + 1) {
+            graph->job = job;
+            graph->at_ms = event->at_ms;
+        }
+        graph->process = event->process + 1;
+    }
+    return true;
+}
+
+bool story_is_foreign(const struct story *story, const struct story_event *event, const char *job)
+{
+    const char *owner = event->job != NULL  ? event->job
+                        : event->graph != 0 ? story->graphs[event->graph - 1].job
+                                            : NULL;
+
+    return owner != NULL && job != NULL && strcmp(owner, job) != 0;
+}

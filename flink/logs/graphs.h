@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Whose a subtask is, where a session runs several jobs: Flink names it by the graph of its job.
+#ifndef RECOUP_FLINK_LOGS_GRAPHS_H
+#define RECOUP_FLINK_LOGS_GRAPHS_H
+
+#include "flink/logs/story.h"
+
+// Finds the job of each graph, once the events lie by process. False: out of memory.
+bool story_find_graphs(struct story *story);
+// Whether an event is known to be of another job than `job`, which may be NULL.
+bool story_is_foreign(const struct story *story, const struct story_event *event, const char *job);
+
+#endif

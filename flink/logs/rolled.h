@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Logs that were rolled: "jobmanager.log.2.gz" goes on in "jobmanager.log.1", and that in
+// "jobmanager.log".
+#ifndef RECOUP_FLINK_LOGS_ROLLED_H
+#define RECOUP_FLINK_LOGS_ROLLED_H
+
+#include "flink/logs/story.h"
+
+// Makes one process of the parts of its log, and orders all events by process and part. False: out
+// of memory.
+bool story_join_rolled(struct story *story);
+// The size of a path without what rolling has added to it.
+size_t story_rolled_stem(const char *path);
+
+#endif

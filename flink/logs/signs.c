@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
+#include "flink/logs/signs.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+// All of these read the same in 1.20.1, 2.0.0, 2.1.0, 2.2.0 and 2.3.0, and are written at INFO or
+// above, as by Flink's own logging configuration. The first row that fits counts.
+static const struct sign_row rows[] = {
+    {SIGN_SETTING, "configuration property: ", ", ", "1.20"},
+    {SIGN_PROCESS, " Starting ", "(Version: ", "1.20"},
+    {SIGN_SIGTERM, "RECEIVED SIGNAL 15: SIGTERM", NULL, "1.20"},
+    {SIGN_LEADS, " was granted leadership with leader id ", NULL, "1.20"},
+    {SIGN_JOB_STARTS, "Starting execution of job '", " under job master id ", "1.20"},
+    {SIGN_STEPS_DOWN, "Stopping the JobMaster for job '", NULL, "1.20"},
+    {SIGN_RECOVERS, "Try to recover status from previously failed job master", NULL, "1.20"},
+    {SIGN_SOURCE_ANEW, "Restart all tasks of jobVertex ", "support batch snapshot", "1.20"},
+    {SIGN_REPLAYED, "Replay all job events successfully", NULL, "1.20"},
+    {SIGN_REPLAY_FAILED, "Fail to replay log for ", NULL, "1.20"},
+    {SIGN_PARTITIONS, "Partitions to be released: ", "missed partitions: [", "1.20"},
+    {SIGN_RECOVERED, "successfully recovered from JM failover", NULL, "1.20"},
+    {SIGN_RECOVERY_FAILED, "recover failed from JM failover", NULL, "1.20"},
+    {SIGN_JOB_STATE, "Job ", " switched from state ", "1.20"},
+    {SIGN_DEPLOYS, "Deploying ", " with attempt id ", "1.20"},
+    {SIGN_SUBTASK_STATE, ") switched from ", " to ", "1.20"},
+    {SIGN_LATE_REPORT, "Received late report of partition metrics from ", NULL, "1.20"},
+    {SIGN_RECORDING_ENDS, "Do not record events any more", NULL, "1.20"},
+    {SIGN_NO_RESTART, "Recovery is suppressed by NoRestartBackoffTimeStrategy", NULL, "1.20"},
+    {SIGN_OUTPUT_GONE, "PartitionNotFoundException: Partition ", " not found", "1.20"},
+    {SIGN_OUTPUT_CLOSED, "File writer is already closed", NULL, "1.20"},
+    {SIGN_CONNECTION_LOST, "Association with remote system ", " has failed", "1.20"},
+    {SIGN_LEADER_MISSED, "The heartbeat of JobManager with id ", " timed out", "1.20"},
+    {SIGN_LEADER_LOST, "JobManager for job ", " lost leadership", "1.20"},
+    {SIGN_NEW_LEADER, "Found new job leader for job id ", NULL, "1.20"},
+    {SIGN_KEEPS_OUTPUTS, "Waiting for ", " mills for job ", "1.20"},
+    {SIGN_CUT_OFF, "Closing TaskExecutor connection ", "leader changed to new address", "1.20"},
+    {SIGN_CLASS_MISSING, "ClassNotFoundException", NULL, "1.20"},
+};
+
+#define N_ROWS (sizeof rows / sizeof rows[0])
+
+const struct sign_row *sign_row_at(uint32_t index)
+{
+    return index < N_ROWS ? &rows[index] : NULL;
+}
+
+// --- what it tells -------------------------------------------------------------------------------
+
+// The last 32 hexadecimal digits in brackets or behind a blank, before `end`.
+static void read_job(struct sign_line *found, const char *text)
+{
+    for (const char *at = text; *at != '\0'; at++) {
+        size_t size = strspn(at, "0123456789abcdef");
+
+        if (size == 32 && (at == text || isalnum((unsigned char)at[-1]) == 0)) {
+            memcpy(found->job, at, 32);
+            found->job[32] = '\0';
+            return;
+        }
+        at += size > 0 ? size - 1 : 0;
+    }
+}
+
+// An attempt is named by the graph, the stage, the subtask and its own number:
+// "<32 digits>_<32 digits>_3_0".
+static void read_attempt(struct sign_line *found, const char *text)
+{
+    for (const char *at = strchr(text, '_'); at != NULL; at = strchr(at + 1, '_')) {
+        if (at - text >= 32 && strspn(at - 32, "0123456789abcdef") == 32 &&
+            strspn(at + 1, "0123456789abcdef") == 32 && at[33] == '_' &&
+            isdigit((unsigned char)at[34]) != 0) {
+            char half[17] = {0};
+
+            for (size_t i = 0; i < 2; i++) {
+                memcpy(half, at + 1 + 16 * i, 16);
+                found->vertex[i] = strtoull(half, NULL, 16);
+            }
+            memcpy(half, at - 32, 16);
+            found->graph = strtoull(half, NULL, 16);
+            found->subtask = (uint32_t)strtoul(at + 34, NULL, 10);
+            found->has_subtask = true;
+            return;
+        }
+    }
+}
+
+// The word behind the last " to ": "switched from RUNNING to FINISHED on tm1."
+static void read_state(struct sign_line *found, const char *switched)
+{
+    const char *to = strstr(switched, " to ");
+    size_t size = to == NULL ? 0 : strspn(to + 4, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+
+    size = size < sizeof found->state ? size : sizeof found->state - 1;
+    memcpy(found->state, to == NULL ? "" : to + 4, size);
+    found->state[size] = '\0';
+}
+
+// How many names a list "[a, b, c]" holds, from behind its bracket on. Names hold brackets of their
+// own only in pairs.
+static uint32_t count_list(const char *list)
+{
+    uint32_t depth = 0;
+    uint32_t count = list[0] == ']' ? 0 : 1;
+
+    for (const char *at = list; *at != '\0' && (*at != ']' || depth > 0); at++) {
+        depth += *at == '[' ? 1 : *at == ']' ? UINT32_MAX : 0;
+        count += *at == ',' && depth == 0 ? 1 : 0;
+    }
+    return count;
+}
+
+static void read_details(struct sign_line *found, const char *line, const char *at,
+                         const char *then)
+{
+    size_t size = strcspn(at, "\r\n");
+
+    size = size < SIGN_TEXT_SIZE ? size : SIGN_TEXT_SIZE - 1;
+    memcpy(found->text, at, size);
+    found->text[size] = '\0';
+    if (found->sign == SIGN_JOB_STARTS || found->sign == SIGN_JOB_STATE ||
+        found->sign == SIGN_STEPS_DOWN || found->sign == SIGN_NEW_LEADER) {
+        read_job(found, at);
+    }
+    if (found->sign == SIGN_JOB_STATE || found->sign == SIGN_SUBTASK_STATE) {
+        read_state(found, found->sign == SIGN_JOB_STATE ? then : at);
+    }
+    if (found->sign == SIGN_SUBTASK_STATE || found->sign == SIGN_DEPLOYS ||
+        found->sign == SIGN_OUTPUT_GONE) {
+        read_attempt(found, line);
+        found->of_worker = strstr(line, ")#") != NULL; // "join (1/4)#0 (...) switched from"
+    }
+    if (found->sign == SIGN_PARTITIONS) {
+        found->count = count_list(then + strlen("missed partitions: ["));
+    }
+}
+
+bool sign_read(struct sign_line *found, const char *line, size_t size)
+{
+    memset(found, 0, sizeof *found);
+    found->timed = log_time_read(&found->time, line, size);
+    found->rule = strstr(line, "--------------------") != NULL;
+    for (size_t i = 0; i < N_ROWS; i++) {
+        const char *at = strstr(line, rows[i].text);
+        const char *then = at == NULL || rows[i].then == NULL
+                               ? at
+                               : strstr(at + strlen(rows[i].text), rows[i].then);
+
+        if (then != NULL) {
+            found->sign = rows[i].sign;
+            read_details(found, line, at, then);
+            break;
+        }
+    }
+    return found->timed || found->sign != SIGN_NONE;
+}

@@ -1,0 +1,636 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
+#include "flink/logs/story.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flink/logs/copies.h"
+#include "flink/logs/graphs.h"
+#include "flink/logs/lines.h"
+#include "flink/logs/rolled.h"
+#include "flink/logs/subtasks.h"
+#include "importers/import.h"
+#include "scenarios/loader/scenario.h"
+#include "util/shown.h"
+
+#define CONNECTION_SLACK_MS 2000 // a worker may notice before the last line of a log is written
+#define SILENCE_MS 2000          // shorter than any session or lease
+
+// --- reading -------------------------------------------------------------------------------------
+
+static void *grown(struct story *story, void *list, uint32_t *capacity, uint32_t count, size_t size)
+{
+    uint32_t wanted = *capacity == 0 ? 64 : 2 * *capacity;
+    void *more;
+
+    if (count < *capacity) {
+        return list;
+    }
+    more = realloc(list, (size_t)wanted * size);
+    if (more == NULL) {
+        story->failed = true;
+        return list;
+    }
+    *capacity = wanted;
+    return more;
+}
+
+static struct story_process *add_process(struct story *story, const char *file,
+                                         const char *source)
+{
+    struct story_process *process;
+
+    story->processes = grown(story, story->processes, &story->processes_capacity,
+                             story->n_processes, sizeof *story->processes);
+    if (story->failed) {
+        return NULL;
+    }
+    process = &story->processes[story->n_processes++];
+    memset(process, 0, sizeof *process);
+    process->file = file;
+    (void)snprintf(process->source, sizeof process->source, "%s", source);
+    results_text_init(&process->settings);
+    return process;
+}
+
+// The process that a line belongs to: the last of its container in this file, whose processes begin
+// with `first`. NULL: out of memory.
+static struct story_process *process_of(struct story *story, uint32_t first, const char *file,
+                                        const char *source, const struct sign_line *line)
+{
+    uint32_t i = story->n_processes;
+
+    while (i > first && strcmp(story->processes[i - 1].source, source) != 0) {
+        i--;
+    }
+    if (i == first || (line->sign == SIGN_PROCESS && story->processes[i - 1].told)) {
+        return add_process(story, file, source);
+    }
+    return &story->processes[i - 1];
+}
+
+static char *copy(struct story *story, const char *text)
+{
+    char *copied = strdup(text);
+
+    story->failed = story->failed || copied == NULL;
+    return copied;
+}
+
+static void add_event(struct story *story, uint32_t process, const struct sign_line *line,
+                      uint64_t number)
+{
+    struct story_event *event;
+    bool of_subtask = line->sign == SIGN_SUBTASK_STATE || line->sign == SIGN_DEPLOYS;
+
+    story->events = grown(story, story->events, &story->events_capacity, story->n_events,
+                          sizeof *story->events);
+    if (story->failed) {
+        return;
+    }
+    event = &story->events[story->n_events++];
+    *event = (struct story_event){.sign = line->sign,
+                                  .at_ms = story->processes[process].last_ms,
+                                  .process = process,
+                                  .file = process,
+                                  .line = number,
+                                  .vertex = {line->vertex[0], line->vertex[1]},
+                                  .graph = line->graph,
+                                  .subtask = line->subtask,
+                                  .count = line->count,
+                                  .has_subtask = line->has_subtask,
+                                  .of_worker = line->of_worker};
+    memcpy(event->state, line->state, sizeof event->state);
+    event->text = of_subtask ? NULL : copy(story, line->text);
+    event->job = line->job[0] == '\0' ? NULL : copy(story, line->job);
+}
+
+// "1.20.1" of "Starting StandaloneSessionClusterEntrypoint (Version: 1.20.1, Scala: ...".
+static void note_version(struct story_process *process, const char *text)
+{
+    const char *at = strstr(text, "(Version: ");
+    size_t size = at == NULL ? 0 : strcspn(at + 10, ",) ");
+
+    size = size < sizeof process->version ? size : sizeof process->version - 1;
+    process->is_worker = strstr(text, "TaskManager") != NULL; // or a TaskManagerRunner
+    memcpy(process->version, at == NULL ? "" : at + 10, size);
+    process->version[size] = '\0';
+}
+
+// "configuration property: heartbeat.timeout, 10 s" as a line of a configuration file.
+static void note_setting(struct story_process *process, const char *text)
+{
+    const char *key = text + strlen("configuration property: ");
+    const char *value = strstr(key, ", ");
+
+    if (value != NULL) {
+        results_text_bytes(&process->settings, key, (size_t)(value - key));
+        results_text_format(&process->settings, ": %s\n", value + 2);
+    }
+}
+
+static void add_silence(struct story *story, const struct story_process *process, int64_t to_ms)
+{
+    story->silences = grown(story, story->silences, &story->silences_capacity, story->n_silences,
+                            sizeof *story->silences);
+    if (!story->failed) {
+        story->silences[story->n_silences++] = (struct story_silence){
+            (uint32_t)(process - story->processes), process->last_ms, to_ms};
+    }
+}
+
+// Times that name their zone are told in the first such zone, and others taken to be of that.
+static void note_time(struct story *story, struct story_process *process,
+                      const struct log_time *time)
+{
+    int64_t at_ms = time->at_ms;
+
+    process->stamped = process->stamped || time->collected;
+    if (process->stamped && !time->collected) {
+        return; // of a stack trace: the collector's time may be in another zone than Flink's
+    }
+    if (time->zoned) {
+        story->zone_ms = story->zoned ? story->zone_ms : time->zone_ms;
+        story->zoned = true;
+        at_ms += story->zone_ms - time->zone_ms;
+    }
+    if (process->first_ms != 0 && at_ms - process->last_ms >= SILENCE_MS) {
+        add_silence(story, process, at_ms);
+    }
+    if (process->first_ms != 0) {
+        process->steps += at_ms > process->last_ms ? 1 : at_ms < process->last_ms ? -1 : 0;
+    }
+    process->first_ms = process->first_ms == 0 ? at_ms : process->first_ms;
+    process->last_ms = at_ms;
+}
+
+// A job that is deployed by a process that never started it: the log begins in its midst.
+static void note_leader(struct story *story, struct story_process *process,
+                        const struct sign_line *line, uint64_t number)
+{
+    bool deploys = line->sign == SIGN_DEPLOYS ||
+                   (line->sign == SIGN_SUBTASK_STATE && line->has_subtask && !line->of_worker);
+
+    process->cut = process->cut || (!process->leads && deploys);
+    if (!process->leads && process->cut) {
+        struct sign_line start = {.sign = SIGN_JOB_STARTS};
+
+        add_event(story, (uint32_t)(process - story->processes), &start, number);
+    }
+    process->leads = process->leads || process->cut || line->sign == SIGN_JOB_STARTS;
+}
+
+static void take_line(struct story *story, struct story_process *process,
+                      const struct sign_line *line, uint64_t number)
+{
+    if (line->timed && !line->rule) { // else the last process of the file would seem to live on
+        note_time(story, process, &line->time);
+    }
+    process->told = process->told || (line->sign != SIGN_NONE && line->sign != SIGN_SETTING);
+    if (line->sign == SIGN_PROCESS) {
+        note_version(process, line->text);
+    } else if (line->sign == SIGN_SETTING) {
+        note_setting(process, line->text);
+    } else if (line->sign != SIGN_NONE) {
+        note_leader(story, process, line, number);
+        add_event(story, (uint32_t)(process - story->processes), line, number);
+    }
+}
+
+static bool complain(struct results_text *errors, const char *path, const char *what)
+{
+    struct scenario_message message = {.file = path, .text = what};
+
+    results_message(errors, &message, NULL);
+    return false;
+}
+
+static bool read_lines(struct story *story, const char *path, struct log_lines *lines)
+{
+    uint32_t first = story->n_processes;
+    struct log_line line;
+    bool timed = false;
+
+    while (!story->failed && log_lines_next(lines, &line)) {
+        struct sign_line found;
+        struct story_process *process;
+
+        if (!sign_read(&found, line.text, line.size)) {
+            continue;
+        }
+        process = process_of(story, first, path, lines->source, &found);
+        if (process != NULL) {
+            timed = timed || found.timed;
+            take_line(story, process, &found, line.number);
+        }
+    }
+    return timed;
+}
+
+// Drops what was read since there were so many processes, events and silences.
+static void forget(struct story *story, uint32_t processes, uint32_t events, uint32_t silences)
+{
+    for (uint32_t i = processes; i < story->n_processes; i++) {
+        results_text_release(&story->processes[i].settings);
+    }
+    for (uint32_t i = events; i < story->n_events; i++) {
+        free(story->events[i].text);
+        free(story->events[i].job);
+    }
+    story->n_processes = processes;
+    story->n_events = events;
+    story->n_silences = silences;
+}
+
+// Reads the lines, and returns whether they tell something. Where not, `*problem` says why.
+static bool take_lines(struct story *story, const char *path, struct log_lines *lines,
+                       const char **problem)
+{
+    uint32_t processes = story->n_processes;
+    uint32_t events = story->n_events;
+    uint32_t silences = story->n_silences;
+    bool timed = read_lines(story, path, lines);
+    int64_t steps = 0;
+
+    for (uint32_t i = processes; i < story->n_processes; i++) {
+        steps += story->processes[i].steps;
+    }
+    *problem = lines->problem != NULL ? lines->problem
+               : lines->input.line == 0
+                   ? "it is empty"
+               : timed ? "its newest line stands first; save it with the oldest first, or turn it "
+                         "round by tac"
+                       : "none of its lines has a date and a time; bring them into the form "
+                         "2026-12-18 13:05:12,345";
+    if (timed && steps < 0) {
+        forget(story, processes, events, silences);
+    }
+    return timed && steps >= 0;
+}
+
+bool story_read(struct story *story, const char *path, struct results_text *errors)
+{
+    struct log_lines lines;
+    bool opened = log_lines_open(&lines, path);
+    const char *problem = lines.problem;
+    bool told = opened && take_lines(story, path, &lines, &problem);
+    const char *other = told || lines.problem != NULL ? NULL : results_import_what(path);
+    char text[128];
+
+    if (told && (lines.problem != NULL || lines.input.torn)) {
+        (void)snprintf(text, sizeof text, "%s; what stands before counts",
+                       lines.problem != NULL ? lines.problem : "the compressed data ends early");
+        (void)complain(errors, path, text);
+    } else if (other != NULL) {
+        (void)snprintf(text, sizeof text, "left out: it is %s; recoup import reads it", other);
+        (void)complain(errors, path, text);
+    } else if (!told && !story->failed) {
+        (void)snprintf(text, sizeof text, "%s%s", opened || lines.foreign ? "left out: " : "",
+                       problem);
+        (void)complain(errors, path, text);
+    }
+    log_lines_close(&lines);
+    story->n_logs += told ? 1 : 0;
+    return (opened || lines.foreign) && !story->failed;
+}
+
+void story_release(struct story *story)
+{
+    forget(story, 0, 0, 0);
+    free(story->processes);
+    free(story->events);
+    free(story->failovers);
+    free(story->silences);
+    free(story->graphs);
+    memset(story, 0, sizeof *story);
+}
+
+// --- telling -------------------------------------------------------------------------------------
+
+// Whether a log that begins in the midst of a job is the next part of a rolled one.
+static bool is_continued(const struct story_event *start)
+{
+    return start->job == NULL && start->file != start->process;
+}
+
+// A log that begins in the midst of a job does not name it: it is the one that started next.
+static void name_starts(struct story *story, const uint32_t *starts, uint32_t n)
+{
+    for (uint32_t i = n; i > 0; i--) {
+        struct story_event *event = &story->events[starts[i - 1]];
+
+        if (event->job == NULL && i < n && story->events[starts[i]].job != NULL) {
+            event->job = copy(story, story->events[starts[i]].job);
+        }
+    }
+}
+
+// The starts of jobs, by their time. Returns their number; 0 also when memory is out.
+static uint32_t find_starts(struct story *story, uint32_t **starts)
+{
+    uint32_t n = 0;
+
+    *starts = calloc((size_t)story->n_events + 1, sizeof **starts);
+    if (*starts == NULL) {
+        story->failed = true;
+        return 0;
+    }
+    for (uint32_t i = 0; i < story->n_events; i++) {
+        uint32_t at = n;
+
+        if (story->events[i].sign != SIGN_JOB_STARTS || is_continued(&story->events[i])) {
+            continue;
+        }
+        for (; at > 0 && story->events[(*starts)[at - 1]].at_ms > story->events[i].at_ms; at--) {
+            (*starts)[at] = (*starts)[at - 1];
+        }
+        (*starts)[at] = i;
+        n++;
+    }
+    name_starts(story, *starts, n);
+    return n;
+}
+
+// The silence of the old JobManager in which the new one was elected. NULL: there is none.
+static const struct story_silence *find_hang(const struct story *story,
+                                             const struct story_failover *f)
+{
+    const struct story_event *after = &story->events[f->after];
+    uint32_t before = story->events[f->before].process;
+    int64_t elected_ms = 0;
+
+    for (uint32_t i = 0; i < story->n_events; i++) {
+        const struct story_event *e = &story->events[i];
+
+        if (e->process == after->process && e->sign == SIGN_LEADS && e->at_ms <= after->at_ms &&
+            e->at_ms > elected_ms) {
+            elected_ms = e->at_ms;
+        }
+    }
+    for (uint32_t i = 0; i < story->n_silences && before != after->process; i++) {
+        const struct story_silence *s = &story->silences[i];
+
+        if (s->process == before && s->from_ms <= elected_ms && s->to_ms >= elected_ms) {
+            return s;
+        }
+    }
+    return NULL;
+}
+
+// When the old JobManager died, and how that is known.
+static void find_death(const struct story *story, struct story_failover *f)
+{
+    const struct story_event *before = &story->events[f->before];
+    const struct story_event *after = &story->events[f->after];
+    const struct story_silence *hang = find_hang(story, f);
+    int64_t silent_ms = story->processes[before->process].last_ms;
+    bool same = before->process == after->process;
+
+    if (hang != NULL) {
+        f->how = STORY_DEATH_HUNG;
+        f->death_ms = hang->from_ms;
+        f->back_ms = hang->to_ms;
+        return;
+    }
+    f->how = STORY_DEATH_SILENT;
+    f->death_ms = same || silent_ms > after->at_ms ? after->at_ms : silent_ms;
+    for (uint32_t i = 0; i < story->n_events; i++) {
+        const struct story_event *e = &story->events[i];
+        bool own = e->process == before->process;
+
+        if (e->at_ms < before->at_ms || e->at_ms > after->at_ms ||
+            story_is_foreign(story, e, after->job)) {
+            continue;
+        }
+        if (own && (e->sign == SIGN_SIGTERM || e->sign == SIGN_STEPS_DOWN) &&
+            (f->how != STORY_DEATH_STOPPED || e->at_ms < f->death_ms)) {
+            f->how = STORY_DEATH_STOPPED;
+            f->death_ms = e->at_ms;
+        } else if (!own && e->sign == SIGN_CONNECTION_LOST && f->how != STORY_DEATH_STOPPED &&
+                   e->at_ms > silent_ms - CONNECTION_SLACK_MS &&
+                   (f->how == STORY_DEATH_SILENT || e->at_ms < f->death_ms)) {
+            f->how = STORY_DEATH_CONNECTION;
+            f->death_ms = e->at_ms;
+        }
+    }
+}
+
+// Whether a subtask is to run: a job that fails may never deploy what it had to do again. A log
+// that begins in its midst may lack the first of the two lines.
+static bool is_scheduled(const struct story_event *event)
+{
+    return event->sign == SIGN_DEPLOYS ||
+           (event->sign == SIGN_SUBTASK_STATE && strcmp(event->state, "SCHEDULED") == 0);
+}
+
+static void note_first(int64_t *ms, int64_t at_ms)
+{
+    *ms = *ms == 0 || at_ms < *ms ? at_ms : *ms;
+}
+
+// What the new JobManager says, and what its workers do, until `until_ms`.
+static void find_phases(const struct story *story, struct story_failover *f, int64_t until_ms)
+{
+    uint32_t master = story->events[f->after].process;
+
+    for (uint32_t i = 0; i < story->n_events; i++) {
+        const struct story_event *e = &story->events[i];
+        bool own = e->process == master;
+
+        if (e->at_ms < f->death_ms || e->at_ms >= until_ms ||
+            story_is_foreign(story, e, story->events[f->after].job)) {
+            continue;
+        }
+        if (f->evidence[e->sign] == STORY_NONE ||
+            e->at_ms < story->events[f->evidence[e->sign]].at_ms) {
+            f->evidence[e->sign] = i;
+        }
+        if (own && e->sign == SIGN_LEADS) {
+            note_first(&f->leads_ms, e->at_ms);
+        } else if (own && e->sign == SIGN_RECOVERS) {
+            note_first(&f->recovers_ms, e->at_ms);
+        } else if (own && (e->sign == SIGN_REPLAYED || e->sign == SIGN_REPLAY_FAILED)) {
+            note_first(&f->replayed_ms, e->at_ms);
+        } else if (own && e->sign == SIGN_JOB_STATE) {
+            f->end = i;
+            if (strcmp(e->state, "RUNNING") == 0) {
+                note_first(&f->running_ms, e->at_ms);
+            }
+        } else if (own && e->sign == SIGN_PARTITIONS) {
+            f->missing = e->count;
+        } else if (own && is_scheduled(e)) {
+            note_first(&f->works_ms, e->at_ms);
+        }
+    }
+}
+
+// Follows the subtasks under one JobManager, and counts those that had finished and started again.
+static void follow(struct story *story, struct subtasks *finished, uint32_t start, int64_t until_ms,
+                   struct story_failover *f)
+{
+    const struct story_event *begin = &story->events[start];
+
+    for (uint32_t i = start; i < story->n_events && story->events[i].process == begin->process;
+         i++) {
+        const struct story_event *e = &story->events[i];
+
+        if (!e->has_subtask || e->at_ms >= until_ms || story_is_foreign(story, e, begin->job)) {
+            continue;
+        }
+        if (is_scheduled(e)) {
+            bool again = subtasks_set(finished, e->vertex, e->subtask, false, &story->failed);
+
+            f->rerun += again ? 1 : 0;
+            f->taken_back += again && f->troubled_ms == 0 ? 1 : 0;
+        } else if (strcmp(e->state, "FINISHED") == 0) {
+            (void)subtasks_set(finished, e->vertex, e->subtask, true, &story->failed);
+        }
+        if (strcmp(e->state, "FAILED") == 0) {
+            note_first(&f->troubled_ms, e->at_ms);
+        }
+    }
+}
+
+bool story_is_settled(const struct story_failover *failover)
+{
+    return failover->running_ms != 0 || failover->works_ms != 0;
+}
+
+// Whether the JobManager recovered the job that it started there. Flink does not say whose recovery
+// it is, so that the last job before it counts.
+static bool is_recovered(const struct story *story, uint32_t start)
+{
+    uint32_t process = story->events[start].process;
+
+    for (uint32_t i = start + 1; i < story->n_events && story->events[i].process == process &&
+                                 story->events[i].sign != SIGN_JOB_STARTS;
+         i++) {
+        if (story->events[i].sign == SIGN_RECOVERS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// The failovers of one run of a job, whose starts these are. The next run starts at `end_ms`.
+static void tell_run(struct story *story, const uint32_t *starts, uint32_t n, int64_t end_ms)
+{
+    struct subtasks finished = {.slots = NULL};
+    struct story_failover first = {.rerun = 0}; // nothing is told of it
+
+    if (story->orphan == STORY_NONE && is_recovered(story, starts[0])) {
+        story->orphan = starts[0]; // the log of the JobManager before is missing
+    }
+    for (uint32_t i = 0; i < n && !story->failed; i++) {
+        int64_t until_ms = i + 1 < n ? story->events[starts[i + 1]].at_ms : end_ms;
+        struct story_failover *f = &story->failovers[story->n_failovers];
+
+        if (i > 0) {
+            *f = (struct story_failover){.before = starts[i - 1],
+                                         .after = starts[i],
+                                         .finished = finished.count,
+                                         .end = STORY_NONE};
+            for (int sign = 0; sign < SIGNS; sign++) {
+                f->evidence[sign] = STORY_NONE;
+            }
+            find_death(story, f);
+            find_phases(story, f, until_ms);
+            f->stopped = f->how == STORY_DEATH_STOPPED ||
+                         (i > 1 && f[-1].stopped && !story_is_settled(&f[-1]));
+            story->n_failovers++;
+        }
+        follow(story, &finished, starts[i], until_ms, i > 0 ? f : &first);
+    }
+    subtasks_release(&finished);
+}
+
+// Whether a job had ended before it was started again, and was not recovered: in an application's
+// cluster each run of it has the same name, night after night.
+static bool is_next_run(const struct story *story, uint32_t before, uint32_t start)
+{
+    const struct story_event *first = &story->events[before];
+    bool ended = false;
+
+    for (uint32_t i = before; i < story->n_events && story->events[i].process == first->process;
+         i++) {
+        const struct story_event *e = &story->events[i];
+
+        ended = ended || (e->sign == SIGN_JOB_STATE && e->at_ms <= story->events[start].at_ms &&
+                          e->job != NULL && first->job != NULL && strcmp(e->job, first->job) == 0 &&
+                          (strcmp(e->state, "FINISHED") == 0 || strcmp(e->state, "FAILED") == 0 ||
+                           strcmp(e->state, "CANCELED") == 0));
+    }
+    return ended && !is_recovered(story, start);
+}
+
+static void tell_job(struct story *story, const uint32_t *starts, uint32_t n)
+{
+    uint32_t end;
+
+    for (uint32_t begin = 0; begin < n; begin = end) {
+        end = begin + 1;
+        while (end < n && !is_next_run(story, starts[end - 1], starts[end])) {
+            end++;
+        }
+        tell_run(story, &starts[begin], end - begin,
+                 end < n ? story->events[starts[end]].at_ms : INT64_MAX);
+    }
+}
+
+// How many jobs the JobManager of this failover took over while it did this one, itself included.
+static uint32_t count_together(const struct story *story, const struct story_failover *failover)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < story->n_failovers; i++) {
+        const struct story_failover *f = &story->failovers[i];
+        const struct story_event *start = &story->events[f->after];
+
+        n += start->process == story->events[failover->after].process &&
+                     (failover->works_ms == 0 || start->at_ms <= failover->works_ms) &&
+                     (f->works_ms == 0 || f->works_ms >= story->events[failover->after].at_ms)
+                 ? 1
+                 : 0;
+    }
+    return n;
+}
+
+bool story_tell(struct story *story)
+{
+    uint32_t *starts;
+    bool joined = story_drop_copies(story) && story_join_rolled(story) && story_find_graphs(story);
+    uint32_t n = find_starts(story, &starts);
+    uint32_t *own = calloc((size_t)n + 1, sizeof *own);
+
+    story->orphan = STORY_NONE;
+    story->failovers = calloc((size_t)n + 1, sizeof *story->failovers);
+    story->failed = story->failed || !joined || own == NULL || story->failovers == NULL;
+    for (uint32_t i = 0; i < n && !story->failed; i++) {
+        const char *job = story->events[starts[i]].job;
+        uint32_t n_own = 0;
+        bool told = job == NULL;
+
+        for (uint32_t k = 0; k < n && job != NULL; k++) {
+            const char *other = story->events[starts[k]].job;
+
+            if (other != NULL && strcmp(other, job) == 0) {
+                told = told || k < i;
+                own[n_own++] = starts[k];
+            }
+        }
+        if (!told) {
+            story->n_jobs++;
+            tell_job(story, own, n_own);
+        }
+    }
+    for (uint32_t i = 0; i < story->n_failovers && !story->failed; i++) {
+        uint32_t n_together = count_together(story, &story->failovers[i]);
+
+        story->n_together = n_together > story->n_together ? n_together : story->n_together;
+    }
+    free(starts);
+    free(own);
+    return !story->failed;
+}

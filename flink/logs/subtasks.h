@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A set of subtasks, by the stage's id and their number.
+#ifndef RECOUP_FLINK_LOGS_SUBTASKS_H
+#define RECOUP_FLINK_LOGS_SUBTASKS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct subtask_slot {
+    uint64_t vertex[2];
+    uint32_t subtask;
+    bool used, in;
+};
+
+struct subtasks {
+    struct subtask_slot *slots; // open addressing; a power of two
+    uint32_t capacity, used;
+    uint32_t count; // that are in the set
+};
+
+// Puts a subtask in or takes it out; returns whether it was in. Sets `*failed` when memory is out.
+bool subtasks_set(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask, bool in,
+                  bool *failed);
+void subtasks_release(struct subtasks *set); // accepts a zeroed one
+
+#endif

@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "importers/assume.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "importers/law.h"
+#include "models/run.h"
+#include "scenarios/loader/scenario.h"
+#include "util/memory_limit.h"
+#include "util/shown.h"
+
+#define INSTANTS 5u
+#define CRASH_SETS 3u
+#define NS_PER_S INT64_C(1000000000)
+
+struct weighing {
+    const struct import_job *job;
+    const struct import_shape *shape;
+    const char *path;
+    const struct results_text *text;
+    struct results_text *errors;
+    struct sim_arena arena;
+    int64_t makespan_ns; // of the last run without faults
+    uint64_t runs;
+};
+
+int64_t import_telling_ns(const struct import_simulated *simulated)
+{
+    return simulated->makespan_ns / 100 > NS_PER_S ? simulated->makespan_ns / 100 : NS_PER_S;
+}
+
+const char *import_assumption_text(enum import_assumption assumption)
+{
+    static const char *const texts[IMPORT_ASSUMPTIONS] = {
+        [IMPORT_ASSUMES_RECOVERY] = "job recovery is on",
+        [IMPORT_ASSUMES_SNAPSHOTS] = "no source can snapshot its splits",
+        [IMPORT_ASSUMES_SPLITS] = "each source has a split a subtask",
+        [IMPORT_ASSUMES_EVEN] = "subtasks of a stage take equally long",
+        [IMPORT_ASSUMES_CLUSTER] = "the widest stage filled the cluster",
+        [IMPORT_ASSUMES_EDGES] = "a stage waited for what had ended",
+    };
+
+    return texts[assumption];
+}
+
+// Appends a setting of one stage that turns the assumption round; nothing where it has no say.
+static void put_stage_set(struct results_text *set, const struct import_job *job,
+                          const struct import_stage *stage, enum import_assumption assumption)
+{
+    int64_t longest_ns = 0;
+
+    for (uint32_t i = stage->first; i < stage->first + stage->count; i++) {
+        longest_ns =
+            job->tasks[i].duration_ns > longest_ns ? job->tasks[i].duration_ns : longest_ns;
+    }
+    if (assumption == IMPORT_ASSUMES_SNAPSHOTS && stage->reads_files) {
+        results_text_format(set, "job.stages.%s.source.connector=datagen", stage->name);
+    } else if (assumption == IMPORT_ASSUMES_SPLITS && stage->reads_files) {
+        results_text_format(set, "job.stages.%s.source.splits=%" PRIu64, stage->name,
+                            4 * (uint64_t)stage->count);
+    } else if (assumption == IMPORT_ASSUMES_EVEN) {
+        results_text_format(set, "job.stages.%s.duration={uniform: {from: %" PRId64
+                                 " ns, to: %" PRId64 " ns}}",
+                            stage->name, longest_ns / 2, longest_ns);
+    }
+}
+
+// All settings that turn the assumption round, each ended by a zero. Returns their number.
+static uint32_t put_sets(const struct weighing *w, enum import_assumption assumption,
+                         struct results_text *sets)
+{
+    uint32_t n = 0;
+
+    if (assumption == IMPORT_ASSUMES_RECOVERY) {
+        results_text_add(sets, "config.execution.batch.job-recovery.enabled=false");
+    } else if (assumption == IMPORT_ASSUMES_CLUSTER) {
+        results_text_format(sets, "cluster.workers=%" PRIu32, w->job->workers / 2 + 1);
+    }
+    if (sets->size > 0) {
+        results_text_char(sets, '\0');
+        return 1;
+    }
+    for (uint32_t i = 0; i < w->job->n_stages; i++) {
+        size_t before = sets->size;
+
+        put_stage_set(sets, w->job, &w->job->stages[i], assumption);
+        if (sets->size > before) {
+            results_text_char(sets, '\0');
+            n++;
+        }
+    }
+    return n;
+}
+
+static bool complain(struct weighing *w, const struct scenario *scenario, int status)
+{
+    for (uint32_t i = 0; i < scenario->n_errors; i++) {
+        results_message(w->errors, &scenario->errors[i], NULL);
+    }
+    if (status == SCENARIO_ENOMEM) {
+        results_text_add(w->errors, "out of memory\n");
+    }
+    return false;
+}
+
+// One pair of runs, without faults and with this one. The delay is -1 where the job did not finish.
+static bool run(struct weighing *w, const char *const *sets, uint32_t n_sets, const char *fault,
+                int64_t *delay_ns)
+{
+    struct scenario_overrides overrides = {
+        .sets = sets, .n_sets = n_sets, .faults = &fault, .n_faults = fault != NULL ? 1 : 0};
+    struct model_run_options options = {.invariants = MODEL_INVARIANTS_OFF};
+    struct model_result result = {.state = MODEL_JOB_FAILED};
+    struct scenario scenario;
+    int64_t faultless_ns = 0;
+    int status = scenario_parse(&scenario, w->path, w->text->data, w->text->size, &overrides);
+    bool good = status == SCENARIO_OK || complain(w, &scenario, status);
+
+    good = good && model_run_pair(&scenario.config, &options, &w->arena, &result,
+                                  &faultless_ns) == 0;
+    if (!good && status == SCENARIO_OK) {
+        results_text_add(w->errors, "the scenario is too large to be run here\n");
+    }
+    w->runs += fault != NULL ? 2 : 1;
+    w->makespan_ns = fault == NULL && result.state == MODEL_JOB_FINISHED ? result.makespan_ns
+                                                                         : faultless_ns;
+    *delay_ns = result.state == MODEL_JOB_FINISHED && faultless_ns >= 0
+                    ? result.makespan_ns - faultless_ns
+                    : -1;
+    model_result_release(&result);
+    scenario_release(&scenario);
+    return good;
+}
+
+// What crashes at several instants cost, with these settings, behind which there is room for
+// CRASH_SETS more. A new master leads after 10 s, and no registration is late, so that no race
+// hides what the job itself loses.
+static bool crash(struct weighing *w, const char **sets, uint32_t n_sets,
+                  int64_t delays_ns[INSTANTS])
+{
+    static const char *const faults[INSTANTS] = {
+        "{at: 10%, kill: master}", "{at: 30%, kill: master}", "{at: 50%, kill: master}",
+        "{at: 70%, kill: master}", "{at: 90%, kill: master}"};
+
+    sets[n_sets++] = "ha={detect: 10 s}";
+    sets[n_sets++] = "config.cluster.registration.initial-timeout=10 s";
+    sets[n_sets++] = "config.taskmanager.registration.timeout=30 d";
+    for (uint32_t i = 0; i < INSTANTS; i++) {
+        if (!run(w, sets, n_sets, faults[i], &delays_ns[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool weigh(struct weighing *w, enum import_assumption assumption,
+                  const int64_t usual_ns[INSTANTS], struct import_assumed *assumed)
+{
+    struct results_text texts;
+    uint32_t n_sets;
+    const char **sets;
+    const char *at;
+    int64_t delays_ns[INSTANTS];
+    bool good;
+
+    results_text_init(&texts);
+    n_sets = put_sets(w, assumption, &texts);
+    at = results_text_string(&texts);
+    sets = calloc((size_t)n_sets + CRASH_SETS, sizeof *sets);
+    good = sets != NULL && !texts.failed;
+    for (uint32_t i = 0; good && i < n_sets; i++) {
+        sets[i] = at;
+        at += strlen(at) + 1;
+    }
+    if (good && n_sets > 0 && crash(w, sets, n_sets, delays_ns)) {
+        assumed->weighed = true;
+        for (uint32_t i = 0; i < INSTANTS; i++) {
+            int64_t effect_ns = delays_ns[i] - usual_ns[i];
+
+            assumed->weighed = assumed->weighed && delays_ns[i] >= 0 && usual_ns[i] >= 0;
+            assumed->effect_ns = llabs(effect_ns) > llabs(assumed->effect_ns) ? effect_ns
+                                                                              : assumed->effect_ns;
+        }
+    }
+    free(sets);
+    results_text_release(&texts);
+    return good;
+}
+
+bool import_weigh(const struct import_job *job, const struct import_shape *shape, const char *path,
+                  const struct results_text *text, struct import_simulated *simulated,
+                  struct import_assumed assumed[IMPORT_ASSUMPTIONS], struct results_text *errors)
+{
+    struct weighing w = {
+        .job = job, .shape = shape, .path = path, .text = text, .errors = errors};
+    const char *sets[CRASH_SETS];
+    int64_t usual_ns[INSTANTS];
+    int64_t none_ns;
+    bool good;
+
+    sim_arena_init(&w.arena, results_memory_share(1));
+    good = run(&w, NULL, 0, NULL, &none_ns);
+    simulated->makespan_ns = w.makespan_ns;
+    good = good && crash(&w, sets, 0, usual_ns);
+    for (int i = 0; good && i < IMPORT_ASSUMPTIONS; i++) {
+        if (assumed[i].made && i != IMPORT_ASSUMES_EDGES) {
+            good = weigh(&w, (enum import_assumption)i, usual_ns, &assumed[i]);
+        }
+    }
+    simulated->runs = w.runs;
+    sim_arena_release(&w.arena);
+    return good;
+}

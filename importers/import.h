@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Recorded jobs as scenarios: Flink's REST answers and archives, Spark's event logs, workflows of
+// WfCommons, tables of tasks.
+#ifndef RECOUP_IMPORTERS_IMPORT_H
+#define RECOUP_IMPORTERS_IMPORT_H
+
+#include "util/text.h"
+
+enum results_imported {
+    RESULTS_IMPORTED,
+    RESULTS_IMPORT_INVALID,  // a file is no recorded job, or nothing may be overwritten
+    RESULTS_IMPORT_UNWRITTEN // the outside world failed
+};
+
+struct results_import_request {
+    const char *const *files;
+    uint32_t n_files;
+    const char *kind;   // "flink", "spark", "wfcommons", "csv"; NULL: as recognised
+    const char *folder; // that takes the scenarios; made if it is not there
+    bool exact;         // each subtask keeps its own time, in a table beside the scenario
+    uint64_t unique;    // for temporary names: a process id
+};
+
+// Writes a scenario for each job in the files. `page` gets what to tell of each, `errors` messages,
+// whole lines both. What can be imported is, whatever is wrong with the other files; the worst
+// outcome is returned.
+enum results_imported results_import(const struct results_import_request *request,
+                                     struct results_text *page, struct results_text *errors);
+
+#define RESULTS_IMPORT_NO_TIME INT64_MIN
+
+// A recorded job as a scenario that no file takes. Subtasks draw their times from the recorded
+// distribution.
+struct results_import_job {
+    struct results_text scenario;
+    const char *kind; // "an event log of Spark"
+    uint32_t stages;
+    uint64_t subtasks, slots;
+    int64_t start_ns, end_ns; // since 1970, of the recorded run; RESULTS_IMPORT_NO_TIME
+    int64_t makespan_ns;      // recorded; 0: unknown
+};
+
+enum results_import_found {
+    RESULTS_IMPORT_JOB,
+    RESULTS_IMPORT_PART,  // nothing by itself: another file beside it begins the job
+    RESULTS_IMPORT_OTHER, // no recorded job
+    RESULTS_IMPORT_NONE   // a damaged one, or one that cannot be a scenario
+};
+
+// Reads the job that begins in one file, for commands that look at many. `errors` gets messages
+// after the last two. To be released in any case.
+enum results_import_found results_import_job(struct results_import_job *job, const char *path,
+                                             struct results_text *errors);
+void results_import_job_release(struct results_import_job *job);
+
+// What recorded job a file holds, "an event log of Spark"; NULL: none. For commands that were given
+// one in the place of a scenario.
+const char *results_import_what(const char *path);
+
+#endif

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "importers/job.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "models/config.h"
+
+void import_job_init(struct import_job *job, enum import_kind kind)
+{
+    memset(job, 0, sizeof *job);
+    job->kind = kind;
+    job->start_ns = IMPORT_TIME_UNKNOWN;
+    job->end_ns = IMPORT_TIME_UNKNOWN;
+    job->stage_keys = json_object();
+    job->worker_keys = json_object();
+    job->failed = job->stage_keys == NULL || job->worker_keys == NULL;
+}
+
+void import_job_release(struct import_job *job)
+{
+    free(job->stages);
+    free(job->tasks);
+    free(job->edges);
+    json_decref(job->stage_keys);
+    json_decref(job->worker_keys);
+    memset(job, 0, sizeof *job);
+}
+
+static bool fail(struct import_job *job, const char *limit)
+{
+    job->failed = true;
+    job->limit = limit;
+    return false;
+}
+
+// Makes room for one more in a list of things of `size` bytes.
+static bool grow(struct import_job *job, void **list, uint32_t *capacity, uint32_t count,
+                 size_t size)
+{
+    uint32_t wanted = *capacity == 0 ? 64 : *capacity * 2;
+    void *grown;
+
+    if (job->failed) {
+        return false;
+    }
+    if (count < *capacity) {
+        return true;
+    }
+    grown = realloc(*list, (size_t)wanted * size);
+    if (grown == NULL) {
+        return fail(job, NULL);
+    }
+    *list = grown;
+    *capacity = wanted;
+    return true;
+}
+
+static uint32_t find(const json_t *keys, const char *key)
+{
+    const json_t *index = json_object_get(keys, key);
+
+    return index == NULL ? UINT32_MAX : (uint32_t)json_integer_value(index);
+}
+
+static bool remember(struct import_job *job, json_t *keys, const char *key, uint32_t index)
+{
+    return json_object_set_new_nocheck(keys, key, json_integer(index)) == 0 || fail(job, NULL);
+}
+
+uint32_t import_job_find_stage(const struct import_job *job, const char *key)
+{
+    return find(job->stage_keys, key);
+}
+
+uint32_t import_job_stage(struct import_job *job, const char *key)
+{
+    uint32_t index = find(job->stage_keys, key);
+    void *list = job->stages;
+
+    if (index != UINT32_MAX || job->failed) {
+        return index;
+    }
+    if (job->n_stages == MODEL_STAGES_MAX) {
+        (void)fail(job, "more than 4,096 stages");
+        return UINT32_MAX;
+    }
+    if (!grow(job, &list, &job->stages_capacity, job->n_stages, sizeof *job->stages)) {
+        return UINT32_MAX;
+    }
+    job->stages = list;
+    if (!remember(job, job->stage_keys, key, job->n_stages)) {
+        return UINT32_MAX;
+    }
+    job->stages[job->n_stages] = (struct import_stage){.start_ns = IMPORT_TIME_UNKNOWN,
+                                                       .end_ns = IMPORT_TIME_UNKNOWN,
+                                                       .output_bytes = -1};
+    return job->n_stages++;
+}
+
+uint32_t import_job_worker(struct import_job *job, const char *key)
+{
+    uint32_t index = key == NULL || key[0] == '\0' ? UINT32_MAX : find(job->worker_keys, key);
+
+    if (index != UINT32_MAX || job->failed || key == NULL || key[0] == '\0') {
+        return index;
+    }
+    if (job->workers == MODEL_WORKERS_MAX) {
+        (void)fail(job, "more than 1,000,000 workers");
+        return UINT32_MAX;
+    }
+    return remember(job, job->worker_keys, key, job->workers) ? job->workers++ : UINT32_MAX;
+}
+
+void import_job_add_task(struct import_job *job, const struct import_task *task)
+{
+    void *list = job->tasks;
+
+    if (job->n_tasks == IMPORT_TASKS_MAX) {
+        (void)fail(job, "more than 100,000,000 tasks");
+    } else if (grow(job, &list, &job->tasks_capacity, job->n_tasks, sizeof *job->tasks)) {
+        job->tasks = list;
+        job->tasks[job->n_tasks++] = *task;
+    }
+}
+
+void import_job_add_edge(struct import_job *job, uint32_t from, uint32_t to, bool pointwise)
+{
+    void *list = job->edges;
+
+    for (uint32_t i = job->n_edges; i > 0 && job->edges[i - 1].to == to; i--) {
+        if (job->edges[i - 1].from == from) {
+            return; // a stage reads another one once
+        }
+    }
+    if (grow(job, &list, &job->edges_capacity, job->n_edges, sizeof *job->edges)) {
+        job->edges = list;
+        job->edges[job->n_edges++] = (struct import_edge){from, to, pointwise};
+    }
+}
+
+static bool is_before(const struct import_ranked *a, const struct import_ranked *b)
+{
+    return a->key < b->key || (a->key == b->key && a->order <= b->order);
+}
+
+// Merges two halves that are in order.
+static void merge(const struct import_ranked *items, uint32_t middle, uint32_t end,
+                  struct import_ranked *into)
+{
+    uint32_t a = 0;
+    uint32_t b = middle;
+
+    for (uint32_t i = 0; i < end; i++) {
+        bool first = b == end || (a < middle && is_before(&items[a], &items[b]));
+
+        into[i] = first ? items[a++] : items[b++];
+    }
+}
+
+bool import_sort(struct import_ranked *items, uint32_t count)
+{
+    struct import_ranked *spare = malloc(((size_t)count + 1) * sizeof *spare);
+
+    if (spare == NULL) {
+        return false;
+    }
+    for (uint64_t width = 1; width < count; width *= 2) {
+        for (uint64_t at = 0; at < count; at += 2 * width) {
+            uint64_t middle = at + width < count ? width : count - at;
+            uint64_t end = at + 2 * width < count ? 2 * width : count - at;
+
+            merge(items + at, (uint32_t)middle, (uint32_t)end, spare + at);
+        }
+        memcpy(items, spare, (size_t)count * sizeof *items);
+    }
+    free(spare);
+    return true;
+}

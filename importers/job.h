@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A job as it was recorded, whoever recorded it: stages, edges, tasks and where these ran. Readers
+// fill it; import_shape makes a graph of it that a scenario can hold. No text of the recording is
+// kept in it but keys by which readers find stages and workers again; none of them is ever written.
+#ifndef RECOUP_IMPORTERS_JOB_H
+#define RECOUP_IMPORTERS_JOB_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include <jansson.h>
+
+#define IMPORT_TASKS_MAX 100000000u
+#define IMPORT_NAME_SIZE 64u
+#define IMPORT_TIME_UNKNOWN INT64_MIN
+
+enum import_kind {
+    IMPORT_UNKNOWN, // unreadable, empty or damaged
+    IMPORT_OTHER,   // something else than a recorded job
+    IMPORT_FLINK_ARCHIVE,
+    IMPORT_FLINK_JOB,    // /jobs/ID
+    IMPORT_FLINK_VERTEX, // /jobs/ID/vertices/ID, its subtasktimes or taskmanagers
+    IMPORT_SPARK,
+    IMPORT_WFCOMMONS,
+    IMPORT_TASKS_TABLE,
+    IMPORT_STAGES_TABLE
+};
+
+struct import_task {
+    uint32_t stage;
+    uint32_t index;      // within the stage
+    uint32_t worker;     // UINT32_MAX: unknown
+    bool repeated;       // an earlier attempt of it had not been the last
+    int64_t start_ns;    // IMPORT_TIME_UNKNOWN: only the duration is known
+    int64_t duration_ns;
+    int64_t output_bytes;
+};
+
+struct import_stage {
+    char name[IMPORT_NAME_SIZE]; // made by Recoup
+    bool named;                  // but by the recording, and unlike any other
+    uint32_t parallelism;        // as recorded; 0: as many as there are tasks
+    uint32_t first, count;       // its tasks, once they are in order
+    bool reads_files;
+    bool listed;                 // a table of stages has told of it
+    int64_t start_ns, end_ns;    // submitted and completed; IMPORT_TIME_UNKNOWN
+    int64_t order_ns;            // when the run worked on it
+    int64_t output_bytes;        // of all tasks, where they do not tell it themselves; -1: unknown
+};
+
+struct import_edge {
+    uint32_t from, to;
+    bool pointwise;
+};
+
+struct import_job {
+    enum import_kind kind;
+    struct import_stage *stages;
+    struct import_task *tasks;
+    struct import_edge *edges;
+    uint32_t n_stages, stages_capacity;
+    uint32_t n_tasks, tasks_capacity;
+    uint32_t n_edges, edges_capacity;
+    json_t *stage_keys;  // to indices; jansson's objects are hash tables
+    json_t *worker_keys;
+    uint32_t workers, slots; // slots of each; 0: the recording does not tell
+    int64_t start_ns, end_ns; // of the job itself; IMPORT_TIME_UNKNOWN
+    int64_t makespan_ns;      // recorded, by those or by its tasks; 0: unknown
+    uint64_t repeated;        // subtasks that ran more than once
+    bool restarted;           // the job says so itself
+    bool taken_over;          // its JobManager died; the record is that of the next one
+    uint64_t recovered;       // subtasks that had finished before that
+    bool unfinished;          // it did not end well, or its end is missing
+    bool pipelined;           // stages ran at the same time as what they read
+    bool edges_known;
+    bool driven;              // a driver collects what no stage reads, and later ones wait for it
+    bool even;                // tasks were made of what is known of their stage
+    bool splits_known;        // a source's tasks are its splits
+    bool exact;               // each task keeps its own duration
+    bool failed;              // out of memory, or beyond a limit
+    const char *limit;        // which one; NULL: out of memory
+};
+
+void import_job_init(struct import_job *job, enum import_kind kind);
+void import_job_release(struct import_job *job); // accepts a zeroed one
+
+// The stage or worker of this key, made when it is new. UINT32_MAX after a failure.
+uint32_t import_job_stage(struct import_job *job, const char *key);
+uint32_t import_job_worker(struct import_job *job, const char *key); // NULL or "": unknown
+// The same without making it: UINT32_MAX where there is none.
+uint32_t import_job_find_stage(const struct import_job *job, const char *key);
+void import_job_add_task(struct import_job *job, const struct import_task *task);
+void import_job_add_edge(struct import_job *job, uint32_t from, uint32_t to, bool pointwise);
+
+// Things to be put in order by a key, and by `order` where it is the same.
+struct import_ranked {
+    int64_t key;
+    uint32_t order;
+};
+// False: out of memory.
+bool import_sort(struct import_ranked *items, uint32_t count);
+
+#endif

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "importers/report.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "util/shell.h"
+#include "util/units.h"
+
+#define TELLING_PERCENT 2.0 // a difference for which the exact times are offered
+
+static double difference_percent(const struct import_report *r)
+{
+    int64_t recorded_ns = r->shape->makespan_ns;
+
+    return recorded_ns <= 0 || r->simulated.makespan_ns <= 0
+               ? 0
+               : 100 * ((double)r->simulated.makespan_ns / (double)recorded_ns - 1);
+}
+
+static void put_check(struct results_text *page, const struct import_report *r)
+{
+    int64_t simulated_ns = r->simulated.makespan_ns;
+    int64_t recorded_ns = r->shape->makespan_ns;
+    char simulated[RESULTS_UNITS_SIZE];
+    char recorded[RESULTS_UNITS_SIZE];
+
+    results_text_format(page, "simulated %s", simulated_ns > 0
+                                                  ? results_duration(simulated, simulated_ns)
+                                                  : "without an end");
+    if (recorded_ns > 0) {
+        results_text_format(page, ", recorded %s", results_duration(recorded, recorded_ns));
+    }
+    if (recorded_ns > 0 && simulated_ns > 0) {
+        double percent = difference_percent(r);
+        bool equal = percent > -0.05 && percent < 0.05;
+
+        results_text_format(page, equal ? " (equal)" : " (%+.1f %%)", percent);
+    }
+}
+
+// The share of the recorded time that no task explains.
+static void put_idle(struct results_text *page, const struct import_report *r)
+{
+    int64_t recorded_ns = r->shape->makespan_ns;
+    int64_t idle_ns = r->shape->idle_ns;
+    char share[RESULTS_UNITS_SIZE];
+
+    if (recorded_ns <= 0) {
+        return;
+    }
+    if (idle_ns < 0) { // Only how long tasks took is known, not when they ran.
+        idle_ns = recorded_ns > r->simulated.makespan_ns ? recorded_ns - r->simulated.makespan_ns
+                                                         : 0;
+    }
+    results_text_format(page, "          no task explains %s of the recorded time\n",
+                        results_percent(share, (uint64_t)idle_ns, (uint64_t)recorded_ns));
+}
+
+static void put_notes(struct results_text *page, const struct import_report *r)
+{
+    const struct import_job *job = r->job;
+    char count[RESULTS_UNITS_SIZE];
+
+    if (job->taken_over) {
+        results_text_format(page,
+                            "Note      its JobManager died, and the record begins behind that: no "
+                            "end to compare\n          with, and of %s subtask%s that had finished "
+                            "only how long they worked\n",
+                            results_count(count, job->recovered), job->recovered == 1 ? "" : "s");
+    }
+    if (job->repeated > 0) {
+        results_text_format(page, "Note      this run failed over itself: %s%s subtask%s ran "
+                                  "more than once\n",
+                            job->taken_over ? "at least " : "",
+                            results_count(count, job->repeated), job->repeated == 1 ? "" : "s");
+    } else if (job->restarted) {
+        results_text_add(page, "Note      this run failed over itself; its time contains that\n");
+    }
+    if (job->pipelined) {
+        results_text_add(page, "Note      it ran with pipelined exchanges, which Flink cannot "
+                               "recover; here they\n          are blocking\n");
+    }
+    if (job->unfinished) {
+        results_text_add(page, "Note      it did not finish, or the recording ends before; what "
+                               "had finished is here\n");
+    }
+}
+
+static void put_assumed(struct results_text *page, const struct import_report *r)
+{
+    const char *head = "Assumed  ";
+    char effect[RESULTS_UNITS_SIZE];
+    int64_t telling_ns = import_telling_ns(&r->simulated);
+    uint32_t small = 0;
+    uint32_t told = 0;
+
+    for (int i = 0; i < IMPORT_ASSUMPTIONS; i++) {
+        const struct import_assumed *a = &r->assumed[i];
+
+        if (!a->made) {
+            continue;
+        }
+        if (a->weighed && llabs(a->effect_ns) <= telling_ns) {
+            small++;
+            continue;
+        }
+        results_text_format(page, "%s %s (line %" PRIu32 ")\n", head,
+                            import_assumption_text((enum import_assumption)i), a->line);
+        results_text_format(page, a->weighed ? "            if not, a crash costs up to %s %s\n"
+                                             : "            what it matters was not tried\n",
+                            results_duration(effect, llabs(a->effect_ns)),
+                            a->effect_ns < 0 ? "less" : "more");
+        head = "         ";
+        told++;
+    }
+    if (small > 0) {
+        results_text_format(page, "%s %" PRIu32 "%s that move%s the answer by less than %s\n",
+                            head, small, told > 0 ? " more" : "", small == 1 ? "s" : "",
+                            results_duration(effect, telling_ns));
+    }
+}
+
+void import_report(struct results_text *page, const struct import_report *r, bool brief)
+{
+    char stages[RESULTS_UNITS_SIZE];
+    char tasks[RESULTS_UNITS_SIZE];
+
+    if (brief) {
+        results_text_format(page, "%s: ", r->path);
+        put_check(page, r);
+        results_text_char(page, '\n');
+        return;
+    }
+    results_text_format(page,
+                        "Wrote %s: %s stage%s, %s subtasks, %" PRIu32 " worker%s of %" PRIu32
+                        " slot%s\nCheck     ",
+                        r->path, results_count(stages, r->job->n_stages),
+                        r->job->n_stages == 1 ? "" : "s", results_count(tasks, r->job->n_tasks),
+                        r->job->workers, r->job->workers == 1 ? "" : "s", r->job->slots,
+                        r->job->slots == 1 ? "" : "s");
+    put_check(page, r);
+    results_text_char(page, '\n');
+    put_idle(page, r);
+    if (!r->job->exact && (difference_percent(r) > TELLING_PERCENT ||
+                           difference_percent(r) < -TELLING_PERCENT)) {
+        results_text_add(page, "          --exact keeps each subtask's own time, in a table beside "
+                               "the scenario\n");
+    }
+    results_text_add(page, "Read      durations, edges, parallelism, bytes; no SQL, host or user "
+                           "names kept\n");
+    put_notes(page, r);
+    put_assumed(page, r);
+    results_text_add(page, "Next      recoup advise --config YOUR-FLINK.yaml --job ");
+    results_shell_file(page, r->path);
+    results_text_char(page, '\n');
+}

@@ -1,0 +1,335 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "importers/shape.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "importers/read.h"
+
+#define SPAN_NS_MAX (INT64_MAX / 4) // 73 years from the first start to the last end
+
+void import_shape_release(struct import_shape *shape)
+{
+    free(shape->order);
+    free(shape->first_input);
+    free(shape->inputs);
+    memset(shape, 0, sizeof *shape);
+}
+
+static bool complain(const char *path, struct results_text *errors, const char *text)
+{
+    import_complain(errors, &(struct import_place){path, 0, 0}, "%s", text);
+    return false;
+}
+
+// Puts the tasks in the order of stages and indices. Of the attempts of one the last counts.
+static bool order_tasks(struct import_job *job)
+{
+    struct import_ranked *ranked = malloc(((size_t)job->n_tasks + 1) * sizeof *ranked);
+    struct import_task *ordered = malloc(((size_t)job->n_tasks + 1) * sizeof *ordered);
+    uint32_t n = 0;
+    bool good = ranked != NULL && ordered != NULL;
+
+    for (uint32_t i = 0; good && i < job->n_tasks; i++) {
+        ranked[i] = (struct import_ranked){
+            (int64_t)job->tasks[i].stage << 32 | job->tasks[i].index, i};
+    }
+    good = good && import_sort(ranked, job->n_tasks);
+    for (uint32_t i = 0; good && i < job->n_tasks; i++) {
+        bool again = i > 0 && ranked[i].key == ranked[i - 1].key;
+
+        n -= again ? 1 : 0;
+        ordered[n] = job->tasks[ranked[i].order];
+        ordered[n].repeated = ordered[n].repeated || again;
+        n++;
+    }
+    free(ranked);
+    if (!good) {
+        free(ordered);
+        job->failed = true;
+        return false;
+    }
+    free(job->tasks);
+    job->tasks = ordered;
+    job->tasks_capacity = job->n_tasks + 1;
+    job->n_tasks = n;
+    return true;
+}
+
+static void count_tasks(struct import_job *job)
+{
+    for (uint32_t i = 0; i < job->n_tasks; i++) {
+        struct import_stage *stage = &job->stages[job->tasks[i].stage];
+
+        stage->first = stage->count == 0 ? i : stage->first;
+        stage->count++;
+        job->repeated += job->tasks[i].repeated ? 1 : 0;
+    }
+}
+
+static const char forgotten[] =
+    "its JobManager died, and the file does not tell how long subtasks took that had finished "
+    "before; add the answers of /jobs/ID/vertices/VERTEX, or import another run";
+
+static bool check_counts(const struct import_job *job, const char *path,
+                         struct results_text *errors)
+{
+    for (uint32_t i = 0; i < job->n_stages; i++) {
+        const struct import_stage *stage = &job->stages[i];
+
+        if (stage->count < stage->parallelism && job->taken_over) {
+            return complain(path, errors, forgotten);
+        }
+        if (stage->count == 0 || (stage->count < stage->parallelism && !job->restarted)) {
+            import_complain(errors, &(struct import_place){path, 0, 0},
+                            "%s (stage %" PRIu32 " of the recording) has %" PRIu32
+                            " subtasks, but %" PRIu32 " that finished; import a run that finished",
+                            stage->name, i + 1, stage->parallelism, stage->count);
+            return false;
+        }
+    }
+    return true;
+}
+
+// The middle start of a stage's tasks, the later one of two.
+static bool middle_start(const struct import_job *job, struct import_stage *stage)
+{
+    struct import_ranked *starts = malloc((size_t)stage->count * sizeof *starts);
+    bool good = starts != NULL;
+
+    for (uint32_t i = 0; good && i < stage->count; i++) {
+        starts[i] = (struct import_ranked){job->tasks[stage->first + i].start_ns, i};
+    }
+    good = good && import_sort(starts, stage->count);
+    if (good) {
+        stage->order_ns = starts[stage->count / 2].key;
+    }
+    free(starts);
+    return good;
+}
+
+// Fills in the times of stages from their tasks, and those of the job. False where they are out of
+// bounds or memory is out.
+static bool find_times(struct import_job *job, struct import_shape *shape)
+{
+    int64_t first_ns = INT64_MAX;
+    int64_t last_ns = INT64_MIN;
+
+    for (uint32_t i = 0; i < job->n_stages; i++) {
+        struct import_stage *stage = &job->stages[i];
+        int64_t start_ns = INT64_MAX;
+        int64_t end_ns = INT64_MIN;
+
+        for (uint32_t k = stage->first; k < stage->first + stage->count; k++) {
+            const struct import_task *task = &job->tasks[k];
+
+            start_ns = task->start_ns < start_ns ? task->start_ns : start_ns;
+            end_ns = task->start_ns + task->duration_ns > end_ns
+                         ? task->start_ns + task->duration_ns
+                         : end_ns;
+        }
+        stage->start_ns = stage->start_ns == IMPORT_TIME_UNKNOWN ? start_ns : stage->start_ns;
+        stage->end_ns = stage->end_ns == IMPORT_TIME_UNKNOWN ? end_ns : stage->end_ns;
+        first_ns = start_ns < first_ns ? start_ns : first_ns;
+        last_ns = end_ns > last_ns ? end_ns : last_ns;
+        job->failed = job->failed || !middle_start(job, stage);
+    }
+    if (last_ns / 2 - first_ns / 2 > SPAN_NS_MAX / 2) {
+        return false;
+    }
+    if (job->start_ns == IMPORT_TIME_UNKNOWN || job->end_ns < last_ns || job->start_ns > first_ns) {
+        job->start_ns = first_ns;
+        job->end_ns = last_ns;
+    }
+    shape->makespan_ns = job->end_ns - job->start_ns;
+    return !job->failed;
+}
+
+// How long no task ran between the job's start and its end.
+static bool find_idle(struct import_job *job, struct import_shape *shape)
+{
+    struct import_ranked *starts = malloc(((size_t)job->n_tasks + 1) * sizeof *starts);
+    int64_t until_ns = job->start_ns;
+    bool good = starts != NULL;
+
+    for (uint32_t i = 0; good && i < job->n_tasks; i++) {
+        starts[i] = (struct import_ranked){job->tasks[i].start_ns, i};
+    }
+    good = good && import_sort(starts, job->n_tasks);
+    shape->idle_ns = 0;
+    for (uint32_t i = 0; good && i < job->n_tasks; i++) {
+        int64_t end_ns = starts[i].key + job->tasks[starts[i].order].duration_ns;
+
+        shape->idle_ns += starts[i].key > until_ns ? starts[i].key - until_ns : 0;
+        until_ns = end_ns > until_ns ? end_ns : until_ns;
+    }
+    shape->idle_ns += job->end_ns > until_ns ? job->end_ns - until_ns : 0;
+    free(starts);
+    job->failed = job->failed || !good;
+    return good;
+}
+
+// Sorts the edges by the stage that reads.
+static bool order_edges(struct import_shape *shape, struct import_job *job)
+{
+    struct import_ranked *ranked = malloc(((size_t)job->n_edges + 1) * sizeof *ranked);
+
+    shape->first_input = calloc((size_t)job->n_stages + 2, sizeof *shape->first_input);
+    shape->inputs = calloc((size_t)job->n_edges + 1, sizeof *shape->inputs);
+    job->failed = ranked == NULL || shape->first_input == NULL || shape->inputs == NULL;
+    for (uint32_t i = 0; !job->failed && i < job->n_edges; i++) {
+        ranked[i] = (struct import_ranked){job->edges[i].to, i};
+        shape->first_input[job->edges[i].to + 1]++;
+    }
+    job->failed = job->failed || !import_sort(ranked, job->n_edges);
+    for (uint32_t i = 0; !job->failed && i < job->n_edges; i++) {
+        shape->inputs[i] = ranked[i].order;
+    }
+    for (uint32_t i = 0; !job->failed && i < job->n_stages; i++) {
+        shape->first_input[i + 1] += shape->first_input[i];
+    }
+    free(ranked);
+    return !job->failed;
+}
+
+// What reads nothing that another stage made reads from outside.
+static void find_sources(const struct import_shape *shape, struct import_job *job)
+{
+    for (uint32_t i = 0; i < job->n_stages; i++) {
+        job->stages[i].reads_files =
+            job->stages[i].reads_files ||
+            (!job->splits_known && shape->first_input[i] == shape->first_input[i + 1]);
+    }
+}
+
+static bool is_ready(const struct import_shape *shape, const struct import_job *job,
+                     const bool *placed, uint32_t stage)
+{
+    for (uint32_t i = shape->first_input[stage]; i < shape->first_input[stage + 1]; i++) {
+        if (!placed[job->edges[shape->inputs[i]].from]) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// Producers before consumers, and else as the run worked on them. False where they form a circle.
+static bool order_stages(struct import_shape *shape, struct import_job *job)
+{
+    struct import_ranked *ranked = malloc(((size_t)job->n_stages + 1) * sizeof *ranked);
+    bool *placed = calloc((size_t)job->n_stages + 1, sizeof *placed);
+    uint32_t n = 0;
+
+    shape->order = calloc((size_t)job->n_stages + 1, sizeof *shape->order);
+    job->failed = ranked == NULL || placed == NULL || shape->order == NULL;
+    for (uint32_t i = 0; !job->failed && i < job->n_stages; i++) {
+        ranked[i] = (struct import_ranked){job->stages[i].order_ns, i};
+    }
+    job->failed = job->failed || !import_sort(ranked, job->n_stages);
+    while (!job->failed && n < job->n_stages) {
+        uint32_t i = 0;
+
+        while (i < job->n_stages &&
+               (placed[ranked[i].order] || !is_ready(shape, job, placed, ranked[i].order))) {
+            i++;
+        }
+        if (i == job->n_stages) {
+            break;
+        }
+        placed[ranked[i].order] = true;
+        shape->order[n++] = ranked[i].order;
+    }
+    free(ranked);
+    free(placed);
+    return !job->failed && n == job->n_stages;
+}
+
+// Whether a stage has this name already: one of the first `n`, or one that the recording has named.
+static bool is_taken(const struct import_shape *shape, const struct import_job *job, uint32_t n,
+                     const char *name)
+{
+    for (uint32_t i = 0; i < job->n_stages; i++) {
+        const struct import_stage *other = &job->stages[shape->order[i]];
+
+        if ((i < n || (i > n && other->named)) && strcmp(other->name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// "join", "join-2", "join-3". A name that the recording gave a number is its own already.
+static void make_names_unique(const struct import_shape *shape, struct import_job *job)
+{
+    for (uint32_t i = 0; i < job->n_stages; i++) {
+        struct import_stage *stage = &job->stages[shape->order[i]];
+        size_t size = strlen(stage->name);
+        uint32_t same = 1;
+
+        for (uint32_t k = 0; k < i && !stage->named; k++) {
+            const char *other = job->stages[shape->order[k]].name;
+
+            same += strncmp(other, stage->name, size) == 0 &&
+                            (other[size] == '\0' ||
+                             (other[size] == '-' && other[size + 1] <= '9'))
+                        ? 1
+                        : 0;
+        }
+        if (same > 1) {
+            (void)snprintf(stage->name + size, IMPORT_NAME_SIZE - size, "-%" PRIu32, same);
+        }
+        while (!stage->named && is_taken(shape, job, i, stage->name)) {
+            (void)snprintf(stage->name + size, IMPORT_NAME_SIZE - size, "-%" PRIu32, ++same);
+        }
+    }
+}
+
+bool import_shape_find(struct import_shape *shape, struct import_job *job, const char *path,
+                       struct results_text *errors)
+{
+    bool timed;
+
+    memset(shape, 0, sizeof *shape);
+    if (job->n_tasks == 0) {
+        return complain(path, errors, job->taken_over
+                                          ? forgotten
+                                          : "no subtask in it has finished; import a run that "
+                                            "finished");
+    }
+    if (!order_tasks(job)) {
+        return false;
+    }
+    count_tasks(job);
+    if (!check_counts(job, path, errors)) {
+        return false;
+    }
+    timed = job->tasks[0].start_ns != IMPORT_TIME_UNKNOWN;
+    shape->makespan_ns = job->makespan_ns;
+    shape->idle_ns = -1;
+    if (timed && !find_times(job, shape)) {
+        return job->failed ? false : complain(path, errors, "its times are 73 years apart");
+    }
+    for (uint32_t i = 0; !timed && i < job->n_stages; i++) {
+        job->stages[i].order_ns = i;
+    }
+    if (timed && !find_idle(job, shape)) {
+        return false;
+    }
+    if (job->taken_over) {
+        shape->makespan_ns = 0; // the record begins behind the crash
+    }
+    if (timed && (job->driven || !job->edges_known) && !import_edges_infer(job)) {
+        return false;
+    }
+    if (!import_cluster_infer(job, &shape->cluster_known) || !order_edges(shape, job)) {
+        return false;
+    }
+    if (!order_stages(shape, job)) {
+        return job->failed ? false : complain(path, errors, "its stages wait in a circle");
+    }
+    find_sources(shape, job);
+    make_names_unique(shape, job);
+    return true;
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a recorded job looked like: which stage waited for which, in which order they were worked
+// on, on how many workers and slots.
+#ifndef RECOUP_IMPORTERS_SHAPE_H
+#define RECOUP_IMPORTERS_SHAPE_H
+
+#include "importers/job.h"
+#include "util/text.h"
+
+struct import_shape {
+    uint32_t *order;       // the stages, producers before consumers
+    uint32_t *first_input; // of each stage, in `inputs`; one more behind the last
+    uint32_t *inputs;      // edges, by the stage that reads
+    int64_t makespan_ns;   // recorded; 0: unknown
+    int64_t idle_ns;       // of it, while no task ran; -1: the recording has no times of tasks
+    bool cluster_known;    // workers and slots are the recording's
+};
+
+// Puts the job's tasks in order (first and count of its stages), fills in what follows from their
+// times, and gives every stage a name of its own. False after a message. To be released in any
+// case.
+bool import_shape_find(struct import_shape *shape, struct import_job *job, const char *path,
+                       struct results_text *errors);
+void import_shape_release(struct import_shape *shape);
+
+// The parts of it, a file each.
+bool import_edges_infer(struct import_job *job);
+bool import_cluster_infer(struct import_job *job, bool *known);
+
+#endif

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One file, one job, and no file written: what a folder of recorded jobs is read with.
+#define _XOPEN_SOURCE 700
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "importers/import.h"
+#include "importers/read.h"
+#include "importers/write.h"
+
+#define NAME "job"
+#define YEAR_2000_NS INT64_C(946684800000000000) // earlier times count from another origin
+
+static bool complain(const char *path, struct results_text *errors, const char *text)
+{
+    import_complain(errors, &(struct import_place){path, 0, 0}, "%s", text);
+    return false;
+}
+
+// The path with `with` in the place of the last `word` in it, where such a file is; else NULL. From
+// malloc.
+static char *find_beside(const char *path, const char *word, const char *with)
+{
+    const char *at = NULL;
+    struct results_text other;
+    char *found = NULL;
+
+    for (const char *next = strstr(path, word); next != NULL; next = strstr(next + 1, word)) {
+        at = next;
+    }
+    if (at == NULL || strchr(at, '/') != NULL) {
+        return NULL;
+    }
+    results_text_init(&other);
+    results_text_bytes(&other, path, (size_t)(at - path));
+    results_text_add(&other, with);
+    results_text_add(&other, at + strlen(word));
+    if (!other.failed && access(results_text_string(&other), R_OK) == 0) {
+        found = strdup(results_text_string(&other));
+    }
+    results_text_release(&other);
+    return found;
+}
+
+static bool read_archive(struct import_job *job, const char *path, const json_t *archive,
+                         struct results_text *errors)
+{
+    json_t **documents = NULL;
+    uint32_t count = 0;
+    bool good = import_open_archive(path, archive, &documents, &count, errors) &&
+                import_read_flink(job, documents, count);
+
+    for (uint32_t i = 0; i < count; i++) {
+        json_decref(documents[i]);
+    }
+    free(documents);
+    return good;
+}
+
+static bool read_table(struct import_job *job, const char *path, struct results_text *errors)
+{
+    char *stages = find_beside(path, "tasks", "stages");
+    bool good = import_read_tables(job, path, stages, errors);
+
+    free(stages);
+    return good;
+}
+
+static bool read_job(struct import_job *job, const char *path, json_t *document,
+                     struct results_text *errors)
+{
+    switch (job->kind) {
+    case IMPORT_FLINK_ARCHIVE:
+        return read_archive(job, path, document, errors);
+    case IMPORT_FLINK_JOB:
+        return import_read_flink(job, &document, 1);
+    case IMPORT_SPARK:
+        return import_read_spark(job, path, errors);
+    case IMPORT_WFCOMMONS:
+        return import_read_workflow(job, path, document, errors);
+    case IMPORT_TASKS_TABLE:
+        return read_table(job, path, errors);
+    case IMPORT_FLINK_VERTEX:
+    case IMPORT_STAGES_TABLE:
+    case IMPORT_OTHER:
+    case IMPORT_UNKNOWN:
+        break;
+    }
+    return complain(path, errors,
+                    "this is a part of a job; give all of its files to `recoup import`, and put "
+                    "the scenario here");
+}
+
+static bool write_job(struct results_import_job *whole, struct import_job *job, const char *path,
+                      struct results_text *errors)
+{
+    struct import_assumed assumed[IMPORT_ASSUMPTIONS] = {{.made = false}};
+    struct import_simulated simulated = {.makespan_ns = 0};
+    struct import_shape shape;
+    bool good = import_shape_find(&shape, job, path, errors);
+
+    if (good) {
+        // A table of exact times would have to lie beside the scenario.
+        job->exact = false;
+        good = import_write_scenario(&whole->scenario, job, &shape, NAME, &simulated, assumed);
+        whole->kind = import_kind_text(job->kind);
+        whole->stages = job->n_stages;
+        whole->subtasks = job->n_tasks;
+        whole->slots = (uint64_t)job->workers * job->slots;
+        whole->makespan_ns = shape.makespan_ns;
+        if (job->start_ns >= YEAR_2000_NS) {
+            whole->start_ns = job->start_ns;
+            whole->end_ns = job->end_ns;
+        }
+    }
+    import_shape_release(&shape);
+    return good;
+}
+
+enum results_import_found results_import_job(struct results_import_job *whole, const char *path,
+                                             struct results_text *errors)
+{
+    json_t *document;
+    enum import_kind kind = import_recognise(path, &document, errors);
+    char *tasks = kind == IMPORT_STAGES_TABLE ? find_beside(path, "stages", "tasks") : NULL;
+    struct import_job job;
+    bool good;
+
+    memset(whole, 0, sizeof *whole);
+    whole->start_ns = whole->end_ns = RESULTS_IMPORT_NO_TIME;
+    if (kind <= IMPORT_OTHER || tasks != NULL) {
+        free(tasks);
+        return kind == IMPORT_UNKNOWN ? RESULTS_IMPORT_NONE
+               : kind == IMPORT_OTHER ? RESULTS_IMPORT_OTHER
+                                      : RESULTS_IMPORT_PART;
+    }
+    import_job_init(&job, kind);
+    good = read_job(&job, path, document, errors) && write_job(whole, &job, path, errors);
+    if (job.failed || whole->scenario.failed) {
+        good = complain(path, errors, job.limit != NULL ? job.limit : "out of memory");
+    }
+    import_job_release(&job);
+    json_decref(document);
+    return good ? RESULTS_IMPORT_JOB : RESULTS_IMPORT_NONE;
+}
+
+void results_import_job_release(struct results_import_job *job)
+{
+    results_text_release(&job->scenario);
+}

@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
+#include "importers/write.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "importers/law.h"
+#include "importers/read.h"
+#include "util/units.h"
+
+#define SPLIT_STATE_BYTES 200u // of one split of a file source in a snapshot
+
+struct writer {
+    struct results_text *text;
+    const struct import_job *job;
+    const struct import_shape *shape;
+    const char *name;
+    const struct import_simulated *simulated;
+    struct import_assumed *assumed;
+    uint32_t commented; // the line that has a comment already
+    uint32_t told;      // the line that this comment refers to; 0: none
+    uint32_t line; // that is being written, once counted
+    size_t counted;
+    bool failed;
+};
+
+// A name as YAML takes it for text: null, yes, 1e3 and - mean something else without quotes.
+static void put_name(struct results_text *text, const char *name)
+{
+    static const char *const words[] = {"null", "true", "false", "yes", "no", "on",
+                                        "off",  "y",    "n"};
+    bool plain = isalpha((unsigned char)name[0]) != 0;
+
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        plain = plain && strcasecmp(name, words[i]) != 0;
+    }
+    results_text_format(text, plain ? "%s" : "'%s'", name);
+}
+
+static uint32_t line_now(struct writer *w)
+{
+    for (; w->counted < w->text->size; w->counted++) {
+        w->line += w->text->data[w->counted] == '\n' ? 1 : 0;
+    }
+    return w->line;
+}
+
+// The end of a line that holds an assumption: what it is and what it matters, or where that stands.
+static void assume(struct writer *w, enum import_assumption assumption)
+{
+    struct import_assumed *a = &w->assumed[assumption];
+    char effect[RESULTS_UNITS_SIZE];
+    uint32_t line = line_now(w);
+    bool told = a->made && a->line != line;
+
+    if (told && w->commented == line && w->told == a->line) {
+        return;
+    }
+    results_text_add(w->text, w->commented == line ? "; assumed" : "  # assumed");
+    w->commented = line;
+    w->told = told ? a->line : 0;
+    if (told) {
+        results_text_format(w->text, " as in line %" PRIu32, a->line);
+        return;
+    }
+    a->made = true;
+    a->line = line;
+    results_text_format(w->text, ": %s", import_assumption_text(assumption));
+    if (a->weighed && llabs(a->effect_ns) < import_telling_ns(w->simulated)) {
+        results_text_add(w->text, "; matters little");
+    } else if (a->weighed) {
+        results_text_format(w->text, "; if not, a crash costs up to %s %s",
+                            results_duration(effect, llabs(a->effect_ns)),
+                            a->effect_ns < 0 ? "less" : "more");
+    }
+}
+
+// Whether the values of a stage's tasks are all the same.
+static bool is_even(const struct import_job *job, const struct import_stage *stage,
+                    enum import_unit unit)
+{
+    const struct import_task *tasks = &job->tasks[stage->first];
+
+    for (uint32_t i = 1; i < stage->count; i++) {
+        if (unit == IMPORT_NS ? tasks[i].duration_ns != tasks[0].duration_ns
+                              : tasks[i].output_bytes != tasks[0].output_bytes) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void put_law(struct writer *w, const struct import_stage *stage, enum import_unit unit)
+{
+    const struct import_task *tasks = &w->job->tasks[stage->first];
+    struct import_ranked *values;
+
+    if (w->job->exact && !is_even(w->job, stage, unit)) {
+        results_text_format(w->text, "{trace: %s.csv, column: %s_%s}", w->name, stage->name,
+                            unit == IMPORT_NS ? "ns" : "bytes");
+        return;
+    }
+    values = calloc(stage->count, sizeof *values);
+    for (uint32_t i = 0; values != NULL && i < stage->count; i++) {
+        values[i].key = unit == IMPORT_NS ? tasks[i].duration_ns : tasks[i].output_bytes;
+        values[i].order = i;
+    }
+    w->failed = w->failed || values == NULL || !import_law(w->text, values, stage->count, unit);
+    free(values);
+}
+
+static void put_inputs(struct writer *w, uint32_t stage)
+{
+    const struct import_shape *shape = w->shape;
+
+    if (shape->first_input[stage] == shape->first_input[stage + 1]) {
+        return;
+    }
+    results_text_add(w->text, "      inputs:\n");
+    for (uint32_t i = shape->first_input[stage]; i < shape->first_input[stage + 1]; i++) {
+        const struct import_edge *edge = &w->job->edges[shape->inputs[i]];
+
+        results_text_add(w->text, "        - {from: ");
+        put_name(w->text, w->job->stages[edge->from].name);
+        results_text_format(w->text, ", exchange: %s}",
+                            edge->pointwise ? "pointwise" : "all-to-all");
+        if (!w->job->edges_known) {
+            assume(w, IMPORT_ASSUMES_EDGES);
+        }
+        results_text_char(w->text, '\n');
+    }
+}
+
+static void put_stage(struct writer *w, uint32_t index)
+{
+    const struct import_stage *stage = &w->job->stages[index];
+
+    results_text_add(w->text, "    - name: ");
+    put_name(w->text, stage->name);
+    results_text_format(w->text, "\n      parallelism: %" PRIu32 "\n", stage->count);
+    if (stage->reads_files) {
+        results_text_format(w->text,
+                            "      source: {splits: %" PRIu32
+                            ", split-state: %u b, connector: filesystem}",
+                            stage->count, SPLIT_STATE_BYTES);
+        assume(w, IMPORT_ASSUMES_SNAPSHOTS);
+        if (!w->job->splits_known) {
+            assume(w, IMPORT_ASSUMES_SPLITS);
+        }
+        results_text_char(w->text, '\n');
+    }
+    put_inputs(w, index);
+    results_text_add(w->text, "      duration: ");
+    put_law(w, stage, IMPORT_NS);
+    if (w->job->even) {
+        assume(w, IMPORT_ASSUMES_EVEN);
+    }
+    results_text_add(w->text, "\n      output: ");
+    put_law(w, stage, IMPORT_BYTES);
+    results_text_char(w->text, '\n');
+}
+
+static void put_head(struct writer *w)
+{
+    const struct import_simulated *simulated = w->simulated;
+    char recorded[RESULTS_UNITS_SIZE];
+    char simulation[RESULTS_UNITS_SIZE];
+
+    results_text_format(w->text, IMPORT_SCENARIO_MARK "%s.\n", import_kind_text(w->job->kind));
+    if (simulated->makespan_ns > 0 && w->shape->makespan_ns > 0) {
+        results_text_format(w->text, "# Recorded: %s. Simulated without faults: %s.\n",
+                            results_duration(recorded, w->shape->makespan_ns),
+                            results_duration(simulation, simulated->makespan_ns));
+    }
+    results_text_add(w->text, "version: 1\nname: ");
+    put_name(w->text, w->name);
+    results_text_add(w->text, "\nabout: What does this recorded job lose with its JobManager?\n"
+                              "profile: flink-1.20\nconfig:  # yours goes here\n"
+                              "  execution.batch.job-recovery.enabled: true");
+    assume(w, IMPORT_ASSUMES_RECOVERY);
+    results_text_format(w->text, "\ncluster:\n  workers: %" PRIu32, w->job->workers);
+    if (!w->shape->cluster_known) {
+        assume(w, IMPORT_ASSUMES_CLUSTER);
+    }
+    results_text_format(w->text,
+                        "\n  slots: %" PRIu32
+                        "\n  deploy: 0 s  # the recorded times contain it\njob:\n  stages:\n",
+                        w->job->slots);
+}
+
+bool import_write_scenario(struct results_text *text, const struct import_job *job,
+                           const struct import_shape *shape, const char *name,
+                           const struct import_simulated *simulated,
+                           struct import_assumed assumed[IMPORT_ASSUMPTIONS])
+{
+    struct writer w = {.text = text, .job = job, .shape = shape, .name = name,
+                       .simulated = simulated, .assumed = assumed, .line = 1};
+
+    for (int i = 0; i < IMPORT_ASSUMPTIONS; i++) {
+        assumed[i].made = false;
+    }
+    put_head(&w);
+    for (uint32_t i = 0; i < job->n_stages; i++) {
+        put_stage(&w, shape->order[i]);
+    }
+    return !w.failed && !text->failed;
+}
+
+void import_write_table(struct results_text *text, const struct import_job *job,
+                        const struct import_shape *shape)
+{
+    uint32_t rows = 0;
+
+    for (uint32_t row = 0; job->exact && row <= rows; row++) {
+        bool first = true;
+
+        for (uint32_t i = 0; i < job->n_stages; i++) {
+            const struct import_stage *stage = &job->stages[shape->order[i]];
+
+            for (int unit = IMPORT_NS; unit <= IMPORT_BYTES; unit++) {
+                // A stage's subtask takes the row of its index; shorter ones begin again.
+                const struct import_task *task =
+                    &job->tasks[stage->first + (row == 0 ? 0 : (row - 1) % stage->count)];
+
+                if (is_even(job, stage, (enum import_unit)unit)) {
+                    continue;
+                }
+                rows = stage->count > rows ? stage->count : rows;
+                results_text_add(text, first ? "" : ",");
+                first = false;
+                if (row == 0) {
+                    results_text_format(text, "%s_%s", stage->name,
+                                        unit == IMPORT_NS ? "ns" : "bytes");
+                } else {
+                    results_text_i64(text, unit == IMPORT_NS ? task->duration_ns
+                                                             : task->output_bytes);
+                }
+            }
+        }
+        results_text_add(text, first ? "" : "\n");
+    }
+}

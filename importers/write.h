@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The scenario file of a recorded job, and the table of its tasks where each keeps its own time.
+#ifndef RECOUP_IMPORTERS_WRITE_H
+#define RECOUP_IMPORTERS_WRITE_H
+
+#include "importers/assume.h"
+#include "util/text.h"
+
+#define IMPORT_SCENARIO_MARK "# Written by recoup import from "
+
+// `name`: of the scenario; the table is NAME.csv beside it. Notes in `assumed` what is assumed and
+// in which line; what is known of its effects is said there. False: out of memory.
+bool import_write_scenario(struct results_text *text, const struct import_job *job,
+                           const struct import_shape *shape, const char *name,
+                           const struct import_simulated *simulated,
+                           struct import_assumed assumed[IMPORT_ASSUMPTIONS]);
+// Durations and outputs, a column each of every stage that does not have equal ones. Empty where
+// the scenario needs no table.
+void import_write_table(struct results_text *text, const struct import_job *job,
+                        const struct import_shape *shape);
+
+#endif

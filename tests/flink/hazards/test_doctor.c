@@ -1,0 +1,396 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Configurations as people keep them, and what a reader of docs/flink-hazards.md finds in
+// each: that, and nothing else.
+#include "check.h"
+
+#include <jansson.h>
+
+#include "flink/hazards/doctor.h"
+
+#define KEPT RECOUP_SOURCE_DIR "/tests/flink/hazards/kept/"
+#define TODAY "2026-12-18"
+
+// The ids in the order of the report; behind a '*', what a comment accepts.
+static const struct {
+    const char *file;
+    const char *finds;
+} rows[] = {
+    {"distribution-config.yaml", "NO-HA NO-RESTART"},
+    {"session-configmap.yaml", "NO-HA NO-RESTART"},
+    {"ha-configmap.yaml", "RECOVERY-OFF"},
+    {"operator-basic.yaml", "NO-HA NO-RESTART"},
+    {"operator-volume.yaml", "RECOVERY-OFF NO-RESTART LOCAL-DISK ONE-EXECUTE"},
+    {"streaming.yaml", ""},
+    {"flink-conf-yarn.yaml", "YARN-ONCE WORKER-TIMER"},
+    {"batch-on-s3.yaml", "K8S-RACE REG-TWICE STORE-HANG WORKER-TIMER NO-RESTART"},
+    {"batch-on-s3-mended.yaml", ""},
+    {"compose.yaml", "REG-TWICE WORKER-TIMER WORKERS-OFF"},
+    {"compose-workers.yaml", "WORKER-TIMER"}, // each process goes by its own keys
+    {"old-scheduler-config.yaml", "WORKER-TIMER SCHEDULER"},
+    {"hybrid-shuffle.yaml", "WORKER-TIMER SHUFFLE GC-PAUSE"},
+    {"old-file.yaml", "OLD-FILE RECOVERY-OFF"},
+    {"slips-config.yaml", "BAD-VALUE RECOVERY-OFF UNKNOWN-KEY"},
+    {"short-wait-config.yaml", "WORKER-TIMER WAIT-SHORT"},
+    {"answer.json", "K8S-RACE REG-TWICE WORKER-TIMER ONE-EXECUTE"},
+    {"chart-values.yaml", "REG-TWICE STORE-HANG WORKER-TIMER"},
+    {"submit.sh", "REG-TWICE WORKER-TIMER ONE-EXECUTE"},
+    {"no-quorum-config.yaml", "ZK-QUORUM RECOVERY-OFF NO-RESTART"},
+    {"no-directory-config.yaml", "STORAGE-DIR WORKER-TIMER"},
+    {"pods-own-heartbeat.yaml", "K8S-RACE"},
+    {"silent-workers.yaml", "REG-TWICE WORKER-TIMER WORKERS-OFF"},
+    {"old-flink.yaml", "RECOVERY-OFF"},
+    {"flink-conf-filled.yaml", "WORKER-TIMER"},
+    {"platform.yaml", ""},
+    {"savepoints.yaml", "ONE-EXECUTE"},
+    {"crossed-config.yaml", "BAD-VALUE RECOVERY-OFF UNKNOWN-KEY GC-PAUSE"},
+    {"release.yaml", "REG-TWICE WORKER-TIMER NO-RESTART GC-PAUSE"},
+    {"accepted-config.yaml", "K8S-RACE WORKER-TIMER NO-RESTART *REG-TWICE"},
+};
+
+static struct doctor_report report; // too large for the stack of a small system
+
+static void examine(const char *name, struct config_file *file)
+{
+    char path[512];
+    (void)snprintf(path, sizeof(path), KEPT "%s", name);
+    assert_int_equal(config_read(file, path), CONFIG_OK);
+    assert_int_equal(file->n_configs, 1);
+    doctor_examine(&report, &file->configs[0], TODAY);
+}
+
+static void each_configuration_has_its_findings(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+        struct config_file file;
+        char found[512] = "";
+        examine(rows[i].file, &file);
+        for (uint32_t k = 0; k < report.n_findings; k++) {
+            size_t at = strlen(found);
+            (void)snprintf(found + at, sizeof(found) - at, "%s%s%s", k == 0 ? "" : " ",
+                           report.findings[k].accepted != NULL ? "*" : "",
+                           report.findings[k].rule->id);
+        }
+        if (strcmp(found, rows[i].finds) != 0) {
+            fail_msg("%s: found '%s', expected '%s'", rows[i].file, found, rows[i].finds);
+        }
+        config_release(&file);
+    }
+}
+
+// The lines that the findings ask for leave nothing to find, but what no line mends.
+static void the_lines_mend_it(void **state)
+{
+    struct config_file file;
+    char text[4096] =
+        "high-availability.type: kubernetes\nhigh-availability.storageDir: s3://b/ha\n"
+        "execution.batch.job-recovery.enabled: true\n";
+    (void)state;
+    assert_int_equal(config_parse(&file, "config.yaml", text, strlen(text)), CONFIG_OK);
+    doctor_examine(&report, &file.configs[0], TODAY);
+    assert_int_equal(report.n_errors, 4);
+    for (uint32_t i = 0; i < report.n_findings; i++) {
+        for (uint32_t k = 0; k < report.findings[i].n_lines; k++) {
+            size_t at = strlen(text);
+            at += config_line(NULL, report.findings[i].lines[k].key,
+                              report.findings[i].lines[k].value, text + at, sizeof(text) - at);
+            (void)snprintf(text + at, sizeof(text) - at, "\n");
+        }
+    }
+    config_release(&file);
+    assert_int_equal(config_parse(&file, "config.yaml", text, strlen(text)), CONFIG_OK);
+    doctor_examine(&report, &file.configs[0], TODAY);
+    assert_int_equal(report.n_errors, 0);
+    assert_int_equal(report.n_warnings, 1);
+    assert_string_equal(report.findings[0].rule->id, "NO-RESTART");
+    config_release(&file);
+}
+
+// With Flink's own parallelism.default of 1, the line against STORE-HANG alone would run every
+// stage in one subtask.
+static void one_subtask_is_no_parallelism(void **state)
+{
+    static const char *const numbers[] = {"1", "64"};
+    (void)state;
+    for (size_t i = 0; i < 2; i++) {
+        struct config_file file;
+        char text[512];
+        (void)snprintf(text, sizeof(text),
+                       "high-availability: {type: zookeeper, storageDir: s3://b/ha}\n"
+                       "high-availability.zookeeper.quorum: zk:2181\n"
+                       "execution.batch.job-recovery.enabled: true\nparallelism.default: %s\n",
+                       numbers[i]);
+        assert_int_equal(config_parse(&file, "config.yaml", text, strlen(text)), CONFIG_OK);
+        doctor_examine(&report, &file.configs[0], TODAY);
+        assert_string_equal(report.findings[1].rule->id, "STORE-HANG");
+        const char *also = strstr(report.findings[1].sentence, "also set parallelism.default");
+        assert_int_equal(also != NULL, i == 0);
+        config_release(&file);
+    }
+}
+
+// The operator makes it of the job's own number.
+static void a_job_of_the_operator_has_a_parallelism(void **state)
+{
+    static const char text[] =
+        "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nspec:\n"
+        "  job: {parallelism: 64}\n  flinkConfiguration:\n    high-availability.type: kubernetes\n"
+        "    high-availability.storageDir: s3://b/ha\n"
+        "    execution.batch.job-recovery.enabled: true\n";
+    struct config_file file;
+    (void)state;
+    assert_int_equal(config_parse(&file, "job.yaml", text, strlen(text)), CONFIG_OK);
+    const struct config_setting *number =
+        config_find(&file.configs[0], CONFIG_MASTER, "parallelism.default");
+    assert_non_null(number);
+    assert_string_equal(number->value, "64");
+    assert_int_equal(number->line, 4);
+    config_release(&file);
+}
+
+// Flink takes a few words, and else a class, for which it looks in vain.
+static void words_that_flink_does_not_know(void **state)
+{
+    static const struct {
+        const char *line;
+        bool fits;
+    } cases[] = {
+        {"high-availability.type: Zookeper", false},
+        {"high-availability.type: ZooKeeper", true},
+        {"high-availability.type: kubernets", false},
+        {"high-availability.type: com.example.OurServices", true},
+        {"restart-strategy.type: exponential", false},
+        {"restart-strategy.type: exponentialdelay", true},
+        {"restart-strategy: fixed-delay", true},
+        {"jobmanager.scheduler: Adaptive-Batch", false},
+        {"jobmanager.scheduler: AdaptiveBatch", true},
+        {"execution.batch-shuffle-mode: BLOCKING", false},
+        {"execution.batch-shuffle-mode: ALL_EXCHANGES_BLOCKING", true},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+        struct config_file file;
+        bool refused = false;
+        assert_int_equal(
+            config_parse(&file, "config.yaml", cases[i].line, strlen(cases[i].line)), CONFIG_OK);
+        doctor_examine(&report, &file.configs[0], TODAY);
+        for (uint32_t k = 0; k < report.n_findings; k++) {
+            refused = refused || strcmp(report.findings[k].rule->id, "BAD-VALUE") == 0;
+        }
+        assert_int_equal(refused, !cases[i].fits);
+        config_release(&file);
+    }
+}
+
+// Its jobs come with settings of their own, which its processes never read.
+static void a_session_is_told_in_its_own_manifest(void **state)
+{
+    static const char text[] =
+        "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nmetadata: {name: s}\nspec:\n"
+        "  flinkConfiguration:\n    high-availability.type: kubernetes\n"
+        "    high-availability.storageDir: hdfs:///ha\n---\n"
+        "apiVersion: flink.apache.org/v1beta1\nkind: FlinkSessionJob\nspec:\n"
+        "  deploymentName: s\n  flinkConfiguration:\n"
+        "    execution.batch.job-recovery.enabled: \"true\"\n";
+    struct config_file file;
+    (void)state;
+    assert_int_equal(config_parse(&file, "session.yaml", text, strlen(text)), CONFIG_OK);
+    assert_int_equal(file.n_configs, 1);
+    doctor_examine(&report, &file.configs[0], TODAY);
+    assert_string_equal(report.findings[0].rule->id, "RECOVERY-OFF");
+    assert_int_equal(report.findings[0].line, 5);
+    assert_int_equal(report.findings[0].lines[0].block->line, 5);
+    config_release(&file);
+}
+
+static void an_old_flink_gets_the_old_name(void **state)
+{
+    static const char text[] = "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\n"
+                               "spec: {flinkVersion: v1_16, flinkConfiguration: {rest.port: 80}}\n";
+    struct config_file file;
+    (void)state;
+    assert_int_equal(config_parse(&file, "old.yaml", text, strlen(text)), CONFIG_OK);
+    doctor_examine(&report, &file.configs[0], TODAY);
+    assert_string_equal(report.findings[0].rule->id, "NO-HA");
+    assert_string_equal(report.findings[0].lines[0].key, "high-availability");
+    assert_string_equal(report.findings[0].lines[1].key, "high-availability.storageDir");
+    config_release(&file);
+}
+
+static void people_read_where_what_and_the_line(void **state)
+{
+    struct config_file file;
+    struct results_text text;
+    (void)state;
+    examine("batch-on-s3.yaml", &file);
+    file.path = "deployment.yaml";
+    results_text_init(&text);
+    doctor_report_text(&report, &file, &file.configs[0], &text);
+    assert_int_equal(
+        strncmp(results_text_string(&text),
+                "deployment.yaml:6: error K8S-RACE: a killed JobManager can cost the whole job\n"
+                "    heartbeat.timeout (50 s, default) must be < lease-duration - retry-period\n"
+                "    + high-availability.kubernetes.leader-election.lease-duration: 75 s\n",
+                224),
+        0);
+    assert_non_null(strstr(results_text_string(&text),
+                           "deployment.yaml: 4 errors, 1 warning, 15 of 20 rules passed\n"));
+    results_text_release(&text);
+    config_release(&file);
+}
+
+// Whoever puts a line where the old one stands changes that key, and no other.
+static void a_nested_line_is_written_as_it_is_nested(void **state)
+{
+    static const struct {
+        const char *text;
+        const char *line;
+        uint32_t old;
+    } cases[] = {
+        {"cluster:\n  registration:\n    initial-timeout: 1 s\n", "initial-timeout: 10 s", 3},
+        {"cluster:\n  registration.initial-timeout: 1 s\n", "registration.initial-timeout: 10 s",
+         2},
+        {"cluster.registration.initial-timeout: 1 s\n",
+         "cluster.registration.initial-timeout: 10 s", 1},
+        {"cluster:\n  id: a\n", "cluster.registration.initial-timeout: 10 s", 0},
+    };
+    char text[512];
+    (void)state;
+    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+        struct config_file file;
+        (void)snprintf(text, sizeof(text),
+                       "%shigh-availability.type: zookeeper\n"
+                       "high-availability.zookeeper.quorum: zk:2181\n"
+                       "high-availability.storageDir: hdfs:///ha\n"
+                       "execution.batch.job-recovery.enabled: true\n",
+                       cases[i].text);
+        assert_int_equal(config_parse(&file, "config.yaml", text, strlen(text)), CONFIG_OK);
+        doctor_examine(&report, &file.configs[0], TODAY);
+        assert_string_equal(report.findings[0].rule->id, "REG-TWICE");
+        assert_int_equal(
+            doctor_line_in_place(&report.findings[0].lines[0], text, sizeof(text)), cases[i].old);
+        assert_string_equal(text, cases[i].line);
+        config_release(&file);
+    }
+}
+
+// What each format says of the same finding.
+static void programs_read_the_same(void **state)
+{
+    struct config_file file;
+    struct results_text text;
+    (void)state;
+    examine("accepted-config.yaml", &file);
+    struct doctor_case one = {&file, &file.configs[0], &report};
+
+    results_text_init(&text);
+    doctor_json(&one, 1, &text);
+    json_t *root = json_loads(results_text_string(&text), 0, NULL);
+    json_t *findings =
+        json_object_get(json_array_get(json_object_get(root, "configurations"), 0), "findings");
+    assert_int_equal(json_array_size(findings), 4);
+    json_t *line = json_array_get(json_object_get(json_array_get(findings, 0), "lines"), 0);
+    assert_string_equal(json_string_value(json_object_get(line, "value")), "75 s");
+    json_decref(root);
+
+    results_text_clear(&text);
+    doctor_sarif(&one, 1, &text);
+    root = json_loads(results_text_string(&text), 0, NULL);
+    json_t *run = json_array_get(json_object_get(root, "runs"), 0);
+    json_t *results = json_object_get(run, "results");
+    assert_int_equal(json_array_size(results), 4);
+    assert_string_equal(json_string_value(json_object_get(json_array_get(results, 0), "ruleId")),
+                        "K8S-RACE");
+    assert_null(json_object_get(json_array_get(results, 0), "suppressions"));
+    assert_non_null(json_object_get(json_array_get(results, 3), "suppressions"));
+    json_decref(root);
+
+    results_text_clear(&text);
+    file.path = "a,b:c.yaml";
+    doctor_github(&one, 1, &text);
+    assert_non_null(strstr(results_text_string(&text),
+                           "::error file=a%2Cb%3Ac.yaml,line=4,title=K8S-RACE::a killed"));
+    assert_null(strstr(results_text_string(&text), "REG-TWICE"));
+    results_text_release(&text);
+    config_release(&file);
+}
+
+// Every rule has its paragraph of the page, and its text for `recoup help`.
+static void every_rule_is_explained(void **state)
+{
+    static char page[65536];
+    FILE *file = fopen(RECOUP_SOURCE_DIR "/docs/flink-hazards.md", "rb");
+    (void)state;
+    assert_non_null(file);
+    page[fread(page, 1, sizeof(page) - 1, file)] = '\0';
+    assert_int_equal(fclose(file), 0);
+    for (uint32_t i = 0; i < doctor_rules_count(); i++) {
+        const struct doctor_rule *rule = doctor_rules_at(i);
+        char heading[64];
+        struct results_text text;
+        (void)snprintf(heading, sizeof(heading), "\n### %s\n", rule->id);
+        if (strstr(page, heading) == NULL) {
+            fail_msg("docs/flink-hazards.md has no paragraph %s", rule->id);
+        }
+        results_text_init(&text);
+        doctor_rule_text(rule, 80, &text);
+        assert_non_null(strstr(results_text_string(&text), rule->title));
+        results_text_release(&text);
+    }
+    // And the other way round: `recoup help` knows each paragraph, be there a rule or none.
+    for (const char *at = page; (at = strstr(at, "\n### ")) != NULL;) {
+        char id[64];
+        struct results_text text;
+        at += strlen("\n### ");
+        (void)snprintf(id, sizeof(id), "%.*s", (int)strcspn(at, "\n"), at);
+        results_text_init(&text);
+        if (doctor_rule_find(id) == NULL && !doctor_hazard_text(id, 80, &text)) {
+            fail_msg("recoup help does not know %s", id);
+        }
+        results_text_release(&text);
+    }
+    assert_ptr_equal(doctor_rule_find("k8s-race"), doctor_rule_find("K8S-RACE"));
+    assert_null(doctor_rule_find("K8S"));
+}
+
+// A finding of a run names hazards: each leads to a rule, or to the policy that has none of it.
+static void hazards_lead_to_rules(void **state)
+{
+    static const char *const known[][2] = {{"H30", "REG-TWICE"},
+                                           {"h35", "K8S-RACE"},
+                                           {"H36", "WORKER-TIMER"},
+                                           {"H6", "docs/flink-hazards.md"}};
+    struct results_text text;
+    (void)state;
+    results_text_init(&text);
+    for (size_t i = 0; i < sizeof(known) / sizeof(known[0]); i++) {
+        results_text_clear(&text);
+        assert_true(doctor_hazard_text(known[i][0], 80, &text));
+        assert_non_null(strstr(results_text_string(&text), "Hardened  recoup."));
+        assert_non_null(strstr(results_text_string(&text), known[i][1]));
+    }
+    results_text_clear(&text);
+    assert_false(doctor_hazard_text("H99", 80, &text));
+    assert_false(doctor_hazard_text("", 80, &text));
+    results_text_release(&text);
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_configuration_has_its_findings),
+        cmocka_unit_test(the_lines_mend_it),
+        cmocka_unit_test(one_subtask_is_no_parallelism),
+        cmocka_unit_test(a_job_of_the_operator_has_a_parallelism),
+        cmocka_unit_test(words_that_flink_does_not_know),
+        cmocka_unit_test(a_session_is_told_in_its_own_manifest),
+        cmocka_unit_test(an_old_flink_gets_the_old_name),
+        cmocka_unit_test(people_read_where_what_and_the_line),
+        cmocka_unit_test(a_nested_line_is_written_as_it_is_nested),
+        cmocka_unit_test(programs_read_the_same),
+        cmocka_unit_test(every_rule_is_explained),
+        cmocka_unit_test(hazards_lead_to_rules),
+    };
+    return check_main(argc, argv, "results_doctor", tests);
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Logs and recordings that release 0.1.0 wrote (tests/host/release/job.c, two masters of each
+// profile): every later build opens, verifies, recovers and replays them whole.
+#define _XOPEN_SOURCE 700
+#include "recovery/recorder.h"
+#include "inspect/recover.h"
+#include "inspect/verify.h"
+#include "tests/inspect/support_store.h"
+
+#define LOGS RECOUP_SOURCE_DIR "/tests/compatibility/logs/"
+
+static const char *const profiles[] = {"hardened", "flink"};
+
+static void logs_are_whole(void **state)
+{
+    (void)state;
+    for (unsigned p = 0; p < 2; p++) {
+        struct results_store_files files;
+        struct results_store_verification verification;
+        struct results_store_recovery recovery = {.files = &files, .workers_report = true};
+        struct results_text message;
+        struct recoup_stage stage;
+        char folder[1024];
+
+        snprintf(folder, sizeof folder, LOGS "%s", profiles[p]);
+        results_text_init(&message);
+        assert_i64(results_store_files_open(&files, folder, RESULTS_STORE_AUTO, &message), 0);
+        assert_u64(files.n_files, 3);
+        assert_i64(results_store_verify(&verification, &files, NULL, &message),
+                   RESULTS_STORE_INTACT);
+        assert_u64(verification.records, p == 0 ? 11 : 9);
+        recovery.profile = verification.profile;
+        assert_i64(recovery.profile == RECOUP_PROFILE_HARDENED, p == 0);
+        assert_i64(results_store_recover(&recovery, &message), RESULTS_STORE_INTACT);
+        assert_true(recovery.recovered && !recovery.records_lost);
+        recoup_stage(recovery.job, 0, &stage);
+        assert_u64(stage.finished, 6);
+        recoup_stage(recovery.job, 1, &stage);
+        assert_u64(stage.finished, 1);
+        results_store_recovery_release(&recovery);
+        results_store_verification_release(&verification);
+        results_store_files_release(&files);
+        results_text_release(&message);
+    }
+}
+
+// The second master of each log, step by step: this library does what that one did.
+static void recordings_are_replayed(void **state)
+{
+    (void)state;
+    for (unsigned p = 0; p < 2; p++) {
+        struct recoup_allocator allocator = results_store_allocator();
+        struct recoup_replayer *replayer;
+        struct recoup_replay replay;
+        uint8_t bytes[4096];
+        char path[1024];
+        size_t size;
+        FILE *file;
+
+        snprintf(path, sizeof path, LOGS "%s.recording", profiles[p]);
+        file = fopen(path, "rb");
+        assert_non_null(file);
+        size = fread(bytes, 1, sizeof bytes, file);
+        assert_true(size > 1000 && size < sizeof bytes);
+        fclose(file);
+        assert_i64(recoup_replayer_create(bytes, size, &allocator, &replayer, &replay), 0);
+        while (recoup_replayer_next(replayer, &replay)) {
+        }
+        assert_text(replay.text, "the recording ends here");
+        assert_i64(replay.verdict, RECOUP_REPLAY_END);
+        assert_true(replay.step > 15);
+        recoup_replayer_destroy(replayer);
+    }
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(logs_are_whole),
+        cmocka_unit_test(recordings_are_replayed),
+    };
+
+    return check_main(argc, argv, "results_log_release", tests);
+}

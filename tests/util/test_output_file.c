@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
+#include "check.h"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "util/output_file.h"
+
+#define TRACE "{\"displayTimeUnit\":\"ms\",\"traceEvents\":[\n{\"ph\":\"M\"}\n]}\n"
+#define JUNIT                                                                                      \
+    "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n<testsuite name=\"recoup check\" "
+
+static const char path[] = RECOUP_BINARY_DIR "/output-file.tmp";
+
+static void write_file(const char *bytes, size_t size)
+{
+    FILE *file = fopen(path, "wb");
+
+    assert_non_null(file);
+    assert_int_equal(fwrite(bytes, 1, size, file), size);
+    assert_int_equal(fclose(file), 0);
+}
+
+// What stands at `path` may be replaced (NULL), or why not.
+static void assert_kind(enum results_output kind, const char *content, const char *expected)
+{
+    struct results_text message;
+    bool allowed;
+
+    write_file(content, strlen(content));
+    results_text_init(&message);
+    allowed = results_output_allowed(path, kind, &message);
+    if (expected == NULL) {
+        assert_text(results_text_string(&message), "");
+        assert_true(allowed);
+    } else {
+        assert_false(allowed);
+        assert_non_null(strstr(results_text_string(&message), expected));
+    }
+    results_text_release(&message);
+    (void)unlink(path);
+}
+
+static void only_an_earlier_output_of_the_same_kind_is_replaced(void **state)
+{
+    static const struct {
+        enum results_output kind;
+        const char *content;
+        const char *name;
+    } outputs[] = {
+        {RESULTS_OUTPUT_TRACE, TRACE, "a trace of recoup"},
+        {RESULTS_OUTPUT_TRAIL, "recoup-trail 1\nrecoup 0.1.0\n", "a trail of recoup"},
+        {RESULTS_OUTPUT_JUNIT, JUNIT, "a JUnit file of recoup"},
+        {RESULTS_OUTPUT_HTML,
+         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta name=\"generator\" content=\"recoup "
+         "0.1.0\">",
+         "a page of recoup"},
+        {RESULTS_OUTPUT_MARKDOWN, "### s\n\ntext\n\n| # | point | runs |\n", "a table in Markdown"},
+        {RESULTS_OUTPUT_SVG, "<svg xmlns=\"\">\n<style>\nsvg.figure { font: 12px }", "a figure"},
+        {RESULTS_OUTPUT_CSV, "point_number,sweep,point\n", "a CSV file of recoup"},
+        {RESULTS_OUTPUT_JSON, "{\"schema\":1,\"sweep\":\"s\",\"recoup\":\"0.1.0\"}", "a JSON file"},
+        {RESULTS_OUTPUT_DATABASE, "SQLite format 3", "a database"},
+    };
+    const size_t n = sizeof(outputs) / sizeof(outputs[0]);
+
+    (void)state;
+    for (size_t i = 0; i < n; i++) {
+        for (size_t k = 0; k < n; k++) {
+            assert_kind(outputs[i].kind, outputs[k].content, i == k ? NULL : outputs[k].name);
+        }
+        assert_kind(outputs[i].kind, "", NULL);
+        assert_kind(outputs[i].kind, "# mine\nversion: 1\nname: x\n", "a scenario or a sweep");
+        assert_kind(outputs[i].kind, "Dear diary,\n", "a text that recoup did not write");
+    }
+}
+
+// Formats that others write as well are not ours by their first line alone.
+static void files_of_other_programs_stay(void **state)
+{
+    (void)state;
+    assert_kind(RESULTS_OUTPUT_JUNIT, "<?xml version=\"1.0\"?>\n<testsuite name=\"pytest\">",
+                "lost");
+    assert_kind(RESULTS_OUTPUT_HTML, "<!doctype html>\n<html lang=\"en\">\n<head>\n", "lost");
+    assert_kind(RESULTS_OUTPUT_MARKDOWN, "### Notes\n", "lost");
+    assert_kind(RESULTS_OUTPUT_SVG, "<svg xmlns=\"http://www.w3.org/2000/svg\"><g/></svg>", "lost");
+    assert_kind(RESULTS_OUTPUT_JSON, "{\"schema\":1,\"mine\":2}", "lost");
+}
+
+static void what_is_no_regular_file_is_written_and_a_folder_is_not(void **state)
+{
+    struct results_text message;
+
+    (void)state;
+    results_text_init(&message);
+    assert_true(results_output_allowed("/dev/null", RESULTS_OUTPUT_TRACE, &message));
+    assert_true(results_output_allowed(path, RESULTS_OUTPUT_TRACE, &message)); // not there
+    assert_int_equal(mkfifo(path, 0600), 0);
+    assert_true(results_output_allowed(path, RESULTS_OUTPUT_TRACE, &message));
+    assert_int_equal(unlink(path), 0);
+    assert_text(results_text_string(&message), "");
+    assert_false(results_output_allowed(RECOUP_BINARY_DIR, RESULTS_OUTPUT_TRACE, &message));
+    assert_non_null(strstr(results_text_string(&message), "is a folder; name a file in it"));
+    results_text_clear(&message);
+    assert_false(results_output_allowed("", RESULTS_OUTPUT_TRACE, &message));
+    assert_text(results_text_string(&message), "the name of the file is empty");
+    results_text_release(&message);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(only_an_earlier_output_of_the_same_kind_is_replaced),
+    cmocka_unit_test(files_of_other_programs_stay),
+    cmocka_unit_test(what_is_no_regular_file_is_written_and_a_folder_is_not),
+};
+
+int main(int argc, char **argv)
+{
+    return check_main(argc, argv, "results_output_file", tests);
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Bytes as people's programs save them, to UTF-8: the one place where a file's encoding is decided.
+// Only what a file marks itself is decoded: a byte-order mark, or the zero bytes that UTF-16 has
+// between Latin letters. A code page is never guessed: its bytes stay, and are reported.
+#ifndef RECOUP_UTIL_DECODE_H
+#define RECOUP_UTIL_DECODE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "util/region.h"
+
+// The code point at `p` (size > 0), and its size; 0 for bytes that are no UTF-8.
+size_t scenario_utf8_read(const unsigned char *p, size_t size, uint32_t *out);
+
+// The text of `size` bytes as UTF-8 without a byte-order mark, zero-terminated. Half a surrogate
+// pair becomes bytes that are no UTF-8, so that whoever checks the text finds it.
+const char *scenario_decode(struct scenario_memory *memory, const char *bytes, size_t size,
+                            size_t *text_size);
+
+// Blanks that YAML takes for letters, as they come along from wikis and mails: with a no-break
+// space "name: x" is no key. Finds the first one where a blank would mean something (both from 1,
+// in characters); false if there is none.
+bool scenario_strange_blank(const char *text, size_t size, uint32_t *line, uint32_t *column);
+
+#endif

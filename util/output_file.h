@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The one rule for every file that recoup writes: nothing of a user's is overwritten. What exists
+// is replaced only if it is empty, no regular file (a device, a pipe), or an earlier output of the
+// same kind, known by its content.
+#ifndef RECOUP_UTIL_OUTPUT_FILE_H
+#define RECOUP_UTIL_OUTPUT_FILE_H
+
+#include "util/text.h"
+
+enum results_output {
+    RESULTS_OUTPUT_TRACE, // of run and explain
+    RESULTS_OUTPUT_TRAIL,
+    RESULTS_OUTPUT_JUNIT,
+    RESULTS_OUTPUT_HTML,
+    RESULTS_OUTPUT_MARKDOWN,
+    RESULTS_OUTPUT_SVG,
+    RESULTS_OUTPUT_CSV,
+    RESULTS_OUTPUT_JSON,
+    RESULTS_OUTPUT_DATABASE // written into; whose database it is says results/database
+};
+
+// True when an output of this kind may be written to `path`. Else `message` gets one line without a
+// line feed: what stands there, and what to do. To be asked before anything runs.
+bool results_output_allowed(const char *path, enum results_output kind,
+                            struct results_text *message);
+
+#endif

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Users' text on its way to a terminal, a log or a CI runner. A file may be named anything: a line
+// feed, a colour, a command that a runner obeys ("::error::", "##[error]"). What is printed shows
+// these as \n, \x1b, \x3a: and \x23.
+#ifndef RECOUP_UTIL_SHOWN_H
+#define RECOUP_UTIL_SHOWN_H
+
+#include "util/text.h"
+
+// Appends one piece of a user's text (a path, a word of the command line), which stays on its line.
+void results_shown(struct results_text *text, const char *string);
+// Appends a whole output as it leaves: its lines and the colours of util/page.h stay.
+void results_shown_lines(struct results_text *text, const char *bytes, size_t size);
+
+#endif
