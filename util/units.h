@@ -2,7 +2,7 @@
 //
 // Quantities for people: three significant digits, no nanoseconds. Integer arithmetic throughout,
 // so the same value reads the same on every machine. Sizes are in powers of 1024, in units that
-// scenario files take as well.
+// scenario files take as well. Constants such as NS_PER_S are in sim/time_units.h.
 #ifndef RECOUP_UTIL_UNITS_H
 #define RECOUP_UTIL_UNITS_H
 

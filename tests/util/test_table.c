@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "check.h"
+
+#include "util/table.h"
+
+static void aligns_by_visible_width(void **state)
+{
+    struct results_text out = {0};
+    struct util_table table;
+
+    (void)state;
+    util_table_init(&table, "lrl");
+    util_table_add(&table, "");
+    util_table_add(&table, "\x1b[1mRuns\x1b[0m");
+    util_table_end_row(&table);
+    util_table_add(&table, "caf\xc3\xa9");
+    util_table_format(&table, "%d", 7);
+    util_table_add(&table, "5%");
+    util_table_add(&table, "x");
+    util_table_finish(&table, 1, &out);
+    assert_text(results_text_string(&out), "       \x1b[1mRuns\x1b[0m\n"
+                                           " caf\xc3\xa9     7  5%\n"
+                                           " x\n");
+    results_text_release(&out);
+}
+
+static void reports_a_failed_allocation(void **state)
+{
+    struct results_text out = {0};
+    struct util_table table;
+
+    (void)state;
+    util_table_init(&table, "ll");
+    table.cells.failed = true;
+    util_table_add(&table, "lost");
+    util_table_finish(&table, 0, &out);
+    assert_true(out.failed);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(aligns_by_visible_width),
+    cmocka_unit_test(reports_a_failed_allocation),
+};
+
+int main(int argc, char **argv)
+{
+    return check_main(argc, argv, "util_table", tests);
+}
