@@ -84,7 +84,7 @@ static int run_alone(struct curve_command *c)
     if (code == CLI_DONE) {
         const struct results_record *record = &c->alone.runs[0].record;
 
-        (void)results_many_of(record, RESULTS_MANY_MAKESPAN, &makespan);
+        (void)results_record_cost(record, RESULTS_COST_MAKESPAN, &makespan);
         c->faultless_ns = makespan;
         if (record->facts.state != MODEL_JOB_FINISHED) {
             cli_complain("without faults the job ends as %s after all; there is no curve",

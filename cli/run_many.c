@@ -10,7 +10,8 @@
 #include "cli/many.h"
 #include "cli/output.h"
 #include "results/database/database.h"
-#include "results/statistics/spread.h"
+#include "results/run/many.h"
+#include "results/statistics/compare.h"
 
 struct many_command {
     struct cli_many shared;

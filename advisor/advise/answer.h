@@ -31,7 +31,7 @@ struct advise_cost {
 };
 
 // How much sooner the job ends with the lines, on average, and the interval that holds the true
-// mean with 95 %; of every run, as results_many_setback has it.
+// mean with 95 %; of every run, as results_record_cost has it.
 struct advise_saving {
     int64_t mean_ns, low_ns, high_ns;
     bool clear; // more jobs survive, or the interval is above 0

@@ -22,11 +22,11 @@ static bool is_finished(const struct campaign_many_run *run)
     return run->ended && run->record.facts.state == MODEL_JOB_FINISHED;
 }
 
-static int64_t value_of(const struct campaign_many_run *run, enum results_many_metric metric)
+static int64_t value_of(const struct campaign_many_run *run, enum results_cost metric)
 {
     int64_t value = 0;
 
-    (void)results_many_of(&run->record, metric, &value);
+    (void)results_record_cost(&run->record, metric, &value);
     return value;
 }
 
@@ -61,8 +61,10 @@ static bool compare(const struct campaign_advise *a, uint32_t one, uint32_t othe
     for (uint32_t i = 0; i < a->many.n_seeds; i++) {
         lost += x[i].ended && !is_finished(&x[i]) && is_finished(&y[i]) ? 1 : 0;
         kept += y[i].ended && !is_finished(&y[i]) && is_finished(&x[i]) ? 1 : 0;
-        if (x[i].ended && y[i].ended && results_many_setback(&x[i].record, &values[n]) &&
-            results_many_setback(&y[i].record, &values[a->many.n_seeds + n])) {
+        if (x[i].ended && y[i].ended &&
+            results_record_cost(&x[i].record, RESULTS_COST_EFFECTIVE_DELAY, &values[n]) &&
+            results_record_cost(&y[i].record, RESULTS_COST_EFFECTIVE_DELAY,
+                                &values[a->many.n_seeds + n])) {
             n++;
         }
     }
@@ -115,9 +117,9 @@ static bool cost_of(const struct campaign_advise *a, uint32_t one, struct advise
         if (!runs[i].ended) {
             continue;
         }
-        outages[cost->runs++] = value_of(&runs[i], RESULTS_MANY_OUTAGE);
+        outages[cost->runs++] = value_of(&runs[i], RESULTS_COST_OUTAGE);
         if (is_finished(&runs[i])) {
-            int64_t delay = value_of(&runs[i], RESULTS_MANY_DELAY);
+            int64_t delay = value_of(&runs[i], RESULTS_COST_DELAY);
 
             cost->worst_ns = finished == 0 || delay > cost->worst_ns ? delay : cost->worst_ns;
             delays[finished++] = delay;

@@ -27,21 +27,21 @@ struct picture {
     double top[2], bottom[2];
 };
 
-static int64_t value_of(const struct results_record *record, enum results_many_metric metric)
+static int64_t value_of(const struct results_record *record, enum results_cost metric)
 {
     int64_t value = 0;
 
-    (void)results_many_of(record, metric, &value);
+    (void)results_record_cost(record, metric, &value);
     return value;
 }
 
-static void scale(const struct picture *p, struct results_scale *y, enum results_many_metric metric)
+static void scale(const struct picture *p, struct results_scale *y, enum results_cost metric)
 {
     double most = 0;
     double least = 0;
 
     for (uint32_t i = 0; i < p->curve->n; i++) {
-        if (metric == RESULTS_MANY_DELAY ? results_crash_curve_finishes(p->curve, i)
+        if (metric == RESULTS_COST_DELAY ? results_crash_curve_finishes(p->curve, i)
                                          : p->curve->records[i] != NULL) {
             double value = (double)value_of(p->curve->records[i], metric);
 
@@ -74,7 +74,7 @@ static void draw_delay(struct picture *p)
 
     for (uint32_t i = 0; i < p->curve->n && n < POINTS_MAX; i++) {
         if (results_crash_curve_finishes(p->curve, i)) {
-            int64_t delay = value_of(p->curve->records[i], RESULTS_MANY_DELAY);
+            int64_t delay = value_of(p->curve->records[i], RESULTS_COST_DELAY);
 
             x[n] = results_scale_place(&p->x, (double)p->curve->at_ns[i]);
             y[n] = results_scale_place(&p->delay, (double)delay);
@@ -124,7 +124,7 @@ static void draw_crash(struct picture *p, uint32_t i, double width)
         char amount[RESULTS_UNITS_SIZE];
         char title[160];
         uint64_t attempts;
-        int64_t ns = results_many_lost(record, p->causes[c], &attempts);
+        int64_t ns = results_record_lost_ns(record, p->causes[c], &attempts);
         double low = results_scale_place(&p->lost, from);
         double high = results_scale_place(&p->lost, from + (double)ns);
 
@@ -171,8 +171,8 @@ void results_crash_curve_svg(const struct results_crash_curve *curve, struct res
     p.bottom[1] = p.top[1] + PLOT;
     results_scale_init(&p.x, RESULTS_QUANTITY_DURATION, 0, (double)curve->faultless_ns, false, 8);
     results_scale_span(&p.x, LEFT, DRAWING_WIDE - RIGHT);
-    scale(&p, &p.delay, RESULTS_MANY_DELAY);
-    scale(&p, &p.lost, RESULTS_MANY_LOST_WORK);
+    scale(&p, &p.delay, RESULTS_COST_DELAY);
+    scale(&p, &p.lost, RESULTS_COST_LOST_WORK);
     results_scale_span(&p.delay, p.bottom[0], p.top[0]);
     results_scale_span(&p.lost, p.bottom[1], p.top[1]);
     results_text_format(&label,

@@ -21,15 +21,15 @@ static bool is_finished(const struct results_record *record)
 }
 
 // Of two runs with the same seed; a job that fails is late, too.
-static bool metric_of(const struct results_record *record, enum results_many_metric metric,
-                      int64_t *value)
+static bool metric_of(const struct results_record *record, enum results_cost metric, int64_t *value)
 {
-    return metric == RESULTS_MANY_DELAY ? results_many_setback(record, value)
-                                        : results_many_of(record, metric, value);
+    return metric == RESULTS_COST_DELAY
+               ? results_record_cost(record, RESULTS_COST_EFFECTIVE_DELAY, value)
+               : results_record_cost(record, metric, value);
 }
 
 static bool compare(const struct results_what_if *w, const struct results_change *change,
-                    enum results_many_metric metric, struct results_difference *difference,
+                    enum results_cost metric, struct results_difference *difference,
                     int64_t *values)
 {
     struct results_pairs pairs;
@@ -52,7 +52,7 @@ static bool compare(const struct results_what_if *w, const struct results_change
         results_pairs_release(&pairs);
         return false;
     }
-    difference->known = n > 0;
+    difference->n = n;
     results_sample_moments(&pairs.differences, &moments);
     difference->mean = moments.mean;
     if (n > 1) {
@@ -68,7 +68,7 @@ static bool compare(const struct results_what_if *w, const struct results_change
 static enum results_effect effect_of(const struct results_what_if *w,
                                      const struct results_outcome *outcome)
 {
-    const struct results_difference *delay = &outcome->differences[RESULTS_MANY_DELAY];
+    const struct results_difference *delay = &outcome->differences[RESULTS_COST_DELAY];
     bool any = false;
 
     if (w->changes[outcome->change].refused != NULL) {
@@ -80,13 +80,13 @@ static enum results_effect effect_of(const struct results_what_if *w,
     if (w->made < w->asked && outcome->pairs < 2 && outcome->pairs < w->n_seeds) {
         return RESULTS_EFFECT_NOT_RUN;
     }
-    for (uint32_t m = 0; m < RESULTS_MANY_COUNT; m++) {
+    for (uint32_t m = 0; m < RESULTS_COST_COUNT; m++) {
         any = any || outcome->differences[m].any;
     }
     if (!any) {
         return RESULTS_EFFECT_NONE;
     }
-    if (!delay->known || !delay->clear || fabs(delay->mean) < (double)RESULTS_CLEAR_NS) {
+    if (delay->n == 0 || !delay->clear || fabs(delay->mean) < (double)RESULTS_CLEAR_NS) {
         return RESULTS_EFFECT_UNCLEAR;
     }
     return delay->mean < 0 ? RESULTS_EFFECT_SOONER : RESULTS_EFFECT_LATER;
@@ -109,8 +109,8 @@ static bool judge_one(struct results_what_if *w, uint32_t index, int64_t *values
             outcome->unfinished += is_finished(record) ? 0 : 1;
         }
     }
-    for (uint32_t m = 0; change->refused == NULL && m < RESULTS_MANY_COUNT; m++) {
-        if (!compare(w, change, (enum results_many_metric)m, &outcome->differences[m], values)) {
+    for (uint32_t m = 0; change->refused == NULL && m < RESULTS_COST_COUNT; m++) {
+        if (!compare(w, change, (enum results_cost)m, &outcome->differences[m], values)) {
             return false;
         }
     }
@@ -118,11 +118,11 @@ static bool judge_one(struct results_what_if *w, uint32_t index, int64_t *values
     return true;
 }
 
-static double mean_of(const struct results_outcome *outcome, enum results_many_metric metric)
+static double mean_of(const struct results_outcome *outcome, enum results_cost metric)
 {
     const struct results_difference *difference = &outcome->differences[metric];
 
-    return difference->known ? difference->mean : 0;
+    return difference->n > 0 ? difference->mean : 0;
 }
 
 static bool is_of_user(const struct results_what_if *w, const struct results_outcome *outcome)
@@ -135,8 +135,8 @@ static bool is_of_user(const struct results_what_if *w, const struct results_out
 static bool before(const struct results_what_if *w, const struct results_outcome *a,
                    const struct results_outcome *b)
 {
-    static const enum results_many_metric metrics[] = {RESULTS_MANY_DELAY, RESULTS_MANY_LOST_WORK,
-                                                       RESULTS_MANY_BYTES};
+    static const enum results_cost metrics[] = {RESULTS_COST_DELAY, RESULTS_COST_LOST_WORK,
+                                                RESULTS_COST_BYTES};
 
     if (a->effect != b->effect) {
         return a->effect < b->effect;

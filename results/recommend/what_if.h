@@ -6,7 +6,7 @@
 #define RECOUP_RESULTS_RECOMMEND_WHAT_IF_H
 
 #include "results/run/many.h"
-#include "results/statistics/statistics.h"
+#include "results/statistics/compare.h"
 
 enum results_owner { // who has the setting
     RESULTS_OWNER_FLINK,
@@ -26,14 +26,6 @@ struct results_change { // everything here is borrowed
     const char *refused;                         // why it cannot be; NULL where it can
 };
 
-struct results_difference {
-    bool known; // in at least one pair of runs
-    double mean;
-    struct results_interval interval; // NAN with fewer than two pairs
-    bool clear;                       // it is not 0
-    bool any;                         // some pair differs
-};
-
 enum results_effect {
     RESULTS_EFFECT_SOONER, // the job ends clearly sooner
     RESULTS_EFFECT_LATER,
@@ -50,7 +42,7 @@ struct results_outcome {
     uint32_t pairs;
     uint32_t unfinished; // runs in which the job does not finish, though it does unchanged
     uint32_t rescued;    // the other way round
-    struct results_difference differences[RESULTS_MANY_COUNT];
+    struct results_difference differences[RESULTS_COST_COUNT];
 };
 
 struct results_what_if {

@@ -21,31 +21,31 @@ static const char *const effect_names[] = {"sooner",     "later",   "unclear", "
 // --- page ----------------------------------------------------------------------------------------
 
 // "-12.3 s", "+2 kb", "0 b".
-static void signed_value(struct results_text *text, enum results_many_metric metric, double value)
+static void signed_value(struct results_text *text, enum results_cost metric, double value)
 {
     char buffer[RESULTS_PAGE_WIDTH_MIN];
     int64_t rounded = isfinite(value) ? llround(value) : 0;
 
     results_text_format(text, "%s%s", rounded > 0 ? "+" : "",
-                        results_many_value(buffer, metric, rounded));
+                        results_cost_format(buffer, metric, rounded));
 }
 
 static void difference_words(struct results_text *words, const struct results_outcome *outcome,
-                             enum results_many_metric metric, const char *name)
+                             enum results_cost metric, const char *name)
 {
     const struct results_difference *d = &outcome->differences[metric];
     double half = (d->interval.high - d->interval.low) / 2;
-    double least = metric == RESULTS_MANY_DELAY || metric == RESULTS_MANY_LOST_WORK ? LEAST_NS : 1;
+    double least = metric == RESULTS_COST_DELAY || metric == RESULTS_COST_LOST_WORK ? LEAST_NS : 1;
     char buffer[RESULTS_PAGE_WIDTH_MIN];
 
-    if (!d->known || fabs(d->mean) < least) {
+    if (d->n == 0 || fabs(d->mean) < least) {
         return;
     }
     results_text_format(words, "%s%s ", words->size > 0 ? ", " : "", name);
     signed_value(words, metric, d->mean);
     if (isfinite(half) && half >= least) {
         results_text_format(words, " (within %s)",
-                            results_many_value(buffer, metric, llround(half)));
+                            results_cost_format(buffer, metric, llround(half)));
     }
 }
 
@@ -65,10 +65,10 @@ static void outcome_lines(struct results_page *page, const struct results_what_i
             results_text_format(words, "%" PRIu32 " of %" PRIu32 " runs finish that failed before",
                                 outcome->rescued, outcome->pairs);
         }
-        difference_words(words, outcome, RESULTS_MANY_DELAY, "delay");
-        difference_words(words, outcome, RESULTS_MANY_LOST_WORK, "lost work");
-        difference_words(words, outcome, RESULTS_MANY_BYTES, "written");
-        difference_words(words, outcome, RESULTS_MANY_REQUESTS, "requests");
+        difference_words(words, outcome, RESULTS_COST_DELAY, "delay");
+        difference_words(words, outcome, RESULTS_COST_LOST_WORK, "lost work");
+        difference_words(words, outcome, RESULTS_COST_BYTES, "written");
+        difference_words(words, outcome, RESULTS_COST_REQUESTS, "requests");
     }
     if (words->size == 0) {
         results_text_add(words, "less than a microsecond, byte or request, on average");
@@ -247,8 +247,8 @@ static void heading(struct results_page *page, const struct results_what_if *w,
     } else if (best != NULL) {
         results_text_format(
             words, "%s helps most: %s sooner on average.", w->changes[best->change].what,
-            results_many_value(buffer, RESULTS_MANY_DELAY,
-                               -llround(best->differences[RESULTS_MANY_DELAY].mean)));
+            results_cost_format(buffer, RESULTS_COST_DELAY,
+                                -llround(best->differences[RESULTS_COST_DELAY].mean)));
     } else {
         results_text_add(words, "nothing that a user can set makes it end clearly sooner.");
     }
@@ -369,12 +369,12 @@ static void put_outcome(struct results_json *json, const struct results_what_if 
     results_json_put_u64(json, "rescued", outcome->rescued);
     results_json_key(json, "differences");
     results_json_object(json);
-    for (uint32_t m = 0; m < RESULTS_MANY_COUNT; m++) {
+    for (uint32_t m = 0; m < RESULTS_COST_COUNT; m++) {
         const struct results_difference *d = &outcome->differences[m];
 
-        results_json_key(json, results_many_name((enum results_many_metric)m));
+        results_json_key(json, results_cost_name((enum results_cost)m));
         results_json_object(json);
-        put_rounded(json, "mean", d->known ? d->mean : RESULTS_UNKNOWN);
+        put_rounded(json, "mean", d->n > 0 ? d->mean : RESULTS_UNKNOWN);
         put_rounded(json, "low", d->interval.low);
         put_rounded(json, "high", d->interval.high);
         results_json_put_bool(json, "clear", d->clear);

@@ -63,7 +63,7 @@ uint32_t results_crash_curve_causes(const struct results_crash_curve *curve,
         for (uint32_t c = 0; curve->records[i] != NULL && c < MODEL_CAUSE_COUNT; c++) {
             uint64_t attempts;
 
-            sums[c] += (double)results_many_lost(curve->records[i], c, &attempts);
+            sums[c] += (double)results_record_lost_ns(curve->records[i], c, &attempts);
         }
     }
     for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
@@ -82,11 +82,11 @@ uint32_t results_crash_curve_causes(const struct results_crash_curve *curve,
     return n;
 }
 
-static int64_t value_of(const struct results_record *record, enum results_many_metric metric)
+static int64_t value_of(const struct results_record *record, enum results_cost metric)
 {
     int64_t value = 0;
 
-    (void)results_many_of(record, metric, &value);
+    (void)results_record_cost(record, metric, &value);
     return value;
 }
 
@@ -103,7 +103,7 @@ static uint32_t main_cause(const struct results_record *record)
 
     for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
         uint64_t attempts;
-        int64_t ns = results_many_lost(record, c, &attempts);
+        int64_t ns = results_record_lost_ns(record, c, &attempts);
 
         if (ns > most) {
             most = ns;
@@ -113,12 +113,12 @@ static uint32_t main_cause(const struct results_record *record)
     return found;
 }
 
-static uint64_t largest(const struct results_crash_curve *curve, enum results_many_metric metric)
+static uint64_t largest(const struct results_crash_curve *curve, enum results_cost metric)
 {
     int64_t most = 0;
 
     for (uint32_t i = 0; i < curve->n; i++) {
-        bool counts = metric == RESULTS_MANY_DELAY ? results_crash_curve_finishes(curve, i)
+        bool counts = metric == RESULTS_COST_DELAY ? results_crash_curve_finishes(curve, i)
                                                    : curve->records[i] != NULL;
 
         if (counts && value_of(curve->records[i], metric) > most) {
@@ -141,11 +141,11 @@ static void heading(struct results_page *page, const struct results_crash_curve 
 
     for (uint32_t i = 0; i < curve->n; i++) {
         if (results_crash_curve_finishes(curve, i)) {
-            int64_t delay = value_of(curve->records[i], RESULTS_MANY_DELAY);
+            int64_t delay = value_of(curve->records[i], RESULTS_COST_DELAY);
 
             sum += (double)delay;
             worst =
-                n == 0 || delay > value_of(curve->records[worst], RESULTS_MANY_DELAY) ? i : worst;
+                n == 0 || delay > value_of(curve->records[worst], RESULTS_COST_DELAY) ? i : worst;
             n++;
         }
         unfinished += curve->records[i] != NULL && !results_crash_curve_finishes(curve, i) ? 1 : 0;
@@ -159,7 +159,7 @@ static void heading(struct results_page *page, const struct results_crash_curve 
                             results_duration(a, llround(sum / n)));
         results_text_format(
             words, "and most, %s, at %s.",
-            results_duration(a, value_of(curve->records[worst], RESULTS_MANY_DELAY)),
+            results_duration(a, value_of(curve->records[worst], RESULTS_COST_DELAY)),
             results_duration(b, curve->at_ns[worst]));
     }
     if (curve->n == 0) {
@@ -186,7 +186,7 @@ static void heading(struct results_page *page, const struct results_crash_curve 
 static void crash_line(struct results_page *page, const struct results_crash_curve *curve,
                        uint32_t i, const uint64_t most[2], uint32_t room)
 {
-    static const enum results_many_metric metrics[2] = {RESULTS_MANY_DELAY, RESULTS_MANY_LOST_WORK};
+    static const enum results_cost metrics[2] = {RESULTS_COST_DELAY, RESULTS_COST_LOST_WORK};
     const struct results_record *record = curve->records[i];
     char time[RESULTS_UNITS_SIZE];
     uint32_t cause;
@@ -199,7 +199,7 @@ static void crash_line(struct results_page *page, const struct results_crash_cur
     for (uint32_t m = 0; m < 2; m++) {
         int64_t value = value_of(record, metrics[m]);
 
-        bool known = metrics[m] != RESULTS_MANY_DELAY || results_crash_curve_finishes(curve, i);
+        bool known = metrics[m] != RESULTS_COST_DELAY || results_crash_curve_finishes(curve, i);
 
         results_text_add(page->text, "  ");
         results_page_bar(page, known && value > 0 ? (uint64_t)value : 0, most[m], room,
@@ -246,8 +246,8 @@ static uint32_t worst_crash(const struct results_crash_curve *curve)
             return i;
         }
         if (one != NULL && (curve->records[worst] == NULL ||
-                            value_of(one, RESULTS_MANY_DELAY) >
-                                value_of(curve->records[worst], RESULTS_MANY_DELAY))) {
+                            value_of(one, RESULTS_COST_DELAY) >
+                                value_of(curve->records[worst], RESULTS_COST_DELAY))) {
             worst = i;
         }
     }
@@ -257,8 +257,8 @@ static uint32_t worst_crash(const struct results_crash_curve *curve)
 void results_crash_curve_report(const struct results_crash_curve *curve,
                                 const struct results_style *style, struct results_text *text)
 {
-    const uint64_t most[2] = {largest(curve, RESULTS_MANY_DELAY),
-                              largest(curve, RESULTS_MANY_LOST_WORK)};
+    const uint64_t most[2] = {largest(curve, RESULTS_COST_DELAY),
+                              largest(curve, RESULTS_COST_LOST_WORK)};
     struct results_page page;
     struct results_text words;
     char set[RESULTS_CRASH_SIZE];
@@ -292,9 +292,9 @@ void results_crash_curve_report(const struct results_crash_curve *curve,
 
 // --- data ----------------------------------------------------------------------------------------
 
-static const enum results_many_metric data_metrics[] = {RESULTS_MANY_DELAY, RESULTS_MANY_LOST_WORK,
-                                                        RESULTS_MANY_OUTAGE, RESULTS_MANY_KEPT,
-                                                        RESULTS_MANY_FORGOTTEN};
+static const enum results_cost data_metrics[] = {RESULTS_COST_DELAY, RESULTS_COST_LOST_WORK,
+                                                 RESULTS_COST_OUTAGE, RESULTS_COST_KEPT,
+                                                 RESULTS_COST_FORGOTTEN};
 
 #define DATA_METRICS (sizeof(data_metrics) / sizeof(data_metrics[0]))
 
@@ -315,7 +315,7 @@ static void put_point(struct results_json *json, const struct results_crash_curv
     results_json_key(json, "fingerprint");
     results_json_hex(json, record->facts.fingerprint, sizeof(record->facts.fingerprint));
     for (size_t m = 0; m < DATA_METRICS; m++) {
-        results_json_put_i64(json, results_many_name(data_metrics[m]),
+        results_json_put_i64(json, results_cost_name(data_metrics[m]),
                              value_of(record, data_metrics[m]));
     }
     results_many_put_lost(json, record);
@@ -351,7 +351,7 @@ void results_crash_curve_csv(const struct results_crash_curve *curve, struct res
 {
     results_text_add(text, "at_ns,state");
     for (size_t m = 0; m < DATA_METRICS; m++) {
-        results_text_format(text, ",%s", results_many_name(data_metrics[m]));
+        results_text_format(text, ",%s", results_cost_name(data_metrics[m]));
     }
     for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
         results_text_add(text, ",lost_");
@@ -375,7 +375,7 @@ void results_crash_curve_csv(const struct results_crash_curve *curve, struct res
         for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
             uint64_t attempts;
 
-            results_text_format(text, ",%" PRId64, results_many_lost(record, c, &attempts));
+            results_text_format(text, ",%" PRId64, results_record_lost_ns(record, c, &attempts));
         }
         results_text_char(text, '\n');
     }

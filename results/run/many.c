@@ -3,127 +3,16 @@
 
 #include <string.h>
 
-#include "util/units.h"
-
-_Static_assert(RESULTS_PAGE_WIDTH_MIN >= RESULTS_UNITS_SIZE + 1, "room for a sign");
-
-enum kind { TIME, COUNT, SIZE, PRICE };
-
-static const struct {
-    const char *words, *name;
-    enum kind kind;
-} metrics[RESULTS_MANY_COUNT] = {
-#define X(id, words, name, kind) {words, name, kind},
-    RESULTS_MANY_METRICS(X)
-#undef X
-};
-
-const char *results_many_words(enum results_many_metric metric)
-{
-    return metrics[metric].words;
-}
-
-const char *results_many_name(enum results_many_metric metric)
-{
-    return metrics[metric].name;
-}
-
-const char *results_many_value(char buffer[RESULTS_PAGE_WIDTH_MIN], enum results_many_metric metric,
-                               int64_t value)
-{
-    char *at = buffer;
-    uint64_t size = value < 0 ? (uint64_t)0 - (uint64_t)value : (uint64_t)value;
-
-    if (metrics[metric].kind == TIME) {
-        return results_duration(buffer, value);
-    }
-    if (value < 0) {
-        *at++ = '-';
-    }
-    if (metrics[metric].kind == SIZE) {
-        (void)results_size(at, size);
-    } else if (metrics[metric].kind == PRICE) {
-        (void)results_price(at, size);
-    } else {
-        (void)results_count(at, size);
-    }
-    return buffer;
-}
-
 static int64_t add(int64_t a, uint64_t b)
 {
     return b > (uint64_t)(INT64_MAX - a) ? INT64_MAX : a + (int64_t)b;
 }
 
-bool results_many_of(const struct results_record *record, enum results_many_metric metric,
-                     int64_t *value)
-{
-    static const uint32_t columns[RESULTS_MANY_COUNT] = {
-        [RESULTS_MANY_DELAY] = RESULTS_COLUMN_job_delay_ns,
-        [RESULTS_MANY_MAKESPAN] = RESULTS_COLUMN_job_makespan_ns,
-        [RESULTS_MANY_LOST_WORK] = RESULTS_COLUMN_job_lost_work_ns,
-        [RESULTS_MANY_OUTAGE] = RESULTS_COLUMN_job_outage_ns,
-        [RESULTS_MANY_FORGOTTEN] = RESULTS_COLUMN_job_finished_forgotten,
-        [RESULTS_MANY_BYTES] = RESULTS_COLUMN_io_event_store_bytes,
-        [RESULTS_MANY_PRICE] = RESULTS_COLUMN_io_cost_nanousd,
-    };
-    const struct results_value *values = record->facts.values;
-
-    *value = 0;
-    if (metric == RESULTS_MANY_KEPT) {
-        for (uint32_t i = 0; i < record->facts.n_failovers; i++) {
-            *value = add(*value, record->failovers[i].finished_recovered);
-        }
-        return true;
-    }
-    if (metric == RESULTS_MANY_REQUESTS) {
-        for (uint32_t c = RESULTS_COLUMN_io_requests_create; c <= RESULTS_COLUMN_io_requests_mkdir;
-             c++) {
-            *value = add(*value, (uint64_t)values[c].value);
-        }
-        return true;
-    }
-    // A job that does not finish is not late by any time.
-    if (metric == RESULTS_MANY_DELAY && record->facts.state != MODEL_JOB_FINISHED) {
-        return false;
-    }
-    *value = values[columns[metric]].value;
-    return !values[columns[metric]].null;
-}
-
-bool results_many_setback(const struct results_record *record, int64_t *ns)
-{
-    const struct results_record_facts *facts = &record->facts;
-    bool hangs = facts->limited || facts->state == MODEL_JOB_TIMEOUT;
-    uint32_t column = facts->state == MODEL_JOB_FINISHED ? RESULTS_COLUMN_job_delay_ns
-                      : hangs                            ? RESULTS_COLUMN_job_faultless_makespan_ns
-                                                         : RESULTS_COLUMN_job_makespan_ns;
-
-    *ns = facts->values[column].value;
-    return !facts->values[column].null;
-}
-
-int64_t results_many_lost(const struct results_record *record, uint32_t cause, uint64_t *attempts)
-{
-    int64_t ns = 0;
-
-    *attempts = 0;
-    for (uint32_t i = 0; i < record->facts.n_lost; i++) {
-        if (record->lost[i].cause == cause) {
-            ns = add(ns, (uint64_t)record->lost[i].ns);
-            *attempts += record->lost[i].attempts;
-        }
-    }
-    return ns;
-}
-
-// --- summary -------------------------------------------------------------------------------------
-
 static void count_causes(struct results_many_summary *s, const struct results_record *record)
 {
     for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
         uint64_t attempts;
-        int64_t ns = results_many_lost(record, c, &attempts);
+        int64_t ns = results_record_lost_ns(record, c, &attempts);
 
         s->causes[c].runs += ns > 0 || attempts > 0 ? 1 : 0;
         s->causes[c].attempts += attempts;
@@ -203,8 +92,8 @@ static void find_worst(const struct results_many *many, struct results_many_summ
             }
             continue;
         }
-        if (!results_many_of(many->records[i], RESULTS_MANY_DELAY, &value)) {
-            (void)results_many_of(many->records[i], RESULTS_MANY_MAKESPAN, &value);
+        if (!results_record_cost(many->records[i], RESULTS_COST_DELAY, &value)) {
+            (void)results_record_cost(many->records[i], RESULTS_COST_MAKESPAN, &value);
         }
         finishes = many->records[i]->facts.state == MODEL_JOB_FINISHED;
         if (finishes == finished ? value > worst : !finishes) {

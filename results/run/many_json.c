@@ -24,7 +24,7 @@ void results_many_put_lost(struct results_json *json, const struct results_recor
     results_json_object(json);
     for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
         uint64_t attempts;
-        int64_t ns = results_many_lost(record, c, &attempts);
+        int64_t ns = results_record_lost_ns(record, c, &attempts);
 
         if (ns > 0 || attempts > 0) {
             results_json_key(json, model_cause_name((enum model_cause)c));
@@ -55,7 +55,7 @@ static void put_run(struct results_json *json, const struct results_record *reco
     results_json_key(json, "fingerprint");
     results_json_hex(json, record->facts.fingerprint, sizeof(record->facts.fingerprint));
     results_json_put_bool(json, "expectations_met", record->facts.expectations_met);
-    (void)results_many_of(record, RESULTS_MANY_KEPT, &kept);
+    (void)results_record_cost(record, RESULTS_COST_KEPT, &kept);
     results_json_put_i64(json, "finished_kept", kept);
     results_json_key(json, "metrics");
     results_json_object(json);
@@ -72,10 +72,10 @@ static void put_run(struct results_json *json, const struct results_record *reco
     results_json_end_object(json);
 }
 
-static void put_metric(struct results_json *json, const struct results_many_spread *spread,
-                       enum results_many_metric metric)
+static void put_metric(struct results_json *json, const struct results_spread *spread,
+                       enum results_cost metric)
 {
-    results_json_key(json, results_many_name(metric));
+    results_json_key(json, results_cost_name(metric));
     results_json_object(json);
     results_json_put_u64(json, "n", spread->n);
     put_rounded(json, "mean", spread->mean);
@@ -146,8 +146,8 @@ static void put_summary(struct results_json *json, const struct results_many *ma
     results_json_put_u64(json, "worst_seed", s->worst_seed);
     results_json_key(json, "metrics");
     results_json_object(json);
-    for (uint32_t m = 0; m < RESULTS_MANY_COUNT; m++) {
-        put_metric(json, &s->spreads[m], (enum results_many_metric)m);
+    for (uint32_t m = 0; m < RESULTS_COST_COUNT; m++) {
+        put_metric(json, &s->overall.costs[m], (enum results_cost)m);
     }
     results_json_end_object(json);
     put_causes(json, s);

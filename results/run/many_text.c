@@ -15,10 +15,10 @@
 #define VALUE 14u
 #define RANGE_RUNS 20u // fewer: the range is that of what was seen
 
-static const char *value_text(char buffer[RESULTS_PAGE_WIDTH_MIN], enum results_many_metric metric,
+static const char *value_text(char buffer[RESULTS_PAGE_WIDTH_MIN], enum results_cost metric,
                               double value)
 {
-    return isfinite(value) ? results_many_value(buffer, metric, llround(value)) : "-";
+    return isfinite(value) ? results_cost_format(buffer, metric, llround(value)) : "-";
 }
 
 static void runs_text(struct results_text *words, uint32_t runs)
@@ -31,8 +31,8 @@ static void runs_text(struct results_text *words, uint32_t runs)
 static void verdict(struct results_page *page, const struct results_many *many,
                     const struct results_many_summary *s, struct results_text *words)
 {
-    const struct results_many_spread *delay = &s->spreads[RESULTS_MANY_DELAY];
-    const struct results_many_spread *lost = &s->spreads[RESULTS_MANY_LOST_WORK];
+    const struct results_spread *delay = &s->overall.costs[RESULTS_COST_DELAY];
+    const struct results_spread *lost = &s->overall.costs[RESULTS_COST_LOST_WORK];
     char a[RESULTS_PAGE_WIDTH_MIN];
     char b[RESULTS_PAGE_WIDTH_MIN];
 
@@ -46,20 +46,20 @@ static void verdict(struct results_page *page, const struct results_many *many,
             words, "%s %s.",
             s->states[MODEL_JOB_FINISHED] == 0 ? "none finishes; the median run ends after"
                                                : "the median run takes",
-            value_text(a, RESULTS_MANY_MAKESPAN, s->spreads[RESULTS_MANY_MAKESPAN].p50));
+            value_text(a, RESULTS_COST_MAKESPAN, s->overall.costs[RESULTS_COST_MAKESPAN].p50));
     } else if (delay->n < s->n) {
         results_text_format(words,
                             "%zu do%s not finish; of the others the median ends %s late, and 1 in "
                             "20 more than ",
                             s->n - delay->n, s->n - delay->n == 1 ? "es" : "",
-                            value_text(a, RESULTS_MANY_DELAY, delay->p50));
-        results_text_format(words, "%s.", value_text(a, RESULTS_MANY_DELAY, delay->p95));
+                            value_text(a, RESULTS_COST_DELAY, delay->p50));
+        results_text_format(words, "%s.", value_text(a, RESULTS_COST_DELAY, delay->p95));
     } else {
         results_text_format(words, "the median run ends %s late and loses %s; ",
-                            value_text(a, RESULTS_MANY_DELAY, delay->p50),
+                            value_text(a, RESULTS_COST_DELAY, delay->p50),
                             results_slot_time(b, llround(lost->p50)));
         results_text_format(words, "1 in 20 is more than %s late.",
-                            value_text(a, RESULTS_MANY_DELAY, delay->p95));
+                            value_text(a, RESULTS_COST_DELAY, delay->p95));
     }
     results_page_wrap(page, "", 0, s->bug || s->unmet > 0 ? RESULTS_RED : RESULTS_BOLD,
                       results_text_string(words));
@@ -89,17 +89,17 @@ static void facts(struct results_page *page, const struct results_many *many,
 
 // --- metrics -------------------------------------------------------------------------------------
 
-static void metric_line(struct results_page *page, const struct results_many_spread *spread,
-                        enum results_many_metric metric)
+static void metric_line(struct results_page *page, const struct results_spread *spread,
+                        enum results_cost metric)
 {
     const double shown[] = {spread->p50, spread->p5, spread->p95, (double)spread->max};
     char value[RESULTS_PAGE_WIDTH_MIN];
 
-    if (spread->n == 0 || (metric == RESULTS_MANY_PRICE && spread->max == 0)) {
+    if (spread->n == 0 || (metric == RESULTS_COST_PRICE && spread->max == 0)) {
         return;
     }
     results_text_add(page->text, "  ");
-    results_page_left(page, results_many_words(metric), LABEL);
+    results_page_left(page, results_cost_label(metric), LABEL);
     for (size_t i = 0; i < sizeof(shown) / sizeof(shown[0]); i++) {
         results_page_right(page, value_text(value, metric, shown[i]), VALUE);
     }
@@ -117,8 +117,8 @@ static void metrics(struct results_page *page, const struct results_many_summary
         results_page_right(page, heads[i], VALUE);
     }
     results_page_line(page);
-    for (uint32_t m = 0; m < RESULTS_MANY_COUNT; m++) {
-        metric_line(page, &s->spreads[m], (enum results_many_metric)m);
+    for (uint32_t m = 0; m < RESULTS_COST_COUNT; m++) {
+        metric_line(page, &s->overall.costs[m], (enum results_cost)m);
     }
 }
 

@@ -7,7 +7,7 @@
 
 #include "results/database/identity.h"
 #include "results/recommend/what_if.h"
-#include "results/statistics/spread.h"
+#include "results/statistics/compare.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "tests/results/support_result.h"
 
@@ -104,11 +104,12 @@ static void a_summary_counts_what_there_is(void **state)
     assert_u64(s.n_findings, 1);
     assert_u64(s.findings[0].runs, 1);
     assert_u64(s.findings[0].seed, 14);
-    assert_u64(s.spreads[RESULTS_MANY_DELAY].n, 3); // who does not finish is not late by any time
-    assert_u64(s.spreads[RESULTS_MANY_MAKESPAN].n, 4);
-    assert_i64(s.spreads[RESULTS_MANY_DELAY].max, 4 * SUPPORT_S);
-    assert_i64(s.spreads[RESULTS_MANY_KEPT].max, 7);
-    assert_i64(s.spreads[RESULTS_MANY_KEPT].min, 0);
+    assert_u64(s.overall.costs[RESULTS_COST_DELAY].n,
+               3); // who does not finish is not late by any time
+    assert_u64(s.overall.costs[RESULTS_COST_MAKESPAN].n, 4);
+    assert_i64(s.overall.costs[RESULTS_COST_DELAY].max, 4 * SUPPORT_S);
+    assert_i64(s.overall.costs[RESULTS_COST_KEPT].max, 7);
+    assert_i64(s.overall.costs[RESULTS_COST_KEPT].min, 0);
     assert_u64(s.causes[MODEL_CAUSE_NOT_RECORDED].runs, 1);
     assert_i64(s.causes[MODEL_CAUSE_RUNNING_AT_CRASH].total_ns, 14 * SUPPORT_S);
     assert_u64(s.causes[MODEL_CAUSE_RUNNING_AT_CRASH].attempts, 7);
@@ -201,9 +202,9 @@ static void differences_are_paired(void **state)
     assert_u64(w.outcomes[0].change, 2);
     assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_SOONER);
     assert_u64(w.outcomes[0].pairs, 4);
-    assert_near(w.outcomes[0].differences[RESULTS_MANY_DELAY].mean, -1e9, 1e-3);
-    assert_near(w.outcomes[0].differences[RESULTS_MANY_DELAY].interval.high, -1e9, 1e-3);
-    assert_false(w.outcomes[0].differences[RESULTS_MANY_LOST_WORK].any);
+    assert_near(w.outcomes[0].differences[RESULTS_COST_DELAY].mean, -1e9, 1e-3);
+    assert_near(w.outcomes[0].differences[RESULTS_COST_DELAY].interval.high, -1e9, 1e-3);
+    assert_false(w.outcomes[0].differences[RESULTS_COST_LOST_WORK].any);
     assert_int_equal(w.outcomes[1].effect, RESULTS_EFFECT_NONE);
     assert_int_equal(w.outcomes[2].effect, RESULTS_EFFECT_REFUSED);
     assert_near(w.confidence_one, 0.975, 1e-12); // two are compared
@@ -231,7 +232,7 @@ static void a_rescued_job_ends_sooner(void **state)
     assert_true(results_what_if_judge(&w));
     assert_u64(w.outcomes[0].rescued, 4);
     assert_u64(w.outcomes[0].unfinished, 0);
-    assert_near(w.outcomes[0].differences[RESULTS_MANY_DELAY].mean, -80e9, 1e-3); // 4 of 5 by 100 s
+    assert_near(w.outcomes[0].differences[RESULTS_COST_DELAY].mean, -80e9, 1e-3); // 4 of 5 by 100 s
     assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_SOONER);
     results_what_if_release(&w);
 }
@@ -259,7 +260,7 @@ static void unclear_differences(void **state)
                                     .n_changes = 1};
         assert_true(results_what_if_judge(&w));
         assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_UNCLEAR);
-        assert_int_equal(w.outcomes[0].differences[RESULTS_MANY_DELAY].clear, round == 1);
+        assert_int_equal(w.outcomes[0].differences[RESULTS_COST_DELAY].clear, round == 1);
         results_what_if_release(&w);
     }
 }

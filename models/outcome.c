@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "models/outcome.h"
+
+#include "sim/assert.h"
+
+#include "sim/banned.h"
+
+static const struct {
+    const char *name;
+    enum model_delay_rule rule;
+} outcomes[MODEL_OUTCOME_COUNT] = {
+#define X(id, name, rule) {name, rule},
+    MODEL_OUTCOMES(X)
+#undef X
+};
+
+enum model_outcome model_outcome_of(enum model_job_state state)
+{
+    switch (state) {
+    case MODEL_JOB_FINISHED:
+        return MODEL_OUTCOME_FINISHED;
+    case MODEL_JOB_FAILED:
+    case MODEL_JOB_SUSPENDED:
+        return MODEL_OUTCOME_FAILED;
+    case MODEL_JOB_RUNNING:
+    case MODEL_JOB_TIMEOUT:
+        break;
+    }
+    return MODEL_OUTCOME_HUNG;
+}
+
+const char *model_outcome_name(enum model_outcome outcome)
+{
+    SIM_ASSERT(outcome < MODEL_OUTCOME_COUNT);
+    return outcomes[outcome].name;
+}
+
+enum model_delay_rule model_outcome_delay_rule(enum model_outcome outcome)
+{
+    SIM_ASSERT(outcome < MODEL_OUTCOME_COUNT);
+    return outcomes[outcome].rule;
+}
+
+int64_t model_effective_delay_ns(enum model_outcome outcome, int64_t duration_ns,
+                                 int64_t faultless_ns)
+{
+    switch (model_outcome_delay_rule(outcome)) {
+    case MODEL_DELAY_ELAPSED:
+        return duration_ns;
+    case MODEL_DELAY_FAULTLESS:
+        return faultless_ns;
+    case MODEL_DELAY_EXTRA:
+        break;
+    }
+    return duration_ns - faultless_ns;
+}

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/run/cost.h"
+
+#include <inttypes.h>
+#include <math.h>
+
+#include "util/json.h"
+#include "util/units.h"
+
+_Static_assert(RESULTS_PAGE_WIDTH_MIN >= RESULTS_UNITS_SIZE + 1, "room for a sign");
+
+enum kind { TIME, COUNT, SIZE, PRICE };
+
+static const struct {
+    const char *label, *name;
+    enum kind kind;
+} costs[RESULTS_COST_COUNT] = {
+#define X(id, label, name, kind) {label, name, kind},
+    RESULTS_COSTS(X)
+#undef X
+};
+
+const char *results_cost_label(enum results_cost cost)
+{
+    return costs[cost].label;
+}
+
+const char *results_cost_name(enum results_cost cost)
+{
+    return costs[cost].name;
+}
+
+const char *results_cost_format(char buffer[RESULTS_PAGE_WIDTH_MIN], enum results_cost cost,
+                                int64_t value)
+{
+    char *at = buffer;
+    uint64_t size = value < 0 ? (uint64_t)0 - (uint64_t)value : (uint64_t)value;
+
+    if (costs[cost].kind == TIME) {
+        return results_duration(buffer, value);
+    }
+    if (value < 0) {
+        *at++ = '-';
+    }
+    if (costs[cost].kind == SIZE) {
+        (void)results_size(at, size);
+    } else if (costs[cost].kind == PRICE) {
+        (void)results_price(at, size);
+    } else {
+        (void)results_count(at, size);
+    }
+    return buffer;
+}
+
+static int64_t add(int64_t a, uint64_t b)
+{
+    return b > (uint64_t)(INT64_MAX - a) ? INT64_MAX : a + (int64_t)b;
+}
+
+enum model_outcome results_record_outcome(const struct results_record *record)
+{
+    return model_outcome_of((enum model_job_state)record->facts.state);
+}
+
+bool results_record_cost(const struct results_record *record, enum results_cost cost,
+                         int64_t *value)
+{
+    static const uint32_t columns[RESULTS_COST_COUNT] = {
+        [RESULTS_COST_DELAY] = RESULTS_COLUMN_job_delay_ns,
+        [RESULTS_COST_MAKESPAN] = RESULTS_COLUMN_job_makespan_ns,
+        [RESULTS_COST_FAULTLESS] = RESULTS_COLUMN_job_faultless_makespan_ns,
+        [RESULTS_COST_LOST_WORK] = RESULTS_COLUMN_job_lost_work_ns,
+        [RESULTS_COST_OUTAGE] = RESULTS_COLUMN_job_outage_ns,
+        [RESULTS_COST_FORGOTTEN] = RESULTS_COLUMN_job_finished_forgotten,
+        [RESULTS_COST_BYTES] = RESULTS_COLUMN_io_event_store_bytes,
+        [RESULTS_COST_PRICE] = RESULTS_COLUMN_io_cost_nanousd,
+    };
+    const struct results_value *values = record->facts.values;
+
+    *value = 0;
+    if (cost == RESULTS_COST_KEPT) {
+        for (uint32_t i = 0; i < record->facts.n_failovers; i++) {
+            *value = add(*value, record->failovers[i].finished_recovered);
+        }
+        return true;
+    }
+    if (cost == RESULTS_COST_REQUESTS) {
+        for (uint32_t c = RESULTS_COLUMN_io_requests_create; c <= RESULTS_COLUMN_io_requests_mkdir;
+             c++) {
+            *value = add(*value, (uint64_t)values[c].value);
+        }
+        return true;
+    }
+    if (cost == RESULTS_COST_EFFECTIVE_DELAY) {
+        const struct results_value *faultless = &values[RESULTS_COLUMN_job_faultless_makespan_ns];
+
+        if (faultless->null) {
+            return false;
+        }
+        *value = model_effective_delay_ns(results_record_outcome(record),
+                                          values[RESULTS_COLUMN_job_makespan_ns].value,
+                                          faultless->value);
+        return true;
+    }
+    if (cost == RESULTS_COST_DELAY && record->facts.state != MODEL_JOB_FINISHED) {
+        return false;
+    }
+    *value = values[columns[cost]].value;
+    return !values[columns[cost]].null;
+}
+
+int64_t results_record_lost_ns(const struct results_record *record, uint32_t cause,
+                               uint64_t *attempts)
+{
+    int64_t ns = 0;
+
+    *attempts = 0;
+    for (uint32_t i = 0; i < record->facts.n_lost; i++) {
+        if (record->lost[i].cause == cause) {
+            ns = add(ns, (uint64_t)record->lost[i].ns);
+            *attempts += record->lost[i].attempts;
+        }
+    }
+    return ns;
+}
+
+enum model_outcome results_run_outcome(const struct results_run *run)
+{
+    return model_outcome_of(run->result->state);
+}
+
+bool results_run_effective_delay(const struct results_run *run, int64_t *delay_ns)
+{
+    *delay_ns = 0;
+    if (!run->faultless_known) {
+        return false;
+    }
+    *delay_ns = model_effective_delay_ns(results_run_outcome(run), run->result->makespan_ns,
+                                         run->faultless_makespan_ns);
+    return true;
+}
+
+void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome outcome)
+{
+    outcomes->runs++;
+    outcomes->bad += outcome != MODEL_OUTCOME_FINISHED ? 1 : 0;
+    outcomes->counts[outcome]++;
+}
+
+double results_outcomes_bad_share(const struct results_outcomes *outcomes)
+{
+    return outcomes->runs > 0 ? (double)outcomes->bad / outcomes->runs : 0.0;
+}
+
+void results_outcomes_describe(const struct results_outcomes *outcomes, struct results_text *text)
+{
+    const char *runs = outcomes->runs == 1 ? "run" : "runs";
+    bool first = true;
+
+    if (outcomes->bad == 0) {
+        results_text_format(text, "0 of %" PRIu32 " %s failed or hung", outcomes->runs, runs);
+        return;
+    }
+    for (uint32_t i = MODEL_OUTCOME_FINISHED + 1; i < MODEL_OUTCOME_COUNT; i++) {
+        const char *name = model_outcome_name((enum model_outcome)i);
+        uint32_t count = outcomes->counts[i];
+
+        if (count > 0 && first) {
+            results_text_format(text, "%" PRIu32 " of %" PRIu32 " %s %s", count, outcomes->runs,
+                                runs, name);
+            first = false;
+        } else if (count > 0) {
+            results_text_format(text, " and %" PRIu32 " %s", count, name);
+        }
+    }
+}
+
+void results_outcomes_json(const struct results_outcomes *outcomes, struct results_json *json)
+{
+    results_json_key(json, "outcomes");
+    results_json_object(json);
+    for (uint32_t i = 0; i < MODEL_OUTCOME_COUNT; i++) {
+        results_json_put_u64(json, model_outcome_name((enum model_outcome)i), outcomes->counts[i]);
+    }
+    results_json_end_object(json);
+}
+
+static int order(double a, double b)
+{
+    if (isnan(a) || isnan(b)) {
+        return (isnan(a) ? 1 : 0) - (isnan(b) ? 1 : 0);
+    }
+    return (a > b) - (a < b);
+}
+
+int results_rank(double bad_share_a, double cost_a, double bad_share_b, double cost_b)
+{
+    int by_outcome = order(bad_share_a, bad_share_b);
+
+    return by_outcome != 0 ? by_outcome : order(cost_a, cost_b);
+}

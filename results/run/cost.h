@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The cost of one run, and the summary of a set of runs. models/outcome.h defines outcomes and
+// effective delay; results/statistics/compare.h computes and compares summaries.
+#ifndef RECOUP_RESULTS_RUN_COST_H
+#define RECOUP_RESULTS_RUN_COST_H
+
+#include "models/outcome.h"
+#include "results/run/record.h"
+#include "util/page.h"
+
+// X(ID, label, JSON name, unit), in display order. Text shows EFFECTIVE_DELAY; DELAY exists for
+// finished runs only.
+#define RESULTS_COSTS(X)                                                                           \
+    X(EFFECTIVE_DELAY, "effective delay", "effective_delay_ns", TIME)                              \
+    X(LOST_WORK, "lost work", "lost_work_ns", TIME)                                                \
+    X(BYTES, "event log, written", "io_event_store_bytes", SIZE)                                   \
+    X(REQUESTS, "event log, requests", "io_requests", COUNT)                                       \
+    X(PRICE, "event log, price", "io_cost_nanousd", PRICE)                                         \
+    X(OUTAGE, "outage", "outage_ns", TIME)                                                         \
+    X(KEPT, "subtasks recovered", "finished_kept", COUNT)                                          \
+    X(FORGOTTEN, "subtasks not recovered", "finished_forgotten", COUNT)                            \
+    X(MAKESPAN, "job duration", "makespan_ns", TIME)                                               \
+    X(FAULTLESS, "fault-free duration", "faultless_makespan_ns", TIME)                             \
+    X(DELAY, "delay of finished runs", "delay_ns", TIME)
+
+enum results_cost {
+#define X(id, label, name, unit) RESULTS_COST_##id,
+    RESULTS_COSTS(X)
+#undef X
+        RESULTS_COST_COUNT
+};
+
+// Returns the label for text, such as "effective delay".
+const char *results_cost_label(enum results_cost cost);
+// Returns the name for JSON, such as "effective_delay_ns".
+const char *results_cost_name(enum results_cost cost);
+// Formats a value, which may be negative, with its unit. Returns `buffer`.
+const char *results_cost_format(char buffer[RESULTS_PAGE_WIDTH_MIN], enum results_cost cost,
+                                int64_t value);
+
+// Returns the outcome of a recorded run.
+enum model_outcome results_record_outcome(const struct results_record *record);
+// Gets one cost of a recorded run. Returns false if the run has no such value; for example, delays
+// need the fault-free duration.
+bool results_record_cost(const struct results_record *record, enum results_cost cost,
+                         int64_t *value);
+// Returns the work that a run lost to one cause in all stages, and gets the number of attempts.
+int64_t results_record_lost_ns(const struct results_record *record, uint32_t cause,
+                               uint64_t *attempts);
+
+// Returns the outcome of a run that is still in memory.
+enum model_outcome results_run_outcome(const struct results_run *run);
+// Gets its effective delay. Returns false if the fault-free duration is unknown.
+bool results_run_effective_delay(const struct results_run *run, int64_t *delay_ns);
+
+// The number of runs with each outcome. Zero-initialize it.
+struct results_outcomes {
+    uint32_t runs;
+    uint32_t bad; // runs with any outcome except FINISHED
+    uint32_t counts[MODEL_OUTCOME_COUNT];
+};
+
+// Counts one run.
+void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome outcome);
+// Returns the share of bad outcomes in [0, 1], or 0 without runs.
+double results_outcomes_bad_share(const struct results_outcomes *outcomes);
+// Appends "15 of 40 runs failed", "15 of 40 runs failed and 2 hung" or "0 of 40 runs failed or
+// hung".
+void results_outcomes_describe(const struct results_outcomes *outcomes, struct results_text *text);
+// Writes the member "outcomes", with one count per outcome, into the open JSON object.
+struct results_json;
+void results_outcomes_json(const struct results_outcomes *outcomes, struct results_json *json);
+
+// The distribution of one cost. A statistic that needs more runs is NAN.
+struct results_spread {
+    size_t n; // runs that have a value
+    int64_t min, max;
+    double mean, sd;
+    double low_95, high_95; // confidence interval of the mean
+    double p5, p50, p95, p99;
+};
+
+struct results_summary {
+    struct results_outcomes outcomes;
+    struct results_spread costs[RESULTS_COST_COUNT];
+};
+
+// The order of every ranking: the smaller share of bad outcomes, then the lower cost, with NAN
+// last. Returns a negative number if a is better, a positive number if b is better, and otherwise
+// 0.
+int results_rank(double bad_share_a, double cost_a, double bad_share_b, double cost_b);
+
+#endif
