@@ -21,20 +21,24 @@
 #define SEEDS_OF_MANY 20u // of each job of a folder
 
 static const struct cli_option advise_options[] = {
-    {"config", "FILE", NULL, false, "Flink's configuration, in whatever file it is kept"},
-    {"job", "FILE", NULL, false, "the job, as a scenario (the same as SCENARIO)"},
-    {"jobs", "DIR", NULL, false, "a folder of recorded jobs and scenarios, instead of one job"},
-    {"crashes", "RATE", NULL, false, "with --jobs: 'each JobManager 0.2 a month'"},
-    {"period", "TIME", NULL, false, "with --jobs: in which they ran once, as '7 days' (recorded)"},
-    {"db", "FILE", NULL, false, "with --jobs: the SQLite file that takes the results (DIR.db)"},
-    {"runs", "N", NULL, false, "ends of the JobManager to simulate, of each kind (40; jobs: 20)"},
-    {"seed", "N", NULL, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
-    {"set", "PATH=VALUE", NULL, true, "change one value of the job's scenario"},
-    {"j", "N", NULL, false, "worker processes (one per processor)"},
-    {"drill", NULL, NULL, false, "print the steps to try a crash on a staging cluster"},
-    {"show", "TOPIC", "drain", false, "drain: what helps where no setting does"},
-    {"format", "text|json", "text|json", false, "how the answer is printed (text)"},
-    {"color", "auto|never|always", "auto|never|always", false, "colours (auto; NO_COLOR counts)"},
+    {"config", "FILE", CLI_TEXT, false, "Flink's configuration, in whatever file it is kept"},
+    {"job", "FILE", CLI_TEXT, false, "the job, as a scenario (the same as SCENARIO)"},
+    {"jobs", "DIR", CLI_TEXT, false, "a folder of recorded jobs and scenarios, instead of one job"},
+    {"crashes", "RATE", CLI_TEXT, false, "with --jobs: 'each JobManager 0.2 a month'"},
+    {"period", "TIME", CLI_TEXT, false,
+     "with --jobs: in which they ran once, as '7 days' (recorded)"},
+    {"db", "FILE", CLI_TEXT, false, "with --jobs: the SQLite file that takes the results (DIR.db)"},
+    {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
+     "ends of the JobManager to simulate, of each kind (40; jobs: 20)"},
+    {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "change one value of the job's scenario"},
+    {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
+     "worker processes (one per processor)"},
+    {"drill", NULL, CLI_FLAG, false, "print the steps to try a crash on a staging cluster"},
+    {"show", "TOPIC", CLI_CHOICE("drain"), false, "drain: what helps where no setting does"},
+    {"format", "text|json", CLI_CHOICE("text|json"), false, "how the answer is printed (text)"},
+    {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
+     "colours (auto; NO_COLOR counts)"},
 };
 
 struct advise_command {

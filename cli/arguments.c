@@ -2,6 +2,7 @@
 //
 // The parser of command lines. Not getopt_long: that accepts abbreviations, prints messages of its
 // own, permutes arguments by library, and keeps its place in globals.
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -96,21 +97,28 @@ static void option_add(struct cli_arguments *arguments, uint32_t index, const ch
                        struct results_text *errors)
 {
     const struct cli_option *option = &arguments->command->options[index];
+    uint64_t number = 0;
 
     if (!option->repeats && already_given(arguments, index)) {
         results_text_format(errors, "option '%s%s' is given twice; once is enough\n",
                             dashes(option->name), option->name);
         return;
     }
-    if (option->choices != NULL && !is_choice(option->choices, value)) {
+    if (option->type.kind == CLI_TYPE_CHOICE && !is_choice(option->type.choices, value)) {
         results_text_format(errors, "%s%s: expected ", dashes(option->name), option->name);
-        add_choices(errors, option->choices);
+        add_choices(errors, option->type.choices);
         results_text_format(errors, ", found '%s'\n", value);
         return;
     }
-    arguments->given[arguments->n_given].option = index;
-    arguments->given[arguments->n_given].value = value;
-    arguments->n_given++;
+    if (option->type.kind == CLI_TYPE_NUMBER &&
+        (!cli_parse_seed(value, &number) || number < option->type.min ||
+         number > option->type.max)) {
+        results_text_format(
+            errors, "%s%s: expected a number from %" PRIu64 " to %" PRIu64 ", found '%s'\n",
+            dashes(option->name), option->name, option->type.min, option->type.max, value);
+        return;
+    }
+    arguments->given[arguments->n_given++] = (struct cli_given){index, value, number};
 }
 
 // True when the word is an option of the command, so that it was hardly meant as a value.
@@ -147,7 +155,7 @@ static int parse_letter(struct cli_arguments *arguments, int i, int argc, char *
     const struct cli_command *command = arguments->command;
     uint32_t index = option_find(command, argv[i] + 1, 1);
 
-    if (index == command->n_options || command->options[index].argument == NULL) {
+    if (index == command->n_options || command->options[index].type.kind == CLI_TYPE_FLAG) {
         results_text_format(errors, "unknown option '%s'; see recoup %s --help\n", argv[i],
                             command->name);
         return i;
@@ -170,7 +178,7 @@ static int parse_option(struct cli_arguments *arguments, int i, int argc, char *
         arguments->help = true;
     } else if (index == command->n_options) {
         unknown_option(command, name, size, errors);
-    } else if (command->options[index].argument == NULL) {
+    } else if (command->options[index].type.kind == CLI_TYPE_FLAG) {
         if (value != NULL) {
             results_text_format(errors, "option '--%.*s' takes no value\n", (int)size, name);
         } else {
@@ -243,16 +251,31 @@ void cli_arguments_release(struct cli_arguments *arguments)
     memset(arguments, 0, sizeof(*arguments));
 }
 
-const char *cli_arguments_value(const struct cli_arguments *arguments, const char *name)
+static const struct cli_given *find_given(const struct cli_arguments *arguments, const char *name)
 {
     uint32_t index = option_find(arguments->command, name, strlen(name));
 
     for (uint32_t i = 0; i < arguments->n_given; i++) {
         if (arguments->given[i].option == index) {
-            return arguments->given[i].value;
+            return &arguments->given[i];
         }
     }
     return NULL;
+}
+
+const char *cli_arguments_value(const struct cli_arguments *arguments, const char *name)
+{
+    const struct cli_given *given = find_given(arguments, name);
+
+    return given != NULL ? given->value : NULL;
+}
+
+uint64_t cli_arguments_number(const struct cli_arguments *arguments, const char *name,
+                              uint64_t fallback)
+{
+    const struct cli_given *given = find_given(arguments, name);
+
+    return given != NULL ? given->number : fallback;
 }
 
 static int digit_value(char c)

@@ -15,13 +15,13 @@
 #include "util/shown.h"
 
 static const struct cli_option bless_options[] = {
-    {"why", "TEXT", NULL, false, "the reason, one line; it is kept in the baseline"},
-    {"order-only", NULL, NULL, false, "refuse where more than the order of events changed"},
-    {"dry-run", NULL, NULL, false, "show what would change, and write nothing"},
-    {"name", "GLOB", NULL, false, "only scenarios whose name or path matches"},
-    {"tag", "TAG", NULL, false, "only scenarios with this tag"},
-    {"seed", "N", NULL, true, "a seed to cover (those covered, and the scenario's own)"},
-    {"baselines", "DIR", NULL, false, "the folder of the baselines"},
+    {"why", "TEXT", CLI_TEXT, false, "the reason, one line; it is kept in the baseline"},
+    {"order-only", NULL, CLI_FLAG, false, "refuse where more than the order of events changed"},
+    {"dry-run", NULL, CLI_FLAG, false, "show what would change, and write nothing"},
+    {"name", "GLOB", CLI_TEXT, false, "only scenarios whose name or path matches"},
+    {"tag", "TAG", CLI_TEXT, false, "only scenarios with this tag"},
+    {"seed", "N", CLI_SEED, true, "a seed to cover (those covered, and the scenario's own)"},
+    {"baselines", "DIR", CLI_TEXT, false, "the folder of the baselines"},
 };
 
 struct bless_command {
@@ -46,12 +46,7 @@ static int read_seeds(struct bless_command *c)
             cli_complain("--seed: a baseline covers %u seeds at most", SCENARIO_BASELINE_RUNS_MAX);
             return CLI_USAGE;
         }
-        if (!cli_parse_seed(given->value, &c->seeds[c->bless.n_seeds])) {
-            cli_complain("--seed: expected a number from 0 to 9223372036854775807, decimal or "
-                         "0x..., found '%s'",
-                         given->value);
-            return CLI_USAGE;
-        }
+        c->seeds[c->bless.n_seeds] = given->number;
         for (uint32_t k = 0; k < c->bless.n_seeds; k++) {
             if (c->seeds[k] == c->seeds[c->bless.n_seeds]) {
                 cli_complain("--seed: %s is given twice; once is enough", given->value);

@@ -18,16 +18,19 @@
 #define WORKERS_MAX 4096u
 
 static const struct cli_option check_options[] = {
-    {"j", "N", NULL, false, "worker processes (as many as there are processors)"},
-    {"name", "GLOB", NULL, false, "only scenarios whose name or path matches"},
-    {"tag", "TAG", NULL, false, "only scenarios with this tag"},
-    {"changed-since", "DIR", NULL, false, "only what differs from the baselines in this folder"},
-    {"baselines", "DIR", NULL, false, "the folder of the baselines"},
-    {"strict", NULL, NULL, false, "every difference fails, and so does a missing baseline"},
-    {"format", "text|json", "text|json", false, "how the results are printed (text)"},
-    {"tap", NULL, NULL, false, "print the results in the Test Anything Protocol"},
-    {"junit", "FILE", NULL, false, "also write the results as JUnit XML"},
-    {"color", "auto|never|always", "auto|never|always", false, "colours (auto; NO_COLOR counts)"},
+    {"j", "N", CLI_NUMBER(1, WORKERS_MAX), false,
+     "worker processes (as many as there are processors)"},
+    {"name", "GLOB", CLI_TEXT, false, "only scenarios whose name or path matches"},
+    {"tag", "TAG", CLI_TEXT, false, "only scenarios with this tag"},
+    {"changed-since", "DIR", CLI_TEXT, false,
+     "only what differs from the baselines in this folder"},
+    {"baselines", "DIR", CLI_TEXT, false, "the folder of the baselines"},
+    {"strict", NULL, CLI_FLAG, false, "every difference fails, and so does a missing baseline"},
+    {"format", "text|json", CLI_CHOICE("text|json"), false, "how the results are printed (text)"},
+    {"tap", NULL, CLI_FLAG, false, "print the results in the Test Anything Protocol"},
+    {"junit", "FILE", CLI_TEXT, false, "also write the results as JUnit XML"},
+    {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
+     "colours (auto; NO_COLOR counts)"},
 };
 
 struct check_command {
@@ -132,21 +135,14 @@ static void ended(void *context, struct campaign_check_item *item)
 static int read_options(struct check_command *c)
 {
     static const struct cli_output_file junit = {"junit", RESULTS_OUTPUT_JUNIT};
-    const char *workers = cli_arguments_value(c->arguments, "j");
     const char *format = cli_arguments_value(c->arguments, "format");
     bool tap = cli_arguments_value(c->arguments, "tap") != NULL;
-    uint64_t number = campaign_pool_default_workers();
 
-    if (workers != NULL &&
-        (!cli_parse_seed(workers, &number) || number == 0 || number > WORKERS_MAX)) {
-        cli_complain("-j: expected a number from 1 to %u, found '%s'", WORKERS_MAX, workers);
-        return CLI_USAGE;
-    }
     if (tap && format != NULL) {
         cli_complain("--tap and --format are two ways to print the same results; choose one");
         return CLI_USAGE;
     }
-    c->workers = (uint32_t)number;
+    c->workers = (uint32_t)cli_arguments_number(c->arguments, "j", campaign_pool_default_workers());
     c->format = tap                                             ? FORMAT_TAP
                 : format != NULL && strcmp(format, "json") == 0 ? FORMAT_JSON
                                                                 : FORMAT_TEXT;

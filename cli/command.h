@@ -13,7 +13,7 @@
 #define CLI_OPTIONS_MAX 24u     // of one command
 #define CLI_ARGUMENTS_MAX 4096u // words behind the command
 
-// Exit codes (contract.md section 1).
+// Exit codes.
 enum cli_exit {
     CLI_DONE = 0,
     CLI_FAILED = 1, // an expectation was not met
@@ -28,10 +28,23 @@ enum cli_exit {
     CLI_TERMINATED = 143
 };
 
+// The values that an option accepts. The parser rejects all others.
+struct cli_type {
+    enum { CLI_TYPE_FLAG, CLI_TYPE_TEXT, CLI_TYPE_CHOICE, CLI_TYPE_NUMBER } kind;
+    const char *choices; // "text|json"
+    uint64_t min, max;   // of a number, which is decimal or 0x...
+};
+
+#define CLI_FLAG {CLI_TYPE_FLAG, NULL, 0, 0}
+#define CLI_TEXT {CLI_TYPE_TEXT, NULL, 0, 0}
+#define CLI_CHOICE(choices) {CLI_TYPE_CHOICE, (choices), 0, 0}
+#define CLI_NUMBER(min, max) {CLI_TYPE_NUMBER, NULL, (min), (max)}
+#define CLI_SEED CLI_NUMBER(0, INT64_MAX)
+
 struct cli_option {
     const char *name;     // without the dashes; of one letter: it is given with one, -j 4 or -j4
     const char *argument; // "FILE"; NULL: a flag
-    const char *choices;  // "text|json": the only values allowed; NULL: any
+    struct cli_type type;
     bool repeats;         // may be given several times
     const char *help;     // one line
 };
@@ -63,6 +76,7 @@ struct cli_command {
 struct cli_given {
     uint32_t option;   // index into the command's options
     const char *value; // "" for a flag
+    uint64_t number;   // the value of a CLI_NUMBER
 };
 
 // A command line, parsed. Texts are borrowed from argv.
@@ -90,6 +104,9 @@ bool cli_arguments_parse(struct cli_arguments *arguments, const struct cli_comma
 void cli_arguments_release(struct cli_arguments *arguments); // accepts a zeroed one
 // The value of an option that is given at most once; NULL when it is not given.
 const char *cli_arguments_value(const struct cli_arguments *arguments, const char *name);
+// The value of a CLI_NUMBER option, or `fallback` when it is not given.
+uint64_t cli_arguments_number(const struct cli_arguments *arguments, const char *name,
+                              uint64_t fallback);
 
 // A number from 0 to 2^63 - 1, decimal or 0x; false when the text is anything else.
 bool cli_parse_seed(const char *text, uint64_t *seed);

@@ -15,12 +15,16 @@
 #define SECOND_NS INT64_C(1000000000)
 
 static const struct cli_option curve_options[] = {
-    {"points", "N", NULL, false, "how many crashes, spread over the job's time (40)"},
-    {"seed", "N", NULL, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
-    {"set", "PATH=VALUE", NULL, true, "change one value: cluster.workers=50"},
-    {"j", "N", NULL, false, "worker processes (one per processor)"},
-    {"format", "text|svg|json|csv", "text|svg|json|csv", false, "how it is printed (text)"},
-    {"color", "auto|never|always", "auto|never|always", false, "colours (auto; NO_COLOR counts)"},
+    {"points", "N", CLI_NUMBER(1, POINTS_MAX), false,
+     "how many crashes, spread over the job's time (40)"},
+    {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "change one value: cluster.workers=50"},
+    {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
+     "worker processes (one per processor)"},
+    {"format", "text|svg|json|csv", CLI_CHOICE("text|svg|json|csv"), false,
+     "how it is printed (text)"},
+    {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
+     "colours (auto; NO_COLOR counts)"},
 };
 
 struct curve_command {
@@ -184,11 +188,8 @@ static int print(struct curve_command *c)
 
 static int curve_all(struct curve_command *c)
 {
-    int code = cli_many_number(c->shared.arguments, "points", 1, POINTS_MAX, &c->points);
+    int code = run_alone(c);
 
-    if (code == CLI_DONE) {
-        code = run_alone(c);
-    }
     if (code == CLI_DONE) {
         code = run_crashes(c);
     }
@@ -211,7 +212,7 @@ static int curve_execute(const struct cli_program *program, const struct cli_arg
     int code;
 
     memset(&c, 0, sizeof(c));
-    c.points = POINTS_DEFAULT;
+    c.points = (uint32_t)cli_arguments_number(arguments, "points", POINTS_DEFAULT);
     results_text_init(&c.command);
     code = cli_many_init(&c.shared, program, arguments, 1);
     if (code == CLI_DONE) {

@@ -10,13 +10,13 @@
 #include "cli/signals.h"
 
 static const struct cli_option diff_options[] = {
-    {"with", "PROGRAM", NULL, false, "B is A's scenario, run by this other build of recoup"},
-    {"seed", "N", NULL, false, "seed of both runs, as of recoup run"},
-    {"set", "PATH=VALUE", NULL, true, "change one value in both runs"},
-    {"fault", "'{...}'", NULL, true, "add a fault to both runs"},
-    {"seed-b", "N", NULL, false, "seed of B alone"},
-    {"set-b", "PATH=VALUE", NULL, true, "change one value in B alone"},
-    {"tie-seed-b", "N", NULL, false, "serve events of one instant in another order in B alone"},
+    {"with", "PROGRAM", CLI_TEXT, false, "B is A's scenario, run by this other build of recoup"},
+    {"seed", "N", CLI_SEED, false, "seed of both runs, as of recoup run"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "change one value in both runs"},
+    {"fault", "'{...}'", CLI_TEXT, true, "add a fault to both runs"},
+    {"seed-b", "N", CLI_SEED, false, "seed of B alone"},
+    {"set-b", "PATH=VALUE", CLI_TEXT, true, "change one value in B alone"},
+    {"tie-seed-b", "N", CLI_SEED, false, "serve events of one instant in another order in B alone"},
 };
 
 struct diff_command {
@@ -30,28 +30,22 @@ static int collect(struct diff_command *c, const struct cli_arguments *arguments
 {
     int code = cli_overrides_collect(&c->overrides[0], arguments);
     struct scenario_overrides *b = &c->overrides[1].scenario;
-    uint64_t tie_seed = 0;
 
     code = cli_worse(code, cli_overrides_collect(&c->overrides[1], arguments));
     for (uint32_t i = 0; i < arguments->n_given && code == CLI_DONE; i++) {
         const char *name = arguments->command->options[arguments->given[i].option].name;
         const char *value = arguments->given[i].value;
-        bool seed = strcmp(name, "seed-b") == 0;
 
         if (strcmp(name, "set-b") == 0) {
             c->overrides[1].sets[b->n_sets++] = value;
-        } else if (seed || strcmp(name, "tie-seed-b") == 0) {
-            if (!cli_parse_seed(value, seed ? &b->seed : &tie_seed)) {
-                cli_complain("--%s: expected a number from 0 to 9223372036854775807, found '%s'",
-                             name, value);
-                code = CLI_USAGE;
-            }
-            b->seed_given = b->seed_given || seed;
+        } else if (strcmp(name, "seed-b") == 0) {
+            b->seed = arguments->given[i].number;
+            b->seed_given = true;
         }
     }
     c->sides[0].overrides = c->overrides[0].scenario;
     c->sides[1].overrides = c->overrides[1].scenario;
-    c->sides[1].tie_seed = tie_seed;
+    c->sides[1].tie_seed = cli_arguments_number(arguments, "tie-seed-b", 0);
     return code;
 }
 

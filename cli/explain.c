@@ -16,13 +16,14 @@
 #include "util/replace_file.h"
 
 static const struct cli_option explain_options[] = {
-    {"finding", "N", NULL, false, "the N-th finding of the run"},
-    {"lost", "STAGE[SUBTASK]", NULL, false, "lost work of a subtask, or the stage's largest loss"},
-    {"event", "N", NULL, false, "the N-th event of the run"},
-    {"trace", "FILE", NULL, false, "also write the chain for ui.perfetto.dev"},
-    {"seed", "N", NULL, false, "as of recoup run"},
-    {"set", "PATH=VALUE", NULL, true, "as of recoup run"},
-    {"fault", "'{...}'", NULL, true, "as of recoup run"},
+    {"finding", "N", CLI_NUMBER(1, INT64_MAX), false, "the N-th finding of the run"},
+    {"lost", "STAGE[SUBTASK]", CLI_TEXT, false,
+     "lost work of a subtask, or the stage's largest loss"},
+    {"event", "N", CLI_NUMBER(1, INT64_MAX), false, "the N-th event of the run"},
+    {"trace", "FILE", CLI_TEXT, false, "also write the chain for ui.perfetto.dev"},
+    {"seed", "N", CLI_SEED, false, "as of recoup run"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "as of recoup run"},
+    {"fault", "'{...}'", CLI_TEXT, true, "as of recoup run"},
 };
 
 struct explain_command {
@@ -101,17 +102,6 @@ static int read_lost(struct explain_command *c, const char *text)
     return unknown_stage(c, text, size);
 }
 
-static int read_number(struct explain_command *c, const char *option, const char *text,
-                       enum campaign_explain_what what)
-{
-    c->explain.what = what;
-    if (!cli_parse_seed(text, &c->explain.number) || c->explain.number == 0) {
-        cli_complain("--%s: expected a number from 1 on, found '%s'", option, text);
-        return CLI_USAGE;
-    }
-    return CLI_DONE;
-}
-
 static int read_options(struct explain_command *c)
 {
     const char *finding = cli_arguments_value(c->arguments, "finding");
@@ -132,10 +122,12 @@ static int read_options(struct explain_command *c)
         return CLI_USAGE;
     }
     if (finding != NULL) {
-        return read_number(c, "finding", finding, CAMPAIGN_EXPLAIN_FINDING);
+        c->explain.what = CAMPAIGN_EXPLAIN_FINDING;
+        c->explain.number = cli_arguments_number(c->arguments, "finding", 0);
     }
     if (event != NULL) {
-        return read_number(c, "event", event, CAMPAIGN_EXPLAIN_EVENT);
+        c->explain.what = CAMPAIGN_EXPLAIN_EVENT;
+        c->explain.number = cli_arguments_number(c->arguments, "event", 0);
     }
     return lost != NULL ? read_lost(c, lost) : CLI_DONE;
 }

@@ -10,8 +10,9 @@
 #include "importers/import.h"
 
 static const struct cli_option import_options[] = {
-    {"o", "DIR", NULL, false, "the folder that takes the scenarios (the working directory)"},
-    {"exact", NULL, NULL, false, "keep each subtask's own time, in a table beside the scenario"},
+    {"o", "DIR", CLI_TEXT, false, "the folder that takes the scenarios (the working directory)"},
+    {"exact", NULL, CLI_FLAG, false,
+     "keep each subtask's own time, in a table beside the scenario"},
 };
 
 static bool is_kind(const char *word)

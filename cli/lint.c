@@ -11,15 +11,15 @@
 #include "results/run/lint.h"
 
 static const struct cli_option lint_options[] = {
-    {"config", "FILE", NULL, true, "Flink's configuration, in any wrapper: what can go wrong"},
-    {"seed", "N", NULL, false, "as of recoup run"},
-    {"set", "PATH=VALUE", NULL, true, "as of recoup run"},
-    {"fault", "'{...}'", NULL, true, "as of recoup run"},
-    {"format", "text|json|sarif|github", "text|json|sarif|github", false,
+    {"config", "FILE", CLI_TEXT, true, "Flink's configuration, in any wrapper: what can go wrong"},
+    {"seed", "N", CLI_SEED, false, "as of recoup run"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "as of recoup run"},
+    {"fault", "'{...}'", CLI_TEXT, true, "as of recoup run"},
+    {"format", "text|json|sarif|github", CLI_CHOICE("text|json|sarif|github"), false,
      "how it is printed (text); sarif and github go with --config"},
-    {"given", NULL, NULL, false, "only what was written: given, config, base, command line"},
-    {"assumed", NULL, NULL, false, "only what is assumed (with --given: those, too)"},
-    {"quiet", NULL, NULL, false, "messages alone; files that are no scenarios are left out"},
+    {"given", NULL, CLI_FLAG, false, "only what was written: given, config, base, command line"},
+    {"assumed", NULL, CLI_FLAG, false, "only what is assumed (with --given: those, too)"},
+    {"quiet", NULL, CLI_FLAG, false, "messages alone; files that are no scenarios are left out"},
 };
 
 static int print(const struct scenario *scenario, const struct cli_arguments *arguments, bool json)

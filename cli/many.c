@@ -15,24 +15,6 @@
 #define PLAIN_NS INT64_C(10000000000) // between lines where there is no terminal
 #define FAILURES_SHOWN 3u
 
-int cli_many_number(const struct cli_arguments *arguments, const char *option, uint32_t least,
-                    uint32_t most, uint32_t *number)
-{
-    const char *text = cli_arguments_value(arguments, option);
-    uint64_t value = 0;
-
-    if (text == NULL) {
-        return CLI_DONE;
-    }
-    if (!cli_parse_seed(text, &value) || value < least || value > most) {
-        cli_complain("%s%s: expected a number from %" PRIu32 " to %" PRIu32 ", found '%s'",
-                     option[1] == '\0' ? "-" : "--", option, least, most, text);
-        return CLI_USAGE;
-    }
-    *number = (uint32_t)value;
-    return CLI_DONE;
-}
-
 bool cli_many_is_json(const struct cli_arguments *arguments)
 {
     const char *format = cli_arguments_value(arguments, "format");
@@ -43,8 +25,6 @@ bool cli_many_is_json(const struct cli_arguments *arguments)
 int cli_many_init(struct cli_many *many, const struct cli_program *program,
                   const struct cli_arguments *arguments, uint32_t runs)
 {
-    int code;
-
     memset(many, 0, sizeof(*many));
     if (arguments->n_words > 0 &&
         (strcmp(arguments->words[0], "-") == 0 || cli_pipes_is(arguments->words[0]))) {
@@ -55,13 +35,10 @@ int cli_many_init(struct cli_many *many, const struct cli_program *program,
     }
     many->program = program;
     many->arguments = arguments;
-    many->runs = runs;
-    many->workers = campaign_pool_default_workers();
+    many->runs = (uint32_t)cli_arguments_number(arguments, "runs", runs);
+    many->workers = (uint32_t)cli_arguments_number(arguments, "j", campaign_pool_default_workers());
     many->terminal = isatty(STDERR_FILENO) == 1;
-    code = cli_many_number(arguments, "runs", 1, CAMPAIGN_MANY_RUNS_MAX, &many->runs);
-    code = cli_worse(code,
-                     cli_many_number(arguments, "j", 1, CAMPAIGN_MANY_WORKERS_MAX, &many->workers));
-    return code == CLI_DONE ? cli_overrides_collect(&many->overrides, arguments) : code;
+    return cli_overrides_collect(&many->overrides, arguments);
 }
 
 void cli_many_release(struct cli_many *many)

@@ -44,9 +44,6 @@ void cli_many_close_line(struct cli_many *many);
 int cli_many_execute(struct cli_many *many, struct campaign_many *campaign, uint32_t first);
 // The worst code of a case's runs, after a message where a run has no result.
 int cli_many_judge(const struct campaign_many *campaign, uint32_t one, bool expectations);
-// A whole number from `least` to `most` given to an option; `number` stays when it is not given.
-int cli_many_number(const struct cli_arguments *arguments, const char *option, uint32_t least,
-                    uint32_t most, uint32_t *number);
 bool cli_many_is_json(const struct cli_arguments *arguments);
 
 // `recoup run` with --runs, or with --what-if.

@@ -22,14 +22,6 @@ static int collect_one(struct cli_overrides *overrides, const char *name, const 
         overrides->sets[scenario->n_sets++] = value;
     } else if (strcmp(name, "fault") == 0) {
         overrides->faults[scenario->n_faults++] = value;
-    } else if (strcmp(name, "seed") == 0) {
-        scenario->seed_given = true;
-        if (!cli_parse_seed(value, &scenario->seed)) {
-            cli_complain("--seed: expected a number from 0 to 9223372036854775807, decimal or "
-                         "0x..., found '%s'",
-                         value);
-            return CLI_USAGE;
-        }
     }
     return CLI_DONE;
 }
@@ -51,6 +43,8 @@ int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_argu
 
         code = cli_worse(code, collect_one(overrides, name, given->value));
     }
+    overrides->scenario.seed_given = cli_arguments_value(arguments, "seed") != NULL;
+    overrides->scenario.seed = cli_arguments_number(arguments, "seed", 0);
     overrides->scenario.sets = overrides->sets;
     overrides->scenario.faults = overrides->faults;
     return code;

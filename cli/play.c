@@ -15,9 +15,9 @@
 #include "util/replace_file.h"
 
 static const struct cli_option play_options[] = {
-    {"o", "FILE", NULL, false, "where the page goes (the scenario's name with .html)"},
-    {"seed", "N", NULL, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
-    {"set", "PATH=VALUE", NULL, true, "change one value: cluster.workers=50"},
+    {"o", "FILE", CLI_TEXT, false, "where the page goes (the scenario's name with .html)"},
+    {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "change one value: cluster.workers=50"},
 };
 
 // Where the simulator for browsers lies, seen from the folder of the program: beside its build

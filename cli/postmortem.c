@@ -8,8 +8,9 @@
 #include "cli/program.h"
 
 static const struct cli_option postmortem_options[] = {
-    {"scenario", "FILE", NULL, false, "the job as a scenario: what it predicts, beside what was"},
-    {"format", "text|json", "text|json", false, "how the answer is printed (text)"},
+    {"scenario", "FILE", CLI_TEXT, false,
+     "the job as a scenario: what it predicts, beside what was"},
+    {"format", "text|json", CLI_CHOICE("text|json"), false, "how the answer is printed (text)"},
 };
 
 static int postmortem_execute(const struct cli_program *program,

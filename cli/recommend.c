@@ -8,15 +8,16 @@
 #include "results/recommend/recommend.h"
 
 static const struct cli_option recommend_options[] = {
-    {"at-most", "'METRIC [mean|max|pN] VALUE'", NULL, true,
+    {"at-most", "'METRIC [mean|max|pN] VALUE'", CLI_TEXT, true,
      "a bound to keep: 'delay p95 5 min' (may be repeated)"},
-    {"minimize", "METRIC|PRICE", NULL, false,
+    {"minimize", "METRIC|PRICE", CLI_TEXT, false,
      "what should be least: the mean of a metric, or a price (see above)"},
-    {"sweep", "NAME", NULL, false, "which sweep of the database (the only one)"},
-    {"profile", "flink-1.20|hardened", "flink-1.20|hardened", false,
+    {"sweep", "NAME", CLI_TEXT, false, "which sweep of the database (the only one)"},
+    {"profile", "flink-1.20|hardened", CLI_CHOICE("flink-1.20|hardened"), false,
      "points of this profile alone"},
-    {"format", "text|json", "text|json", false, "how the answer is printed (text)"},
-    {"color", "auto|never|always", "auto|never|always", false, "colours (auto; NO_COLOR counts)"},
+    {"format", "text|json", CLI_CHOICE("text|json"), false, "how the answer is printed (text)"},
+    {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
+     "colours (auto; NO_COLOR counts)"},
 };
 
 static bool parse(const struct cli_arguments *arguments, struct recommend_question *question,

@@ -15,13 +15,14 @@
 #include "util/replace_file.h"
 
 static const struct cli_option report_options[] = {
-    {"o", "FILE", NULL, false, "where the report goes (DB with .html; - for the terminal)"},
-    {"format", "html|md|svg|csv|json", "html|md|svg|csv|json", false,
+    {"o", "FILE", CLI_TEXT, false, "where the report goes (DB with .html; - for the terminal)"},
+    {"format", "html|md|svg|csv|json", CLI_CHOICE("html|md|svg|csv|json"), false,
      "page, table for a pull request, figure, or data (html)"},
-    {"figure", "NAME", OVERVIEW_FIGURE_CHOICES, false, "svg: which one (pareto)"},
-    {"axis", "NAME", NULL, false, "svg: of axis and heat (the axis that moves most)"},
-    {"metric", "NAME", OVERVIEW_METRIC_CHOICES, false, "svg: of axis, heat and curve (lost-work)"},
-    {"sweep", "NAME", NULL, false, "which sweep, by its name or the beginning of its key"},
+    {"figure", "NAME", CLI_CHOICE(OVERVIEW_FIGURE_CHOICES), false, "svg: which one (pareto)"},
+    {"axis", "NAME", CLI_TEXT, false, "svg: of axis and heat (the axis that moves most)"},
+    {"metric", "NAME", CLI_CHOICE(OVERVIEW_METRIC_CHOICES), false,
+     "svg: of axis, heat and curve (lost-work)"},
+    {"sweep", "NAME", CLI_TEXT, false, "which sweep, by its name or the beginning of its key"},
 };
 
 struct report_command {

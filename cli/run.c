@@ -25,21 +25,27 @@
 #include "util/replace_file.h"
 
 static const struct cli_option run_options[] = {
-    {"seed", "N", NULL, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
-    {"set", "PATH=VALUE", NULL, true, "change one value: cluster.workers=50, faults.0.at=95s"},
-    {"fault", "'{...}'", NULL, true, "add a fault: '{at: 95 s, kill: master}'"},
-    {"runs", "N", NULL, false, "run it N times, with seeds derived from the first"},
-    {"what-if", NULL, NULL, false, "the same seeds again with one setting changed at a time"},
-    {"j", "N", NULL, false, "worker processes for --runs and --what-if (one per processor)"},
-    {"format", "text|json", "text|json", false, "how the result is printed (text)"},
-    {"trace", "FILE", NULL, false, "write what happened for ui.perfetto.dev"},
-    {"db", "FILE", NULL, false, "append the run to a SQLite file"},
-    {"trail", "FILE", NULL, false, "write rolling hashes and a window of events, for recoup diff"},
-    {"trail-at", "EVENT", NULL, false, "the first event of that window (1)"},
-    {"tie-seed", "N", NULL, false, "serve events of one instant in another order (bug hunting)"},
-    {"store-out", "DIR", NULL, false, "write the event store's files at the end into a new folder"},
-    {"invariants", "on|off", "on|off", false, "look for broken invariants (on)"},
-    {"color", "auto|never|always", "auto|never|always", false, "colours (auto; NO_COLOR counts)"},
+    {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "change one value: cluster.workers=50, faults.0.at=95s"},
+    {"fault", "'{...}'", CLI_TEXT, true, "add a fault: '{at: 95 s, kill: master}'"},
+    {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
+     "run it N times, with seeds derived from the first"},
+    {"what-if", NULL, CLI_FLAG, false, "the same seeds again with one setting changed at a time"},
+    {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
+     "worker processes for --runs and --what-if (one per processor)"},
+    {"format", "text|json", CLI_CHOICE("text|json"), false, "how the result is printed (text)"},
+    {"trace", "FILE", CLI_TEXT, false, "write what happened for ui.perfetto.dev"},
+    {"db", "FILE", CLI_TEXT, false, "append the run to a SQLite file"},
+    {"trail", "FILE", CLI_TEXT, false,
+     "write rolling hashes and a window of events, for recoup diff"},
+    {"trail-at", "EVENT", CLI_NUMBER(1, INT64_MAX), false, "the first event of that window (1)"},
+    {"tie-seed", "N", CLI_NUMBER(1, INT64_MAX), false,
+     "serve events of one instant in another order (bug hunting)"},
+    {"store-out", "DIR", CLI_TEXT, false,
+     "write the event store's files at the end into a new folder"},
+    {"invariants", "on|off", CLI_CHOICE("on|off"), false, "look for broken invariants (on)"},
+    {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
+     "colours (auto; NO_COLOR counts)"},
 };
 
 // One execution of the command: everything that is open, so that it is given back in one place.
@@ -129,36 +135,21 @@ static int open_outputs(struct run_command *c)
     return CLI_DONE;
 }
 
-// A number of an option, `fallback` where it is not given.
-static int number_of(const struct run_command *c, const char *option, uint64_t fallback,
-                     uint64_t *number)
-{
-    const char *text = cli_arguments_value(c->arguments, option);
-
-    *number = fallback;
-    if (text != NULL && (!cli_parse_seed(text, number) || *number == 0)) {
-        cli_complain("--%s: expected a number from 1 to 9223372036854775807, found '%s'", option,
-                     text);
-        return CLI_USAGE;
-    }
-    return CLI_DONE;
-}
-
 // What the options say about how to run.
 static int read_options(struct run_command *c)
 {
     struct model_run_options *options = &c->options;
-    uint64_t at;
-    int code = number_of(c, "trail-at", 1, &at);
+    uint64_t at = cli_arguments_number(c->arguments, "trail-at", 1);
+    int code = CLI_DONE;
 
-    code = cli_worse(code, number_of(c, "tie-seed", 0, &options->tie_seed));
-    if (code == CLI_DONE && cli_arguments_value(c->arguments, "trail") != NULL) {
+    options->tie_seed = cli_arguments_number(c->arguments, "tie-seed", 0);
+    if (cli_arguments_value(c->arguments, "trail") != NULL) {
         results_trail_recorder_init(&c->recorder, &c->trail, RESULTS_TRAIL_POINTS, at,
                                     RESULTS_TRAIL_WINDOW);
         c->recording = true;
         options->observer = &c->recorder.observer;
         options->prefix = &c->prefix;
-    } else if (code == CLI_DONE && cli_arguments_value(c->arguments, "trail-at") != NULL) {
+    } else if (cli_arguments_value(c->arguments, "trail-at") != NULL) {
         cli_complain("--trail-at says where the window of a trail begins; add --trail FILE");
         code = CLI_USAGE;
     }

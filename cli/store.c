@@ -19,14 +19,16 @@
 #define PROGRESS_LINE_NS INT64_C(5000000000)
 
 static const struct cli_option store_options[] = {
-    {"format", "text|json", "text|json", false, "how the result is printed (text)"},
-    {"framing", "auto|hardened|flink", "auto|hardened|flink", false,
+    {"format", "text|json", CLI_CHOICE("text|json"), false, "how the result is printed (text)"},
+    {"framing", "auto|hardened|flink", CLI_CHOICE("auto|hardened|flink"), false,
      "the format of the files (auto: each tells by its first bytes)"},
-    {"scenario", "FILE", NULL, false, "recover: the scenario that wrote the log; gives the graph"},
-    {"profile", "flink-1.20|hardened", "flink-1.20|hardened", false,
+    {"scenario", "FILE", CLI_TEXT, false,
+     "recover: the scenario that wrote the log; gives the graph"},
+    {"profile", "flink-1.20|hardened", CLI_CHOICE("flink-1.20|hardened"), false,
      "recover: the policies, without a scenario (that of the framing)"},
-    {"workers", "all|none", "all|none", false, "recover: who reports what it holds (all)"},
-    {"all", NULL, NULL, false, "recover: name each finished subtask"},
+    {"workers", "all|none", CLI_CHOICE("all|none"), false,
+     "recover: who reports what it holds (all)"},
+    {"all", NULL, CLI_FLAG, false, "recover: name each finished subtask"},
 };
 
 struct store_command {

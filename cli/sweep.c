@@ -20,14 +20,15 @@
 #define SWEEP_PLAIN_NS INT64_C(10000000000) // between lines where there is no terminal
 
 static const struct cli_option sweep_options[] = {
-    {"db", "FILE", NULL, false, "the SQLite file that takes the results"},
-    {"j", "N", NULL, false, "worker processes (one per processor)"},
-    {"dry-run", NULL, NULL, false, "show points, runs, time and disk; run nothing"},
-    {"where", "EXPR", NULL, false, "only points for which it holds: 'min-pause > 30 s'"},
-    {"retry", "STATE", "crashed|timeout|differs", false, "run again what ended so"},
-    {"shard", "I/N", NULL, false, "only the I-th of N parts; recoup merge puts them together"},
-    {"exit-zero", NULL, NULL, false, "exit code 0 also where runs have findings: they are results"},
-    {"hash", "DB", NULL, false, "print the hash of a database's content; run nothing"},
+    {"db", "FILE", CLI_TEXT, false, "the SQLite file that takes the results"},
+    {"j", "N", CLI_NUMBER(1, CAMPAIGN_WORKERS_MAX), false, "worker processes (one per processor)"},
+    {"dry-run", NULL, CLI_FLAG, false, "show points, runs, time and disk; run nothing"},
+    {"where", "EXPR", CLI_TEXT, false, "only points for which it holds: 'min-pause > 30 s'"},
+    {"retry", "STATE", CLI_CHOICE("crashed|timeout|differs"), false, "run again what ended so"},
+    {"shard", "I/N", CLI_TEXT, false, "only the I-th of N parts; recoup merge puts them together"},
+    {"exit-zero", NULL, CLI_FLAG, false,
+     "exit code 0 also where runs have findings: they are results"},
+    {"hash", "DB", CLI_TEXT, false, "print the hash of a database's content; run nothing"},
 };
 
 struct sweep_command {
@@ -135,7 +136,6 @@ static int parse_shard(struct sweep_command *c, const char *text)
 
 static int parse_options(struct sweep_command *c)
 {
-    const char *workers = cli_arguments_value(c->arguments, "j");
     const char *shard = cli_arguments_value(c->arguments, "shard");
     const char *retry = cli_arguments_value(c->arguments, "retry");
     const struct cli_output_file file = {"db", RESULTS_OUTPUT_DATABASE};
@@ -149,11 +149,7 @@ static int parse_options(struct sweep_command *c)
         cli_complain("--db FILE is missing: the results need a place");
         return CLI_USAGE;
     }
-    if (workers != NULL &&
-        !parse_number(workers, strlen(workers), 1, CAMPAIGN_WORKERS_MAX, &c->options.workers)) {
-        cli_complain("-j: expected 1 to %u, found '%s'", CAMPAIGN_WORKERS_MAX, workers);
-        return CLI_USAGE;
-    }
+    c->options.workers = (uint32_t)cli_arguments_number(c->arguments, "j", 0);
     if (retry != NULL) {
         c->options.retry = results_plan_state_find(retry);
     }

@@ -60,9 +60,9 @@ static void add_value(struct results_text *script, const struct cli_option *opti
 {
     results_text_add(script, "        ");
     add_name(script, option);
-    if (option->choices != NULL) {
+    if (option->type.choices != NULL) {
         results_text_add(script, ") words='");
-        manual_choices(script, option->choices);
+        manual_choices(script, option->type.choices);
         results_text_add(script, "' files='' ;;\n");
     } else {
         results_text_format(script, ") words='' files=%s ;;\n",

@@ -26,9 +26,9 @@ static void add_option(struct results_text *script, const struct cli_command *co
 {
     add_start(script, command);
     results_text_format(script, " -%c %s", option->name[1] == '\0' ? 's' : 'l', option->name);
-    if (option->choices != NULL) {
+    if (option->type.choices != NULL) {
         results_text_add(script, " -x -a '");
-        manual_choices(script, option->choices);
+        manual_choices(script, option->type.choices);
         results_text_char(script, '\'');
     } else if (option->argument != NULL) {
         results_text_add(script, manual_takes_file(option) ? " -r -F" : " -x");

@@ -45,9 +45,9 @@ static void add_option(struct results_text *script, const struct cli_option *opt
         results_text_char(script, ':');
         add_escaped(script, option->argument);
         results_text_char(script, ':');
-        if (option->choices != NULL) {
+        if (option->type.choices != NULL) {
             results_text_char(script, '(');
-            manual_choices(script, option->choices);
+            manual_choices(script, option->type.choices);
             results_text_char(script, ')');
         } else if (manual_takes_file(option)) {
             results_text_add(script, "_files");
