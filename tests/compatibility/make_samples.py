@@ -2,11 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Makes the samples of a release: what its program stored, and what it said of that.
 
-    make_samples.py --recoup PROGRAM FOLDER
+    make_samples.py --recoup PROGRAM --job JOB FOLDER
 
 FOLDER holds the scenarios and sweep files. It gets finished.db.gz, killed.db.gz with its
 write-ahead log killed.db-wal.gz, baselines, finished.csv, and facts.json with the hashes that this
 program gives. Samples of a release are made once, with the program as it was released.
+
+FOLDER also gets fleet.db.gz from `advise --jobs`, and logs/ with the event logs and recordings of
+JOB, which is tests/host/release/job.c linked against the released library.
 """
 import argparse
 import gzip
@@ -51,10 +54,26 @@ def pack(folder: str, name: str, into: str) -> None:
         stream.write(gzip.compress(data, 9, mtime=0))
 
 
+def make_logs(job: str, folder: str) -> None:
+    """Writes an event log per profile with two masters, and records the second master."""
+    os.makedirs(folder, exist_ok=True)
+    for profile in ('flink', 'hardened'):
+        for arguments in (['1', '4'], ['2', '3', profile + '.recording']):
+            subprocess.run([job, profile, profile, *arguments], cwd=folder, check=True,
+                           stdout=subprocess.DEVNULL)
+
+
+def schema_of(path: str) -> int:
+    """Returns the schema version of a database."""
+    with sqlite3.connect(path) as connection:
+        return int(connection.execute('PRAGMA user_version').fetchone()[0])
+
+
 def main() -> None:
     """Makes all samples of one release."""
     parser = argparse.ArgumentParser()
     parser.add_argument('--recoup', required=True, type=os.path.abspath)
+    parser.add_argument('--job', required=True, type=os.path.abspath)
     parser.add_argument('folder')
     options = parser.parse_args()
     source = options.folder
@@ -70,12 +89,17 @@ def main() -> None:
     run('run', 'tiny.yaml', '--seed', '7', '--db', finished)
     run('sweep', 'slow-sweep.yaml', '--db', whole)
     make_killed(options.recoup, source, folder)
-    facts = {'recoup': run('--version').split()[1], 'model': 1, 'schema': 2,
+    make_logs(options.job, os.path.join(source, 'logs'))
+    run('advise', '--config', 'config.yaml', '--jobs', 'jobs', '--runs', '4', '--period', '1 day',
+        '--crashes', 'each JobManager 1 a month', '--db', os.path.join(folder, 'fleet.db'))
+    version = run('--version').split()
+    facts = {'recoup': version[1], 'model': int(version[version.index('model') + 1]),
+             'schema': schema_of(finished),
              'finished': run('sweep', '--hash', finished),
              'killed': run('sweep', '--hash', os.path.join(folder, 'killed.db')),
              'killed, then finished': run('sweep', '--hash', whole),
              'runs before the kill': runs_in(os.path.join(folder, 'killed.db'))}
-    for name in ('finished.db', 'killed.db', 'killed.db-wal'):
+    for name in ('finished.db', 'killed.db', 'killed.db-wal', 'fleet.db'):
         pack(folder, name, source)
     with open(os.path.join(source, 'finished.csv'), 'w', encoding='utf-8') as stream:
         stream.write(run('report', finished, '--format', 'csv', '--sweep', 'flush'))

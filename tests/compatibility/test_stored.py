@@ -105,7 +105,8 @@ class Stored(unittest.TestCase):
             self.expect(0, 'sweep', sweep, '--db', name, words=words)
             self.assertEqual(self.expect(0, 'sweep', '--hash', name), digest)
             return
-        told = ['Finish it with recoup ' + self.facts['recoup'], 'version 1 of the model']
+        told = ['Finish it with recoup ' + self.facts['recoup'],
+                'version %d of the model' % self.facts['model']]
         self.expect(2, 'sweep', sweep, '--db', name, words=told)
         self.expect(2, 'sweep', sweep, '--db', name, '--dry-run', words=told)
         self.assertEqual(self.expect(0, 'sweep', '--hash', name), before)
@@ -171,13 +172,37 @@ class Stored(unittest.TestCase):
         self.assertEqual(self.bytes('first.db'), before)
         self.assertEqual(self.ask('PRAGMA user_version', 'first.db'), [(1,)])
 
+    def test_scenario_and_sweep_files_run(self):
+        self.expect(0, 'run', 'tiny.yaml')
+        self.expect(0, 'sweep', 'sweep.yaml', '--db', 'new.db', words=['Now: 12 run'])
+
+    def test_fleet_tables_survive_and_accept_new_results(self):
+        if self.facts['recoup'] == '0.1.0':
+            self.skipTest('this release has no fleet tables')
+        queries = ['SELECT %s FROM %s' % (', '.join(
+            '"%s"' % row[1] for row in self.ask('PRAGMA table_info(%s)' % table, 'fleet.db')),
+            table) for table in ('fleet', 'fleet_job', 'fleet_case')]
+        before = [self.ask(query, 'fleet.db') for query in queries]
+        self.assertTrue(all(before))
+        self.expect(0, 'run', 'tiny.yaml', '--db', 'fleet.db')
+        self.assertEqual([self.ask(query, 'fleet.db') for query in queries], before)
+        self.expect(0, 'advise', '--config', 'config.yaml', '--jobs', 'jobs', '--runs', '4',
+                    '--period', '1 day', '--crashes', 'each JobManager 1 a month',
+                    '--db', 'fleet.db', words=['nightly'])
+        self.assertTrue(all(self.ask(query, 'fleet.db') for query in queries))
+
     def test_baselines(self):
         if self.same_model:
             self.expect(0, 'check', 'tiny.yaml')
             return
         # Gated metrics hold across models, and the reader is told that this is another one.
-        told = self.expect(1, 'check', 'tiny.yaml',
-                           words=['the baseline is of model 1', 'recoup bless'])
+        done = subprocess.run([self.recoup, 'check', 'tiny.yaml'], cwd=self.work, text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        told = done.stdout
+        self.assertIn(done.returncode, (0, 1), told)  # a new model need not change this scenario
+        if done.returncode == 1:
+            self.assertIn('the baseline is of model %d' % self.facts['model'], told)
+            self.assertIn('recoup bless', told)
         self.assertNotIn('the scenario itself changed', str(told))
         self.expect(0, 'bless', 'tiny.yaml', '--why', 'Another model.')
         self.expect(0, 'check', 'tiny.yaml', '--strict')

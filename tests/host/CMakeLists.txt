@@ -26,7 +26,7 @@ target_compile_definitions(host_release_job PRIVATE _POSIX_C_SOURCE=200809L)
 target_include_directories(host_release_job PRIVATE ${CMAKE_BINARY_DIR}/include)
 target_link_libraries(host_release_job PRIVATE recoup_flags recoup_host)
 add_test(NAME host.release COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_release.py
-    $<TARGET_FILE:host_release_job> ${PROJECT_SOURCE_DIR}/tests/compatibility/logs)
+    $<TARGET_FILE:host_release_job> ${PROJECT_SOURCE_DIR}/tests/compatibility)
 # Faults of every system call that the host makes, by way of the linker.
 foreach(target host_test_calls host_test_two_processes)
     target_sources(${target} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/calls.c)

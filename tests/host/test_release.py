@@ -2,18 +2,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A program written for release 0.1.0 goes on with the logs that it wrote then.
 
-    test_release.py JOB LOGS
+    test_release.py JOB SAMPLES
 
-JOB is release/job.c built against the headers of today, LOGS what two of its masters left at that
-release. A log that began in format version 1 stays in it, so that a standby of that release can
-still take over; a new one is written in version 2.
+JOB is release/job.c built against the current headers. SAMPLES has the logs that two of its masters
+left with each release. A log keeps its format version, so that a standby of that release can still
+take over; a new log is written in version 2.
 """
+import itertools
 import os
 import shutil
 import subprocess
 import sys
 import tempfile
 
+FORMATS = {'release-0.1.0': 1, 'release-0.2.0': 2}
 KEPT = ['kept 0.%d' % i for i in range(6)] + ['kept 1.0']
 
 
@@ -41,16 +43,16 @@ def versions(log):
 
 
 def main():
-    job, logs = sys.argv[1:3]
+    job, samples = sys.argv[1:3]
     with tempfile.TemporaryDirectory() as folder:
-        for profile in ('hardened', 'flink'):
+        for release, profile in itertools.product(FORMATS, ('hardened', 'flink')):
             log = os.path.join(folder, profile)
-            shutil.copytree(os.path.join(logs, profile), log)
+            shutil.copytree(os.path.join(samples, release, 'logs', profile), log)
             said = master(job, log, profile, 3, 1)
             expect(profile, [line for line in said if line.startswith('kept')], KEPT)
             expect(profile, said[-2:], ['recovered', 'finished 1.1'])
             if profile == 'hardened':
-                expect('the old log', versions(log), {1})
+                expect('the old log', versions(log), {FORMATS[release]})
             said = master(job, log, profile, 4, 9)
             expect(profile, said[-3:], ['recovered', 'finished 1.2', 'ended'])
             expect(profile, os.path.exists(log), False)
@@ -58,7 +60,7 @@ def main():
         expect('a new log', master(job, log, 'hardened', 1, 2),
                ['begun', 'finished 0.0', 'finished 0.1'])
         expect('a new log', versions(log), {2})
-    print('two logs of release 0.1.0 went on to their end')
+    print('the logs of every release were resumed and completed')
 
 
 if __name__ == '__main__':

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Logs and recordings that release 0.1.0 wrote (tests/host/release/job.c, two masters of each
+// Logs and recordings that each release wrote (tests/host/release/job.c, two masters of each
 // profile): every later build opens, verifies, recovers and replays them whole.
 #define _XOPEN_SOURCE 700
 #include "recovery/recorder.h"
@@ -8,14 +8,16 @@
 #include "inspect/verify.h"
 #include "tests/inspect/support_store.h"
 
-#define LOGS RECOUP_SOURCE_DIR "/tests/compatibility/logs/"
+#define LOGS RECOUP_SOURCE_DIR "/tests/compatibility/"
 
-static const char *const profiles[] = {"hardened", "flink"};
+// The profiles alternate.
+static const char *const logs[] = {"release-0.1.0/logs/hardened", "release-0.1.0/logs/flink",
+                                   "release-0.2.0/logs/hardened", "release-0.2.0/logs/flink"};
 
 static void logs_are_whole(void **state)
 {
     (void)state;
-    for (unsigned p = 0; p < 2; p++) {
+    for (unsigned p = 0; p < sizeof logs / sizeof logs[0]; p++) {
         struct results_store_files files;
         struct results_store_verification verification;
         struct results_store_recovery recovery = {.files = &files, .workers_report = true};
@@ -23,15 +25,15 @@ static void logs_are_whole(void **state)
         struct recoup_stage stage;
         char folder[1024];
 
-        snprintf(folder, sizeof folder, LOGS "%s", profiles[p]);
+        snprintf(folder, sizeof folder, LOGS "%s", logs[p]);
         results_text_init(&message);
         assert_i64(results_store_files_open(&files, folder, RESULTS_STORE_AUTO, &message), 0);
         assert_u64(files.n_files, 3);
         assert_i64(results_store_verify(&verification, &files, NULL, &message),
                    RESULTS_STORE_INTACT);
-        assert_u64(verification.records, p == 0 ? 11 : 9);
+        assert_u64(verification.records, p % 2 == 0 ? 11 : 9);
         recovery.profile = verification.profile;
-        assert_i64(recovery.profile == RECOUP_PROFILE_HARDENED, p == 0);
+        assert_i64(recovery.profile == RECOUP_PROFILE_HARDENED, p % 2 == 0);
         assert_i64(results_store_recover(&recovery, &message), RESULTS_STORE_INTACT);
         assert_true(recovery.recovered && !recovery.records_lost);
         recoup_stage(recovery.job, 0, &stage);
@@ -49,7 +51,7 @@ static void logs_are_whole(void **state)
 static void recordings_are_replayed(void **state)
 {
     (void)state;
-    for (unsigned p = 0; p < 2; p++) {
+    for (unsigned p = 0; p < sizeof logs / sizeof logs[0]; p++) {
         struct recoup_allocator allocator = results_store_allocator();
         struct recoup_replayer *replayer;
         struct recoup_replay replay;
@@ -58,7 +60,7 @@ static void recordings_are_replayed(void **state)
         size_t size;
         FILE *file;
 
-        snprintf(path, sizeof path, LOGS "%s.recording", profiles[p]);
+        snprintf(path, sizeof path, LOGS "%s.recording", logs[p]);
         file = fopen(path, "rb");
         assert_non_null(file);
         size = fread(bytes, 1, sizeof bytes, file);
