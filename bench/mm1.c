@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// M/M/1 at a load of 0.8 on the kernel: events per second with addressed exponential draws, made
-// ahead (sim/sequence.h), and the fingerprint on, against the same model on the plain binary heap
-// without and with the fingerprint, and with its draws made on demand. The mean time inside is
-// printed too (5 s in theory), because a fast wrong simulation is worth nothing, and what the draws
-// alone take, which no queue can save.
+// M/M/1 at a load of 0.8 on the kernel, with the calls that the models use: events per second with
+// exponential draws and the fingerprint on, against the same model on the plain binary heap without
+// and with the fingerprint. It also prints the mean time in the system as a check (5 s in theory),
+// and the time of the draws alone.
 #define _POSIX_C_SOURCE 200809L
 
 #include "bench/bench.h"
 #include "sim/fingerprint.h"
 #include "sim/law.h"
 #include "sim/queue.h"
-#include "sim/sequence.h"
 
 enum { ARRIVAL, DEPARTURE };
-enum candidate { QUEUE, HEAP, HEAP_FINGERPRINT, QUEUE_ON_DEMAND, CANDIDATES };
+enum candidate { QUEUE, HEAP, HEAP_FINGERPRINT, CANDIDATES };
 enum { STREAM_BETWEEN = 1, STREAM_SERVICE = 2 };
 
 struct mm1 {
@@ -25,8 +23,6 @@ struct mm1 {
     struct sim_fingerprint fingerprint;
     struct sim_law between_law;
     struct sim_law service_law;
-    struct sim_sequence between;
-    struct sim_sequence service;
     int64_t *arrived_ns;
     uint64_t sequence;   // of the heap's events
     uint32_t arrived;
@@ -49,25 +45,18 @@ static inline void schedule(struct mm1 *m, enum candidate by, int64_t time_ns, u
     }
 }
 
-// The sample n of a stream, made ahead or now.
-static inline int64_t sample(struct mm1 *m, enum candidate by, struct sim_sequence *sequence,
-                             uint32_t n)
+static inline int64_t sample(struct mm1 *m, uint32_t stream, uint32_t n)
 {
+    const struct sim_law *law = stream == STREAM_BETWEEN ? &m->between_law : &m->service_law;
     int64_t value_ns;
 
-    if (by == QUEUE_ON_DEMAND) {
-        uint32_t stream = sequence == &m->between ? STREAM_BETWEEN : STREAM_SERVICE;
-
-        sim_law_sample(sequence->law, &m->random, stream, 0, n, 0, &value_ns);
-    } else {
-        sim_sequence_next(sequence, &value_ns);
-    }
+    sim_law_sample(law, &m->random, stream, 0, n, 0, &value_ns);
     return value_ns;
 }
 
 static inline void serve_next(struct mm1 *m, enum candidate by, int64_t now_ns)
 {
-    schedule(m, by, now_ns + sample(m, by, &m->service, m->served), DEPARTURE);
+    schedule(m, by, now_ns + sample(m, STREAM_SERVICE, m->served), DEPARTURE);
 }
 
 static inline void handle(struct mm1 *m, enum candidate by, const struct sim_event *event)
@@ -81,7 +70,7 @@ static inline void handle(struct mm1 *m, enum candidate by, const struct sim_eve
             serve_next(m, by, now_ns);
         }
         if (m->arrived < m->total) {
-            schedule(m, by, now_ns + sample(m, by, &m->between, m->arrived), ARRIVAL);
+            schedule(m, by, now_ns + sample(m, STREAM_BETWEEN, m->arrived), ARRIVAL);
         }
     } else {
         m->sojourn_ns += (double)(now_ns - m->arrived_ns[m->served]);
@@ -97,8 +86,7 @@ static inline void loop(struct mm1 *m, enum candidate by)
     struct sim_event event;
 
     schedule(m, by, 0, ARRIVAL);
-    while (by == QUEUE || by == QUEUE_ON_DEMAND ? sim_queue_pop(&m->queue, &event)
-                                                : sim_heap_pop(&m->heap, &event)) {
+    while (by == QUEUE ? sim_queue_pop(&m->queue, &event) : sim_heap_pop(&m->heap, &event)) {
         if (by != HEAP) {
             sim_fingerprint_event(&m->fingerprint, &event);
         }
@@ -123,13 +111,9 @@ static double run(struct mm1 *m, enum candidate by, uint32_t customers)
     m->served = 0;
     m->sequence = 0;
     m->sojourn_ns = 0.0;
-    sim_sequence_init(&m->between, &m->between_law, &m->random, STREAM_BETWEEN, 0, 1);
-    sim_sequence_init(&m->service, &m->service_law, &m->random, STREAM_SERVICE, 0, 0);
     start_ns = bench_cpu_ns();
     if (by == QUEUE) {
         loop(m, QUEUE);
-    } else if (by == QUEUE_ON_DEMAND) {
-        loop(m, QUEUE_ON_DEMAND);
     } else if (by == HEAP) {
         loop(m, HEAP);
     } else {
@@ -145,12 +129,8 @@ static double draws(struct mm1 *m, uint32_t customers)
     int64_t start_ns = bench_cpu_ns();
 
     for (uint32_t i = 0; i < customers; i++) {
-        int64_t value_ns;
-
-        sim_sequence_next(&m->between, &value_ns);
-        m->sojourn_ns += (double)value_ns;
-        sim_sequence_next(&m->service, &value_ns);
-        m->sojourn_ns += (double)value_ns;
+        m->sojourn_ns += (double)sample(m, STREAM_BETWEEN, i);
+        m->sojourn_ns += (double)sample(m, STREAM_SERVICE, i);
     }
     bench_require(m->sojourn_ns > 0.0, "draws");
     return (double)(bench_cpu_ns() - start_ns) / (2.0 * customers);
@@ -160,11 +140,11 @@ static void print(double ns[CANDIDATES][BENCH_ROUNDS_MAX],
                   double ratios[CANDIDATES][BENCH_ROUNDS_MAX], double *draw_ns, uint32_t rounds)
 {
     printf(" \"mevents_per_s\": %.2f, \"heap_mevents_per_s\": %.2f, \"times_heap\": %.2f, "
-           "\"times_heap_fingerprint\": %.2f,\n \"times_on_demand\": %.2f, "
+           "\"times_heap_fingerprint\": %.2f,\n "
            "\"ns_per_event\": %.1f, \"ns_per_draw_alone\": %.1f,",
            1e3 / bench_median(ns[QUEUE], rounds), 1e3 / bench_median(ns[HEAP], rounds),
            bench_median(ratios[HEAP], rounds), bench_median(ratios[HEAP_FINGERPRINT], rounds),
-           bench_median(ratios[QUEUE_ON_DEMAND], rounds), bench_median(ns[QUEUE], rounds),
+           bench_median(ns[QUEUE], rounds),
            bench_median(draw_ns, rounds));
 }
 

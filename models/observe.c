@@ -98,13 +98,6 @@ uint32_t model_event_kind_named(const char *name)
     return UINT32_MAX;
 }
 
-enum model_entity model_event_entity(uint32_t kind)
-{
-    _Static_assert(sizeof(kinds) / sizeof(kinds[0]) == MODEL_EVENT_KINDS, "one row a kind");
-    SIM_ASSERT(kinds[MODEL_EVENT_FAULT].entity == OTHER);
-    return kind < MODEL_EVENT_KINDS ? kinds[kind].entity : OTHER;
-}
-
 const char *model_stream_name(uint32_t stream)
 {
     static const char *const names[] = {

@@ -82,7 +82,6 @@ enum model_entity { MODEL_ENTITY_ATTEMPT, MODEL_ENTITY_WORKER, MODEL_ENTITY_OTHE
 // "FINISH_REPORT", "the report of a finish reaches the master"; "UNKNOWN" beyond the known kinds.
 const char *model_event_name(uint32_t kind);
 const char *model_event_meaning(uint32_t kind);
-enum model_entity model_event_entity(uint32_t kind);
 // The kind of that name; UINT32_MAX if there is none.
 uint32_t model_event_kind_named(const char *name);
 // "duration", "deploy"; "" for a number that is no stream.

@@ -6,5 +6,5 @@ target_link_libraries(sim PUBLIC PkgConfig::XXHASH m)
 
 # Doubles exist in the law samplers and nowhere else; rank.c compares integers in vector registers.
 file(GLOB integer_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
-list(FILTER integer_sources EXCLUDE REGEX "/(law|sequence|exponential|exponential_many|det_math|rank)\\.c$")
+list(FILTER integer_sources EXCLUDE REGEX "/(law|exponential|det_math|rank)\\.c$")
 recoup_ban_floating_point(${integer_sources})

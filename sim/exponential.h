@@ -18,7 +18,6 @@
 #ifndef SIM_EXPONENTIAL_H
 #define SIM_EXPONENTIAL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/assert.h"
@@ -32,7 +31,7 @@ struct sim_exponential_cell {
 
 extern const struct sim_exponential_cell sim_exponential_cells[SIM_EXPONENTIAL_CELLS];
 
-// k ln 2 - ln c - ln(1 + r), of numbers or of vectors of them.
+// k ln 2 - ln c - ln(1 + r).
 #define SIM_EXPONENTIAL_SUM(k, logarithm, r)                                                       \
     (((k) * 0x1.62e42fefa39efp-1 + (logarithm)) +                                                  \
      ((r) * (r) * ((0.5 - (r) * (1.0 / 3 - 0x1p-35)) +                                             \
@@ -63,13 +62,5 @@ static inline int64_t sim_exponential_value(int64_t mean, int64_t max, uint64_t 
     SIM_DEBUG_ASSERT(x >= 0.0);
     return x >= (double)max ? max : (int64_t)(x + 0.5);
 }
-
-#define SIM_EXPONENTIAL_MANY 16
-
-// sim_exponential_value of the draws at point, point + SIM_RANDOM_STEP ..., made side by side in
-// vector registers in a third of the time. Returns false, and makes none, where the processor has
-// none that are wide enough.
-bool sim_exponential_many(int64_t mean, int64_t max, uint64_t point,
-                          int64_t out[SIM_EXPONENTIAL_MANY]);
 
 #endif

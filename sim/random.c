@@ -48,15 +48,3 @@ void sim_random_below(struct sim_random *r, uint32_t stream, uint64_t entity, ui
     *out = sim_wide_product(draw, bound).high;
     SIM_ASSERT(*out < bound);
 }
-
-void sim_random_chance(struct sim_random *r, uint32_t stream, uint64_t entity, uint64_t n,
-                       int64_t probability_nano, bool *out)
-{
-    uint64_t nano;
-
-    SIM_ASSERT(probability_nano >= 0);
-    SIM_ASSERT(probability_nano <= 1000000000);
-    SIM_ASSERT(out != NULL);
-    sim_random_below(r, stream, entity, n, 1000000000, &nano);
-    *out = nano < (uint64_t)probability_nano;
-}

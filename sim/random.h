@@ -75,8 +75,5 @@ static inline void sim_random_draw(struct sim_random *r, uint32_t stream, uint64
 // A number in [0, bound), bound >= 1, by the high half of a product (bias below bound / 2^64).
 void sim_random_below(struct sim_random *r, uint32_t stream, uint64_t entity, uint64_t n,
                       uint64_t bound, uint64_t *out);
-// True with probability probability_nano * 1e-9 (0 to 1e9).
-void sim_random_chance(struct sim_random *r, uint32_t stream, uint64_t entity, uint64_t n,
-                       int64_t probability_nano, bool *out);
 
 #endif

@@ -8,9 +8,8 @@
 // draws; Cimba its handles, sfc64 and ziggurat. Cimba's events always have handles. M/M/1 is
 // written for Cimba twice: with events, as for the kernel, and with two processes and a queue, the
 // way of its own benchmark. It is run with each side's own draws, and, to compare the kernels
-// alone, with times from one table and with Cimba's draws on both sides. Our own draws are made
-// ahead (sim/sequence.h) or, as another row, on demand. Rounds are interleaved; ratios are
-// medians of the rounds' ratios.
+// alone, with times from one table and with Cimba's draws on both sides.
+// Rounds are interleaved; ratios are medians of the rounds' ratios.
 #define _POSIX_C_SOURCE 200809L
 
 #include <cimba.h>
@@ -20,13 +19,12 @@
 #include "sim/law.h"
 #include "sim/queue.h"
 #include "sim/random.h"
-#include "sim/sequence.h"
 
 #define TIMEOUT_S 10
 #define SECOND_NS INT64_C(1000000000)
 
 enum { WORK = 1, TIMEOUT = 2 };
-enum draws { DRAWS_OWN, DRAWS_ON_DEMAND, DRAWS_TABLE, DRAWS_CIMBA };
+enum draws { DRAWS_OWN, DRAWS_TABLE, DRAWS_CIMBA };
 
 // One model in progress, of either side.
 struct model {
@@ -36,8 +34,6 @@ struct model {
     struct sim_random random;
     struct sim_law between_law;
     struct sim_law service_law;
-    struct sim_sequence between;
-    struct sim_sequence service;
     struct cmb_objectqueue *line;
     uint64_t *handles;      // by entity, of its timeout
     int64_t *arrived_ns;
@@ -74,8 +70,6 @@ static struct model *open_model(const int64_t *table, uint64_t entities)
     bench_require(sim_random_init(&m->random, &m->arena, 1) == 0, "memory");
     m->between_law = (struct sim_law){.kind = SIM_LAW_EXPONENTIAL, .a = 1250000000};
     m->service_law = (struct sim_law){.kind = SIM_LAW_EXPONENTIAL, .a = SECOND_NS};
-    sim_sequence_init(&m->between, &m->between_law, &m->random, 1, 0, 1);
-    sim_sequence_init(&m->service, &m->service_law, &m->random, 2, 0, 0);
     m->handles = calloc(entities, sizeof(*m->handles));
     m->arrived_ns = calloc(entities, sizeof(*m->arrived_ns));
     m->arrived_s = calloc(entities, sizeof(*m->arrived_s));
@@ -214,23 +208,17 @@ static void cancel_fill(struct model *ours, struct model *cimba)
 
 // draws is constant where this and what calls it are inlined.
 static inline int64_t ours_time_ns(struct model *m, enum draws draws,
-                                   struct sim_sequence *sequence, uint64_t n)
+                                   const struct sim_law *law, uint64_t n)
 {
     int64_t ns;
 
     if (draws == DRAWS_TABLE) {
-        return sequence == &m->between ? increment(m) / 4 * 5 : increment(m);
+        return law == &m->between_law ? increment(m) / 4 * 5 : increment(m);
     }
     if (draws == DRAWS_CIMBA) {
-        return (int64_t)cmb_random_exponential((double)sequence->law->a);
+        return (int64_t)cmb_random_exponential((double)law->a);
     }
-    if (draws == DRAWS_ON_DEMAND) {
-        uint32_t stream = sequence == &m->between ? 1 : 2;
-
-        sim_law_sample(sequence->law, &m->random, stream, 0, n, 0, &ns);
-    } else {
-        sim_sequence_next(sequence, &ns);
-    }
+    sim_law_sample(law, &m->random, law == &m->between_law ? 1 : 2, 0, n, 0, &ns);
     return ns;
 }
 
@@ -242,7 +230,7 @@ static inline double cimba_time_s(struct model *m, double mean_s)
 
 static inline void ours_serve_next(struct model *m, enum draws draws, int64_t now_ns)
 {
-    push(m, now_ns + ours_time_ns(m, draws, &m->service, m->served), TIMEOUT, 0);
+    push(m, now_ns + ours_time_ns(m, draws, &m->service_law, m->served), TIMEOUT, 0);
 }
 
 static inline void ours_arrival(struct model *m, enum draws draws, int64_t now_ns)
@@ -252,7 +240,7 @@ static inline void ours_arrival(struct model *m, enum draws draws, int64_t now_n
         ours_serve_next(m, draws, now_ns);
     }
     if (m->arrived < m->total) {
-        push(m, now_ns + ours_time_ns(m, draws, &m->between, m->arrived), WORK, 0);
+        push(m, now_ns + ours_time_ns(m, draws, &m->between_law, m->arrived), WORK, 0);
     }
 }
 
@@ -280,9 +268,6 @@ static double mm1_ours(struct model *m)
     switch (m->draws) {
     case DRAWS_OWN:
         mm1_loop(m, DRAWS_OWN);
-        break;
-    case DRAWS_ON_DEMAND:
-        mm1_loop(m, DRAWS_ON_DEMAND);
         break;
     case DRAWS_TABLE:
         mm1_loop(m, DRAWS_TABLE);
@@ -443,7 +428,7 @@ static double mm1(double (*run)(struct model *), uint64_t customers, enum draws 
 
 static void compare_mm1(bool quick, enum draws draws, const int64_t *table)
 {
-    static const char *const names[] = {"own", "own, made on demand", "from one table",
+    static const char *const names[] = {"own", "from one table",
                                         "Cimba's"};
     uint32_t rounds = quick ? 3 : 9;
     uint64_t customers = quick ? 100000 : 1000000;
@@ -483,7 +468,6 @@ int main(int argc, char **argv)
     compare("cancel", 10000, true, quick, table);
     compare_mm1(quick, DRAWS_OWN, table);
     printf(",\n");
-    compare_mm1(quick, DRAWS_ON_DEMAND, table);
     printf(",\n");
     compare_mm1(quick, DRAWS_TABLE, table);
     printf(",\n");

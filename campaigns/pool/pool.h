@@ -31,8 +31,6 @@ struct campaign_reply {
 
 void campaign_reply_add(struct campaign_reply *reply, const void *bytes, size_t size);
 void campaign_reply_u32(struct campaign_reply *reply, uint32_t value); // little-endian
-void campaign_reply_u64(struct campaign_reply *reply, uint64_t value);
-void campaign_reply_i64(struct campaign_reply *reply, int64_t value);
 void campaign_reply_text(struct campaign_reply *reply, const char *text); // u32 length, bytes
 
 void campaign_reply_release(struct campaign_reply *reply); // for replies of one's own
@@ -46,8 +44,6 @@ struct campaign_reader {
 };
 
 uint32_t campaign_reader_u32(struct campaign_reader *reader);
-uint64_t campaign_reader_u64(struct campaign_reader *reader);
-int64_t campaign_reader_i64(struct campaign_reader *reader);
 // The next `size` bytes, borrowed; NULL after a failure.
 const unsigned char *campaign_reader_bytes(struct campaign_reader *reader, size_t size);
 // A zero-terminated copy from malloc; NULL after a failure.

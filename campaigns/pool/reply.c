@@ -43,21 +43,6 @@ void campaign_reply_u32(struct campaign_reply *reply, uint32_t value)
     campaign_reply_add(reply, bytes, sizeof(bytes));
 }
 
-void campaign_reply_u64(struct campaign_reply *reply, uint64_t value)
-{
-    unsigned char bytes[8];
-
-    for (unsigned i = 0; i < sizeof(bytes); i++) {
-        bytes[i] = (unsigned char)(value >> (8 * i));
-    }
-    campaign_reply_add(reply, bytes, sizeof(bytes));
-}
-
-void campaign_reply_i64(struct campaign_reply *reply, int64_t value)
-{
-    campaign_reply_u64(reply, (uint64_t)value);
-}
-
 void campaign_reply_text(struct campaign_reply *reply, const char *text)
 {
     size_t size = strlen(text);
@@ -88,30 +73,15 @@ const unsigned char *campaign_reader_bytes(struct campaign_reader *reader, size_
     return bytes;
 }
 
-static uint64_t reader_number(struct campaign_reader *reader, unsigned size)
-{
-    const unsigned char *bytes = campaign_reader_bytes(reader, size);
-    uint64_t value = 0;
-
-    for (unsigned i = 0; bytes != NULL && i < size; i++) {
-        value |= (uint64_t)bytes[i] << (8 * i);
-    }
-    return value;
-}
-
 uint32_t campaign_reader_u32(struct campaign_reader *reader)
 {
-    return (uint32_t)reader_number(reader, 4);
-}
+    uint32_t value = 0;
+    const unsigned char *bytes = campaign_reader_bytes(reader, sizeof(value));
 
-uint64_t campaign_reader_u64(struct campaign_reader *reader)
-{
-    return reader_number(reader, 8);
-}
-
-int64_t campaign_reader_i64(struct campaign_reader *reader)
-{
-    return (int64_t)reader_number(reader, 8);
+    for (unsigned i = 0; bytes != NULL && i < sizeof(value); i++) {
+        value |= (uint32_t)bytes[i] << (8 * i);
+    }
+    return value;
 }
 
 char *campaign_reader_text(struct campaign_reader *reader)

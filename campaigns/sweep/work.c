@@ -9,12 +9,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "campaigns/memory.h"
 #include "campaigns/sweep/parts.h"
 #include "models/run.h"
 #include "results/database/identity.h"
 #include "results/run/record.h"
 #include "sim/error.h"
+#include "util/memory_limit.h"
 #include "util/units.h"
 
 #define WORK_SCENARIOS 64u    // kept loaded
@@ -48,7 +48,7 @@ void sweep_work_workers(struct sweep_campaign *campaign, uint32_t workers)
     campaign->workers = workers != 0 ? workers : campaign_pool_default_workers();
     campaign->memory_bytes = campaign->sweep->memory_bytes > 0
                                  ? (uint64_t)campaign->sweep->memory_bytes
-                                 : campaign_memory_share(campaign->workers);
+                                 : results_memory_share(campaign->workers);
 }
 
 bool sweep_work_start(void *context, void **out)

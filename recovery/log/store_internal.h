@@ -390,7 +390,6 @@ int recoup__waits_reserve(struct recoup__store *store, uint32_t n,
                           struct recoup__wait_item **items);
 void recoup__waits_add(struct recoup__store *store, const struct recoup__wait *wait);
 struct recoup__wait *recoup__waits_of(struct recoup__store *store, uint64_t sequence);
-void recoup__waits_settle(struct recoup__store *store, struct recoup__wait *wait, uint64_t carrier);
 void recoup__waits_written(struct recoup__store *store, struct recoup__wait *wait);
 void recoup__waits_drop(struct recoup__store *store);     // all of them, without carrier
 void recoup__waits_give_up(struct recoup__store *store);  // nobody waits any more

@@ -100,13 +100,6 @@ static void done(struct recoup__store *store, struct recoup__wait *wait, uint64_
     }
 }
 
-void recoup__waits_settle(struct recoup__store *store, struct recoup__wait *wait, uint64_t carrier)
-{
-    RECOUP_ASSERT(wait->state != RECOUP__WAIT_DONE);
-    done(store, wait, carrier);
-    find_deadline(&store->writer);
-}
-
 int recoup__waits_reserve(struct recoup__store *store, uint32_t n, struct recoup__wait_item **items)
 {
     struct recoup__writer *writer = &store->writer;

@@ -102,7 +102,7 @@ static bool done(void *context, uint64_t item, const struct campaign_outcome *o)
     c->wall_ns = o->wall_ns;
     c->wrong = c->wrong || o->process == 0 || o->process == (uint64_t)getpid();
     if (o->end == CAMPAIGN_ANSWERED) {
-        uint64_t value = campaign_reader_u64(&reader);
+        uint64_t value = campaign_reader_u32(&reader);
 
         c->answered++;
         c->sum += value;
@@ -171,7 +171,7 @@ static void assert_all_once(const struct campaign *c)
 
 static void triple(uint64_t item, struct campaign_reply *reply)
 {
-    campaign_reply_u64(reply, item * 3);
+    campaign_reply_u32(reply, (uint32_t)item * 3);
 }
 
 static void every_item_is_answered_once(void **state)
@@ -209,7 +209,7 @@ static void crash_sometimes(uint64_t item, struct campaign_reply *reply)
         (void)!write(STDERR_FILENO, "about to\x1b fall\n", 15);
         (void)raise(SIGKILL);
     }
-    campaign_reply_u64(reply, item * 3);
+    campaign_reply_u32(reply, (uint32_t)item * 3);
 }
 
 static void a_crash_takes_one_item_along(void **state)
@@ -240,7 +240,7 @@ static void die(uint64_t item, struct campaign_reply *reply)
     } else if (item == 2) {
         _exit(23);
     }
-    campaign_reply_u64(reply, item * 3);
+    campaign_reply_u32(reply, (uint32_t)item * 3);
 }
 
 static void every_way_to_die_is_told(void **state)
@@ -293,7 +293,7 @@ static void hang_sometimes(uint64_t item, struct campaign_reply *reply)
     while (item == 3) {
         (void)pause();
     }
-    campaign_reply_u64(reply, item * 3);
+    campaign_reply_u32(reply, (uint32_t)item * 3);
 }
 
 // A busy machine may keep other items waiting as long, which then are ended, too.
@@ -319,7 +319,7 @@ static void take_all_the_time(uint64_t item, struct campaign_reply *reply)
 
     while (item % 2 == 0 && campaign_clock_ns() - begun_ns < 1000000) {
     }
-    campaign_reply_u64(reply, item * 3);
+    campaign_reply_u32(reply, (uint32_t)item * 3);
 }
 
 // The signal for a late item may come when the next one has begun, which then is not to blame.
@@ -339,7 +339,7 @@ static void answer_much(uint64_t item, struct campaign_reply *reply)
 {
     static const unsigned char zeros[4096];
 
-    campaign_reply_u64(reply, item * 3);
+    campaign_reply_u32(reply, (uint32_t)item * 3);
     for (int i = 0; i < 5000; i++) {
         campaign_reply_add(reply, zeros, sizeof(zeros));
     }
@@ -357,7 +357,7 @@ static void huge_answers_arrive_whole(void **state)
 
 static void fail_sometimes(uint64_t item, struct campaign_reply *reply)
 {
-    campaign_reply_u64(reply, item * 3);
+    campaign_reply_u32(reply, (uint32_t)item * 3);
     reply->failed = item == 5;
 }
 
@@ -378,7 +378,7 @@ static void chat(uint64_t item, struct campaign_reply *reply)
     if (item == 9) {
         (void)!write(STDOUT_FILENO, "a remark\n", 9);
     }
-    campaign_reply_u64(reply, item * 3);
+    campaign_reply_u32(reply, (uint32_t)item * 3);
 }
 
 static void remarks_of_healthy_workers_are_told(void **state)
@@ -496,7 +496,7 @@ static void look_around(uint64_t item, struct campaign_reply *reply)
     if (open_files > 2) {
         abort();
     }
-    campaign_reply_u64(reply, item * 3);
+    campaign_reply_u32(reply, (uint32_t)item * 3);
 }
 
 static void workers_are_on_their_own(void **state)
@@ -563,7 +563,7 @@ static void take_memory(uint64_t item, struct campaign_reply *reply)
 
     reply->failed = memory == NULL;
     free(memory);
-    campaign_reply_u64(reply, item * 3);
+    campaign_reply_u32(reply, (uint32_t)item * 3);
 }
 
 static void memory_is_limited(void **state)
@@ -585,13 +585,11 @@ static void replies_are_read_back(void **state)
 
     (void)state;
     campaign_reply_u32(&reply, 0xfedcba98u);
-    campaign_reply_i64(&reply, INT64_MIN);
     campaign_reply_text(&reply, "");
     campaign_reply_text(&reply, "J\xc3\xbcrgen");
     assert_false(reply.failed);
     reader = (struct campaign_reader){reply.bytes, reply.size, 0, false};
     assert_u64(campaign_reader_u32(&reader), 0xfedcba98u);
-    assert_i64(campaign_reader_i64(&reader), INT64_MIN);
     text = campaign_reader_text(&reader);
     assert_text(text, "");
     free(text);
@@ -610,13 +608,13 @@ static void every_cut_of_a_reply_fails(void **state)
     struct campaign_reply reply = {0};
 
     (void)state;
-    campaign_reply_u64(&reply, 1);
+    campaign_reply_u32(&reply, 1);
     campaign_reply_text(&reply, "text");
     for (size_t size = 0; size <= reply.size; size++) {
         struct campaign_reader reader = {reply.bytes, size, 0, false};
         char *text;
 
-        (void)campaign_reader_u64(&reader);
+        (void)campaign_reader_u32(&reader);
         text = campaign_reader_text(&reader);
         assert_i64(reader.failed, size < reply.size);
         assert_i64(text == NULL, size < reply.size);

@@ -116,70 +116,6 @@ static uint64_t turned(uint64_t v, uint32_t by)
     return v >> by | v << (64 - by);
 }
 
-// v of v ^ turned(v, a) ^ turned(v, b). Twice that step is the step with twice the turns, so that
-// 64 times change nothing, and 63 times undo one.
-static uint64_t unturned(uint64_t v, uint32_t a, uint32_t b)
-{
-    for (uint32_t i = 0; i < 63; i++) {
-        v ^= turned(v, a) ^ turned(v, b);
-    }
-    return v;
-}
-
-static uint64_t quotient(uint64_t product, uint64_t odd)
-{
-    uint64_t inverse = odd;
-
-    for (uint32_t i = 0; i < 6; i++) {
-        inverse *= 2 - odd * inverse; // each step doubles the bits that are right
-    }
-    return product * inverse;
-}
-
-// The point whose draw it is.
-static uint64_t point_of(uint64_t draw)
-{
-    uint64_t v = draw ^ draw >> 28 ^ draw >> 56;
-
-    v = unturned(quotient(v, UINT64_C(0x9FB21C651E98DF25)), 24, 49);
-    return unturned(quotient(v, UINT64_C(0xA24BAED4963EE407)), 25, 50);
-}
-
-// Sixteen, of which the given draw is one.
-static void assert_many(int64_t mean, int64_t max, uint64_t draw, uint32_t place)
-{
-    uint64_t point = point_of(draw) - place * SIM_RANDOM_STEP;
-    int64_t many[SIM_EXPONENTIAL_MANY];
-
-    assert_u64(sim_random_mix(point_of(draw)), draw);
-    if (!sim_exponential_many(mean, max, point, many)) {
-        skip(); // this processor makes them one by one
-    }
-    for (uint32_t i = 0; i < SIM_EXPONENTIAL_MANY; i++) {
-        assert_i64(many[i], sim_exponential_value(
-                                mean, max, sim_random_mix(point + i * SIM_RANDOM_STEP)));
-    }
-}
-
-static void many_are_what_each_is_alone(void **state)
-{
-    static const int64_t means[] = {0, 1, 1000, 1000000000, INT64_C(1) << 56, INT64_C(1) << 61};
-    const int64_t max = INT64_C(1) << 61;
-
-    (void)state;
-    for (uint32_t i = 0; i < 60000; i++) {
-        int64_t mean = means[i % 6];
-        uint64_t draw = sim_random_mix(i);
-
-        assert_many(mean, max, draw >> (i % 64), i % 16);
-        assert_many(mean, max, ~(draw >> (i % 64)), i % 16);
-        // The border of two cells, in any octave.
-        assert_many(mean, max, draw_of(((257 + 2 * (draw & 127)) << (1 + i % 44)) | 1), i % 16);
-    }
-    assert_many(1000, 36000, UINT64_MAX, 0);
-    assert_many(INT64_C(1) << 61, max, 0, 15);
-}
-
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
@@ -188,7 +124,6 @@ int main(int argc, char **argv)
         cmocka_unit_test(extreme_draws_give_known_values),
         cmocka_unit_test(neighbouring_draws_never_fall),
         cmocka_unit_test(runs_of_draws_never_fall),
-        cmocka_unit_test(many_are_what_each_is_alone),
     };
 
     return check_main(argc, argv, "sim_exponential", tests);

@@ -195,26 +195,17 @@ static void below_and_chance(void **state)
 {
     struct fixture *f = *state;
     uint32_t counts[6] = {0};
-    uint32_t happened = 0;
 
     for (uint64_t i = 0; i < 60000; i++) {
         uint64_t value = 99;
-        bool yes = false;
 
         sim_random_below(&f->random, 1, 0, i, 6, &value);
         assert_true(value < 6);
         counts[value]++;
-        sim_random_chance(&f->random, 2, 0, i, 250000000, &yes);
-        happened += yes;
-        sim_random_chance(&f->random, 2, 1, i, 0, &yes);
-        assert_false(yes);
-        sim_random_chance(&f->random, 2, 1, i, 1000000000, &yes);
-        assert_true(yes);
     }
     for (int i = 0; i < 6; i++) {
         assert_near(counts[i], 10000.0, 4.0 * sqrt(60000.0 * 5 / 36));
     }
-    assert_near(happened, 15000.0, 4.0 * sqrt(60000.0 * 3 / 16));
 }
 
 static void seeds_differ_and_fit_63_bits(void **state)

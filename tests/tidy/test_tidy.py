@@ -87,8 +87,8 @@ class Tidy(unittest.TestCase):
     def test_assertions(self):
         self.finds('sim/a.c', LICENCE + 'int f(int x)\n{\n    SIM_ASSERT(x++ > 0);\n'
                    '    SIM_ASSERT(x);\n    return x;\n}\n', 'sim/a.c:4: the assertion has a side')
-        self.finds('sim/a.c', LICENCE + 'int f(int x)\n{\n    return x;\n}\n',
-                   'sim/ has 0.00 assertions per function')
+        bare = LICENCE + POISON + 'int f(int x)\n{\n    return x;\n}\n'
+        self.assertEqual(tidy({'sim/a.c': bare}), (0, ''))
 
     def test_guard_words_and_marks(self):
         self.finds('cli/a.h', LICENCE + 'int f(void);\n', 'cli/a.h:1: the header has no include')

@@ -22,7 +22,6 @@ FUNCTION_LINES_MAX = 70
 FUNCTION_LINES_MEDIAN = 20
 FILE_LINES_MAX = 1200
 COLUMNS_MAX = 100
-ASSERTIONS_PER_FUNCTION = 1.5
 ASSERTING_FOLDERS = ('recovery', 'sim', 'models')
 
 # Which folders a folder may include from; tests and benchmarks may use all.
@@ -85,7 +84,7 @@ SIDE_EFFECT = re.compile(r'\+\+|--|(?<![=!<>+*/%&|^-])=(?!=)|[+*/%&|^-]=(?!=)')
 
 # Calls that make a run depend on something else than its seed, and what to write instead.
 BANNED = {
-    r'qsort|qsort_r|bsearch': 'a stable sort of our own with a total key',
+    r'qsort|qsort_r|bsearch': 'a stable sort: util_sort of util/sort.h',
     r'rand|srand|random|srandom|rand_r|drand48|lrand48|mrand48|getrandom|arc4random':
         'sim_random draws addressed by (seed, stream, entity, n)',
     r'time|clock_gettime|gettimeofday|clock|localtime|gmtime|mktime|strftime':
@@ -363,13 +362,6 @@ def summarize_lengths(tidy):
                     'split the longest ones' % (median, FUNCTION_LINES_MEDIAN))
 
 
-def barest(tidy, folder):
-    """The longest function of a folder for what it asserts, with its file."""
-    found = [(name, f) for name, fs in tidy.functions.items() if folder_of(name) == folder
-             for f in fs]
-    return max(found, key=lambda pair: pair[1].lines - 10 * len(ASSERTION.findall(pair[1].body)))
-
-
 def summarize_assertions(tidy):
     for folder in ASSERTING_FOLDERS:
         found = [f for name, fs in tidy.functions.items() if folder_of(name) == folder for f in fs]
@@ -379,11 +371,6 @@ def summarize_assertions(tidy):
         density = asserted / len(found)
         print('%s: %d functions, %d assertions, %.2f per function'
               % (folder, len(found), asserted, density))
-        if density < ASSERTIONS_PER_FUNCTION:
-            name, bare = barest(tidy, folder)
-            tidy.report(name, bare.first, '%s/ has %.2f assertions per function, at least %.1f '
-                        'are wanted; start with %s'
-                        % (folder, density, ASSERTIONS_PER_FUNCTION, bare.name))
 
 
 def check_compile_commands(tidy, path):

@@ -38,15 +38,6 @@ int scenario_sweep_print_axes(const struct scenario_sweep *sweep, FILE *out)
     return ferror(out) != 0 ? -1 : 0;
 }
 
-int scenario_sweep_print_points(const struct scenario_sweep *sweep, uint32_t from, uint32_t to,
-                                FILE *out)
-{
-    for (uint32_t i = from; i < to && i < sweep->n_points; i++) {
-        fprintf(out, "%s\n", sweep->points[i].label);
-    }
-    return ferror(out) != 0 ? -1 : 0;
-}
-
 // --- the command ---------------------------------------------------------------------------------
 
 struct output {

@@ -358,17 +358,14 @@ static void WhatWillRunCanBePrinted(void **state)
     FILE *out = open_memstream(&text, &size);
     assert_non_null(out);
     assert_i64(scenario_sweep_print_axes(&s, out), 0);
-    assert_i64(scenario_sweep_print_points(&s, 0, 1, out), 0);
-    assert_i64(scenario_sweep_print_points(&s, s.n_points - 1, UINT32_MAX, out), 0);
     (void)fclose(out);
     assert_text(text, "job       2 values: job, six\n"
                       "crash     2 values: none, two\n"
                       "profile   2 values: flink-1.20, hardened\n"
                       "workers   3 values: 2, 3, 4\n"
-                      "duration  2 values: 10s, {exponential:{mean:10s}}\n"
-                      "job=job, crash=none, profile=flink-1.20, workers=2, duration=10s\n"
-                      "job=six, crash=two, profile=hardened, workers=4, "
-                      "duration={exponential:{mean:10s}}\n");
+                      "duration  2 values: 10s, {exponential:{mean:10s}}\n");
+    assert_text(s.points[s.n_points - 1].label, "job=six, crash=two, profile=hardened, workers=4, "
+                                                "duration={exponential:{mean:10s}}");
     free(text);
     scenario_sweep_release(&s);
 }
