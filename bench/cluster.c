@@ -23,9 +23,9 @@
 #include "sim/fingerprint.h"
 #include "sim/law.h"
 #include "sim/queue.h"
+#include "sim/time_units.h"
 
 #define LATENCY_NS INT64_C(100800)
-#define SECOND INT64_C(1000000000)
 #define COLUMNS 20
 #define COLUMNS_COMPARED 18 // without the fingerprint, which the bare heap has not
 #define BATCH 10000u        // rows to a transaction
@@ -179,9 +179,9 @@ static void sum_tasks(const struct cluster *c, int64_t *row)
         row[8] += task->idle_ns;
         row[9] = smaller(row[9], task->compute_ns);
         row[10] = larger(row[10], task->compute_ns);
-        row[11] += task->compute_ns > SECOND;
-        row[12] += task->compute_ns > 2 * SECOND;
-        row[13] += task->compute_ns > 4 * SECOND;
+        row[11] += task->compute_ns > NS_PER_S;
+        row[12] += task->compute_ns > 2 * NS_PER_S;
+        row[13] += task->compute_ns > 4 * NS_PER_S;
     }
 }
 
@@ -260,7 +260,7 @@ static void cluster_init(struct cluster *c, uint32_t tasks, uint32_t workers)
     memset(c, 0, sizeof(*c));
     sim_arena_init(&c->arena, 0);
     sim_law_constant(&c->compute, 0);
-    c->compute = (struct sim_law){.kind = SIM_LAW_EXPONENTIAL, .a = SECOND};
+    c->compute = (struct sim_law){.kind = SIM_LAW_EXPONENTIAL, .a = NS_PER_S};
     c->n_tasks = tasks;
     c->n_workers = workers;
 }

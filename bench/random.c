@@ -5,26 +5,27 @@
 
 #include "bench/bench.h"
 #include "sim/law.h"
+#include "sim/time_units.h"
 
-#define SECOND INT64_C(1000000000)
-
-static const struct sim_law_point points[4] = {
-    {0, SECOND}, {500000000, 4 * SECOND}, {990000000, 40 * SECOND}, {1000000000, 65 * SECOND}};
-static const struct sim_law parts[2] = {{.kind = SIM_LAW_EXPONENTIAL, .a = SECOND},
-                                        {.kind = SIM_LAW_PARETO, .a = SECOND, .b = 1500000000}};
+static const struct sim_law_point points[4] = {{0, NS_PER_S},
+                                               {500000000, 4 * NS_PER_S},
+                                               {990000000, 40 * NS_PER_S},
+                                               {1000000000, 65 * NS_PER_S}};
+static const struct sim_law parts[2] = {{.kind = SIM_LAW_EXPONENTIAL, .a = NS_PER_S},
+                                        {.kind = SIM_LAW_PARETO, .a = NS_PER_S, .b = 1500000000}};
 static const int64_t weights[2] = {990000000, 10000000};
 
 static const struct {
     const char *name;
     struct sim_law law;
 } laws[] = {
-    {"exponential", {.kind = SIM_LAW_EXPONENTIAL, .a = SECOND}},
-    {"uniform", {.kind = SIM_LAW_UNIFORM, .a = SECOND, .b = 3 * SECOND}},
-    {"normal", {.kind = SIM_LAW_NORMAL, .a = 10 * SECOND, .b = SECOND}},
-    {"normal_truncated", {.kind = SIM_LAW_NORMAL, .a = SECOND, .b = SECOND}},
-    {"lognormal", {.kind = SIM_LAW_LOGNORMAL, .a = SECOND, .b = 400000000}},
-    {"weibull", {.kind = SIM_LAW_WEIBULL, .a = SECOND, .b = 700000000}},
-    {"pareto", {.kind = SIM_LAW_PARETO, .a = SECOND, .b = 1200000000}},
+    {"exponential", {.kind = SIM_LAW_EXPONENTIAL, .a = NS_PER_S}},
+    {"uniform", {.kind = SIM_LAW_UNIFORM, .a = NS_PER_S, .b = 3 * NS_PER_S}},
+    {"normal", {.kind = SIM_LAW_NORMAL, .a = 10 * NS_PER_S, .b = NS_PER_S}},
+    {"normal_truncated", {.kind = SIM_LAW_NORMAL, .a = NS_PER_S, .b = NS_PER_S}},
+    {"lognormal", {.kind = SIM_LAW_LOGNORMAL, .a = NS_PER_S, .b = 400000000}},
+    {"weibull", {.kind = SIM_LAW_WEIBULL, .a = NS_PER_S, .b = 700000000}},
+    {"pareto", {.kind = SIM_LAW_PARETO, .a = NS_PER_S, .b = 1200000000}},
     {"quantiles", {.kind = SIM_LAW_QUANTILES, .count = 4, .points = points}},
     {"mixture", {.kind = SIM_LAW_MIXTURE, .count = 2, .parts = parts, .weights_nano = weights}},
 };

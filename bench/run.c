@@ -17,8 +17,8 @@
 
 #include "models/run.h"
 #include "scenarios/loader/scenario.h"
+#include "sim/time_units.h"
 
-#define SECOND INT64_C(1000000000)
 #define STAGES 10u
 
 static const char *const stage_names[STAGES] = {"s0", "s1", "s2", "s3", "s4",
@@ -34,10 +34,10 @@ struct world {
 static void laws(struct model_config *c)
 {
     sim_law_constant(&c->cluster.deploy, 200 * 1000000);
-    sim_law_constant(&c->cluster.restart, 60 * SECOND);
-    sim_law_constant(&c->master.start, 8 * SECOND);
-    sim_law_constant(&c->master.restart, 20 * SECOND);
-    sim_law_constant(&c->ha.detect, 10 * SECOND);
+    sim_law_constant(&c->cluster.restart, 60 * NS_PER_S);
+    sim_law_constant(&c->master.start, 8 * NS_PER_S);
+    sim_law_constant(&c->master.restart, 20 * NS_PER_S);
+    sim_law_constant(&c->ha.detect, 10 * NS_PER_S);
     sim_law_constant(&c->network_latency, 500 * 1000);
     for (int i = 0; i < MODEL_STORAGE_OPS; i++)
         c->storage.latency[i] =
@@ -53,7 +53,8 @@ static void build(struct world *b, uint32_t subtasks, uint32_t workers)
         struct model_stage *s = &b->stages[i];
         memcpy(s->name, stage_names[i], 3);
         s->parallelism = subtasks / STAGES;
-        s->duration = (struct sim_law){.kind = SIM_LAW_LOGNORMAL, .a = 10 * SECOND, .b = 400000000};
+        s->duration =
+            (struct sim_law){.kind = SIM_LAW_LOGNORMAL, .a = 10 * NS_PER_S, .b = 400000000};
         sim_law_constant(&s->output, 64 << 20);
         b->inputs[i] = (struct model_input){i - 1, RECOUP_ALL_TO_ALL};
         s->inputs = &b->inputs[i];
@@ -75,9 +76,10 @@ static void build(struct world *b, uint32_t subtasks, uint32_t workers)
     c->ha.kind = MODEL_HA_FIXED;
     c->storage.kind = MODEL_STORAGE_HDFS;
     c->storage.durable_at = RECOUP_DURABLE_AT_FLUSH;
-    c->timeouts = (struct model_timeouts){
-        10 * SECOND, 50 * SECOND,  2,           SECOND / 10,  30 * SECOND, 10 * SECOND,
-        30 * SECOND, 300 * SECOND, 10 * SECOND, SECOND / 10, 10 * SECOND};
+    c->timeouts = (struct model_timeouts){10 * NS_PER_S, 50 * NS_PER_S,  2,
+                                          NS_PER_S / 10, 30 * NS_PER_S,  10 * NS_PER_S,
+                                          30 * NS_PER_S, 300 * NS_PER_S, 10 * NS_PER_S,
+                                          NS_PER_S / 10, 10 * NS_PER_S};
     laws(c);
     c->faults = &b->fault;
     c->n_faults = 1;

@@ -21,8 +21,7 @@
 #include <unistd.h>
 
 #include "inspect/reading.h"
-
-#define SECOND INT64_C(1000000000)
+#include "sim/time_units.h"
 
 struct shape {
     const char *name;
@@ -207,7 +206,7 @@ static int64_t run_library(struct bench *b, bool recovery)
         finish.subtask_finished.worker = i % 1000;
         step(b, now_ns, &finish);
         if ((i + 1) % b->shape.flush_every == 0) {
-            now_ns += SECOND;
+            now_ns += NS_PER_S;
             if (recoup_deadline(b->job) <= now_ns) {
                 step(b, now_ns, &timer);
             }

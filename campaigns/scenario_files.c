@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #define _XOPEN_SOURCE 700
 #include "campaigns/scenario_files.h"
+#include "util/array.h"
+#include "util/sort.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -43,15 +45,11 @@ static char *peek(const char *path)
         return NULL;
     }
     do {
-        char *grown = realloc(text, capacity + 65536 + 1);
-
-        if (grown == NULL) {
+        if (!UTIL_ARRAY_RESERVE(text, capacity, size + 65536 + 1)) {
             break;
         }
-        text = grown;
-        capacity += 65536;
-        size += fread(text + size, 1, capacity - size, stream);
-    } while (size == capacity && size < PEEK_BYTES_MAX);
+        size += fread(text + size, 1, 65536, stream);
+    } while (feof(stream) == 0 && ferror(stream) == 0 && size < PEEK_BYTES_MAX);
     if (ferror(stream) != 0) {
         free(text);
         text = NULL;
@@ -174,21 +172,12 @@ static bool add(struct campaign_files *files, char *path, bool named, const stru
 {
     struct campaign_file *file;
 
-    if (files->count == files->capacity) {
-        uint32_t capacity = files->capacity == 0 ? 64 : files->capacity * 2;
-        struct campaign_file *grown = files->count < CAMPAIGN_FILES_MAX
-                                          ? realloc(files->list, (size_t)capacity * sizeof(*grown))
-                                          : NULL;
-
-        if (grown == NULL) {
-            fail(files, path,
-                 files->count < CAMPAIGN_FILES_MAX ? "out of memory"
-                                                   : "more than 100000 scenarios");
-            free(path);
-            return false;
-        }
-        files->list = grown;
-        files->capacity = capacity;
+    if (files->count >= CAMPAIGN_FILES_MAX ||
+        !UTIL_ARRAY_RESERVE(files->list, files->capacity, files->count + 1)) {
+        fail(files, path,
+             files->count < CAMPAIGN_FILES_MAX ? "out of memory" : "more than 100000 scenarios");
+        free(path);
+        return false;
     }
     file = &files->list[files->count++];
     *file = (struct campaign_file){
@@ -208,12 +197,9 @@ static char *job_of_sweep(const char *path, struct peeked_path named)
 
 static bool add_job(struct campaign_files *files, char *job)
 {
-    char **grown = realloc(files->jobs, ((size_t)files->n_jobs + 1) * sizeof(*grown));
-
-    if (grown == NULL) {
+    if (!UTIL_ARRAY_RESERVE(files->jobs, files->jobs_capacity, files->n_jobs + 1)) {
         return fail(files, job, "out of memory");
     }
-    files->jobs = grown;
     files->jobs[files->n_jobs++] = job;
     return true;
 }
@@ -260,24 +246,20 @@ static void names_release(struct names *names)
 
 static bool names_add(struct names *names, const char *name)
 {
-    if (names->count == names->capacity) {
-        size_t capacity = names->capacity == 0 ? 64 : names->capacity * 2;
-        char **grown = realloc(names->list, capacity * sizeof(*grown));
-
-        if (grown == NULL) {
-            return false;
-        }
-        names->list = grown;
-        names->capacity = capacity;
+    if (!UTIL_ARRAY_RESERVE(names->list, names->capacity, names->count + 1)) {
+        return false;
     }
     names->list[names->count] = print_path(name, "", "");
     return names->list[names->count] != NULL && names->count++ < SIZE_MAX;
 }
 
-// Names are distinct, so that any sort gives the one order of their bytes.
-static int compare_names(const void *a, const void *b)
+static bool name_before(const void *left, const void *right, const void *context)
 {
-    return strcmp(*(char *const *)a, *(char *const *)b);
+    char *const *a = left;
+    char *const *b = right;
+
+    (void)context;
+    return strcmp(*a, *b) < 0;
 }
 
 static bool read_folder(struct campaign_files *files, const char *path, struct names *names)
@@ -300,9 +282,7 @@ static bool read_folder(struct campaign_files *files, const char *path, struct n
     if (error != 0) {
         return fail(files, path, strerror(error));
     }
-    if (names->count > 0) {
-        qsort(names->list, names->count, sizeof(*names->list), compare_names);
-    }
+    util_sort(names->list, names->count, sizeof(*names->list), name_before, NULL);
     return true;
 }
 

@@ -40,7 +40,7 @@ struct campaign_files {
     struct campaign_file *list;
     uint32_t count, capacity;
     char **jobs; // scenarios of sweeps, in folders below these
-    uint32_t n_jobs;
+    uint32_t n_jobs, jobs_capacity;
     uint32_t n_serving; // files that only serve others
     uint32_t n_other;   // *.yaml files that are no scenarios
     char message[512];  // after a failure

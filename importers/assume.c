@@ -8,12 +8,12 @@
 #include "importers/law.h"
 #include "models/run.h"
 #include "scenarios/loader/scenario.h"
+#include "sim/time_units.h"
 #include "util/memory_limit.h"
 #include "util/shown.h"
 
 #define INSTANTS 5u
 #define CRASH_SETS 3u
-#define NS_PER_S INT64_C(1000000000)
 
 struct weighing {
     const struct import_job *job;

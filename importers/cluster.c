@@ -25,9 +25,8 @@ static struct import_ranked *changes_of(const struct import_job *job, int64_t ba
         changes[2 * i + 1] =
             (struct import_ranked){2 * (start_ns + job->tasks[i].duration_ns), (uint32_t)i};
     }
-    if (changes != NULL && !import_sort(changes, 2 * job->n_tasks)) {
-        free(changes);
-        return NULL;
+    if (changes != NULL) {
+        import_sort(changes, 2 * job->n_tasks);
     }
     return changes;
 }

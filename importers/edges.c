@@ -109,7 +109,7 @@ bool import_edges_infer(struct import_job *job)
                   e.waits == NULL || e.by_start == NULL;
     if (!job->failed) {
         look(&e);
-        job->failed = !import_sort(e.by_start, job->n_stages);
+        import_sort(e.by_start, job->n_stages);
         infer_all(&e, candidates);
     }
     free(candidates);

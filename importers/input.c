@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #define _XOPEN_SOURCE 700
 #include "importers/input.h"
+#include "util/array.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -102,28 +103,19 @@ void import_input_close(struct import_input *input)
 // Makes room for `size` more bytes behind the text that was not yet taken.
 static bool make_room(struct import_input *input, size_t size)
 {
-    size_t capacity = input->capacity;
-    char *grown;
-
     if (input->at > 0) {
         memmove(input->text, input->text + input->at, input->size - input->at);
     }
     input->size -= input->at;
     input->at = 0;
-    while (capacity < input->size + size + 1) {
-        capacity = capacity == 0 ? RAW_BYTES : 2 * capacity;
-    }
-    if (capacity == input->capacity) {
-        return true;
-    }
-    grown = capacity > 2 * LINE_BYTES_MAX ? NULL : realloc(input->text, capacity);
-    if (grown == NULL) {
-        input->problem = capacity > 2 * LINE_BYTES_MAX ? "a line is longer than 1 GiB"
-                                                       : "out of memory";
+    if (input->size + size >= 2 * LINE_BYTES_MAX) {
+        input->problem = "a line is longer than 1 GiB";
         return false;
     }
-    input->text = grown;
-    input->capacity = capacity;
+    if (!UTIL_ARRAY_RESERVE(input->text, input->capacity, input->size + size + 1)) {
+        input->problem = "out of memory";
+        return false;
+    }
     return true;
 }
 

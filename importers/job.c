@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "models/config.h"
+#include "util/array.h"
+#include "util/sort.h"
 
 void import_job_init(struct import_job *job, enum import_kind kind)
 {
@@ -38,22 +40,10 @@ static bool fail(struct import_job *job, const char *limit)
 static bool grow(struct import_job *job, void **list, uint32_t *capacity, uint32_t count,
                  size_t size)
 {
-    uint32_t wanted = *capacity == 0 ? 64 : *capacity * 2;
-    void *grown;
-
     if (job->failed) {
         return false;
     }
-    if (count < *capacity) {
-        return true;
-    }
-    grown = realloc(*list, (size_t)wanted * size);
-    if (grown == NULL) {
-        return fail(job, NULL);
-    }
-    *list = grown;
-    *capacity = wanted;
-    return true;
+    return util_array_reserve_u32(list, capacity, count + 1, size) || fail(job, NULL);
 }
 
 static uint32_t find(const json_t *keys, const char *key)
@@ -139,41 +129,16 @@ void import_job_add_edge(struct import_job *job, uint32_t from, uint32_t to, boo
     }
 }
 
-static bool is_before(const struct import_ranked *a, const struct import_ranked *b)
+static bool is_before(const void *left, const void *right, const void *context)
 {
-    return a->key < b->key || (a->key == b->key && a->order <= b->order);
+    const struct import_ranked *a = left;
+    const struct import_ranked *b = right;
+
+    (void)context;
+    return a->key < b->key || (a->key == b->key && a->order < b->order);
 }
 
-// Merges two halves that are in order.
-static void merge(const struct import_ranked *items, uint32_t middle, uint32_t end,
-                  struct import_ranked *into)
+void import_sort(struct import_ranked *items, uint32_t count)
 {
-    uint32_t a = 0;
-    uint32_t b = middle;
-
-    for (uint32_t i = 0; i < end; i++) {
-        bool first = b == end || (a < middle && is_before(&items[a], &items[b]));
-
-        into[i] = first ? items[a++] : items[b++];
-    }
-}
-
-bool import_sort(struct import_ranked *items, uint32_t count)
-{
-    struct import_ranked *spare = malloc(((size_t)count + 1) * sizeof *spare);
-
-    if (spare == NULL) {
-        return false;
-    }
-    for (uint64_t width = 1; width < count; width *= 2) {
-        for (uint64_t at = 0; at < count; at += 2 * width) {
-            uint64_t middle = at + width < count ? width : count - at;
-            uint64_t end = at + 2 * width < count ? 2 * width : count - at;
-
-            merge(items + at, (uint32_t)middle, (uint32_t)end, spare + at);
-        }
-        memcpy(items, spare, (size_t)count * sizeof *items);
-    }
-    free(spare);
-    return true;
+    util_sort(items, count, sizeof *items, is_before, NULL);
 }

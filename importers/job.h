@@ -98,7 +98,7 @@ struct import_ranked {
     int64_t key;
     uint32_t order;
 };
-// False: out of memory.
-bool import_sort(struct import_ranked *items, uint32_t count);
+// Sorts in ascending order.
+void import_sort(struct import_ranked *items, uint32_t count);
 
 #endif

@@ -89,7 +89,7 @@ static void keep_mean(const double p[POINTS], double at[POINTS], double wanted)
     }
 }
 
-bool import_law(struct results_text *text, struct import_ranked *values, uint32_t count,
+void import_law(struct results_text *text, struct import_ranked *values, uint32_t count,
                 enum import_unit unit)
 {
     static const double p[POINTS] = {0, 0.05, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 1};
@@ -97,12 +97,10 @@ bool import_law(struct results_text *text, struct import_ranked *values, uint32_
     double at[POINTS];
     double sum = 0;
 
-    if (!import_sort(values, count)) {
-        return false;
-    }
+    import_sort(values, count);
     if (values[0].key == values[count - 1].key) {
         put_single(text, values[0].key / unit_ns, unit_ns, unit);
-        return true;
+        return;
     }
     for (uint32_t i = 0; i < count; i++) {
         int64_t units = values[i].key / unit_ns;
@@ -120,5 +118,4 @@ bool import_law(struct results_text *text, struct import_ranked *values, uint32_
         results_text_char(text, ']');
     }
     results_text_add(text, "]}");
-    return true;
 }

@@ -10,8 +10,7 @@
 enum import_unit { IMPORT_NS, IMPORT_BYTES };
 
 // "1445 ms", or quantiles that keep the sample's ends, tail and mean. `values` is put in order.
-// False: out of memory.
-bool import_law(struct results_text *text, struct import_ranked *values, uint32_t count,
+void import_law(struct results_text *text, struct import_ranked *values, uint32_t count,
                 enum import_unit unit);
 
 #endif

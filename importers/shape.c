@@ -36,7 +36,9 @@ static bool order_tasks(struct import_job *job)
         ranked[i] = (struct import_ranked){
             (int64_t)job->tasks[i].stage << 32 | job->tasks[i].index, i};
     }
-    good = good && import_sort(ranked, job->n_tasks);
+    if (good) {
+        import_sort(ranked, job->n_tasks);
+    }
     for (uint32_t i = 0; good && i < job->n_tasks; i++) {
         bool again = i > 0 && ranked[i].key == ranked[i - 1].key;
 
@@ -102,8 +104,8 @@ static bool middle_start(const struct import_job *job, struct import_stage *stag
     for (uint32_t i = 0; good && i < stage->count; i++) {
         starts[i] = (struct import_ranked){job->tasks[stage->first + i].start_ns, i};
     }
-    good = good && import_sort(starts, stage->count);
     if (good) {
+        import_sort(starts, stage->count);
         stage->order_ns = starts[stage->count / 2].key;
     }
     free(starts);
@@ -157,7 +159,9 @@ static bool find_idle(struct import_job *job, struct import_shape *shape)
     for (uint32_t i = 0; good && i < job->n_tasks; i++) {
         starts[i] = (struct import_ranked){job->tasks[i].start_ns, i};
     }
-    good = good && import_sort(starts, job->n_tasks);
+    if (good) {
+        import_sort(starts, job->n_tasks);
+    }
     shape->idle_ns = 0;
     for (uint32_t i = 0; good && i < job->n_tasks; i++) {
         int64_t end_ns = starts[i].key + job->tasks[starts[i].order].duration_ns;
@@ -183,7 +187,9 @@ static bool order_edges(struct import_shape *shape, struct import_job *job)
         ranked[i] = (struct import_ranked){job->edges[i].to, i};
         shape->first_input[job->edges[i].to + 1]++;
     }
-    job->failed = job->failed || !import_sort(ranked, job->n_edges);
+    if (!job->failed) {
+        import_sort(ranked, job->n_edges);
+    }
     for (uint32_t i = 0; !job->failed && i < job->n_edges; i++) {
         shape->inputs[i] = ranked[i].order;
     }
@@ -227,7 +233,9 @@ static bool order_stages(struct import_shape *shape, struct import_job *job)
     for (uint32_t i = 0; !job->failed && i < job->n_stages; i++) {
         ranked[i] = (struct import_ranked){job->stages[i].order_ns, i};
     }
-    job->failed = job->failed || !import_sort(ranked, job->n_stages);
+    if (!job->failed) {
+        import_sort(ranked, job->n_stages);
+    }
     while (!job->failed && n < job->n_stages) {
         uint32_t i = 0;
 

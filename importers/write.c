@@ -110,7 +110,10 @@ static void put_law(struct writer *w, const struct import_stage *stage, enum imp
         values[i].key = unit == IMPORT_NS ? tasks[i].duration_ns : tasks[i].output_bytes;
         values[i].order = i;
     }
-    w->failed = w->failed || values == NULL || !import_law(w->text, values, stage->count, unit);
+    w->failed = w->failed || values == NULL;
+    if (!w->failed) {
+        import_law(w->text, values, stage->count, unit);
+    }
     free(values);
 }
 

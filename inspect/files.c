@@ -13,6 +13,8 @@
 
 #include "recovery/bytes.h"
 #include "recovery/log/record.h"
+#include "util/array.h"
+#include "util/sort.h"
 
 #define HEAD_BYTES 4096u // looked at to find the format
 
@@ -92,23 +94,6 @@ static void note_stranger(struct results_store_files *files, const char *name)
     memcpy(files->strangers[at], cut, sizeof cut);
 }
 
-static bool make_room(struct results_store_files *files)
-{
-    uint32_t capacity = files->capacity < 16 ? 16 : files->capacity * 2;
-    struct results_store_file *grown;
-
-    if (files->n_files < files->capacity) {
-        return true;
-    }
-    grown = realloc(files->files, capacity * sizeof *grown);
-    if (grown == NULL) {
-        return false;
-    }
-    files->files = grown;
-    files->capacity = capacity;
-    return true;
-}
-
 static int take_name(struct results_store_files *files, const char *name)
 {
     struct results_store_file file = {.epoch = 0};
@@ -132,7 +117,7 @@ static int take_name(struct results_store_files *files, const char *name)
     if (files->n_files == RESULTS_STORE_FILES_MAX) {
         return EOVERFLOW;
     }
-    if (!make_room(files)) {
+    if (!UTIL_ARRAY_RESERVE(files->files, files->capacity, files->n_files + 1)) {
         return ENOMEM;
     }
     file.fenced = kind == RECOUP__NAME_FENCED;
@@ -169,44 +154,16 @@ static int list(struct results_store_files *files)
     return error;
 }
 
-static bool before(const struct results_store_file *a, const struct results_store_file *b)
+static bool before(const void *left, const void *right, const void *context)
 {
+    const struct results_store_file *a = left;
+    const struct results_store_file *b = right;
+
+    (void)context;
     if (a->fenced != b->fenced) {
         return b->fenced;
     }
     return a->epoch < b->epoch || (a->epoch == b->epoch && a->index < b->index);
-}
-
-static void sift(struct results_store_file *files, uint32_t root, uint32_t n)
-{
-    for (uint32_t child = 2 * root + 1; child < n; child = 2 * root + 1) {
-        struct results_store_file swap;
-
-        if (child + 1 < n && before(&files[child], &files[child + 1])) {
-            child++;
-        }
-        if (!before(&files[root], &files[child])) {
-            return;
-        }
-        swap = files[root];
-        files[root] = files[child];
-        files[child] = swap;
-        root = child;
-    }
-}
-
-static void sort(struct results_store_files *files)
-{
-    for (uint32_t i = files->n_files / 2; i > 0; i--) {
-        sift(files->files, i - 1, files->n_files);
-    }
-    for (uint32_t i = files->n_files; i > 1; i--) {
-        struct results_store_file swap = files->files[0];
-
-        files->files[0] = files->files[i - 1];
-        files->files[i - 1] = swap;
-        sift(files->files, 0, i - 1);
-    }
 }
 
 // --- formats ------------------------------------------------------------------------------------
@@ -405,7 +362,7 @@ int results_store_files_open(struct results_store_files *files, const char *dire
                             error == ENOTDIR ? "; give the one that holds the log's files" : "");
         return error;
     }
-    sort(files);
+    util_sort(files->files, files->n_files, sizeof *files->files, before, NULL);
     for (uint32_t i = 0; i < files->n_files; i++) {
         error = look(files, &files->files[i], framing);
         if (error != 0) {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "inspect/recover.h"
+#include "util/array.h"
+#include "util/sort.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -65,16 +67,9 @@ static void take_reset(struct run *r, const struct recoup_action *action)
     if (!action->reset_subtasks.confirm) {
         return;
     }
-    if (r->n_confirms == r->confirms_capacity) {
-        uint32_t capacity = r->confirms_capacity * 2 + 8;
-        uint32_t *grown = realloc(r->confirms, capacity * sizeof *grown);
-
-        if (grown == NULL) {
-            r->out_of_memory = true;
-            return;
-        }
-        r->confirms = grown;
-        r->confirms_capacity = capacity;
+    if (!UTIL_ARRAY_RESERVE(r->confirms, r->confirms_capacity, r->n_confirms + 1)) {
+        r->out_of_memory = true;
+        return;
     }
     r->confirms[r->n_confirms++] = action->reset_subtasks.reset;
 }
@@ -133,36 +128,13 @@ static void step(struct run *r, const struct recoup_event *event)
 
 // --- what the workers say -----------------------------------------------------------------------
 
-static void sift(struct recoup_partition *items, uint32_t root, uint32_t n)
+static bool worker_before(const void *left, const void *right, const void *context)
 {
-    for (uint32_t child = 2 * root + 1; child < n; child = 2 * root + 1) {
-        struct recoup_partition swap;
+    const struct recoup_partition *a = left;
+    const struct recoup_partition *b = right;
 
-        if (child + 1 < n && items[child].worker < items[child + 1].worker) {
-            child++;
-        }
-        if (items[root].worker >= items[child].worker) {
-            return;
-        }
-        swap = items[root];
-        items[root] = items[child];
-        items[child] = swap;
-        root = child;
-    }
-}
-
-static void sort(struct recoup_partition *items, uint32_t n)
-{
-    for (uint32_t i = n / 2; i > 0; i--) {
-        sift(items, i - 1, n);
-    }
-    for (uint32_t i = n; i > 1; i--) {
-        struct recoup_partition swap = items[0];
-
-        items[0] = items[i - 1];
-        items[i - 1] = swap;
-        sift(items, 0, i - 1);
-    }
+    (void)context;
+    return a->worker < b->worker;
 }
 
 static bool held(const struct results_store_subtask *subtask)
@@ -199,7 +171,7 @@ static void gather(struct run *r)
             }
         }
     }
-    sort(r->partitions, r->n_partitions);
+    util_sort(r->partitions, r->n_partitions, sizeof *r->partitions, worker_before, NULL);
 }
 
 // The next worker's report. False when all have reported.

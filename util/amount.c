@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "sim/time_units.h"
 #include "util/amount.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
-#define NS_PER_US UINT64_C(1000)
-#define NS_PER_MS UINT64_C(1000000)
-#define NS_PER_S UINT64_C(1000000000)
 #define DECIMALS_MAX 9
 
 // value / divisor with three significant digits, half up, without trailing zeros. divisor <= 2^42.

@@ -28,6 +28,14 @@ size_t scenario_utf8_read(const unsigned char *p, size_t size, uint32_t *out)
     return n;
 }
 
+size_t util_utf8_size(const unsigned char *string)
+{
+    uint32_t code;
+
+    // Decoding stops at the terminator, which is not a continuation byte.
+    return scenario_utf8_read(string, SIZE_MAX, &code);
+}
+
 static size_t utf8_write(uint32_t code, char out[4])
 {
     if (code < 0x80) {

@@ -14,6 +14,8 @@
 
 // The code point at `p` (size > 0), and its size; 0 for bytes that are no UTF-8.
 size_t scenario_utf8_read(const unsigned char *p, size_t size, uint32_t *out);
+// The size of the first character of a zero-terminated string; 0 if it is not UTF-8.
+size_t util_utf8_size(const unsigned char *string);
 
 // The text of `size` bytes as UTF-8 without a byte-order mark, zero-terminated. Half a surrogate
 // pair becomes bytes that are no UTF-8, so that whoever checks the text finds it.

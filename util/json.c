@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/assert.h"
+#include "util/decode.h"
 
 void results_json_init(struct results_json *json, struct results_text *text)
 {
@@ -63,29 +64,6 @@ void results_json_end_array(struct results_json *json)
     json_close(json, ']');
 }
 
-// Length of the valid UTF-8 sequence at `s`, 0 if there is none. Reads no further than the final
-// zero.
-static size_t json_utf8(const unsigned char *s)
-{
-    size_t n = s[0] >= 0xf0 ? 4 : s[0] >= 0xe0 ? 3 : 2;
-    uint32_t code = s[0] & (0x7fu >> n);
-
-    if (s[0] < 0xc2 || s[0] > 0xf4) {
-        return 0;
-    }
-    for (size_t i = 1; i < n; i++) {
-        if ((s[i] & 0xc0) != 0x80) {
-            return 0;
-        }
-        code = (code << 6) | (s[i] & 0x3fu);
-    }
-    if ((n == 3 && (code < 0x800 || (code >= 0xd800 && code < 0xe000))) ||
-        (n == 4 && (code < 0x10000 || code > 0x10ffff))) {
-        return 0;
-    }
-    return n;
-}
-
 static void json_escape(struct results_text *text, unsigned char c)
 {
     switch (c) {
@@ -134,7 +112,7 @@ static void json_quote(struct results_text *text, const char *value)
         if (*s == 0) {
             break;
         }
-        n = *s < 0x80 ? 0 : json_utf8(s);
+        n = *s < 0x80 ? 0 : util_utf8_size(s);
         if (n > 0) {
             results_text_bytes(text, (const char *)s, n);
             s += n;

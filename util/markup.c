@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "util/decode.h"
 #include "util/markup.h"
 
 #include <math.h>
@@ -7,26 +8,6 @@
 
 #define REPLACEMENT "\xef\xbf\xbd" // U+FFFD
 #define ELLIPSIS "\xe2\x80\xa6"
-
-// Bytes of the UTF-8 character at `s`, 0 when there is none: too long, surrogate, cut short.
-static size_t character_size(const unsigned char *s)
-{
-    size_t size = s[0] < 0x80 ? 1 : s[0] < 0xc2 ? 0 : s[0] < 0xe0 ? 2 : s[0] < 0xf0 ? 3 : 4;
-
-    if (s[0] > 0xf4) {
-        return 0;
-    }
-    for (size_t i = 1; i < size; i++) {
-        if ((s[i] & 0xc0) != 0x80) {
-            return 0;
-        }
-    }
-    if ((s[0] == 0xe0 && s[1] < 0xa0) || (s[0] == 0xed && s[1] >= 0xa0) ||
-        (s[0] == 0xf0 && s[1] < 0x90) || (s[0] == 0xf4 && s[1] >= 0x90)) {
-        return 0;
-    }
-    return size;
-}
 
 static bool is_control(const unsigned char *s, size_t size)
 {
@@ -64,7 +45,7 @@ static const char *reference(char c)
 static size_t markup_character(struct results_text *text, const char *s)
 {
     const unsigned char *bytes = (const unsigned char *)s;
-    size_t size = character_size(bytes);
+    size_t size = util_utf8_size(bytes);
     const char *instead = reference(s[0]);
 
     if (instead != NULL) {
@@ -89,7 +70,7 @@ static uint32_t characters(const char *string)
     uint32_t n = 0;
 
     while (*string != '\0') {
-        size_t size = character_size((const unsigned char *)string);
+        size_t size = util_utf8_size((const unsigned char *)string);
 
         string += size == 0 ? 1 : size;
         n++;
@@ -126,7 +107,7 @@ void results_markup_coordinate(struct results_text *text, double value)
 void results_markup_markdown(struct results_text *text, const char *string)
 {
     while (*string != '\0') {
-        size_t size = character_size((const unsigned char *)string);
+        size_t size = util_utf8_size((const unsigned char *)string);
 
         if (strchr("#@", *string) != NULL) {
             // A zero-width blank, so that a number or name does not turn into somebody's link.

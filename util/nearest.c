@@ -9,17 +9,22 @@ static uint32_t least(uint32_t a, uint32_t b)
     return a < b ? a : b;
 }
 
+static int lower(char c)
+{
+    return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c;
+}
+
 static uint32_t length_of(const char *text)
 {
     size_t size = strlen(text);
 
-    return size < CLI_NEAREST_SIZE ? (uint32_t)size : CLI_NEAREST_SIZE - 1;
+    return size < UTIL_DISTANCE_BYTES_MAX ? (uint32_t)size : UTIL_DISTANCE_BYTES_MAX;
 }
 
 // Edits between two texts (optimal string alignment), by three rows of the table.
-static uint32_t edits(const char *a, const char *b)
+uint32_t util_edit_distance(const char *a, const char *b)
 {
-    uint32_t rows[3][CLI_NEAREST_SIZE];
+    uint32_t rows[3][UTIL_DISTANCE_BYTES_MAX + 1];
     uint32_t n = length_of(a);
     uint32_t m = length_of(b);
 
@@ -33,10 +38,11 @@ static uint32_t edits(const char *a, const char *b)
 
         row[0] = i;
         for (uint32_t j = 1; j <= m; j++) {
-            uint32_t replaced = above[j - 1] + (a[i - 1] != b[j - 1]);
+            uint32_t replaced = above[j - 1] + (lower(a[i - 1]) != lower(b[j - 1]));
 
             row[j] = least(replaced, least(above[j], row[j - 1]) + 1);
-            if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1]) {
+            if (i > 1 && j > 1 && lower(a[i - 1]) == lower(b[j - 2]) &&
+                lower(a[i - 2]) == lower(b[j - 1])) {
                 row[j] = least(row[j], two_above[j - 2] + 1);
             }
         }
@@ -54,7 +60,7 @@ void cli_nearest_init(struct cli_nearest *nearest, const char *typed)
 void cli_nearest_offer(struct cli_nearest *nearest, const char *known)
 {
     uint32_t typed = length_of(nearest->typed);
-    uint32_t distance = edits(nearest->typed, known);
+    uint32_t distance = util_edit_distance(nearest->typed, known);
     // A beginning of a name is what people type who are used to abbreviations.
     bool completes = typed >= 2 && strncmp(nearest->typed, known, typed) == 0;
 

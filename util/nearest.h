@@ -6,7 +6,12 @@
 
 #include <stdint.h>
 
-#define CLI_NEAREST_SIZE 64u // longer names are compared by their first bytes
+#define CLI_NEAREST_SIZE 64u        // of a buffer for a mistyped name
+#define UTIL_DISTANCE_BYTES_MAX 96u // longer names are compared by their first bytes
+
+// The number of insertions, deletions, replacements and swaps of neighbours that turn `a` into `b`.
+// The case of ASCII letters is ignored.
+uint32_t util_edit_distance(const char *a, const char *b);
 
 struct cli_nearest {
     const char *typed; // borrowed

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "util/array.h"
 #include "util/text.h"
 
 #include <errno.h>
@@ -7,8 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-
-#define TEXT_CAPACITY_MIN ((size_t)4096)
 
 void results_text_init(struct results_text *text)
 {
@@ -31,27 +30,9 @@ void results_text_clear(struct results_text *text)
 // Room for `more` bytes and a final zero.
 static bool text_reserve(struct results_text *text, size_t more)
 {
-    size_t capacity = text->capacity < TEXT_CAPACITY_MIN ? TEXT_CAPACITY_MIN : text->capacity;
-    char *data;
-
-    if (text->failed || more >= RESULTS_TEXT_MAX - text->size) {
-        text->failed = true;
-        return false;
-    }
-    if (text->size + more < text->capacity) {
-        return true;
-    }
-    while (capacity <= text->size + more) {
-        capacity *= 2;
-    }
-    data = realloc(text->data, capacity);
-    if (data == NULL) {
-        text->failed = true;
-        return false;
-    }
-    text->data = data;
-    text->capacity = capacity;
-    return true;
+    text->failed = text->failed || more >= RESULTS_TEXT_MAX - text->size ||
+                   !UTIL_ARRAY_RESERVE(text->data, text->capacity, text->size + more + 1);
+    return !text->failed;
 }
 
 void results_text_bytes(struct results_text *text, const char *bytes, size_t size)

@@ -4,10 +4,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "sim/time_units.h"
 #include "util/amount.h"
-
-#define NS_PER_MS UINT64_C(1000000)
-#define NS_PER_S UINT64_C(1000000000)
 
 // Every quantity is written as durations and sizes are, which messages of scenarios know, too.
 static void units_with(char *buffer, uint64_t value, uint64_t divisor, const char *unit)

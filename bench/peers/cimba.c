@@ -19,9 +19,9 @@
 #include "sim/law.h"
 #include "sim/queue.h"
 #include "sim/random.h"
+#include "sim/time_units.h"
 
 #define TIMEOUT_S 10
-#define SECOND_NS INT64_C(1000000000)
 
 enum { WORK = 1, TIMEOUT = 2 };
 enum draws { DRAWS_OWN, DRAWS_TABLE, DRAWS_CIMBA };
@@ -69,7 +69,7 @@ static struct model *open_model(const int64_t *table, uint64_t entities)
     bench_require(sim_fingerprint_init(&m->fingerprint, &m->arena) == 0, "memory");
     bench_require(sim_random_init(&m->random, &m->arena, 1) == 0, "memory");
     m->between_law = (struct sim_law){.kind = SIM_LAW_EXPONENTIAL, .a = 1250000000};
-    m->service_law = (struct sim_law){.kind = SIM_LAW_EXPONENTIAL, .a = SECOND_NS};
+    m->service_law = (struct sim_law){.kind = SIM_LAW_EXPONENTIAL, .a = NS_PER_S};
     m->handles = calloc(entities, sizeof(*m->handles));
     m->arrived_ns = calloc(entities, sizeof(*m->arrived_ns));
     m->arrived_s = calloc(entities, sizeof(*m->arrived_s));
@@ -162,7 +162,7 @@ static void hold_fill(struct model *ours, struct model *cimba)
 static inline void ours_schedule(struct model *m, int64_t now_ns, uint64_t entity)
 {
     push(m, now_ns + increment(m), WORK, entity);
-    push_cancellable(m, now_ns + TIMEOUT_S * SECOND_NS, TIMEOUT, entity, &m->handles[entity]);
+    push_cancellable(m, now_ns + TIMEOUT_S * NS_PER_S, TIMEOUT, entity, &m->handles[entity]);
 }
 
 static void cancel_ours(struct model *m, uint64_t events)

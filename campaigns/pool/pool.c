@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "campaigns/pool/pool_parts.h"
+#include "util/array.h"
 
 #define POOL_HAND_NS INT64_C(20000000) // of work in one worker's hands, where the pool decides
 #define POOL_TICK_NS INT64_C(100000000)
@@ -360,19 +361,10 @@ static void deliver_frames(struct pool *pool, struct pool_worker *worker)
 
 static bool make_room(struct pool *pool, struct pool_worker *worker)
 {
-    size_t capacity = worker->capacity == 0 ? 2 * POOL_READ_BYTES : worker->capacity * 2;
-    unsigned char *grown;
-
-    if (worker->capacity - worker->size >= POOL_READ_BYTES) {
-        return true;
-    }
-    grown = realloc(worker->bytes, capacity);
-    if (grown == NULL) {
+    if (!UTIL_ARRAY_RESERVE(worker->bytes, worker->capacity, worker->size + POOL_READ_BYTES)) {
         break_off(pool, "out of memory for a worker's answer", "");
         return false;
     }
-    worker->bytes = grown;
-    worker->capacity = capacity;
     return true;
 }
 

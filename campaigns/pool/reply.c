@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "campaigns/pool/pool.h"
+#include "util/array.h"
 
 void campaign_reply_add(struct campaign_reply *reply, const void *bytes, size_t size)
 {
@@ -12,20 +13,9 @@ void campaign_reply_add(struct campaign_reply *reply, const void *bytes, size_t 
         reply->failed = true;
         return;
     }
-    if (size > reply->capacity - reply->size) {
-        size_t capacity = reply->capacity < 1024 ? 1024 : reply->capacity * 2;
-        unsigned char *grown;
-
-        while (capacity < reply->size + size) {
-            capacity *= 2;
-        }
-        grown = realloc(reply->bytes, capacity);
-        if (grown == NULL) {
-            reply->failed = true;
-            return;
-        }
-        reply->bytes = grown;
-        reply->capacity = capacity;
+    if (!UTIL_ARRAY_RESERVE(reply->bytes, reply->capacity, reply->size + size)) {
+        reply->failed = true;
+        return;
     }
     if (size > 0) {
         memcpy(reply->bytes + reply->size, bytes, size);

@@ -15,6 +15,7 @@
 #include "campaigns/pool/pool.h"
 #include "results/database/identity.h"
 #include "util/memory_limit.h"
+#include "util/sort.h"
 
 // --- selecting -----------------------------------------------------------------------------------
 
@@ -133,13 +134,13 @@ static bool look_at_item(struct campaign_check *check, struct campaign_check_ite
     return item->name != NULL;
 }
 
-static int by_baseline(const void *left, const void *right)
+static bool by_baseline(const void *left, const void *right, const void *context)
 {
     const struct campaign_check_item *const *a = left;
     const struct campaign_check_item *const *b = right;
-    int order = strcmp((*a)->baseline_path, (*b)->baseline_path);
 
-    return order != 0 ? order : (*a < *b ? -1 : *a > *b ? 1 : 0);
+    (void)context;
+    return strcmp((*a)->baseline_path, (*b)->baseline_path) < 0;
 }
 
 // Two scenarios of one name in one folder of baselines would judge each other, also where only one
@@ -159,7 +160,7 @@ static bool names_differ(struct campaign_check *check)
             sorted[n++] = &check->items[i];
         }
     }
-    qsort(sorted, n, sizeof(*sorted), by_baseline);
+    util_sort(sorted, n, sizeof(*sorted), by_baseline, NULL);
     for (uint32_t i = 1; i < n && differ; i++) {
         const struct campaign_check_item *a = sorted[i - 1];
         const struct campaign_check_item *b = sorted[i];

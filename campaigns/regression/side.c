@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "sim/error.h"
+#include "util/array.h"
 #include "util/memory_limit.h"
 #include "util/shell.h"
 
@@ -31,15 +32,10 @@ static char *read_file(const char *path, size_t *size)
         return NULL;
     }
     do {
-        char *grown;
-
-        capacity = capacity == 0 ? 65536 : capacity * 2;
-        grown = capacity <= 2 * (size_t)RESULTS_TRAIL_FILE_MAX ? realloc(bytes, capacity) : NULL;
-        if (grown == NULL) {
-            error = capacity > 2 * (size_t)RESULTS_TRAIL_FILE_MAX ? EFBIG : ENOMEM;
+        if (*size > RESULTS_TRAIL_FILE_MAX || !UTIL_ARRAY_RESERVE(bytes, capacity, *size + 65536)) {
+            error = *size > RESULTS_TRAIL_FILE_MAX ? EFBIG : ENOMEM;
             break;
         }
-        bytes = grown;
         errno = 0;
         *size += fread(bytes + *size, 1, capacity - *size, stream);
         error = ferror(stream) != 0 ? (errno != 0 ? errno : EIO) : 0;

@@ -9,6 +9,7 @@
 #include "results/database/identity.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/assert.h"
+#include "util/array.h"
 
 void results_trail_release(struct results_trail *trail)
 {
@@ -115,16 +116,8 @@ static bool record_draws(struct results_trail_recorder *recorder, const struct m
         if (step->number == recorder->trail->at) {
             continue;
         }
-        if (recorder->n_draws == recorder->draws_capacity) {
-            uint32_t capacity = recorder->draws_capacity * 2 + RESULTS_TRAIL_WINDOW;
-            struct results_trail_draw *grown =
-                realloc(recorder->draws, (size_t)capacity * sizeof(*grown));
-
-            if (grown == NULL) {
-                return false;
-            }
-            recorder->draws = grown;
-            recorder->draws_capacity = capacity;
+        if (!UTIL_ARRAY_RESERVE(recorder->draws, recorder->draws_capacity, recorder->n_draws + 1)) {
+            return false;
         }
         recorder->draws[recorder->n_draws++] =
             (struct results_trail_draw){step->number, i, step->draws[i]};

@@ -13,6 +13,7 @@
 
 #include "flink/eventlog/event_scan.h"
 #include "importers/job.h"
+#include "util/array.h"
 #include "util/json.h"
 
 #define DRAIN_BYTES 65536u
@@ -64,19 +65,13 @@ static const struct damage_words damages[] = {
 
 static struct results_flink_stage *stage_at(struct log *log, uint32_t stage)
 {
-    while (stage >= log->stages_capacity) {
-        uint32_t capacity = log->stages_capacity == 0 ? 16 : 2 * log->stages_capacity;
-        struct results_flink_stage *stages = realloc(log->stages, capacity * sizeof *stages);
+    uint32_t old = log->stages_capacity;
 
-        if (stages == NULL) {
-            log->failed = true;
-            return NULL;
-        }
-        memset(stages + log->stages_capacity, 0,
-               (capacity - log->stages_capacity) * sizeof *stages);
-        log->stages = stages;
-        log->stages_capacity = capacity;
+    if (!UTIL_ARRAY_RESERVE(log->stages, log->stages_capacity, (uint64_t)stage + 1)) {
+        log->failed = true;
+        return NULL;
     }
+    memset(log->stages + old, 0, (log->stages_capacity - old) * sizeof *log->stages);
     return &log->stages[stage];
 }
 
@@ -90,24 +85,16 @@ static void finish(struct log *log, const struct event_record *record)
 {
     char key[32];
     const json_t *place = json_object_get(log->places, key_of(key, record->stage, record->index));
-    struct finish *finishes = log->finishes;
 
     if (place != NULL) {
         log->finishes[json_integer_value(place)].recovery_point = record->recovery_point;
         return;
     }
-    if (log->n_finishes == log->finishes_capacity) {
-        uint32_t capacity = log->finishes_capacity == 0 ? 256 : 2 * log->finishes_capacity;
-
-        finishes = realloc(log->finishes, capacity * sizeof *finishes);
-        if (finishes == NULL) {
-            log->failed = true;
-            return;
-        }
-        log->finishes = finishes;
-        log->finishes_capacity = capacity;
+    if (!UTIL_ARRAY_RESERVE(log->finishes, log->finishes_capacity, log->n_finishes + 1)) {
+        log->failed = true;
+        return;
     }
-    finishes[log->n_finishes] = (struct finish){record->stage, true, record->recovery_point};
+    log->finishes[log->n_finishes] = (struct finish){record->stage, true, record->recovery_point};
     log->failed =
         json_object_set_new(log->places, key, json_integer(log->n_finishes++)) != 0 || log->failed;
 }

@@ -17,7 +17,8 @@
 #include <unistd.h>
 
 #include "flink/eventlog/java.h"
-#include "importers/job.h"
+#include "util/array.h"
+#include "util/sort.h"
 
 #define HEAD_BYTES 8u
 
@@ -53,15 +54,8 @@ static bool add_file(struct event_scan *scan, const char *name, uint64_t number)
     if (!S_ISREG(status.st_mode)) {
         return true; // no file of a log, whatever its name
     }
-    if (scan->n_files == scan->capacity) {
-        uint32_t capacity = scan->capacity == 0 ? 16 : 2 * scan->capacity;
-        struct event_file *files = realloc(scan->files, capacity * sizeof *files);
-
-        if (files == NULL) {
-            return complain(scan, name, "out of memory");
-        }
-        scan->files = files;
-        scan->capacity = capacity;
+    if (!UTIL_ARRAY_RESERVE(scan->files, scan->capacity, scan->n_files + 1)) {
+        return complain(scan, name, "out of memory");
     }
     file = &scan->files[scan->n_files++];
     memset(file, 0, sizeof *file);
@@ -72,28 +66,21 @@ static bool add_file(struct event_scan *scan, const char *name, uint64_t number)
     return true;
 }
 
-static bool order_files(struct event_scan *scan)
+static bool file_before(const void *left, const void *right, const void *context)
 {
-    struct import_ranked *ranked = calloc((size_t)scan->n_files + 1, sizeof *ranked);
-    struct event_file *ordered = calloc((size_t)scan->n_files + 1, sizeof *ordered);
-    bool good = ranked != NULL && ordered != NULL;
+    const struct event_file *a = left;
+    const struct event_file *b = right;
 
-    for (uint32_t i = 0; good && i < scan->n_files; i++) {
-        ranked[i] = (struct import_ranked){(int64_t)scan->files[i].number, i};
+    (void)context;
+    return a->number < b->number;
+}
+
+static void order_files(struct event_scan *scan)
+{
+    util_sort(scan->files, scan->n_files, sizeof *scan->files, file_before, NULL);
+    for (uint32_t i = 0; i < scan->n_files; i++) {
+        scan->files[i].read = scan->files[i].number == i;
     }
-    good = good && import_sort(ranked, scan->n_files);
-    for (uint32_t i = 0; good && i < scan->n_files; i++) {
-        ordered[i] = scan->files[ranked[i].order];
-        ordered[i].read = ordered[i].number == i;
-    }
-    free(ranked);
-    if (!good) {
-        free(ordered);
-        return complain(scan, "events", "out of memory");
-    }
-    free(scan->files);
-    scan->files = ordered;
-    return true;
 }
 
 bool event_scan_open(struct event_scan *scan, const char *folder, struct results_text *message)
@@ -119,7 +106,8 @@ bool event_scan_open(struct event_scan *scan, const char *folder, struct results
     if (entries != NULL) {
         (void)closedir(entries);
     }
-    return good && order_files(scan);
+    order_files(scan);
+    return good;
 }
 
 void event_scan_close(struct event_scan *scan)
@@ -230,15 +218,8 @@ static bool read_resets(struct event_scan *scan, const struct java_stream *java,
         return false;
     }
     while (java_next(java, "ExecutionVertexID", &at, &id)) {
-        if (record->n_resets == scan->resets_capacity) {
-            uint32_t capacity = scan->resets_capacity == 0 ? 64 : 2 * scan->resets_capacity;
-            struct event_subtask *resets = realloc(scan->resets, capacity * sizeof *resets);
-
-            if (resets == NULL) {
-                return false;
-            }
-            scan->resets = resets;
-            scan->resets_capacity = capacity;
+        if (!UTIL_ARRAY_RESERVE(scan->resets, scan->resets_capacity, record->n_resets + 1)) {
+            return false;
         }
         if (!read_subtask(scan, java, id, &scan->resets[record->n_resets++])) {
             return false;
@@ -321,18 +302,8 @@ static bool read_bytes(struct event_scan *scan, int fd, const char *name, uint64
 
 static bool make_room(struct event_scan *scan, const char *name, uint64_t size)
 {
-    uint8_t *body;
-
-    if (size < scan->body_capacity) {
-        return true;
-    }
-    body = realloc(scan->body, size + 1);
-    if (body == NULL) {
-        return complain(scan, name, "out of memory");
-    }
-    scan->body = body;
-    scan->body_capacity = size + 1;
-    return true;
+    return UTIL_ARRAY_RESERVE(scan->body, scan->body_capacity, size + 1) ||
+           complain(scan, name, "out of memory");
 }
 
 // The record at its offset. False after a message.

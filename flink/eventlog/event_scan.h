@@ -58,7 +58,7 @@ struct event_scan {
     struct event_subtask *resets;
     uint32_t resets_capacity;
     uint8_t *body;
-    uint64_t body_capacity;
+    size_t body_capacity;
     uint64_t bytes; // of all files
     struct results_text *message;
 };

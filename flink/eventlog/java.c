@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "flink/eventlog/java.h"
+#include "util/array.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -95,19 +96,10 @@ static struct java_text text(struct java_stream *s, uint64_t size)
 static void *grown(struct java_stream *s, void *list, uint32_t *capacity, uint32_t count,
                    size_t size)
 {
-    uint32_t wanted = *capacity == 0 ? 64 : 2 * *capacity;
-    void *more;
-
-    if (count < *capacity) {
-        return list;
-    }
-    more = wanted > UINT32_MAX / 4 ? NULL : realloc(list, wanted * size);
-    if (more == NULL) {
+    if (count >= UINT32_MAX / 8 || !util_array_reserve_u32(&list, capacity, count + 1, size)) {
         (void)stop(s, JAVA_NO_MEMORY);
-        return list;
     }
-    *capacity = wanted;
-    return more;
+    return list;
 }
 
 static uint32_t add_thing(struct java_stream *s, enum kind kind, uint32_t class_)

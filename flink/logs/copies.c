@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "flink/logs/copies.h"
+#include "util/sort.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -26,6 +27,15 @@ static bool is_same(const struct story_event *a, const struct story_event *b)
                                                : strcmp(a->text, b->text) == 0);
 }
 
+static bool first_before(const void *left, const void *right, const void *context)
+{
+    const struct first *a = left;
+    const struct first *b = right;
+
+    (void)context;
+    return a->at_ms < b->at_ms;
+}
+
 // By their time. Returns their number.
 static uint32_t find_firsts(const struct story *story, struct first *firsts, bool *found)
 {
@@ -35,15 +45,11 @@ static uint32_t find_firsts(const struct story *story, struct first *firsts, boo
         const struct story_event *event = &story->events[i];
 
         if (!found[event->process] && is_unique(event)) {
-            uint32_t at = n++;
-
             found[event->process] = true;
-            for (; at > 0 && firsts[at - 1].at_ms > event->at_ms; at--) {
-                firsts[at] = firsts[at - 1];
-            }
-            firsts[at] = (struct first){event->at_ms, event};
+            firsts[n++] = (struct first){event->at_ms, event};
         }
     }
+    util_sort(firsts, n, sizeof *firsts, first_before, NULL);
     return n;
 }
 

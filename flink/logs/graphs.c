@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "flink/logs/graphs.h"
+#include "util/array.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -16,15 +17,8 @@ static uint32_t number_of(struct story *story, uint64_t id, uint32_t before)
             return i + 1;
         }
     }
-    if (story->n_graphs == story->graphs_capacity) {
-        uint32_t capacity = story->graphs_capacity == 0 ? 16 : 2 * story->graphs_capacity;
-        struct story_graph *grown = realloc(story->graphs, (size_t)capacity * sizeof *grown);
-
-        if (grown == NULL) {
-            return 0;
-        }
-        story->graphs = grown;
-        story->graphs_capacity = capacity;
+    if (!UTIL_ARRAY_RESERVE(story->graphs, story->graphs_capacity, story->n_graphs + 1)) {
+        return 0;
     }
     story->graphs[story->n_graphs++] = (struct story_graph){.id = id, .at_ms = INT64_MAX};
     return story->n_graphs;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "flink/logs/rolled.h"
+#include "util/sort.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -105,26 +106,16 @@ struct part {
     int64_t first_ms;
 };
 
-static bool is_before(const struct part *a, const struct part *b)
+static bool is_before(const void *left, const void *right, const void *context)
 {
+    const struct part *a = left;
+    const struct part *b = right;
+
+    (void)context;
     if (a->whole != b->whole) {
         return a->whole < b->whole;
     }
     return a->first_ms < b->first_ms || (a->first_ms == b->first_ms && a->process < b->process);
-}
-
-// By process and time. They are few, and mostly lie so.
-static void sort_parts(struct part *parts, uint32_t n)
-{
-    for (uint32_t i = 1; i < n; i++) {
-        struct part moved = parts[i];
-        uint32_t at = i;
-
-        for (; at > 0 && is_before(&moved, &parts[at - 1]); at--) {
-            parts[at] = parts[at - 1];
-        }
-        parts[at] = moved;
-    }
 }
 
 static void find_parts(struct story *story, struct part *parts)
@@ -184,7 +175,7 @@ bool story_join_rolled(struct story *story)
         for (uint32_t i = 0; i < story->n_silences; i++) {
             story->silences[i].process = parts[story->silences[i].process].whole;
         }
-        sort_parts(parts, story->n_processes);
+        util_sort(parts, story->n_processes, sizeof *parts, is_before, NULL);
         place(story, parts, begins, events);
         free(story->events);
         story->events = events;

@@ -13,6 +13,7 @@
 #include "flink/logs/subtasks.h"
 #include "importers/import.h"
 #include "scenarios/loader/scenario.h"
+#include "util/array.h"
 #include "util/shown.h"
 
 #define CONNECTION_SLACK_MS 2000 // a worker may notice before the last line of a log is written
@@ -22,19 +23,10 @@
 
 static void *grown(struct story *story, void *list, uint32_t *capacity, uint32_t count, size_t size)
 {
-    uint32_t wanted = *capacity == 0 ? 64 : 2 * *capacity;
-    void *more;
-
-    if (count < *capacity) {
-        return list;
-    }
-    more = realloc(list, (size_t)wanted * size);
-    if (more == NULL) {
+    if (!util_array_reserve_u32(&list, capacity, count + 1, size)) {
         story->failed = true;
-        return list;
     }
-    *capacity = wanted;
-    return more;
+    return list;
 }
 
 static struct story_process *add_process(struct story *story, const char *file,

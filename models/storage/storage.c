@@ -13,8 +13,8 @@
 #include "recovery/log/padding.h"
 
 #include "sim/banned.h"
+#include "sim/time_units.h"
 
-#define SECOND_NS UINT64_C(1000000000)
 #define FINISH_BYTES 65536u  // read at a time when the surviving bytes are hashed
 
 _Static_assert((int)RECOUP_ACTION_REMOVE - (int)RECOUP_ACTION_MKDIR ==
@@ -52,7 +52,7 @@ int storage_init(struct model_world *w)
 
 static int64_t transfer_ns(uint64_t bytes, uint64_t bandwidth)
 {
-    uint64_t ns = bandwidth > 0 ? wide_muldiv(bytes, SECOND_NS, bandwidth) : 0;
+    uint64_t ns = bandwidth > 0 ? wide_muldiv(bytes, NS_PER_S, bandwidth) : 0;
 
     SIM_ASSERT(bytes <= INT64_MAX);
     return ns < (uint64_t)SIM_LAW_MAX ? (int64_t)ns : SIM_LAW_MAX;

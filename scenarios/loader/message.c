@@ -9,6 +9,7 @@
 
 #include "scenarios/loader/loader.h"
 #include "util/shown.h"
+#include "util/sort.h"
 
 #define MESSAGE_BYTES 1024u
 #define QUOTE_BYTES 60u
@@ -253,8 +254,11 @@ void scenario_warning_take(struct scenario_loader *loader, const struct scenario
     warning_add(loader, &copy);
 }
 
-static bool error_before(const struct scenario_loader *loader, uint32_t a, uint32_t b)
+static bool error_before(const void *left, const void *right, const void *context)
 {
+    const struct scenario_loader *loader = context;
+    uint32_t a = *(const uint32_t *)left;
+    uint32_t b = *(const uint32_t *)right;
     const struct scenario_message *x = &loader->errors[a];
     const struct scenario_message *y = &loader->errors[b];
     if (loader->error_order[a] != loader->error_order[b]) {
@@ -270,12 +274,9 @@ void scenario_messages_publish(struct scenario_loader *loader)
         scenario_allocate_array(&loader->memory, SCENARIO_ERRORS_MAX, sizeof(*sorted));
     uint32_t order[SCENARIO_ERRORS_MAX];
     for (uint32_t i = 0; i < loader->n_errors; i++) {
-        uint32_t at = i;
-        for (; at > 0 && error_before(loader, i, order[at - 1]); at--) {
-            order[at] = order[at - 1];
-        }
-        order[at] = i;
+        order[i] = i;
     }
+    util_sort(order, loader->n_errors, sizeof(*order), error_before, loader);
     for (uint32_t i = 0; i < loader->n_errors; i++) {
         sorted[i] = loader->errors[order[i]];
     }

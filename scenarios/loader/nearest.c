@@ -5,47 +5,11 @@
 #include <string.h>
 
 #include "scenarios/loader/loader.h"
-
-#define LETTERS_MAX 96u  // longer names are not compared
-
-static uint32_t min3(uint32_t a, uint32_t b, uint32_t c)
-{
-    uint32_t least = a < b ? a : b;
-    return least < c ? least : c;
-}
+#include "util/nearest.h"
 
 static bool same_letter(char a, char b)
 {
     return tolower((unsigned char)a) == tolower((unsigned char)b);
-}
-
-// Insertions, deletions, replacements and swaps of neighbours that turn `a` into `b`.
-static uint32_t distance(const char *a, size_t n, const char *b, size_t m)
-{
-    uint32_t rows[3][LETTERS_MAX + 1];
-    uint32_t *before = rows[0];
-    uint32_t *last = rows[1];
-    uint32_t *row = rows[2];
-    for (size_t j = 0; j <= m; j++) {
-        before[j] = 0;
-        last[j] = (uint32_t)j;
-    }
-    for (size_t i = 1; i <= n; i++) {
-        row[0] = (uint32_t)i;
-        for (size_t j = 1; j <= m; j++) {
-            uint32_t cost = same_letter(a[i - 1], b[j - 1]) ? 0 : 1;
-            row[j] = min3(last[j] + 1, row[j - 1] + 1, last[j - 1] + cost);
-            if (i > 1 && j > 1 && same_letter(a[i - 1], b[j - 2]) && same_letter(a[i - 2], b[j - 1])
-                && before[j - 2] + 1 < row[j]) {
-                row[j] = before[j - 2] + 1;
-            }
-        }
-        uint32_t *spare = before;
-        before = last;
-        last = row;
-        row = spare;
-    }
-    return last[m];
 }
 
 // Letters and digits alone count: JobManager, job-manager, job_manager.
@@ -95,10 +59,10 @@ void scenario_nearest_offer(struct scenario_nearest *nearest, const char *known)
     size_t longer = n > m ? n : m;
     size_t gap = n > m ? n - m : m - n;
     size_t allowed = longer / 3 > 0 ? longer / 3 : 1;
-    if (n == 0 || m == 0 || longer > LETTERS_MAX || gap > allowed) {
+    if (n == 0 || m == 0 || longer > UTIL_DISTANCE_BYTES_MAX || gap > allowed) {
         return;
     }
-    uint32_t found = distance(nearest->name, n, known, m);
+    uint32_t found = util_edit_distance(nearest->name, known);
     if (found <= allowed && found < nearest->distance) {
         nearest->distance = found;
         nearest->best = known;

@@ -10,6 +10,7 @@
 #include "scenarios/loader/sweep/parts.h"
 #include "sim/det_math.h"
 #include "sim/law.h"
+#include "util/sort.h"
 
 #define SOBOL_BITS 30u // of the library's generator
 #define DIGITS 1000    // three
@@ -321,21 +322,6 @@ uint32_t sweep_generate_log(struct sweep_reader *reader, const struct scenario_n
 
 // --- Sobol ---------------------------------------------------------------------------------------
 
-// Equal numbers cannot be told apart, so any order of them is the same.
-static void sort(int64_t *values, uint32_t count)
-{
-    for (uint32_t gap = count / 2; gap > 0; gap /= 2) {
-        for (uint32_t i = gap; i < count; i++) {
-            int64_t value = values[i];
-            uint32_t at = i;
-            for (; at >= gap && values[at - gap] > value; at -= gap) {
-                values[at] = values[at - gap];
-            }
-            values[at] = value;
-        }
-    }
-}
-
 // Whether rounding, which keeps the order, makes two different ones of these the same.
 static bool meet(const int64_t *sorted, uint32_t count, enum sweep_unit unit, uint32_t precision)
 {
@@ -354,7 +340,7 @@ void sweep_round(struct sweep_reader *reader, struct sweep_quantity from, int64_
     int64_t *sorted = scenario_allocate_array(&reader->loader.memory, count, sizeof(*sorted));
     uint32_t precision = 0;
     memcpy(sorted, values, count * sizeof(*sorted));
-    sort(sorted, count);
+    util_sort_i64(sorted, count);
     while (precision + 1 < PRECISIONS && meet(sorted, count, from.unit, precision)) {
         precision++;
     }

@@ -5,37 +5,42 @@
 #include <string.h>
 
 #include "scenarios/loader/sweep/parts.h"
+#include "util/table.h"
 
 #define VALUES_SHOWN 12u // then "..." and the last
 
-static void print_values(const struct scenario_axis *axis, FILE *out)
+static void print_values(const struct scenario_axis *axis, struct results_text *text)
 {
     for (uint32_t i = 0; i < axis->n_values; i++) {
         if (axis->n_values > VALUES_SHOWN && i == VALUES_SHOWN - 2) {
-            fputs(", ...", out);
+            results_text_add(text, ", ...");
             i = axis->n_values - 1;
         }
-        fprintf(out, "%s%s", i == 0 ? "" : ", ", axis->values[i].label);
+        results_text_format(text, "%s%s", i == 0 ? "" : ", ", axis->values[i].label);
     }
 }
 
 int scenario_sweep_print_axes(const struct scenario_sweep *sweep, FILE *out)
 {
-    size_t width = 0;
-    for (uint32_t a = 0; a < sweep->n_axes; a++) {
-        size_t size = strlen(sweep->axes[a].name);
-        width = size > width ? size : width;
-    }
+    struct results_text text = {0};
+    struct util_table table;
+    bool failed;
+
+    util_table_init(&table, "ll");
     for (uint32_t a = 0; a < sweep->n_axes; a++) {
         const struct scenario_axis *axis = &sweep->axes[a];
-        fprintf(out, "%-*s  %" PRIu32 " %s: ", (int)width, axis->name, axis->n_values,
-                axis->sampled         ? "samples"
-                : axis->n_values == 1 ? "value"
-                                      : "values");
-        print_values(axis, out);
-        fputs("\n", out);
+        const char *noun = axis->n_values == 1 ? "value" : "values";
+
+        print_values(axis, &text);
+        util_table_add(&table, axis->name);
+        util_table_format(&table, "%" PRIu32 " %s: %s", axis->n_values,
+                          axis->sampled ? "samples" : noun, results_text_string(&text));
+        results_text_clear(&text);
     }
-    return ferror(out) != 0 ? -1 : 0;
+    util_table_finish(&table, 0, &text);
+    failed = fputs(results_text_string(&text), out) < 0 || text.failed;
+    results_text_release(&text);
+    return failed ? -1 : 0;
 }
 
 // --- the command ---------------------------------------------------------------------------------
