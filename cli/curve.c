@@ -1,18 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // `recoup curve`: what the death of the master costs, by its moment.
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
+#include "campaigns/curve.h"
 #include "cli/many.h"
 #include "cli/output.h"
 #include "results/figures/crash_curve.h"
 
 #define POINTS_DEFAULT 40u
 #define POINTS_MAX 1000u
-#define MILLISECOND_NS INT64_C(1000000)
-#define SECOND_NS INT64_C(1000000000)
 
 static const struct cli_option curve_options[] = {
     {"points", "N", CLI_NUMBER(1, POINTS_MAX), false,
@@ -30,28 +27,9 @@ static const struct cli_option curve_options[] = {
 struct curve_command {
     struct cli_many shared;
     struct campaign_many alone;   // the run without faults
-    struct campaign_many crashes; // a case per moment
-    uint32_t points;
-    int64_t faultless_ns;
-    struct results_death death; // as the scenario has it
-    int64_t *at_ns;
-    uint32_t made; // crashes; the two arrays are of these
-    int64_t *made_at_ns;
-    const struct results_record **records;
+    struct campaign_curve curve;
     struct results_text command;
 };
-
-static bool campaign_init(struct campaign_many *campaign, uint32_t n_cases, uint64_t seed)
-{
-    bool done = campaign_many_init(campaign, n_cases, seed, 1);
-
-    campaign->invariants_on = true;
-    campaign->version = RECOUP_VERSION;
-    if (!done) {
-        cli_complain("out of memory");
-    }
-    return done;
-}
 
 // The makespan that the crashes are spread over.
 static int run_alone(struct curve_command *c)
@@ -62,7 +40,7 @@ static int run_alone(struct curve_command *c)
     int code;
 
     code = cli_many_load(&c->shared, NULL, 0, &scenario);
-    c->death = results_death_of(&scenario);
+    c->curve.result.death = results_death_of(&scenario);
     scenario_release(&scenario);
     if (code != CLI_DONE) {
         return code;
@@ -72,7 +50,8 @@ static int run_alone(struct curve_command *c)
         cli_complain_input(scenario.errors, scenario.n_errors, NULL);
         code = CLI_USAGE;
     }
-    if (code == CLI_DONE && !campaign_init(&c->alone, 1, scenario.config.seed)) {
+    if (code == CLI_DONE && !campaign_many_init(&c->alone, 1, scenario.config.seed, 1)) {
+        cli_complain("out of memory");
         code = CLI_OUTSIDE;
     }
     if (code != CLI_DONE) {
@@ -80,6 +59,9 @@ static int run_alone(struct curve_command *c)
         return code;
     }
     c->alone.cases[0].scenario = scenario;
+    c->alone.invariants_on = true;
+    c->alone.version = RECOUP_VERSION;
+    c->curve.result.scenario = &c->alone.cases[0].scenario;
     cli_signals_watch(&c->shared.signals);
     code = cli_many_execute(&c->shared, &c->alone, 0);
     if (code == CLI_DONE) {
@@ -89,7 +71,7 @@ static int run_alone(struct curve_command *c)
         const struct results_record *record = &c->alone.runs[0].record;
 
         (void)results_record_cost(record, RESULTS_COST_MAKESPAN, &makespan);
-        c->faultless_ns = makespan;
+        c->curve.result.faultless_ns = makespan;
         if (record->facts.state != MODEL_JOB_FINISHED) {
             cli_complain("without faults the job ends as %s after all; there is no curve",
                          model_job_state_name((enum model_job_state)record->facts.state));
@@ -99,55 +81,22 @@ static int run_alone(struct curve_command *c)
     return code;
 }
 
-// Crash i strikes in the middle of the i-th of `points` equal parts.
-static int prepare_crashes(struct curve_command *c)
-{
-    int64_t halves = 2 * (int64_t)c->points;
-    int64_t half = c->faultless_ns / halves;
-    int64_t rest = c->faultless_ns % halves;
-
-    c->at_ns = calloc((size_t)c->points + 1, sizeof(*c->at_ns));
-    c->made_at_ns = calloc((size_t)c->points + 1, sizeof(*c->made_at_ns));
-    c->records = calloc((size_t)c->points + 1, sizeof(*c->records));
-    if (!campaign_init(&c->crashes, c->points, c->alone.seeds[0]) || c->at_ns == NULL ||
-        c->made_at_ns == NULL || c->records == NULL) {
-        return CLI_OUTSIDE;
-    }
-    c->crashes.branches = true;
-    for (uint32_t i = 0; i < c->points; i++) {
-        char set[RESULTS_CRASH_SIZE];
-        const char *const sets[] = {set};
-
-        c->at_ns[i] = half * (2 * (int64_t)i + 1) + rest * (2 * (int64_t)i + 1) / halves;
-        // Where a millisecond is no matter, the command that repeats one crash is easier to read.
-        c->at_ns[i] -= half > SECOND_NS ? c->at_ns[i] % MILLISECOND_NS : 0;
-        c->crashes.cases[i].faultless_ns = c->faultless_ns;
-        (void)results_crash_set(set, c->at_ns[i], c->death);
-        if (campaign_many_load(&c->crashes.cases[i].scenario, c->shared.arguments->words[0],
-                               &c->shared.overrides.scenario, sets, 1) != SCENARIO_OK) {
-            cli_complain_input(c->crashes.cases[i].scenario.errors,
-                               c->crashes.cases[i].scenario.n_errors, NULL);
-            return CLI_OUTSIDE;
-        }
-    }
-    return CLI_DONE;
-}
-
 static int run_crashes(struct curve_command *c)
 {
-    int code = prepare_crashes(c);
+    int code;
 
-    if (code == CLI_DONE) {
-        code = cli_many_execute(&c->shared, &c->crashes, 0);
-    }
-    for (uint32_t i = 0; code == CLI_DONE && i < c->points; i++) {
-        const struct campaign_many_run *run = &c->crashes.runs[i];
-
-        if (run->ended || run->failure != NULL) {
-            c->made_at_ns[c->made] = c->at_ns[i];
-            c->records[c->made] = run->ended ? &run->record : NULL;
-            c->made++;
+    if (!campaign_curve_prepare(&c->curve, c->shared.arguments->words[0],
+                                &c->shared.overrides.scenario)) {
+        if (c->curve.invalid != NULL) {
+            cli_complain_input(c->curve.invalid->errors, c->curve.invalid->n_errors, NULL);
+        } else {
+            cli_complain("out of memory");
         }
+        return CLI_OUTSIDE;
+    }
+    code = cli_many_execute(&c->shared, &c->curve.crashes, 0);
+    if (code == CLI_DONE) {
+        campaign_curve_collect(&c->curve);
     }
     return code;
 }
@@ -155,14 +104,7 @@ static int run_crashes(struct curve_command *c)
 static int print(struct curve_command *c)
 {
     const char *format = cli_arguments_value(c->shared.arguments, "format");
-    struct results_crash_curve curve = {.scenario = &c->alone.cases[0].scenario,
-                                        .death = c->death,
-                                        .faultless_ns = c->faultless_ns,
-                                        .at_ns = c->made_at_ns,
-                                        .records = c->records,
-                                        .n = c->made,
-                                        .asked = c->points,
-                                        .version = RECOUP_VERSION};
+    struct results_crash_curve curve = c->curve.result;
     struct results_text text;
     int code;
 
@@ -196,8 +138,8 @@ static int curve_all(struct curve_command *c)
     if (code != CLI_DONE) {
         return code;
     }
-    for (uint32_t i = 0; i < c->points; i++) {
-        code = cli_worse(code, cli_many_judge(&c->crashes, i, false));
+    for (uint32_t i = 0; i < c->curve.result.asked; i++) {
+        code = cli_worse(code, cli_many_judge(&c->curve.crashes, i, false));
     }
     code = cli_worse(code, print(c));
     if (cli_signals_exit(&c->shared.signals) == CLI_TERMINATED) {
@@ -212,19 +154,16 @@ static int curve_execute(const struct cli_program *program, const struct cli_arg
     int code;
 
     memset(&c, 0, sizeof(c));
-    c.points = (uint32_t)cli_arguments_number(arguments, "points", POINTS_DEFAULT);
+    c.curve.result.asked = (uint32_t)cli_arguments_number(arguments, "points", POINTS_DEFAULT);
     results_text_init(&c.command);
     code = cli_many_init(&c.shared, program, arguments, 1);
     if (code == CLI_DONE) {
         code = curve_all(&c);
     }
     campaign_many_release(&c.alone);
-    campaign_many_release(&c.crashes);
+    campaign_curve_release(&c.curve);
     cli_many_release(&c.shared);
     results_text_release(&c.command);
-    free(c.at_ns);
-    free(c.made_at_ns);
-    free(c.records);
     return code;
 }
 

@@ -24,7 +24,7 @@ static bool record(struct campaign_diff *diff, uint64_t at, enum campaign_diff_s
 
 // Records windows until the event is found, there is none, or a trail file reaches no further.
 static enum campaign_diff_status search(struct campaign_diff *diff, uint32_t mask,
-                                        struct results_difference *difference)
+                                        struct trail_difference *difference)
 {
     enum campaign_diff_status failed = CAMPAIGN_DIFF_A;
     uint64_t verified = 0;
@@ -43,7 +43,7 @@ static enum campaign_diff_status search(struct campaign_diff *diff, uint32_t mas
 
 // --- telling -------------------------------------------------------------------------------------
 
-static void tell_layers(const struct campaign_diff *diff, const struct results_difference *d,
+static void tell_layers(const struct campaign_diff *diff, const struct trail_difference *d,
                         struct results_text *text)
 {
     (void)diff;
@@ -161,7 +161,7 @@ static void tell_draws(const struct campaign_diff *diff, uint64_t number, struct
 }
 
 // Two events that are told in the same words, but were scheduled at different places.
-static void tell_order(const struct results_difference *d, struct results_text *text)
+static void tell_order(const struct trail_difference *d, struct results_text *text)
 {
     const struct results_trail_event *a = d->a;
     const struct results_trail_event *b = d->b;
@@ -176,7 +176,7 @@ static void tell_order(const struct results_difference *d, struct results_text *
     }
 }
 
-static void tell_found(const struct campaign_diff *diff, const struct results_difference *d,
+static void tell_found(const struct campaign_diff *diff, const struct trail_difference *d,
                        struct results_text *text)
 {
     results_text_format(text, "first differing event: %" PRIu64, d->number);
@@ -204,7 +204,7 @@ static void tell_need(const struct campaign_diff *diff, uint64_t at, struct resu
 // The chain of the event itself. Another program records its run again for that; this one goes back
 // to the event. A trail file is what it is.
 static enum campaign_diff_status find_chain(struct campaign_diff *diff, uint32_t mask,
-                                            struct results_difference *d)
+                                            struct trail_difference *d)
 {
     enum campaign_diff_status failed = CAMPAIGN_DIFF_A;
     uint64_t number = d->number;
@@ -234,7 +234,7 @@ static enum campaign_diff_status find_chain(struct campaign_diff *diff, uint32_t
 static enum campaign_diff_status tell_effects(struct campaign_diff *diff, uint64_t number,
                                               struct results_text *text)
 {
-    struct results_difference d;
+    struct trail_difference d;
     enum campaign_diff_status status = search(diff, RESULTS_COMPARE_EFFECTS, &d);
 
     if (status == CAMPAIGN_DIFF_DIFFERENT && d.found && d.number != number) {
@@ -252,7 +252,7 @@ static enum campaign_diff_status tell_effects(struct campaign_diff *diff, uint64
     return status;
 }
 
-static enum campaign_diff_status tell(struct campaign_diff *diff, struct results_difference *d,
+static enum campaign_diff_status tell(struct campaign_diff *diff, struct trail_difference *d,
                                       struct results_text *text)
 {
     enum campaign_diff_status status = CAMPAIGN_DIFF_DIFFERENT;
@@ -291,7 +291,7 @@ enum campaign_diff_status campaign_diff_run(struct campaign_diff *diff, struct r
 {
     const struct results_trail *a = &diff->a->trail;
     const struct results_trail *b = &diff->b->trail;
-    struct results_difference difference;
+    struct trail_difference difference;
     enum campaign_diff_status status;
     enum campaign_diff_status failed = CAMPAIGN_DIFF_A;
 

@@ -34,7 +34,7 @@ static void bracket_add(struct results_bracket *bracket, uint64_t equal, uint64_
 
 // Distances are powers of two times the same number, so the longer is a multiple of the shorter.
 static void compare_points(const struct results_trail *a, const struct results_trail *b,
-                           uint32_t mask, struct results_difference *d)
+                           uint32_t mask, struct trail_difference *d)
 {
     uint64_t step = a->spacing > b->spacing ? a->spacing : b->spacing;
     uint64_t shorter = a->total < b->total ? a->total : b->total;
@@ -87,7 +87,7 @@ static const struct results_trail_event *event_at(const struct results_trail *tr
 }
 
 static void compare_events(const struct results_trail *a, const struct results_trail *b,
-                           uint64_t from, uint32_t mask, struct results_difference *d)
+                           uint64_t from, uint32_t mask, struct trail_difference *d)
 {
     bool order = (mask >> SIM_LAYER_SCHEDULE & 1) != 0;
 
@@ -114,7 +114,7 @@ static void compare_events(const struct results_trail *a, const struct results_t
 }
 
 void results_trail_compare(const struct results_trail *a, const struct results_trail *b,
-                           uint64_t verified, uint32_t mask, struct results_difference *difference)
+                           uint64_t verified, uint32_t mask, struct trail_difference *difference)
 {
     memset(difference, 0, sizeof(*difference));
     for (uint32_t i = 0; i < SIM_LAYER_COUNT; i++) {

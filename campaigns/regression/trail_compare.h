@@ -13,7 +13,7 @@ struct results_bracket {
     uint64_t before; // the first one at which it is not; events of the shorter run + 1 at its end
 };
 
-struct results_difference {
+struct trail_difference {
     uint32_t layers; // bit i: F(i+1) differs at the end
     struct results_bracket brackets[RESULTS_TRAIL_LAYERS];
     struct results_bracket first; // of all layers
@@ -36,6 +36,6 @@ struct results_difference {
 // `verified` are known to be equal in these. Neither `need` nor `found`: no event differs (then at
 // most F6 does, or F5 at the end).
 void results_trail_compare(const struct results_trail *a, const struct results_trail *b,
-                           uint64_t verified, uint32_t mask, struct results_difference *difference);
+                           uint64_t verified, uint32_t mask, struct trail_difference *difference);
 
 #endif

@@ -11,9 +11,9 @@
 #include "models/wide.h"
 #include "models/world.h"
 #include "recovery/log/padding.h"
+#include "sim/time_units.h"
 
 #include "sim/banned.h"
-#include "sim/time_units.h"
 
 #define FINISH_BYTES 65536u  // read at a time when the surviving bytes are hashed
 

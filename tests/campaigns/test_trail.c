@@ -192,7 +192,7 @@ static void the_first_difference_is_found_wherever_it_is(void **state)
     total = a.total;
     for (uint64_t number = 1; number <= total; number += 7) {
         // Also against a trail with fewer points, as of another build.
-        struct results_difference d;
+        struct trail_difference d;
         struct results_trail b;
 
         record(&b, number % 2 == 0 ? 8 : RESULTS_TRAIL_POINTS, 1, RESULTS_TRAIL_WINDOW);
@@ -211,7 +211,7 @@ static void the_first_difference_is_found_wherever_it_is(void **state)
 
 static void a_window_elsewhere_asks_for_another(void **state)
 {
-    struct results_difference d;
+    struct trail_difference d;
     struct results_trail a;
     struct results_trail b;
 
@@ -241,7 +241,7 @@ static void a_window_elsewhere_asks_for_another(void **state)
 // The order differs from the first event on, the effects much later.
 static void effects_are_found_behind_another_order(void **state)
 {
-    struct results_difference d;
+    struct trail_difference d;
     struct results_trail a;
     struct results_trail b;
 

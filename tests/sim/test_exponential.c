@@ -111,11 +111,6 @@ static void runs_of_draws_never_fall(void **state)
     }
 }
 
-static uint64_t turned(uint64_t v, uint32_t by)
-{
-    return v >> by | v << (64 - by);
-}
-
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {

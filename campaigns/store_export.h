@@ -2,8 +2,8 @@
 //
 // `recoup run --store-out`: the files of a simulated event store, as they survive the run, in a
 // real directory, so that `recoup store` and other tools have something to look at.
-#ifndef RECOUP_INSPECT_EXPORT_H
-#define RECOUP_INSPECT_EXPORT_H
+#ifndef RECOUP_CAMPAIGNS_STORE_EXPORT_H
+#define RECOUP_CAMPAIGNS_STORE_EXPORT_H
 
 #include <stddef.h>
 #include <stdint.h>

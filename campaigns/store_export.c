@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #define _XOPEN_SOURCE 700
-#include "inspect/export.h"
+#include "campaigns/store_export.h"
 
 #include <dirent.h>
 #include <errno.h>

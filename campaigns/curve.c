@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "campaigns/curve.h"
+
+#include <stdlib.h>
+
+#include "sim/time_units.h"
+
+// The middle of one of the job's equal parts, computed without overflow.
+static int64_t crash_time_ns(const struct results_crash_curve *result, uint32_t point)
+{
+    int64_t halves = 2 * (int64_t)result->asked;
+    int64_t position = 2 * (int64_t)point + 1;
+    int64_t half_ns = result->faultless_ns / halves;
+    int64_t at_ns = half_ns * position + result->faultless_ns % halves * position / halves;
+
+    // Whole milliseconds make the command that reproduces the crash easier to read.
+    return half_ns > NS_PER_S ? at_ns - at_ns % NS_PER_MS : at_ns;
+}
+
+bool campaign_curve_prepare(struct campaign_curve *curve, const char *path,
+                            const struct scenario_overrides *overrides)
+{
+    const struct results_crash_curve *result = &curve->result;
+
+    curve->at_ns = calloc(result->asked, sizeof(*curve->at_ns));
+    curve->records = calloc(result->asked, sizeof(const struct results_record *));
+    if (curve->at_ns == NULL || curve->records == NULL ||
+        !campaign_many_init(&curve->crashes, result->asked, result->scenario->config.seed, 1)) {
+        return false;
+    }
+    curve->crashes.invariants_on = true;
+    curve->crashes.branches = true;
+    curve->crashes.version = RECOUP_VERSION;
+    for (uint32_t i = 0; i < result->asked; i++) {
+        struct campaign_many_case *crash = &curve->crashes.cases[i];
+        char buffer[RESULTS_CRASH_SIZE];
+        const char *set = results_crash_set(buffer, crash_time_ns(result, i), result->death);
+
+        crash->faultless_ns = result->faultless_ns;
+        if (campaign_many_load(&crash->scenario, path, overrides, &set, 1) != SCENARIO_OK) {
+            curve->invalid = &crash->scenario;
+            return false;
+        }
+    }
+    return true;
+}
+
+void campaign_curve_collect(struct campaign_curve *curve)
+{
+    struct results_crash_curve *result = &curve->result;
+
+    result->at_ns = curve->at_ns;
+    result->records = curve->records;
+    result->version = RECOUP_VERSION;
+    result->n = 0;
+    for (uint32_t i = 0; i < result->asked; i++) {
+        const struct campaign_many_run *run = &curve->crashes.runs[i];
+
+        if (run->ended || run->failure != NULL) {
+            curve->at_ns[result->n] = crash_time_ns(result, i);
+            curve->records[result->n++] = run->ended ? &run->record : NULL;
+        }
+    }
+}
+
+void campaign_curve_release(struct campaign_curve *curve)
+{
+    campaign_many_release(&curve->crashes);
+    free(curve->at_ns);
+    free(curve->records);
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
+#include "campaigns/single.h"
+
+#include <errno.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "sim/error.h"
+#include "util/memory_limit.h"
+#include "util/replace_file.h"
+
+// Reports `error`, an errno value, unless it is 0.
+static bool succeeded(const struct campaign_single *single, int error, const char *path,
+                      const char *problem)
+{
+    if (error != 0) {
+        single->print_message("%s: %s: %s", path, problem, strerror(error));
+    }
+    return error == 0;
+}
+
+static enum campaign_single_status open_database(struct campaign_single *single)
+{
+    time_t now = time(NULL);
+    struct tm utc;
+
+    if (gmtime_r(&now, &utc) == NULL ||
+        strftime(single->started_at, sizeof(single->started_at), "%Y-%m-%dT%H:%M:%SZ", &utc) == 0) {
+        single->started_at[0] = '\0';
+    }
+    if (!results_database_open(&single->database, single->database_path,
+                               RESULTS_DATABASE_WAIT_MS)) {
+        single->print_message("%s", results_text_string(&single->database.message));
+        return single->database.refused ? CAMPAIGN_SINGLE_REJECTED : CAMPAIGN_SINGLE_SYSTEM_ERROR;
+    }
+    return CAMPAIGN_SINGLE_OK;
+}
+
+enum campaign_single_status campaign_single_open(struct campaign_single *single)
+{
+    single->store = (struct results_store_export){-1, -1, 0};
+    sim_arena_init(&single->arena, results_memory_share(1));
+    if (single->store_path != NULL) {
+        int error = results_store_export_open(&single->store, single->store_path);
+
+        if (error == ENOTEMPTY) {
+            single->print_message(
+                "%s: the folder is not empty; --store-out wants a new or an empty one",
+                single->store_path);
+            return CAMPAIGN_SINGLE_REJECTED;
+        }
+        if (!succeeded(single, error, single->store_path, "the folder cannot be made")) {
+            return CAMPAIGN_SINGLE_SYSTEM_ERROR;
+        }
+        single->options.store_piece = results_store_export_piece;
+        single->options.store_context = &single->store;
+    }
+    if (single->trace_path != NULL) {
+        int error = results_trace_file_open(&single->trace, single->trace_path,
+                                            &single->run.scenario->config, (uint64_t)getpid());
+
+        if (!succeeded(single, error, single->trace_path, "the trace cannot be written")) {
+            return CAMPAIGN_SINGLE_SYSTEM_ERROR;
+        }
+        single->options.trace = &single->trace.observer;
+    }
+    if (single->trail_path != NULL) {
+        results_trail_recorder_init(&single->recorder, &single->trail, RESULTS_TRAIL_POINTS,
+                                    single->trail_at, RESULTS_TRAIL_WINDOW);
+        single->options.observer = &single->recorder.observer;
+        single->options.prefix = &single->prefix;
+    }
+    return single->database_path != NULL ? open_database(single) : CAMPAIGN_SINGLE_OK;
+}
+
+int campaign_single_run(struct campaign_single *single)
+{
+    struct results_run *run = &single->run;
+    int64_t faultless_ns = -1;
+    int error = model_run_pair(&run->scenario->config, &single->options, &single->arena,
+                               &single->result, &faultless_ns);
+
+    if (error == 0 && single->trail_path != NULL) {
+        error = campaign_record_finish(&single->recorder, run->scenario, &single->options,
+                                       &single->arena, &single->result, faultless_ns, run->command);
+    }
+    if (error != 0) {
+        return error;
+    }
+    run->faultless_known = faultless_ns >= 0;
+    run->faultless_makespan_ns = faultless_ns;
+    run->invariants_on = single->options.invariants == MODEL_INVARIANTS_ON;
+    run->result = &single->result;
+    run->verdict = &single->verdict;
+    run->version = RECOUP_VERSION;
+    error = scenario_evaluate(run->scenario, run->result, faultless_ns, &single->verdict);
+    return error == SCENARIO_OK ? 0 : SIM_ENOMEM;
+}
+
+static bool write_trace(struct campaign_single *single)
+{
+    single->options.trace = NULL;
+    return succeeded(single, results_trace_file_finish(&single->trace), single->trace_path,
+                     "the trace could not be written");
+}
+
+static bool write_trail(struct campaign_single *single)
+{
+    struct results_text text = {0};
+    int error;
+
+    results_trail_text(&single->trail, &text);
+    error = results_replace_file(single->trail_path, &text, (uint64_t)getpid());
+    results_text_release(&text);
+    return succeeded(single, error, single->trail_path, "the trail could not be written");
+}
+
+enum campaign_single_status campaign_single_write(struct campaign_single *single, int64_t wall_ns)
+{
+    struct results_execution execution = {single->started_at, wall_ns, (uint64_t)getpid()};
+    enum results_database_status status = RESULTS_DATABASE_ADDED;
+    bool trace = single->trace_path == NULL || write_trace(single);
+    bool trail = single->trail_path == NULL || write_trail(single);
+    bool store = succeeded(single, results_store_export_close(&single->store), single->store_path,
+                           "the event store could not be written");
+
+    if (single->database_path != NULL) {
+        status = results_database_append(&single->database, &single->run, &execution);
+        single->print_message("%s", results_text_string(&single->database.message));
+    }
+    if (status == RESULTS_DATABASE_DIFFERS) {
+        return CAMPAIGN_SINGLE_DIFFERS;
+    }
+    if (!trace || !trail || !store || status == RESULTS_DATABASE_FAILED) {
+        return CAMPAIGN_SINGLE_SYSTEM_ERROR;
+    }
+    return CAMPAIGN_SINGLE_OK;
+}
+
+void campaign_single_release(struct campaign_single *single)
+{
+    if (single->options.trace != NULL) {
+        results_trace_file_abandon(&single->trace);
+    }
+    (void)results_store_export_close(&single->store);
+    results_trail_recorder_release(&single->recorder);
+    results_trail_release(&single->trail);
+    results_database_close(&single->database);
+    scenario_verdict_release(&single->verdict);
+    model_result_release(&single->result);
+    sim_arena_release(&single->arena);
+}
