@@ -93,6 +93,23 @@ struct config_allowance {
     uint32_t line;
 };
 
+enum config_workload_kind {
+    CONFIG_WORKLOAD_NONE,     // the file only has options
+    CONFIG_WORKLOAD_OPERATOR, // a FlinkDeployment
+    CONFIG_WORKLOAD_PODS,     // a Pod, Deployment, Job or similar object
+    CONFIG_WORKLOAD_SERVICE,  // a Compose service
+};
+
+// What runs the processes of one role. A text is NULL or "" if the file gives none, or several.
+struct config_workload {
+    enum config_workload_kind kind;
+    const char *name;
+    const char *namespace_name;
+    const char *labels; // of its pods: "app=flink,component=jobmanager"
+    const char *container;
+    uint32_t pod_suffixes; // generated parts after `name` in a pod's name: 2 for a Deployment
+};
+
 // The configuration of one cluster.
 struct config {
     const char *path; // of its file
@@ -113,6 +130,7 @@ struct config {
     uint32_t n_later_keys;
     const char *empty_key; // the first without a value in config.yaml, which Flink refuses; or NULL
     uint32_t empty_line;
+    struct config_workload jobmanager, taskmanager;
 };
 
 struct config_problem {

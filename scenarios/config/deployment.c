@@ -5,10 +5,16 @@
 
 #include "scenarios/config/parts.h"
 
-static const char *metadata_name(const struct config_document *document, uint32_t map)
+static struct config_workload operator_workload(const struct config_document *document,
+                                                uint32_t map, uint32_t spec)
 {
-    uint32_t metadata = config_node_value(document, map, "metadata");
-    return metadata != UINT32_MAX ? config_node_text(document, metadata, "name") : "";
+    // A session job names its cluster. A blue-green deployment has two clusters and so no name.
+    bool own = strcmp(config_node_text(document, map, "kind"), "FlinkDeployment") == 0;
+    return (struct config_workload){
+        .kind = CONFIG_WORKLOAD_OPERATOR,
+        .name = own ? config_metadata_text(document, map, "name")
+                    : config_node_text(document, spec, "deploymentName"),
+        .namespace_name = config_metadata_text(document, map, "namespace")};
 }
 
 // "1.20" for "v1_20".
@@ -99,13 +105,14 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
                            ? session_of(reader, config_node_text(document, spec, "deploymentName"))
                            : UINT32_MAX;
     if (cluster == UINT32_MAX) {
-        cluster =
-            config_cluster_add(reader, metadata_name(document, map), document->nodes[map].line);
+        cluster = config_cluster_add(reader, config_metadata_text(document, map, "name"),
+                                     document->nodes[map].line);
         struct config *config = &reader->clusters[cluster].config;
         uint32_t master = config_node_value(document, spec, "jobManager");
         const char *replicas =
             master != UINT32_MAX ? config_node_text(document, master, "replicas") : "";
         config->kubernetes = true;
+        config->jobmanager = config->taskmanager = operator_workload(document, map, spec);
         config->version = version_text(reader, config_node_text(document, spec, "flinkVersion"));
         config->masters = config_count(replicas, 1);
         uint32_t job = config_node_value(document, spec, "job");
@@ -157,8 +164,8 @@ bool config_config_map_read(struct config_reader *reader, const struct config_do
             continue;
         }
         if (cluster == UINT32_MAX) {
-            cluster =
-                config_cluster_add(reader, metadata_name(document, map), document->nodes[map].line);
+            cluster = config_cluster_add(reader, config_metadata_text(document, map, "name"),
+                                         document->nodes[map].line);
             reader->clusters[cluster].config.kubernetes = true;
         }
         struct config_block block = {.wrapper = CONFIG_WRAPPER_CONFIG_MAP,

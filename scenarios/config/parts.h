@@ -106,6 +106,16 @@ const char *config_base_name(const char *path); // without its folders
 // Resolves "<<" in all maps, as Kubernetes, Helm and compose do, and Flink's config.yaml does not.
 void config_document_merge(struct config_reader *reader, struct config_document *document);
 
+// A field of an object's metadata; "" if there is none.
+const char *config_metadata_text(const struct config_document *document, uint32_t object,
+                                 const char *key);
+// Describes a Kubernetes object that has pods, except for the container.
+struct config_workload config_workload_of(struct scenario_memory *memory,
+                                          const struct config_document *document, uint32_t object);
+// Records a role's workload. If the role already has a different one, the names become unknown.
+void config_workload_add(struct config_workload *known, const struct config_workload *found,
+                         bool flink_image);
+
 // --- readers of one kind of text -----------------------------------------------------------------
 
 // A map as nested or flat keys, in `block`; `strict`: it is config.yaml, and what Flink refuses in

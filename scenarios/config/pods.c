@@ -9,6 +9,7 @@
 #define WORDS_MAX 64u // of a command that are looked at
 
 struct process {
+    struct config_workload workload;
     const char *name; // of the service or container
     const char *path; // of the place, for people
     enum config_role role;
@@ -195,6 +196,11 @@ static void process_read(struct config_reader *reader, const struct config_docum
         config->mode = process->application ? CONFIG_MODE_APPLICATION : CONFIG_MODE_SESSION;
         config->masters = process->replicas;
     }
+    if (process->role == CONFIG_MASTER || process->role == CONFIG_WORKERS) {
+        config_workload_add(process->role == CONFIG_MASTER ? &config->jobmanager
+                                                           : &config->taskmanager,
+                            &process->workload, has(image, "flink"));
+    }
     version_from_image(reader, config, image);
     uint32_t blocks = config->n_blocks;
     environment_read(reader, cluster, document, environment, process);
@@ -217,6 +223,8 @@ static void services_read(struct config_reader *reader, const struct config_docu
         struct process process = {.name = name,
                                   .path = scenario_print(reader->memory, "services.%s", name),
                                   .replicas = config_count(scale, 1)};
+        process.workload = (struct config_workload){
+            .kind = CONFIG_WORKLOAD_SERVICE, .name = name, .namespace_name = ""};
         if (document->nodes[map->items[i + 1]].kind == CONFIG_NODE_MAP) {
             process_read(reader, document, map->items[i + 1], &process);
         }
@@ -224,13 +232,15 @@ static void services_read(struct config_reader *reader, const struct config_docu
 }
 
 static void containers_read(struct config_reader *reader, const struct config_document *document,
-                            uint32_t pod, const char *owner, const char *replicas)
+                            uint32_t pod, struct config_workload owner, const char *replicas)
 {
     uint32_t containers = config_node_value(document, pod, "containers");
     const struct config_node *list = containers != UINT32_MAX ? &document->nodes[containers] : NULL;
     for (uint32_t i = 0; list != NULL && list->kind == CONFIG_NODE_LIST && i < list->n; i++) {
         const char *name = config_node_text(document, list->items[i], "name");
-        struct process process = {.name = scenario_print(reader->memory, "%s/%s", owner, name),
+        owner.container = name;
+        struct process process = {.name = scenario_print(reader->memory, "%s/%s", owner.name, name),
+                                  .workload = owner,
                                   .path = scenario_print(reader->memory, "containers.%s", name),
                                   .replicas = config_count(replicas, 1),
                                   .kubernetes = true};
@@ -264,10 +274,8 @@ bool config_pods_read(struct config_reader *reader, const struct config_document
     if (pod == UINT32_MAX) {
         return false;
     }
-    uint32_t metadata = config_node_value(document, map, "metadata");
     uint32_t spec = config_node_value(document, map, "spec");
-    containers_read(reader, document, pod,
-                    metadata != UINT32_MAX ? config_node_text(document, metadata, "name") : "",
+    containers_read(reader, document, pod, config_workload_of(reader->memory, document, map),
                     config_node_text(document, spec, "replicas"));
     return true;
 }
