@@ -1,287 +1,242 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The commands are pasted into interactive shells. They contain no `exit`, `set -e`, comment or
+// history character. Each kill is the end of one && chain that looks up its target again, so a
+// failed check or a variable left over from another drill cannot reach it.
 #include "advisor/postmortem/drill.h"
 
-#include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "results/run/many.h"
-#include "results/statistics/statistics.h"
+#include "advisor/postmortem/drill_target.h"
 #include "util/shell.h"
-#include "util/shown.h"
 #include "util/units.h"
 
-// What is typed where Flink runs. In each command FILE is the configuration's, and 8081 its port.
-struct place {
+#define PREPARE                                                                                    \
+    "only_one() {\n"                                                                               \
+    "  [ $# -eq 1 ] && echo \"$1\" && return\n"                                                    \
+    "  echo \"Stopped: expected one match, found $#: $*\" >&2; return 1\n"                         \
+    "}\n"                                                                                          \
+    "LOGS=$(mktemp -d drill.XXXXXX)\n"
+#define LEADER_FILTER "grep -E -e \"${DRILL_LEADER-}\\$\""
+#define JOBMANAGER_PODS "@k get pods -l @s \\\n    --field-selector status.phase=Running -o name"
+#define FIND_POD "JM=$(only_one $(" JOBMANAGER_PODS "@o | " LEADER_FILTER ")) &&\n"
+#define FOLLOW_PODS(suffix)                                                                        \
+    "for POD in $(@k get pods -l @s -o name@o); do\n"                                              \
+    "  @k logs -f \"$POD\"@c > \"${LOGS:?}/${POD#pod/}-" suffix ".log\" &\n"                       \
+    "done\n"                                                                                       \
+    "for POD in $(@k get pods -l @S -o name@O); do\n"                                              \
+    "  @k logs -f \"$POD\"@C > \"${LOGS:?}/${POD#pod/}-" suffix ".log\" &\n"                       \
+    "done\n"
+
+enum { STEP_START, STEP_WAIT, STEP_KILL, STEP_WATCH, STEP_COLLECT, STEP_COUNT };
+
+struct step {
+    const char *text;     // follows the text that all platforms share; may be NULL
+    const char *commands; // for drill_expand; may be NULL
+};
+
+static const struct platform {
     const char *name;
-    const char *start, *start_commands;
-    const char *watch_commands;
-    const char *kill, *kill_commands;
-    const char *again_commands; // "": the address still answers
-    const char *collect_commands;
-    const char *logs; // their names, for postmortem
+    const char *leader; // what DRILL_LEADER holds; NULL where standbys are never matched
+    struct step steps[STEP_COUNT];
+} platforms[] = {
+    // clang-format off
+    [DRILL_KUBERNETES] = {"Kubernetes", "pod name", {
+        {"Make sure that kubectl's current context is that cluster. The JobManager's pod needs "
+         "pgrep and shareProcessNamespace: true, because process 1 cannot be killed from inside "
+         "its container. The loop waits up to 5 min for the pod.",
+         PREPARE
+         "for TRY in $(seq 60); do\n"
+         "  PODS=$(" JOBMANAGER_PODS ") && [ -z \"$PODS\" ] || break\n"
+         "  sleep 5\n"
+         "done\n"},
+        {"These commands forward the UI's port and follow the logs, which are deleted with their "
+         "pods.",
+         FIND_POD "  @k port-forward \"$JM\" @p &\n" FOLLOW_PODS("before")},
+        {"Do not delete the pod: that is a graceful shutdown.",
+         FIND_POD
+         "  PID=$(only_one $(@k exec \"$JM\"@c -- \\\n"
+         "    pgrep -f '^[^ ]*java .*ClusterEntry' | grep -vx 1)) &&\n"
+         "  @k exec \"$JM\"@c -- kill -9 \"$PID\"\n"},
+        {"When the container has restarted, forward the port and follow the logs again.",
+         FIND_POD "  @k port-forward \"$JM\" @p &\n" FOLLOW_PODS("after")},
+        {"Then stop the commands that still run in the background.", NULL}}},
+    [DRILL_COMPOSE] = {"Docker Compose", "full container ID", {
+        [STEP_START] = {NULL, PREPARE "docker compose -f @f up -d\n"},
+        [STEP_KILL] = {NULL,
+         "JM=$(only_one $(docker compose -f @f ps -q @v |\n"
+         "    " LEADER_FILTER ")) &&\n"
+         "  docker kill \"$JM\" && docker start \"$JM\"\n"},
+        [STEP_COLLECT] = {NULL, "docker compose -f @f logs > \"${LOGS:?}/flink.log\"\n"}}},
+    [DRILL_DOCKER] = {"Docker", NULL, {
+        [STEP_START] = {NULL, PREPARE},
+        [STEP_KILL] = {NULL,
+         "JM=$(only_one $(docker ps --format '{{.Names}}' |\n"
+         "    grep -Fx -e \"${DRILL_CONTAINER:?}\")) &&\n"
+         "  docker kill \"$JM\" && docker start \"$JM\"\n"},
+        [STEP_COLLECT] = {"First save the TaskManagers' logs in the folder $LOGS.",
+         "docker logs \"${DRILL_CONTAINER:?}\" > \"${LOGS:?}/jobmanager.log\"\n"}}},
+    [DRILL_YARN] = {"YARN", NULL, {
+        [STEP_START] = {NULL, PREPARE},
+        [STEP_WAIT] = {"The UI is at the Tracking-URL.",
+         "yarn application -status \"${DRILL_APP:?}\"\n"},
+        [STEP_KILL] = {"You need ssh access as the user who runs it. Do not use yarn application "
+         "-kill: that ends the job.",
+         "AM_HOST=$(only_one $(yarn application -status \"${DRILL_APP:?}\" |\n"
+         "    sed -n 's/^[[:space:]]*AM Host : //p')) &&\n"
+         "  PID=$(only_one $(ssh -n \"$AM_HOST\" \"pgrep -af '^[^ ]*java .*ClusterEntry'\" |\n"
+         "    grep -F \"/$DRILL_APP/\" | cut -d' ' -f1)) &&\n"
+         "  ssh -n \"$AM_HOST\" kill -9 \"$PID\"\n"},
+        [STEP_COLLECT] = {NULL,
+         "yarn logs -applicationId \"${DRILL_APP:?}\" -out \"${LOGS:?}\"\n"}}},
+    [DRILL_STANDALONE] = {"a standalone cluster", "process ID", {
+        [STEP_START] = {"Run all commands in Flink's directory on the leading JobManager's host.",
+         PREPARE},
+        [STEP_KILL] = {"The last command restarts a session cluster's JobManager. In application "
+         "mode, replace it with your standalone-job.sh command.",
+         "PID=$(only_one $(pgrep -af '^[^ ]*java .*ClusterEntry' | sed 's/$/ /' |\n"
+         "    grep -F -e \"--configDir ${DRILL_CONF_DIR:?} \" |\n"
+         "    cut -d' ' -f1 | " LEADER_FILTER ")) &&\n"
+         "  kill -9 \"$PID\" && FLINK_CONF_DIR=\"$DRILL_CONF_DIR\" bin/jobmanager.sh start\n"},
+        [STEP_COLLECT] = {"First copy the logs of the other hosts to the folder $LOGS.",
+         "cp log/*.log* \"${LOGS:?}\"\n"}}},
+    // clang-format on
 };
 
-static const struct place places[] = {
-    {"Kubernetes",
-     "Start the job on a staging cluster with this configuration. For the drill the pod template "
-     "of the JobManager needs shareProcessNamespace: true: without it nothing within the pod can "
-     "kill its first process.",
-     "kubectl apply -f FILE\n"
-     "JM=$(kubectl get pods -l component=jobmanager -o name | head -n 1); echo $JM\n",
-     "kubectl port-forward $JM 8081 &\n"
-     "curl -s localhost:8081/jobs/overview\n",
-     "Kill the JobManager without a good-bye, as the kernel does when memory is out. A deleted pod "
-     "would be told to stop, which is another case.",
-     "kubectl exec $JM -- sh -c 'kill -9 $(grep -lx java /proc/[0-9]*/comm | cut -d/ -f3)'\n",
-     "kubectl port-forward $JM 8081 &  # the kill has ended the first one\n"
-     "curl -s localhost:8081/jobs/overview\n",
-     "kubectl logs --previous $JM > jobmanager-1.log\n"
-     "for POD in $(kubectl get pods -l component=jobmanager -o name); do\n"
-     "  kubectl logs $POD > jobmanager-2-${POD#pod/}.log; done\n"
-     "for POD in $(kubectl get pods -l component=taskmanager -o name); do\n"
-     "  kubectl logs $POD > taskmanager-${POD#pod/}.log; done\n",
-     "jobmanager-*.log taskmanager-*.log"},
-    {"YARN",
-     "Start the job on a staging cluster with this configuration.",
-     "yarn application -list  # its id: APP=application_...\n",
-     "yarn application -status $APP  # Tracking-URL, AM Host\n"
-     "curl -s TRACKING-URL/jobs/overview\n",
-     "Kill the JobManager without a good-bye, as a lost node does. `yarn application -kill` would "
-     "end the job.",
-     "ssh AM-HOST \"pkill -9 -f '${APP:?}.*[C]lusterEntry'\"\n",
-     "",
-     "yarn logs -applicationId $APP -out logs  # once the job has ended\n",
-     "$(find logs -type f)"},
-    {"Docker Compose",
-     "Start the job on a staging host with this configuration.",
-     "docker compose -f FILE up -d\n",
-     "curl -s localhost:8081/jobs/overview\n",
-     "Kill the JobManager without a good-bye, and start it again.",
-     "docker compose -f FILE kill jobmanager\n"
-     "docker compose -f FILE start jobmanager\n",
-     "",
-     "docker compose -f FILE logs > flink.log  # of all containers\n",
-     "flink.log"},
-    {"a standalone cluster",
-     "Start the job on a staging cluster with this configuration.",
-     "bin/start-cluster.sh\n"
-     "bin/flink run -d YOUR-JOB.jar\n",
-     "curl -s localhost:8081/jobs/overview\n",
-     "On the host of the JobManager that leads (the last log that says \"granted leadership\"), "
-     "kill it without a good-bye. Where no other stands by, start it again.",
-     "kill -9 $(tail -n 1 /tmp/flink-$USER-standalonesession.pid)  # /tmp, or env.pid.dir\n"
-     "bin/jobmanager.sh start\n",
-     "",
-     "mkdir -p collected\n"
-     "cp log/*.log* collected/  # of all hosts, into one folder\n",
-     "collected/*"}};
-
-enum { KUBERNETES, YARN, COMPOSE, STANDALONE };
-
-static const struct place *find_place(const struct config *config)
-{
-    const struct config_block *block = config_target(config, CONFIG_MASTER);
-    const struct config_setting *election =
-        config_find(config, CONFIG_MASTER, "high-availability.type");
-
-    if (config_is_for_yarn(config)) {
-        return &places[YARN];
-    }
-    if (config->kubernetes || (election != NULL && strcmp(election->value, "kubernetes") == 0)) {
-        return &places[KUBERNETES];
-    }
-    return &places[block != NULL && block->wrapper == CONFIG_WRAPPER_PROPERTIES ? COMPOSE
-                                                                                 : STANDALONE];
-}
-
-// --- what is expected ----------------------------------------------------------------------------
-
-struct forecast {
-    uint32_t hit, unfinished; // runs in which the crash came, and in which the job did not finish
-    int64_t undisturbed_ns, outage_ns, delay_ns; // medians
-    int64_t finished, kept;
+static const struct {
+    const char *name, *meaning;
+} variables[] = {
+    {"DRILL_NAMESPACE", "the deployment's namespace"},
+    {"DRILL_CLUSTER", "the value of the pods' app label, which is usually the cluster ID"},
+    {"DRILL_SERVICE", "the service of the leading JobManager"},
+    {"DRILL_CONTAINER", "the name of the leading JobManager's container"},
+    {"DRILL_APP", "the application ID, as shown by yarn application -list"},
+    {"DRILL_CONF_DIR", "the absolute path of the cluster's configuration directory"},
 };
 
-static bool median(int64_t *values, uint32_t n, int64_t *found)
+static void describe_variables(struct results_text commands[STEP_COUNT], struct results_text *text)
 {
-    struct results_sample sample;
-    bool good = results_sample_init(&sample, values, n);
+    for (size_t i = 0; i < sizeof(variables) / sizeof(variables[0]); i++) {
+        bool used = false;
 
-    *found = good && n > 0 ? (int64_t)results_sample_quantile(&sample, 0.5) : 0;
-    results_sample_release(&sample);
-    return good;
-}
-
-static bool expect(const struct drill *drill, struct forecast *f)
-{
-    enum { UNDISTURBED, OUTAGE, FINISHED, KEPT, DELAY, VALUES };
-    size_t n = drill->n_runs;
-    int64_t *values = calloc(VALUES * n + 1, sizeof *values);
-    uint32_t ended = 0;
-    bool good = values != NULL;
-
-    memset(f, 0, sizeof *f);
-    for (uint32_t i = 0; good && i < n; i++) {
-        const struct results_record *run = &drill->runs[i];
-        const struct results_value *columns = run->facts.values;
-        const struct model_failover *failover = run->failovers;
-
-        if (run->facts.n_failovers == 0) {
-            continue;
+        for (size_t step = 0; step < STEP_COUNT && !used; step++) {
+            used = strstr(results_text_string(&commands[step]), variables[i].name) != NULL;
         }
-        values[UNDISTURBED * n + f->hit] = columns[RESULTS_COLUMN_job_faultless_makespan_ns].value;
-        values[OUTAGE * n + f->hit] = failover->outage_ns;
-        values[KEPT * n + f->hit] = (int64_t)failover->finished_recovered;
-        values[FINISHED * n + f->hit] =
-            (int64_t)(failover->finished_recovered + failover->finished_forgotten);
-        f->hit++;
-        if (run->facts.state == MODEL_JOB_FINISHED) {
-            values[DELAY * n + ended++] = columns[RESULTS_COLUMN_job_delay_ns].value;
+        if (used) {
+            results_text_format(text, " Set the shell variable %s to %s.", variables[i].name,
+                                variables[i].meaning);
         }
     }
-    f->unfinished = f->hit - ended;
-    good = good && median(&values[UNDISTURBED * n], f->hit, &f->undisturbed_ns) &&
-           median(&values[OUTAGE * n], f->hit, &f->outage_ns) &&
-           median(&values[FINISHED * n], f->hit, &f->finished) &&
-           median(&values[KEPT * n], f->hit, &f->kept) &&
-           median(&values[DELAY * n], ended, &f->delay_ns);
-    free(values);
-    return good;
 }
 
-// --- text ----------------------------------------------------------------------------------------
-
-static void step(struct results_page *page, char number, struct results_text *words)
+static const char *median(char buffer[RESULTS_PAGE_WIDTH_MIN],
+                          const struct results_summary *summary, enum results_cost cost)
 {
-    char label[2] = {number, '\0'};
+    const struct results_spread *spread = &summary->costs[cost];
+
+    return spread->n > 0 ? results_cost_format(buffer, cost, (int64_t)spread->p50) : "unknown";
+}
+
+static void describe_wait(const struct results_summary *summary, struct results_text *text)
+{
+    const struct results_spread *duration = &summary->costs[RESULTS_COST_FAULTLESS];
+    char buffer[RESULTS_UNITS_SIZE];
+
+    if (duration->n == 0) {
+        results_text_add(text, "Wait until one stage has finished and the next is running.");
+    } else {
+        results_text_format(text, "Wait until the job has run for %s.",
+                            results_duration(buffer, (int64_t)duration->p50 / 100 * DRILL_PERCENT));
+    }
+    results_text_add(text, " Note the number of FINISHED subtasks in Flink's web UI.");
+}
+
+static void describe_kill(const struct platform *platform, struct results_text *text)
+{
+    results_text_add(text, "Kill the JobManager. The command stops unless exactly one matches.");
+    if (platform->leader != NULL) {
+        results_text_format(text,
+                            " If there are standbys, set DRILL_LEADER to the %s of the JobManager "
+                            "that last logged \"was granted leadership\".",
+                            platform->leader);
+    }
+}
+
+static void describe_prediction(const struct results_summary *summary, struct results_text *text)
+{
+    static const enum results_cost costs[] = {
+        RESULTS_COST_EFFECTIVE_DELAY, RESULTS_COST_LOST_WORK, RESULTS_COST_BYTES,
+        RESULTS_COST_OUTAGE,          RESULTS_COST_KEPT,      RESULTS_COST_FORGOTTEN};
+    char buffer[RESULTS_PAGE_WIDTH_MIN];
+
+    results_text_add(text, "Watch the job. ");
+    if (summary->outcomes.runs == 0) {
+        results_text_add(text, "Recovery worked if subtasks run again and the FINISHED subtasks "
+                               "stay finished. It did not work if the job fails, starts from the "
+                               "beginning, or is RUNNING without a running subtask.");
+        return;
+    }
+    results_text_add(text, "Predicted by simulation: ");
+    results_outcomes_describe(&summary->outcomes, text);
+    for (size_t i = 0; i < sizeof(costs) / sizeof(costs[0]); i++) {
+        results_text_format(text, "%s %s %s", i == 0 ? ". Medians:" : ";",
+                            results_cost_label(costs[i]), median(buffer, summary, costs[i]));
+    }
+    results_text_char(text, '.');
+}
+
+static void print_step(struct results_page *page, size_t step, const char *text,
+                       const char *commands)
+{
+    const char label[] = {(char)('1' + step), '\0'};
 
     results_page_line(page);
-    results_page_wrap(page, label, 3, RESULTS_PLAIN, results_text_string(words));
-    results_text_clear(words);
-}
+    results_page_wrap(page, label, 3, RESULTS_PLAIN, text);
+    while (*commands != '\0') {
+        size_t size = strcspn(commands, "\n");
 
-// The port of the page and the REST API, where the configuration names one.
-static const char *port_of(const struct drill *drill)
-{
-    const struct config_setting *port = config_find(drill->config, CONFIG_MASTER, "rest.port");
-
-    return port != NULL && port->value[0] != '\0' &&
-                   strspn(port->value, "0123456789") == strlen(port->value)
-               ? port->value
-               : "8081";
-}
-
-// Commands as they are typed, with the file and the port in their places.
-static void commands(struct results_page *page, const struct drill *drill, const char *lines)
-{
-    bool begins = true;
-
-    while (*lines != '\0') {
-        results_text_add(page->text, begins ? "     " : "");
-        begins = *lines == '\n';
-        if (strncmp(lines, "FILE", 4) == 0) {
-            results_shell_file(page->text, drill->file->path);
-            lines += 4;
-        } else if (strncmp(lines, "8081", 4) == 0) {
-            results_text_add(page->text, port_of(drill));
-            lines += 4;
-        } else {
-            results_text_char(page->text, *lines++);
-        }
+        results_text_format(page->text, "     %.*s\n", (int)size, commands);
+        commands += size + (commands[size] == '\n');
     }
 }
 
-static void say_moment(const struct forecast *f, struct results_text *words)
-{
-    char time[RESULTS_UNITS_SIZE];
-
-    if (f->hit == 0) {
-        results_text_add(words, "Wait until a stage has finished and the next one runs, and note "
-                                "how many subtasks are FINISHED.");
-        return;
-    }
-    results_text_format(words, "Wait until the job has run for %s: about %" PRId64
-                               " subtasks are FINISHED then. Note how many.",
-                        results_duration(time, f->undisturbed_ns / 100 * DRILL_PERCENT),
-                        f->finished);
-}
-
-static void say_expected(const struct forecast *f, struct results_text *words)
-{
-    char outage[RESULTS_UNITS_SIZE];
-    char delay[RESULTS_UNITS_SIZE];
-
-    results_text_add(words, "Watch the same address. ");
-    if (f->hit == 0) {
-        results_text_add(words, "Good: the job is RUNNING again after a minute or two, and what "
-                                "was FINISHED still is. Bad: it FAILS, starts from 0, or is "
-                                "RUNNING with no subtask that runs.");
-        return;
-    }
-    results_text_format(words, "Predicted: subtasks run again %s after the kill, and %" PRId64
-                               " of %" PRId64 " finished ones are kept; ",
-                        results_duration(outage, f->outage_ns), f->kept, f->finished);
-    if (f->unfinished < f->hit) {
-        results_text_format(words, "the job ends %s late", results_duration(delay, f->delay_ns));
-    }
-    if (f->unfinished > 0) {
-        results_text_format(words, "%sin %" PRIu32 " of %" PRIu32 " simulated crashes it FAILS or "
-                                   "hangs",
-                            f->unfinished < f->hit ? "; " : "", f->unfinished, f->hit);
-    }
-    results_text_char(words, '.');
-}
-
-static void steps(struct results_page *page, const struct drill *drill, const struct forecast *f,
-                  struct results_text *words)
-{
-    const struct place *place = find_place(drill->config);
-
-    results_text_format(words, "A drill on %s: does the job survive its JobManager?", place->name);
-    results_page_wrap(page, "", 0, RESULTS_BOLD, results_text_string(words));
-    results_text_clear(words);
-    results_text_add(words, place->start);
-    step(page, '1', words);
-    commands(page, drill, place->start_commands);
-    say_moment(f, words);
-    step(page, '2', words);
-    commands(page, drill, place->watch_commands);
-    results_text_add(words, place->kill);
-    if (drill->config->masters > 1) {
-        results_text_add(words, " Of several, take the one that leads: its log says \"was granted "
-                                "leadership\".");
-    }
-    step(page, '3', words);
-    commands(page, drill, place->kill_commands);
-    say_expected(f, words);
-    step(page, '4', words);
-    commands(page, drill, place->again_commands);
-    results_text_add(words, "Collect the logs, and compare what was with what was predicted.");
-    step(page, '5', words);
-    commands(page, drill, place->collect_commands);
-    results_text_format(page->text, "     recoup postmortem %s", place->logs);
-    if (drill->job != NULL) {
-        results_text_add(page->text, " --scenario ");
-        results_shell_file(page->text, drill->job);
-    }
-    results_text_char(page->text, '\n');
-}
-
-bool drill_text(const struct drill *drill, const struct results_style *style,
+void drill_text(const struct drill *drill, const struct results_style *style,
                 struct results_text *text)
 {
-    struct forecast forecast;
+    const struct platform *platform = &platforms[drill_platform_of(drill->config)];
+    struct results_text commands[STEP_COUNT] = {0};
+    struct results_text texts[STEP_COUNT] = {0};
     struct results_page page;
-    struct results_text words;
 
-    if (!expect(drill, &forecast)) {
-        return false;
+    results_text_add(&texts[STEP_START],
+                     "Start the job with this configuration on a staging cluster.");
+    describe_wait(&drill->summary, &texts[STEP_WAIT]);
+    describe_kill(platform, &texts[STEP_KILL]);
+    describe_prediction(&drill->summary, &texts[STEP_WATCH]);
+    results_text_add(&texts[STEP_COLLECT], "When the job has ended, analyse the logs.");
+    for (size_t i = 0; i < STEP_COUNT; i++) {
+        if (platform->steps[i].text != NULL) {
+            results_text_format(&texts[i], " %s", platform->steps[i].text);
+        }
+        if (platform->steps[i].commands != NULL) {
+            drill_expand(drill->file, drill->config, platform->steps[i].commands, &commands[i]);
+        }
+    }
+    describe_variables(commands, &texts[STEP_START]);
+    results_text_add(&commands[STEP_COLLECT],
+                     "recoup postmortem $(find \"${LOGS:?}\" -type f -size +0)");
+    if (drill->job != NULL) {
+        results_text_add(&commands[STEP_COLLECT], " --scenario ");
+        results_shell_file(&commands[STEP_COLLECT], drill->job);
     }
     results_page_init(&page, text, style);
-    results_text_init(&words);
-    steps(&page, drill, &forecast, &words);
-    text->failed = text->failed || words.failed;
-    results_text_release(&words);
-    return true;
+    results_page_color(&page, RESULTS_BOLD, "Failover drill on ");
+    results_page_color(&page, RESULTS_BOLD, platform->name);
+    results_page_line(&page);
+    for (size_t i = 0; i < STEP_COUNT; i++) {
+        print_step(&page, i, results_text_string(&texts[i]), results_text_string(&commands[i]));
+        text->failed = text->failed || texts[i].failed || commands[i].failed;
+        results_text_release(&texts[i]);
+        results_text_release(&commands[i]);
+    }
 }

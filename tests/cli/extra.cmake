@@ -30,3 +30,7 @@ add_test(NAME cli.interrupt COMMAND Python3::Interpreter
 add_test(NAME cli.one_screen COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_one_screen.py $<TARGET_FILE:recoup>
     ${PROJECT_SOURCE_DIR}/scenarios)
+
+# The commands of `recoup advise --drill`, pasted into shells with mock tools.
+add_test(NAME cli.drill COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_drill.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})

@@ -413,30 +413,6 @@ static void an_election_comes_with_what_it_needs(void **state)
     json_decref(answer);
 }
 
-// Other clusters may run on the host, and a JobManager that stands by is to take over.
-static void a_drill_kills_one_process(void **state)
-{
-    static const struct {
-        const char *election, *kill;
-    } places[] = {
-        {"high-availability.type: zookeeper\n",
-         "     kill -9 $(tail -n 1 /tmp/flink-$USER-standalonesession.pid)"},
-        {"high-availability.type: zookeeper\nexecution.target: yarn-application\n",
-         "     ssh AM-HOST \"pkill -9 -f '${APP:?}.*[C]lusterEntry'\"\n"},
-    };
-    struct support_program p;
-    char path[512];
-
-    (void)state;
-    for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
-        support_write(support_file(path, "flink-conf.yaml"), places[i].election);
-        support_program_call(&p, CALL("advise", "--drill", "--config", path));
-        assert_int_equal(p.code, 0);
-        assert_non_null(strstr(p.out, places[i].kill));
-        support_program_release(&p);
-    }
-}
-
 static void what_cannot_be_advised_on(void **state)
 {
     char path[512];
@@ -466,7 +442,6 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(the_configuration_decides_on_its_surroundings),
     cmocka_unit_test(nothing_guards_a_recovery_that_is_off),
     cmocka_unit_test(an_election_comes_with_what_it_needs),
-    cmocka_unit_test(a_drill_kills_one_process),
     cmocka_unit_test(what_cannot_be_advised_on),
 };
 

@@ -31,42 +31,6 @@ cluster: {workers: 2, slots: 4}
 """
 
 
-class Drill(unittest.TestCase):
-    """The steps are those of the place in which the configuration was found."""
-
-    def steps(self, config, *options):
-        with tempfile.TemporaryDirectory() as folder:
-            path = os.path.join(folder, "it's here.yaml")
-            with open(path, 'w', encoding='utf-8') as stream:
-                stream.write(config)
-            done = subprocess.run([RECOUP, 'advise', '--drill', '--config', path, *options],
-                                  text=True, capture_output=True)
-        self.assertEqual(done.returncode, 0, done.stderr)
-        return done.stdout
-
-    def test_each_place_has_its_commands(self):
-        places = {'high-availability.type: kubernetes\n': 'kubectl logs --previous',
-                  'execution.target: yarn-application\n': 'yarn logs -applicationId',
-                  'yarn.application-attempts: 3\n': 'yarn logs -applicationId',
-                  'high-availability.type: zookeeper\n': 'bin/jobmanager.sh start'}
-        for config, command in places.items():
-            text = self.steps(config)
-            self.assertIn('     ' + command, text)
-            self.assertIn('     recoup postmortem ', text)
-            self.assertNotIn('Predicted', text)
-
-    def test_the_address_is_the_configured_one(self):
-        text = self.steps('high-availability.type: kubernetes\nrest.port: 9091\n')
-        self.assertEqual(text.count('kubectl port-forward $JM 9091 &'), 2)  # the kill ends it
-        self.assertNotIn('8081', text)
-
-    def test_with_a_job_the_outcome_is_predicted(self):
-        job = os.path.join(ROOT, 'docs', 'examples', 'my-job.yaml')
-        text = ' '.join(self.steps(CONFIG % 'false', '--job', job).split())
-        self.assertIn('and 0 of 5', text)
-        self.assertIn('--scenario ' + job, text)
-
-
 class Piped(unittest.TestCase):
     """Simulations read a configuration again and again, and a pipe has it once."""
 
