@@ -7,6 +7,7 @@
 #include "cli/many.h"
 #include "cli/output.h"
 #include "results/figures/crash_curve.h"
+#include "results/statistics/compare.h"
 
 #define POINTS_DEFAULT 40u
 #define POINTS_MAX 1000u
@@ -108,6 +109,10 @@ static int print(struct curve_command *c)
     struct results_text text;
     int code;
 
+    if (!results_summarize(curve.records, curve.n, &curve.summary)) {
+        cli_complain("out of memory");
+        return CLI_OUTSIDE;
+    }
     cli_command_run(&c->command, c->shared.program, c->shared.arguments);
     curve.command = results_text_string(&c->command);
     results_text_init(&text);

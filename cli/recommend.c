@@ -87,11 +87,11 @@ static int answer(const struct cli_arguments *arguments, const struct recommend_
         code = cli_worse(CLI_FAILED, print(&r, arguments));
         break;
     case RECOMMEND_USAGE:
-        cli_complain("%s", results_text_string(&r.database.message));
+        cli_complain("%s", results_text_string(&r.opened.database.message));
         code = CLI_USAGE;
         break;
     case RECOMMEND_OUTSIDE:
-        cli_complain("%s", results_text_string(&r.database.message));
+        cli_complain("%s", results_text_string(&r.opened.database.message));
         break;
     }
     recommendation_release(&r);

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "importers/law.h"
-#include "models/run.h"
 #include "scenarios/loader/scenario.h"
 #include "sim/time_units.h"
+#include "scenarios/loader/trial.h"
 #include "util/memory_limit.h"
 #include "util/shown.h"
 
@@ -94,35 +94,21 @@ static uint32_t put_sets(const struct weighing *w, enum import_assumption assump
     return n;
 }
 
-static bool complain(struct weighing *w, const struct scenario *scenario, int status)
-{
-    for (uint32_t i = 0; i < scenario->n_errors; i++) {
-        results_message(w->errors, &scenario->errors[i], NULL);
-    }
-    if (status == SCENARIO_ENOMEM) {
-        results_text_add(w->errors, "out of memory\n");
-    }
-    return false;
-}
-
 // One pair of runs, without faults and with this one. The delay is -1 where the job did not finish.
 static bool run(struct weighing *w, const char *const *sets, uint32_t n_sets, const char *fault,
                 int64_t *delay_ns)
 {
-    struct scenario_overrides overrides = {
-        .sets = sets, .n_sets = n_sets, .faults = &fault, .n_faults = fault != NULL ? 1 : 0};
-    struct model_run_options options = {.invariants = MODEL_INVARIANTS_OFF};
+    struct scenario_trial trial = {.path = w->path,
+                                   .text = w->text,
+                                   .overrides = {.sets = sets,
+                                                 .n_sets = n_sets,
+                                                 .faults = &fault,
+                                                 .n_faults = fault != NULL ? 1 : 0},
+                                   .arena = &w->arena};
     struct model_result result = {.state = MODEL_JOB_FAILED};
-    struct scenario scenario;
     int64_t faultless_ns = 0;
-    int status = scenario_parse(&scenario, w->path, w->text->data, w->text->size, &overrides);
-    bool good = status == SCENARIO_OK || complain(w, &scenario, status);
+    bool good = scenario_trial_run(&trial, &result, &faultless_ns, w->errors);
 
-    good = good && model_run_pair(&scenario.config, &options, &w->arena, &result,
-                                  &faultless_ns) == 0;
-    if (!good && status == SCENARIO_OK) {
-        results_text_add(w->errors, "the scenario is too large to be run here\n");
-    }
     w->runs += fault != NULL ? 2 : 1;
     w->makespan_ns = fault == NULL && result.state == MODEL_JOB_FINISHED ? result.makespan_ns
                                                                          : faultless_ns;
@@ -130,7 +116,6 @@ static bool run(struct weighing *w, const char *const *sets, uint32_t n_sets, co
                     ? result.makespan_ns - faultless_ns
                     : -1;
     model_result_release(&result);
-    scenario_release(&scenario);
     return good;
 }
 

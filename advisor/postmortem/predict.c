@@ -6,11 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "models/run.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/scenario.h"
 #include "scenarios/loader/storage_profiles.h"
-#include "util/memory_limit.h"
+#include "scenarios/loader/trial.h"
 #include "util/shown.h"
 
 #define FAULT_SIZE 80u
@@ -124,28 +123,9 @@ static void write_sets(const struct story *story, const char *scenario, struct s
 static bool run(struct model_result *result, const char *path,
                 const struct scenario_overrides *overrides, struct results_text *errors)
 {
-    struct model_run_options options = {.invariants = MODEL_INVARIANTS_OFF};
-    struct scenario scenario;
-    struct sim_arena arena;
-    bool good = scenario_load(&scenario, path, overrides) == SCENARIO_OK;
+    struct scenario_trial trial = {.path = path, .overrides = *overrides, .replace_faults = true};
 
-    for (uint32_t i = 0; i < scenario.n_errors; i++) {
-        results_message(errors, &scenario.errors[i], NULL);
-    }
-    if (good) { // those of the command line stand behind the scenario's own
-        scenario.config.faults += scenario.config.n_faults - overrides->n_faults;
-        scenario.config.n_faults = overrides->n_faults;
-    }
-    sim_arena_init(&arena, results_memory_share(1));
-    if (good && model_run_pair(&scenario.config, &options, &arena, result, NULL) != 0) {
-        struct scenario_message message = {.file = path, .text = "is too large to be run here"};
-
-        results_message(errors, &message, NULL);
-        good = false;
-    }
-    sim_arena_release(&arena);
-    scenario_release(&scenario);
-    return good;
+    return scenario_trial_run(&trial, result, NULL, errors);
 }
 
 struct trial {

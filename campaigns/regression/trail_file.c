@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "campaigns/regression/trail.h"
+#include "models/outcome.h"
 #include "scenarios/loader/metrics.h"
 
 #define WORDS_MAX 20u
@@ -456,6 +457,27 @@ static void parse_state(struct parser *p)
     fail_at(p, "the state of a job", p->words[3]);
 }
 
+static int64_t *metric_of(struct results_trail *trail, const char *name)
+{
+    for (uint32_t i = 0; i < scenario_metric_count(); i++) {
+        if (strcmp(scenario_metric_at(i)->name, name) == 0) {
+            return &trail->metrics[i];
+        }
+    }
+    return NULL;
+}
+
+// Releases up to 0.2.0 do not write the effective delay.
+static void derive_effective_delay(struct results_trail *trail)
+{
+    int64_t faultless_ns = *metric_of(trail, "faultless-makespan");
+
+    if (faultless_ns > 0 && *metric_of(trail, "makespan") >= 0) {
+        *metric_of(trail, "effective-delay") = model_effective_delay_ns(
+            model_outcome_of(trail->state), *metric_of(trail, "makespan"), faultless_ns);
+    }
+}
+
 static void parse_metrics(struct parser *p)
 {
     p->trail->metrics = calloc(scenario_metric_count(), sizeof(*p->trail->metrics));
@@ -469,11 +491,13 @@ static void parse_metrics(struct parser *p)
             fail_at(p, "a metric with its value", p->rest);
         }
         // Other builds may have other metrics: those are left out.
-        for (uint32_t i = 0; !p->failed && i < scenario_metric_count(); i++) {
-            if (strcmp(scenario_metric_at(i)->name, p->words[1]) == 0) {
-                p->trail->metrics[i] = value;
-            }
+        int64_t *metric = p->failed ? NULL : metric_of(p->trail, p->words[1]);
+        if (metric != NULL) {
+            *metric = value;
         }
+    }
+    if (!p->failed && *metric_of(p->trail, "effective-delay") == 0) {
+        derive_effective_delay(p->trail);
     }
 }
 

@@ -2,6 +2,7 @@
 //
 // What a sweep prints at its end: its points with their key metrics, and what to do next.
 #include <inttypes.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,22 +10,14 @@
 #include "campaigns/sweep/parts.h"
 #include "models/version.h"
 #include "results/database/parts.h"
+#include "results/survey/parts.h"
 #include "util/page.h"
 #include "util/shell.h"
+#include "util/table.h"
 #include "util/units.h"
 
 #define TABLE_ROWS 40u
 #define TABLE_LABEL_MAX 23u // what the numbers leave of 80 columns
-#define TABLE_TIME 12u
-#define TABLE_SIZE 9u
-
-static bool table_failed(struct campaign_sweep_outcome *outcome, struct results_database *database,
-                         int code)
-{
-    results_database_fail(database, code);
-    results_text_add(&outcome->message, results_text_string(&database->message));
-    return false;
-}
 
 static uint32_t label_width(const struct scenario_sweep *sweep)
 {
@@ -64,110 +57,104 @@ static void brief_label(const struct scenario_sweep *sweep, const struct scenari
     }
 }
 
-static void print_label(const struct scenario_sweep *sweep, const struct scenario_point *point,
-                        struct results_page *page)
+static void add_label(const struct scenario_sweep *sweep, const struct scenario_point *point,
+                      struct util_table *table)
 {
-    uint32_t width = label_width(sweep);
     struct results_text text;
 
     results_text_init(&text);
-    if (width > TABLE_LABEL_MAX) {
+    if (label_width(sweep) > TABLE_LABEL_MAX) {
         brief_label(sweep, point, &text);
     } else {
         results_text_add(&text, point != NULL ? point->label : "point");
     }
-    results_page_left(page, results_text_string(&text),
-                      width < TABLE_LABEL_MAX ? width : TABLE_LABEL_MAX);
+    util_table_add(table, results_text_string(&text));
     results_text_release(&text);
 }
 
-static void cell(struct results_page *page, sqlite3_stmt *row, int column, uint32_t width)
+static void add_row(const struct survey_point *point, struct util_table *table)
 {
-    char text[RESULTS_UNITS_SIZE] = "-";
-    bool bytes = column == 5;
+    const struct survey_estimate *all = point->all;
+    char value[RESULTS_UNITS_SIZE];
 
-    if (sqlite3_column_type(row, column) != SQLITE_NULL && bytes) {
-        (void)results_size(text, (uint64_t)sqlite3_column_int64(row, column));
-    } else if (sqlite3_column_type(row, column) != SQLITE_NULL) {
-        (void)results_duration(text, sqlite3_column_int64(row, column));
-    }
-    results_page_right(page, text, width);
+    util_table_format(table, "%" PRIu32 " of %" PRIu32, point->outcomes.bad, point->n_runs);
+    util_table_add(table, all[SURVEY_DELAY].n > 0
+                              ? results_duration(value, llround(all[SURVEY_DELAY].mean))
+                              : "-");
+    util_table_add(table, results_duration(value, llround(all[SURVEY_LOST_WORK].mean)));
+    util_table_add(table, results_size(value, (uint64_t)llround(all[SURVEY_BYTES].mean)));
+    util_table_format(table, "%" PRIu32, point->n_unmet);
 }
 
-static void print_row(struct results_page *page, sqlite3_stmt *row)
+static void add_head(const struct scenario_sweep *sweep, struct util_table *table)
 {
-    char count[32];
+    static const char *const upper[] = {"", "failed", "effective", "lost work", "", ""};
+    static const char *const lower[] = {"or hung", "delay", "(slot time)", "written", "unmet"};
 
-    (void)snprintf(count, sizeof(count), "%" PRId64, (int64_t)sqlite3_column_int64(row, 1));
-    results_page_right(page, count, 5);
-    for (int column = 2; column <= 5; column++) {
-        cell(page, row, column, column < 5 ? TABLE_TIME : TABLE_SIZE);
+    util_table_init(table, "lrrrrr");
+    for (size_t i = 0; i < sizeof(upper) / sizeof(upper[0]); i++) {
+        util_table_add(table, upper[i]);
     }
-    (void)snprintf(count, sizeof(count), "%" PRId64, (int64_t)sqlite3_column_int64(row, 6));
-    results_page_right(page, count, 7);
-    results_page_line(page);
+    add_label(sweep, NULL, table);
+    for (size_t i = 0; i < sizeof(lower) / sizeof(lower[0]); i++) {
+        util_table_add(table, lower[i]);
+    }
 }
 
-static void print_head(struct results_page *page)
+// Returns the stored point with this key, or NULL. The first match loads the survey of its sweep.
+static const struct survey_point *find_point(struct survey *survey, struct results_statement *s,
+                                             const char *key)
 {
-    static const char *const titles[] = {"lost work", "its p95", "delay", "written"};
+    uint32_t index = SURVEY_NONE;
 
-    results_page_right(page, "runs", 5);
-    for (size_t i = 0; i < sizeof(titles) / sizeof(titles[0]); i++) {
-        results_page_right(page, titles[i], i < 3 ? TABLE_TIME : TABLE_SIZE);
+    results_statement_text(s, key);
+    if (results_statement_row(s)) {
+        if (survey->points == NULL) {
+            s->code = survey_read_points(survey, sqlite3_column_int64(s->statement, 1));
+        }
+        if (s->code == SQLITE_OK) {
+            index = survey_point_index(survey, sqlite3_column_int64(s->statement, 0));
+        }
     }
-    results_page_right(page, "unmet", 7);
-    results_page_line(page);
+    results_statement_again(s);
+    return index != SURVEY_NONE ? &survey->points[index] : NULL;
 }
 
-// Over the runs that ended: one that was cut would bring its limit into the means. They are rounded
-// to whole units; table `summary` has them in full.
-static const char points_sql[] =
-    "SELECT point.id, count(*),"
-    " CAST(avg(job_lost_work_ns) FILTER (WHERE state <> 'TIMEOUT') AS INTEGER),"
-    " iif(sum(state = 'TIMEOUT') > 0, NULL, (SELECT CAST(max(p95) AS INTEGER) FROM summary WHERE"
-    "   point_id = point.id AND metric = 'lost-work' AND \"given\" = 'all')),"
-    " CAST(avg(" RESULTS_DELAY_SQL ") FILTER (WHERE state <> 'TIMEOUT') AS INTEGER),"
-    " CAST(avg(io_event_store_bytes) FILTER (WHERE state <> 'TIMEOUT') AS INTEGER),"
-    " sum(expectations_met = 0), sum(state = 'TIMEOUT'), sum(job_failovers > 0)"
-    " FROM run JOIN point ON point.id = run.point_id WHERE point_key = ?";
-
-static int print_points(const struct campaign_sweep_options *options,
-                        struct results_database *database, const struct results_plan *plan,
-                        struct results_page *page, uint32_t *more)
+static int print_points(const struct campaign_sweep_options *options, struct survey *survey,
+                        const struct results_plan *plan, struct results_page *page)
 {
     struct results_statement s;
+    struct util_table table;
     uint32_t rows = 0;
-    int64_t cut = 0;
-    int64_t hit = 0;
+    bool hit = false;
 
-    print_label(options->sweep, NULL, page);
-    print_head(page);
-    results_statement_init(&s, database->connection, points_sql);
+    add_head(options->sweep, &table);
+    results_statement_init(&s, survey->database.connection,
+                           "SELECT id, sweep_id FROM point WHERE point_key = ?");
     for (uint32_t i = 0; s.code == SQLITE_OK && i < options->sweep->n_points; i++) {
-        bool selected = options->where == NULL ||
-                        scenario_where_holds(options->where, &options->sweep->points[i]);
+        const struct scenario_point *planned = &options->sweep->points[i];
+        const struct survey_point *point = find_point(survey, &s, plan->point_keys[i]);
 
-        results_statement_text(&s, plan->point_keys[i]);
-        if (selected && results_statement_row(&s) && sqlite3_column_int64(s.statement, 1) > 0) {
-            *more += rows >= TABLE_ROWS ? 1 : 0;
-            cut += sqlite3_column_int64(s.statement, 7);
-            hit += sqlite3_column_int64(s.statement, 8);
-            if (rows < TABLE_ROWS) {
-                print_label(options->sweep, &options->sweep->points[i], page);
-                print_row(page, s.statement);
-            }
-            rows++;
+        if (point == NULL || point->n_runs == 0 ||
+            (options->where != NULL && !scenario_where_holds(options->where, planned))) {
+            continue;
         }
-        results_statement_again(&s);
+        hit = hit || point->n_failover > 0;
+        if (rows++ < TABLE_ROWS) {
+            add_label(options->sweep, planned, &table);
+            add_row(point, &table);
+        }
     }
-    if (cut > 0) {
-        results_text_format(page->text,
-                            "-: some runs did not end within their limits (%" PRId64 " in all): "
-                            "the job may hang.\n   Means are over the others.\n",
-                            cut);
+    util_table_finish(&table, 0, page->text);
+    if (rows > TABLE_ROWS) {
+        results_text_format(page->text, "... and %" PRIu32 " more: SELECT * FROM v_summary\n",
+                            rows - TABLE_ROWS);
     }
-    if (rows > 0 && hit == 0) {
+    results_page_wrap(page, "", 0, RESULTS_PLAIN,
+                      survey->outcomes.bad > 0
+                          ? "Costs are means over all runs. " RESULTS_EFFECTIVE_DELAY_NOTE
+                          : "Costs are means over all runs.");
+    if (rows > 0 && !hit) {
         results_text_add(page->text, "No master died: these runs say nothing about recovery.\n");
     }
     return results_statement_release(&s);
@@ -211,34 +198,32 @@ bool campaign_sweep_table(const struct campaign_sweep_options *options,
                           struct campaign_sweep_outcome *outcome, struct results_text *text)
 {
     struct results_plan_options plan_options = {MODEL_VERSION, options->shard, options->shards};
-    struct results_style style = {.utf8 = true, .color = false, .width = RESULTS_PAGE_WIDTH_MAX};
-    struct results_database database;
+    struct results_style style = {.utf8 = true, .color = false, .width = 80};
+    struct survey survey;
     struct results_plan plan;
     struct results_page page;
-    uint32_t more = 0;
     int code;
 
-    if (results_database_open_reading(&database, options->database) != RESULTS_READING) {
-        results_text_add(&outcome->message, results_text_string(&database.message));
-        results_database_close(&database);
+    if (survey_open(&survey, options->database) != SURVEY_OK) {
+        results_text_add(&outcome->message, results_text_string(&survey.database.message));
+        survey_release(&survey);
         return false;
     }
     results_page_init(&page, text, &style);
     code = results_plan_keys(&plan, options->sweep, &plan_options) ? SQLITE_OK : SQLITE_NOMEM;
     // What the campaign has just written is the same sweep.
-    if (code == SQLITE_OK && results_plan_match(&plan, &database, &code) && code == SQLITE_OK) {
-        code = print_points(options, &database, &plan, &page, &more);
+    if (code == SQLITE_OK && results_plan_match(&plan, &survey.database, &code) &&
+        code == SQLITE_OK) {
+        code = print_points(options, &survey, &plan, &page);
     }
     results_plan_release(&plan);
     if (code != SQLITE_OK) {
-        (void)table_failed(outcome, &database, code);
-        results_database_close(&database);
+        results_database_fail(&survey.database, code);
+        results_text_add(&outcome->message, results_text_string(&survey.database.message));
+        survey_release(&survey);
         return false;
     }
-    results_database_close(&database);
-    if (more > 0) {
-        results_text_format(text, "... and %" PRIu32 " more: SELECT * FROM v_summary\n", more);
-    }
+    survey_release(&survey);
     print_states(outcome, text);
     results_text_add(text, "Next: recoup report ");
     results_shell_word(text, options->database);

@@ -77,18 +77,24 @@ static int from_version_1(struct results_database *database)
 // Until version 2 there was one version of the model.
 static int from_version_2(struct results_database *database)
 {
+    int code = results_database_execute(
+        database, "ALTER TABLE sweep ADD COLUMN model INTEGER;"
+                  "UPDATE sweep SET model = 1 WHERE kind = 'sweep';"
+                  "ALTER TABLE run ADD COLUMN model INTEGER NOT NULL DEFAULT 1;");
+
+    return code == SQLITE_OK ? add_missing_columns(database) : code;
+}
+
+// Version 3 had no outcomes and no effective delay.
+static int from_version_3(struct results_database *database)
+{
     struct results_text sql;
-    int code;
 
     results_text_init(&sql);
-    results_text_format(&sql,
-                        "ALTER TABLE sweep ADD COLUMN model INTEGER;"
-                        "UPDATE sweep SET model = 1 WHERE kind = 'sweep';"
-                        "ALTER TABLE run ADD COLUMN model INTEGER NOT NULL DEFAULT 1;"
-                        "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
+    results_schema_outcomes(&sql);
+    results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
                         RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
-    code = results_database_execute_text(database, &sql);
-    return code == SQLITE_OK ? add_missing_columns(database) : code;
+    return results_database_execute_text(database, &sql);
 }
 
 int results_database_migrate(struct results_database *database, int64_t version)
@@ -97,6 +103,9 @@ int results_database_migrate(struct results_database *database, int64_t version)
 
     if (code == SQLITE_OK && version <= 2) {
         code = from_version_2(database);
+    }
+    if (code == SQLITE_OK && version <= 3) {
+        code = from_version_3(database);
     }
     if (code == SQLITE_OK) {
         code = results_database_metrics(database);

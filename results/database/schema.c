@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/database/schema.h"
 
+#include "models/outcome.h"
 #include "results/database/database.h"
 #include "results/run/columns.h"
 
@@ -88,6 +89,30 @@ static void schema_run(struct results_text *sql)
                           "CREATE INDEX run_point ON run(point_id);\n");
 }
 
+void results_schema_outcomes(struct results_text *sql)
+{
+    static const char *const delays[] = {[MODEL_DELAY_EXTRA] = "job_delay_ns",
+                                         [MODEL_DELAY_ELAPSED] = "job_makespan_ns",
+                                         [MODEL_DELAY_FAULTLESS] = "job_faultless_makespan_ns"};
+
+    results_text_add(sql, "ALTER TABLE run ADD COLUMN job_outcome TEXT AS (CASE state");
+    for (enum model_job_state state = MODEL_JOB_FINISHED; state <= MODEL_JOB_TIMEOUT; state++) {
+        results_text_format(sql, " WHEN '%s' THEN '%s'", model_job_state_name(state),
+                            model_outcome_name(model_outcome_of(state)));
+    }
+    results_text_add(sql, " END) VIRTUAL;\n"
+                          "ALTER TABLE run ADD COLUMN effective_delay_ns INTEGER AS"
+                          " (CASE WHEN job_delay_ns IS NULL THEN NULL");
+    for (enum model_outcome outcome = 0; outcome < MODEL_OUTCOME_COUNT; outcome++) {
+        results_text_format(sql, " WHEN job_outcome = '%s' THEN %s", model_outcome_name(outcome),
+                            delays[model_outcome_delay_rule(outcome)]);
+    }
+    // The second name follows the rule that a column is named after its path in the JSON.
+    results_text_add(sql, " END) VIRTUAL;\n"
+                          "ALTER TABLE run ADD COLUMN job_effective_delay_ns INTEGER AS"
+                          " (effective_delay_ns) VIRTUAL;\n");
+}
+
 static void schema_details(struct results_text *sql)
 {
     results_text_add(
@@ -170,7 +195,7 @@ void results_schema_views(struct results_text *sql, const char *columns, const c
              "      avg(run.job_lost_work_ns) AS lost_work_ns,"
              "      avg(run.io_event_store_bytes) AS event_store_bytes"
              "    FROM run JOIN point ON point.id = run.point_id"
-             "    GROUP BY point.sweep_id, run.point_id HAVING min(run.state = 'FINISHED'))"
+             "    GROUP BY point.sweep_id, run.point_id HAVING min(run.job_outcome = 'finished'))"
              "  SELECT v_point.sweep, v_point.point, mean.point_id, mean.n, mean.lost_work_ns,"
              "    mean.event_store_bytes"
              "  FROM mean JOIN v_point ON v_point.point_id = mean.point_id"
@@ -189,6 +214,7 @@ void results_schema(struct results_text *sql)
     schema_origin(sql);
     results_schema_sweep(sql);
     schema_run(sql);
+    results_schema_outcomes(sql);
     schema_details(sql);
     schema_metrics(sql);
     results_schema_summary(sql);

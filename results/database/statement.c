@@ -14,9 +14,11 @@ void results_metric_sql(const struct scenario_metric *metric, struct results_tex
                             "(SELECT coalesce(sum(ns), 0) FROM lost_work WHERE run_id = run.id"
                             " AND cause = '%s')",
                             strchr(metric->name, '.') + 1);
+    } else if (strcmp(metric->name, "delay") == 0) {
+        // The released meaning in summaries and stopping rules: a hung run counts up to its limit.
+        results_text_add(sql, "iif(job_outcome = 'failed', effective_delay_ns, job_delay_ns)");
     } else {
-        results_text_add(sql, strcmp(metric->column, "job_delay_ns") == 0 ? RESULTS_DELAY_SQL
-                                                                          : metric->column);
+        results_text_add(sql, metric->column);
     }
 }
 

@@ -10,12 +10,6 @@
 
 #include <sqlite3.h>
 
-// By how much a run of table `run` was late. A job that fails is submitted again: the time until it
-// failed is lost, and nothing is won by failing early. Null where no delay was computed.
-#define RESULTS_DELAY_SQL                                                                          \
-    "iif(run.state IN ('FAILED', 'SUSPENDED') AND job_delay_ns IS NOT NULL, job_makespan_ns,"      \
-    " job_delay_ns)"
-
 struct results_text;
 struct scenario_metric;
 

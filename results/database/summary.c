@@ -9,75 +9,41 @@
 
 #include "results/database/parts.h"
 #include "results/database/statement.h"
-#include "results/run/columns.h"
-#include "results/statistics/statistics.h"
+#include "results/statistics/compare.h"
 #include "results/statistics/warnings.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/assert.h"
+#include "util/array.h"
 
-#define SUMMARY_RUNS_MAX ((size_t)1 << 24)
+struct matrix_run {
+    int64_t id;
+    bool failed_over;
+    bool censored;
+};
 
 struct matrix {
     uint32_t n_metrics;
     size_t n_runs;
-    size_t capacity;
-    int64_t *values; // [run * n_metrics + metric]
-    bool *known;     // the same
-    int64_t *ids;    // per run, ascending
-    bool *failed_over;
-    bool *censored;
+    struct matrix_run *runs;     // ascending by id
+    struct results_value *cells; // [run * n_metrics + metric]
     int64_t *picked; // one metric of some runs
+    size_t runs_capacity, cells_capacity, picked_capacity;
 };
-
-static bool grow_array(void **array, size_t count, size_t size)
-{
-    void *grown = count > SIZE_MAX / size ? NULL : realloc(*array, count * size);
-
-    if (grown == NULL) {
-        return false;
-    }
-    *array = grown;
-    return true;
-}
 
 static bool matrix_grow(struct matrix *m)
 {
-    size_t capacity = m->capacity == 0 ? 64 : m->capacity * 2;
+    uint64_t n = (uint64_t)m->n_runs + 1;
 
-    if (m->n_runs < m->capacity) {
-        return true;
-    }
-    if (capacity > SUMMARY_RUNS_MAX ||
-        !grow_array((void **)&m->values, capacity, m->n_metrics * sizeof(*m->values)) ||
-        !grow_array((void **)&m->known, capacity, m->n_metrics * sizeof(*m->known)) ||
-        !grow_array((void **)&m->ids, capacity, sizeof(*m->ids)) ||
-        !grow_array((void **)&m->failed_over, capacity, sizeof(*m->failed_over)) ||
-        !grow_array((void **)&m->censored, capacity, sizeof(*m->censored)) ||
-        !grow_array((void **)&m->picked, capacity, sizeof(*m->picked))) {
-        return false;
-    }
-    m->capacity = capacity;
-    return true;
+    return UTIL_ARRAY_RESERVE(m->runs, m->runs_capacity, n) &&
+           UTIL_ARRAY_RESERVE(m->cells, m->cells_capacity, n * m->n_metrics) &&
+           UTIL_ARRAY_RESERVE(m->picked, m->picked_capacity, n);
 }
 
 static void matrix_release(struct matrix *m)
 {
-    free(m->values);
-    free(m->known);
-    free(m->ids);
-    free(m->failed_over);
-    free(m->censored);
+    free(m->runs);
+    free(m->cells);
     free(m->picked);
-}
-
-static bool is_column(const struct scenario_metric *metric)
-{
-    for (uint32_t i = 0; metric->column != NULL && i < RESULTS_COLUMN_COUNT; i++) {
-        if (strcmp(results_column(i)->name, metric->column) == 0) {
-            return true;
-        }
-    }
-    return false;
 }
 
 // Columns come from table `run`; a metric that is none stands there as NULL.
@@ -88,7 +54,7 @@ static void runs_query(struct results_text *sql)
         const struct scenario_metric *metric = scenario_metric_at(i);
 
         results_text_add(sql, ", ");
-        if (is_column(metric)) {
+        if (metric->column != NULL) {
             results_metric_sql(metric, sql);
         } else {
             results_text_add(sql, "NULL");
@@ -99,25 +65,22 @@ static void runs_query(struct results_text *sql)
 
 static bool add_run(struct matrix *m, sqlite3_stmt *row)
 {
-    int64_t *values;
-    bool *known;
+    struct results_value *cells;
 
     if (!matrix_grow(m)) {
         return false;
     }
-    values = &m->values[m->n_runs * m->n_metrics];
-    known = &m->known[m->n_runs * m->n_metrics];
-    m->ids[m->n_runs] = sqlite3_column_int64(row, 0);
-    m->failed_over[m->n_runs] = sqlite3_column_int(row, 1) != 0;
-    m->censored[m->n_runs] = sqlite3_column_int(row, 2) != 0;
+    cells = &m->cells[m->n_runs * m->n_metrics];
+    m->runs[m->n_runs].id = sqlite3_column_int64(row, 0);
+    m->runs[m->n_runs].failed_over = sqlite3_column_int(row, 1) != 0;
+    m->runs[m->n_runs].censored = sqlite3_column_int(row, 2) != 0;
     for (uint32_t i = 0; i < m->n_metrics; i++) {
         const struct scenario_metric *metric = scenario_metric_at(i);
         int column = 3 + (int)i;
 
         // A cause that did not occur has no row: its lost work is 0.
-        known[i] =
-            sqlite3_column_type(row, column) != SQLITE_NULL || strchr(metric->name, '.') != NULL;
-        values[i] = sqlite3_column_int64(row, column);
+        cells[i].null = sqlite3_column_type(row, column) == SQLITE_NULL && metric->column != NULL;
+        cells[i].value = sqlite3_column_int64(row, column);
     }
     m->n_runs++;
     return true;
@@ -151,7 +114,7 @@ static void add_cause(struct matrix *m, size_t run, const char *cause, int64_t n
         const char *name = strchr(scenario_metric_at(i)->name, '.');
 
         if (name != NULL && strcmp(name + 1, cause) == 0) {
-            m->values[run * m->n_metrics + i] += ns;
+            m->cells[run * m->n_metrics + i].value += ns;
             return;
         }
     }
@@ -170,10 +133,10 @@ static int read_causes(struct results_database *database, int64_t point, struct 
     while (results_statement_row(&s)) {
         int64_t id = sqlite3_column_int64(s.statement, 0);
 
-        while (run < m->n_runs && m->ids[run] < id) {
+        while (run < m->n_runs && m->runs[run].id < id) {
             run++;
         }
-        if (run < m->n_runs && m->ids[run] == id) {
+        if (run < m->n_runs && m->runs[run].id == id) {
             add_cause(m, run, results_column_text(s.statement, 1),
                       sqlite3_column_int64(s.statement, 2));
         }
@@ -192,21 +155,18 @@ static void bind_known(struct results_statement *s, double value)
 
 static void bind_statistics(struct results_statement *s, const struct results_sample *sample)
 {
-    static const double shares[] = {0.5, 0.95, 0.99};
-    struct results_moments moments;
-    struct results_interval interval;
+    struct results_spread spread;
 
-    results_sample_moments(sample, &moments);
-    results_sample_mean_interval(sample, RESULTS_CONFIDENCE, &interval);
-    results_statement_real(s, moments.mean);
-    bind_known(s, moments.sd);
-    bind_known(s, interval.low);
-    bind_known(s, interval.high);
-    for (size_t i = 0; i < sizeof(shares) / sizeof(shares[0]); i++) {
-        results_statement_real(s, results_sample_quantile(sample, shares[i]));
-    }
-    results_statement_i64(s, sample->min);
-    results_statement_i64(s, sample->max);
+    results_sample_spread(sample, &spread);
+    results_statement_real(s, spread.mean);
+    bind_known(s, spread.sd);
+    bind_known(s, spread.low_95);
+    bind_known(s, spread.high_95);
+    results_statement_real(s, spread.p50);
+    results_statement_real(s, spread.p95);
+    results_statement_real(s, spread.p99);
+    results_statement_i64(s, spread.min);
+    results_statement_i64(s, spread.max);
 }
 
 static void bind_warnings(struct results_statement *s, unsigned warnings)
@@ -231,12 +191,12 @@ static bool insert_row(struct results_statement *s, struct matrix *m, int64_t po
     for (size_t run = 0; run < m->n_runs; run++) {
         size_t cell = run * m->n_metrics + metric;
 
-        if (!m->known[cell] || (failover && !m->failed_over[run])) {
+        if (m->cells[cell].null || (failover && !m->runs[run].failed_over)) {
             continue;
         }
-        m->picked[n++] = m->values[cell];
-        censored = censored || m->censored[run];
-        warnings &= m->failed_over[run] ? 0 : RESULTS_WARNING_NO_FAILURE;
+        m->picked[n++] = m->cells[cell].value;
+        censored = censored || m->runs[run].censored;
+        warnings &= m->runs[run].failed_over ? 0 : RESULTS_WARNING_NO_FAILURE;
     }
     if (n == 0) {
         return true;

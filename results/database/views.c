@@ -46,7 +46,7 @@ static int add_axes(struct results_database *database, struct results_text *colu
 
     results_statement_init(
         &s, database->connection,
-        "SELECT name, lower(name) IN (SELECT lower(name) FROM pragma_table_info('run')"
+        "SELECT name, lower(name) IN (SELECT lower(name) FROM pragma_table_xinfo('run')"
         "  UNION SELECT lower(name) FROM pragma_table_info('summary')"
         "  UNION VALUES ('sweep'), ('point'), ('profile'), ('point_id'), ('job_state'), ('unit'),"
         "    ('better'))"

@@ -37,18 +37,10 @@ static int64_t value_of(const struct results_record *record, enum results_cost m
 
 static void scale(const struct picture *p, struct results_scale *y, enum results_cost metric)
 {
-    double most = 0;
-    double least = 0;
+    const struct results_spread *spread = &p->curve->summary.costs[metric];
+    double most = spread->max > 0 ? (double)spread->max : 0;
+    double least = spread->min < 0 ? (double)spread->min : 0;
 
-    for (uint32_t i = 0; i < p->curve->n; i++) {
-        if (metric == RESULTS_COST_DELAY ? results_crash_curve_finishes(p->curve, i)
-                                         : p->curve->records[i] != NULL) {
-            double value = (double)value_of(p->curve->records[i], metric);
-
-            most = value > most ? value : most;
-            least = value < least ? value : least;
-        }
-    }
     results_scale_init(y, RESULTS_QUANTITY_DURATION, least, most, false, 5);
 }
 
@@ -73,8 +65,8 @@ static void draw_delay(struct picture *p)
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < p->curve->n && n < POINTS_MAX; i++) {
-        if (results_crash_curve_finishes(p->curve, i)) {
-            int64_t delay = value_of(p->curve->records[i], RESULTS_COST_DELAY);
+        if (p->curve->records[i] != NULL) {
+            int64_t delay = value_of(p->curve->records[i], RESULTS_COST_EFFECTIVE_DELAY);
 
             x[n] = results_scale_place(&p->x, (double)p->curve->at_ns[i]);
             y[n] = results_scale_place(&p->delay, (double)delay);
@@ -89,7 +81,7 @@ static void draw_delay(struct picture *p)
     }
 }
 
-// Crashes after which there is no delay, since the job never ends well.
+// Marks the crashes after which the job fails or hangs.
 static void draw_unfinished(struct picture *p)
 {
     struct drawing_legend legend;
@@ -171,7 +163,7 @@ void results_crash_curve_svg(const struct results_crash_curve *curve, struct res
     p.bottom[1] = p.top[1] + PLOT;
     results_scale_init(&p.x, RESULTS_QUANTITY_DURATION, 0, (double)curve->faultless_ns, false, 8);
     results_scale_span(&p.x, LEFT, DRAWING_WIDE - RIGHT);
-    scale(&p, &p.delay, RESULTS_COST_DELAY);
+    scale(&p, &p.delay, RESULTS_COST_EFFECTIVE_DELAY);
     scale(&p, &p.lost, RESULTS_COST_LOST_WORK);
     results_scale_span(&p.delay, p.bottom[0], p.top[0]);
     results_scale_span(&p.lost, p.bottom[1], p.top[1]);
@@ -187,7 +179,7 @@ void results_crash_curve_svg(const struct results_crash_curve *curve, struct res
                         results_profile_name(curve->scenario->config.profile));
     drawing_text_cut(&p.drawing, "title", 0, 16, DRAWING_START, results_text_string(&label), 100);
     drawing_axis_x(&p.drawing, &p.x, p.top[0], p.bottom[0], "");
-    drawing_axis_y(&p.drawing, &p.delay, LEFT, DRAWING_WIDE - RIGHT, "delay");
+    drawing_axis_y(&p.drawing, &p.delay, LEFT, DRAWING_WIDE - RIGHT, "effective delay");
     draw_delay(&p);
     draw_unfinished(&p);
     draw_legend(&p);

@@ -204,7 +204,7 @@ bool figure_curve(struct drawing *drawing, const struct survey *survey, enum sur
     results_scale_span(&c.x, 74, drawing->width - 18);
     results_scale_span(&c.y, height - 46, 54);
     (void)snprintf(label, sizeof(label), "%s against the moment of the crash, %u crashes",
-                   metric == SURVEY_DELAY ? "Delay" : "Lost work", n);
+                   metric == SURVEY_DELAY ? "Effective delay" : "Lost work", n);
     drawing_begin(drawing, height, label);
     draw_legend(&c);
     drawing_axis_x(drawing, &c.x, 54, height - 46, "moment of the master's death");

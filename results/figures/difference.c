@@ -77,7 +77,7 @@ static void draw_row(const struct differences *d, uint32_t i, double y)
     const struct survey_point *point = &d->survey->points[d->points[i]];
     const struct survey_estimate *e = &d->estimates[i];
     bool narrow = d->drawing->width < 500;
-    bool sure = e->low > 0;
+    bool sure = survey_clearly_less(d->survey, d->survey->best, d->points[i], SURVEY_LOST_WORK);
     double low = results_scale_place(&d->x, e->low);
     double high = results_scale_place(&d->x, e->high);
     double middle = narrow ? y + 22 : y + 9;
@@ -117,8 +117,8 @@ static void draw(struct differences *d)
                    d->survey->best + 1);
     drawing_begin(d->drawing, bottom + 46 + (d->n < d->n_all ? 18 : 0), text);
     drawing_legend_begin(&legend, 0, 12);
-    drawing_legend_add(d->drawing, &legend, 0, NULL, "surely more");
-    drawing_legend_add(d->drawing, &legend, 3, "s1 hollow", "may be noise");
+    drawing_legend_add(d->drawing, &legend, 0, NULL, "clearly more");
+    drawing_legend_add(d->drawing, &legend, 3, "s1 hollow", "not clearly more");
     (void)snprintf(text, sizeof(text), "lost work beyond that of #%u", d->survey->best + 1);
     drawing_axis_x(d->drawing, &d->x, top, bottom, text);
     drawing_line(d->drawing, "axis", zero, top - 6, zero, bottom);

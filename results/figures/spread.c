@@ -28,7 +28,7 @@ bool figure_is_spread(const struct survey_point *point)
     return (point->warnings & WARNED) != 0 && point->all[SURVEY_LOST_WORK].n > 1;
 }
 
-// The values of the runs that ended, ascending.
+// The known values of the runs, ascending.
 static uint32_t sorted(const struct spread *s, const struct survey_point *point)
 {
     uint32_t n = 0;

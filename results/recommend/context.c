@@ -259,6 +259,10 @@ bool recommend_find_effects(struct recommendation *r)
     if (r->n_axes == 0 || r->n_points < 2) {
         return true;
     }
+    r->too_large = r->n_axes > RECOMMEND_AXES_MAX;
+    if (r->too_large) {
+        return true;
+    }
     if (!fill_table(r, &table)) {
         return false;
     }

@@ -96,6 +96,7 @@ static void put_point(struct writer *w, uint32_t index)
     put_levels(w, point);
     results_json_put_u64(&w->json, "runs", point->n_runs);
     results_json_put_u64(&w->json, "unfinished", point->n_unfinished);
+    results_outcomes_json(&point->source->outcomes, &w->json);
     results_json_put_u64(&w->json, "failed_over", point->n_failed_over);
     put_value(w, "mean", q->goal.unit, point->goal.value);
     put_interval(w, "", q->goal.unit, &point->goal.interval);
@@ -137,6 +138,7 @@ static void put_difference(struct writer *w, const struct recommend_difference *
     put_number(w, "wilcoxon_ppm", 1e6 * d->wilcoxon);
     put_number(w, "runs_independent", d->runs_independent);
     results_json_put_bool(&w->json, "excludes_zero", d->certain);
+    results_json_put_bool(&w->json, "clear", d->clear);
     results_json_end_object(&w->json);
 }
 
@@ -226,7 +228,7 @@ static void put_findings(struct writer *w)
     results_json_key(&w->json, "findings");
     results_json_array(&w->json);
     for (uint32_t i = 0; i < w->r->n_findings; i++) {
-        const struct recommend_finding *f = &w->r->findings[i];
+        const struct survey_finding *f = &w->r->findings[i];
 
         results_json_object(&w->json);
         results_json_put_string(&w->json, "invariant", f->invariant);

@@ -9,6 +9,7 @@
 
 #include "results/recommend/parts.h"
 #include "results/statistics/bootstrap.h"
+#include "results/statistics/compare.h"
 #include "results/statistics/warnings.h"
 #include "sim/assert.h"
 
@@ -35,13 +36,13 @@ static bool sample_point(const struct recommend_point *point, uint32_t bound,
 static void measure(const struct results_sample *sample, const struct recommend_bound *bound,
                     struct recommend_measured *measured)
 {
-    struct results_moments moments;
+    struct results_spread spread;
 
     switch (bound == NULL ? RECOMMEND_MEAN : bound->statistic) {
     case RECOMMEND_MEAN:
-        results_sample_moments(sample, &moments);
-        measured->value = moments.mean;
-        results_sample_mean_interval(sample, RESULTS_CONFIDENCE, &measured->interval);
+        results_sample_spread(sample, &spread);
+        measured->value = spread.mean;
+        measured->interval = (struct results_interval){spread.low_95, spread.high_95};
         break;
     case RECOMMEND_QUANTILE:
         measured->value = results_sample_quantile(sample, bound->share);
@@ -120,26 +121,19 @@ static double excess_of(const struct recommend_question *q, const struct recomme
     return worst;
 }
 
-// Of points that are equally good the one that writes less to the event store, or the first.
 static bool is_better(const struct recommend_point *a, const struct recommend_point *b)
 {
-    return a->goal.value < b->goal.value ||
-           (!(a->goal.value > b->goal.value) && a->store_bytes < b->store_bytes);
+    return survey_ranks_before(a->source, a->goal.value, b->source, b->goal.value);
 }
 
 // A run that did not finish is worse than any excess; of points that miss alike the better one.
 static bool is_nearer(const struct recommend_question *q, const struct recommend_point *a,
                       const struct recommend_point *b)
 {
-    uint64_t unfinished_a = (uint64_t)a->n_unfinished * b->n_runs;
-    uint64_t unfinished_b = (uint64_t)b->n_unfinished * a->n_runs;
-    double excess_a = excess_of(q, a);
-    double excess_b = excess_of(q, b);
+    int order = results_rank(results_outcomes_bad_share(&a->source->outcomes), excess_of(q, a),
+                             results_outcomes_bad_share(&b->source->outcomes), excess_of(q, b));
 
-    if (unfinished_a != unfinished_b) {
-        return unfinished_a < unfinished_b;
-    }
-    return excess_a < excess_b || (!(excess_a > excess_b) && is_better(a, b));
+    return order != 0 ? order < 0 : is_better(a, b);
 }
 
 bool recommend_judge(struct recommendation *r)
@@ -212,16 +206,17 @@ static bool compare_paired(const int64_t *left, const int64_t *right, size_t n,
                            struct recommend_difference *d)
 {
     struct results_pairs pairs;
-    struct results_pairs_tests tests;
-    struct results_moments moments;
-    bool ok = results_pairs_init(&pairs, left, right, n);
+    struct results_pairs_tests tests = {0};
+    struct results_difference difference;
+    bool ok = results_pairs_init(&pairs, left, right, n) &&
+              results_difference_of(right, left, n, &difference);
 
     if (ok) {
-        results_sample_moments(&pairs.differences, &moments);
         d->n = n;
-        d->mean = moments.mean;
+        d->mean = difference.mean;
+        d->t = difference.interval;
+        d->clear = difference.clear;
         d->runs_independent = pairs.runs_independent;
-        results_sample_mean_interval(&pairs.differences, RESULTS_CONFIDENCE, &d->t);
         ok = results_bootstrap_mean(&pairs.differences, RESULTS_CONFIDENCE, &d->bootstrap) &&
              results_pairs_test(&pairs, &tests);
         d->wilcoxon = tests.wilcoxon;
@@ -239,7 +234,11 @@ static bool compare_independent(const struct recommend_point *a, const struct re
     bool ok = sample_point(a, bound, &left) && sample_point(b, bound, &right);
 
     if (ok) {
+        struct results_moments baseline;
+
+        results_sample_moments(&right, &baseline);
         results_difference_interval(&left, &right, RESULTS_CONFIDENCE, &d->mean, &d->t);
+        d->clear = results_is_clear(d->mean, d->t, baseline.mean);
     }
     results_sample_release(&left);
     results_sample_release(&right);

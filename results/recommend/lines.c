@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The lines of Flink's configuration that follow from the best point: of the profile flink-1.20
-// alone, of axes that are keys of Flink, and only where the runs show for certain that it is
+// alone, of axes that are keys of Flink, and only where the runs show that it is clearly
 // better.
 #include <stdio.h>
 #include <string.h>
@@ -73,7 +73,7 @@ static bool equals(const struct scenario_option *row, const char *a, const char 
     return strcmp(a, b) == 0;
 }
 
-// Whether the best point is better than `other` for certain, in the goal or in what is bounded.
+// Whether the best point is clearly better than `other`, in the goal or in what is bounded.
 // What may be the same, or is worse, is no reason to change a configuration.
 static bool is_better(struct recommendation *r, struct recommend_line *line, uint32_t other)
 {
@@ -83,12 +83,12 @@ static bool is_better(struct recommendation *r, struct recommend_line *line, uin
     if (!recommend_compare(r, r->best, other, RECOMMEND_NONE, &d)) {
         return false;
     }
-    line->because = d.certain && d.mean < 0.0 ? r->question->goal.text : NULL;
+    line->because = d.clear && d.mean < 0.0 ? r->question->goal.text : NULL;
     for (uint32_t b = 0; line->because == NULL && b < r->question->n_bounds; b++) {
         if (!recommend_compare(r, r->best, other, b, &d)) {
             return false;
         }
-        line->because = d.certain && d.mean < 0.0 ? r->question->bounds[b].metric->name : NULL;
+        line->because = d.clear && d.mean < 0.0 ? r->question->bounds[b].metric->name : NULL;
     }
     if (line->because == NULL && r->points[r->best].n_unfinished == 0 &&
         r->points[other].n_unfinished > 0) {

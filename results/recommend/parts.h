@@ -6,15 +6,14 @@
 
 #include "results/recommend/recommend.h"
 
-// Opens the file for reading and loads points, axes and runs. Returns RECOMMEND_FOUND, USAGE or
-// OUTSIDE.
-enum recommend_status recommend_read(struct recommendation *r, const char *path);
+// Selects the points that the question covers, with their axes and the values of the goal and the
+// bounds in each run. Sets `missing` if a metric was not measured. Returns a SQLite code.
+int recommend_select(struct recommendation *r);
 // Causes of lost work, phases of the outage and the scenario of a point. A SQLite code.
 int recommend_read_point(struct recommendation *r, uint32_t point);
 
 // Memory of the recommendation, cleared; NULL when out of it.
 void *recommend_alloc(struct recommendation *r, size_t count, size_t size);
-const char *recommend_copy(struct recommendation *r, const char *text);
 
 // Measures every point and finds the best, the nearest and the runner-up. False: out of memory.
 bool recommend_judge(struct recommendation *r);

@@ -7,51 +7,82 @@
 #include "results/database/statement.h"
 #include "results/recommend/parts.h"
 
-static bool find_settings(struct recommendation *r)
+static void begin(struct recommendation *r, const struct survey *survey,
+                  const struct recommend_question *question)
 {
-    return recommend_judge(r) && recommend_find_neighbours(r) && recommend_find_lines(r);
+    *r = (struct recommendation){.survey = survey, .question = question};
+    sim_arena_init(&r->arena, 0);
 }
 
-enum recommend_status recommend_settings(struct recommendation *r, const char *path,
-                                         const struct recommend_question *question)
+static int find_settings(struct recommendation *r)
 {
-    enum recommend_status status;
+    int code = recommend_select(r);
 
-    memset(r, 0, sizeof(*r));
-    sim_arena_init(&r->arena, 0);
-    r->question = question;
-    status = recommend_read(r, path);
-    if (status == RECOMMEND_FOUND && !find_settings(r)) {
-        results_database_fail(&r->database, SQLITE_NOMEM);
-        return RECOMMEND_OUTSIDE;
+    if (code != SQLITE_OK || r->n_points == 0 || r->missing != NULL) {
+        return code;
     }
-    return status == RECOMMEND_FOUND && r->best == RECOMMEND_NONE ? RECOMMEND_NO_POINT : status;
+    return recommend_judge(r) && recommend_find_neighbours(r) && recommend_find_lines(r)
+               ? SQLITE_OK
+               : SQLITE_NOMEM;
+}
+
+int recommend_settings(struct recommendation *r, const struct survey *survey,
+                       const struct recommend_question *question)
+{
+    begin(r, survey, question);
+    return find_settings(r);
+}
+
+// Returns false with a message if the sweep lacks what the question needs.
+static bool check_answerable(struct recommendation *r)
+{
+    struct results_database *database = &r->opened.database;
+
+    if (r->n_points == 0) {
+        results_text_format(&database->message,
+                            "%s: the sweep '%s' has no runs of the profile %s yet", database->path,
+                            r->sweep, r->question->profile);
+        return false;
+    }
+    if (r->missing != NULL) {
+        results_text_format(&database->message,
+                            "%s: %s was not computed for the runs of '%s'; add `measure: [delay]` "
+                            "to the sweep and run it again",
+                            database->path, r->missing->name, r->sweep);
+    }
+    return r->missing == NULL;
 }
 
 enum recommend_status recommend(struct recommendation *r, const char *path,
                                 const struct recommend_question *question)
 {
-    enum recommend_status status = recommend_settings(r, path, question);
+    enum survey_status status;
     int code;
 
-    if (status != RECOMMEND_FOUND && status != RECOMMEND_NO_POINT) {
-        return status;
+    begin(r, &r->opened, question);
+    status = survey_read_one(&r->opened, path, question->sweep);
+    if (status != SURVEY_OK) {
+        return status == SURVEY_USAGE ? RECOMMEND_USAGE : RECOMMEND_OUTSIDE;
     }
-    if (!recommend_resample(r) || !recommend_find_effects(r)) {
-        results_database_fail(&r->database, SQLITE_NOMEM);
-        return RECOMMEND_OUTSIDE;
+    code = find_settings(r);
+    if (code == SQLITE_OK && !check_answerable(r)) {
+        return RECOMMEND_USAGE;
     }
-    code = recommend_read_point(r, recommend_answer(r));
+    if (code == SQLITE_OK) {
+        code = recommend_resample(r) && recommend_find_effects(r)
+                   ? recommend_read_point(r, recommend_answer(r))
+                   : SQLITE_NOMEM;
+    }
     if (code != SQLITE_OK) {
-        results_database_fail(&r->database, code);
+        results_database_fail(&r->opened.database, code);
         return RECOMMEND_OUTSIDE;
     }
-    return status;
+    return r->best == RECOMMEND_NONE ? RECOMMEND_NO_POINT : RECOMMEND_FOUND;
 }
 
 void recommendation_release(struct recommendation *r)
 {
-    results_database_close(&r->database);
+    survey_release(&r->opened);
     sim_arena_release(&r->arena);
 }
 

@@ -11,6 +11,7 @@
 #include "results/statistics/factorial.h"
 #include "results/statistics/sensitivity.h"
 #include "results/statistics/statistics.h"
+#include "results/survey/survey.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/arena.h"
 #include "util/page.h"
@@ -62,7 +63,7 @@ bool recommend_parse_bound(const char *text, struct recommend_bound *bound,
 bool recommend_parse_goal(const char *text, struct recommend_goal *goal,
                           struct results_text *message);
 
-// --- what there is (recommend_read.c) ------------------------------------------------------------
+// --- what there is (candidates.c) ----------------------------------------------------------------
 
 struct recommend_run {
     uint32_t seed; // index into the seeds of the sweep
@@ -80,6 +81,7 @@ struct recommend_measured { // one number over the runs of a point
 };
 
 struct recommend_point {
+    const struct survey_point *source;
     int64_t id;
     const char *label; // never empty
     const char *profile;
@@ -94,25 +96,18 @@ struct recommend_point {
     struct recommend_measured bounds[RECOMMEND_BOUNDS_MAX];
     bool meets;        // every run finished, and all bounds are kept
     unsigned warnings; // of the goal's runs
-    double store_bytes; // mean of a run: of points that are equally good, the least is taken
     uint32_t wins;      // resamples in which no other is better
     uint32_t kept;     // resamples in which it meets
 };
 
-struct recommend_level {
-    const char *text; // "30 s"
-    int64_t number;
-};
-
 struct recommend_axis {
-    int64_t id;
     const char *name;
     const char *path;
     bool numeric;
     bool sampled; // every point has another value: a Sobol sample, say
     const char *unit;
     uint32_t n_levels;
-    struct recommend_level *levels; // ascending where they are numbers
+    struct survey_setting *levels; // ascending where they are numbers
 };
 
 struct recommend_difference { // point less the best, in the goal or a bound's metric
@@ -123,6 +118,7 @@ struct recommend_difference { // point less the best, in the goal or a bound's m
     double wilcoxon;                   // probability; NAN without pairs
     double runs_independent;           // see struct results_pairs
     bool certain;                      // both intervals exclude zero
+    bool clear;                        // by results_is_clear
 };
 
 struct recommend_neighbour {
@@ -145,17 +141,12 @@ struct recommend_cause {
     double ns; // mean per run
 };
 
-struct recommend_finding { // a broken invariant
-    const char *invariant;
-    const char *hazard; // of the active policy that permits it; "": a bug
-    uint32_t runs;
-};
-
 struct recommendation {
     struct sim_arena arena; // owns everything below
-    struct results_database database;
+    struct survey opened;   // by recommend(); its database has the error message
+    const struct survey *survey;               // `opened`, or borrowed
+    const struct scenario_metric *missing;     // asked for, but not measured
     const struct recommend_question *question; // borrowed
-    int64_t sweep_id;
     const char *sweep;
     const char *about;
     bool common; // points share seeds: differences are paired
@@ -183,7 +174,7 @@ struct recommendation {
     struct results_sensitivity *indices; // of each axis of a sample; else NULL
     struct recommend_cause causes[MODEL_CAUSE_COUNT]; // of the answer's point, most first
     uint32_t n_causes;
-    struct recommend_finding *findings; // of the answer's point, most runs first
+    const struct survey_finding *findings; // of the answer's point, most runs first
     uint32_t n_findings;
     double phases[MODEL_PHASE_COUNT]; // mean ns per run of the answer's point
     double outage;
@@ -199,9 +190,10 @@ enum recommend_status {
 // Answers the question from the database at `path`, which is never changed. To be released always.
 enum recommend_status recommend(struct recommendation *r, const char *path,
                                 const struct recommend_question *question);
-// The same point with its neighbours and lines alone: not how sure it is, nor what it holds for.
-enum recommend_status recommend_settings(struct recommendation *r, const char *path,
-                                         const struct recommend_question *question);
+// Finds only the best point, its neighbours and its options, in a survey that has been read.
+// Returns a SQLite code. To be released always.
+int recommend_settings(struct recommendation *r, const struct survey *survey,
+                       const struct recommend_question *question);
 void recommendation_release(struct recommendation *r); // accepts a zeroed one
 
 // --- how it is told ------------------------------------------------------------------------------

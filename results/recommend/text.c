@@ -129,7 +129,14 @@ static void tell_point(struct teller *t, uint32_t index)
     char value[RESULTS_UNITS_SIZE + 2];
     char limit[RESULTS_UNITS_SIZE + 2];
     struct span span;
+    struct results_text summary;
 
+    results_text_init(&summary);
+    survey_describe(point->source, &summary);
+    say(t, "", point->n_unfinished > 0 ? RESULTS_RED : RESULTS_PLAIN, "%s",
+        results_text_string(&summary));
+    t->page.text->failed = t->page.text->failed || summary.failed;
+    results_text_release(&summary);
     say(t, "", RESULTS_PLAIN, "%s: %s (%s), %" PRIu32 " %s", t->q->goal.text,
         amount(value, t->q->goal.unit, point->goal.value, false),
         interval(&span, t->q->goal.unit, &point->goal.interval, false), point->n_runs,
@@ -142,10 +149,6 @@ static void tell_point(struct teller *t, uint32_t index)
             interval(&span, bound->metric->unit, &point->bounds[b].interval, false),
             point->bounds[b].meets ? "at most" : "more than",
             amount(limit, bound->metric->unit, (double)bound->limit, false));
-    }
-    if (point->n_unfinished > 0) {
-        say(t, "", RESULTS_RED, "%" PRIu32 " of %" PRIu32 " runs did not finish",
-            point->n_unfinished, point->n_runs);
     }
     say(t, "", RESULTS_PLAIN, "a failure of a master hit %" PRIu32 " of %" PRIu32 " runs",
         point->n_failed_over, point->n_runs);
@@ -170,7 +173,7 @@ static void tell_difference(struct teller *t, const struct recommend_difference 
 
     say(t, "", RESULTS_PLAIN, "%s (%s)%s", amount(mean, unit, d->mean, true),
         interval(&by_t, unit, &d->t, true),
-        d->certain || isnan(d->t.low) ? "" : ": the two cannot be told apart by these runs");
+        d->clear || isnan(d->t.low) ? "" : ": not a clear difference");
     if (d->n > 0 && !isnan(d->bootstrap.low)) {
         say(t, "", RESULTS_PLAIN, "by the bootstrap %s; Wilcoxon p %.2g",
             interval(&by_bootstrap, unit, &d->bootstrap, true), d->wilcoxon);
@@ -442,7 +445,7 @@ static void tell_findings(struct teller *t)
     const struct recommend_point *answer = &t->r->points[recommend_answer(t->r)];
 
     for (uint32_t i = 0; i < t->r->n_findings; i++) {
-        const struct recommend_finding *f = &t->r->findings[i];
+        const struct survey_finding *f = &t->r->findings[i];
 
         say(t, i == 0 ? "findings" : "", RESULTS_RED,
             "invariant %s is broken in %" PRIu32 " of %" PRIu32 " runs, %s%s%s", f->invariant,
@@ -499,7 +502,7 @@ static const char *reference_text(const struct recommendation *r, const struct r
                                   char text[SCENARIO_UNITS_TEXT])
 {
     const struct recommend_axis *axis = &r->axes[line->axis];
-    const struct recommend_level *level =
+    const struct survey_setting *level =
         &axis->levels[r->points[line->reference].levels[line->axis]];
 
     if (!axis->sampled || axis->unit == NULL || strcmp(axis->unit, "ns") != 0) {
@@ -523,8 +526,8 @@ static void tell_line(struct teller *t, const struct recommend_line *line)
             "with",
             key, line->value);
     } else if (line->because == NULL) {
-        say(t, "", RESULTS_DIM, "left out: %s = %s, since it is not better than %s for certain",
-            key, line->value, reference_text(t->r, line, reference));
+        say(t, "", RESULTS_DIM, "left out: %s = %s, since it is not clearly better than %s", key,
+            line->value, reference_text(t->r, line, reference));
     }
 }
 

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Judging changes. All intervals of one metric hold together (Bonferroni): of a hundred changes
-// without effect, five would seem to have one at 95 % each.
+// Compares each change with the unchanged scenario and ranks the changes.
 #include "results/recommend/what_if.h"
+#include "util/sort.h"
 
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,169 +14,95 @@ const char *results_owner_words(enum results_owner owner)
     return words[owner];
 }
 
-static bool is_finished(const struct results_record *record)
+enum results_effect results_what_if_delay_effect(const struct results_comparison *comparison)
 {
-    return record->facts.state == MODEL_JOB_FINISHED;
-}
+    const struct results_difference *delay = &comparison->costs[RESULTS_COST_EFFECTIVE_DELAY];
+    bool any = comparison->bad.any;
 
-// Of two runs with the same seed; a job that fails is late, too.
-static bool metric_of(const struct results_record *record, enum results_cost metric, int64_t *value)
-{
-    return metric == RESULTS_COST_DELAY
-               ? results_record_cost(record, RESULTS_COST_EFFECTIVE_DELAY, value)
-               : results_record_cost(record, metric, value);
-}
-
-static bool compare(const struct results_what_if *w, const struct results_change *change,
-                    enum results_cost metric, struct results_difference *difference,
-                    int64_t *values)
-{
-    struct results_pairs pairs;
-    struct results_moments moments;
-    uint32_t n = 0;
-
-    memset(difference, 0, sizeof(*difference));
-    difference->interval = (struct results_interval){RESULTS_UNKNOWN, RESULTS_UNKNOWN};
-    for (uint32_t i = 0; i < w->n_seeds; i++) {
-        int64_t *a = &values[n];
-        int64_t *b = &values[w->n_seeds + n];
-
-        if (w->base[i] != NULL && change->records[i] != NULL &&
-            metric_of(change->records[i], metric, a) && metric_of(w->base[i], metric, b)) {
-            difference->any = difference->any || *a != *b;
-            n++;
-        }
+    if (delay->clear) {
+        return delay->mean < 0 ? RESULTS_EFFECT_SOONER : RESULTS_EFFECT_LATER;
     }
-    if (!results_pairs_init(&pairs, values, values + w->n_seeds, n)) {
-        results_pairs_release(&pairs);
-        return false;
+    for (uint32_t m = 0; m < RESULTS_COST_COUNT; m++) {
+        any = any || comparison->costs[m].any;
     }
-    difference->n = n;
-    results_sample_moments(&pairs.differences, &moments);
-    difference->mean = moments.mean;
-    if (n > 1) {
-        results_sample_mean_interval(&pairs.differences, w->confidence_one, &difference->interval);
-        difference->clear = difference->interval.low > 0 || difference->interval.high < 0;
-    } else {
-        difference->clear = difference->any;
-    }
-    results_pairs_release(&pairs);
-    return true;
+    return any ? RESULTS_EFFECT_UNCLEAR : RESULTS_EFFECT_NONE;
 }
 
 static enum results_effect effect_of(const struct results_what_if *w,
-                                     const struct results_outcome *outcome)
+                                     const struct results_comparison *comparison)
 {
-    const struct results_difference *delay = &outcome->differences[RESULTS_COST_DELAY];
-    bool any = false;
-
-    if (w->changes[outcome->change].refused != NULL) {
-        return RESULTS_EFFECT_REFUSED;
-    }
-    if (outcome->unfinished > 0) {
+    if (comparison->broken > comparison->rescued) {
         return RESULTS_EFFECT_UNFINISHED;
     }
-    if (w->made < w->asked && outcome->pairs < 2 && outcome->pairs < w->n_seeds) {
+    if (w->made < w->asked && comparison->pairs < 2 && comparison->pairs < w->n_seeds) {
         return RESULTS_EFFECT_NOT_RUN;
     }
-    for (uint32_t m = 0; m < RESULTS_COST_COUNT; m++) {
-        any = any || outcome->differences[m].any;
-    }
-    if (!any) {
-        return RESULTS_EFFECT_NONE;
-    }
-    if (delay->n == 0 || !delay->clear || fabs(delay->mean) < (double)RESULTS_CLEAR_NS) {
-        return RESULTS_EFFECT_UNCLEAR;
-    }
-    return delay->mean < 0 ? RESULTS_EFFECT_SOONER : RESULTS_EFFECT_LATER;
+    return comparison->rescued > comparison->broken ? RESULTS_EFFECT_RESCUES
+                                                    : results_what_if_delay_effect(comparison);
 }
 
-static bool judge_one(struct results_what_if *w, uint32_t index, int64_t *values)
+static bool judge_one(struct results_what_if *w, uint32_t index)
 {
     struct results_outcome *outcome = &w->outcomes[index];
     const struct results_change *change = &w->changes[index];
 
     outcome->change = index;
-    for (uint32_t i = 0; change->refused == NULL && i < w->n_seeds; i++) {
-        const struct results_record *record = change->records[i];
-
-        outcome->pairs += record != NULL && w->base[i] != NULL ? 1 : 0;
-        w->bug = w->bug || (record != NULL && record->facts.unexplained);
-        if (record != NULL && w->base[i] != NULL &&
-            is_finished(record) != is_finished(w->base[i])) {
-            outcome->rescued += is_finished(record) ? 1 : 0;
-            outcome->unfinished += is_finished(record) ? 0 : 1;
-        }
+    if (change->refused != NULL) {
+        outcome->effect = RESULTS_EFFECT_REFUSED;
+        return true;
     }
-    for (uint32_t m = 0; change->refused == NULL && m < RESULTS_COST_COUNT; m++) {
-        if (!compare(w, change, (enum results_cost)m, &outcome->differences[m], values)) {
-            return false;
-        }
+    for (uint32_t i = 0; i < w->n_seeds; i++) {
+        w->bug = w->bug || (change->records[i] != NULL && change->records[i]->facts.unexplained);
     }
-    outcome->effect = effect_of(w, outcome);
+    if (!results_compare(w->base, change->records, w->n_seeds, &outcome->comparison)) {
+        return false;
+    }
+    outcome->effect = effect_of(w, &outcome->comparison);
     return true;
 }
 
-static double mean_of(const struct results_outcome *outcome, enum results_cost metric)
+// From the counts, so that equal shares compare equal.
+static double added_bad_share(const struct results_comparison *c)
 {
-    const struct results_difference *difference = &outcome->differences[metric];
-
-    return difference->n > 0 ? difference->mean : 0;
+    return c->pairs > 0 ? ((double)c->broken - (double)c->rescued) / c->pairs : 0.0;
 }
 
-static bool is_of_user(const struct results_what_if *w, const struct results_outcome *outcome)
+static bool is_advisable(const struct results_change *change)
 {
-    return w->changes[outcome->change].owner != RESULTS_OWNER_HARDENED;
+    return change->owner != RESULTS_OWNER_HARDENED && change->flagged == NULL &&
+           strcmp(change->set, "config.execution.batch.job-recovery.enabled=false") != 0;
 }
 
-// What the user can change first, then the best: less delay, less lost work, fewer bytes, then the
-// order of the changes.
-static bool before(const struct results_what_if *w, const struct results_outcome *a,
-                   const struct results_outcome *b)
+static bool before(const void *left, const void *right, const void *context)
 {
-    static const enum results_cost metrics[] = {RESULTS_COST_DELAY, RESULTS_COST_LOST_WORK,
-                                                RESULTS_COST_BYTES};
+    static const enum results_cost costs[] = {RESULTS_COST_EFFECTIVE_DELAY, RESULTS_COST_LOST_WORK,
+                                              RESULTS_COST_BYTES};
+    const struct results_change *changes = context;
+    const struct results_outcome *a = left;
+    const struct results_outcome *b = right;
+    int order = 0;
 
     if (a->effect != b->effect) {
         return a->effect < b->effect;
     }
-    if (is_of_user(w, a) != is_of_user(w, b)) {
-        return is_of_user(w, a);
+    if (a->effect != RESULTS_EFFECT_NONE &&
+        is_advisable(&changes[a->change]) != is_advisable(&changes[b->change])) {
+        return is_advisable(&changes[a->change]);
     }
-    for (size_t i = 0; i < sizeof(metrics) / sizeof(metrics[0]); i++) {
-        double x = mean_of(a, metrics[i]);
-        double y = mean_of(b, metrics[i]);
-
-        if (x < y || x > y) {
-            return x < y;
-        }
+    for (size_t i = 0; order == 0 && i < sizeof(costs) / sizeof(costs[0]); i++) {
+        order = results_rank(added_bad_share(&a->comparison), a->comparison.costs[costs[i]].mean,
+                             added_bad_share(&b->comparison), b->comparison.costs[costs[i]].mean);
     }
-    return a->change < b->change;
-}
-
-static void sort(struct results_what_if *w)
-{
-    for (uint32_t i = 1; i < w->n_changes; i++) {
-        struct results_outcome moved = w->outcomes[i];
-        uint32_t place = i;
-
-        while (place > 0 && before(w, &moved, &w->outcomes[place - 1])) {
-            w->outcomes[place] = w->outcomes[place - 1];
-            place--;
-        }
-        w->outcomes[place] = moved;
-    }
+    return order < 0;
 }
 
 bool results_what_if_judge(struct results_what_if *w)
 {
-    int64_t *values = malloc((2 * (size_t)w->n_seeds + 1) * sizeof(*values));
     uint32_t compared = 0;
     bool done = true;
 
     w->outcomes = calloc((size_t)w->n_changes + 1, sizeof(*w->outcomes));
-    if (values == NULL || w->outcomes == NULL) {
-        free(values);
+    if (w->outcomes == NULL || !results_summarize(w->base, w->n_seeds, &w->summary)) {
         return false;
     }
     for (uint32_t i = 0; i < w->n_changes; i++) {
@@ -189,22 +114,23 @@ bool results_what_if_judge(struct results_what_if *w)
         w->bug = w->bug || (w->base[i] != NULL && w->base[i]->facts.unexplained);
     }
     for (uint32_t i = 0; done && i < w->n_changes; i++) {
-        done = judge_one(w, i, values);
+        done = judge_one(w, i);
     }
-    sort(w);
-    free(values);
+    util_sort(w->outcomes, w->n_changes, sizeof(*w->outcomes), before, w->changes);
     return done;
 }
 
 const struct results_outcome *results_what_if_best(const struct results_what_if *w)
 {
-    static const char recovery_off[] = "config.execution.batch.job-recovery.enabled=false";
-
     for (uint32_t i = 0; i < w->n_changes; i++) {
         const struct results_outcome *outcome = &w->outcomes[i];
+        const struct results_comparison *c = &outcome->comparison;
+        // A change that rescues some runs and breaks others may only have reshuffled the races.
+        bool helps = (outcome->effect == RESULTS_EFFECT_RESCUES && c->broken == 0) ||
+                     results_prefer(&c->bad, &c->costs[RESULTS_COST_EFFECTIVE_DELAY]) ==
+                         RESULTS_CLEARLY_BETTER;
 
-        if (outcome->effect == RESULTS_EFFECT_SOONER && is_of_user(w, outcome) &&
-            strcmp(w->changes[outcome->change].set, recovery_off) != 0) {
+        if (helps && is_advisable(&w->changes[outcome->change])) {
             return outcome;
         }
     }

@@ -14,24 +14,26 @@ enum results_owner { // who has the setting
     RESULTS_OWNER_CLUSTER   // where the job runs
 };
 
-#define RESULTS_CLEAR_NS INT64_C(1000000) // a delay that differs by less is no news
-
 struct results_change { // everything here is borrowed
     const char *what;   // "heartbeat.timeout: 50 s -> 25 s"
     const char *key;    // "heartbeat.timeout"
     const char *to;     // "25 s"
     const char *set;    // as --set wants it
+    const char *const *more_sets; // further options of a remedy, in the same form
+    uint32_t n_more_sets;
+    const char *flagged; // the rule that rejects the new value, or NULL
     enum results_owner owner;
     const struct results_record *const *records; // a run per seed, NULL where there is none
     const char *refused;                         // why it cannot be; NULL where it can
 };
 
 enum results_effect {
-    RESULTS_EFFECT_SOONER, // the job ends clearly sooner
+    RESULTS_EFFECT_RESCUES, // fewer runs fail or hang
+    RESULTS_EFFECT_SOONER,  // the job ends clearly sooner
     RESULTS_EFFECT_LATER,
     RESULTS_EFFECT_UNCLEAR,    // something differs, but delay not clearly
     RESULTS_EFFECT_NONE,       // no run differs in anything
-    RESULTS_EFFECT_UNFINISHED, // in some run the job does not finish
+    RESULTS_EFFECT_UNFINISHED, // more runs fail or hang
     RESULTS_EFFECT_REFUSED,
     RESULTS_EFFECT_NOT_RUN // interrupted before there were two pairs of runs: nothing can be said
 };
@@ -39,10 +41,7 @@ enum results_effect {
 struct results_outcome {
     uint32_t change; // its index
     enum results_effect effect;
-    uint32_t pairs;
-    uint32_t unfinished; // runs in which the job does not finish, though it does unchanged
-    uint32_t rescued;    // the other way round
-    struct results_difference differences[RESULTS_COST_COUNT];
+    struct results_comparison comparison;
 };
 
 struct results_what_if {
@@ -57,13 +56,17 @@ struct results_what_if {
     const char *command;   // that runs it as it is
     double confidence;     // of all intervals of a metric together; set by results_what_if_judge
     double confidence_one; // of each
+    struct results_summary summary; // of `base`
     // By effect, then what a user of Flink can change, then the best first; belongs to this.
     struct results_outcome *outcomes;
     bool bug; // a finding that no active policy explains
 };
 
-// The change to name first: the best that the user can make, in Flink or in the cluster, and that
-// does not give up the recovery; NULL where none makes the job end clearly sooner.
+// Returns the effect on the effective delay alone: SOONER, LATER, UNCLEAR or NONE.
+enum results_effect results_what_if_delay_effect(const struct results_comparison *comparison);
+
+// Returns the best change that a Flink user can make, or NULL if none helps. It never disables
+// recovery or sets a flagged value.
 const struct results_outcome *results_what_if_best(const struct results_what_if *what_if);
 
 // Compares, judges and sorts. False when out of memory; to be released in both cases.

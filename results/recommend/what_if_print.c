@@ -3,6 +3,7 @@
 // What single changes do, for people and for programs.
 #include <inttypes.h>
 #include <math.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "results/recommend/what_if.h"
@@ -14,9 +15,6 @@
 
 #define LEAST_NS 1000 // of a time that is shown
 #define SHOWN_MAX 20u // changes of one effect; the others are counted
-
-static const char *const effect_names[] = {"sooner",     "later",   "unclear", "none",
-                                           "unfinished", "refused", "not-run"};
 
 // --- page ----------------------------------------------------------------------------------------
 
@@ -33,9 +31,10 @@ static void signed_value(struct results_text *text, enum results_cost metric, do
 static void difference_words(struct results_text *words, const struct results_outcome *outcome,
                              enum results_cost metric, const char *name)
 {
-    const struct results_difference *d = &outcome->differences[metric];
+    const struct results_difference *d = &outcome->comparison.costs[metric];
     double half = (d->interval.high - d->interval.low) / 2;
-    double least = metric == RESULTS_COST_DELAY || metric == RESULTS_COST_LOST_WORK ? LEAST_NS : 1;
+    double least =
+        metric == RESULTS_COST_EFFECTIVE_DELAY || metric == RESULTS_COST_LOST_WORK ? LEAST_NS : 1;
     char buffer[RESULTS_PAGE_WIDTH_MIN];
 
     if (d->n == 0 || fabs(d->mean) < least) {
@@ -44,8 +43,19 @@ static void difference_words(struct results_text *words, const struct results_ou
     results_text_format(words, "%s%s ", words->size > 0 ? ", " : "", name);
     signed_value(words, metric, d->mean);
     if (isfinite(half) && half >= least) {
-        results_text_format(words, " (within %s)",
-                            results_cost_format(buffer, metric, llround(half)));
+        results_text_format(words, " (+/- %s)", results_cost_format(buffer, metric, llround(half)));
+    }
+}
+
+static void outcome_words(const struct results_comparison *c, struct results_text *words)
+{
+    if (c->bad.any) {
+        uint32_t before = (uint32_t)llround(c->bad.baseline_mean * c->pairs);
+
+        results_text_format(words,
+                            "failed or hung runs %" PRIu32 " -> %" PRIu32 " of %" PRIu32 "%s",
+                            before, before + c->broken - c->rescued, c->pairs,
+                            c->bad.clear ? "" : " (not a clear difference)");
     }
 }
 
@@ -54,22 +64,19 @@ static void outcome_lines(struct results_page *page, const struct results_what_i
 {
     const struct results_change *change = &w->changes[outcome->change];
 
-    results_text_format(page->text, "  %s%s", change->what, results_report_dot(page));
-    results_page_color(page, RESULTS_DIM, results_owner_words(change->owner));
-    results_page_line(page);
-    if (outcome->unfinished > 0) {
-        results_text_format(words, "in %" PRIu32 " of %" PRIu32 " runs the job does not finish",
-                            outcome->unfinished, outcome->pairs);
-    } else {
-        if (outcome->rescued > 0) {
-            results_text_format(words, "%" PRIu32 " of %" PRIu32 " runs finish that failed before",
-                                outcome->rescued, outcome->pairs);
-        }
-        difference_words(words, outcome, RESULTS_COST_DELAY, "delay");
-        difference_words(words, outcome, RESULTS_COST_LOST_WORK, "lost work");
-        difference_words(words, outcome, RESULTS_COST_BYTES, "written");
-        difference_words(words, outcome, RESULTS_COST_REQUESTS, "requests");
+    results_text_format(words, "%s%s%s", change->what, results_report_dot(page),
+                        results_owner_words(change->owner));
+    if (change->flagged != NULL) {
+        results_text_format(words, "%snot recommended: %s", results_report_dot(page),
+                            change->flagged);
     }
+    results_page_wrap(page, "", 2, RESULTS_PLAIN, results_text_string(words));
+    results_text_clear(words);
+    outcome_words(&outcome->comparison, words);
+    difference_words(words, outcome, RESULTS_COST_EFFECTIVE_DELAY, "effective delay");
+    difference_words(words, outcome, RESULTS_COST_LOST_WORK, "lost work");
+    difference_words(words, outcome, RESULTS_COST_BYTES, "written");
+    difference_words(words, outcome, RESULTS_COST_REQUESTS, "requests");
     if (words->size == 0) {
         results_text_add(words, "less than a microsecond, byte or request, on average");
     }
@@ -178,8 +185,8 @@ static void pairs_range(const struct results_what_if *w, uint32_t *least, uint32
 
         if (outcome->effect != RESULTS_EFFECT_NOT_RUN &&
             outcome->effect != RESULTS_EFFECT_REFUSED) {
-            *least = outcome->pairs < *least ? outcome->pairs : *least;
-            *most = outcome->pairs > *most ? outcome->pairs : *most;
+            *least = outcome->comparison.pairs < *least ? outcome->comparison.pairs : *least;
+            *most = outcome->comparison.pairs > *most ? outcome->comparison.pairs : *most;
         }
     }
 }
@@ -199,7 +206,7 @@ static void how_it_was_compared(struct results_page *page, const struct results_
     results_report_plural(words, most, "seed");
     results_text_add(words, "; differences from the scenario as it is");
     if (most > 1) {
-        results_text_format(words, ", intervals that hold together with %.0f %%%s",
+        results_text_format(words, ", with paired %.0f%% confidence intervals%s",
                             100 * w->confidence,
                             least < RESULTS_FEW_RUNS ? " (wide with so few runs)" : "");
     } else {
@@ -237,20 +244,25 @@ static void heading(struct results_page *page, const struct results_what_if *w,
         count_effect(w, RESULTS_EFFECT_NOT_RUN) + count_effect(w, RESULTS_EFFECT_REFUSED) <
             w->n_changes ||
         w->made == w->asked;
-    char buffer[RESULTS_PAGE_WIDTH_MIN];
 
     results_text_format(words, "%s (%s): ", w->scenario->name,
                         results_profile_name(w->scenario->config.profile));
     if (!judged) {
         results_text_format(words, "at most 1 of %" PRIu32 " seeds each: too few to tell.",
                             w->n_seeds);
-    } else if (best != NULL) {
-        results_text_format(
-            words, "%s helps most: %s sooner on average.", w->changes[best->change].what,
-            results_cost_format(buffer, RESULTS_COST_DELAY,
-                                -llround(best->differences[RESULTS_COST_DELAY].mean)));
-    } else {
-        results_text_add(words, "nothing that a user can set makes it end clearly sooner.");
+    } else if (w->summary.outcomes.runs > 0) {
+        results_summary_describe(&w->summary, words);
+        results_page_wrap(page, "", 0, RESULTS_PLAIN, results_text_string(words));
+        results_text_clear(words);
+    }
+    if (judged && best != NULL) {
+        results_text_format(words, "%s helps most%s", w->changes[best->change].what,
+                            best->comparison.bad.any ? ": " : "");
+        outcome_words(&best->comparison, words);
+        difference_words(words, best, RESULTS_COST_EFFECTIVE_DELAY, "mean effective delay");
+        results_text_char(words, '.');
+    } else if (judged) {
+        results_text_add(words, "No recommended change clearly reduces failures or delay.");
     }
     results_page_wrap(page, "", 0, RESULTS_BOLD, results_text_string(words));
     results_text_clear(words);
@@ -271,21 +283,24 @@ static void not_run(struct results_page *page, const struct results_what_if *w,
 }
 
 // A line of Flink's as the configuration's file wants it; as in config.yaml where there is none.
-static void paste(struct results_page *page, const struct config *cluster,
-                  const struct results_change *change)
+static void paste(struct results_page *page, const struct config *cluster, const char *set)
 {
+    const char *value = strchr(set, '=') + 1;
+    const char *name = set + strlen("config.");
+    char key[256];
     const struct config_setting *old = NULL;
     const struct config_block *block = NULL;
     char line[512];
     uint32_t place;
 
+    (void)snprintf(key, sizeof(key), "%.*s", (int)(value - 1 - name), name);
     if (cluster != NULL) {
-        enum config_role role = scenario_flink_reader(cluster, change->key);
+        enum config_role role = scenario_flink_reader(cluster, key);
 
-        old = scenario_flink_value(cluster, role, change->key).setting;
+        old = scenario_flink_value(cluster, role, key).setting;
         block = old != NULL ? &cluster->blocks[old->block] : config_target(cluster, role);
     }
-    place = config_line_in_place(block, old, change->key, change->to, line, sizeof(line));
+    place = config_line_in_place(block, old, key, value, line, sizeof(line));
     results_page_left(page, "Paste", REPORT_INDENT);
     results_text_add(page->text, line);
     if (place != 0) {
@@ -307,11 +322,18 @@ static void next_step(struct results_page *page, const struct results_what_if *w
     results_page_line(page);
     if (change->owner == RESULTS_OWNER_FLINK &&
         strncmp(change->set, "config.", 7) == 0 && strncmp(change->key, "recoup.", 7) != 0) {
-        paste(page, w->scenario->cluster, change);
+        paste(page, w->scenario->cluster, change->set);
+        for (uint32_t i = 0; i < change->n_more_sets; i++) {
+            paste(page, w->scenario->cluster, change->more_sets[i]);
+        }
     }
     results_page_left(page, "Try one", REPORT_INDENT);
     results_text_format(page->text, "%s --set ", w->command);
     results_shell_set(page->text, change->set);
+    for (uint32_t i = 0; i < change->n_more_sets; i++) {
+        results_text_add(page->text, " --set ");
+        results_shell_set(page->text, change->more_sets[i]);
+    }
     results_text_char(page->text, '\n');
 }
 
@@ -325,10 +347,11 @@ void results_what_if_report(const struct results_what_if *w, const struct result
     results_text_init(&words);
     results_report_interrupted(&page, w->made, w->asked, "run", &words);
     heading(&page, w, &words);
+    group(&page, w, RESULTS_EFFECT_RESCUES, "Fewer runs fail or hang", &words);
     group(&page, w, RESULTS_EFFECT_SOONER, "Ends sooner", &words);
     group(&page, w, RESULTS_EFFECT_LATER, "Ends later", &words);
     group(&page, w, RESULTS_EFFECT_UNCLEAR, "Ends neither clearly sooner nor later", &words);
-    group(&page, w, RESULTS_EFFECT_UNFINISHED, "Does not finish", &words);
+    group(&page, w, RESULTS_EFFECT_UNFINISHED, "More runs fail or hang", &words);
     without_effect(&page, w, &words);
     refused(&page, w, &words);
     not_run(&page, w, &words);
@@ -349,6 +372,40 @@ static void put_rounded(struct results_json *json, const char *key, double value
     }
 }
 
+// In JSON, "unfinished" means that the change breaks any run, however many it rescues.
+static const char *effect_name(const struct results_outcome *outcome)
+{
+    static const char *const names[] = {
+        [RESULTS_EFFECT_SOONER] = "sooner",         [RESULTS_EFFECT_LATER] = "later",
+        [RESULTS_EFFECT_UNCLEAR] = "unclear",       [RESULTS_EFFECT_NONE] = "none",
+        [RESULTS_EFFECT_UNFINISHED] = "unfinished", [RESULTS_EFFECT_REFUSED] = "refused",
+        [RESULTS_EFFECT_NOT_RUN] = "not-run",
+    };
+
+    if (outcome->comparison.broken > 0) {
+        return names[RESULTS_EFFECT_UNFINISHED];
+    }
+    return names[outcome->effect == RESULTS_EFFECT_RESCUES
+                     ? results_what_if_delay_effect(&outcome->comparison)
+                     : outcome->effect];
+}
+
+// `low` and `high` are simultaneous over all changes (Bonferroni).
+static void put_difference(struct results_json *json, const struct results_what_if *w,
+                           const struct results_difference *d)
+{
+    double half = d->n > 1 ? results_t_half_width(d->sd, d->n, w->confidence_one) : RESULTS_UNKNOWN;
+
+    results_json_object(json);
+    put_rounded(json, "mean", d->mean);
+    put_rounded(json, "low", d->mean - half);
+    put_rounded(json, "high", d->mean + half);
+    put_rounded(json, "low_95", d->interval.low);
+    put_rounded(json, "high_95", d->interval.high);
+    results_json_put_bool(json, "clear", d->clear);
+    results_json_end_object(json);
+}
+
 static void put_outcome(struct results_json *json, const struct results_what_if *w,
                         const struct results_outcome *outcome)
 {
@@ -357,28 +414,33 @@ static void put_outcome(struct results_json *json, const struct results_what_if 
     results_json_object(json);
     results_json_put_string(json, "what", change->what);
     results_json_put_string(json, "set", change->set);
+    results_json_key(json, "sets");
+    results_json_array(json);
+    results_json_string(json, change->set);
+    for (uint32_t i = 0; i < change->n_more_sets; i++) {
+        results_json_string(json, change->more_sets[i]);
+    }
+    results_json_end_array(json);
+    results_json_put_string(json, "flagged", change->flagged);
+    results_json_put_bool(json, "best", outcome == results_what_if_best(w));
     results_json_put_string(json, "owner", results_owner_words(change->owner));
-    results_json_put_string(json, "effect", effect_names[outcome->effect]);
+    results_json_put_string(json, "effect", effect_name(outcome));
     if (change->refused != NULL) {
         results_json_put_string(json, "why", change->refused);
         results_json_end_object(json);
         return;
     }
-    results_json_put_u64(json, "pairs", outcome->pairs);
-    results_json_put_u64(json, "unfinished", outcome->unfinished);
-    results_json_put_u64(json, "rescued", outcome->rescued);
+    results_json_put_u64(json, "pairs", outcome->comparison.pairs);
+    results_json_put_u64(json, "unfinished", outcome->comparison.broken);
+    results_json_put_u64(json, "rescued", outcome->comparison.rescued);
     results_json_key(json, "differences");
     results_json_object(json);
     for (uint32_t m = 0; m < RESULTS_COST_COUNT; m++) {
-        const struct results_difference *d = &outcome->differences[m];
+        // In this format, `delay_ns` is a second name of the effective delay.
+        uint32_t cost = m == RESULTS_COST_DELAY ? RESULTS_COST_EFFECTIVE_DELAY : m;
 
         results_json_key(json, results_cost_name((enum results_cost)m));
-        results_json_object(json);
-        put_rounded(json, "mean", d->n > 0 ? d->mean : RESULTS_UNKNOWN);
-        put_rounded(json, "low", d->interval.low);
-        put_rounded(json, "high", d->interval.high);
-        results_json_put_bool(json, "clear", d->clear);
-        results_json_end_object(json);
+        put_difference(json, w, &outcome->comparison.costs[cost]);
     }
     results_json_end_object(json);
     results_json_end_object(json);
@@ -404,6 +466,7 @@ void results_what_if_json(const struct results_what_if *w, struct results_text *
     results_json_put_u64(&json, "made", w->made);
     put_rounded(&json, "confidence_ppb", 1e9 * w->confidence);
     put_rounded(&json, "confidence_each_ppb", 1e9 * w->confidence_one);
+    results_outcomes_json(&w->summary.outcomes, &json);
     results_json_key(&json, "changes");
     results_json_array(&json);
     for (uint32_t i = 0; i < w->n_changes; i++) {

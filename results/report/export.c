@@ -15,12 +15,20 @@
 
 #define FIXED_COLUMNS 9
 
+#define VALUE_COLUMNS (RESULTS_COLUMN_COUNT + 1)
+
+// The stored columns, then the derived one.
+static const char *column_name(uint32_t i)
+{
+    return i < RESULTS_COLUMN_COUNT ? results_column(i)->name : "effective_delay_ns";
+}
+
 static void export_query(struct results_text *sql)
 {
     results_text_add(sql, "SELECT point.id, sweep.name, point.label, run.profile, run.seed,"
                           " run.replication, run.state, run.run_key, run.fingerprint");
-    for (uint32_t i = 0; i < RESULTS_COLUMN_COUNT; i++) {
-        results_text_format(sql, ", run.%s", results_column(i)->name);
+    for (uint32_t i = 0; i < VALUE_COLUMNS; i++) {
+        results_text_format(sql, ", run.%s", column_name(i));
     }
     results_text_add(sql, " FROM run JOIN point ON point.id = run.point_id JOIN sweep ON"
                           " sweep.id = point.sweep_id WHERE %s"
@@ -90,8 +98,8 @@ static void csv_head(const struct survey *survey, struct results_text *text)
         csv_text(text, survey->axes[a].name);
     }
     results_text_add(text, ",profile,seed,replication,state,run_key,fingerprint");
-    for (uint32_t i = 0; i < RESULTS_COLUMN_COUNT; i++) {
-        csv_column_name(text, results_column(i)->name);
+    for (uint32_t i = 0; i < VALUE_COLUMNS; i++) {
+        csv_column_name(text, column_name(i));
     }
     results_text_add(text, "\r\n");
 }
@@ -111,8 +119,8 @@ static void csv_row(const struct survey *survey, sqlite3_stmt *row, struct resul
             csv_text(text, value == SURVEY_NONE ? "" : survey->axes[a].texts[value]);
         }
     }
-    for (uint32_t i = 0; i < RESULTS_COLUMN_COUNT; i++) {
-        const char *name = results_column(i)->name;
+    for (uint32_t i = 0; i < VALUE_COLUMNS; i++) {
+        const char *name = column_name(i);
         int column = FIXED_COLUMNS + (int)i;
 
         results_text_char(text, ',');
@@ -182,11 +190,37 @@ static void json_axes(const struct survey *survey, const struct survey_point *po
     results_json_end_object(json);
 }
 
-static void json_point(const struct survey *survey, uint32_t index, struct results_json *json)
+// The released members exclude hung runs. `effective_delay_ns` and `all_runs` include them.
+static void json_estimates(const struct survey_point *point, unsigned filter,
+                           struct results_json *json)
 {
     static const char *const names[SURVEY_METRICS] = {"lost_work_ns", "delay_ns", "makespan_ns",
                                                       "outage_ns",    "bytes",    "requests",
                                                       "cost_nanousd"};
+    const struct survey_estimate *all = filter == SURVEY_WITH_FAILOVER ? point->hit : point->all;
+
+    json_estimate(json, "effective_delay_ns", &all[SURVEY_DELAY]);
+    for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
+        struct survey_estimate ended;
+
+        if (!survey_estimate_runs(point, m, filter | SURVEY_NOT_HUNG, &ended)) {
+            json->text->failed = true;
+            return;
+        }
+        json_estimate(json, names[m], &ended);
+    }
+    results_json_key(json, "all_runs");
+    results_json_object(json);
+    for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
+        if (m != SURVEY_DELAY && m != SURVEY_MAKESPAN) {
+            json_estimate(json, names[m], &all[m]);
+        }
+    }
+    results_json_end_object(json);
+}
+
+static void json_point(const struct survey *survey, uint32_t index, struct results_json *json)
+{
     const struct survey_point *point = &survey->points[index];
     struct survey_estimate difference;
 
@@ -195,22 +229,20 @@ static void json_point(const struct survey *survey, uint32_t index, struct resul
     results_json_put_string(json, "point", point->label);
     json_axes(survey, point, json);
     results_json_put_u64(json, "runs", point->n_runs);
+    results_outcomes_json(&point->outcomes, json);
     results_json_put_u64(json, "runs_with_failover", point->n_failover);
     results_json_put_u64(json, "runs_with_findings", point->n_findings);
     results_json_put_bool(json, "front", point->front[SURVEY_BYTES]);
     results_json_put_bool(json, "near_front", point->near[SURVEY_BYTES]);
-    for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
-        json_estimate(json, names[m], &point->all[m]);
-    }
+    json_estimates(point, 0, json);
     if (index != survey->best) {
-        survey_difference(survey, index, survey->best, SURVEY_LOST_WORK, &difference);
+        survey_difference_runs(point, &survey->points[survey->best], SURVEY_LOST_WORK,
+                               SURVEY_NOT_HUNG, &difference);
         json_estimate(json, "lost_work_less_best_ns", &difference);
     }
     results_json_key(json, "given_failover");
     results_json_object(json);
-    for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
-        json_estimate(json, names[m], &point->hit[m]);
-    }
+    json_estimates(point, SURVEY_WITH_FAILOVER, json);
     results_json_end_object(json);
     results_json_end_object(json);
 }
@@ -230,10 +262,10 @@ static void json_run(const struct survey *survey, sqlite3_stmt *row, struct resu
             results_json_put_string(json, names[i], (const char *)sqlite3_column_text(row, i));
         }
     }
-    for (uint32_t i = 0; i < RESULTS_COLUMN_COUNT; i++) {
+    for (uint32_t i = 0; i < VALUE_COLUMNS; i++) {
         int column = FIXED_COLUMNS + (int)i;
 
-        results_json_key(json, results_column(i)->name);
+        results_json_key(json, column_name(i));
         if (sqlite3_column_type(row, column) == SQLITE_NULL) {
             results_json_null(json);
         } else {

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/database/statement.h"
 #include "results/recommend/recommend.h"
 #include "results/report/parts.h"
 #include "results/report/timeline.h"
@@ -94,7 +95,7 @@ static void settings(struct html *page)
 {
     const struct survey *survey = page->survey;
     const struct survey_point *best = &survey->points[survey->best];
-    struct recommend_question question = {.sweep = survey->key};
+    struct recommend_question question = {0};
     struct recommendation r;
     struct results_text text;
 
@@ -103,16 +104,17 @@ static void settings(struct html *page)
     }
     results_text_init(&text);
     if (recommend_parse_goal("lost-work", &question.goal, &text)) {
-        if (recommend_settings(&r, survey->database.path, &question) == RECOMMEND_FOUND &&
-            r.points[r.best].id == best->id) {
+        if (recommend_settings(&r, survey, &question) == SQLITE_OK) {
             recommend_lines_text(&r, &text);
+        } else {
+            page->text->failed = true;
         }
         recommendation_release(&r);
     }
     if (text.size > 0) {
         results_text_format(page->text,
                             "<div class=\"take\"><p>For <code>config.yaml</code>, as at "
-                            "%s, which loses least:</p>\n<pre tabindex=\"0\">",
+                            "%s, the best point:</p>\n<pre tabindex=\"0\">",
                             best->short_name);
         lines(page, "", "\n", results_text_string(&text));
         add(page, "</pre></div>\n");
@@ -618,9 +620,9 @@ static void points(struct html *page)
 {
     section(page, "points", "All points");
     add(page, !overview_has_hits(page->survey)
-                  ? "<p>Means count every run that ended.</p>\n"
+                  ? "<p>Means count every run.</p>\n"
                   : "<p>\xe2\x80\x9cIf hit\xe2\x80\x9d counts only runs in which a master was "
-                    "lost; the other means count every run that ended.</p>\n");
+                    "lost; the other means count every run.</p>\n");
     overview_html_table(page->survey, page->program, page->text);
     add(page, "<details><summary>Query behind it</summary><pre tabindex=\"0\">");
     overview_query_points(page->survey, page->text);

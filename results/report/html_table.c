@@ -8,8 +8,8 @@
 
 #include "results/report/parts.h"
 
-static const enum survey_metric columns[] = {SURVEY_LOST_WORK, SURVEY_DELAY, SURVEY_MAKESPAN,
-                                             SURVEY_OUTAGE,    SURVEY_BYTES, SURVEY_REQUESTS,
+static const enum survey_metric columns[] = {SURVEY_DELAY,  SURVEY_LOST_WORK, SURVEY_MAKESPAN,
+                                             SURVEY_OUTAGE, SURVEY_BYTES,     SURVEY_REQUESTS,
                                              SURVEY_COST};
 #define COMMANDS_MAX 500u // points that all have their command, and columns for runs that were hit
 #define COLUMNS (sizeof(columns) / sizeof(columns[0]))
@@ -42,8 +42,8 @@ static void head(const struct survey *survey, const bool *shown, struct results_
 {
     results_text_add(text, "<thead><tr>\n");
     header(text, " aria-sort=\"ascending\"", "#");
-    if (survey->n_censored + survey->n_failed > 0) {
-        header(text, "", "the job");
+    if (survey->outcomes.bad > 0) {
+        header(text, "", "failed or hung");
     }
     if (survey->n_axes == 0) {
         header(text, "", "point");
@@ -62,7 +62,7 @@ static void head(const struct survey *survey, const bool *shown, struct results_
     if (overview_has_hits(survey)) {
         header(text, " class=\"number\"", "lost work, if hit");
         if (shown[SURVEY_DELAY]) {
-            header(text, " class=\"number\"", "delay, if hit");
+            header(text, " class=\"number\"", "effective delay, if hit");
         }
     }
     header(text, " class=\"number\"", "findings, failures");
@@ -116,23 +116,15 @@ static void axis_cells(const struct survey *survey, const struct survey_point *p
     }
 }
 
-// Whether the job comes to its end, which counts before any mean.
 static void end_cell(const struct survey_point *point, struct results_text *text)
 {
-    uint32_t failed = point->n_states[MODEL_JOB_FAILED] + point->n_states[MODEL_JOB_SUSPENDED];
-    uint32_t cut = point->n_states[MODEL_JOB_TIMEOUT];
-
-    results_text_format(text, "<td class=\"word%s\" data-sort=\"%.4g\"",
-                        cut + failed > 0 ? " trouble" : "",
-                        -(double)(cut + failed) / (point->n_runs + 1) + 0.0);
-    if (cut > 0 && failed > 0) {
-        results_text_format(text, ">hangs in %u, fails in %u of %u", cut, failed, point->n_runs);
-    } else if (cut > 0) {
-        results_text_format(text, ">hangs in %u of %u", cut, point->n_runs);
-    } else if (failed > 0) {
-        results_text_format(text, ">fails in %u of %u", failed, point->n_runs);
+    results_text_format(text, "<td class=\"word%s\" data-sort=\"%.4g\">",
+                        point->outcomes.bad > 0 ? " trouble" : "",
+                        results_outcomes_bad_share(&point->outcomes));
+    if (point->outcomes.bad > 0) {
+        results_outcomes_describe(&point->outcomes, text);
     } else {
-        results_text_add(text, point->n_runs > 0 ? ">finishes" : ">\xe2\x80\x93");
+        results_text_add(text, point->n_runs > 0 ? "none" : "\xe2\x80\x93");
     }
     results_text_add(text, "</td>");
 }
@@ -140,8 +132,6 @@ static void end_cell(const struct survey_point *point, struct results_text *text
 // What went wrong in the runs of a point; sorted by how much.
 static void trouble_cell(const struct survey_point *point, struct results_text *text)
 {
-    uint32_t failed = point->n_states[MODEL_JOB_FAILED] + point->n_states[MODEL_JOB_SUSPENDED];
-    uint32_t cut = point->n_states[MODEL_JOB_TIMEOUT];
     uint32_t broken = 0;
     struct results_text words;
 
@@ -159,14 +149,8 @@ static void trouble_cell(const struct survey_point *point, struct results_text *
     if (point->n_findings > 0) {
         results_text_format(&words, "%u with findings ", point->n_findings);
     }
-    if (failed > 0) {
-        results_text_format(&words, "%u failed ", failed);
-    }
-    if (cut > 0) {
-        results_text_format(&words, "%u cut ", cut);
-    }
     results_text_format(text, "<td%s data-sort=\"%u\">", words.size > 0 ? " class=\"trouble\"" : "",
-                        point->n_findings + failed + cut + broken + point->n_bugs);
+                        point->n_findings + broken + point->n_bugs);
     results_markup(text, words.size > 0 ? results_text_string(&words) : "none");
     results_text_add(text, "</td>");
     results_text_release(&words);
@@ -205,7 +189,7 @@ static void row(const struct survey *survey, uint32_t index, const bool *shown, 
                         point->front[survey->cost]  ? " <span class=\"tag\">front</span>"
                         : point->near[survey->cost] ? " <span class=\"tag near\">near</span>"
                                                     : "");
-    if (survey->n_censored + survey->n_failed > 0) {
+    if (survey->outcomes.bad > 0) {
         end_cell(point, text);
     }
     axis_cells(survey, point, text);

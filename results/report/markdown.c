@@ -36,10 +36,11 @@ static void row(const struct survey *survey, uint32_t index, enum survey_metric 
 
     results_text_format(text, "| %u | ", index + 1);
     results_markup_markdown(text, point->label);
-    results_text_format(text, " | %u | %u |", point->n_runs, point->n_failover);
+    results_text_format(text, " | %u | %u | %u |", point->n_runs, point->outcomes.bad,
+                        point->n_failover);
+    cell(text, &point->all[time], RESULTS_QUANTITY_DURATION);
     cell(text, &point->all[SURVEY_LOST_WORK], RESULTS_QUANTITY_DURATION);
     cell(text, &point->hit[SURVEY_LOST_WORK], RESULTS_QUANTITY_DURATION);
-    cell(text, &point->all[time], RESULTS_QUANTITY_DURATION);
     cell(text, &point->all[SURVEY_BYTES], RESULTS_QUANTITY_SIZE);
     cell(text, &point->all[SURVEY_REQUESTS], RESULTS_QUANTITY_COUNT);
     results_text_format(text, " %s |\n",
@@ -54,9 +55,9 @@ static void table(const struct survey *survey, struct results_text *text)
     uint32_t shown = 0;
 
     results_text_format(text,
-                        "| # | point | runs | hit | lost work | lost work, if hit | %s | bytes | "
-                        "requests | front |\n"
-                        "|---|---|---|---|---|---|---|---|---|---|\n",
+                        "| # | point | runs | failed or hung | hit | %s | lost work | "
+                        "lost work, if hit | bytes | requests | front |\n"
+                        "|---|---|---|---|---|---|---|---|---|---|---|\n",
                         survey_metric_fact(time)->title);
     // Where there are too many, the front comes first, then the others in their order.
     for (uint32_t pass = 0; pass < 2; pass++) {

@@ -14,8 +14,6 @@
 #include "sim/assert.h"
 #include "util/shell.h"
 
-#define HANGING_TOLD 3u // points that the first sentence names
-
 const char *overview_figure_name(enum overview_figure figure)
 {
     static const char *const names[OVERVIEW_FIGURES] = {
@@ -75,20 +73,10 @@ static void lost_words(const struct survey_point *point, struct results_text *te
 static void one_point(const struct survey *survey, struct results_text *text)
 {
     const struct survey_point *point = &survey->points[survey->best];
-    enum survey_metric time = figure_time_metric(survey);
-    char runs[RESULTS_UNITS_SIZE];
 
-    if (point->n_failover == 0) {
-        results_text_format(text, "In %s runs no master was lost. ",
-                            results_count(runs, point->n_runs));
-    }
-    results_text_add(text, "The work lost is ");
-    lost_words(point, text);
-    results_text_format(text, ", the %s ", survey_metric_fact(time)->axis);
-    overview_estimate(&point->all[time], RESULTS_QUANTITY_DURATION, text);
-    results_text_format(text, ", over %s run%s with %s in %s of them.",
-                        results_count(runs, point->n_runs), point->n_runs == 1 ? "" : "s",
-                        "a failover", point->n_failover == point->n_runs ? "all" : "some");
+    survey_describe(point, text);
+    results_text_format(text, " A failover occurred in %u of %u runs.", point->n_failover,
+                        point->n_runs);
 }
 
 static void compare_ends(const struct survey *survey, struct results_text *text)
@@ -105,12 +93,15 @@ static void compare_ends(const struct survey *survey, struct results_text *text)
     if (difference.n > 1 && difference.high - difference.low <= 0 && fabs(difference.mean) < 0.5) {
         results_text_add(text, ", run by run as much as there.");
     } else if (difference.n > 1) {
-        results_text_format(text,
-                            "; run by run over %" PRIu64 " common seeds it is %s more "
-                            "(%s to %s)%s.",
-                            difference.n, slot_time(amount, difference.mean),
-                            slot_time(low, difference.low), slot_time(high, difference.high),
-                            difference.low > 0 ? "" : ", which may be noise");
+        results_text_format(
+            text,
+            "; run by run over %" PRIu64 " common seeds it is %s more "
+            "(%s to %s)%s.",
+            difference.n, slot_time(amount, difference.mean), slot_time(low, difference.low),
+            slot_time(high, difference.high),
+            survey_clearly_less(survey, survey->best, survey->worst, SURVEY_LOST_WORK)
+                ? ""
+                : ", which is not a clear difference");
     } else {
         results_text_add(text, ".");
     }
@@ -171,109 +162,40 @@ static void cheapest(const struct survey *survey, struct results_text *text)
     results_text_add(text, ".");
 }
 
-// Before anything else: where the job may hang, no mean makes up for it.
-static void hanging(const struct survey *survey, struct results_text *text)
-{
-    uint32_t told = 0;
-
-    if (survey->n_hanging == 0) {
-        return;
-    }
-    if (survey->n_points > 1) {
-        results_text_format(text, "At %u of %u points the job may hang: ", survey->n_hanging,
-                            survey->n_points);
-    } else {
-        results_text_add(text, "The job may hang: ");
-    }
-    for (uint32_t i = 0; i < survey->n_points && told < HANGING_TOLD; i++) {
-        const struct survey_point *point = &survey->points[i];
-
-        if (point->n_states[MODEL_JOB_TIMEOUT] > 0) {
-            results_text_format(text, "%s%s%s%s in %u of %u runs", told > 0 ? ", " : "",
-                                survey->n_points > 1 ? point->short_name : "",
-                                survey->n_points > 1 ? " " : "",
-                                survey->n_points > 1 ? point->label : "it did",
-                                point->n_states[MODEL_JOB_TIMEOUT], point->n_runs);
-            told++;
-        }
-    }
-    results_text_format(text, "%s. All means are over the runs that ended.\n",
-                        told < survey->n_hanging ? ", and others" : "");
-}
-
-// Whether some point loses less than the best, which it is not since its runs do not all finish.
-static bool passes_over(const struct survey *survey)
-{
-    const struct survey_point *best = &survey->points[survey->best];
-
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        const struct survey_estimate *lost = &survey->points[i].all[SURVEY_LOST_WORK];
-
-        if (lost->n > 0 && lost->mean < best->all[SURVEY_LOST_WORK].mean) {
-            return true;
-        }
-    }
-    return false;
-}
-
-// Whether the worst point may differ from the best by chance alone: by pairs of runs, or where the
-// two share no seeds by their intervals.
-static bool may_be_chance(const struct survey *survey)
-{
-    struct survey_estimate difference;
-
-    if (survey->worst == survey->best) {
-        return false;
-    }
-    survey_difference(survey, survey->worst, survey->best, SURVEY_LOST_WORK, &difference);
-    return difference.n > 1 ? difference.low <= 0
-                            : survey->points[survey->worst].all[SURVEY_LOST_WORK].low <=
-                                  survey->points[survey->best].all[SURVEY_LOST_WORK].high;
-}
-
-// Which point loses least, unless even the worst one may differ by chance alone.
 static void headline(const struct survey *survey, struct results_text *text)
 {
     const struct survey_point *best = &survey->points[survey->best];
 
-    if (passes_over(survey)) {
-        results_text_format(text,
-                            "Of the points at which every run finished, %s %s loses least work: ",
-                            best->short_name, best->label);
-        lost_words(best, text);
-        results_text_add(text, ".\n");
-        return;
+    if (survey->outcomes.bad > 0) {
+        results_outcomes_describe(&survey->outcomes, text);
+        results_text_format(
+            text,
+            ", at %u of %u points. Points are ranked by that share first, then by lost work.\n",
+            survey->n_bad_points, survey->n_points);
+    } else if (survey->points[survey->worst].all[SURVEY_LOST_WORK].mean <= 0) {
+        results_text_format(text, "No work is lost at any of %u points. ", survey->n_points);
+    } else if (survey->best != survey->worst &&
+               !survey_clearly_less(survey, survey->best, survey->worst, SURVEY_LOST_WORK)) {
+        results_text_add(text, "The difference in lost work is not clear. ");
     }
-    if (may_be_chance(survey)) {
-        results_text_format(text,
-                            "No point surely loses less work than another. The least, with %s %s, "
-                            "is ",
-                            best->short_name, best->label);
-    } else {
-        results_text_format(text, "Least work is lost with %s %s: ", best->short_name, best->label);
-    }
-    lost_words(best, text);
-    results_text_add(text, ".\n");
+    results_text_format(text, "The best point is %s %s: ", best->short_name, best->label);
+    survey_describe(best, text);
+    results_text_char(text, '\n');
 }
 
 void overview_verdict(const struct survey *survey, struct results_text *text)
 {
     SIM_ASSERT(survey->best != SURVEY_NONE);
-    hanging(survey, text);
-    if (survey->points[survey->best].all[SURVEY_LOST_WORK].n == 0) {
-        results_text_add(text, "No run came to its end, so there is nothing to compare.\n");
-    } else if (survey->n_points == 1) {
+    if (survey->n_points == 1) {
         one_point(survey, text);
-    } else if (survey->points[survey->worst].all[SURVEY_LOST_WORK].mean <= 0) {
-        results_text_format(text, "No work is lost at any of %u points.\n", survey->n_points);
-        cheapest(survey, text);
-    } else {
-        headline(survey, text);
-        if (survey->worst != survey->best) {
-            compare_ends(survey, text);
-        }
-        cheapest(survey, text);
+        return;
     }
+    headline(survey, text);
+    if (survey->worst != survey->best &&
+        survey->points[survey->worst].all[SURVEY_LOST_WORK].mean > 0) {
+        compare_ends(survey, text);
+    }
+    cheapest(survey, text);
 }
 
 // --- warnings ------------------------------------------------------------------------------------
@@ -317,17 +239,9 @@ static void warn_states(const struct survey *survey, struct results_text *text)
                             survey->n_bugs == 0 ? ", all of hazards that active policies permit"
                                                 : "");
     }
-    if (survey->n_censored > 0) {
-        results_text_format(text,
-                            "%" PRIu64 " runs were cut at their time limit (TIMEOUT): they are "
-                            "part of no mean here; the table counts them.\n",
-                            survey->n_censored);
-    }
-    if (survey->n_failed > 0) {
-        results_text_format(text,
-                            "%" PRIu64 " runs ended FAILED or SUSPENDED: all of their work "
-                            "counts as lost.\n",
-                            survey->n_failed);
+    if (survey->outcomes.bad > 0) {
+        results_text_add(text,
+                         "Means include failed and hung runs. " RESULTS_EFFECTIVE_DELAY_NOTE "\n");
     }
     warn_failures(survey, text);
 }
@@ -363,7 +277,7 @@ void overview_warnings(const struct survey *survey, struct results_text *text)
     warn_plan(survey, text);
     warn_states(survey, text);
     warn_samples(survey, text);
-    if (strchr(survey->versions, ';') != NULL) {
+    if (strchr(survey->versions, ',') != NULL) {
         results_text_format(text, "The runs come from several versions of the model (%s).\n",
                             survey->versions);
     }
@@ -533,7 +447,7 @@ static void query_front(const struct survey *survey, struct results_text *text)
                         "  FROM run JOIN point ON point.id = point_id WHERE ",
                         survey_metric_fact(survey->cost)->expression);
     append_query(survey, "",
-                 "\n  GROUP BY point_id HAVING min(run.state = 'FINISHED'))\n"
+                 "\n  GROUP BY point_id HAVING min(job_outcome = 'finished'))\n"
                  "SELECT * FROM mean AS a WHERE NOT EXISTS (SELECT 1 FROM mean AS b\n"
                  "    WHERE b.lost_work_ns <= a.lost_work_ns AND b.cost <= a.cost\n"
                  "      AND (b.lost_work_ns < a.lost_work_ns OR b.cost < a.cost))\n"
@@ -551,36 +465,35 @@ void overview_query(const struct survey *survey, enum overview_figure figure,
         {"", ""}, // query_front
         {"SELECT a.point_id, b.point_id, avg(a.job_lost_work_ns - b.job_lost_work_ns)\n"
          "  FROM run a JOIN run b ON b.seed = a.seed AND b.point_id != a.point_id\n"
-         "   AND a.state != 'TIMEOUT' AND b.state != 'TIMEOUT'\n"
          "  JOIN point ON point.id = a.point_id WHERE ",
          "\n   AND b.point_id IN (SELECT id FROM point p WHERE p.sweep_id = point.sweep_id)\n"
          " GROUP BY a.point_id, b.point_id"},
         {"SELECT axis.name, axis_value.text, avg(job_lost_work_ns),\n"
-         "       avg(" RESULTS_DELAY_SQL ")\n"
+         "       avg(effective_delay_ns)\n"
          "  FROM run JOIN point ON point.id = run.point_id\n"
          "  JOIN axis_value ON axis_value.point_id = point.id\n"
          "  JOIN axis ON axis.id = axis_value.axis_id\n"
-         "  WHERE run.state != 'TIMEOUT' AND ",
+         "  WHERE ",
          "\n GROUP BY axis.id, axis_value.text ORDER BY axis.n, axis_value.value"},
         {"SELECT a.text, b.text, avg(job_lost_work_ns)\n"
          "  FROM run JOIN point ON point.id = run.point_id\n"
          "  JOIN axis_value a ON a.point_id = point.id\n"
          "  JOIN axis_value b ON b.point_id = point.id AND b.axis_id > a.axis_id\n"
-         "  WHERE run.state != 'TIMEOUT' AND ",
+         "  WHERE ",
          "\n GROUP BY a.axis_id, b.axis_id, a.text, b.text"},
         {"SELECT run.point_id, cause, sum(ns) FROM lost_work\n"
          "  JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id\n"
-         "  WHERE run.state != 'TIMEOUT' AND ",
+         "  WHERE ",
          "\n GROUP BY run.point_id, cause"},
         {"SELECT run.point_id, avg(detect_ns), avg(elect_ns), avg(start_ns), avg(replay_ns),\n"
          "       avg(wait_workers_ns), avg(reconcile_ns), avg(redeploy_ns) FROM failover\n"
          "  JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id\n"
-         "  WHERE run.state != 'TIMEOUT' AND ",
+         "  WHERE ",
          "\n GROUP BY run.point_id"},
         {"SELECT run.point_id, failover.at_ns, job_lost_work_ns,\n"
-         "       " RESULTS_DELAY_SQL " FROM failover\n"
+         "       effective_delay_ns FROM failover\n"
          "  JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id\n"
-         "  WHERE job_failovers = 1 AND run.state != 'TIMEOUT' AND ",
+         "  WHERE job_failovers = 1 AND ",
          "\n ORDER BY failover.at_ns"},
         {"SELECT run_key, seed, fingerprint, point.scenario FROM run JOIN point ON\n"
          "  point.id = run.point_id WHERE ",

@@ -199,3 +199,48 @@ int results_rank(double bad_share_a, double cost_a, double bad_share_b, double c
 
     return by_outcome != 0 ? by_outcome : order(cost_a, cost_b);
 }
+
+uint32_t results_worst_run(const struct results_record *const *records, uint32_t n)
+{
+    uint32_t worst = 0;
+    double worst_bad = -1.0;
+    int64_t worst_ns = 0;
+
+    for (uint32_t i = 0; i < n; i++) {
+        double bad;
+        int64_t ns;
+
+        if (records[i] == NULL) {
+            continue;
+        }
+        bad = results_record_outcome(records[i]) != MODEL_OUTCOME_FINISHED ? 1.0 : 0.0;
+        if (!results_record_cost(records[i], RESULTS_COST_EFFECTIVE_DELAY, &ns)) {
+            (void)results_record_cost(records[i], RESULTS_COST_MAKESPAN, &ns);
+        }
+        if (results_rank(bad, (double)ns, worst_bad, (double)worst_ns) > 0) {
+            worst = i;
+            worst_bad = bad;
+            worst_ns = ns;
+        }
+    }
+    return worst;
+}
+
+void results_summary_describe(const struct results_summary *summary, struct results_text *text)
+{
+    const struct results_spread *delay = &summary->costs[RESULTS_COST_EFFECTIVE_DELAY];
+    char value[RESULTS_UNITS_SIZE];
+
+    results_outcomes_describe(&summary->outcomes, text);
+    results_text_add(text, ". Mean per run: ");
+    if (delay->n > 0) {
+        results_text_format(text, "effective delay %s, ",
+                            results_duration(value, llround(delay->mean)));
+    }
+    results_text_format(
+        text, "lost work %s, ",
+        results_slot_time(value, llround(summary->costs[RESULTS_COST_LOST_WORK].mean)));
+    results_text_format(
+        text, "%s written.",
+        results_size(value, (uint64_t)llround(summary->costs[RESULTS_COST_BYTES].mean)));
+}

@@ -14,12 +14,12 @@
 #define RESULTS_COSTS(X)                                                                           \
     X(EFFECTIVE_DELAY, "effective delay", "effective_delay_ns", TIME)                              \
     X(LOST_WORK, "lost work", "lost_work_ns", TIME)                                                \
-    X(BYTES, "event log, written", "io_event_store_bytes", SIZE)                                   \
-    X(REQUESTS, "event log, requests", "io_requests", COUNT)                                       \
-    X(PRICE, "event log, price", "io_cost_nanousd", PRICE)                                         \
+    X(BYTES, "event log written", "io_event_store_bytes", SIZE)                                    \
+    X(REQUESTS, "event log requests", "io_requests", COUNT)                                        \
+    X(PRICE, "event log price", "io_cost_nanousd", PRICE)                                          \
     X(OUTAGE, "outage", "outage_ns", TIME)                                                         \
     X(KEPT, "subtasks recovered", "finished_kept", COUNT)                                          \
-    X(FORGOTTEN, "subtasks not recovered", "finished_forgotten", COUNT)                            \
+    X(FORGOTTEN, "subtasks lost", "finished_forgotten", COUNT)                                     \
     X(MAKESPAN, "job duration", "makespan_ns", TIME)                                               \
     X(FAULTLESS, "fault-free duration", "faultless_makespan_ns", TIME)                             \
     X(DELAY, "delay of finished runs", "delay_ns", TIME)
@@ -30,6 +30,11 @@ enum results_cost {
 #undef X
         RESULTS_COST_COUNT
 };
+
+// Printed with every summary that has bad outcomes.
+#define RESULTS_EFFECTIVE_DELAY_NOTE                                                               \
+    "The effective delay of a failed job is the time until it failed; that of a hung job is its "  \
+    "fault-free duration."
 
 // Returns the label for text, such as "effective delay".
 const char *results_cost_label(enum results_cost cost);
@@ -86,9 +91,16 @@ struct results_summary {
     struct results_spread costs[RESULTS_COST_COUNT];
 };
 
+// Appends the sentences that open a summary: bad outcomes, then the means of effective delay, lost
+// work and bytes written. The summary must have at least one run.
+void results_summary_describe(const struct results_summary *summary, struct results_text *text);
+
 // The order of every ranking: the smaller share of bad outcomes, then the lower cost, with NAN
 // last. Returns a negative number if a is better, a positive number if b is better, and otherwise
 // 0.
 int results_rank(double bad_share_a, double cost_a, double bad_share_b, double cost_b);
+// Returns the index of the last run in that order, by effective delay or, where that is unknown, by
+// duration. NULL entries are skipped. Returns 0 if there is no run.
+uint32_t results_worst_run(const struct results_record *const *records, uint32_t n);
 
 #endif

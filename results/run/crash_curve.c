@@ -2,7 +2,6 @@
 #include "results/run/crash_curve.h"
 
 #include <inttypes.h>
-#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -10,6 +9,7 @@
 #include "results/run/report_parts.h"
 #include "scenarios/loader/loader.h"
 #include "util/json.h"
+#include "util/sort.h"
 #include "util/units.h"
 
 struct results_death results_death_of(const struct scenario *scenario)
@@ -50,7 +50,15 @@ const char *results_crash_set(char buffer[RESULTS_CRASH_SIZE], int64_t at_ns,
 
 bool results_crash_curve_finishes(const struct results_crash_curve *curve, uint32_t i)
 {
-    return curve->records[i] != NULL && curve->records[i]->facts.state == MODEL_JOB_FINISHED;
+    return curve->records[i] != NULL &&
+           results_record_outcome(curve->records[i]) == MODEL_OUTCOME_FINISHED;
+}
+
+static bool loses_more(const void *a, const void *b, const void *context)
+{
+    const double *sums = context;
+
+    return sums[*(const uint32_t *)a] > sums[*(const uint32_t *)b];
 }
 
 uint32_t results_crash_curve_causes(const struct results_crash_curve *curve,
@@ -67,18 +75,11 @@ uint32_t results_crash_curve_causes(const struct results_crash_curve *curve,
         }
     }
     for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
-        uint32_t place = n;
-
-        if (sums[c] <= 0) {
-            continue;
+        if (sums[c] > 0) {
+            causes[n++] = c;
         }
-        while (place > 0 && sums[causes[place - 1]] < sums[c]) {
-            causes[place] = causes[place - 1];
-            place--;
-        }
-        causes[place] = c;
-        n++;
     }
+    util_sort(causes, n, sizeof(*causes), loses_more, sums);
     return n;
 }
 
@@ -115,60 +116,27 @@ static uint32_t main_cause(const struct results_record *record)
 
 static uint64_t largest(const struct results_crash_curve *curve, enum results_cost metric)
 {
-    int64_t most = 0;
+    int64_t most = curve->summary.costs[metric].max;
 
-    for (uint32_t i = 0; i < curve->n; i++) {
-        bool counts = metric == RESULTS_COST_DELAY ? results_crash_curve_finishes(curve, i)
-                                                   : curve->records[i] != NULL;
-
-        if (counts && value_of(curve->records[i], metric) > most) {
-            most = value_of(curve->records[i], metric);
-        }
-    }
-    return (uint64_t)most;
+    return most > 0 ? (uint64_t)most : 0;
 }
 
 static void heading(struct results_page *page, const struct results_crash_curve *curve,
                     struct results_text *words)
 {
-    double sum = 0;
-    uint32_t n = 0;
-    uint32_t worst = 0;
-    uint32_t unfinished = 0;
     const char *noun = curve->death.stopped ? "stop" : "crash";
     char a[RESULTS_UNITS_SIZE];
-    char b[RESULTS_UNITS_SIZE];
 
-    for (uint32_t i = 0; i < curve->n; i++) {
-        if (results_crash_curve_finishes(curve, i)) {
-            int64_t delay = value_of(curve->records[i], RESULTS_COST_DELAY);
-
-            sum += (double)delay;
-            worst =
-                n == 0 || delay > value_of(curve->records[worst], RESULTS_COST_DELAY) ? i : worst;
-            n++;
-        }
-        unfinished += curve->records[i] != NULL && !results_crash_curve_finishes(curve, i) ? 1 : 0;
-    }
     results_text_format(words, "%s (%s): ", curve->scenario->name,
                         results_profile_name(curve->scenario->config.profile));
-    if (n > 0) {
-        results_text_format(words, "%s of the %s costs %s of delay on average, ",
-                            curve->death.stopped ? "a stop" : "the death",
-                            results_master(curve->scenario->config.profile),
-                            results_duration(a, llround(sum / n)));
-        results_text_format(
-            words, "and most, %s, at %s.",
-            results_duration(a, value_of(curve->records[worst], RESULTS_COST_DELAY)),
-            results_duration(b, curve->at_ns[worst]));
-    }
-    if (curve->n == 0) {
+    if (curve->summary.outcomes.runs == 0) {
         results_text_format(words, "no %s was run.", noun);
-    }
-    if (unfinished > 0) {
+    } else {
+        results_summary_describe(&curve->summary, words);
         results_text_format(
-            words, "%sAfter %" PRIu32 " of %" PRIu32 " %s the job does not finish at all.",
-            n > 0 ? " " : "", unfinished, curve->n, curve->death.stopped ? "stops" : "crashes");
+            words, " The worst time for a %s %s is %s.",
+            results_master(curve->scenario->config.profile), noun,
+            results_duration(a, curve->at_ns[results_worst_run(curve->records, curve->n)]));
     }
     results_page_wrap(page, "", 0, RESULTS_BOLD, results_text_string(words));
     results_text_clear(words);
@@ -186,7 +154,8 @@ static void heading(struct results_page *page, const struct results_crash_curve 
 static void crash_line(struct results_page *page, const struct results_crash_curve *curve,
                        uint32_t i, const uint64_t most[2], uint32_t room)
 {
-    static const enum results_cost metrics[2] = {RESULTS_COST_DELAY, RESULTS_COST_LOST_WORK};
+    static const enum results_cost metrics[2] = {RESULTS_COST_EFFECTIVE_DELAY,
+                                                 RESULTS_COST_LOST_WORK};
     const struct results_record *record = curve->records[i];
     char time[RESULTS_UNITS_SIZE];
     uint32_t cause;
@@ -199,16 +168,14 @@ static void crash_line(struct results_page *page, const struct results_crash_cur
     for (uint32_t m = 0; m < 2; m++) {
         int64_t value = value_of(record, metrics[m]);
 
-        bool known = metrics[m] != RESULTS_COST_DELAY || results_crash_curve_finishes(curve, i);
-
         results_text_add(page->text, "  ");
-        results_page_bar(page, known && value > 0 ? (uint64_t)value : 0, most[m], room,
+        results_page_bar(page, value > 0 ? (uint64_t)value : 0, most[m], room,
                          m == 0 ? RESULTS_CYAN : RESULTS_YELLOW);
-        results_page_right(page, known ? results_duration(time, value) : "-", TIME);
+        results_page_right(page, results_duration(time, value), TIME);
     }
     cause = main_cause(record);
     results_text_add(page->text, "  ");
-    if (record->facts.state != MODEL_JOB_FINISHED) {
+    if (!results_crash_curve_finishes(curve, i)) {
         results_page_color(page, RESULTS_RED,
                            model_job_state_name((enum model_job_state)record->facts.state));
     } else if (cause < MODEL_CAUSE_COUNT) {
@@ -234,30 +201,10 @@ static void causes_lines(struct results_page *page, const struct results_crash_c
     }
 }
 
-// The one to look at: after which the job does not finish, else with the largest delay.
-static uint32_t worst_crash(const struct results_crash_curve *curve)
-{
-    uint32_t worst = 0;
-
-    for (uint32_t i = 0; i < curve->n; i++) {
-        const struct results_record *one = curve->records[i];
-
-        if (one != NULL && !results_crash_curve_finishes(curve, i)) {
-            return i;
-        }
-        if (one != NULL && (curve->records[worst] == NULL ||
-                            value_of(one, RESULTS_COST_DELAY) >
-                                value_of(curve->records[worst], RESULTS_COST_DELAY))) {
-            worst = i;
-        }
-    }
-    return worst;
-}
-
 void results_crash_curve_report(const struct results_crash_curve *curve,
                                 const struct results_style *style, struct results_text *text)
 {
-    const uint64_t most[2] = {largest(curve, RESULTS_COST_DELAY),
+    const uint64_t most[2] = {largest(curve, RESULTS_COST_EFFECTIVE_DELAY),
                               largest(curve, RESULTS_COST_LOST_WORK)};
     struct results_page page;
     struct results_text words;
@@ -272,19 +219,24 @@ void results_crash_curve_report(const struct results_crash_curve *curve,
     if (curve->n > 0) {
         results_page_line(&page);
         results_page_right(&page, curve->death.stopped ? "stop at" : "crash at", AT);
-        results_page_right(&page, "delay", 2 + room + TIME);
+        results_page_right(&page, room > 1 ? "effective delay" : "eff. delay", 2 + room + TIME);
         results_page_right(&page, "lost work", 2 + room + TIME);
         results_text_add(text, "  most of it\n");
     }
     for (uint32_t i = 0; i < curve->n; i++) {
         crash_line(&page, curve, i, most, room);
     }
+    if (curve->summary.outcomes.bad > 0) {
+        results_page_wrap(&page, "", 2, RESULTS_DIM, RESULTS_EFFECTIVE_DELAY_NOTE);
+    }
     causes_lines(&page, curve, &words);
     if (curve->n > 0) {
         results_page_line(&page);
         results_page_left(&page, "The worst", REPORT_INDENT);
-        results_text_format(text, "%s --set '%s'\n", curve->command,
-                            results_crash_set(set, curve->at_ns[worst_crash(curve)], curve->death));
+        results_text_format(
+            text, "%s --set '%s'\n", curve->command,
+            results_crash_set(set, curve->at_ns[results_worst_run(curve->records, curve->n)],
+                              curve->death));
     }
     text->failed = text->failed || words.failed;
     results_text_release(&words);
@@ -318,6 +270,8 @@ static void put_point(struct results_json *json, const struct results_crash_curv
         results_json_put_i64(json, results_cost_name(data_metrics[m]),
                              value_of(record, data_metrics[m]));
     }
+    results_json_put_i64(json, "effective_delay_ns",
+                         value_of(record, RESULTS_COST_EFFECTIVE_DELAY));
     results_many_put_lost(json, record);
     results_json_end_object(json);
 }
@@ -337,6 +291,7 @@ void results_crash_curve_json(const struct results_crash_curve *curve, struct re
     results_json_put_i64(&json, "faultless_makespan_ns", curve->faultless_ns);
     results_json_put_u64(&json, "asked", curve->asked);
     results_json_put_u64(&json, "made", curve->n);
+    results_outcomes_json(&curve->summary.outcomes, &json);
     results_json_key(&json, "points");
     results_json_array(&json);
     for (uint32_t i = 0; i < curve->n; i++) {
@@ -360,7 +315,7 @@ void results_crash_curve_csv(const struct results_crash_curve *curve, struct res
         }
         results_text_add(text, "_ns");
     }
-    results_text_char(text, '\n');
+    results_text_add(text, ",effective_delay_ns\n"); // last, so that released columns do not move
     for (uint32_t i = 0; i < curve->n; i++) {
         const struct results_record *record = curve->records[i];
 
@@ -377,6 +332,6 @@ void results_crash_curve_csv(const struct results_crash_curve *curve, struct res
 
             results_text_format(text, ",%" PRId64, results_record_lost_ns(record, c, &attempts));
         }
-        results_text_char(text, '\n');
+        results_text_format(text, ",%" PRId64 "\n", value_of(record, RESULTS_COST_EFFECTIVE_DELAY));
     }
 }

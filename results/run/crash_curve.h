@@ -23,6 +23,7 @@ struct results_crash_curve { // everything here is borrowed
     const struct results_record *const *records; // a run per crash, NULL where there is none
     uint32_t n;                                  // crashes that were made
     uint32_t asked;                              // more than `n` after an interruption
+    struct results_summary summary;              // of `records`
     const char *version;
     const char *command; // that repeats one crash, but for its --set faults=...
 };
@@ -37,7 +38,7 @@ void results_crash_curve_report(const struct results_crash_curve *curve,
 void results_crash_curve_json(const struct results_crash_curve *curve, struct results_text *text);
 void results_crash_curve_csv(const struct results_crash_curve *curve, struct results_text *text);
 
-// Whether the job finishes with crash i; its delay means something only then.
+// Whether the job finishes with crash i.
 bool results_crash_curve_finishes(const struct results_crash_curve *curve, uint32_t i);
 // Causes that occur, the largest sum first; their number.
 uint32_t results_crash_curve_causes(const struct results_crash_curve *curve,

@@ -67,7 +67,7 @@ static void count_run(struct results_many_summary *s, const struct results_recor
     s->n++;
     s->states[facts->state] += facts->state < sizeof(s->states) / sizeof(s->states[0]) ? 1 : 0;
     s->hit += facts->n_failovers > 0 ? 1 : 0;
-    s->censored += facts->limited || facts->state == MODEL_JOB_TIMEOUT ? 1 : 0;
+    s->censored += results_record_outcome(record) == MODEL_OUTCOME_HUNG ? 1 : 0;
     s->limited = s->limited || facts->limited;
     s->bug = s->bug || facts->unexplained;
     if (!facts->expectations_met && s->unmet++ == 0) {
@@ -77,40 +77,17 @@ static void count_run(struct results_many_summary *s, const struct results_recor
     count_findings(s, record, seed);
 }
 
-static void find_worst(const struct results_many *many, struct results_many_summary *s)
-{
-    int64_t worst = INT64_MIN;
-    bool finished = true; // of the worst: it is worse not to finish at all
-
-    for (uint32_t i = 0; i < many->n; i++) {
-        int64_t value;
-        bool finishes;
-
-        if (many->records[i] == NULL) {
-            if (s->failed++ == 0) {
-                s->failed_seed = many->seeds[i];
-            }
-            continue;
-        }
-        if (!results_record_cost(many->records[i], RESULTS_COST_DELAY, &value)) {
-            (void)results_record_cost(many->records[i], RESULTS_COST_MAKESPAN, &value);
-        }
-        finishes = many->records[i]->facts.state == MODEL_JOB_FINISHED;
-        if (finishes == finished ? value > worst : !finishes) {
-            worst = value;
-            finished = finishes;
-            s->worst_seed = many->seeds[i];
-        }
-    }
-}
-
 void results_many_count(const struct results_many *many, struct results_many_summary *summary)
 {
     memset(summary, 0, sizeof(*summary));
     for (uint32_t i = 0; i < many->n; i++) {
         if (many->records[i] != NULL) {
             count_run(summary, many->records[i], many->seeds[i]);
+        } else if (summary->failed++ == 0) {
+            summary->failed_seed = many->seeds[i];
         }
     }
-    find_worst(many, summary);
+    if (summary->n > 0) {
+        summary->worst_seed = many->seeds[results_worst_run(many->records, many->n)];
+    }
 }

@@ -38,6 +38,19 @@ void results_many_put_lost(struct results_json *json, const struct results_recor
     results_json_put_u64(json, "findings", record->facts.findings_total);
 }
 
+static void put_effective_delay(struct results_json *json, const char *key,
+                                const struct results_record *record)
+{
+    int64_t delay_ns;
+
+    results_json_key(json, key);
+    if (results_record_cost(record, RESULTS_COST_EFFECTIVE_DELAY, &delay_ns)) {
+        results_json_i64(json, delay_ns);
+    } else {
+        results_json_null(json);
+    }
+}
+
 static void put_run(struct results_json *json, const struct results_record *record, uint64_t seed,
                     const char *failure)
 {
@@ -67,6 +80,8 @@ static void put_run(struct results_json *json, const struct results_record *reco
             results_json_i64(json, record->facts.values[c].value);
         }
     }
+    put_effective_delay(json, "effective_delay_ns", record);
+    put_effective_delay(json, "job_effective_delay_ns", record);
     results_json_end_object(json);
     results_many_put_lost(json, record);
     results_json_end_object(json);
@@ -131,6 +146,7 @@ static void put_summary(struct results_json *json, const struct results_many *ma
     results_json_key(json, "summary");
     results_json_object(json);
     results_json_put_u64(json, "runs", s->n);
+    results_outcomes_json(&s->overall.outcomes, json);
     results_json_key(json, "states");
     results_json_object(json);
     for (uint32_t i = MODEL_JOB_RUNNING; i <= MODEL_JOB_TIMEOUT; i++) {

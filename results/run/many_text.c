@@ -9,10 +9,10 @@
 #include "results/run/many.h"
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
+#include "util/table.h"
 #include "util/units.h"
 
 #define LABEL 22u
-#define VALUE 14u
 #define RANGE_RUNS 20u // fewer: the range is that of what was seen
 
 static const char *value_text(char buffer[RESULTS_PAGE_WIDTH_MIN], enum results_cost metric,
@@ -31,35 +31,12 @@ static void runs_text(struct results_text *words, uint32_t runs)
 static void verdict(struct results_page *page, const struct results_many *many,
                     const struct results_many_summary *s, struct results_text *words)
 {
-    const struct results_spread *delay = &s->overall.costs[RESULTS_COST_DELAY];
-    const struct results_spread *lost = &s->overall.costs[RESULTS_COST_LOST_WORK];
-    char a[RESULTS_PAGE_WIDTH_MIN];
-    char b[RESULTS_PAGE_WIDTH_MIN];
-
-    runs_text(words, many->n);
-    results_text_format(words, " of %s (%s): ", many->scenario->name,
+    results_text_format(words, "%s (%s): ", many->scenario->name,
                         results_profile_name(many->scenario->config.profile));
     if (s->n == 0) {
-        results_text_add(words, "none left a result.");
-    } else if (delay->n == 0) {
-        results_text_format(
-            words, "%s %s.",
-            s->states[MODEL_JOB_FINISHED] == 0 ? "none finishes; the median run ends after"
-                                               : "the median run takes",
-            value_text(a, RESULTS_COST_MAKESPAN, s->overall.costs[RESULTS_COST_MAKESPAN].p50));
-    } else if (delay->n < s->n) {
-        results_text_format(words,
-                            "%zu do%s not finish; of the others the median ends %s late, and 1 in "
-                            "20 more than ",
-                            s->n - delay->n, s->n - delay->n == 1 ? "es" : "",
-                            value_text(a, RESULTS_COST_DELAY, delay->p50));
-        results_text_format(words, "%s.", value_text(a, RESULTS_COST_DELAY, delay->p95));
+        results_text_add(words, "no run produced a result.");
     } else {
-        results_text_format(words, "the median run ends %s late and loses %s; ",
-                            value_text(a, RESULTS_COST_DELAY, delay->p50),
-                            results_slot_time(b, llround(lost->p50)));
-        results_text_format(words, "1 in 20 is more than %s late.",
-                            value_text(a, RESULTS_COST_DELAY, delay->p95));
+        results_summary_describe(&s->overall, words);
     }
     results_page_wrap(page, "", 0, s->bug || s->unmet > 0 ? RESULTS_RED : RESULTS_BOLD,
                       results_text_string(words));
@@ -89,36 +66,38 @@ static void facts(struct results_page *page, const struct results_many *many,
 
 // --- metrics -------------------------------------------------------------------------------------
 
-static void metric_line(struct results_page *page, const struct results_spread *spread,
-                        enum results_cost metric)
+static void metric_row(struct util_table *table, const struct results_spread *spread,
+                       enum results_cost metric)
 {
-    const double shown[] = {spread->p50, spread->p5, spread->p95, (double)spread->max};
+    const double shown[] = {spread->mean, spread->p50, spread->p95, (double)spread->max};
     char value[RESULTS_PAGE_WIDTH_MIN];
 
-    if (spread->n == 0 || (metric == RESULTS_COST_PRICE && spread->max == 0)) {
+    if (spread->n == 0 || metric == RESULTS_COST_DELAY || metric == RESULTS_COST_FAULTLESS ||
+        (metric == RESULTS_COST_PRICE && spread->max == 0)) {
         return;
     }
-    results_text_add(page->text, "  ");
-    results_page_left(page, results_cost_label(metric), LABEL);
+    util_table_add(table, results_cost_label(metric));
     for (size_t i = 0; i < sizeof(shown) / sizeof(shown[0]); i++) {
-        results_page_right(page, value_text(value, metric, shown[i]), VALUE);
+        util_table_add(table, value_text(value, metric, shown[i]));
     }
-    results_page_line(page);
 }
 
 static void metrics(struct results_page *page, const struct results_many_summary *s)
 {
-    static const char *const heads[] = {"median", "5 %", "95 %", "largest"};
+    static const char *const heads[] = {"", "mean", "median", "p95", "maximum"};
+    struct util_table table;
 
-    results_page_line(page);
-    results_text_add(page->text, "  ");
-    results_page_left(page, "", LABEL);
+    util_table_init(&table, "lrrrr");
     for (size_t i = 0; i < sizeof(heads) / sizeof(heads[0]); i++) {
-        results_page_right(page, heads[i], VALUE);
+        util_table_add(&table, heads[i]);
+    }
+    for (uint32_t m = 0; m < RESULTS_COST_COUNT; m++) {
+        metric_row(&table, &s->overall.costs[m], (enum results_cost)m);
     }
     results_page_line(page);
-    for (uint32_t m = 0; m < RESULTS_COST_COUNT; m++) {
-        metric_line(page, &s->overall.costs[m], (enum results_cost)m);
+    util_table_finish(&table, 2, page->text);
+    if (s->overall.outcomes.bad > 0) {
+        results_page_wrap(page, "", 2, RESULTS_DIM, RESULTS_EFFECTIVE_DELAY_NOTE);
     }
 }
 
@@ -227,7 +206,7 @@ static void warnings(struct results_page *page, const struct results_many *many,
     }
     if (s->censored > 0) {
         runs_text(words, s->censored);
-        results_text_add(words, " ended at a limit of time or events: the truth is larger");
+        results_text_add(words, " reached the time limit or event limit and counted as hung");
         note(page, RESULTS_YELLOW, words);
     }
     if (s->n > 0 && s->hit == 0) {

@@ -2,6 +2,7 @@
 #include "results/run/result_json.h"
 
 #include "flink/hazards/hazards.h"
+#include "results/run/cost.h"
 #include "util/json.h"
 
 #define RESULT_SCHEMA 1
@@ -41,6 +42,8 @@ static void write_identity(const struct results_run *run, struct results_json *j
 static void write_job(const struct results_run *run, struct results_json *json)
 {
     const struct model_result *r = run->result;
+    int64_t effective_ns;
+    bool effective_known = results_run_effective_delay(run, &effective_ns);
 
     results_json_key(json, "job");
     results_json_object(json);
@@ -50,6 +53,7 @@ static void write_job(const struct results_run *run, struct results_json *json)
                     run->faultless_makespan_ns);
     put_i64_or_null(json, "delay_ns", run->faultless_known,
                     r->makespan_ns - run->faultless_makespan_ns);
+    put_i64_or_null(json, "effective_delay_ns", effective_known, effective_ns);
     results_json_put_u64(json, "tasks", r->tasks);
     results_json_put_u64(json, "attempts", r->attempts);
     results_json_put_u64(json, "tasks_rerun", r->tasks_rerun);

@@ -110,21 +110,6 @@ void results_sample_mean_interval(const struct results_sample *sample, double co
     }
 }
 
-double results_sample_relative_half_width(const struct results_sample *sample, double confidence)
-{
-    struct results_moments moments;
-
-    results_sample_moments(sample, &moments);
-    if (sample->n < 2) {
-        return RESULTS_UNKNOWN;
-    }
-    if (sample->min == sample->max) {
-        return 0.0;
-    }
-    // A division by zero is infinite here, which is meant.
-    return results_t_half_width(moments.sd, sample->n, confidence) / fabs(moments.mean);
-}
-
 double results_sample_quantile(const struct results_sample *sample, double share)
 {
     SIM_ASSERT(share >= 0.0 && share <= 1.0);

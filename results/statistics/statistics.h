@@ -57,9 +57,6 @@ double results_t_half_width(double sd, size_t n, double confidence);
 // all values are equal. confidence in (0, 1).
 void results_sample_mean_interval(const struct results_sample *sample, double confidence,
                                   struct results_interval *interval);
-// Half its width over |mean|: 0 when all values are equal, INFINITY when the mean is 0, NAN when
-// n < 2.
-double results_sample_relative_half_width(const struct results_sample *sample, double confidence);
 
 // The quantile of a share in [0, 1], linear between order statistics (GSL's rule, type 7 of Hyndman
 // and Fan). NAN when n is 0.

@@ -50,7 +50,7 @@ static int load_axis_names(struct survey *survey)
         return SQLITE_NOMEM;
     }
     survey_statement(survey, &s,
-                     "SELECT id, name, path, kind FROM axis WHERE sweep_id IN"
+                     "SELECT id, name, path, kind, unit FROM axis WHERE sweep_id IN"
                      " (SELECT point.sweep_id FROM point WHERE %s) ORDER BY n, id");
     while (results_statement_row(&s)) {
         struct survey_axis *axis = &survey->axes[survey->n_axes];
@@ -63,6 +63,7 @@ static int load_axis_names(struct survey *survey)
         axis->name = survey_column(survey, &s, 1);
         axis->path = survey_column(survey, &s, 2);
         axis->quantity = quantity_of(results_column_text(s.statement, 3));
+        axis->unit = survey_column(survey, &s, 4);
         survey->n_axes++;
     }
     return results_statement_release(&s);
@@ -180,6 +181,8 @@ static int read_axis_values(struct survey *survey, const struct survey_axis *axi
         // Decimal numbers are stored in 1e-9; other quantities know their unit.
         value->number /= axis->quantity == RESULTS_QUANTITY_PLAIN ? 1e9 : 1;
         if (value->point != SURVEY_NONE) {
+            survey->points[value->point].settings[axis - survey->axes] =
+                (struct survey_setting){value->text, sqlite3_column_int64(s.statement, 2)};
             value->text = value_label(survey, axis, survey->points[value->point].label, value);
             s.code = value->text == NULL ? SQLITE_NOMEM : s.code;
             *n += 1;
@@ -339,7 +342,9 @@ int survey_load_axes(struct survey *survey)
     }
     for (uint32_t i = 0; i < survey->n_points; i++) {
         values[i] = SIM_ARENA_NEW(&survey->arena, uint32_t, (uint64_t)survey->n_axes + 1);
-        if (values[i] == NULL) {
+        survey->points[i].settings =
+            SIM_ARENA_NEW(&survey->arena, struct survey_setting, (uint64_t)survey->n_axes + 1);
+        if (values[i] == NULL || survey->points[i].settings == NULL) {
             return SQLITE_NOMEM;
         }
         for (uint32_t a = 0; a < survey->n_axes; a++) {
@@ -362,7 +367,7 @@ static int load_causes(struct survey *survey)
     survey_statement(survey, &s,
                      "SELECT run.point_id, cause, total(ns) FROM lost_work"
                      " JOIN run ON run.id = run_id JOIN point ON"
-                     " point.id = run.point_id WHERE %s AND run.state <> 'TIMEOUT'"
+                     " point.id = run.point_id WHERE %s"
                      " GROUP BY run.point_id, cause");
     while (results_statement_row(&s)) {
         uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
@@ -372,8 +377,7 @@ static int load_causes(struct survey *survey)
             if (strcmp(cause, model_cause_name((enum model_cause)c)) == 0) {
                 struct survey_point *point = &survey->points[index];
 
-                point->causes[c] = sqlite3_column_double(s.statement, 2) /
-                                   (point->n_runs - point->n_states[MODEL_JOB_TIMEOUT]);
+                point->causes[c] = sqlite3_column_double(s.statement, 2) / point->n_runs;
             }
         }
     }
@@ -388,14 +392,18 @@ static int load_phases(struct survey *survey)
     survey_statement(survey, &s,
                      "SELECT run.point_id, avg(detect_ns), avg(elect_ns),"
                      " avg(start_ns), avg(replay_ns), avg(wait_workers_ns),"
-                     " avg(reconcile_ns), avg(redeploy_ns) FROM failover JOIN run ON"
+                     " avg(reconcile_ns), avg(redeploy_ns), count(*) FROM failover JOIN run ON"
                      " run.id = run_id JOIN point ON point.id = run.point_id"
-                     " WHERE %s AND run.state <> 'TIMEOUT' GROUP BY run.point_id");
+                     " WHERE %s GROUP BY run.point_id");
     while (results_statement_row(&s)) {
         uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
 
         for (uint32_t p = 0; index != SURVEY_NONE && p < MODEL_PHASE_COUNT; p++) {
             survey->points[index].phases[p] = sqlite3_column_double(s.statement, 1 + (int)p);
+        }
+        if (index != SURVEY_NONE) {
+            survey->points[index].total_failovers =
+                (uint64_t)sqlite3_column_int64(s.statement, 1 + MODEL_PHASE_COUNT);
         }
     }
     return results_statement_release(&s);
@@ -415,11 +423,10 @@ static int load_crashes(struct survey *survey)
         return SQLITE_NOMEM;
     }
     survey_statement(survey, &s,
-                     "SELECT run.point_id, failover.at_ns, " RESULTS_DELAY_SQL ","
+                     "SELECT run.point_id, failover.at_ns, effective_delay_ns,"
                      " run.job_lost_work_ns, run.job_failovers FROM failover"
                      " JOIN run ON run.id = run_id JOIN point ON"
                      " point.id = run.point_id WHERE %s AND failover.n = 0"
-                     " AND run.state <> 'TIMEOUT'"
                      " ORDER BY run.point_id, run.seed, run.id");
     while (survey->n_crashes < room && results_statement_row(&s)) {
         struct survey_crash *crash = &survey->crashes[survey->n_crashes];
@@ -460,7 +467,8 @@ static int load_findings(struct survey *survey)
 }
 
 // One text of several rows.
-static int join_rows(struct survey *survey, const char *sql, const char **joined)
+static int join_rows(struct survey *survey, const char *sql, const char *separator,
+                     const char **joined)
 {
     struct results_statement s;
     struct results_text list;
@@ -470,7 +478,7 @@ static int join_rows(struct survey *survey, const char *sql, const char **joined
     while (results_statement_row(&s)) {
         const char *row = results_column_text(s.statement, 0);
 
-        results_text_format(&list, "%s%s", list.size > 0 ? "; " : "", row != NULL ? row : "");
+        results_text_format(&list, "%s%s", list.size > 0 ? separator : "", row != NULL ? row : "");
     }
     *joined = survey_copy(survey, results_text_string(&list));
     results_text_release(&list);
@@ -505,7 +513,8 @@ static int load_provenance(struct survey *survey)
 
         results_text_init(&sql);
         results_text_format(&sql, "%s%s%s", queries[i].what, from, queries[i].rest);
-        code = join_rows(survey, results_text_string(&sql), texts[i]);
+        code = join_rows(survey, results_text_string(&sql),
+                         texts[i] == &survey->builds ? "; " : ", ", texts[i]);
         results_text_release(&sql);
     }
     return code;
@@ -571,7 +580,7 @@ int survey_load_warnings(struct survey *survey)
     survey_statement(survey, &s,
                      "SELECT point_id, warnings FROM summary JOIN point ON"
                      " point.id = point_id WHERE %s AND given = 'all' AND"
-                     " metric IN ('lost-work', 'delay')");
+                     " metric IN ('lost-work', 'effective-delay')");
     while (results_statement_row(&s)) {
         uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
         const char *names = results_column_text(s.statement, 1);

@@ -7,13 +7,10 @@
 #include <string.h>
 
 #include <gsl/gsl_sort.h>
-#include <gsl/gsl_statistics.h>
 
-#include "results/statistics/statistics.h"
+#include "results/statistics/compare.h"
 #include "results/survey/parts.h"
 #include "sim/assert.h"
-
-#define CONFIDENCE 0.95 // as in table `summary`
 
 void survey_estimate(struct survey_estimate *estimate, double *values, uint32_t n)
 {
@@ -29,19 +26,23 @@ void survey_estimate(struct survey_estimate *estimate, double *values, uint32_t 
         return;
     }
     gsl_sort(values, 1, known);
-    estimate->n = known;
-    estimate->mean = gsl_stats_mean(values, 1, known);
-    estimate->p50 = gsl_stats_quantile_from_sorted_data(values, 1, known, 0.5);
-    estimate->p95 = gsl_stats_quantile_from_sorted_data(values, 1, known, 0.95);
-    estimate->min = values[0];
-    estimate->max = values[known - 1];
-    if (known > 1) {
-        double sd = gsl_stats_sd_m(values, 1, known, estimate->mean);
-        double half = results_t_half_width(sd, known, CONFIDENCE);
+    // Averages and differences are not integers, so the sample refers to them in place.
+    struct results_sample sample = {.n = known,
+                                    .min = llround(floor(values[0])),
+                                    .max = llround(ceil(values[known - 1])),
+                                    .above = values,
+                                    .sorted = values};
+    struct results_spread spread;
 
-        estimate->low = estimate->mean - half;
-        estimate->high = estimate->mean + half;
-    }
+    results_sample_spread(&sample, &spread);
+    *estimate = (struct survey_estimate){.n = known,
+                                         .mean = spread.mean,
+                                         .low = spread.low_95,
+                                         .high = spread.high_95,
+                                         .p50 = spread.p50,
+                                         .p95 = spread.p95,
+                                         .min = values[0],
+                                         .max = values[known - 1]};
 }
 
 double survey_shown_low(const struct survey_estimate *estimate)
@@ -49,39 +50,46 @@ double survey_shown_low(const struct survey_estimate *estimate)
     return estimate->min >= 0 && estimate->low < 0 ? 0 : estimate->low;
 }
 
-static uint32_t largest_point(const struct survey *survey)
+// Returns NAN for a run that the filter excludes.
+static double value_of(const struct survey_run *run, enum survey_metric metric, unsigned filter)
 {
-    uint32_t largest = 0;
+    bool excluded = ((filter & SURVEY_WITH_FAILOVER) != 0 && run->failovers == 0) ||
+                    ((filter & SURVEY_NOT_HUNG) != 0 && run->outcome == MODEL_OUTCOME_HUNG);
 
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        largest = survey->points[i].n_runs > largest ? survey->points[i].n_runs : largest;
-    }
-    return largest;
+    return excluded ? RESULTS_UNKNOWN : run->values[metric];
 }
 
-static void estimate_point(struct survey_point *point, double *values)
+bool survey_estimate_runs(const struct survey_point *point, enum survey_metric metric,
+                          unsigned filter, struct survey_estimate *estimate)
 {
-    for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
-        uint32_t hit = 0;
+    double *values = calloc((size_t)point->n_runs + 1, sizeof(*values));
 
-        for (uint32_t i = 0; i < point->n_runs; i++) {
-            values[i] = point->runs[i].values[m];
-        }
-        survey_estimate(&point->all[m], values, point->n_runs);
-        for (uint32_t i = 0; i < point->n_runs; i++) {
-            if (point->runs[i].failovers > 0) {
-                values[hit++] = point->runs[i].values[m];
-            }
-        }
-        survey_estimate(&point->hit[m], values, hit);
+    if (values == NULL) {
+        return false;
     }
+    for (uint32_t i = 0; i < point->n_runs; i++) {
+        values[i] = value_of(&point->runs[i], metric, filter);
+    }
+    survey_estimate(estimate, values, point->n_runs);
+    free(values);
+    return true;
 }
 
-void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
-                       enum survey_metric metric, struct survey_estimate *difference)
+void survey_describe(const struct survey_point *point, struct results_text *text)
 {
-    const struct survey_point *p = &survey->points[a];
-    const struct survey_point *q = &survey->points[b];
+    struct results_summary summary = {.outcomes = point->outcomes};
+
+    summary.costs[RESULTS_COST_EFFECTIVE_DELAY].n = point->all[SURVEY_DELAY].n;
+    summary.costs[RESULTS_COST_EFFECTIVE_DELAY].mean = point->all[SURVEY_DELAY].mean;
+    summary.costs[RESULTS_COST_LOST_WORK].mean = point->all[SURVEY_LOST_WORK].mean;
+    summary.costs[RESULTS_COST_BYTES].mean = point->all[SURVEY_BYTES].mean;
+    results_summary_describe(&summary, text);
+}
+
+void survey_difference_runs(const struct survey_point *p, const struct survey_point *q,
+                            enum survey_metric metric, unsigned filter,
+                            struct survey_estimate *difference)
+{
     uint32_t room = p->n_runs < q->n_runs ? p->n_runs : q->n_runs;
     double *values = malloc(((size_t)room + 1) * sizeof(*values));
     uint32_t n = 0;
@@ -90,7 +98,8 @@ void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
 
     while (values != NULL && i < p->n_runs && j < q->n_runs) {
         if (p->runs[i].seed == q->runs[j].seed) {
-            values[n++] = p->runs[i++].values[metric] - q->runs[j++].values[metric];
+            values[n++] =
+                value_of(&p->runs[i++], metric, filter) - value_of(&q->runs[j++], metric, filter);
         } else if (p->runs[i].seed < q->runs[j].seed) {
             i++;
         } else {
@@ -103,6 +112,26 @@ void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
         survey_estimate(difference, values, n);
     }
     free(values);
+}
+
+void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
+                       enum survey_metric metric, struct survey_estimate *difference)
+{
+    survey_difference_runs(&survey->points[a], &survey->points[b], metric, 0, difference);
+}
+
+bool survey_clearly_less(const struct survey *survey, uint32_t a, uint32_t b,
+                         enum survey_metric metric)
+{
+    struct survey_estimate d;
+
+    survey_difference(survey, a, b, metric, &d);
+    if (d.n == 0) { // no common seeds
+        survey_average_difference(survey, &a, 1, &b, 1, metric, &d);
+    }
+    return d.n > 0 && d.mean < 0 &&
+           results_is_clear(d.mean, (struct results_interval){d.low, d.high},
+                            survey->points[b].all[metric].mean);
 }
 
 // --- averages over points ------------------------------------------------------------------------
@@ -289,7 +318,7 @@ static bool mark_near(struct survey *survey, enum survey_metric io)
 
 bool survey_is_sound(const struct survey_point *point)
 {
-    return point->n_runs > 0 && point->n_states[MODEL_JOB_FINISHED] == point->n_runs;
+    return point->n_runs > 0 && point->outcomes.bad == 0;
 }
 
 // By a sweep over the points in order of the metric: the front is where lost work sinks.
@@ -335,22 +364,18 @@ bool survey_mark_front(struct survey *survey, enum survey_metric io)
 
 // --- all of it -----------------------------------------------------------------------------------
 
-// Of points that lose the same the one that writes less, or the first. One at which runs did not
-// finish comes behind all others, and one without any that ended behind those.
+bool survey_ranks_before(const struct survey_point *a, double cost_a, const struct survey_point *b,
+                         double cost_b)
+{
+    int order = results_rank(results_outcomes_bad_share(&a->outcomes), cost_a,
+                             results_outcomes_bad_share(&b->outcomes), cost_b);
+
+    return order != 0 ? order < 0 : a->all[SURVEY_BYTES].mean < b->all[SURVEY_BYTES].mean;
+}
+
 static bool loses_less(const struct survey_point *a, const struct survey_point *b)
 {
-    bool sound = survey_is_sound(a);
-    bool known = a->all[SURVEY_LOST_WORK].n > 0;
-    double x = a->all[SURVEY_LOST_WORK].mean;
-    double y = b->all[SURVEY_LOST_WORK].mean;
-
-    if (sound != survey_is_sound(b)) {
-        return sound;
-    }
-    if (known != (b->all[SURVEY_LOST_WORK].n > 0)) {
-        return known;
-    }
-    return x < y || (!(x > y) && a->all[SURVEY_BYTES].mean < b->all[SURVEY_BYTES].mean);
+    return survey_ranks_before(a, a->all[SURVEY_LOST_WORK].mean, b, b->all[SURVEY_LOST_WORK].mean);
 }
 
 static void count_points(struct survey *survey)
@@ -371,10 +396,7 @@ static void count_points(struct survey *survey)
         first = first == NULL ? point : first;
         survey->common_seeds = survey->common_seeds && same_seeds(first, point);
         survey->n_failover_runs += point->n_failover;
-        survey->n_hanging += point->n_states[MODEL_JOB_TIMEOUT] > 0 ? 1 : 0;
-        survey->n_censored += point->n_states[MODEL_JOB_TIMEOUT];
-        survey->n_failed +=
-            point->n_states[MODEL_JOB_FAILED] + point->n_states[MODEL_JOB_SUSPENDED];
+        survey->n_bad_points += point->outcomes.bad > 0 ? 1 : 0;
         if (survey->best == SURVEY_NONE || loses_less(point, &survey->points[survey->best])) {
             survey->best = i;
         }
@@ -451,15 +473,6 @@ static void rank_causes(struct survey *survey)
 
 bool survey_digest(struct survey *survey)
 {
-    double *values = malloc(((size_t)largest_point(survey) + 1) * sizeof(*values));
-
-    if (values == NULL) {
-        return false;
-    }
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        estimate_point(&survey->points[i], values);
-    }
-    free(values);
     count_points(survey);
     find_seeds(survey);
     find_cost(survey);

@@ -10,11 +10,9 @@
 // ids are row numbers and mean nothing; this is the order of the plan.
 #define SURVEY_POINT_ORDER "point.sweep_id, point.n, point.id"
 
-// Finds out which points are meant: `where`, `name`, `about`. False: `message` says why, `*status`
-// which kind of mistake it is.
-bool survey_choose(struct survey *survey, const char *sweep, enum survey_status *status);
-// Reads everything else. Returns a SQLite code.
-int survey_load(struct survey *survey);
+// The loaders return SQLite codes.
+int survey_load_points(struct survey *survey);   // with their runs, estimates and violations
+int survey_load(struct survey *survey);          // everything
 int survey_load_plan(struct survey *survey);     // what was planned and left no result
 int survey_load_warnings(struct survey *survey); // of the summaries
 int survey_load_axes(struct survey *survey);

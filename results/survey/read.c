@@ -15,7 +15,8 @@ const struct survey_metric_fact *survey_metric_fact(enum survey_metric metric)
     static const struct survey_metric_fact facts[SURVEY_METRICS] = {
         {"lost-work", "lost work", "lost work per run (slot time)", "job_lost_work_ns",
          RESULTS_QUANTITY_DURATION},
-        {"delay", "delay", "delay of the job", RESULTS_DELAY_SQL, RESULTS_QUANTITY_DURATION},
+        {"effective-delay", "effective delay", "effective delay", "effective_delay_ns",
+         RESULTS_QUANTITY_DURATION},
         {"makespan", "makespan", "makespan of the job", "job_makespan_ns",
          RESULTS_QUANTITY_DURATION},
         {"outage", "outage", "outage per run", "job_outage_ns", RESULTS_QUANTITY_DURATION},
@@ -86,6 +87,7 @@ static void read_point(struct survey *survey, struct results_statement *s)
     (void)snprintf(number, sizeof(number), "#%u", survey->n_points);
     point->id = sqlite3_column_int64(s->statement, 0);
     point->label = survey_column(survey, s, 1);
+    point->stored_label = point->label;
     point->profile = survey_column(survey, s, 2);
     point->scenario = survey_column(survey, s, 3);
     point->command = survey_column(survey, s, 4);
@@ -156,15 +158,25 @@ static int name_points(struct survey *survey)
     return code;
 }
 
+static enum model_outcome outcome_named(const char *name)
+{
+    for (enum model_outcome outcome = 0; outcome < MODEL_OUTCOME_COUNT; outcome++) {
+        if (strcmp(name, model_outcome_name(outcome)) == 0) {
+            return outcome;
+        }
+    }
+    return MODEL_OUTCOME_FAILED; // a damaged row must not count as a success
+}
+
 static void read_run(struct survey_run *run, sqlite3_stmt *row)
 {
-    bool cut = strcmp(results_column_text(row, 4), "TIMEOUT") == 0;
-
+    run->outcome = outcome_named(results_column_text(row, 4));
     run->id = sqlite3_column_int64(row, 0);
     run->seed = sqlite3_column_int64(row, 2);
     run->failovers = (uint32_t)sqlite3_column_int64(row, 3);
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         int column = 7 + (int)m;
+        bool cut = m == SURVEY_MAKESPAN && run->outcome == MODEL_OUTCOME_HUNG;
 
         run->values[m] = cut || sqlite3_column_type(row, column) == SQLITE_NULL
                              ? (double)NAN
@@ -174,12 +186,10 @@ static void read_run(struct survey_run *run, sqlite3_stmt *row)
 
 static void count_run(struct survey *survey, struct survey_point *point, sqlite3_stmt *row)
 {
-    static const char *const states[] = {"", "FINISHED", "FAILED", "SUSPENDED", "TIMEOUT"};
-    const char *state = results_column_text(row, 4);
+    enum model_outcome outcome = point->runs[point->n_runs].outcome;
 
-    for (uint32_t i = 1; i < sizeof(states) / sizeof(states[0]); i++) {
-        point->n_states[i] += state != NULL && strcmp(state, states[i]) == 0 ? 1 : 0;
-    }
+    results_outcomes_add(&point->outcomes, outcome);
+    results_outcomes_add(&survey->outcomes, outcome);
     point->n_runs++;
     point->n_unmet += sqlite3_column_int64(row, 5) == 0 ? 1 : 0;
     point->n_findings += sqlite3_column_int64(row, 6) > 0 ? 1 : 0;
@@ -189,7 +199,7 @@ static void count_run(struct survey *survey, struct survey_point *point, sqlite3
 
 static void runs_query(struct results_text *sql)
 {
-    results_text_add(sql, "SELECT run.id, run.point_id, run.seed, job_failovers, run.state,"
+    results_text_add(sql, "SELECT run.id, run.point_id, run.seed, job_failovers, job_outcome,"
                           " expectations_met, findings_total");
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         results_text_format(sql, ", %s", survey_metric_fact((enum survey_metric)m)->expression);
@@ -229,7 +239,86 @@ static int load_runs(struct survey *survey)
     return results_statement_release(&s);
 }
 
-int survey_load(struct survey *survey)
+#define VIOLATIONS_SQL                                                                             \
+    "SELECT run.point_id, invariant, hazard, count(DISTINCT run_id) FROM finding"                  \
+    " JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id WHERE %s"                  \
+    " GROUP BY 1, 2, 3 ORDER BY 1, 4 DESC, 2, 3"
+
+static int load_violations(struct survey *survey)
+{
+    struct results_statement s;
+    uint64_t n = count_of(survey, &s, "SELECT count(*) FROM (" VIOLATIONS_SQL ")");
+    int code = results_statement_release(&s);
+    struct survey_finding *all = SIM_ARENA_NEW(&survey->arena, struct survey_finding, n + 1);
+
+    if (code != SQLITE_OK || all == NULL) {
+        return code != SQLITE_OK ? code : SQLITE_NOMEM;
+    }
+    survey_statement(survey, &s, VIOLATIONS_SQL);
+    for (uint64_t i = 0; i < n && results_statement_row(&s); i++) {
+        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
+
+        all[i].invariant = survey_column(survey, &s, 1);
+        all[i].hazard = survey_column(survey, &s, 2);
+        all[i].runs = (uint32_t)sqlite3_column_int64(s.statement, 3);
+        if (index != SURVEY_NONE && survey->points[index].n_violations++ == 0) {
+            survey->points[index].violations = &all[i];
+        }
+    }
+    return results_statement_release(&s);
+}
+
+int survey_read_metric(const struct survey *survey, const struct survey_point *point,
+                       const struct scenario_metric *metric, struct results_value *values)
+{
+    struct results_statement s;
+    struct results_text sql;
+
+    results_text_init(&sql);
+    results_text_add(&sql, "SELECT ");
+    results_metric_sql(metric, &sql);
+    results_text_add(&sql, " FROM run WHERE point_id = ? ORDER BY seed, id");
+    if (sql.failed) {
+        results_text_release(&sql);
+        return SQLITE_NOMEM;
+    }
+    results_statement_init(&s, survey->database.connection, results_text_string(&sql));
+    results_text_release(&sql);
+    results_statement_i64(&s, point->id);
+    for (uint32_t i = 0; i < point->n_runs && results_statement_row(&s); i++) {
+        values[i].null = sqlite3_column_type(s.statement, 0) == SQLITE_NULL;
+        values[i].value = sqlite3_column_int64(s.statement, 0);
+    }
+    return results_statement_release(&s);
+}
+
+int survey_read_scenario(const struct survey *survey, const struct survey_point *point,
+                         struct results_text *canonical)
+{
+    struct results_statement s;
+
+    results_statement_init(&s, survey->database.connection,
+                           "SELECT scenario FROM point WHERE id = ?");
+    results_statement_i64(&s, point->id);
+    if (results_statement_row(&s)) {
+        results_text_add(canonical, results_column_text(s.statement, 0));
+    }
+    s.code = canonical->failed ? SQLITE_NOMEM : s.code;
+    return results_statement_release(&s);
+}
+
+static bool estimate_point(struct survey_point *point)
+{
+    for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
+        if (!survey_estimate_runs(point, m, 0, &point->all[m]) ||
+            !survey_estimate_runs(point, m, SURVEY_WITH_FAILOVER, &point->hit[m])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+int survey_load_points(struct survey *survey)
 {
     int code = load_points(survey);
 
@@ -239,6 +328,16 @@ int survey_load(struct survey *survey)
     if (code == SQLITE_OK) {
         code = load_runs(survey);
     }
+    for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
+        code = estimate_point(&survey->points[i]) ? SQLITE_OK : SQLITE_NOMEM;
+    }
+    return code == SQLITE_OK ? load_violations(survey) : code;
+}
+
+int survey_load(struct survey *survey)
+{
+    int code = survey_load_points(survey);
+
     if (code == SQLITE_OK) {
         code = survey_load_axes(survey);
     }

@@ -116,15 +116,16 @@ static int take_single_runs(struct survey *survey)
     return results_statement_release(&s);
 }
 
-bool survey_choose(struct survey *survey, const char *sweep, enum survey_status *status)
+static bool survey_choose(struct survey *survey, const char *sweep, bool one,
+                          enum survey_status *status)
 {
     struct results_sweep_choice choice;
-    int code = results_sweep_choose(&survey->database, sweep, false, &choice);
+    int code = results_sweep_choose(&survey->database, sweep, one, &choice);
 
     *status = choice.found ? SURVEY_OK : SURVEY_USAGE;
     if (code == SQLITE_OK && choice.found) {
-        code = sweep == NULL && choice.single ? take_single_runs(survey)
-                                              : take_sweep(survey, choice.sweep_id);
+        code = !one && sweep == NULL && choice.single ? take_single_runs(survey)
+                                                      : take_sweep(survey, choice.sweep_id);
         survey->n_left_out = choice.n_left;
     }
     if (code != SQLITE_OK) {
@@ -136,10 +137,9 @@ bool survey_choose(struct survey *survey, const char *sweep, enum survey_status 
 
 // --- opening -------------------------------------------------------------------------------------
 
-enum survey_status survey_read(struct survey *survey, const char *path, const char *sweep)
+enum survey_status survey_open(struct survey *survey, const char *path)
 {
     enum results_reading reading;
-    enum survey_status status;
     int code;
 
     memset(survey, 0, sizeof(*survey));
@@ -154,7 +154,16 @@ enum survey_status survey_read(struct survey *survey, const char *path, const ch
         results_database_fail(&survey->database, code);
         return SURVEY_OUTSIDE;
     }
-    if (!survey_choose(survey, sweep, &status)) {
+    return SURVEY_OK;
+}
+
+static enum survey_status read_all(struct survey *survey, const char *path, const char *sweep,
+                                   bool one)
+{
+    enum survey_status status = survey_open(survey, path);
+    int code;
+
+    if (status != SURVEY_OK || !survey_choose(survey, sweep, one, &status)) {
         return status;
     }
     code = survey_load(survey);
@@ -171,6 +180,23 @@ enum survey_status survey_read(struct survey *survey, const char *path, const ch
         return SURVEY_USAGE;
     }
     return SURVEY_OK;
+}
+
+enum survey_status survey_read(struct survey *survey, const char *path, const char *sweep)
+{
+    return read_all(survey, path, sweep, false);
+}
+
+enum survey_status survey_read_one(struct survey *survey, const char *path, const char *sweep)
+{
+    return read_all(survey, path, sweep, true);
+}
+
+int survey_read_points(struct survey *survey, int64_t sweep_id)
+{
+    int code = take_sweep(survey, sweep_id);
+
+    return code == SQLITE_OK ? survey_load_points(survey) : code;
 }
 
 void survey_release(struct survey *survey)

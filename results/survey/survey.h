@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a report about many runs is made from: the points of one sweep (or all single runs) of a
-// result database, with their axes, statistics and the few columns of each run that paired
-// differences and the crash curve need. Read in one transaction; the database is never changed.
+// The reader of result databases for `sweep`, `report` and `recommend`: the points of one sweep (or
+// all single runs) of a result database, with their axes, statistics and the few columns of each
+// run that paired differences and the crash curve need. Read in one transaction; the database is
+// never changed.
 #ifndef RECOUP_RESULTS_SURVEY_SURVEY_H
 #define RECOUP_RESULTS_SURVEY_SURVEY_H
 
@@ -11,6 +12,7 @@
 
 #include "models/result.h"
 #include "results/database/database.h"
+#include "results/run/cost.h"
 #include "results/statistics/warnings.h"
 #include "sim/arena.h"
 #include "util/scale.h"
@@ -21,11 +23,11 @@
 #define SURVEY_POINTS_MAX (UINT32_C(1) << 20)
 #define SURVEY_NONE UINT32_MAX
 
-// The metrics of the report. Means are over runs that ended: one that was cut at its time limit
-// (TIMEOUT) would bring that limit into them.
+// The metrics of the report. Statistics include failed and hung runs, except that a hung run has
+// no makespan.
 enum survey_metric {
     SURVEY_LOST_WORK,
-    SURVEY_DELAY,
+    SURVEY_DELAY, // the effective delay
     SURVEY_MAKESPAN,
     SURVEY_OUTAGE,
     SURVEY_BYTES,
@@ -69,25 +71,47 @@ struct survey_estimate {
 struct survey_run {
     int64_t id;
     int64_t seed;
-    double values[SURVEY_METRICS]; // NAN: not computed, or the run was cut
+    double values[SURVEY_METRICS]; // NAN: not computed
     uint32_t failovers;
+    enum model_outcome outcome;
+};
+
+enum survey_filter { // flags that select runs; 0 selects all
+    SURVEY_WITH_FAILOVER = 1,
+    SURVEY_NOT_HUNG = 2
+};
+
+struct survey_finding { // an invariant violation
+    const char *invariant;
+    const char *hazard; // "": no known hazard explains it
+    uint32_t runs;
+};
+
+struct survey_setting { // a point's value on an axis, as stored
+    const char *text;
+    int64_t number;
 };
 
 struct survey_point {
     int64_t id;
     const char *label;      // "min-pause=30 s, storage=s3"; never empty
+    const char *stored_label; // as in table `point`; may be empty
     const char *short_name; // the number: "#12"
     const char *brief;      // where room is short: "30 s, s3", or the label
     const char *profile;
     const char *scenario;          // the name
     const uint32_t *values;        // per axis an index into its values; SURVEY_NONE: none
+    struct survey_setting *settings; // per axis
     const struct survey_run *runs; // by seed
     uint32_t n_runs;
     uint32_t n_failover; // runs with a failover
     uint32_t n_findings; // runs with findings
     uint32_t n_bugs;     // runs with findings that no policy explains
     uint32_t n_unmet;    // runs whose expectations were not met
-    uint32_t n_states[MODEL_JOB_TIMEOUT + 1];
+    struct results_outcomes outcomes;
+    const struct survey_finding *violations; // most frequent first
+    uint32_t n_violations;
+    uint64_t total_failovers;         // in all runs
     uint32_t n_broken[SURVEY_BROKEN]; // planned runs without a result
     const char *command; // that makes its runs, without the seed; "" where it is not known
     unsigned warnings;   // of its summaries: a set of enum results_warning
@@ -109,6 +133,7 @@ struct survey_axis {
     int64_t id;
     const char *name;
     const char *path;
+    const char *unit;
     enum results_quantity quantity;
     bool numeric; // every value is a number
     uint32_t n_values;
@@ -148,8 +173,7 @@ struct survey {
     uint64_t n_failover_runs;
     uint64_t n_findings;
     uint64_t n_bugs;
-    uint64_t n_censored; // runs that ended by TIMEOUT
-    uint64_t n_failed;   // FAILED or SUSPENDED
+    struct results_outcomes outcomes;
     uint64_t n_broken[SURVEY_BROKEN];
     uint64_t seeds_min;
     uint64_t seeds_max;
@@ -158,11 +182,10 @@ struct survey {
     const char *builds;   // compilers and libraries
     const char *started;  // first and last start of a run, UTC; ""
     const char *ended;
-    uint32_t best;  // least mean lost work, of points at which every run finished if there are any;
-                    // SURVEY_NONE when there are no runs
-    uint32_t worst; // most
+    uint32_t best;  // first by survey_ranks_before and mean lost work; SURVEY_NONE without runs
+    uint32_t worst; // most lost work
     enum survey_metric cost; // of bytes, requests and price the one in which the points differ most
-    uint32_t n_hanging;      // points at which some run did not end
+    uint32_t n_bad_points;   // points with a bad outcome
     uint32_t n_crashes;
     struct survey_crash *crashes;
     uint32_t n_crash_runs_many; // runs with more than one failover, which are no part of `crashes`
@@ -180,6 +203,19 @@ enum survey_status {
 // or all single runs when there is none. Returns SURVEY_OK; else `survey->database.message` says
 // why. To be released in both cases.
 enum survey_status survey_read(struct survey *survey, const char *path, const char *sweep);
+// The same, but single runs must belong to one scenario.
+enum survey_status survey_read_one(struct survey *survey, const char *path, const char *sweep);
+// Opens the database without reading a sweep. To be released in all cases.
+enum survey_status survey_open(struct survey *survey, const char *path);
+// After survey_open, reads only the points, outcomes, estimates and violations of the sweep with
+// this row id. Returns a SQLite code.
+int survey_read_points(struct survey *survey, int64_t sweep_id);
+// Reads any metric for the runs of a point, in their order. Returns a SQLite code.
+int survey_read_metric(const struct survey *survey, const struct survey_point *point,
+                       const struct scenario_metric *metric, struct results_value *values);
+// Appends the resolved scenario of a point. Returns a SQLite code.
+int survey_read_scenario(const struct survey *survey, const struct survey_point *point,
+                         struct results_text *canonical);
 void survey_release(struct survey *survey); // accepts a zeroed one
 
 // A value of an axis in words: as it is written, or in three digits where a sample has so many that
@@ -189,6 +225,16 @@ const char *survey_value(const struct survey_axis *axis, uint32_t value,
 
 // Whether the point has runs, and all of them finished: only then it is one to choose.
 bool survey_is_sound(const struct survey_point *point);
+
+// Returns whether point a ranks before point b: by bad outcomes, then by the given costs, then by
+// bytes written.
+bool survey_ranks_before(const struct survey_point *a, double cost_a, const struct survey_point *b,
+                         double cost_b);
+// Appends a point's bad outcomes and mean costs, as results_summary_describe does.
+void survey_describe(const struct survey_point *point, struct results_text *text);
+// Estimates a metric over the runs that `filter` selects. Returns false when out of memory.
+bool survey_estimate_runs(const struct survey_point *point, enum survey_metric metric,
+                          unsigned filter, struct survey_estimate *estimate);
 
 // A copy in the survey's memory; NULL when out of memory.
 const char *survey_copy(struct survey *survey, const char *string);
@@ -201,6 +247,13 @@ double survey_shown_low(const struct survey_estimate *estimate);
 // The paired difference a - b over the seeds that both points have. n is 0 when there are none.
 void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
                        enum survey_metric metric, struct survey_estimate *difference);
+// The same over the pairs in which `filter` selects both runs.
+void survey_difference_runs(const struct survey_point *p, const struct survey_point *q,
+                            enum survey_metric metric, unsigned filter,
+                            struct survey_estimate *difference);
+// Returns whether point a has clearly less of the metric than point b (results_is_clear).
+bool survey_clearly_less(const struct survey *survey, uint32_t a, uint32_t b,
+                         enum survey_metric metric);
 // The points that are averaged: `points` are n indices. Over the seeds that all have when they
 // share them, else as independent means.
 void survey_average(const struct survey *survey, const uint32_t *points, uint32_t n,

@@ -4,6 +4,8 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "models/outcome.h"
+
 #define NS "ns"
 #define BYTES "bytes"
 #define COUNT "count"
@@ -18,6 +20,7 @@
 #define FAULTLESS (SIZE_MAX - 2)
 #define DELAY (SIZE_MAX - 3)
 #define FAILOVERS (SIZE_MAX - 4)
+#define EFFECTIVE_DELAY (SIZE_MAX - 5)
 
 struct row {
     struct scenario_metric metric;
@@ -37,6 +40,10 @@ static const struct row rows[] = {
       "The makespan of the same seed without faults."},
      FAULTLESS},
     {{"delay", "job_delay_ns", NS, LOW, "Makespan less the fault-free makespan."}, DELAY},
+    {{"effective-delay", "effective_delay_ns", NS, LOW,
+      "The delay of a finished job, the time until failure of a failed job, or the fault-free "
+      "duration of a hung job."},
+     EFFECTIVE_DELAY},
     {{"tasks", "job_tasks", COUNT, NEITHER, "Subtasks of the initialized stages at the end."},
      R(tasks)},
     {{"attempts", "job_attempts", COUNT, LOW, "Attempts that were sent to a worker."}, R(attempts)},
@@ -157,6 +164,10 @@ static int special_value(const struct model_result *result, int64_t faultless_ns
         return faultless_ns < 0 ? 1 : 0;
     case DELAY:
         *value = result->makespan_ns - faultless_ns;
+        return faultless_ns < 0 ? 1 : 0;
+    case EFFECTIVE_DELAY:
+        *value = model_effective_delay_ns(model_outcome_of(result->state), result->makespan_ns,
+                                          faultless_ns);
         return faultless_ns < 0 ? 1 : 0;
     default:
         return -1;

@@ -128,7 +128,7 @@ class Interrupted(unittest.TestCase):
         self.assertEqual(code, 143)
         found = re.match('Interrupted after ([0-9]+) of %d runs; what follows' % RUNS, out)
         self.assertIsNotNone(found, out)
-        self.assertIn('%s runs of heavy (flink-1.20): the median run' % found[1],
+        self.assertIn('heavy (flink-1.20): 0 of %s runs failed or hung' % found[1],
                       ' '.join(out.split()))
 
     def test_changes_that_were_not_run_are_told_apart(self):

@@ -128,9 +128,9 @@ static void the_page_tells_the_range(void **state)
     (void)state;
     support_program_call(&p, CALL("run", SHIPPED, "--runs", "25", "--set", "cluster.workers=12"));
     assert_code(&p, 0);
-    assert_has(p.out, "25 runs of crash-before-stage-end (flink-1.20): the median run ends ");
+    assert_has(p.out, "crash-before-stage-end (flink-1.20): 0 of 25 runs failed or hung.");
     assert_has(p.out, "a JobManager died in 25 of 25");
-    assert_has(p.out, "median           5 %          95 %       largest\n");
+    assert_has(p.out, "mean       median          p95      maximum\n");
     assert_has(p.out, "in 25 of 25 runs\n");
     assert_has(p.out, "--set cluster.workers=12 --seed ");
     assert_null(strstr(p.out, "fewer than 20 runs"));
@@ -157,7 +157,7 @@ static void unmet_expectations_are_exit_code_1(void **state)
     support_program_call(&p, CALL("run", SHIPPED, "--runs", "3", "--set", "events-max=100", "--set",
                                   "expect={state: TIMEOUT}"));
     assert_code(&p, 4);
-    assert_has(p.out, "3 runs ended at a limit of time or events");
+    assert_has(p.out, "3 runs reached the time limit or event limit");
     support_program_release(&p);
 }
 
@@ -297,7 +297,7 @@ static void the_page_of_what_if(void **state)
     (void)state;
     support_program_call(&p, CALL("run", TINY, "--what-if", "--runs", "2"));
     assert_code(&p, 0);
-    assert_has(p.out, "nothing that a user can set makes it end clearly sooner.");
+    assert_has(p.out, "No recommended change clearly reduces failures or delay.");
     assert_has(p.out, "Ends sooner (2)\n");
     assert_has(p.out, "delay -2 s, lost work -3 s");
     assert_has(p.out, "Ends later (1)\n  master.standby: true -> false");
@@ -314,7 +314,7 @@ static void the_page_of_what_if(void **state)
     support_program_call(
         &p, CALL("run", TINY, "--what-if", "--runs", "2", "--set", "master.standby=false"));
     assert_code(&p, 0);
-    assert_has(p.out, "master.standby: false -> true helps most: ");
+    assert_has(p.out, "master.standby: false -> true helps most, mean effective delay -");
     assert_has(p.out, "--set master.standby=true\n");
     support_program_release(&p);
     assert_usage(CALL("run", TINY, "--what-if", "--db", "x.db"), "--what-if makes those of many");
@@ -394,7 +394,7 @@ static void the_curve_keeps_the_kind_of_death(void **state)
     support_program_call(&p, CALL("curve", TINY, "--points", "2", "--set",
                                   "faults=[{at: 50%, terminate: master, grace: 30 s}]"));
     assert_code(&p, 0);
-    assert_has(p.out, "a stop of the JobManager costs ");
+    assert_has(p.out, "JobManager stop is 3 s");
     assert_has(p.out, "stop at");
     assert_has(p.out, "faults=[{name: stop, at: 3 s, terminate: master, grace: 30 s}]");
     support_program_release(&p);
@@ -413,7 +413,7 @@ static void the_curve_in_every_format(void **state)
     support_program_call(&other, CALL("curve", TINY, "--points", "8", "-j", "3"));
     assert_code(&p, 0);
     assert_text(p.out, other.out);
-    assert_has(p.out, "tiny (flink-1.20): the death of the JobManager costs ");
+    assert_has(p.out, "tiny (flink-1.20): 2 of 8 runs hung. Mean per run: effective delay 4.38 s");
     assert_has(p.out, "8 crashes, each alone");
     assert_has(p.out, " run ");
     assert_has(p.out, " --set 'faults=[{name: crash, at: 250 ms, kill: master}]'\n");
@@ -440,7 +440,7 @@ static void crashes_that_the_job_does_not_survive(void **state)
     (void)state;
     support_program_call(&p, CALL("curve", SHIPPED, "--points", "2", "--set", "ha=none"));
     assert_code(&p, 0);
-    assert_has(p.out, "After 2 of 2 crashes the job does not");
+    assert_has(p.out, "2 of 2 runs failed.");
     assert_has(p.out, "FAILED");
     support_program_release(&p);
     support_program_call(

@@ -172,6 +172,16 @@ class Stored(unittest.TestCase):
         self.assertEqual(self.bytes('first.db'), before)
         self.assertEqual(self.ask('PRAGMA user_version', 'first.db'), [(1,)])
 
+    def test_migration_adds_the_effective_delay(self):
+        self.expect(0, 'merge', 'merged.db', 'finished.db')
+        self.expect(0, 'merge', 'finished.db', 'killed.db')
+        for name in ('merged.db', 'finished.db'):
+            self.assertEqual(self.ask("SELECT count(*) FROM v_run WHERE job_outcome = 'finished'"
+                                      " AND effective_delay_ns = job_delay_ns AND sweep = 'flush'",
+                                      name), [(12,)])
+            self.assertEqual(self.ask("SELECT sum(n) FROM v_summary WHERE sweep = 'flush'"
+                                      " AND metric = 'effective-delay'", name), [(12,)])
+
     def test_scenario_and_sweep_files_run(self):
         self.expect(0, 'run', 'tiny.yaml')
         self.expect(0, 'sweep', 'sweep.yaml', '--db', 'new.db', words=['Now: 12 run'])

@@ -264,32 +264,32 @@ class Report(unittest.TestCase):
         connection.commit()
         connection.close()
         page, _ = self.page(path)
-        for words in ('1 runs were cut at their time limit', '1 runs ended FAILED',
+        for words in ('1 of 24 runs failed and 1 hung', 'Means include failed and hung runs',
                       '1 runs broke an invariant', '2 planned runs left no result: crashed',
                       'not run yet', 'gave another result', '2 crashed',
-                      '1 with bugs 1 with findings 1 failed'):
+                      '1 with bugs 1 with findings'):
             self.assertIn(words, page.text())
         self.change(path, "UPDATE run SET state = 'FAILED' WHERE id IN (2, 3)")
-        self.assertIn('hangs in 1, fails in 2 of 12', self.page(path)[0].text())
+        self.assertIn('2 of 12 runs failed and 1 hung', self.page(path)[0].text())
 
     def test_without_common_seeds_intervals_tell_what_may_be_chance(self):
         path = self.grown('independent.db', 2, 12, ('min-pause',))
         self.change(path, 'UPDATE run SET seed = seed + 100 * point_id,'
                           ' job_lost_work_ns = 1000000000 * seed + point_id')
-        self.assertIn('No point surely loses less', self.page(path)[0].text())
+        self.assertIn('lost work is not clear', self.page(path)[0].text())
         self.change(path, 'UPDATE run SET job_lost_work_ns = job_lost_work_ns + 100000000000'
                           ' WHERE point_id = 1')
-        self.assertIn('Least work is lost with', self.page(path)[0].text())
+        self.assertNotIn('lost work is not clear', self.page(path)[0].text())
 
     def test_the_best_is_not_the_worst_too(self):
         path = self.grown('both.db', 2, 12, ('min-pause',))
         self.change(path, "UPDATE run SET state = 'FAILED' WHERE id = 1")
         page, _ = self.page(path)
-        self.assertIn('Of the points at which every run finished, #2 min-pause=30 s loses least',
+        self.assertIn('The best point is #2 min-pause=30 s: 0 of 12 runs failed or hung',
                       page.text())
         self.assertNotIn('Most is lost', page.text())
         self.change(path, 'DELETE FROM run WHERE point_id = 2')  # the other was not run yet
-        self.assertNotIn('No point surely', self.page(path)[0].text())
+        self.assertNotIn('lost work is not clear', self.page(path)[0].text())
 
     def test_little_io_of_jobs_that_never_end_is_no_bargain(self):
         path = self.grown('unfinished.db', 2, 12, ('min-pause',))
@@ -300,9 +300,8 @@ class Report(unittest.TestCase):
         connection.commit()
         connection.close()
         page, source = self.page(path)
-        self.assertIn('At 1 of 2 points the job may hang: #1 min-pause=0 s in 12 of 12 runs',
-                      page.text())
-        self.assertIn('hangs in 12 of 12', page.text())
+        self.assertIn('12 of 24 runs hung, at 1 of 2 points', page.text())
+        self.assertIn('12 of 12 runs hung', page.text())
         rows = re.findall(r'<tr.*?</tr>', source[source.index('<tbody>'):], re.S)
         self.assertNotIn('class="tag', rows[0])
         self.assertIn('>front<', rows[1])
@@ -352,7 +351,7 @@ class Report(unittest.TestCase):
         self.assertEqual(result.returncode, 0)
         self.assertTrue(text.startswith('### grown\n'))
         self.assertEqual(text.count('\n| '), 13)
-        self.assertIn('**Least work is lost with', text)
+        self.assertIn('**The best point is', text)
 
     def test_figures(self):
         path = self.grown('svg.db', 12, 5, ('min-pause', 'flush-interval'))
@@ -460,7 +459,7 @@ class Report(unittest.TestCase):
                          'config: {execution.batch.job-recovery.enabled: true}\njob:\n  stages:\n'
                          '    - {name: scan, parallelism: 60, duration: 30 s,'
                          ' output: 64 mb, source: {splits: 600, batch-snapshot: true}}\n'
-                         '    - {name: join, parallelism: 40, duration: 1 min,'
+                         '    - {name: join, parallelism: 80, duration: 1 min,'
                          ' inputs: [{from: scan}]}\n'
                          'cluster: {workers: 5, slots: 4}\n'
                          'faults: [{at: {uniform: {from: 5%, to: 95%}}, kill: master}]\n')

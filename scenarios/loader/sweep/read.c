@@ -239,6 +239,7 @@ static void read_until(struct sweep_reader *reader, const struct scenario_node *
     }
     (void)sweep_scalar(reader, SWEEP_UNTIL, map, "confidence", &r->confidence_nano);
     bool extra = r->metric != NULL && (strcmp(r->metric->name, "delay") == 0 ||
+                                       strcmp(r->metric->name, "effective-delay") == 0 ||
                                        strcmp(r->metric->name, "faultless-makespan") == 0);
     if (extra && !reader->sweep->measure_delay) {
         scenario_error(&reader->loader, scenario_node_find(map, "metric")->place,

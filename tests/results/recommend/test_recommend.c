@@ -170,7 +170,8 @@ static void add_run(sqlite3 *connection, int point, int seed, const char *state,
                         point, seed, point, seed, seed, state);
     results_text_repeat(&sql, ", ''", 6);
     for (uint32_t i = 0; i < RESULTS_COLUMN_COUNT; i++) {
-        int64_t value = i == RESULTS_COLUMN_job_delay_ns || i == RESULTS_COLUMN_job_makespan_ns
+        int64_t value = i == RESULTS_COLUMN_job_delay_ns || i == RESULTS_COLUMN_job_makespan_ns ||
+                                i == RESULTS_COLUMN_job_faultless_makespan_ns
                             ? delay
                         : i == RESULTS_COLUMN_job_lost_work_ns     ? 3 * delay
                         : i == RESULTS_COLUMN_io_event_store_bytes ? bytes
@@ -597,8 +598,8 @@ static void assert_refused(const char *path, const struct recommend_question *qu
     struct recommendation r;
 
     assert_int_equal(recommend(&r, path, question), status);
-    if (strstr(results_text_string(&r.database.message), part) == NULL) {
-        assert_text(results_text_string(&r.database.message), part);
+    if (strstr(results_text_string(&r.opened.database.message), part) == NULL) {
+        assert_text(results_text_string(&r.opened.database.message), part);
     }
     recommendation_release(&r);
 }

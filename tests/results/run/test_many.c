@@ -44,6 +44,7 @@ static void prepare(struct fixture *f)
             r->facts.expectations_met = true;
             set(r, RESULTS_COLUMN_job_delay_ns, (int64_t)i * SUPPORT_S);
             set(r, RESULTS_COLUMN_job_makespan_ns, (int64_t)(100 + i) * SUPPORT_S);
+            set(r, RESULTS_COLUMN_job_faultless_makespan_ns, 100 * SUPPORT_S);
             set(r, RESULTS_COLUMN_job_lost_work_ns, 2 * (int64_t)i * SUPPORT_S);
             set(r, RESULTS_COLUMN_io_event_store_bytes, 100 * (int64_t)i);
             f->pointers[k][i] = r;
@@ -131,14 +132,14 @@ static void the_page_tells_who_does_not_finish(void **state)
     assert_true(results_many_summarize(&many, &s));
     results_many_report(&many, &s, &style, &text);
     assert_non_null(strstr(results_text_string(&text),
-                           "1 does not finish; of the others the median ends 2.5 s late"));
+                           "1 of 5 runs failed. Mean per run: effective delay 22 s"));
     for (uint32_t i = 0; i < RUNS; i++) {
         f.records[0][i].facts.state = MODEL_JOB_FAILED;
     }
     results_text_clear(&text);
     assert_true(results_many_summarize(&many, &s));
     results_many_report(&many, &s, &style, &text);
-    assert_non_null(strstr(results_text_string(&text), "none finishes; the median run ends after"));
+    assert_non_null(strstr(results_text_string(&text), "5 of 5 runs failed"));
     results_text_release(&text);
 }
 
@@ -177,7 +178,8 @@ static void differences_are_paired(void **state)
     (void)state;
     prepare(&f);
     for (uint32_t i = 0; i < RUNS; i++) {
-        set(&f.records[1][i], RESULTS_COLUMN_job_delay_ns, ((int64_t)i - 1) * SUPPORT_S);
+        set(&f.records[1][i], RESULTS_COLUMN_job_makespan_ns,
+            100 * SUPPORT_S + ((int64_t)i - 1) * SUPPORT_S);
     }
     f.pointers[1][4] = NULL; // a run without a result has no pair
     changes[0] = (struct results_change){
@@ -201,10 +203,11 @@ static void differences_are_paired(void **state)
     assert_true(results_what_if_judge(&w));
     assert_u64(w.outcomes[0].change, 2);
     assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_SOONER);
-    assert_u64(w.outcomes[0].pairs, 4);
-    assert_near(w.outcomes[0].differences[RESULTS_COST_DELAY].mean, -1e9, 1e-3);
-    assert_near(w.outcomes[0].differences[RESULTS_COST_DELAY].interval.high, -1e9, 1e-3);
-    assert_false(w.outcomes[0].differences[RESULTS_COST_LOST_WORK].any);
+    assert_u64(w.outcomes[0].comparison.pairs, 4);
+    assert_near(w.outcomes[0].comparison.costs[RESULTS_COST_EFFECTIVE_DELAY].mean, -1e9, 1e-3);
+    assert_near(w.outcomes[0].comparison.costs[RESULTS_COST_EFFECTIVE_DELAY].interval.high, -1e9,
+                1e-3);
+    assert_false(w.outcomes[0].comparison.costs[RESULTS_COST_LOST_WORK].any);
     assert_int_equal(w.outcomes[1].effect, RESULTS_EFFECT_NONE);
     assert_int_equal(w.outcomes[2].effect, RESULTS_EFFECT_REFUSED);
     assert_near(w.confidence_one, 0.975, 1e-12); // two are compared
@@ -230,14 +233,18 @@ static void a_rescued_job_ends_sooner(void **state)
                                 .changes = &change,
                                 .n_changes = 1};
     assert_true(results_what_if_judge(&w));
-    assert_u64(w.outcomes[0].rescued, 4);
-    assert_u64(w.outcomes[0].unfinished, 0);
-    assert_near(w.outcomes[0].differences[RESULTS_COST_DELAY].mean, -80e9, 1e-3); // 4 of 5 by 100 s
-    assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_SOONER);
+    assert_u64(w.outcomes[0].comparison.rescued, 4);
+    assert_u64(w.outcomes[0].comparison.broken, 0);
+    assert_near(w.outcomes[0].comparison.costs[RESULTS_COST_EFFECTIVE_DELAY].mean, -80e9,
+                1e-3); // 4 of 5 by 100 s
+    assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_RESCUES);
+    assert_non_null(results_what_if_best(&w));
+    change.flagged = "K8S-RACE";
+    assert_null(results_what_if_best(&w));
     results_what_if_release(&w);
 }
 
-// A difference that goes both ways is not clear; one below a millisecond is no news.
+// A difference that goes both ways is not clear; neither is one below 5%.
 static void unclear_differences(void **state)
 {
     static struct fixture f;
@@ -249,7 +256,8 @@ static void unclear_differences(void **state)
         for (uint32_t i = 0; i < RUNS; i++) {
             int64_t by = round == 0 ? (i % 2 == 0 ? SUPPORT_S : -SUPPORT_S) : SUPPORT_MS / 2;
 
-            set(&f.records[1][i], RESULTS_COLUMN_job_delay_ns, (int64_t)i * SUPPORT_S + by);
+            set(&f.records[1][i], RESULTS_COLUMN_job_makespan_ns,
+                100 * SUPPORT_S + (int64_t)i * SUPPORT_S + by);
         }
         change.records = f.pointers[1];
         struct results_what_if w = {.scenario = &f.scenario,
@@ -260,7 +268,7 @@ static void unclear_differences(void **state)
                                     .n_changes = 1};
         assert_true(results_what_if_judge(&w));
         assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_UNCLEAR);
-        assert_int_equal(w.outcomes[0].differences[RESULTS_COST_DELAY].clear, round == 1);
+        assert_int_equal(w.outcomes[0].comparison.costs[RESULTS_COST_EFFECTIVE_DELAY].clear, false);
         results_what_if_release(&w);
     }
 }

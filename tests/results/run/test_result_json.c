@@ -88,7 +88,8 @@ static void every_key_of_the_contract_is_there(void **state)
                 "expectations assumed not_modelled");
     assert_keys(result, "fingerprint_layers", "F1 F2 F3 F4 F5 F6");
     assert_keys(result, "job",
-                "state makespan_ns faultless_makespan_ns delay_ns tasks attempts tasks_rerun "
+                "state makespan_ns faultless_makespan_ns delay_ns effective_delay_ns "
+                "tasks attempts tasks_rerun "
                 "failovers outage_ns finished_forgotten busy_ns useful_ns lost_work_ns "
                 "orphaned_ns");
     assert_keys(result, "lost_work_by_cause", "running-at-crash not-recorded not-snapshotted");
@@ -165,6 +166,7 @@ static void the_unknown_is_null(void **state)
     result = parse(&s, &text);
     assert_true(json_is_null(at(result, "job.faultless_makespan_ns")));
     assert_true(json_is_null(at(result, "job.delay_ns")));
+    assert_true(json_is_null(at(result, "job.effective_delay_ns")));
     assert_true(json_is_null(at(result, "faults.0.at_ns")));
     assert_true(json_is_null(at(result, "findings.0.hazard")));
     assert_number(result, "io.event_store.bytes", INT64_MAX);

@@ -54,13 +54,11 @@ static void few_or_equal_values_have_no_spread_that_is_made_up(void **state)
     assert_true(results_sample_init(&sample, one, 1));
     results_sample_mean_interval(&sample, 0.95, &interval);
     assert_true(isnan(interval.low) && isnan(interval.high));
-    assert_true(isnan(results_sample_relative_half_width(&sample, 0.95)));
     results_sample_release(&sample);
     assert_true(results_sample_init(&sample, equal, COUNT(equal)));
     results_sample_mean_interval(&sample, 0.95, &interval);
     assert_near(interval.low, 7.0, 0.0);
     assert_near(interval.high, 7.0, 0.0);
-    assert_near(results_sample_relative_half_width(&sample, 0.95), 0.0, 0.0);
     results_sample_moments(&sample, &moments);
     assert_near(moments.skewness, 0.0, 0.0);
     results_sample_release(&sample);

@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Applies a question to a survey: which points are candidates, and what each of their runs costs.
+#include <string.h>
+
+#include "results/database/statement.h"
+#include "results/recommend/parts.h"
+#include "util/label.h"
+#include "util/sort.h"
+
+void *recommend_alloc(struct recommendation *r, size_t count, size_t size)
+{
+    return sim_arena_alloc_zero(&r->arena, count > 0 ? count : 1, size, 16);
+}
+
+static int64_t round_clamped(double value)
+{
+    if (value >= 9.2e18) {
+        return INT64_MAX;
+    }
+    return value <= -9.2e18 ? INT64_MIN : (int64_t)(value + (value < 0.0 ? -0.5 : 0.5));
+}
+
+static uint32_t seed_index(const struct recommendation *r, int64_t seed)
+{
+    uint32_t low = 0;
+    uint32_t high = r->n_seeds;
+
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+
+        if (r->seeds[middle] < seed) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+static const char *label_of(const struct survey_point *point)
+{
+    if (point->stored_label[0] != '\0') {
+        return point->stored_label;
+    }
+    return point->command[0] != '\0' ? results_label_of_command(point->command) : "all";
+}
+
+static bool select_points(struct recommendation *r)
+{
+    const char *profile = r->question->profile;
+
+    r->points = recommend_alloc(r, r->survey->n_points, sizeof(*r->points));
+    for (uint32_t i = 0; r->points != NULL && i < r->survey->n_points; i++) {
+        const struct survey_point *source = &r->survey->points[i];
+
+        if (profile != NULL && strcmp(source->profile, profile) != 0) {
+            continue;
+        }
+        if (source->n_runs == 0) {
+            r->n_without_runs++;
+            continue;
+        }
+        r->points[r->n_points++] = (struct recommend_point){.source = source,
+                                                            .id = source->id,
+                                                            .label = label_of(source),
+                                                            .profile = source->profile,
+                                                            .command = source->command,
+                                                            .n_runs = source->n_runs,
+                                                            .n_unfinished = source->outcomes.bad,
+                                                            .n_failed_over = source->n_failover};
+    }
+    return r->points != NULL;
+}
+
+// The levels of an axis are the values that the selected points have, in the survey's order.
+static bool select_levels(struct recommendation *r, uint32_t index, uint32_t *point_levels)
+{
+    const struct survey_axis *source = &r->survey->axes[index];
+    struct recommend_axis *axis = &r->axes[index];
+    uint32_t *level_of = recommend_alloc(r, source->n_values, sizeof(*level_of));
+
+    *axis = (struct recommend_axis){.name = source->name,
+                                    .path = source->path,
+                                    .numeric = source->numeric,
+                                    .unit = source->unit};
+    axis->levels = recommend_alloc(r, source->n_values, sizeof(*axis->levels));
+    if (level_of == NULL || axis->levels == NULL) {
+        return false;
+    }
+    for (uint32_t i = 0; i < r->n_points; i++) {
+        const struct survey_point *point = r->points[i].source;
+
+        if (point->values[index] != SURVEY_NONE) {
+            axis->levels[point->values[index]] = point->settings[index];
+        }
+    }
+    for (uint32_t value = 0; value < source->n_values; value++) {
+        if (axis->levels[value].text != NULL) {
+            level_of[value] = axis->n_levels;
+            axis->levels[axis->n_levels++] = axis->levels[value];
+        }
+    }
+    for (uint32_t i = 0; i < r->n_points; i++) {
+        uint32_t value = r->points[i].source->values[index];
+
+        point_levels[(size_t)i * r->n_axes + index] =
+            value == SURVEY_NONE ? RECOMMEND_NONE : level_of[value];
+    }
+    axis->sampled = axis->numeric && axis->n_levels == r->n_points &&
+                    r->n_points >= RESULTS_SENSITIVITY_POINTS_MIN;
+    return true;
+}
+
+static bool select_axes(struct recommendation *r)
+{
+    uint32_t *levels;
+    bool ok;
+
+    r->n_axes = r->survey->n_axes;
+    r->axes = recommend_alloc(r, r->n_axes, sizeof(*r->axes));
+    levels = recommend_alloc(r, (size_t)r->n_points * r->n_axes, sizeof(*levels));
+    ok = r->axes != NULL && levels != NULL;
+    for (uint32_t axis = 0; ok && axis < r->n_axes; axis++) {
+        ok = select_levels(r, axis, levels);
+    }
+    for (uint32_t i = 0; ok && i < r->n_points; i++) {
+        r->points[i].levels = &levels[(size_t)i * r->n_axes];
+    }
+    return ok;
+}
+
+static bool list_seeds(struct recommendation *r)
+{
+    int64_t *seeds = recommend_alloc(r, r->survey->n_runs, sizeof(*seeds));
+    size_t n = 0;
+
+    if (seeds == NULL) {
+        return false;
+    }
+    for (uint32_t i = 0; i < r->n_points; i++) {
+        for (uint32_t k = 0; k < r->points[i].n_runs; k++) {
+            seeds[n++] = r->points[i].source->runs[k].seed;
+        }
+    }
+    util_sort_i64(seeds, n);
+    for (size_t i = 0; i < n; i++) {
+        if (i == 0 || seeds[i] != seeds[r->n_seeds - 1]) {
+            seeds[r->n_seeds++] = seeds[i];
+        }
+    }
+    r->seeds = seeds;
+    r->common = r->n_points > 1 && r->n_seeds < n; // independent points never share a seed
+    return true;
+}
+
+// Rankings use the effective delay, so a question about `delay` means that.
+static int read_metric(struct recommendation *r, const struct recommend_point *point,
+                       const struct scenario_metric *metric, struct results_value *values)
+{
+    bool delay = strcmp(metric->name, "delay") == 0;
+    int code = survey_read_metric(r->survey, point->source,
+                                  delay ? scenario_metric_find("effective-delay") : metric, values);
+
+    for (uint32_t i = 0; r->missing == NULL && i < point->n_runs; i++) {
+        r->missing = values[i].null ? metric : NULL;
+    }
+    return code;
+}
+
+static int evaluate_runs(struct recommendation *r, struct recommend_point *point)
+{
+    const struct recommend_question *q = r->question;
+    struct results_value *values = recommend_alloc(r, point->n_runs, sizeof(*values));
+    double *prices = recommend_alloc(r, point->n_runs, sizeof(*prices));
+    int code = SQLITE_OK;
+
+    point->runs = recommend_alloc(r, point->n_runs, sizeof(*point->runs));
+    if (values == NULL || prices == NULL || point->runs == NULL) {
+        return SQLITE_NOMEM;
+    }
+    for (uint32_t i = 0; i < point->n_runs; i++) {
+        const struct survey_run *run = &point->source->runs[i];
+
+        point->runs[i] = (struct recommend_run){.seed = seed_index(r, run->seed),
+                                                .finished = run->outcome == MODEL_OUTCOME_FINISHED,
+                                                .censored = run->outcome == MODEL_OUTCOME_HUNG,
+                                                .failed_over = run->failovers > 0};
+    }
+    for (uint32_t b = 0; code == SQLITE_OK && b < q->n_bounds; b++) {
+        code = read_metric(r, point, q->bounds[b].metric, values);
+        for (uint32_t i = 0; i < point->n_runs; i++) {
+            point->runs[i].bounds[b] = values[i].value;
+        }
+    }
+    for (uint32_t t = 0; code == SQLITE_OK && t < q->goal.n_terms; t++) {
+        code = read_metric(r, point, q->goal.terms[t].metric, values);
+        for (uint32_t i = 0; i < point->n_runs; i++) {
+            prices[i] += (double)values[i].value * q->goal.terms[t].nanousd;
+            point->runs[i].goal = q->goal.priced ? round_clamped(prices[i]) : values[i].value;
+        }
+    }
+    return code;
+}
+
+int recommend_select(struct recommendation *r)
+{
+    int code = select_points(r) && select_axes(r) && list_seeds(r) ? SQLITE_OK : SQLITE_NOMEM;
+
+    r->sweep = r->survey->name;
+    r->about = r->survey->about;
+    r->versions = r->survey->versions;
+    for (uint32_t i = 0; code == SQLITE_OK && i < r->n_points; i++) {
+        code = evaluate_runs(r, &r->points[i]);
+    }
+    return code;
+}
+
+static bool loses_more(const void *a, const void *b, const void *context)
+{
+    (void)context;
+    return ((const struct recommend_cause *)a)->ns > ((const struct recommend_cause *)b)->ns;
+}
+
+int recommend_read_point(struct recommendation *r, uint32_t point)
+{
+    const struct survey_point *source = r->points[point].source;
+    struct results_text canonical;
+    int code;
+
+    for (enum model_cause cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
+        if (source->causes[cause] > 0) {
+            r->causes[r->n_causes++] = (struct recommend_cause){cause, source->causes[cause]};
+        }
+    }
+    util_sort(r->causes, r->n_causes, sizeof(*r->causes), loses_more, NULL);
+    for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
+        r->phases[p] = source->phases[p] * (double)source->total_failovers / source->n_runs;
+    }
+    r->outage = source->all[SURVEY_OUTAGE].mean;
+    r->findings = source->violations;
+    r->n_findings = source->n_violations;
+    results_text_init(&canonical);
+    code = survey_read_scenario(r->survey, source, &canonical);
+    r->scenario = survey_copy(&r->opened, results_text_string(&canonical));
+    results_text_release(&canonical);
+    return r->scenario == NULL ? SQLITE_NOMEM : code;
+}

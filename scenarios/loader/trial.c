@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "scenarios/loader/trial.h"
+
+#include "models/run.h"
+#include "sim/error.h"
+#include "util/memory_limit.h"
+
+static bool load(const struct scenario_trial *trial, struct scenario *scenario,
+                 struct results_text *errors)
+{
+    int status = trial->text == NULL ? scenario_load(scenario, trial->path, &trial->overrides)
+                                     : scenario_parse(scenario, trial->path, trial->text->data,
+                                                      trial->text->size, &trial->overrides);
+
+    for (uint32_t i = 0; i < scenario->n_errors; i++) {
+        results_message(errors, &scenario->errors[i], NULL);
+    }
+    if (status == SCENARIO_ENOMEM) {
+        results_text_add(errors, "out of memory\n");
+    }
+    return status == SCENARIO_OK;
+}
+
+bool scenario_trial_run(const struct scenario_trial *trial, struct model_result *result,
+                        int64_t *faultless_ns, struct results_text *errors)
+{
+    struct model_run_options options = {.invariants = MODEL_INVARIANTS_OFF};
+    struct scenario scenario;
+    struct sim_arena arena;
+    int error;
+
+    if (!load(trial, &scenario, errors)) {
+        scenario_release(&scenario);
+        return false;
+    }
+    if (trial->replace_faults && scenario.config.n_faults > 0) {
+        // The loader appends the faults of the overrides to the scenario's own.
+        scenario.config.faults += scenario.config.n_faults - trial->overrides.n_faults;
+        scenario.config.n_faults = trial->overrides.n_faults;
+    }
+    sim_arena_init(&arena, results_memory_share(1));
+    error = model_run_pair(&scenario.config, &options, trial->arena != NULL ? trial->arena : &arena,
+                           result, faultless_ns);
+    if (error != 0) {
+        struct scenario_message message = {.file = trial->path,
+                                           .text = error == SIM_ENOMEM
+                                                       ? "the scenario is too large to be run here"
+                                                       : sim_strerror(error)};
+
+        results_message(errors, &message, NULL);
+    }
+    sim_arena_release(&arena);
+    scenario_release(&scenario);
+    return error == 0;
+}

@@ -1,0 +1,200 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Every command and SQL give the same numbers and remedies for runs that fail and hang."""
+import argparse
+import collections
+import contextlib
+import csv
+import io
+import json
+import os
+import pathlib
+import re
+import sqlite3
+import statistics
+import subprocess
+import sys
+import tempfile
+import unittest
+
+RUNS = 24
+LEASE = 'high-availability.kubernetes.leader-election.lease-duration'
+JOB = """\
+version: 1
+name: job
+profile: flink-1.20
+preset: kubernetes
+config:
+  execution.batch.job-recovery.enabled: true
+job:
+  stages:
+    - {name: scan, parallelism: 8, duration: {uniform: {from: 2 min, to: 4 min}}, output: 16 mb}
+    - name: join
+      parallelism: auto
+      duration: {uniform: {from: 1 min, to: 2 min}}
+      inputs: [{from: scan, exchange: all-to-all}]
+cluster: {workers: 2, slots: 2}
+faults:
+  - {at: {uniform: {from: 5%, to: 95%}}, kill: jobmanager}
+"""
+SWEEP = f"""\
+version: 1
+name: sweep
+scenario: job.yaml
+axes:
+  - {{path: storage, values: [s3, hdfs]}}
+  - {{path: config.{LEASE}, name: lease, values: [15 s, 2 min]}}
+replications: {RUNS}
+measure: [delay]
+"""
+OUTCOMES = {'FINISHED': 'finished', 'FAILED': 'failed', 'SUSPENDED': 'failed', 'TIMEOUT': 'hung'}
+SUMMARY = re.compile(r'\d+ of \d+ runs [a-z0-9 ]+\. Mean per run: .*? written\.')
+
+
+def effective_delay(state, duration, faultless):
+    """The definition in the manual, independent of the program."""
+    return {'finished': duration - faultless, 'failed': duration,
+            'hung': faultless}[OUTCOMES[state]]
+
+
+class Agreement(unittest.TestCase):
+    recoup = None
+
+    @classmethod
+    def setUpClass(cls):
+        temporary = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(temporary.cleanup)
+        cls.folder = pathlib.Path(temporary.name)
+        (cls.folder / 'job.yaml').write_text(JOB)
+        (cls.folder / 'sweep.yaml').write_text(SWEEP)
+        cls.run_many = ('run', 'job.yaml', '--runs', str(RUNS))
+        cls.many = cls.json(*cls.run_many, '--db', 'runs.db')
+        cls.what_if = cls.json(*cls.run_many, '--what-if')
+        cls.table = cls.call('sweep', 'sweep.yaml', '--db', 'sweep.db')
+        cls.screens = {
+            'run --runs': cls.text(*cls.run_many),
+            'report md': cls.text('report', 'runs.db', '--format', 'md'),
+            'report html': cls.text('report', 'runs.db', '-o', '-'),
+            'recommend': cls.text('recommend', 'runs.db', '--minimize', 'delay'),
+            'what-if': cls.text(*cls.run_many, '--what-if')}
+
+    @classmethod
+    def call(cls, *arguments):
+        done = subprocess.run([cls.recoup, *arguments], cwd=cls.folder, text=True,
+                              capture_output=True)
+        assert done.returncode in (0, 1), done.stderr
+        return done.stdout
+
+    @classmethod
+    def text(cls, *arguments):
+        return ' '.join(cls.call(*arguments).split())
+
+    @classmethod
+    def json(cls, *arguments):
+        return json.loads(cls.call(*arguments, '--format', 'json'))
+
+    def sql(self, database, query, *values):
+        with contextlib.closing(sqlite3.connect(self.folder / database)) as connection:
+            return connection.execute(query, values).fetchall()
+
+    def test_each_run_has_the_defined_effective_delay(self):
+        expected = {}
+        for run in self.many['runs']:
+            metrics = run['metrics']
+            delay = expected[run['seed']] = effective_delay(
+                run['state'], metrics['job_makespan_ns'], metrics['job_faultless_makespan_ns'])
+            self.assertEqual(metrics['effective_delay_ns'], delay)
+            alone = self.json('run', 'job.yaml', '--seed', str(run['seed']))['job']
+            self.assertEqual(alone['effective_delay_ns'], delay)
+        query = 'SELECT seed, effective_delay_ns FROM v_run'
+        self.assertEqual(dict(self.sql('runs.db', query)), expected)
+        rows = csv.DictReader(io.StringIO(self.call('report', 'runs.db', '--format', 'csv')))
+        self.assertEqual({int(row['seed']): int(row['effective_delay_s'].replace('.', ''))
+                          for row in rows}, expected)
+        # A sweep derives its first seed, too; the others are those of --runs.
+        del expected[self.many['runs'][0]['seed']]
+        self.assertEqual(dict(self.sql('sweep.db', query + " WHERE storage = 's3' AND lease = 15e9"
+                                       ' AND replication > 0')), expected)
+
+    def test_outcomes(self):
+        expected = collections.Counter(OUTCOMES[run['state']] for run in self.many['runs'])
+        self.assertEqual(set(expected), {'finished', 'failed', 'hung'})
+        for answer in (self.many['summary'], self.what_if,
+                       self.json('report', 'runs.db')['points'][0],
+                       self.json('recommend', 'runs.db', '--minimize', 'delay')['nearest']):
+            self.assertEqual(+collections.Counter(answer['outcomes']), expected)
+        self.assertEqual(dict(self.sql('runs.db', 'SELECT job_outcome, count(*) FROM v_run'
+                                                  ' GROUP BY 1')), expected)
+
+    def test_means_and_percentiles(self):
+        point = self.json('report', 'runs.db')['points'][0]
+        for metric, column, reported in (
+                ('effective-delay', 'effective_delay_ns', point['effective_delay_ns']),
+                ('lost-work', 'job_lost_work_ns', point['all_runs']['lost_work_ns']),
+                ('io-event-store-bytes', 'io_event_store_bytes', point['all_runs']['bytes'])):
+            mean = statistics.mean(run['metrics'][column] for run in self.many['runs'])
+            summary = self.many['summary']['metrics'][column.replace('job_', '')]
+            stored, = self.sql('runs.db', 'SELECT mean, p95 FROM v_summary WHERE metric = ?',
+                               metric)
+            nearest = self.json('recommend', 'runs.db', '--minimize', metric)['nearest']
+            for answer in (summary['mean'], reported['mean'], stored[0], nearest['mean']):
+                self.assertAlmostEqual(answer, mean, delta=1, msg=metric)
+            for answer in (reported['p95'], stored[1]):
+                self.assertAlmostEqual(answer, summary['p95'], delta=1, msg=metric)
+
+    def test_released_fields_keep_their_meaning(self):
+        outcomes = self.many['summary']['outcomes']
+        self.assertEqual(self.many['summary']['metrics']['delay_ns']['n'], outcomes['finished'])
+        point = self.json('report', 'runs.db')['points'][0]
+        for key in ('delay_ns', 'lost_work_ns'):
+            self.assertEqual(point[key]['n'], RUNS - outcomes['hung'])
+
+    def test_every_screen_has_the_same_summary(self):
+        expected = SUMMARY.search(self.screens['run --runs']).group()
+        for name, screen in self.screens.items():
+            self.assertEqual(SUMMARY.search(screen).group(), expected, name)
+
+    def test_the_best_what_if_gives_what_it_promises(self):
+        best = self.what_if['changes'][0]
+        self.assertTrue(best['best'])
+        before = self.many['summary']
+        after = self.json(*self.run_many, *('--set=' + one for one in best['sets']))['summary']
+        gained = after['outcomes']['finished'] - before['outcomes']['finished']
+        self.assertGreater(gained, 0)
+        self.assertEqual(best['rescued'] - best['unfinished'], gained)
+        for key in ('effective_delay_ns', 'lost_work_ns', 'io_event_store_bytes'):
+            self.assertAlmostEqual(best['differences'][key]['mean'],
+                                   after['metrics'][key]['mean'] - before['metrics'][key]['mean'],
+                                   delta=2)
+
+    def test_sweep_table_and_report_show_the_same_rows(self):
+        rows = [re.split(r'  +', line)[1:5] for line in self.table.splitlines()
+                if re.search(r'  \d+ of \d+  ', line)]
+        report = re.sub(r' \(95.*?\)', '', self.call('report', 'sweep.db', '--format', 'md'))
+        cells = [line.split(' | ') for line in report.splitlines() if re.match(r'\| \d', line)]
+        self.assertEqual(len(rows), 4)
+        self.assertEqual(rows, [[f'{c[3]} of {c[2]}', c[5], c[6], c[8]] for c in cells])
+
+    def test_report_and_recommend_select_the_same_point(self):
+        report = self.json('report', 'sweep.db')
+        answer = self.json('recommend', 'sweep.db', '--minimize', 'lost-work')
+        chosen = answer['best'] or answer['nearest']
+        self.assertEqual(report['points'][report['best'] - 1]['axes'], chosen['axes'])
+        self.assertEqual(chosen['outcomes']['finished'],
+                         max(point['outcomes']['finished'] for point in report['points']))
+
+    def test_curve(self):
+        curve = self.json('curve', 'job.yaml', '--points', '8')
+        self.assertLess(curve['outcomes']['finished'], 8)
+        for point in curve['points']:
+            fault = 'faults=[{name: crash, at: %d ns, kill: master}]' % point['at_ns']
+            job = self.json('run', 'job.yaml', '--set', fault)['job']
+            self.assertEqual(point['effective_delay_ns'], job['effective_delay_ns'])
+
+
+if __name__ == '__main__':
+    PARSER = argparse.ArgumentParser()
+    PARSER.add_argument('--recoup', required=True, type=os.path.abspath)
+    OPTIONS, REST = PARSER.parse_known_args()
+    Agreement.recoup = OPTIONS.recoup
+    unittest.main(argv=[sys.argv[0]] + REST)
