@@ -28,12 +28,15 @@ target_link_libraries(host_release_job PRIVATE recoup_flags recoup_host)
 add_test(NAME host.release COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_release.py
     $<TARGET_FILE:host_release_job> ${PROJECT_SOURCE_DIR}/tests/compatibility)
 # Faults of every system call that the host makes, by way of the linker.
+add_library(host_calls OBJECT calls.c)
+target_include_directories(host_calls PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(host_calls PRIVATE recoup_flags recoup_host)
+# The names are the linker's, not ours.
+target_compile_options(host_calls PUBLIC $<$<C_COMPILER_ID:Clang>:-Wno-reserved-identifier>)
 foreach(target host_test_calls host_test_two_processes)
-    target_sources(${target} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/calls.c)
+    target_link_libraries(${target} PRIVATE host_calls)
     foreach(call open openat fdopendir readdir mkdir rmdir unlinkat write pread fsync fdatasync
             close)
         target_link_options(${target} PRIVATE LINKER:--wrap=${call})
     endforeach()
-    # The names are the linker's, not ours.
-    target_compile_options(${target} PRIVATE $<$<C_COMPILER_ID:Clang>:-Wno-reserved-identifier>)
 endforeach()

@@ -3,7 +3,8 @@
 # The rules of the house. The symbols of an archive are only looked at in optimized builds: the
 # sanitizers and coverage import much of their own.
 set(tidy ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR})
-add_test(NAME tidy.files COMMAND ${tidy}/tidy.py ${PROJECT_SOURCE_DIR}
+add_test(NAME tidy.files COMMAND ${tidy}/tidy.py ${PROJECT_SOURCE_DIR})
+add_test(NAME tidy.compiler_flags COMMAND ${tidy}/tidy.py ${PROJECT_SOURCE_DIR}
     --compile-commands ${CMAKE_BINARY_DIR}/compile_commands.json)
 add_test(NAME tidy.finds_planted_sins COMMAND ${tidy}/test_tidy.py)
 if(TARGET recoup_host AND NOT RECOUP_LIBRARY_ONLY)
@@ -26,6 +27,8 @@ if(NOT RECOUP_SANITIZE AND NOT RECOUP_COVERAGE AND CMAKE_BUILD_TYPE STREQUAL "Re
             $<TARGET_FILE:sim> ${CMAKE_CURRENT_SOURCE_DIR}/sim-symbols.txt)
         add_test(NAME tidy.symbols_of_models COMMAND ${tidy}/symbols.py
             $<TARGET_FILE:models> ${CMAKE_CURRENT_SOURCE_DIR}/models-symbols.txt)
+        add_test(NAME tidy.symbols_of_util COMMAND ${tidy}/symbols.py
+            $<TARGET_FILE:recoup_util> ${CMAKE_CURRENT_SOURCE_DIR}/util-symbols.txt)
         add_test(NAME tidy.symbols_of_scenarios COMMAND ${tidy}/symbols.py
             $<TARGET_FILE:scenarios> ${CMAKE_CURRENT_SOURCE_DIR}/scenarios-symbols.txt)
     endif()

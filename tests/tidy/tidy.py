@@ -6,7 +6,7 @@
 
 Every finding reads `file:line: what is wrong; what to do instead`. Exit 0 without findings, else
 1. A summary (functions, median length, assertions per function and folder) goes to standard
-output in both cases.
+output in both cases. With --compile-commands, only the compiler flags of that build are checked.
 """
 import argparse
 import json
@@ -396,12 +396,13 @@ def main():
     parser.add_argument('--compile-commands')
     arguments = parser.parse_args()
     tidy = Tidy(arguments.root)
-    check_files(tidy)
-    check_crowds(tidy)
-    summarize_lengths(tidy)
-    summarize_assertions(tidy)
     if arguments.compile_commands:
         check_compile_commands(tidy, arguments.compile_commands)
+    else:
+        check_files(tidy)
+        check_crowds(tidy)
+        summarize_lengths(tidy)
+        summarize_assertions(tidy)
     for finding in tidy.findings:
         print(finding, file=sys.stderr)
     print('%d files, %d findings' % (len(tidy.files), len(tidy.findings)))

@@ -17,16 +17,14 @@ if(NOT RECOUP_SANITIZE AND NOT RECOUP_COVERAGE)
 endif()
 
 # The rows of targets.csv: worlds under the profile flink-1.20, and queues on the kernel.
-function(validation_program name)
-    add_executable(validation_${name} ${name}.c ${ARGN})
+function(validation_program name support)
+    add_executable(validation_${name} ${name}.c)
     set_target_properties(validation_${name} PROPERTIES
         RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-    target_include_directories(validation_${name} PRIVATE ${PROJECT_SOURCE_DIR}
-        ${PROJECT_SOURCE_DIR}/tests)
-    target_link_libraries(validation_${name} PRIVATE recoup_flags models cmocka m)
+    target_link_libraries(validation_${name} PRIVATE ${support} m)
 endfunction()
-validation_program(simulate ../models/support_model.c)
-validation_program(queues ../sim/support_mmc.c)
+validation_program(simulate models_support)
+validation_program(queues sim_support)
 
 # All runs and the page in the documentation where runs are quick, a twelfth of them elsewhere.
 if(RECOUP_SANITIZE OR RECOUP_COVERAGE)

@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Labels and start order of all tests; see CONTRIBUTING.md. Before version 3.28, CMake cannot set
+# properties of another directory's tests, but CTest can. This directory must therefore come last.
+
+# These check the sources or the test tools, so their result is the same in every build.
+set(source_tests
+    "lint\\..*" tidy.files ".*\\.finds_planted_sins" scenarios.schema install.old_sqlite_is_refused
+    campaign.script_fails_when_it_should validation.targets_fail_when_they_should
+    flink.fails_when_it_should)
+# These start first, roughly longest first, so that no core idles at the end of a run.
+set(slow_tests
+    lint.c "packages\\..*" play.page install.release_of_gcc validation.targets
+    validation.closed_forms sweep.command format.read_alike campaign.purpose
+    "determinism\\..*" models.test_properties compatibility.fuzz_database report.page
+    campaign.tpcds flink.observations campaign.upstream report.command fleet.folders
+    cli.test_signals cli.test_advise host.test_calls sim.test_queue_oracle
+    testing.test_two_masters testing.test_power_loss cli.test_check_command)
+
+function(list_tests directory result)
+    get_property(tests DIRECTORY ${directory} PROPERTY TESTS)
+    get_property(children DIRECTORY ${directory} PROPERTY SUBDIRECTORIES)
+    foreach(child ${children})
+        list_tests(${child} below)
+        list(APPEND tests ${below})
+    endforeach()
+    set(${result} "${tests}" PARENT_SCOPE)
+endfunction()
+
+list_tests(${PROJECT_SOURCE_DIR} tests)
+list(JOIN source_tests "|" source_pattern)
+set(script "")
+foreach(test ${tests})
+    string(REGEX MATCH "^[^.]+" labels ${test})
+    set(cost 1000)
+    foreach(pattern ${slow_tests})
+        if(test MATCHES "^${pattern}$")
+            list(APPEND labels slow)
+            string(APPEND script "set_tests_properties(${test} PROPERTIES COST ${cost})\n")
+            break()
+        endif()
+        math(EXPR cost "${cost} - 1")
+    endforeach()
+    if(test MATCHES "^(${source_pattern})$")
+        list(APPEND labels source)
+    elseif(test MATCHES "\\.test_" AND NOT "slow" IN_LIST labels)
+        list(APPEND labels quick)
+    endif()
+    string(APPEND script "set_tests_properties(${test} PROPERTIES LABELS \"${labels}\")\n")
+endforeach()
+file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/labels.cmake "${script}")
+set_property(DIRECTORY PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/labels.cmake)
