@@ -6,9 +6,10 @@
 #include <stdio.h>
 
 #include "campaigns/sweep/parts.h"
+#include "sim/time_units.h"
 #include "util/units.h"
 
-#define PROGRESS_NS INT64_C(1000000000)
+#define PROGRESS_NS NS_PER_S
 
 void sweep_remark(struct sweep_campaign *campaign, const char *format, ...)
 {

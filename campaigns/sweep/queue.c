@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "campaigns/sweep/parts.h"
+#include "util/array.h"
 
 #define QUEUE_BLOCK 8u
 
@@ -14,23 +15,6 @@ struct ordered {
     uint64_t hash;
     uint64_t item;
 };
-
-static bool grow(void **array, size_t *capacity, size_t needed, size_t size)
-{
-    size_t more = *capacity == 0 ? 256 : *capacity * 2;
-    void *grown;
-
-    if (needed <= *capacity) {
-        return true;
-    }
-    grown = realloc(*array, (more < needed ? needed : more) * size);
-    if (grown == NULL) {
-        return false;
-    }
-    *array = grown;
-    *capacity = more < needed ? needed : more;
-    return true;
-}
 
 // --- reading the plan ----------------------------------------------------------------------------
 

@@ -10,12 +10,13 @@
 
 #include "campaigns/sweep/parts.h"
 #include "results/database/parts.h"
+#include "sim/time_units.h"
 
 // At first often, so that there is something to see. Then the longer the sweep has run, the longer
 // it waits: each commit writes the pages of all keys that it added, which lie everywhere, and what
 // a kill costs stays a twentieth of the time spent, and at most this.
-#define RECORD_COMMIT_FIRST_NS INT64_C(100000000)
-#define RECORD_COMMIT_LAST_NS INT64_C(10000000000)
+#define RECORD_COMMIT_FIRST_NS (100 * NS_PER_MS)
+#define RECORD_COMMIT_LAST_NS (10 * NS_PER_S)
 #define RECORD_COMMIT_SHARE 20
 
 bool sweep_failed_with(struct sweep_campaign *campaign, const char *message)
@@ -162,7 +163,7 @@ static bool mark_ended(struct sweep_campaign *campaign, struct sweep_run *run,
 
 static const char *utc_now(struct sweep_campaign *campaign, int64_t wall_ns)
 {
-    time_t started = time(NULL) - (time_t)(wall_ns / 1000000000);
+    time_t started = time(NULL) - (time_t)(wall_ns / NS_PER_S);
     struct tm utc;
 
     if ((int64_t)started != campaign->started_at_s &&
