@@ -20,14 +20,9 @@ struct ordered {
 
 static struct sweep_run *make_run(struct sweep_point_runs *point, uint32_t replication)
 {
-    size_t capacity = point->capacity;
-    void *runs = point->runs;
-
-    if (!grow(&runs, &capacity, (size_t)replication + 1, sizeof(*point->runs))) {
+    if (!UTIL_ARRAY_RESERVE(point->runs, point->capacity, (size_t)replication + 1)) {
         return NULL;
     }
-    point->runs = runs;
-    point->capacity = (uint32_t)capacity;
     while (point->n <= replication) {
         memset(&point->runs[point->n++], 0, sizeof(*point->runs));
     }
@@ -118,17 +113,16 @@ static bool put_in_order(struct sweep_campaign *campaign)
 {
     struct ordered *all;
     uint64_t wanted = 0;
-    void *order = campaign->order;
 
     for (uint32_t p = 0; p < campaign->sweep->n_points; p++) {
         wanted += campaign->points[p].wanted;
     }
     all = malloc((size_t)wanted * sizeof(*all) + 1);
-    if (all == NULL || !grow(&order, &campaign->capacity, (size_t)wanted + 1, sizeof(uint64_t))) {
+    if (all == NULL ||
+        !UTIL_ARRAY_RESERVE(campaign->order, campaign->capacity, (size_t)wanted + 1)) {
         free(all);
         return sweep_failed(campaign, SQLITE_NOMEM);
     }
-    campaign->order = order;
     campaign->n_order = collect(campaign, all);
     qsort(all, campaign->n_order, sizeof(*all), compare);
     for (size_t i = 0; i < campaign->n_order; i++) {
@@ -210,12 +204,9 @@ void sweep_queue_release(struct sweep_campaign *campaign)
 
 bool sweep_queue_add(struct sweep_campaign *campaign, uint32_t point, uint32_t replication)
 {
-    void *order = campaign->order;
-
-    if (!grow(&order, &campaign->capacity, campaign->n_order + 1, sizeof(uint64_t))) {
+    if (!UTIL_ARRAY_RESERVE(campaign->order, campaign->capacity, campaign->n_order + 1)) {
         return sweep_failed(campaign, SQLITE_NOMEM);
     }
-    campaign->order = order;
     campaign->order[campaign->n_order++] = sweep_item(point, replication);
     campaign->total++;
     return true;
@@ -223,12 +214,10 @@ bool sweep_queue_add(struct sweep_campaign *campaign, uint32_t point, uint32_t r
 
 bool sweep_queue_repeat(struct sweep_campaign *campaign, uint64_t item)
 {
-    void *repeats = campaign->repeats;
-
-    if (!grow(&repeats, &campaign->repeats_capacity, campaign->n_repeats + 1, sizeof(uint64_t))) {
+    if (!UTIL_ARRAY_RESERVE(campaign->repeats, campaign->repeats_capacity,
+                            campaign->n_repeats + 1)) {
         return sweep_failed(campaign, SQLITE_NOMEM);
     }
-    campaign->repeats = repeats;
     campaign->repeats[campaign->n_repeats++] = item | SWEEP_REPEAT;
     return true;
 }
