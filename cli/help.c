@@ -6,7 +6,8 @@
 
 #include "cli/output.h"
 #include "cli/program.h"
-#include "flink/hazards/doctor.h"
+#include "flink/hazards/print.h"
+#include "results/run/topics.h"
 #include "util/nearest.h"
 
 #define HELP_COLUMN 26u
@@ -147,8 +148,8 @@ static int unknown_topic(const char *word)
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
         cli_nearest_offer(&nearest, (*c)->name);
     }
-    for (uint32_t i = 0; i < doctor_rules_count(); i++) {
-        cli_nearest_offer(&nearest, doctor_rules_at(i)->id);
+    for (uint32_t i = 0; i < hazard_count(); i++) {
+        cli_nearest_offer(&nearest, hazard_at(i)->name);
     }
     cli_complain("there is no command '%s'%s%s%s", word,
                  nearest.best != NULL ? "; did you mean '" : "; recoup --help lists them",
@@ -160,36 +161,52 @@ static int help_execute(const struct cli_program *program, const struct cli_argu
 {
     const char *word = arguments->n_words > 0 ? arguments->words[0] : NULL;
     const struct cli_command *command = word != NULL ? cli_command_find(word) : NULL;
-    const struct doctor_rule *rule = word != NULL ? doctor_rule_find(word) : NULL;
-    struct results_text text;
+    const char *format = cli_arguments_value(arguments, "format");
+    const struct results_style style = {.width = cli_width(HELP_WIDTH)};
+    bool is_index = word != NULL && (strcmp(word, "rules") == 0 || strcmp(word, "RULE") == 0);
+    bool is_markdown = format != NULL && strcmp(format, "markdown") == 0;
+    struct results_text text = {0};
+    struct results_page page;
     int code;
 
     (void)program;
-    results_text_init(&text);
-    if (word != NULL && command == NULL && rule == NULL) {
-        if (!doctor_hazard_text(word, cli_width(RESULTS_PAGE_WIDTH_MIN * 2), &text)) {
-            results_text_release(&text);
-            return unknown_topic(word);
-        }
+    if (is_markdown && !is_index) {
+        cli_complain("--format markdown is available only for: recoup help rules");
+        return CLI_USAGE;
+    }
+    results_page_init(&page, &text, &style);
+    if (word == NULL) {
+        cli_help_program(&text);
     } else if (command != NULL) {
         cli_help_command(command, &text);
-    } else if (rule != NULL) {
-        doctor_rule_text(rule, cli_width(RESULTS_PAGE_WIDTH_MIN * 2), &text);
-    } else {
-        cli_help_program(&text);
+    } else if (is_markdown) {
+        hazard_print_manual(&text);
+    } else if (is_index) {
+        hazard_print_index(&page);
+    } else if (!results_print_topic(word, &page)) {
+        results_text_release(&text);
+        return unknown_topic(word);
     }
     code = cli_output_page(&text);
     results_text_release(&text);
     return code;
 }
 
+static const struct cli_option help_options[] = {
+    {"format", "text|markdown", CLI_CHOICE("text|markdown"), false,
+     "output format of `recoup help rules` (text)"},
+};
+
 const struct cli_command cli_help = {
     .name = "help",
-    .usage = "[COMMAND | RULE | HAZARD]",
-    .summary = "Shows the help of a command, a rule of recoup lint, or a hazard.",
-    .about = "",
+    .usage = "[COMMAND | NAME | rules]",
+    .summary = "Shows help for a command, a rule or another identifier.",
+    .about = "NAME is a rule, an H-number, an invariant, a fingerprint layer, a metric, a cause of "
+             "lost work or a Flink option.\n\n",
+    .options = help_options,
+    .n_options = sizeof(help_options) / sizeof(help_options[0]),
     .words_max = 1,
-    .examples = "recoup help K8S-RACE  # what a rule of recoup lint is about\n"
-                "recoup help H35  # the hazard that a finding names\n",
+    .examples = "recoup help rules  # list the known issues\n"
+                "recoup help K8S-RACE  # explain one of them\n",
     .execute = help_execute,
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // `recoup lint`: the resolved scenario, each value with its origin and source; warnings and advice.
+#include <stdio.h>
 #include <string.h>
 
 #include "campaigns/scenario_files.h"
@@ -9,6 +10,7 @@
 #include "cli/overrides.h"
 #include "cli/program.h"
 #include "results/run/lint.h"
+#include "util/shown.h"
 
 static const struct cli_option lint_options[] = {
     {"config", "FILE", CLI_TEXT, true, "Flink's configuration, in any wrapper: what can go wrong"},
@@ -31,7 +33,9 @@ static int print(const struct scenario *scenario, const struct cli_arguments *ar
 
     results_text_init(&text);
     if (json) {
-        results_lint_json(scenario, &choice, &text);
+        char today[CLI_DATE_SIZE];
+
+        results_lint_json(scenario, &choice, cli_today(today), &text);
     } else {
         results_lint_text(scenario, &choice, cli_width(RESULTS_PAGE_WIDTH_MAX), &text);
     }
@@ -42,17 +46,34 @@ static int print(const struct scenario *scenario, const struct cli_arguments *ar
 
 static void complain(const struct scenario *scenario)
 {
-    struct results_advice advice[RESULTS_ADVICE_MAX];
-    uint32_t n_advice = results_advise(scenario, advice);
-
     cli_complain_input(scenario->errors, scenario->n_errors, NULL);
     if (scenario->errors_cut) {
         cli_complain("more errors follow; mend these first");
     }
     cli_complain_input(scenario->warnings, scenario->n_warnings, "warning");
-    for (uint32_t i = 0; i < n_advice; i++) {
-        cli_complain("advice: %s", advice[i].text);
+}
+
+// Known issues are messages about the input, like its warnings, and do not change the exit code.
+static int print_hazards(const struct scenario *scenario)
+{
+    const struct results_style style = {.width = cli_width(RESULTS_PAGE_WIDTH_MIN * 2)};
+    struct results_text text = {0};
+    struct results_text shown = {0};
+    struct results_page page;
+    char today[CLI_DATE_SIZE];
+
+    results_page_init(&page, &text, &style);
+    results_lint_hazards(scenario, cli_today(today), &page);
+    results_shown_lines(&shown, text.data, text.size);
+    bool failed = text.failed || shown.failed;
+    if (failed) {
+        cli_complain("out of memory");
+    } else {
+        (void)fputs(results_text_string(&shown), stderr);
     }
+    results_text_release(&text);
+    results_text_release(&shown);
+    return failed ? CLI_OUTSIDE : CLI_DONE;
 }
 
 // One file. Returns its exit code.
@@ -71,6 +92,9 @@ static int lint_file(const struct cli_arguments *arguments,
         code = CLI_OUTSIDE;
     } else if (values && (code == CLI_DONE || json)) {
         code = cli_worse(print(&scenario, arguments, json), code);
+    }
+    if (error == SCENARIO_OK) {
+        code = cli_worse(code, print_hazards(&scenario));
     }
     scenario_release(&scenario);
     return code;
@@ -157,16 +181,14 @@ const struct cli_command cli_lint = {
     .usage = "SCENARIO... | --config FILE... [OPTION]...",
     .summary = "Checks Flink's configuration, or a scenario and every value in it.",
     .about =
-        "With --config it needs no job and no scenario. It reads config.yaml, flink-conf.yaml,\n"
-        "manifests of the Kubernetes operator, ConfigMaps, Helm values, compose files, -D lines\n"
-        "and the answer of /jobmanager/config, says what a crash of the JobManager can cost,\n"
-        "worst first, and which line helps. Exit code 1: there is an error among the findings.\n\n"
-        "Several scenarios are checked one after the other, and no values are printed. With "
-        "--quiet\n"
-        "folders may be named, too; `recoup check --help` says which files in them are scenarios.\n"
-        "Each line is a path, its value, where the value comes from and, where it is no fact of\n"
-        "Flink and was not given, that it is assumed; what does not fit its column goes on a line\n"
-        "of its own. Exit code 2: the scenario is invalid.\n\n",
+        "With --config, lint reports the known issues of a Flink configuration, with a fix and "
+        "its cost. It reads config.yaml, flink-conf.yaml, Kubernetes manifests, Helm values, "
+        "Compose files, -D arguments and the response of /jobmanager/config. The exit code is 1 "
+        "if it finds an error. `recoup help rules` lists the rules.\n\n"
+        "For a scenario, lint prints each value with its origin, and then the known issues that "
+        "affect the job. These do not change the exit code, which is 2 for an invalid scenario. "
+        "For several scenarios it prints no values. With --quiet it also accepts folders; see "
+        "`recoup check --help`.\n\n",
     .options = lint_options,
     .n_options = sizeof(lint_options) / sizeof(lint_options[0]),
     .words_min = 0,

@@ -8,28 +8,27 @@
 #include <time.h>
 
 #include "cli/output.h"
-#include "flink/hazards/doctor.h"
+#include "flink/hazards/print.h"
 #include "scenarios/loader/flink_keys.h"
+#include "util/array.h"
 #include "util/nearest.h"
 
-#define CASES_MAX 4096u
 #define STDIN_BYTES_MAX (CONFIG_FILE_BYTES_MAX + 1u)
 
 struct checkup {
     bool quiet; // files that hold no configuration of Flink are left out
-    char today[16];
+    char today[CLI_DATE_SIZE];
     struct config_file *files;
-    struct doctor_case *cases;
-    uint32_t n_files, n_cases, n_foreign;
+    struct hazard_case *cases;
+    uint32_t n_files, n_cases, capacity, n_foreign;
     int code;
 };
 
-static void today_text(char text[16])
+const char *cli_today(char text[CLI_DATE_SIZE])
 {
     time_t now = time(NULL);
     const struct tm *date = gmtime(&now);
-    text[0] = '\0';
-    (void)(date != NULL ? strftime(text, 16, "%Y-%m-%d", date) : 0);
+    return date != NULL && strftime(text, CLI_DATE_SIZE, "%Y-%m-%d", date) > 0 ? text : NULL;
 }
 
 // Standard input, terminated; NULL after an error.
@@ -77,16 +76,16 @@ static void check_allowances(const struct config_file *file, const struct config
     for (uint32_t i = 0; i < config->n_allowances; i++) {
         const char *rule = config->allowances[i].rule;
         struct cli_nearest nearest;
-        if (doctor_rule_find(rule) != NULL) {
+        if (hazard_find(rule) != NULL) {
             continue;
         }
         cli_nearest_init(&nearest, rule);
-        for (uint32_t k = 0; k < doctor_rules_count(); k++) {
-            cli_nearest_offer(&nearest, doctor_rules_at(k)->id);
+        for (uint32_t k = 0; k < hazard_count(); k++) {
+            cli_nearest_offer(&nearest, hazard_at(k)->name);
         }
         cli_complain("%s:%u: no rule is called '%.40s'; %s%s%s", file->path,
                      (unsigned)config->allowances[i].line, rule,
-                     nearest.best != NULL ? "did you mean " : "recoup lint --help lists them",
+                     nearest.best != NULL ? "did you mean " : "recoup help rules lists them",
                      nearest.best != NULL ? nearest.best : "", nearest.best != NULL ? "?" : "");
     }
 }
@@ -104,32 +103,38 @@ static void examine(struct checkup *checkup, const char *path)
         checkup->code = cli_worse(checkup->code, code == CONFIG_ENOMEM ? CLI_OUTSIDE : CLI_USAGE);
         return;
     }
-    for (uint32_t i = 0; i < file->n_configs && checkup->n_cases < CASES_MAX; i++) {
-        struct doctor_report *report = malloc(sizeof(*report));
-        if (report == NULL) {
+    for (uint32_t i = 0; i < file->n_configs; i++) {
+        struct hazard_case item = {.context = hazard_context_of_config(&file->configs[i]),
+                                   .is_named = file->n_configs > 1};
+        item.context.today = cli_today(checkup->today);
+        if (!UTIL_ARRAY_RESERVE(checkup->cases, checkup->capacity, checkup->n_cases + 1) ||
+            !hazard_lint(&item.context, &item.report)) {
+            hazard_report_release(&item.report);
             cli_complain("out of memory");
             checkup->code = cli_worse(checkup->code, CLI_OUTSIDE);
             return;
         }
-        doctor_examine(report, &file->configs[i], checkup->today);
         check_allowances(file, &file->configs[i]);
-        checkup->cases[checkup->n_cases++] = (struct doctor_case){file, &file->configs[i], report};
-        checkup->code =
-            report->n_errors != 0 ? cli_worse(checkup->code, CLI_FAILED) : checkup->code;
+        checkup->cases[checkup->n_cases++] = item;
+        checkup->code = cli_worse(checkup->code, item.report.n_errors != 0 ? CLI_FAILED : CLI_DONE);
     }
 }
 
 static void print_text(const struct checkup *checkup, struct results_text *text)
 {
-    uint32_t open = 0;
+    const struct results_style style = {.width = cli_width(RESULTS_PAGE_WIDTH_MIN * 2)};
+    const char *example = NULL;
+    struct results_page page;
+    results_page_init(&page, text, &style);
     for (uint32_t i = 0; i < checkup->n_cases; i++) {
-        const struct doctor_case *item = &checkup->cases[i];
-        doctor_report_text(item->report, item->file, item->config, text);
-        open += item->report->n_errors + item->report->n_warnings;
+        const struct hazard_report *report = &checkup->cases[i].report;
+        hazard_print_case(&checkup->cases[i], &page);
+        if (example == NULL && report->n_errors + report->n_warnings != 0) {
+            example = report->findings[0].hazard->name;
+        }
     }
-    if (open != 0) {
-        results_text_add(text, "What a finding means: recoup help ID. Accept one with a comment:\n"
-                               "# recoup: allow K8S-RACE until 2027-03-01, the reason\n");
+    if (example != NULL) {
+        results_text_format(text, "To read about a rule or suppress it: recoup help %s\n", example);
     }
 }
 
@@ -140,11 +145,11 @@ static int print(const struct checkup *checkup, const char *format)
 
     results_text_init(&text);
     if (strcmp(format, "json") == 0) {
-        doctor_json(checkup->cases, checkup->n_cases, &text);
+        hazard_cases_json(checkup->cases, checkup->n_cases, &text);
     } else if (strcmp(format, "sarif") == 0) {
-        doctor_sarif(checkup->cases, checkup->n_cases, &text);
+        hazard_cases_sarif(checkup->cases, checkup->n_cases, &text);
     } else if (strcmp(format, "github") == 0) {
-        doctor_github(checkup->cases, checkup->n_cases, &text);
+        hazard_cases_github(checkup->cases, checkup->n_cases, &text);
     } else {
         print_text(checkup, &text);
     }
@@ -158,10 +163,8 @@ static bool checkup_init(struct checkup *checkup, const struct cli_arguments *ar
     size_t files = arguments->n_given + arguments->n_words;
     memset(checkup, 0, sizeof(*checkup));
     checkup->quiet = cli_arguments_value(arguments, "quiet") != NULL;
-    today_text(checkup->today);
     checkup->files = calloc(files, sizeof(*checkup->files));
-    checkup->cases = calloc(CASES_MAX, sizeof(*checkup->cases));
-    return checkup->files != NULL && checkup->cases != NULL;
+    return checkup->files != NULL;
 }
 
 static void checkup_release(struct checkup *checkup)
@@ -170,7 +173,7 @@ static void checkup_release(struct checkup *checkup)
         config_release(&checkup->files[i]);
     }
     for (uint32_t i = 0; i < checkup->n_cases; i++) {
-        free(checkup->cases[i].report);
+        hazard_report_release(&checkup->cases[i].report);
     }
     free(checkup->files);
     free(checkup->cases);

@@ -16,4 +16,8 @@ int cli_read_config(struct config_file *file, const char *path);
 // Tells what is wrong with a file that was read, with its lines.
 void cli_complain_config(const struct config_file *file);
 
+// Writes the UTC date as "2026-12-18" and returns it; NULL if the clock is invalid.
+#define CLI_DATE_SIZE 16u
+const char *cli_today(char text[CLI_DATE_SIZE]);
+
 #endif

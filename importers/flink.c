@@ -28,6 +28,7 @@ static void name_stage(struct import_stage *stage, const char *vertex)
     };
     const char *first = NULL;
 
+    stage->adaptive_join = strstr(vertex, "AdaptiveJoin") != NULL;
     strcpy(stage->name, "stage");
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         const char *at = strstr(vertex, words[i][0]);

@@ -43,6 +43,7 @@ struct import_stage {
     uint32_t parallelism;        // as recorded; 0: as many as there are tasks
     uint32_t first, count;       // its tasks, once they are in order
     bool reads_files;
+    bool adaptive_join;
     bool listed;                 // a table of stages has told of it
     int64_t start_ns, end_ns;    // submitted and completed; IMPORT_TIME_UNKNOWN
     int64_t order_ns;            // when the run worked on it

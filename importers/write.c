@@ -146,6 +146,9 @@ static void put_stage(struct writer *w, uint32_t index)
     results_text_add(w->text, "    - name: ");
     put_name(w->text, stage->name);
     results_text_format(w->text, "\n      parallelism: %" PRIu32 "\n", stage->count);
+    if (stage->adaptive_join) {
+        results_text_add(w->text, "      adaptive-join: true\n");
+    }
     if (stage->reads_files) {
         results_text_format(w->text,
                             "      source: {splits: %" PRIu32

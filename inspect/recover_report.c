@@ -115,7 +115,7 @@ static void text_result(const struct results_store_recovery *r, const struct cou
                             recoup_strerror(r->error));
     } else if (hangs(r)) {
         results_text_add(text, "finds no record, and the job waits for ever "
-                               "(docs/flink-hazards.md#first-second)\n");
+                               "(recoup help FIRST-SECOND)\n");
     } else if (r->kind == RECOUP_RECOVERED_NOTHING) {
         results_text_add(text, "finds nothing to recover and starts the job from scratch\n");
     } else {

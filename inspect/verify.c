@@ -499,7 +499,7 @@ void results_store_opened_text(const struct recoup__opened *opened, enum recoup_
     } else if (opened->result == RECOUP__OPENED_LOG && opened->records == 0 &&
                profile == RECOUP_PROFILE_FLINK_1_20) {
         results_text_add(text, "finds no record, and the job waits for ever "
-                               "(docs/flink-hazards.md#first-second)");
+                               "(recoup help FIRST-SECOND)");
     } else if (opened->result == RECOUP__OPENED_LOG) {
         results_text_format(text, "reads %" PRIu64 " record%s and goes on from there%s",
                             opened->records, opened->records == 1 ? "" : "s",

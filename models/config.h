@@ -49,6 +49,8 @@ struct model_coordinator {
 struct model_stage {
     char name[MODEL_NAME_MAX];
     uint32_t parallelism; // 0: auto
+    bool is_auto;         // the job sets no parallelism, even if `parallelism` is the default one
+    bool adaptive_join;   // Flink 2.x optimises it at run time unless job recovery is enabled
     struct sim_law duration;
     struct sim_law output; // bytes that one subtask produces
     bool rerun_fresh;      // draw duration and output per attempt, not per subtask
@@ -247,6 +249,7 @@ struct model_config {
     uint32_t n_stages;
     uint64_t jar_bytes; // of the job's jar, which each new master fetches from the HA storage
     struct model_auto_parallelism auto_parallelism;
+    uint32_t default_parallelism; // parallelism.default; 0: not set
     bool release_partitions; // jobmanager.partition.release-during-job-execution
     struct model_cluster cluster;
     struct model_master master;

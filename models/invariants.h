@@ -25,6 +25,10 @@ const struct model_invariant_info *model_invariant_info(uint32_t index);
 // The row of an id, or NULL.
 const struct model_invariant_info *model_invariant_find(const char *id);
 
+// Whether the policies of a configuration permit a hazard ("H19").
+struct model_config;
+bool model_hazard_active(const struct model_config *config, const char *hazard);
+
 struct model_invariant_private;
 struct model_reference;
 

@@ -255,3 +255,12 @@ void results_page_line(struct results_page *page)
     }
     results_text_char(text, '\n');
 }
+
+void results_page_paragraph(struct results_page *page, const char *label, uint32_t indent,
+                            enum results_color color, struct results_text *words)
+{
+    results_page_wrap(page, label, indent, color, results_text_string(words));
+    page->text->failed = page->text->failed || words->failed;
+    results_text_release(words);
+    results_text_init(words);
+}

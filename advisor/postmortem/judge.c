@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/postmortem/judge.h"
+#include "flink/hazards/check.h"
+#include "sim/assert.h"
 
 #include <string.h>
 
@@ -24,105 +26,54 @@ static uint32_t before_death(const struct story *story, const struct story_failo
     return STORY_NONE;
 }
 
-struct hazard {
-    const char *id, *sentence, *advice;
-};
-
-static const struct hazard *hazard_of(enum judge_hazard hazard)
+static void add(struct judge_verdict *v, const char *name, uint32_t evidence, const char *doubt)
 {
-    static const struct hazard hazards[] = {
-        [JUDGE_K8S_RACE] = {"K8S-RACE", NULL,
-                            "high-availability.kubernetes.leader-election.lease-duration: 75 s"},
-        [JUDGE_REG_TWICE] = {"REG-TWICE", NULL, "cluster.registration.initial-timeout: 10 s"},
-        [JUDGE_WAIT_SHORT] = {"WAIT-SHORT", NULL, NULL},
-        [JUDGE_RECOVERY_OFF] = {"RECOVERY-OFF", NULL, "execution.batch.job-recovery.enabled: true"},
-        [JUDGE_LOCAL_DISK] = {"LOCAL-DISK", NULL, NULL},
-        [JUDGE_STORE_HANG] = {"STORE-HANG", NULL, NULL},
-        [JUDGE_WORKER_TIMER] = {"WORKER-TIMER", NULL, "taskmanager.registration.timeout: 1 d"},
-        [JUDGE_NO_RESTART] = {"NO-RESTART", NULL, NULL},
-        [JUDGE_STOP] = {"STOP", "an orderly stop makes the TaskManagers drop finished work",
-                        "no setting: keep the pod from being drained while the job runs"},
-        [JUDGE_FIRST_SECOND] = {"FIRST-SECOND", "it died before the job's stages were recorded",
-                                "cancel the job, and submit it anew"},
-        [JUDGE_ACCUMULATOR] = {"ACCUMULATOR", "the event log holds a class of the job's own",
-                               "use Flink's own accumulators"},
-        [JUDGE_WRITE_ERROR] = {"WRITE-ERROR", "recording had ended at an error of the storage",
-                               "watch the logs for that line"},
-        [JUDGE_LOG_REFUSED] = {NULL, "the event log could not be read, and was removed",
-                               "where a copy is left, recoup store verify says why"},
-        [JUDGE_NO_FILE] = {NULL, "the event log had no file yet: this storage shows one once it is "
-                                 "closed",
-                           "no setting: a crash in the first stage costs what finished of it"},
-        [JUDGE_SOURCE_ANEW] = {NULL, "a source was under way that cannot snapshot its splits",
-                               "no setting: the connector decides"},
-        [JUDGE_WORKER_GONE] = {NULL, "outputs were on no TaskManager: theirs had died, or was late",
-                               "if it was late, a longer "
-                               "execution.batch.job-recovery.previous-worker.recovery.timeout"},
-        [JUDGE_WORKER_DIED] = {NULL, "outputs were on a TaskManager that had died, too",
-                               "no setting: a TaskManager takes its finished outputs with it"},
-        [JUDGE_NOT_COVERED] = {NULL, "what ran again had finished after the last recovery point",
-                               "a shorter execution.batch.job-recovery.snapshot.min-pause"},
-        [JUDGE_CAME_BACK] = {NULL, "the old JobManager had only hung: back again, it cut the "
-                                   "TaskManagers off from the new one",
-                             "find what held it up: its host, its memory, its garbage collection"},
-    };
+    const struct hazard *hazard = hazard_find(name);
 
-    return &hazards[hazard];
+    SIM_ASSERT(hazard != NULL && v->n_causes < JUDGE_CAUSES_MAX);
+    struct judge_cause *cause = &v->causes[v->n_causes++];
+    hazard_remedy(&v->context, hazard, &cause->finding);
+    cause->evidence = evidence;
+    cause->doubt = doubt;
 }
 
-static void add(struct judge_verdict *v, enum judge_hazard hazard, uint32_t evidence,
-                const char *doubt)
+// The value that the JobManager logged for an option, or Flink's default.
+static struct scenario_flink_value value_of(const struct judge_verdict *v, const char *key)
 {
-    const struct hazard *h = hazard_of(hazard);
-    const struct doctor_rule *rule = h->sentence != NULL ? NULL : doctor_rule_find(h->id);
-
-    if (v->n_causes < JUDGE_CAUSES_MAX) {
-        v->causes[v->n_causes++] =
-            (struct judge_cause){.id = h->id,
-                                 .sentence = rule != NULL          ? rule->title
-                                             : h->sentence != NULL ? h->sentence
-                                                                   : "",
-                                 .advice = h->advice,
-                                 .evidence = evidence,
-                                 .doubt = doubt};
-    }
+    return hazard_lookup(&v->context, CONFIG_MASTER, key);
 }
 
-// What the JobManager had read for this key; NULL: nothing, or that is not in the logs.
-static const struct config_setting *setting_of(const struct judge_verdict *v, const char *key)
-{
-    return v->configured ? config_find(&v->file.configs[0], CONFIG_MASTER, key) : NULL;
-}
-
-// Whether a file is seen there only once it is closed.
 static bool is_object_store(const struct judge_verdict *v)
 {
-    static const char *const schemes[] = {"s3", "gs:", "oss:", "abfs", "wasb"};
-    const struct config_setting *folder = setting_of(v, "high-availability.storageDir");
+    struct hazard_check check = {.context = &v->context};
 
-    for (size_t i = 0; folder != NULL && i < sizeof schemes / sizeof schemes[0]; i++) {
-        if (strncmp(folder->value, schemes[i], strlen(schemes[i])) == 0) {
-            return true;
-        }
+    return hazard_is_object_store(&check);
+}
+
+// Why finished subtasks whose partitions still existed were not recovered.
+static const char *cause_of_lost_events(const struct judge_verdict *v)
+{
+    if (is_object_store(v)) {
+        return "OPEN-FILE";
     }
-    return false;
+    return value_of(v, KEY_MIN_PAUSE).number > value_of(v, KEY_FLUSH_INTERVAL).number
+               ? "SNAPSHOT-PAUSE"
+               : "NOT-FLUSHED";
 }
 
 // Nothing was recovered at all.
 static bool judge_log(struct judge_verdict *v, const struct story_failover *f)
 {
     if (seen(f, SIGN_REPLAY_FAILED)) {
-        add(v, seen(f, SIGN_CLASS_MISSING) ? JUDGE_ACCUMULATOR : JUDGE_LOG_REFUSED,
+        add(v, seen(f, SIGN_CLASS_MISSING) ? "ACCUMULATOR" : "LOG-DAMAGE",
             f->evidence[SIGN_REPLAY_FAILED], NULL);
     } else if (f->recovers_ms == 0 && f->finished > 0) {
-        const struct config_setting *on =
-            setting_of(v, "execution.batch.job-recovery.enabled");
-        bool off = v->configured && (on == NULL || strcmp(on->value, "true") != 0);
+        bool off = v->configured && value_of(v, KEY_RECOVERY).number == 0;
 
         add(v,
-            off                  ? JUDGE_RECOVERY_OFF
-            : is_object_store(v) ? JUDGE_NO_FILE
-                                 : JUDGE_LOCAL_DISK,
+            off                  ? "RECOVERY-OFF"
+            : is_object_store(v) ? "OPEN-FILE"
+                                 : "LOCAL-DISK",
             STORY_NONE,
             v->configured ? NULL
                           : "or recovery was off: the new JobManager looked for no event log");
@@ -172,6 +123,40 @@ static bool lost_worker(const struct story *story, const struct story_failover *
     return silent && others;
 }
 
+// Whether there are TaskManager logs, and each has lines from the time of the recovery.
+static bool workers_were_present(const struct story *story, const struct story_failover *f)
+{
+    bool any = false;
+
+    for (uint32_t i = 0; i < story->n_silences; i++) {
+        const struct story_silence *silence = &story->silences[i];
+
+        if (story->processes[silence->process].is_worker && silence->from_ms <= f->leads_ms &&
+            silence->to_ms >= f->running_ms) {
+            return false;
+        }
+    }
+    for (uint32_t i = 0; i < story->n_processes; i++) {
+        const struct story_process *p = &story->processes[i];
+
+        any = any || (p->is_worker && p->first_ms < f->death_ms && p->last_ms > f->leads_ms);
+    }
+    return any;
+}
+
+// The remedy depends on the job's duration, which is at least what the logs cover.
+static void add_timer(struct judge_verdict *v, const struct story *story,
+                      const struct story_failover *f, uint32_t evidence)
+{
+    const int64_t limit_ms = 3650 * NS_PER_DAY / NS_PER_MS;
+    int64_t ms = story->events[evidence].at_ms - story->events[f->before].at_ms;
+    int64_t ns = (ms < 0 ? 0 : ms < limit_ms ? ms : limit_ms) * NS_PER_MS;
+
+    v->context.job =
+        (struct hazard_job){.is_known = true, .max_duration_ns = ns, .fixed_duration_ns = ns};
+    add(v, "WORKER-TIMER", evidence, NULL);
+}
+
 // Why the recovery took back subtasks that had finished.
 static void judge_recovery(struct judge_verdict *v, const struct story *story,
                            const struct story_failover *f)
@@ -180,39 +165,46 @@ static void judge_recovery(struct judge_verdict *v, const struct story *story,
     uint32_t missing = f->evidence[SIGN_PARTITIONS];
 
     if (ended != STORY_NONE) {
-        add(v, JUDGE_WRITE_ERROR, ended, NULL);
+        add(v, "WRITE-ERROR", ended, NULL);
     } else if (f->missing == 0) {
-        add(v, seen(f, SIGN_SOURCE_ANEW) ? JUDGE_SOURCE_ANEW : JUDGE_NOT_COVERED,
+        add(v, seen(f, SIGN_SOURCE_ANEW) ? "SOURCE-RESTART" : cause_of_lost_events(v),
             f->evidence[seen(f, SIGN_SOURCE_ANEW) ? SIGN_SOURCE_ANEW : SIGN_REPLAYED], NULL);
     } else if (f->stopped) {
-        add(v, JUDGE_STOP, missing, NULL);
+        add(v, "STOP", missing, NULL);
     } else if (seen(f, SIGN_LATE_REPORT)) {
-        add(v, JUDGE_WAIT_SHORT, f->evidence[SIGN_LATE_REPORT], NULL);
+        add(v, "WAIT-SHORT", f->evidence[SIGN_LATE_REPORT], NULL);
     } else if (seen(f, SIGN_NEW_LEADER)) {
-        add(v, JUDGE_K8S_RACE, f->evidence[SIGN_NEW_LEADER], NULL);
+        add(v, "K8S-RACE", f->evidence[SIGN_NEW_LEADER], NULL);
+    } else if (lost_worker(story, f)) {
+        add(v, "WORKER-LOST", missing, NULL);
+    } else if (workers_were_present(story, f)) {
+        // A finished consumer released them, and the event log does not show that it finished.
+        add(v, cause_of_lost_events(v), missing,
+            "likely; all TaskManagers in these logs were running, so Flink had released the "
+            "partitions");
     } else {
-        add(v, lost_worker(story, f) ? JUDGE_WORKER_DIED : JUDGE_WORKER_GONE, missing, NULL);
+        add(v, "WORKER-LOST", missing, "or it was late; the logs of the TaskManagers would tell");
     }
 }
 
 // Why TaskManagers deleted outputs that the recovery had counted on.
 static void judge_outputs(struct judge_verdict *v, const struct story_failover *f)
 {
-    const struct config_setting *election = setting_of(v, "high-availability.type");
+    struct scenario_flink_value election = value_of(v, KEY_HA_TYPE);
 
     if (seen(f, SIGN_LATE_REPORT) && f->missing == 0) {
-        add(v, JUDGE_REG_TWICE, f->evidence[SIGN_LATE_REPORT], NULL);
+        add(v, "REG-TWICE", f->evidence[SIGN_LATE_REPORT], NULL);
     } else if (seen(f, SIGN_NEW_LEADER) && f->missing == 0) {
-        add(v, JUDGE_K8S_RACE, f->evidence[SIGN_NEW_LEADER], NULL);
+        add(v, "K8S-RACE", f->evidence[SIGN_NEW_LEADER], NULL);
     } else if (!seen(f, SIGN_OUTPUT_GONE) || f->missing > 0) {
         return; // the recovery knew of it
     } else if (f->stopped) {
-        add(v, JUDGE_STOP, f->evidence[SIGN_OUTPUT_GONE], NULL);
-    } else if (election != NULL && strcmp(election->value, "kubernetes") != 0) {
-        add(v, JUDGE_WORKER_GONE, f->evidence[SIGN_OUTPUT_GONE],
+        add(v, "STOP", f->evidence[SIGN_OUTPUT_GONE], NULL);
+    } else if (election.is_set && scenario_flink_ha_type(election.text) != MODEL_HA_KUBERNETES) {
+        add(v, "WORKER-LOST", f->evidence[SIGN_OUTPUT_GONE],
             "the logs of the TaskManagers would tell");
     } else {
-        add(v, JUDGE_K8S_RACE, f->evidence[SIGN_OUTPUT_GONE],
+        add(v, "K8S-RACE", f->evidence[SIGN_OUTPUT_GONE],
             "likely; the logs of the TaskManagers would tell");
     }
 }
@@ -225,8 +217,9 @@ static void find_causes(struct judge_verdict *v, const struct story *story,
     bool taken_back = recovered && !v->hangs && f->taken_back > 0;
 
     if (recovered && v->hangs) {
-        add(v, f->finished == 0 ? JUDGE_FIRST_SECOND : JUDGE_STORE_HANG,
-            f->evidence[SIGN_RECOVERED], NULL);
+        // The same causes, told apart in the same way, as for a simulated hang.
+        add(v, hazard_identify(&v->context, "H7")->name, f->evidence[SIGN_RECOVERED],
+            v->configured || f->finished == 0 ? NULL : "or STORE-HANG, on an object store");
     }
     if (taken_back && !v->failed) {
         judge_recovery(v, story, f);
@@ -235,34 +228,16 @@ static void find_causes(struct judge_verdict *v, const struct story *story,
         judge_outputs(v, f);
     }
     if (timer != STORY_NONE) {
-        add(v, JUDGE_WORKER_TIMER, timer, NULL);
+        add_timer(v, story, f, timer);
     }
     if (f->how == STORY_DEATH_HUNG && f->troubled_ms > f->back_ms && seen(f, SIGN_CUT_OFF)) {
-        add(v, JUDGE_CAME_BACK, f->evidence[SIGN_CUT_OFF], NULL);
+        add(v, "MASTER-WAKES", f->evidence[SIGN_CUT_OFF], NULL);
     }
     if (taken_back && v->failed) { // what ended the job comes before what only cost time
         judge_recovery(v, story, f);
     }
     if (v->failed && seen(f, SIGN_NO_RESTART)) {
-        add(v, JUDGE_NO_RESTART, f->evidence[SIGN_NO_RESTART], NULL);
-    }
-}
-
-// The doctor's lines for the configuration that the JobManager logged.
-static void find_lines(struct judge_verdict *v)
-{
-    if (!v->configured) {
-        return;
-    }
-    doctor_examine(&v->report, &v->file.configs[0], "1970-01-01");
-    for (uint32_t i = 0; i < v->n_causes; i++) {
-        for (uint32_t k = 0; k < v->report.n_findings; k++) {
-            if (v->causes[i].id != NULL &&
-                strcmp(v->report.findings[k].rule->id, v->causes[i].id) == 0) {
-                v->causes[i].finding = &v->report.findings[k];
-                break;
-            }
-        }
+        add(v, "NO-RESTART", f->evidence[SIGN_NO_RESTART], NULL);
     }
 }
 
@@ -278,6 +253,11 @@ void judge(struct judge_verdict *verdict, const struct story *story,
         master->settings.size > 0 &&
         config_parse(&verdict->file, "flink-conf.yaml", master->settings.data,
                      master->settings.size) == CONFIG_OK;
+    if (verdict->configured) {
+        verdict->config = verdict->file.configs[0];
+        verdict->config.version = master->version;
+    }
+    verdict->context = hazard_context_of_config(verdict->configured ? &verdict->config : NULL);
     verdict->failed = strcmp(end, "FAILED") == 0 || strcmp(end, "FAILING") == 0;
     verdict->hangs = strcmp(end, "RUNNING") == 0 && failover->works_ms == 0 &&
                      failover->running_ms != 0 &&
@@ -287,7 +267,6 @@ void judge(struct judge_verdict *verdict, const struct story *story,
                        (seen(failover, SIGN_OUTPUT_GONE) || seen(failover, SIGN_NEW_LEADER) ||
                         (seen(failover, SIGN_LATE_REPORT) && failover->missing == 0));
     find_causes(verdict, story, failover);
-    find_lines(verdict);
 }
 
 void judge_release(struct judge_verdict *verdict)

@@ -4,41 +4,15 @@
 #ifndef RECOUP_ADVISOR_POSTMORTEM_JUDGE_H
 #define RECOUP_ADVISOR_POSTMORTEM_JUDGE_H
 
-#include "flink/hazards/doctor.h"
+#include "flink/hazards/catalogue.h"
 #include "flink/logs/story.h"
 
-#define JUDGE_CAUSES_MAX 4u
-
-// What can have happened. The doctor knows those that a configuration shows.
-enum judge_hazard {
-    JUDGE_K8S_RACE,
-    JUDGE_REG_TWICE,
-    JUDGE_WAIT_SHORT,
-    JUDGE_RECOVERY_OFF,
-    JUDGE_LOCAL_DISK,
-    JUDGE_STORE_HANG,
-    JUDGE_WORKER_TIMER,
-    JUDGE_NO_RESTART,
-    JUDGE_STOP,
-    JUDGE_FIRST_SECOND,
-    JUDGE_ACCUMULATOR,
-    JUDGE_WRITE_ERROR,
-    JUDGE_LOG_REFUSED,
-    JUDGE_NO_FILE,
-    JUDGE_SOURCE_ANEW,
-    JUDGE_WORKER_GONE,
-    JUDGE_WORKER_DIED,
-    JUDGE_NOT_COVERED,
-    JUDGE_CAME_BACK
-};
+#define JUDGE_CAUSES_MAX 6u
 
 struct judge_cause {
-    const char *id;       // in docs/flink-hazards.md; NULL: it is none of these
-    const char *sentence; // what happened
-    const char *advice;   // where `finding` has no lines; NULL: the rule tells more
-    uint32_t evidence;    // event; STORY_NONE: it follows from what is not in the logs
-    const char *doubt;              // what else it may be; NULL: the evidence is plain
-    const struct doctor_finding *finding; // with the lines for this configuration; NULL: none
+    struct hazard_finding finding; // with the remedy for the logged configuration
+    uint32_t evidence;             // event; STORY_NONE: it follows from what is not in the logs
+    const char *doubt;             // what else it may be; NULL: the evidence is plain
 };
 
 struct judge_verdict {
@@ -49,7 +23,8 @@ struct judge_verdict {
     bool hangs;   // it recovered and then did nothing
     bool configured; // the logs hold the configuration
     struct config_file file; // as the new JobManager logged it
-    struct doctor_report report;
+    struct config config;    // the same with the version of Flink
+    struct hazard_context context;
 };
 
 // To be released in any case.

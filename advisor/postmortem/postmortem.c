@@ -9,6 +9,7 @@
 
 #include "advisor/postmortem/judge.h"
 #include "advisor/postmortem/predict.h"
+#include "flink/hazards/print.h"
 #include "scenarios/loader/scenario.h"
 #include "util/json.h"
 #include "util/shown.h"
@@ -169,8 +170,8 @@ static void put_kept(struct results_text *page, const struct judge_verdict *v,
 static void put_cause(struct results_text *page, const struct story *story,
                       const struct judge_cause *cause, const char *head)
 {
-    results_text_format(page, "%s%s%s%s\n", head, cause->id != NULL ? cause->id : "",
-                        cause->id != NULL ? ": " : "", cause->sentence);
+    results_text_format(page, "%s%s: %s\n", head, cause->finding.hazard->name,
+                        cause->finding.hazard->title);
     if (cause->doubt != NULL) {
         results_text_format(page, "          %s\n", cause->doubt);
     }
@@ -179,28 +180,35 @@ static void put_cause(struct results_text *page, const struct story *story,
     }
 }
 
-static void put_lines(struct results_text *page, const struct judge_verdict *v)
+static void put_lines(struct results_text *text, const struct judge_verdict *v)
 {
-    const char *head = "Against   ";
+    const struct results_style style = {.width = RESULTS_PAGE_WIDTH_MAX};
+    struct results_page page;
+    const char *label = "Fix";
 
+    results_page_init(&page, text, &style);
     for (uint32_t i = 0; i < v->n_causes; i++) {
-        const struct judge_cause *cause = &v->causes[i];
-        uint32_t n = cause->finding == NULL ? 0 : cause->finding->n_lines;
+        const struct hazard_finding *finding = &v->causes[i].finding;
+        struct results_text remedy = {0};
 
-        for (uint32_t k = 0; k < n; k++) {
-            char line[256];
+        for (uint32_t k = 0; k < finding->fix.n_options; k++) {
+            const struct hazard_option *option = &finding->fix.options[k];
 
-            (void)config_line(NULL, cause->finding->lines[k].key, cause->finding->lines[k].value,
-                              line, sizeof line);
-            results_text_format(page, "%s%s\n", head, line);
-            head = "          ";
+            results_text_format(text, "%-10s%s: %s  # ", label, option->key, option->value);
+            hazard_print_processes(option->processes, text);
+            results_text_char(text, '\n');
+            label = "";
         }
-        if (n == 0) {
-            results_text_format(page, "%s%s%s\n", head,
-                                cause->advice != NULL ? cause->advice : "recoup help ",
-                                cause->advice != NULL ? "" : cause->id);
-            head = "          ";
+        results_text_add(&remedy, finding->fix.cost);
+        if (finding->fix.n_options == 0) {
+            hazard_print_remedy(finding, &remedy);
+        } else if (!v->configured) {
+            results_text_add(&remedy, " These values assume Flink's default configuration.");
+        } else if (finding->hazard == hazard_find("RECOVERY-OFF")) {
+            results_text_format(&remedy, " %s", finding->message);
         }
+        results_page_paragraph(&page, label, 10, RESULTS_PLAIN, &remedy);
+        label = "";
     }
 }
 
@@ -265,17 +273,17 @@ static void json_causes(struct results_json *json, const struct story *story,
             cause->evidence == STORY_NONE ? NULL : &story->events[cause->evidence];
 
         results_json_object(json);
-        results_json_put_string(json, "rule", cause->id);
-        results_json_put_string(json, "what", cause->sentence);
+        results_json_put_string(json, "rule", cause->finding.hazard->name);
+        results_json_put_string(json, "what", cause->finding.hazard->title);
         results_json_put_bool(json, "certain", cause->doubt == NULL);
         results_json_put_string(json, "file",
                                 e == NULL ? NULL : story->processes[e->file].file);
         results_json_put_u64(json, "line", e == NULL ? 0 : e->line);
         results_json_key(json, "settings");
         results_json_object(json);
-        for (uint32_t k = 0; cause->finding != NULL && k < cause->finding->n_lines; k++) {
-            results_json_put_string(json, cause->finding->lines[k].key,
-                                    cause->finding->lines[k].value);
+        for (uint32_t k = 0; k < cause->finding.fix.n_options; k++) {
+            results_json_put_string(json, cause->finding.fix.options[k].key,
+                                    cause->finding.fix.options[k].value);
         }
         results_json_end_object(json);
         results_json_end_object(json);

@@ -7,6 +7,7 @@
 
 #include "campaigns/regression/event_words.h"
 #include "campaigns/regression/explain.h"
+#include "flink/hazards/catalogue.h"
 #include "results/run/report.h"
 #include "results/run/run.h"
 #include "util/json.h"
@@ -123,12 +124,15 @@ static void put_loss(const struct model_loss *loss, const struct stage_names *na
                         results_instant(instant, loss->time_ns), model_cause_name(loss->cause));
 }
 
-static void put_finding(const struct model_finding *finding, struct results_text *text)
+static void put_finding(const struct scenario *scenario, const struct model_finding *finding,
+                        struct results_text *text)
 {
+    const struct hazard_context context = hazard_context_of_scenario(scenario);
+    const struct hazard *hazard = hazard_identify(&context, finding->hazard);
     char instant[RESULTS_INSTANT_SIZE];
 
     results_text_format(text, "%s (%s) at %s, event %" PRIu64 ": %s", finding->invariant,
-                        finding->hazard != NULL ? finding->hazard : "explained by no active policy",
+                        hazard != NULL ? hazard->name : "explained by no active policy",
                         results_instant(instant, finding->at_ns), finding->event, finding->message);
 }
 
@@ -139,7 +143,7 @@ static void tell_list(const struct campaign_explain *e, const struct stage_names
     results_text_add(text, e->result.n_findings > 0 ? "; explain one with --finding N:\n" : "\n");
     for (uint32_t i = 0; i < e->result.n_findings && i < LIST_MAX; i++) {
         results_text_format(text, "  %" PRIu32 "  ", i + 1);
-        put_finding(&e->result.findings[i], text);
+        put_finding(e->scenario, &e->result.findings[i], text);
         results_text_char(text, '\n');
     }
     if (e->result.n_findings > LIST_MAX) {
@@ -168,7 +172,7 @@ void campaign_explain_text(const struct campaign_explain *explain, struct result
         return;
     }
     if (explain->finding != NULL) {
-        put_finding(explain->finding, text);
+        put_finding(explain->scenario, explain->finding, text);
         results_text_add(text, "\nfound during:\n");
     } else if (explain->loss != NULL) {
         put_loss(explain->loss, &names, text);

@@ -398,7 +398,7 @@ static void verdict_text(struct log *log, uint64_t finished, uint64_t counted)
                      hangs(log, counted)
                          ? "nothing is left to run in these stages, and a recovery starts no "
                            "other: unless the job\n    has ended, it waits for ever; cancel it and "
-                           "submit it anew\n    (docs/flink-hazards.md#first-second)\n"
+                           "submit it anew\n    (recoup help FIRST-SECOND)\n"
                          : "not in the log: whether TaskManagers still hold their output; a source "
                            "that takes no\n    snapshots starts over unless all of it has "
                            "finished\n");

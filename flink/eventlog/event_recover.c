@@ -108,7 +108,7 @@ static void put_text(const struct recovery *r, struct results_text *page)
         results_text_format(page,
                             "a new JobMaster applies %" PRIu64 " records and finds nothing left to "
                             "run: unless the job has ended, it waits for ever; cancel it and "
-                            "submit it anew (docs/flink-hazards.md#first-second)\n",
+                            "submit it anew (recoup help FIRST-SECOND)\n",
                             c->records);
         return;
     }

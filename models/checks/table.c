@@ -159,9 +159,9 @@ static const struct invariant_hazard *hazard_find(const char *id, size_t size)
     return NULL;
 }
 
-static bool hazard_active(const struct model_world *w, const struct invariant_hazard *hazard)
+static bool hazard_active(const struct model_config *config, const struct invariant_hazard *hazard)
 {
-    const struct model_worker_policy *worker = &w->config->worker_policy;
+    const struct model_worker_policy *worker = &config->worker_policy;
     const struct recoup_policy_info *info;
 
     SIM_ASSERT(hazard != NULL);
@@ -179,16 +179,20 @@ static bool hazard_active(const struct model_world *w, const struct invariant_ha
     }
     info = recoup_policy_info((enum recoup_policy)hazard->policy);
     SIM_ASSERT(info->flink != info->hardened);
-    return w->config->options.policy[hazard->policy] == info->flink;
+    return config->options.policy[hazard->policy] == info->flink;
 }
 
-bool invariants_hazard_active(const struct model_world *w, const char *hazard)
+bool model_hazard_active(const struct model_config *config, const char *hazard)
 {
     const struct invariant_hazard *found = hazard_find(hazard, strlen(hazard));
 
     SIM_ASSERT(found != NULL);
-    SIM_ASSERT(w->config != NULL);
-    return hazard_active(w, found);
+    return hazard_active(config, found);
+}
+
+bool invariants_hazard_active(const struct model_world *w, const char *hazard)
+{
+    return model_hazard_active(w->config, hazard);
 }
 
 const char *invariants_hazard(const struct model_world *w, const char *invariant,
@@ -205,7 +209,7 @@ const char *invariants_hazard(const struct model_world *w, const char *invariant
     if (prefer != NULL) {
         hazard = hazard_find(prefer, strlen(prefer));
         SIM_ASSERT(hazard != NULL);
-        if (hazard_active(w, hazard)) {
+        if (hazard_active(w->config, hazard)) {
             return hazard->id;
         }
     }
@@ -214,7 +218,7 @@ const char *invariants_hazard(const struct model_world *w, const char *invariant
 
         hazard = hazard_find(at, size);
         SIM_ASSERT(hazard != NULL);
-        if (hazard_active(w, hazard)) {
+        if (hazard_active(w->config, hazard)) {
             return hazard->id;
         }
         at += size + (at[size] == ' ' ? 1 : 0);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "flink/hazards/print.h"
 #include "results/run/run.h"
 #include "util/json.h"
 #include "util/page.h"
@@ -205,24 +206,58 @@ static void write_values(struct results_json *json, const struct scenario *scena
     results_json_end_array(json);
 }
 
-static void write_advice(struct results_json *json, const struct scenario *scenario)
+// The caller releases the report. A lack of memory is passed on to `output`.
+static struct hazard_case find_hazards(const struct scenario *scenario, const char *today,
+                                       struct results_text *output)
 {
-    struct results_advice advice[RESULTS_ADVICE_MAX];
-    uint32_t n_advice = results_advise(scenario, advice);
+    struct hazard_case found = {0};
+
+    if (scenario->n_errors == 0 && scenario->name != NULL) {
+        found.context = hazard_context_of_scenario(scenario);
+        found.context.today = today;
+        output->failed = !hazard_lint(&found.context, &found.report) || output->failed;
+    }
+    return found;
+}
+
+void results_lint_hazards(const struct scenario *scenario, const char *today,
+                          struct results_page *page)
+{
+    struct hazard_case found = find_hazards(scenario, today, page->text);
+
+    for (uint32_t i = 0; i < found.report.n_findings; i++) {
+        if (hazard_finding_is_open(&found.report.findings[i])) {
+            hazard_print_finding(&found.context, &found.report.findings[i], page);
+        }
+    }
+    hazard_report_release(&found.report);
+}
+
+static void write_advice(struct results_json *json, const struct scenario *scenario,
+                         const char *today)
+{
+    struct hazard_case found = find_hazards(scenario, today, json->text);
 
     results_json_key(json, "advice");
     results_json_array(json);
-    for (uint32_t i = 0; i < n_advice; i++) {
-        results_json_object(json);
-        results_json_put_string(json, "hazard", advice[i].hazard);
-        results_json_put_string(json, "message", advice[i].text);
-        results_json_end_object(json);
+    for (uint32_t i = 0; i < found.report.n_findings; i++) {
+        const struct hazard_finding *finding = &found.report.findings[i];
+        char number[HAZARD_NUMBER_SIZE];
+
+        if (hazard_finding_is_open(finding)) {
+            results_json_object(json);
+            results_json_put_string(json, "hazard", hazard_first_number(finding->hazard, number));
+            results_json_put_string(json, "message", finding->message);
+            hazard_finding_json(&found.context, finding, json);
+            results_json_end_object(json);
+        }
     }
     results_json_end_array(json);
+    hazard_report_release(&found.report);
 }
 
 void results_lint_json(const struct scenario *scenario, const struct results_lint_choice *choice,
-                       struct results_text *text)
+                       const char *today, struct results_text *text)
 {
     bool valid = scenario->n_errors == 0;
     struct results_json json;
@@ -236,7 +271,7 @@ void results_lint_json(const struct scenario *scenario, const struct results_lin
                             valid ? results_profile_name(scenario->config.profile) : NULL);
     write_messages(&json, "errors", scenario->errors, scenario->n_errors);
     write_messages(&json, "warnings", scenario->warnings, scenario->n_warnings);
-    write_advice(&json, scenario);
+    write_advice(&json, scenario, today);
     write_values(&json, scenario, choice);
     results_json_key(&json, "not_modelled");
     results_json_array(&json);

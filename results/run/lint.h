@@ -1,23 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A resolved scenario for people and programs, and advice on values that do not fit each other.
+// A resolved scenario for people and programs, and the known issues that affect it.
 #ifndef RECOUP_RESULTS_RUN_LINT_H
 #define RECOUP_RESULTS_RUN_LINT_H
 
 #include "scenarios/loader/scenario.h"
-#include "util/text.h"
+#include "util/page.h"
 
-#define RESULTS_ADVICE_MAX 8u
-
-struct results_advice {
-    const char *hazard; // "H32", or NULL
-    char text[256];
-};
-
-// What is allowed but hardly meant, besides the scenario's warnings, at most RESULTS_ADVICE_MAX.
-// Returns how many. Nothing for an invalid scenario.
-uint32_t results_advise(const struct scenario *scenario,
-                        struct results_advice advice[RESULTS_ADVICE_MAX]);
+// Prints the errors and warnings of the hazard catalogue that affect the job of a valid scenario.
+// `today` is as in struct hazard_context.
+void results_lint_hazards(const struct scenario *scenario, const char *today,
+                          struct results_page *page);
 
 // Which values are shown: without a choice all, with both those of either.
 struct results_lint_choice {
@@ -32,6 +25,6 @@ void results_lint_text(const struct scenario *scenario, const struct results_lin
                        uint32_t width, struct results_text *text);
 // The chosen values as one object, errors of an invalid scenario included.
 void results_lint_json(const struct scenario *scenario, const struct results_lint_choice *choice,
-                       struct results_text *text);
+                       const char *today, struct results_text *text);
 
 #endif

@@ -4,7 +4,7 @@
 // unit (1 ns, 1 byte).
 #include <math.h>
 
-#include "flink/hazards/hazards.h"
+#include "flink/hazards/print.h"
 #include "results/run/many.h"
 #include "util/json.h"
 
@@ -133,8 +133,8 @@ static void put_findings(struct results_json *json, const struct results_many *m
         results_json_put_string(json, "hazard", f->hazard[0] != '\0' ? f->hazard : NULL);
         results_json_put_u64(json, "runs", f->runs);
         results_json_put_u64(json, "first_seed", f->seed);
-        results_hazard_json(results_hazard_find(f->hazard, &many->scenario->config), many->scenario,
-                            json);
+        struct hazard_context context = hazard_context_of_scenario(many->scenario);
+        hazard_violation_json(&context, f->hazard, json);
         results_json_end_object(json);
     }
     results_json_end_array(json);

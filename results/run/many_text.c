@@ -5,7 +5,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "flink/hazards/hazards.h"
+#include "flink/hazards/print.h"
 #include "results/run/many.h"
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
@@ -166,13 +166,14 @@ static void findings(struct results_page *page, const struct results_many *many,
 {
     for (uint32_t i = 0; i < s->n_findings; i++) {
         const struct results_many_finding *f = &s->findings[i];
-        const struct results_hazard *hazard =
-            results_hazard_find(f->hazard, &many->scenario->config);
+        struct hazard_context context = hazard_context_of_scenario(many->scenario);
+        const struct hazard *hazard = hazard_identify(&context, f->hazard);
+        struct hazard_finding remedy;
 
         results_text_add(words, "In ");
         runs_text(words, f->runs);
         if (hazard != NULL) {
-            results_text_format(words, " %s (%s, %s)", hazard->what, f->invariant, f->hazard);
+            results_text_format(words, " %s (%s)", hazard->title, hazard->name);
         } else {
             results_text_format(words, " %s is broken, which %s%s", f->invariant,
                                 f->hazard[0] != '\0' ? "the active policies permit by "
@@ -182,7 +183,8 @@ static void findings(struct results_page *page, const struct results_many *many,
         results_text_format(words, "; first with seed %" PRIu64, f->seed);
         if (hazard != NULL) {
             results_text_add(words, ". ");
-            results_hazard_advice(hazard, many->scenario, words);
+            hazard_remedy(&context, hazard, &remedy);
+            hazard_print_remedy(&remedy, words);
         }
         results_report_paragraph(page, i == 0 ? "Findings" : "",
                                  f->hazard[0] != '\0' ? RESULTS_YELLOW : RESULTS_RED, words);

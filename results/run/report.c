@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "flink/hazards/hazards.h"
+#include "flink/hazards/print.h"
 #include "results/run/report_parts.h"
 #include "util/units.h"
 
@@ -220,18 +220,16 @@ static void report_outage(struct results_page *page, const struct results_run *r
 
 // --- findings, expectations ----------------------------------------------------------------------
 
-// True when no earlier finding is of the same invariant and hazard; `count` says how many there
-// are.
-static bool finding_is_first(const struct model_result *r, uint32_t index, uint32_t *count)
+// True when no earlier finding has the same cause or, without one, the same invariant. `count` says
+// how many there are.
+static bool finding_is_first(const struct model_result *r, const struct hazard *const *causes,
+                             uint32_t index, uint32_t *count)
 {
-    const struct model_finding *f = &r->findings[index];
-
     *count = 0;
     for (uint32_t i = 0; i < r->n_findings; i++) {
-        const struct model_finding *other = &r->findings[i];
-        bool same = strcmp(f->invariant, other->invariant) == 0 &&
-                    (f->hazard == NULL) == (other->hazard == NULL) &&
-                    (f->hazard == NULL || strcmp(f->hazard, other->hazard) == 0);
+        bool same = causes[i] == causes[index] &&
+                    (causes[i] != NULL ||
+                     strcmp(r->findings[i].invariant, r->findings[index].invariant) == 0);
 
         if (same && i < index) {
             return false;
@@ -261,28 +259,28 @@ static void finding_message(const char *message, struct results_text *words)
     }
 }
 
-static void finding_words(const struct results_run *run, const struct model_finding *f,
-                          uint32_t count, struct results_text *words)
+static void finding_words(const struct hazard_context *context, const struct hazard *hazard,
+                          const struct model_finding *f, uint32_t count, struct results_text *words)
 {
-    const struct results_hazard *hazard =
-        f->hazard != NULL ? results_hazard_find(f->hazard, &run->scenario->config) : NULL;
     char time[RESULTS_UNITS_SIZE];
 
     if (hazard != NULL) {
-        results_text_format(words, "%c%s (%s, %s)", toupper((unsigned char)hazard->what[0]),
-                            hazard->what + 1, f->invariant, f->hazard);
+        results_text_format(words, "%s: %s. At ", hazard->name, hazard->title);
     } else {
-        results_text_add(words, f->invariant);
+        results_text_format(words, "%s at ", f->invariant);
     }
-    results_text_format(words, " at %s", results_duration(time, f->at_ns));
+    results_text_add(words, results_duration(time, f->at_ns));
     if (count > 1) {
         results_text_format(words, ", %" PRIu32 " times in all", count);
     }
     results_text_add(words, f->hazard == NULL ? " (A BUG, no active policy explains it): " : ": ");
     finding_message(f->message, words);
     if (hazard != NULL) {
+        struct hazard_finding remedy;
+
+        hazard_remedy(context, hazard, &remedy);
         results_text_add(words, ". ");
-        results_hazard_advice(hazard, run->scenario, words);
+        hazard_print_remedy(&remedy, words);
     }
 }
 
@@ -296,14 +294,20 @@ static void report_findings(struct results_page *page, const struct results_run 
     if (r->findings_total == 0) {
         return;
     }
+    const struct hazard_context context = hazard_context_of_scenario(run->scenario);
+    const struct hazard *causes[MODEL_FINDINGS_MAX];
+
+    for (uint32_t i = 0; i < r->n_findings; i++) {
+        causes[i] = hazard_identify(&context, r->findings[i].hazard);
+    }
     results_page_line(page);
     for (uint32_t i = 0; i < r->n_findings; i++) {
-        if (!finding_is_first(r, i, &count)) {
+        if (!finding_is_first(r, causes, i, &count)) {
             continue;
         }
         // A bug is always told.
         if (shown++ < limits->findings || r->findings[i].hazard == NULL) {
-            finding_words(run, &r->findings[i], count, words);
+            finding_words(&context, causes[i], &r->findings[i], count, words);
             results_report_paragraph(page, shown == 1 ? "Findings" : "",
                                      r->findings[i].hazard != NULL ? RESULTS_YELLOW : RESULTS_RED,
                                      words);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/run/result_json.h"
 
-#include "flink/hazards/hazards.h"
 #include "results/run/cost.h"
+#include "flink/hazards/print.h"
 #include "util/json.h"
 
 #define RESULT_SCHEMA 1
@@ -192,6 +192,8 @@ static void write_findings(const struct results_run *run, struct results_json *j
 {
     const struct model_result *r = run->result;
 
+    struct hazard_context context;
+
     results_json_key(json, "findings");
     results_json_array(json);
     for (uint32_t i = 0; i < r->n_findings; i++) {
@@ -203,8 +205,10 @@ static void write_findings(const struct results_run *run, struct results_json *j
         results_json_put_i64(json, "at_ns", f->at_ns);
         results_json_put_u64(json, "event", f->event);
         results_json_put_string(json, "message", f->message);
-        results_hazard_json(results_hazard_find(f->hazard, &run->scenario->config), run->scenario,
-                            json);
+        if (i == 0) {
+            context = hazard_context_of_scenario(run->scenario);
+        }
+        hazard_violation_json(&context, f->hazard, json);
         results_json_end_object(json);
     }
     results_json_end_array(json);

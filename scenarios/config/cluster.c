@@ -136,12 +136,27 @@ static bool is_of_processes(const char *key)
         "cluster.",           "execution.batch.job-recovery.", "heartbeat.",
         "high-availability",  "job-event.",                    "jobmanager.",
         "taskmanager."};
+    if (strcmp(key, "jobmanager.scheduler") == 0) {
+        return false; // the client builds the job graph for the scheduler that it is given
+    }
     for (size_t i = 0; i < sizeof(starts) / sizeof(starts[0]); i++) {
         if (config_starts_with(key, starts[i])) {
             return true;
         }
     }
     return false;
+}
+
+// A copy of a job's setting that only the client sees.
+static const struct config_setting *for_client(struct config_reader *reader, uint32_t cluster,
+                                               const struct config_setting *setting)
+{
+    struct config_setting *copy = scenario_allocate(reader->memory, sizeof(*copy));
+    struct config_block block = reader->clusters[cluster].blocks[setting->block];
+    block.role = CONFIG_CLIENT;
+    *copy = *setting;
+    copy->block = config_block_add(reader, cluster, &block);
+    return copy;
 }
 
 void config_setting_add(struct config_reader *reader, uint32_t cluster,
@@ -156,7 +171,14 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
         reader->n_settings = CONFIG_SETTINGS_MAX + 1;
         return;
     }
-    if (to->blocks[setting->block].of_job && is_of_processes(setting->key)) {
+    bool of_job = to->blocks[setting->block].of_job;
+    if (of_job && strcmp(setting->key, "execution.batch.job-recovery.enabled") == 0) {
+        config_complain(reader, false, setting->line, setting->column,
+                        "here '%s' reaches only the client, which needs it from Flink 2.0 on; the "
+                        "session cluster must have the same value",
+                        setting->key);
+        setting = for_client(reader, cluster, setting);
+    } else if (of_job && is_of_processes(setting->key)) {
         config_complain(reader, false, setting->line, setting->column,
                         "'%s' has no effect in a session's job, and is left out: write it where "
                         "the session itself is configured",

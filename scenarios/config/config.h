@@ -39,6 +39,7 @@ enum config_wrapper {
     CONFIG_WRAPPER_PROPERTIES, // FLINK_PROPERTIES of a container
     CONFIG_WRAPPER_VALUES,     // Helm values, or any other YAML with Flink's keys in it
     CONFIG_WRAPPER_ANSWER,     // the answer of /jobmanager/config
+    CONFIG_WRAPPER_SCENARIO,   // `config` of a scenario, and --set
 };
 
 // How one key is written there.
@@ -54,7 +55,7 @@ enum config_style {
 };
 
 // Whose configuration it is. Most files have one for all.
-enum config_role { CONFIG_ALL, CONFIG_MASTER, CONFIG_WORKERS };
+enum config_role { CONFIG_ALL, CONFIG_MASTER, CONFIG_WORKERS, CONFIG_CLIENT };
 
 // How the master's process and the job belong together.
 enum config_mode {
@@ -83,6 +84,7 @@ struct config_setting {
     uint32_t block;    // index of its block
     bool overridden;   // a later one of the same key and role counts
     uint32_t outer;    // bytes of `key` that maps around its line say: 8 where "cluster:" does
+    const char *field; // the manifest field that sets `key`, such as "parallelism"; usually NULL
 };
 
 // A comment "recoup: allow RULE until 2027-03-01, reason" (in any wrapper that has comments).
@@ -189,6 +191,9 @@ size_t config_line(const struct config_block *block, const char *key, const char
 // Returns the line of the old one; 0 where the new one stands alone.
 uint32_t config_line_in_place(const struct config_block *block, const struct config_setting *old,
                               const char *key, const char *value, char *line, size_t size);
+
+// Whether a line that starts with '#' is a comment inside `block` (NULL: config.yaml).
+bool config_block_has_comments(const struct config_block *block);
 
 // "deployment.yaml, spec.flinkConfiguration": the place in words, for "paste under ...".
 size_t config_place(const struct config_file *file, const struct config_block *block, char *text,

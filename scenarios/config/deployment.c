@@ -64,7 +64,7 @@ static void settings_read(struct config_reader *reader, uint32_t cluster,
 }
 
 // The operator makes parallelism.default of spec.job.parallelism, whatever stands in the settings.
-static void parallelism_read(struct config_reader *reader, uint32_t cluster,
+static void parallelism_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
                              const struct config_document *document, uint32_t spec)
 {
     uint32_t job = config_node_value(document, spec, "job");
@@ -75,7 +75,8 @@ static void parallelism_read(struct config_reader *reader, uint32_t cluster,
                                          .value = document->nodes[value].text,
                                          .line = document->nodes[value].line,
                                          .column = document->nodes[value].column,
-                                         .block = reader->clusters[cluster].config.n_blocks - 1};
+                                         .block = block,
+                                         .field = "parallelism"};
         config_setting_add(reader, cluster, &setting);
     }
 }
@@ -135,8 +136,9 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
                         "one counts; to tell them apart, give each a file with the session",
                         reader->clusters[cluster].config.name);
     }
+    uint32_t block = reader->clusters[cluster].config.n_blocks;
     settings_read(reader, cluster, document, spec, path, session_job);
-    parallelism_read(reader, cluster, document, spec);
+    parallelism_read(reader, cluster, block, document, spec);
     return true;
 }
 

@@ -86,7 +86,8 @@ static void put(struct config_reader *reader, uint32_t cluster, uint32_t block,
                                      words->column,
                                      block,
                                      false,
-                                     0};
+                                     0,
+                                     NULL};
     config_setting_add(reader, cluster, &setting);
 }
 

@@ -17,14 +17,25 @@ const struct config_block *config_target(const struct config *config, enum confi
     const struct config_block *found = NULL;
     for (uint32_t i = 0; i < config->n_blocks; i++) {
         const struct config_block *block = &config->blocks[i];
-        // Where a file has several such places, the last one has the last word.
-        found = serves(block, role) ? block : found;
+        // The last place takes precedence, but a container's arguments are awkward to extend.
+        bool is_arguments = block->wrapper == CONFIG_WRAPPER_DYNAMIC && block->role != CONFIG_ALL;
+        if (serves(block, role) && (found == NULL || !is_arguments)) {
+            found = block;
+        }
     }
     for (uint32_t i = 0; found == NULL && i < config->n_blocks; i++) {
-        bool fits = config->blocks[i].writable && !config->blocks[i].of_job;
-        found = fits ? &config->blocks[i] : NULL;
+        const struct config_block *block = &config->blocks[i];
+        found = block->writable && !block->of_job && block->role != CONFIG_CLIENT ? block : NULL;
     }
     return found;
+}
+
+bool config_block_has_comments(const struct config_block *block)
+{
+    // The entrypoint of Flink's image reads every line of FLINK_PROPERTIES as an option.
+    return block == NULL ||
+           (block->wrapper != CONFIG_WRAPPER_PROPERTIES && block->style != CONFIG_STYLE_DYNAMIC &&
+            block->style != CONFIG_STYLE_JSON);
 }
 
 // Whether YAML would take a value for a number or a boolean, which a manifest refuses.
@@ -83,9 +94,15 @@ size_t config_line(const struct config_block *block, const char *key, const char
 uint32_t config_line_in_place(const struct config_block *block, const struct config_setting *old,
                               const char *key, const char *value, char *line, size_t size)
 {
-    bool placed = old != NULL && block != NULL && block->writable;
-    bool nested = placed && strncmp(key, old->key, old->outer) == 0;
-    (void)config_line(block, key + (nested ? old->outer : 0), value, line, size);
+    // A deprecated name inside other maps cannot be edited into `key`, which overrides it anyway.
+    bool placed = old != NULL && block != NULL && block->writable &&
+                  strncmp(key, old->key, old->outer) == 0;
+    if (placed && old->field != NULL) {
+        (void)snprintf(line, size, block->style == CONFIG_STYLE_JSON ? "\"%s\": %s," : "%s: %s",
+                       old->field, value);
+        return old->line;
+    }
+    (void)config_line(block, key + (placed ? old->outer : 0), value, line, size);
     return placed ? old->line : 0;
 }
 

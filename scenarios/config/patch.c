@@ -35,8 +35,11 @@ static void change_read(struct config_reader *reader, const struct config_docume
     if (*key == '\0' && node->kind == CONFIG_NODE_MAP) {
         config_map_read(reader, cluster, block, document, value, false);
     } else if (*key == '/' && node->kind == CONFIG_NODE_SCALAR) {
-        struct config_setting setting = {
-            unescaped(reader, key + 1), node->text, node->line, node->column, block, false, 0};
+        struct config_setting setting = {.key = unescaped(reader, key + 1),
+                                         .value = node->text,
+                                         .line = node->line,
+                                         .column = node->column,
+                                         .block = block};
         config_setting_add(reader, cluster, &setting);
     }
 }

@@ -16,6 +16,7 @@ struct process {
     bool application; // it runs one job
     uint32_t replicas;
     bool kubernetes;
+    bool has_read_only_config; // a ConfigMap is mounted as its configuration directory
 };
 
 static bool has(const char *text, const char *word)
@@ -25,6 +26,10 @@ static bool has(const char *text, const char *word)
 
 static enum config_role role_of_word(const char *word, bool *application)
 {
+    *application = false;
+    if (has(word, "sql-client") || has(word, "sql-gateway") || has(word, "flink run ")) {
+        return CONFIG_CLIENT;
+    }
     *application = has(word, "standalone-job") || has(word, "run-application");
     if (*application || has(word, "jobmanager") || has(word, "job-manager")) {
         return CONFIG_MASTER;
@@ -63,6 +68,12 @@ static void properties_read(struct config_reader *reader, uint32_t cluster,
                             const struct process *process, const struct config_node *node,
                             size_t skip)
 {
+    if (process->has_read_only_config) {
+        config_complain(reader, false, node->line, node->column,
+                        "FLINK_PROPERTIES is ignored, because the container cannot write to the "
+                        "mounted ConfigMap; move these options to the ConfigMap");
+        return;
+    }
     struct config_text text = config_inner_text(reader, node);
     uint32_t block = block_of(reader, cluster, process, CONFIG_WRAPPER_PROPERTIES,
                               CONFIG_STYLE_LINES, "FLINK_PROPERTIES", node);
@@ -142,7 +153,7 @@ static void silent_process(struct config_reader *reader, uint32_t cluster,
         .path = scenario_print(reader->memory, "%s.FLINK_PROPERTIES", process->path),
         .line = node->line,
         .indent = node->column - 1,
-        .writable = !shared};
+        .writable = !shared && !process->has_read_only_config};
     (void)config_block_add(reader, cluster, &block);
 }
 
@@ -231,6 +242,43 @@ static void services_read(struct config_reader *reader, const struct config_docu
     }
 }
 
+// The items of the list `key` of a map; returns their number.
+static uint32_t items_of(const struct config_document *document, uint32_t map, const char *key,
+                         const uint32_t **items)
+{
+    uint32_t list = config_node_value(document, map, key);
+    if (list == UINT32_MAX || document->nodes[list].kind != CONFIG_NODE_LIST) {
+        return 0;
+    }
+    *items = document->nodes[list].items;
+    return document->nodes[list].n;
+}
+
+static bool is_config_path(const char *path)
+{
+    return config_ends_with(path, "flink/conf") || config_ends_with(path, "flink/conf/") ||
+           config_ends_with(path, "flink/conf/config.yaml") ||
+           config_ends_with(path, "flink/conf/flink-conf.yaml");
+}
+
+static bool mounts_config_map(const struct config_document *document, uint32_t pod,
+                              uint32_t container)
+{
+    const uint32_t *items = NULL;
+    const char *volume = NULL;
+    for (uint32_t i = items_of(document, container, "volumeMounts", &items); i > 0; i--) {
+        if (is_config_path(config_node_text(document, items[i - 1], "mountPath"))) {
+            volume = config_node_text(document, items[i - 1], "name");
+        }
+    }
+    for (uint32_t i = items_of(document, pod, "volumes", &items); volume != NULL && i > 0; i--) {
+        if (strcmp(config_node_text(document, items[i - 1], "name"), volume) == 0) {
+            return config_node_value(document, items[i - 1], "configMap") != UINT32_MAX;
+        }
+    }
+    return false;
+}
+
 static void containers_read(struct config_reader *reader, const struct config_document *document,
                             uint32_t pod, struct config_workload owner, const char *replicas)
 {
@@ -244,6 +292,7 @@ static void containers_read(struct config_reader *reader, const struct config_do
                                   .path = scenario_print(reader->memory, "containers.%s", name),
                                   .replicas = config_count(replicas, 1),
                                   .kubernetes = true};
+        process.has_read_only_config = mounts_config_map(document, pod, list->items[i]);
         process_read(reader, document, list->items[i], &process);
     }
 }

@@ -327,6 +327,11 @@ static void bind_stage(struct scenario_loader *loader, const struct names *names
     if (name != NULL) {
         (void)scenario_bind_row(loader, row, name, scenario_key_path(loader, path, "name"), NULL);
     }
+    const struct model_config *config = &loader->draft.config;
+    stage->is_auto = stage->parallelism == 0;
+    if (stage->is_auto && !config->auto_parallelism.enabled) {
+        stage->parallelism = config->default_parallelism != 0 ? config->default_parallelism : 1;
+    }
     bind_rerun(loader, map, path, stage);
     const struct scenario_node *inputs = scenario_node_find(map, "inputs");
     if (inputs != NULL) {

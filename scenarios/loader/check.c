@@ -46,14 +46,6 @@ static void check_parallelism(struct scenario_loader *loader)
             "auto-parallelism: min-parallelism %u is more than max-parallelism %u",
             (unsigned)rule->min, (unsigned)rule->max);
     }
-    for (uint32_t i = 0; i < loader->draft.config.n_stages; i++) {
-        if (loader->draft.config.stages[i].parallelism == 0 && !rule->enabled) {
-            scenario_error(
-                loader, key_place(loader, "execution.batch.adaptive.auto-parallelism.enabled"),
-                "stage '%s' has parallelism auto, but auto-parallelism is off",
-                loader->draft.config.stages[i].name);
-        }
-    }
 }
 
 static void check_timeouts(struct scenario_loader *loader)
@@ -193,31 +185,14 @@ static void warn_recovery(struct scenario_loader *loader)
         && !loader->starts_over) {
         scenario_warning(
             loader, scenario_no_place(),
-            "recovery is off, as by default in Flink: each failure of a master loses all work; "
-            "execution.batch.job-recovery.enabled: true switches it on");
+            "recovery is off, so each JobManager failure loses all finished work; see recoup help "
+            "RECOVERY-OFF");
     }
     if (config->options.recovery_enabled && !config->worker_policy.recovery_enabled) {
         scenario_warning(
             loader, key_place(loader, "recoup.worker.recovery-enabled"),
-            "recovery is on for masters but off for workers: they keep no partitions (H37)");
-    }
-    // H32: a worker that learns of the loss only by heartbeats comes too late, unless the next
-    // master is as slow as that.
-    if (config->options.recovery_enabled && config->options.policy[RECOUP_POLICY_WAIT] == 0
-        && config->ha.kind == MODEL_HA_KUBERNETES
-        && config->ha.lease_duration_ns + config->options.worker_recovery_timeout_ns <
-               config->timeouts.heartbeat_timeout_ns) {
-        char wait[SCENARIO_UNITS_TEXT];
-        char beat[SCENARIO_UNITS_TEXT];
-        scenario_units_duration_text(config->options.worker_recovery_timeout_ns, wait);
-        scenario_units_duration_text(config->timeouts.heartbeat_timeout_ns, beat);
-        scenario_warning(
-            loader,
-            key_place(loader, "execution.batch.job-recovery.previous-worker.recovery.timeout"),
-            "execution.batch.job-recovery.previous-worker.recovery.timeout (%s) is shorter than "
-            "heartbeat.timeout (%s): a worker that learns of its JobManager's death by heartbeats "
-            "comes too late, and its work is lost (H32)",
-            wait, beat);
+            "recovery is off on the TaskManagers, so they keep no partitions; see recoup help "
+            "WORKERS-OFF");
     }
 }
 

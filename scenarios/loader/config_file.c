@@ -257,3 +257,44 @@ void scenario_config_file_apply(struct scenario_loader *loader, const struct sce
                          "keys, of election and of storage is left aside");
     }
 }
+
+// A copy of an array with room for `extra` more items.
+static void *extended(struct scenario_loader *loader, const void *items, size_t n, size_t extra,
+                      size_t size)
+{
+    void *copy = scenario_allocate_array(&loader->memory, n + extra + 1, size);
+    return n != 0 ? memcpy(copy, items, n * size) : copy;
+}
+
+const struct config *scenario_config_combine(struct scenario_loader *loader,
+                                             const struct scenario_node *config)
+{
+    const struct config *file = config != NULL ? config->cluster : NULL;
+    struct config *all = scenario_allocate(&loader->memory, sizeof(*all));
+    *all = file != NULL ? *file : (struct config){.path = "", .name = "", .version = "", .line = 1};
+    struct config_block *blocks = extended(loader, all->blocks, all->n_blocks, 1, sizeof(*blocks));
+    struct config_setting *settings =
+        extended(loader, all->settings, all->n_settings, config != NULL ? config->count : 0,
+                 sizeof(*settings));
+    bool is_written = config != NULL && config->origin == SCENARIO_GIVEN;
+    blocks[all->n_blocks] = (struct config_block){.wrapper = CONFIG_WRAPPER_SCENARIO,
+                                                  .path = "config",
+                                                  .line = is_written ? config->key_place.line : 1,
+                                                  .indent = 2,
+                                                  .writable = true};
+    for (const struct scenario_node *node = config != NULL ? config->first : NULL; node != NULL;
+         node = node->next) {
+        if (!node->from_file && node->key != NULL && node->kind == SCENARIO_NODE_SCALAR) {
+            settings[all->n_settings++] = (struct config_setting){
+                .key = node->key,
+                .value = node->text,
+                .line = node->origin == SCENARIO_GIVEN ? node->key_place.line : 0,
+                .column = node->key_place.column,
+                .block = all->n_blocks};
+        }
+    }
+    all->blocks = blocks;
+    all->n_blocks++;
+    all->settings = settings;
+    return all;
+}

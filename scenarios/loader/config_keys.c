@@ -184,7 +184,8 @@ static bool ignored(struct scenario_loader *loader, const struct scenario_node *
 // A whole configuration always holds some: those that the scenario gives itself are worth a word.
 static void count_other(struct scenario_loader *loader, const struct scenario_node *node)
 {
-    loader->other_keys += node->from_file ? 0 : 1;
+    const struct scenario_flink_key *key = scenario_flink_keys_find(node->key);
+    loader->other_keys += node->from_file || (key != NULL && key->is_advised) ? 0 : 1;
 }
 
 static void classify(struct scenario_loader *loader, const struct scenario_node *node)

@@ -176,7 +176,8 @@ static const struct scenario_flink_key rows[] = {
      .bind = scenario_flink_bind_attempts},
 
     {APPLIED("parallelism.default", SCENARIO_COUNT32, NULL, 1, RECOUP_PARALLELISM_MAX, NULL, NONE,
-             "Greatest parallelism decided at run time, where max-parallelism is not given.",
+             "Parallelism of `auto` stages if auto-parallelism is disabled (default 1). Otherwise "
+             "their upper bound, unless max-parallelism is set.",
              "AdaptiveBatchSchedulerFactory"),
      .bind = scenario_flink_bind_default_parallelism},
     {APPLIED("jobmanager.scheduler", SCENARIO_SPECIAL, "AdaptiveBatch, Adaptive or Default", 0, 0,
@@ -270,6 +271,9 @@ static const struct scenario_flink_key rows[] = {
     // --- Flink's keys below a modelled prefix that change nothing here ---------------------------
     {NO_EFFECT("high-availability.cluster-id", "Name of the cluster."),
      .old = "high-availability.zookeeper.path.namespace|recovery.zookeeper.path.namespace"},
+    {NO_EFFECT("resourcemanager.taskmanager-registration.timeout",
+               "When a TaskManager pod or container that never registers is replaced."),
+     .is_advised = true},
     {NO_EFFECT("high-availability.jobmanager.port", "Port of the master."),
      .old = "recovery.jobmanager.port"},
     {NO_EFFECT("high-availability.job.delay", "Without effect in Flink, too."),

@@ -30,6 +30,7 @@ struct scenario_flink_key {
     const char *old;                   // older names, "a|b" in the order in which Flink asks them
     enum scenario_flink_version since; // the first version that has it
     enum scenario_flink_version until; // the first version without it; 0: all have it
+    bool is_advised; // part of a fix, so a scenario may set it without a warning
     // For values that more than their type decides; records the value itself.
     void (*bind)(struct scenario_loader *loader, const struct scenario_option *row,
                  const struct scenario_node *node);
@@ -53,7 +54,7 @@ bool scenario_flink_is_later(const struct config *config, const char *key);
 bool scenario_flink_recovers_nothing(const char *version);
 
 // Whose configuration decides on `key` when a master dies: CONFIG_WORKERS for what workers go by,
-// if they have one of their own, else CONFIG_MASTER.
+// if they have one of their own, likewise CONFIG_CLIENT, else CONFIG_MASTER.
 enum config_role scenario_flink_reader(const struct config *config, const char *key);
 
 // What counts for one key in a configuration of Flink, whatever its name there.
@@ -64,7 +65,9 @@ struct scenario_flink_value {
     bool is_wrong;                        // set to what Flink cannot read, or refuses
     const struct config_setting *setting; // NULL: the default
 };
-// `key` is a present name of the table.
+// `text` as a value of `key`.
+struct scenario_flink_value scenario_flink_value_parse(const char *key, const char *text);
+// `key` is a present name of the table, or a key that the table lacks, whose value is a text.
 struct scenario_flink_value scenario_flink_value(const struct config *config, enum config_role role,
                                                  const char *key);
 // What is wrong with a setting, in `text`: a value that Flink refuses, or a key that it does not

@@ -9,6 +9,21 @@
 
 #define SLIP_LETTERS_MAX 2u // by which a misspelled key differs
 
+// Whether the file describes a client whose own value of `key` shapes the job graph.
+static bool is_decided_by_client(const struct config *config, const char *key)
+{
+    if (!config_has_role(config, CONFIG_CLIENT)) {
+        return false;
+    }
+    if (strcmp(key, "jobmanager.scheduler") == 0) {
+        const struct config_setting *setting = config_find(config, CONFIG_CLIENT, key);
+        return setting != NULL && scenario_choice_index("Default|Ng", setting->value, true) >= 0;
+    }
+    return scenario_choice_index("execution.batch.adaptive.auto-parallelism.enabled|"
+                                 "execution.batch-shuffle-mode|parallelism.default",
+                                 key, false) >= 0;
+}
+
 enum config_role scenario_flink_reader(const struct config *config, const char *key)
 {
     static const char *const prefixes[] = {"taskmanager.", "cluster.registration.", "heartbeat."};
@@ -18,7 +33,7 @@ enum config_role scenario_flink_reader(const struct config *config, const char *
             return CONFIG_WORKERS;
         }
     }
-    return CONFIG_MASTER;
+    return is_decided_by_client(config, key) ? CONFIG_CLIENT : CONFIG_MASTER;
 }
 
 static const struct config_setting *setting_of(const struct config *config, enum config_role role,
@@ -39,7 +54,7 @@ bool scenario_flink_is_later(const struct config *config, const char *key)
 {
     for (uint32_t i = 0; i < config->n_later_keys; i++) {
         const struct scenario_flink_key *row = scenario_flink_keys_find(config->later_keys[i]);
-        if (row != NULL && strcmp(row->option.key, key) == 0) {
+        if (strcmp(row != NULL ? row->option.key : config->later_keys[i], key) == 0) {
             return true;
         }
     }
@@ -109,20 +124,29 @@ static bool number_of(const struct scenario_option *row, const char *text, int64
            (!bounded || (*number >= row->min && *number <= row->max));
 }
 
+struct scenario_flink_value scenario_flink_value_parse(const char *key, const char *text)
+{
+    const struct scenario_flink_key *row = scenario_flink_keys_find(key);
+    struct scenario_flink_value value = {.text = text, .is_set = true};
+    value.is_wrong =
+        row != NULL && text[0] != '\0' && !number_of(&row->option, text, &value.number);
+    return value;
+}
+
 struct scenario_flink_value scenario_flink_value(const struct config *config, enum config_role role,
                                                  const char *key)
 {
     const struct scenario_flink_key *row = scenario_flink_keys_find(key);
     struct scenario_flink_value value = {.text = ""};
-    if (row == NULL) {
-        return value;
+    const struct config_setting *setting =
+        row != NULL ? setting_of(config, role, row) : config_find(config, role, key);
+    if (setting != NULL) {
+        value = scenario_flink_value_parse(key, setting->value);
+    } else if (row != NULL && row->option.fallback != NULL) {
+        value = scenario_flink_value_parse(key, row->option.fallback);
     }
-    value.setting = setting_of(config, role, row);
-    value.is_set = value.setting != NULL;
-    value.text = value.is_set                   ? value.setting->value
-                 : row->option.fallback != NULL ? row->option.fallback
-                                                : "";
-    value.is_wrong = value.text[0] != '\0' && !number_of(&row->option, value.text, &value.number);
+    value.setting = setting;
+    value.is_set = setting != NULL;
     return value;
 }
 
@@ -131,7 +155,7 @@ bool scenario_flink_setting_check(const struct config_setting *setting, char *te
     const struct scenario_flink_key *row = scenario_flink_keys_find(setting->key);
     int64_t number;
     if (row != NULL && !number_of(&row->option, setting->value, &number)) {
-        (void)snprintf(text, size, "'%.60s' is no value that Flink takes for %s", setting->value,
+        (void)snprintf(text, size, "'%.60s' is not a valid value of %s.", setting->value,
                        setting->key);
         return true;
     }
@@ -148,8 +172,8 @@ bool scenario_flink_setting_check(const struct config_setting *setting, char *te
     if (!expected && (nearest.best == NULL || nearest.distance > SLIP_LETTERS_MAX)) {
         return false;
     }
-    (void)snprintf(text, size, "Flink has no key %.100s and ignores it%s%s%s", setting->key,
-                   nearest.best != NULL ? "; did you mean " : "",
+    (void)snprintf(text, size, "Flink has no option %.100s.%s%s%s", setting->key,
+                   nearest.best != NULL ? " Did you mean " : "",
                    nearest.best != NULL ? nearest.best : "", nearest.best != NULL ? "?" : "");
     return true;
 }

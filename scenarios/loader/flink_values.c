@@ -124,6 +124,7 @@ void scenario_flink_bind_default_parallelism(struct scenario_loader *loader,
         NULL) {
         loader->draft.config.auto_parallelism.max = (uint32_t)value;
     }
+    loader->draft.config.default_parallelism = (uint32_t)value;
     scenario_record(loader, "config.parallelism.default", canonical, node);
 }
 

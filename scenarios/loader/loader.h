@@ -439,4 +439,8 @@ int scenario_load_counted(struct scenario *scenario, const char *path, const cha
                           size_t size, const struct scenario_overrides *overrides, uint64_t fail_at,
                           uint64_t *allocations);
 
+// The value of scenario.flink for the node `config`, which may be NULL.
+const struct config *scenario_config_combine(struct scenario_loader *loader,
+                                             const struct scenario_node *config);
+
 #endif

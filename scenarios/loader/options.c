@@ -121,6 +121,11 @@ static const struct scenario_option rows[] = {
      "Records that one subtask writes, of equal size. Few of them spread unevenly, so that a "
      "consumer of parallelism auto gets some subtasks more. 0: so many that they spread evenly.",
      NULL},
+    {SCENARIO_SECTION_STAGE, "adaptive-join", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     MODEL(stage, adaptive_join), NONE,
+     "Whether the stage is an adaptive join of Flink 2.x, which job recovery disables. It is not "
+     "simulated; `recoup advise` warns about it.",
+     NULL},
     {SCENARIO_SECTION_STAGE, "rerun", SCENARIO_CHOICE, "same|fresh", 0, 0, "same", 0, NONE, NONE,
      "Whether a new attempt of a subtask takes as long as the first (skew belongs to the data) or "
      "draws "

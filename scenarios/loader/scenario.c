@@ -99,6 +99,7 @@ static void publish(struct scenario_loader *loader)
     const struct scenario_node *config = scenario_node_find(loader->root, "config");
     const struct scenario_node *file = scenario_node_find(loader->root, "config-file");
     scenario->cluster = config != NULL ? config->cluster : NULL;
+    scenario->flink = scenario_config_combine(loader, config);
     scenario->cluster_set = file != NULL && file->origin == SCENARIO_OVERRIDE;
     scenario->config = loader->draft.config;
     scenario->name = loader->draft.name != NULL ? loader->draft.name : "";

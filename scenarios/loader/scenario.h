@@ -76,6 +76,9 @@ struct scenario {
     const char *const *expected_findings;  // invariant ids
     uint32_t n_expected_findings;
     const struct config *cluster; // what `config-file` describes; NULL without one
+    // `cluster` with the scenario's own options as a last block. Their line is 0 unless they are
+    // in the scenario file itself.
+    const struct config *flink;
     bool cluster_set;             // an override names it, so that it counts as a whole
     const struct scenario_value *values;
     uint32_t n_values;

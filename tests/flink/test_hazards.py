@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each paragraph of docs/flink-hazards.md has its five lines, and a scenario that shows it."""
+"""The manual page and the help are generated from the hazard catalogue, and its examples work."""
+import json
 import os
 import pathlib
 import re
@@ -10,31 +11,39 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = (ROOT / 'docs' / 'flink-hazards.md').read_text(encoding='utf-8')
-LINES = ['What', 'When', 'Sure', 'Write', 'Try it']
+ENTRIES = dict(re.findall(r'^### (\S+)\n(.*?)(?=^##|\Z)', PAGE, re.DOTALL | re.MULTILINE))
 
 
-def paragraphs():
-    """Each hazard's name with its lines, by their first words."""
-    for name, text in re.findall(r'^### (\S+)\n(.*?)(?=^##|\Z)', PAGE, re.DOTALL | re.MULTILINE):
-        yield name, re.findall(r'^- \*\*(.+?)\*\*: (.+)$', text, re.MULTILINE)
+def recoup(*arguments):
+    return subprocess.run([os.environ['RECOUP'], *arguments], cwd=ROOT, capture_output=True,
+                          text=True, check=False)
 
 
 class Hazards(unittest.TestCase):
-    def test_each_has_five_lines(self):
-        self.assertGreater(len(list(paragraphs())), 20)
-        for name, lines in paragraphs():
-            self.assertEqual([first for first, _ in lines], LINES, name)
+    def test_the_page_is_up_to_date(self):
+        self.assertTrue(recoup('help', 'rules', '--format', 'markdown').stdout == PAGE,
+                        'run: recoup help rules --format markdown > docs/flink-hazards.md')
 
-    def test_each_scenario_shows_it(self):
-        for name, lines in paragraphs():
-            text = dict(lines)['Try it']
-            if text.startswith('nothing to simulate'):
-                continue
-            words, expected = re.fullmatch(r'`(.+)`: (.+)', text).groups()
-            done = subprocess.run([os.environ['RECOUP'], 'run', *shlex.split(words)], cwd=ROOT,
-                                  capture_output=True, text=True, check=False)
-            with self.subTest(name):
+    def test_examples_show_their_result(self):
+        examples = re.findall(r'`recoup (run .+)` prints "(.+)"', PAGE)
+        self.assertGreater(len(examples), 20)
+        for command, expected in examples:
+            done = recoup(*shlex.split(command))
+            with self.subTest(command):
                 self.assertIn(expected, ' '.join(done.stdout.split()), done.stderr)
+
+    def test_every_h_number_leads_to_an_entry(self):
+        for number in range(1, 38):
+            self.assertIn(recoup('help', f'H{number}').stdout.split(' ')[0], ENTRIES, number)
+        self.assertEqual(recoup('help', 'H99').returncode, 2)
+
+    def test_help_accepts_every_printed_identifier(self):
+        invariants = re.findall(r'^([A-Z]\d+)\b', recoup('list', 'invariants').stdout, re.MULTILINE)
+        self.assertIn('W4', invariants)
+        run = json.loads(recoup('run', 'scenarios/defaults.yaml', '--format', 'json').stdout)
+        for name in (*ENTRIES, *invariants, *run['fingerprint_layers'], *run['lost_work_by_cause'],
+                     'lost-work', 'heartbeat.timeout', 'recoup.recovery.trim'):
+            self.assertTrue(recoup('help', name).stdout.startswith(name + ' ('), name)
 
 
 if __name__ == '__main__':

@@ -232,7 +232,7 @@ static void logs_without_a_job(void **state)
     assert_false(expect_recovery(folder, true, NULL,
                                  INFERRED
                                  "a new master (flink-1.20) finds no record, and the job waits for "
-                                 "ever (docs/flink-hazards.md#first-second)\n"
+                                 "ever (recoup help FIRST-SECOND)\n"
                                  "stage 0: not initialized in the log\n"));
 }
 

@@ -276,7 +276,7 @@ static const struct damage_case cases[] = {
     {"empty", false, EMPTY,
      "events.0 at 0: empty: the file has no byte\n" SKIP
      "1 file, 0 bytes, 0 records, 1 damaged place; a new master (flink-1.20) finds no record, and "
-     "the job waits for ever (docs/flink-hazards.md#first-second)\n"},
+     "the job waits for ever (recoup help FIRST-SECOND)\n"},
 };
 
 static void each_damage_is_told_apart(void **state)
@@ -320,7 +320,7 @@ static void missing_files(void **state)
            "events.0 at 0: missing: a file of the sequence is missing\n"
            "    end: later files do not count\n"
            "1 file, 90 bytes, 3 records, 1 damaged place; a new master (flink-1.20) finds no "
-           "record, and the job waits for ever (docs/flink-hazards.md#first-second)\n");
+           "record, and the job waits for ever (recoup help FIRST-SECOND)\n");
 }
 
 // Another job's file among three of ours.

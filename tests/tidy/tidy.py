@@ -54,6 +54,7 @@ ROOMS = {
     'scenarios/loader/sweep': {'scenarios/loader'},
     'scenarios/loader/print': {'scenarios/loader', 'scenarios/loader/sweep'},
     'flink/hazards': set(),
+    'flink/hazards/entries': {'flink/hazards'},
     'flink/logs': set(),
     'flink/eventlog': set(),
     'results/web': set(),

@@ -32,7 +32,7 @@ static struct profile profile_at(struct scenario_loader *loader, int index)
             ? "the safer choice wherever Flink has a hazard: librecoup as a master should use it"
         : profile.version == FLINK_1_20
             ? "recovery as it is in Flink 1.20, hazards included"
-            : "the same recovery, with the keys of this version; a hybrid shuffle recovers nothing";
+            : "as 1.20, but recovery disables adaptive joins, and hybrid shuffle recovers nothing";
     return profile;
 }
 

@@ -138,7 +138,7 @@ static void workers_that_met_the_new_leader_first(void **state)
     assert_told(text, "Why       K8S-RACE: ");
     assert_told(text, "postmortem-worker.log:2: Found new job leader");
     assert_told(text, "And       NO-RESTART: ");
-    assert_told(text, "Against   high-availability.kubernetes.leader-election.lease-duration: ");
+    assert_told(text, "Fix       high-availability.kubernetes.leader-election.lease-duration: ");
     free(text);
     crash(&text, "", GONE, "");
     assert_told(text, "Why       K8S-RACE: ");
@@ -156,7 +156,7 @@ static void a_report_taken_for_a_late_one(void **state)
           "tm2. Release the partitions.\n" GONE,
           "");
     assert_told(text, "Why       REG-TWICE: ");
-    assert_told(text, "cluster.registration.initial-timeout: 10 s\n");
+    assert_told(text, "cluster.registration.initial-timeout: 10 s  # TaskManagers\n");
     free(text);
 }
 
@@ -171,7 +171,7 @@ static void finishes_without_a_recovery_point(void **state)
     (void)state;
     crash(&text, "", AGAIN(1), "");
     assert_told(text, "Kept      1 of 2 finished subtasks; 1 had to run again\n");
-    assert_told(text, "Why       what ran again had finished after the last recovery point");
+    assert_told(text, "Why       OPEN-FILE: ");
     free(text);
     crash(&text, "2026-12-18 13:00:09,600 WARN  a.B [] - Error happens when flushing event file f. "
                  "Do not record events any more.\n", AGAIN(1), "");
@@ -415,7 +415,7 @@ static void a_timer_that_outlived_the_crash(void **state)
     assert_told(text, "Kept      1 of 2 finished subtasks; 1 had to run again; then their outputs "
                       "were deleted, and the job FAILED\n");
     assert_told(text, "Why       WORKER-TIMER: ");
-    assert_told(text, "And       a source was under way that cannot snapshot its splits\n");
+    assert_told(text, "And       SOURCE-RESTART: ");
     assert_told(text, "taskmanager.registration.timeout: 1 d");
     free(text);
 }
@@ -441,7 +441,7 @@ static void a_master_that_had_only_hung(void **state)
     assert_told(text, "Job " JOB ": its JobManager hung at 13:00:10.000, Flink 1.20.1\n");
     assert_told(text, "Outage    24.3 s from 13:00:10.000 on: it hung until 13:00:45.000\n");
     assert_told(text, "Kept      2 of 2 finished subtasks, and the job FAILED\n");
-    assert_told(text, "Why       the old JobManager had only hung: back again, it cut the");
+    assert_told(text, "Why       MASTER-WAKES: ");
     assert_told(text, "And       NO-RESTART: ");
     free(text);
 }
@@ -457,7 +457,7 @@ static void two_reasons_at_once(void **state)
           "tm2. Release the partitions.\n" AGAIN(1) GONE,
           "");
     assert_told(text, "Why       REG-TWICE: ");
-    assert_told(text, "And       what ran again had finished after the last recovery point");
+    assert_told(text, "And       OPEN-FILE: ");
     assert_told(text, "And       NO-RESTART: ");
     free(text);
 }
@@ -480,10 +480,11 @@ static void outputs_that_no_worker_has(void **state)
     save(paths[2], "postmortem-worker.log", workers[0], "");
     save(paths[3], "postmortem-dead.log", workers[1], "");
     tell(&text, files, 4, false, RESULTS_POSTMORTEM_TOLD);
-    assert_told(text, "Why       outputs were on a TaskManager that had died, too\n");
+    assert_told(text, "Why       WORKER-LOST: ");
+    assert_null(strstr(text, "or it was late"));
     free(text);
     tell(&text, files, 3, false, RESULTS_POSTMORTEM_TOLD);
-    assert_told(text, "Why       outputs were on no TaskManager: theirs had died, or was late\n");
+    assert_told(text, "or it was late; the logs of the TaskManagers would tell");
     free(text);
 }
 
@@ -580,7 +581,7 @@ static void a_crash_within_a_recovery(void **state)
     assert_told(text, "Kept      not known: the next JobManager died, or its log ends, before the "
                       "job was\n          RUNNING again; 2 subtasks had finished\n");
     assert_told(text, "Kept      0 of 2 finished subtasks; 2 had to run again\n"
-                      "Why       STOP: an orderly stop makes the TaskManagers drop finished work");
+                      "Why       STOP: ");
     free(text);
 }
 

@@ -106,7 +106,8 @@ static void every_key_of_the_contract_is_there(void **state)
     assert_keys(result, "io.requests", "create append flush sync close read list remove mkdir");
     assert_keys(result, "protection", "recording_ns unprotected_ns");
     assert_keys(result, "faults.0", "name kind target at_ns fired times");
-    assert_keys(result, "findings.0", "invariant hazard at_ns event message what line page");
+    assert_keys(result, "findings.0",
+                "invariant hazard at_ns event message rule what line lines cost page");
     assert_keys(result, "expectations.0", "metric ok message");
     assert_keys(result, "assumed.0", "path value source");
     json_decref(result);

@@ -10,7 +10,7 @@
 static const char *const wrappers[] = {"config.yaml",     "flink-conf.yaml", "-D",
                                        "FlinkDeployment", "ConfigMap",       "FLINK_PROPERTIES",
                                        "values",          "answer"};
-static const char *const roles[] = {"all", "master", "workers"};
+static const char *const roles[] = {"all", "master", "workers", "client"};
 static const char *const modes[] = {"unknown", "session", "application"};
 
 static void print_config(struct scenario_memory *memory, struct scenario_buffer *out,

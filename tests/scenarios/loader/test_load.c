@@ -419,9 +419,8 @@ static void Warnings(void **state)
     support_load_more(&s,
                       "profile: flink-1.20\nconfig:\n  execution.batch.job-recovery.enabled: true\n"
                       "  recoup.worker.recovery-enabled: false\n");
-    assert_u64(s.n_warnings, 2);
-    assert_non_null(strstr(s.warnings[0].text, "(H37)"));
-    assert_non_null(strstr(s.warnings[1].text, "(H32)"));
+    assert_u64(s.n_warnings, 1);
+    assert_non_null(strstr(s.warnings[0].text, "WORKERS-OFF"));
     scenario_release(&s);
 }
 

@@ -132,9 +132,10 @@ static void ListsNameTheirThings(void **state)
     check_contains(storage_text, "hdfs: A flush is an hflush");
     check_contains(presets_text, "standalone-zookeeper");
     check_contains(profiles_text, "hardened: ");
-    check_contains(profiles_text, "flink-2.2: the same recovery, with the keys of this version; a "
-                                  "hybrid shuffle recovers nothing\n"
-                                  "  new: high-availability.zookeeper.client.max-retry-wait\n");
+    check_contains(profiles_text,
+                   "flink-2.2: as 1.20, but recovery disables adaptive joins, and hybrid "
+                   "shuffle recovers nothing\n"
+                   "  new: high-availability.zookeeper.client.max-retry-wait\n");
     check_contains(connectors_text, "datagen: batch-snapshot true");
     check_contains(faults_text, "fail: EIO");
     check_contains(metrics_text, "lost-work.not-recorded");

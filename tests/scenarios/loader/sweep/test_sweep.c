@@ -104,7 +104,7 @@ static void TheExampleOfTheReference(void **state)
     assert_u64(s.seed, 1);
     assert_i64(s.wall_time_ns, 0);
     assert_i64(s.memory_bytes, 0);
-    assert_u64(s.n_warnings, 1);
+    assert_u64(s.n_warnings, 0);
     scenario_sweep_release(&s);
     scenario_sweep_release(&s);
 }

@@ -6,7 +6,7 @@
 
 #include <jansson.h>
 
-#include "flink/hazards/doctor.h"
+#include "flink/hazards/print.h"
 
 #define KEPT RECOUP_SOURCE_DIR "/tests/flink/hazards/kept/"
 #define TODAY "2026-12-18"
@@ -20,35 +20,45 @@ static const struct {
     {"session-configmap.yaml", "NO-HA NO-RESTART"},
     {"ha-configmap.yaml", "RECOVERY-OFF"},
     {"operator-basic.yaml", "NO-HA NO-RESTART"},
-    {"operator-volume.yaml", "RECOVERY-OFF NO-RESTART LOCAL-DISK ONE-EXECUTE"},
-    {"streaming.yaml", ""},
-    {"flink-conf-yarn.yaml", "YARN-ONCE WORKER-TIMER"},
-    {"batch-on-s3.yaml", "K8S-RACE REG-TWICE STORE-HANG WORKER-TIMER NO-RESTART"},
-    {"batch-on-s3-mended.yaml", ""},
-    {"compose.yaml", "REG-TWICE WORKER-TIMER WORKERS-OFF"},
-    {"compose-workers.yaml", "WORKER-TIMER"}, // each process goes by its own keys
-    {"old-scheduler-config.yaml", "WORKER-TIMER SCHEDULER"},
-    {"hybrid-shuffle.yaml", "WORKER-TIMER SHUFFLE GC-PAUSE"},
-    {"old-file.yaml", "OLD-FILE RECOVERY-OFF"},
-    {"slips-config.yaml", "BAD-VALUE RECOVERY-OFF UNKNOWN-KEY"},
-    {"short-wait-config.yaml", "WORKER-TIMER WAIT-SHORT"},
-    {"answer.json", "K8S-RACE REG-TWICE WORKER-TIMER ONE-EXECUTE"},
-    {"chart-values.yaml", "REG-TWICE STORE-HANG WORKER-TIMER"},
-    {"submit.sh", "REG-TWICE WORKER-TIMER ONE-EXECUTE"},
+    {"operator-volume.yaml", "LOCAL-DISK RECOVERY-OFF NO-RESTART ONE-EXECUTE"},
+    {"streaming.yaml", "STREAMING"},
+    {"flink-conf-yarn.yaml", "YARN-ONCE WORKER-TIMER NO-RESTART"},
+    {"batch-on-s3.yaml", "K8S-RACE REG-TWICE WORKER-TIMER STORE-HANG NO-RESTART"},
+    {"batch-on-s3-mended.yaml", "STUCK-WORKER RESTART-LIMIT"},
+    {"compose.yaml", "WORKERS-HA REG-TWICE WORKER-TIMER WORKERS-OFF RESTART-LIMIT"},
+    {"compose-workers.yaml",
+     "WORKERS-HA WORKER-TIMER STUCK-WORKER NO-RESTART"}, // each process goes by its own keys
+    {"old-scheduler-config.yaml", "WORKER-TIMER SCHEDULER NO-RESTART"},
+    {"hybrid-shuffle.yaml", "WORKER-TIMER SHUFFLE GC-PAUSE CLIENT-OFF RESTART-LIMIT"},
+    {"old-file.yaml", "OLD-FILE CLUSTER-ID RECOVERY-OFF RESTART-LIMIT"},
+    {"slips-config.yaml", "BAD-VALUE UNKNOWN-KEY RECOVERY-OFF RESTART-LIMIT"},
+    {"short-wait-config.yaml", "WORKER-TIMER WAIT-SHORT RESTART-LIMIT"},
+    {"answer.json", "K8S-RACE REG-TWICE WORKER-TIMER NO-RESTART ONE-EXECUTE"},
+    {"chart-values.yaml", "REG-TWICE WORKER-TIMER STORE-HANG RESTART-LIMIT"},
+    {"submit.sh", "REG-TWICE WORKER-TIMER NO-RESTART ONE-EXECUTE"},
     {"no-quorum-config.yaml", "ZK-QUORUM RECOVERY-OFF NO-RESTART"},
-    {"no-directory-config.yaml", "STORAGE-DIR WORKER-TIMER"},
-    {"pods-own-heartbeat.yaml", "K8S-RACE"},
-    {"silent-workers.yaml", "REG-TWICE WORKER-TIMER WORKERS-OFF"},
-    {"old-flink.yaml", "RECOVERY-OFF"},
-    {"flink-conf-filled.yaml", "WORKER-TIMER"},
-    {"platform.yaml", ""},
-    {"savepoints.yaml", "ONE-EXECUTE"},
-    {"crossed-config.yaml", "BAD-VALUE RECOVERY-OFF UNKNOWN-KEY GC-PAUSE"},
+    {"no-directory-config.yaml", "STORAGE-DIR WORKER-TIMER NO-RESTART"},
+    {"pods-own-heartbeat.yaml", "K8S-RACE CLUSTER-ID STUCK-WORKER RESTART-LIMIT"},
+    {"silent-workers.yaml", "WORKERS-HA REG-TWICE WORKER-TIMER WORKERS-OFF RESTART-LIMIT"},
+    {"old-flink.yaml", "RECOVERY-OFF NO-RESTART"},
+    {"flink-conf-filled.yaml", "WORKER-TIMER RESTART-LIMIT"},
+    {"platform.yaml", "STREAMING"},
+    {"savepoints.yaml", "STREAMING ONE-EXECUTE"},
+    {"crossed-config.yaml", "BAD-VALUE UNKNOWN-KEY RECOVERY-OFF NO-RESTART GC-PAUSE"},
     {"release.yaml", "REG-TWICE WORKER-TIMER NO-RESTART GC-PAUSE"},
     {"accepted-config.yaml", "K8S-RACE WORKER-TIMER NO-RESTART *REG-TWICE"},
 };
 
-static struct doctor_report report; // too large for the stack of a small system
+static struct hazard_report report;
+static struct hazard_context context;
+
+static void lint(const struct config *config)
+{
+    hazard_report_release(&report);
+    context = hazard_context_of_config(config);
+    context.today = TODAY;
+    assert_true(hazard_lint(&context, &report));
+}
 
 static void examine(const char *name, struct config_file *file)
 {
@@ -56,7 +66,7 @@ static void examine(const char *name, struct config_file *file)
     (void)snprintf(path, sizeof(path), KEPT "%s", name);
     assert_int_equal(config_read(file, path), CONFIG_OK);
     assert_int_equal(file->n_configs, 1);
-    doctor_examine(&report, &file->configs[0], TODAY);
+    lint(&file->configs[0]);
 }
 
 static void each_configuration_has_its_findings(void **state)
@@ -70,7 +80,7 @@ static void each_configuration_has_its_findings(void **state)
             size_t at = strlen(found);
             (void)snprintf(found + at, sizeof(found) - at, "%s%s%s", k == 0 ? "" : " ",
                            report.findings[k].accepted != NULL ? "*" : "",
-                           report.findings[k].rule->id);
+                           report.findings[k].hazard->name);
         }
         if (strcmp(found, rows[i].finds) != 0) {
             fail_msg("%s: found '%s', expected '%s'", rows[i].file, found, rows[i].finds);
@@ -79,7 +89,7 @@ static void each_configuration_has_its_findings(void **state)
     }
 }
 
-// The lines that the findings ask for leave nothing to find, but what no line mends.
+// The lines that the findings ask for leave nothing to find.
 static void the_lines_mend_it(void **state)
 {
     struct config_file file;
@@ -88,22 +98,22 @@ static void the_lines_mend_it(void **state)
         "execution.batch.job-recovery.enabled: true\n";
     (void)state;
     assert_int_equal(config_parse(&file, "config.yaml", text, strlen(text)), CONFIG_OK);
-    doctor_examine(&report, &file.configs[0], TODAY);
+    lint(&file.configs[0]);
     assert_int_equal(report.n_errors, 4);
     for (uint32_t i = 0; i < report.n_findings; i++) {
-        for (uint32_t k = 0; k < report.findings[i].n_lines; k++) {
+        for (uint32_t k = 0; k < report.findings[i].fix.n_options; k++) {
             size_t at = strlen(text);
-            at += config_line(NULL, report.findings[i].lines[k].key,
-                              report.findings[i].lines[k].value, text + at, sizeof(text) - at);
+            at +=
+                config_line(NULL, report.findings[i].fix.options[k].key,
+                            report.findings[i].fix.options[k].value, text + at, sizeof(text) - at);
             (void)snprintf(text + at, sizeof(text) - at, "\n");
         }
     }
     config_release(&file);
     assert_int_equal(config_parse(&file, "config.yaml", text, strlen(text)), CONFIG_OK);
-    doctor_examine(&report, &file.configs[0], TODAY);
+    lint(&file.configs[0]);
     assert_int_equal(report.n_errors, 0);
-    assert_int_equal(report.n_warnings, 1);
-    assert_string_equal(report.findings[0].rule->id, "NO-RESTART");
+    assert_int_equal(report.n_findings, 0);
     config_release(&file);
 }
 
@@ -122,10 +132,10 @@ static void one_subtask_is_no_parallelism(void **state)
                        "execution.batch.job-recovery.enabled: true\nparallelism.default: %s\n",
                        numbers[i]);
         assert_int_equal(config_parse(&file, "config.yaml", text, strlen(text)), CONFIG_OK);
-        doctor_examine(&report, &file.configs[0], TODAY);
-        assert_string_equal(report.findings[1].rule->id, "STORE-HANG");
-        const char *also = strstr(report.findings[1].sentence, "also set parallelism.default");
-        assert_int_equal(also != NULL, i == 0);
+        lint(&file.configs[0]);
+        const struct hazard_fix *fix = &hazard_report_find(&report, hazard_find("STORE-HANG"))->fix;
+        assert_int_equal(fix->n_options, i == 0 ? 2 : 1);
+        assert_non_null(strstr(fix->cost, i == 0 ? "of 128" : "of 64"));
         config_release(&file);
     }
 }
@@ -172,11 +182,11 @@ static void words_that_flink_does_not_know(void **state)
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
         struct config_file file;
         bool refused = false;
-        assert_int_equal(
-            config_parse(&file, "config.yaml", cases[i].line, strlen(cases[i].line)), CONFIG_OK);
-        doctor_examine(&report, &file.configs[0], TODAY);
+        assert_int_equal(config_parse(&file, "config.yaml", cases[i].line, strlen(cases[i].line)),
+                         CONFIG_OK);
+        lint(&file.configs[0]);
         for (uint32_t k = 0; k < report.n_findings; k++) {
-            refused = refused || strcmp(report.findings[k].rule->id, "BAD-VALUE") == 0;
+            refused = refused || strcmp(report.findings[k].hazard->name, "BAD-VALUE") == 0;
         }
         assert_int_equal(refused, !cases[i].fits);
         config_release(&file);
@@ -197,10 +207,10 @@ static void a_session_is_told_in_its_own_manifest(void **state)
     (void)state;
     assert_int_equal(config_parse(&file, "session.yaml", text, strlen(text)), CONFIG_OK);
     assert_int_equal(file.n_configs, 1);
-    doctor_examine(&report, &file.configs[0], TODAY);
-    assert_string_equal(report.findings[0].rule->id, "RECOVERY-OFF");
+    lint(&file.configs[0]);
+    assert_string_equal(report.findings[0].hazard->name, "RECOVERY-OFF");
     assert_int_equal(report.findings[0].line, 5);
-    assert_int_equal(report.findings[0].lines[0].block->line, 5);
+    assert_int_equal(report.findings[0].fix.options[0].block->line, 5);
     config_release(&file);
 }
 
@@ -211,10 +221,10 @@ static void an_old_flink_gets_the_old_name(void **state)
     struct config_file file;
     (void)state;
     assert_int_equal(config_parse(&file, "old.yaml", text, strlen(text)), CONFIG_OK);
-    doctor_examine(&report, &file.configs[0], TODAY);
-    assert_string_equal(report.findings[0].rule->id, "NO-HA");
-    assert_string_equal(report.findings[0].lines[0].key, "high-availability");
-    assert_string_equal(report.findings[0].lines[1].key, "high-availability.storageDir");
+    lint(&file.configs[0]);
+    assert_string_equal(report.findings[0].hazard->name, "NO-HA");
+    assert_string_equal(report.findings[0].fix.options[0].key, "high-availability");
+    assert_string_equal(report.findings[0].fix.options[1].key, "high-availability.storageDir");
     config_release(&file);
 }
 
@@ -224,18 +234,19 @@ static void people_read_where_what_and_the_line(void **state)
     struct results_text text;
     (void)state;
     examine("batch-on-s3.yaml", &file);
-    file.path = "deployment.yaml";
+    struct hazard_case one = {context, report, false};
+    struct results_page page;
     results_text_init(&text);
-    doctor_report_text(&report, &file, &file.configs[0], &text);
-    assert_int_equal(
-        strncmp(results_text_string(&text),
-                "deployment.yaml:6: error K8S-RACE: a killed JobManager can cost the whole job\n"
-                "    heartbeat.timeout (50 s, default) must be < lease-duration - retry-period\n"
-                "    + high-availability.kubernetes.leader-election.lease-duration: 75 s\n",
-                224),
-        0);
-    assert_non_null(strstr(results_text_string(&text),
-                           "deployment.yaml: 4 errors, 1 warning, 15 of 20 rules passed\n"));
+    results_page_init(&page, &text, &(struct results_style){.width = 80});
+    hazard_print_case(&one, &page);
+    const char *screen = results_text_string(&text);
+    assert_non_null(
+        strstr(screen, "s3.yaml:6: error K8S-RACE: a JobManager crash can fail the job\n"));
+    assert_non_null(strstr(screen,
+                           "  Fix, for the JobManager:\n"
+                           "    high-availability.kubernetes.leader-election.lease-duration: 75 s\n"
+                           "  Adds about 1 min to each failover.\n"));
+    assert_non_null(strstr(screen, "s3.yaml: 4 errors, 1 warning, "));
     results_text_release(&text);
     config_release(&file);
 }
@@ -266,10 +277,10 @@ static void a_nested_line_is_written_as_it_is_nested(void **state)
                        "execution.batch.job-recovery.enabled: true\n",
                        cases[i].text);
         assert_int_equal(config_parse(&file, "config.yaml", text, strlen(text)), CONFIG_OK);
-        doctor_examine(&report, &file.configs[0], TODAY);
-        assert_string_equal(report.findings[0].rule->id, "REG-TWICE");
-        assert_int_equal(
-            doctor_line_in_place(&report.findings[0].lines[0], text, sizeof(text)), cases[i].old);
+        lint(&file.configs[0]);
+        assert_string_equal(report.findings[0].hazard->name, "REG-TWICE");
+        assert_int_equal(hazard_option_text(&report.findings[0].fix.options[0], text),
+                         cases[i].old);
         assert_string_equal(text, cases[i].line);
         config_release(&file);
     }
@@ -282,10 +293,10 @@ static void programs_read_the_same(void **state)
     struct results_text text;
     (void)state;
     examine("accepted-config.yaml", &file);
-    struct doctor_case one = {&file, &file.configs[0], &report};
+    struct hazard_case one = {context, report, false};
 
     results_text_init(&text);
-    doctor_json(&one, 1, &text);
+    hazard_cases_json(&one, 1, &text);
     json_t *root = json_loads(results_text_string(&text), 0, NULL);
     json_t *findings =
         json_object_get(json_array_get(json_object_get(root, "configurations"), 0), "findings");
@@ -295,7 +306,7 @@ static void programs_read_the_same(void **state)
     json_decref(root);
 
     results_text_clear(&text);
-    doctor_sarif(&one, 1, &text);
+    hazard_cases_sarif(&one, 1, &text);
     root = json_loads(results_text_string(&text), 0, NULL);
     json_t *run = json_array_get(json_object_get(root, "runs"), 0);
     json_t *results = json_object_get(run, "results");
@@ -307,73 +318,13 @@ static void programs_read_the_same(void **state)
     json_decref(root);
 
     results_text_clear(&text);
-    file.path = "a,b:c.yaml";
-    doctor_github(&one, 1, &text);
+    one.context.config_path = "a,b:c.yaml";
+    hazard_cases_github(&one, 1, &text);
     assert_non_null(strstr(results_text_string(&text),
-                           "::error file=a%2Cb%3Ac.yaml,line=4,title=K8S-RACE::a killed"));
+                           "::error file=a%2Cb%3Ac.yaml,line=4,title=K8S-RACE::a JobManager"));
     assert_null(strstr(results_text_string(&text), "REG-TWICE"));
     results_text_release(&text);
     config_release(&file);
-}
-
-// Every rule has its paragraph of the page, and its text for `recoup help`.
-static void every_rule_is_explained(void **state)
-{
-    static char page[65536];
-    FILE *file = fopen(RECOUP_SOURCE_DIR "/docs/flink-hazards.md", "rb");
-    (void)state;
-    assert_non_null(file);
-    page[fread(page, 1, sizeof(page) - 1, file)] = '\0';
-    assert_int_equal(fclose(file), 0);
-    for (uint32_t i = 0; i < doctor_rules_count(); i++) {
-        const struct doctor_rule *rule = doctor_rules_at(i);
-        char heading[64];
-        struct results_text text;
-        (void)snprintf(heading, sizeof(heading), "\n### %s\n", rule->id);
-        if (strstr(page, heading) == NULL) {
-            fail_msg("docs/flink-hazards.md has no paragraph %s", rule->id);
-        }
-        results_text_init(&text);
-        doctor_rule_text(rule, 80, &text);
-        assert_non_null(strstr(results_text_string(&text), rule->title));
-        results_text_release(&text);
-    }
-    // And the other way round: `recoup help` knows each paragraph, be there a rule or none.
-    for (const char *at = page; (at = strstr(at, "\n### ")) != NULL;) {
-        char id[64];
-        struct results_text text;
-        at += strlen("\n### ");
-        (void)snprintf(id, sizeof(id), "%.*s", (int)strcspn(at, "\n"), at);
-        results_text_init(&text);
-        if (doctor_rule_find(id) == NULL && !doctor_hazard_text(id, 80, &text)) {
-            fail_msg("recoup help does not know %s", id);
-        }
-        results_text_release(&text);
-    }
-    assert_ptr_equal(doctor_rule_find("k8s-race"), doctor_rule_find("K8S-RACE"));
-    assert_null(doctor_rule_find("K8S"));
-}
-
-// A finding of a run names hazards: each leads to a rule, or to the policy that has none of it.
-static void hazards_lead_to_rules(void **state)
-{
-    static const char *const known[][2] = {{"H30", "REG-TWICE"},
-                                           {"h35", "K8S-RACE"},
-                                           {"H36", "WORKER-TIMER"},
-                                           {"H6", "docs/flink-hazards.md"}};
-    struct results_text text;
-    (void)state;
-    results_text_init(&text);
-    for (size_t i = 0; i < sizeof(known) / sizeof(known[0]); i++) {
-        results_text_clear(&text);
-        assert_true(doctor_hazard_text(known[i][0], 80, &text));
-        assert_non_null(strstr(results_text_string(&text), "Hardened  recoup."));
-        assert_non_null(strstr(results_text_string(&text), known[i][1]));
-    }
-    results_text_clear(&text);
-    assert_false(doctor_hazard_text("H99", 80, &text));
-    assert_false(doctor_hazard_text("", 80, &text));
-    results_text_release(&text);
 }
 
 int main(int argc, char **argv)
@@ -389,8 +340,6 @@ int main(int argc, char **argv)
         cmocka_unit_test(people_read_where_what_and_the_line),
         cmocka_unit_test(a_nested_line_is_written_as_it_is_nested),
         cmocka_unit_test(programs_read_the_same),
-        cmocka_unit_test(every_rule_is_explained),
-        cmocka_unit_test(hazards_lead_to_rules),
     };
-    return check_main(argc, argv, "results_doctor", tests);
+    return check_main(argc, argv, "hazards_lint", tests);
 }

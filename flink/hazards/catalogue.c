@@ -1,0 +1,291 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "flink/hazards/catalogue.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flink/hazards/check.h"
+#include "models/invariants.h"
+#include "scenarios/loader/loader.h"
+#include "util/array.h"
+#include "util/sort.h"
+
+// --- entries -------------------------------------------------------------------------------------
+
+const struct hazard *hazard_at(uint32_t index)
+{
+    static const struct hazard *const *const subjects[] = {
+        hazards_of_files, hazards_of_availability, hazards_of_partitions, hazards_of_event_log,
+        hazards_of_recovery};
+    for (size_t i = 0; i < sizeof(subjects) / sizeof(subjects[0]); i++) {
+        for (const struct hazard *const *entry = subjects[i]; *entry != NULL; entry++) {
+            if (index-- == 0) {
+                return *entry;
+            }
+        }
+    }
+    return NULL;
+}
+
+uint32_t hazard_count(void)
+{
+    uint32_t n = 0;
+    while (hazard_at(n) != NULL) {
+        n++;
+    }
+    return n;
+}
+
+const struct hazard *hazard_find(const char *name)
+{
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        if (scenario_choice_index(hazard_at(i)->name, name, true) == 0) {
+            return hazard_at(i);
+        }
+    }
+    return NULL;
+}
+
+bool hazard_numbers_include(const char *numbers, const char *number)
+{
+    for (const char *at = numbers; at != NULL && *at != '\0'; at += strspn(at, " ")) {
+        size_t size = strcspn(at, " ");
+        if (strlen(number) == size && toupper((unsigned char)number[0]) == at[0] &&
+            memcmp(number + 1, at + 1, size - 1) == 0) {
+            return true;
+        }
+        at += size;
+    }
+    return false;
+}
+
+const char *hazard_first_number(const struct hazard *hazard, char number[HAZARD_NUMBER_SIZE])
+{
+    if (hazard->numbers == NULL) {
+        return NULL;
+    }
+    (void)snprintf(number, HAZARD_NUMBER_SIZE, "%.*s", (int)strcspn(hazard->numbers, " "),
+                   hazard->numbers);
+    return number;
+}
+
+// --- one entry -----------------------------------------------------------------------------------
+
+static struct hazard_check begin(const struct hazard_context *context, const struct hazard *hazard,
+                                 struct hazard_finding *finding)
+{
+    *finding = (struct hazard_finding){
+        .hazard = hazard, .severity = hazard->severity, .path = context->config_path};
+    return (struct hazard_check){.context = context, .finding = finding};
+}
+
+// A suppression needs a reason and a date that has not passed.
+static void find_suppression(const struct hazard_context *context, struct hazard_finding *finding)
+{
+    for (uint32_t i = 0; i < context->config->n_allowances; i++) {
+        const struct config_allowance *comment = &context->config->allowances[i];
+        if (scenario_choice_index(finding->hazard->name, comment->rule, true) != 0) {
+            continue;
+        }
+        if (comment->until[0] != '\0' && comment->reason[0] != '\0' &&
+            (context->today == NULL || strcmp(comment->until, context->today) >= 0)) {
+            finding->accepted = comment;
+        } else {
+            finding->expired = comment;
+        }
+    }
+}
+
+static void complete(struct hazard_check *check)
+{
+    struct hazard_finding *finding = check->finding;
+    const struct hazard *hazard = finding->hazard;
+    if (hazard->fix != NULL) {
+        struct hazard_check fixing = *check; // only the condition decides what is unknown
+        hazard->fix(&fixing);
+    }
+    if (finding->fix.n_options == 0) {
+        finding->fix.cost[0] = '\0';
+    } else if (finding->fix.cost[0] == '\0' && hazard->cost != NULL) {
+        hazard_cost(&finding->fix, "%s", hazard->cost);
+    }
+    if (hazard->exemption != NULL && check->context->job.is_known) {
+        finding->exemption = hazard->exemption(&check->context->job);
+    }
+    find_suppression(check->context, finding);
+}
+
+static bool is_removed_by_policy(const struct hazard_context *context, const struct hazard *hazard)
+{
+    char number[HAZARD_NUMBER_SIZE];
+    return hazard->has_policy && context->scenario != NULL &&
+           !model_hazard_active(&context->scenario->config, hazard_first_number(hazard, number));
+}
+
+// Tests the condition, and completes the finding if it holds.
+static bool evaluate(struct hazard_check *check)
+{
+    const struct hazard *hazard = check->finding->hazard;
+    if (hazard->applies == NULL || is_removed_by_policy(check->context, hazard) ||
+        !hazard->applies(check) || check->is_unknown) {
+        return false;
+    }
+    complete(check);
+    return true;
+}
+
+const struct hazard *hazard_identify(const struct hazard_context *context, const char *number)
+{
+    for (uint32_t i = 0, n = hazard_count(); number != NULL && i < n; i++) {
+        const struct hazard *hazard = hazard_at(i);
+        if (!hazard_numbers_include(hazard->numbers, number)) {
+            continue;
+        }
+        struct hazard_finding finding;
+        struct hazard_check check = begin(context, hazard, &finding);
+        if (hazard->explains == NULL || hazard->explains(&check, number)) {
+            return hazard;
+        }
+    }
+    return NULL;
+}
+
+void hazard_remedy(const struct hazard_context *context, const struct hazard *hazard,
+                   struct hazard_finding *finding)
+{
+    struct hazard_check check = begin(context, hazard, finding);
+    if (!evaluate(&check)) {
+        check = begin(context, hazard, finding);
+        complete(&check);
+    }
+}
+
+bool hazard_finding_is_open(const struct hazard_finding *finding)
+{
+    return finding->severity != HAZARD_NOTE && finding->accepted == NULL &&
+           finding->exemption == NULL;
+}
+
+// --- all entries ---------------------------------------------------------------------------------
+
+bool hazard_report_add(struct hazard_report *report, const struct hazard_finding *finding)
+{
+    if (!UTIL_ARRAY_RESERVE(report->findings, report->capacity, report->n_findings + 1)) {
+        return false;
+    }
+    report->findings[report->n_findings++] = *finding;
+    if (finding->accepted != NULL) {
+        report->n_accepted++;
+    } else if (finding->exemption == NULL) {
+        report->n_errors += finding->severity == HAZARD_ERROR;
+        report->n_warnings += finding->severity == HAZARD_WARNING;
+        report->n_notes += finding->severity == HAZARD_NOTE;
+    }
+    return true;
+}
+
+const struct hazard_finding *hazard_report_find(const struct hazard_report *report,
+                                                const struct hazard *hazard)
+{
+    for (uint32_t i = 0; i < report->n_findings; i++) {
+        if (report->findings[i].hazard == hazard) {
+            return &report->findings[i];
+        }
+    }
+    return NULL;
+}
+
+void hazard_report_release(struct hazard_report *report)
+{
+    free(report->findings);
+    memset(report, 0, sizeof(*report));
+}
+
+static bool lint_rule(const struct hazard_context *context, const struct hazard *hazard,
+                      struct hazard_report *report)
+{
+    // The loader has checked the settings that are in the scenario itself.
+    const struct config *file = hazard->applies_to != NULL ? hazard_file(context) : NULL;
+    uint32_t before = report->n_findings;
+    struct hazard_finding finding;
+    for (uint32_t i = 0; file != NULL && i < file->n_settings; i++) {
+        struct hazard_check check = begin(context, hazard, &finding);
+        if (file->settings[i].overridden || !hazard->applies_to(&check, &file->settings[i])) {
+            continue;
+        }
+        finding.line = file->settings[i].line;
+        complete(&check);
+        if (!hazard_report_add(report, &finding)) {
+            return false;
+        }
+    }
+    struct hazard_check check = begin(context, hazard, &finding);
+    if (evaluate(&check) && !hazard_report_add(report, &finding)) {
+        return false;
+    }
+    report->n_rules++;
+    report->n_unknown += check.is_unknown;
+    report->n_passed += report->n_findings == before && !check.is_unknown;
+    return true;
+}
+
+static int rank_of(const struct hazard_finding *finding)
+{
+    return finding->accepted != NULL ? HAZARD_NOTE + 1 : (int)finding->severity;
+}
+
+static bool is_more_severe(const void *a, const void *b, const void *context)
+{
+    (void)context;
+    return rank_of(a) < rank_of(b);
+}
+
+bool hazard_lint(const struct hazard_context *context, struct hazard_report *report)
+{
+    memset(report, 0, sizeof(*report));
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        const struct hazard *hazard = hazard_at(i);
+        bool is_rule = hazard->applies != NULL || hazard->applies_to != NULL;
+        if (is_rule && !lint_rule(context, hazard, report)) {
+            return false;
+        }
+    }
+    util_sort(report->findings, report->n_findings, sizeof(*report->findings), is_more_severe,
+              NULL);
+    return true;
+}
+
+// The first finding with a fix that the applied ones leave open.
+static bool find_next_fix(const struct hazard_context *context, const struct hazard *skipped,
+                          struct hazard_finding *finding)
+{
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        const struct hazard *hazard = hazard_at(i);
+        if (hazard == skipped || hazard->is_manual ||
+            hazard_report_find(context->applied, hazard) != NULL) {
+            continue;
+        }
+        struct hazard_check check = begin(context, hazard, finding);
+        if (evaluate(&check) && hazard_finding_is_open(finding) && finding->fix.n_options > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool hazard_plan(const struct hazard_context *context, const struct hazard *skipped,
+                 struct hazard_report *plan)
+{
+    struct hazard_context fixed = *context;
+    struct hazard_finding finding;
+    memset(plan, 0, sizeof(*plan));
+    fixed.applied = plan;
+    while (find_next_fix(&fixed, skipped, &finding)) {
+        if (!hazard_report_add(plan, &finding)) {
+            return false;
+        }
+    }
+    return true;
+}

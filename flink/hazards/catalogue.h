@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The catalogue of known issues ("hazards") in Flink's batch job recovery. One entry holds a
+// hazard's name, text, evidence, condition and remedy. Every command takes them from here, and
+// docs/flink-hazards.md is generated from the entries.
+//
+// A context names the configuration and, if there is one, the job. It answers three questions:
+//
+//     hazard_lint      Which hazards does this configuration have?
+//     hazard_plan      Which options remove all of them, including those that a fix brings in?
+//     hazard_remedy    This hazard occurred in a run or a log: which options prevent it?
+//
+// Results point into the configuration or scenario of the context and must not outlive it.
+#ifndef RECOUP_FLINK_HAZARDS_CATALOGUE_H
+#define RECOUP_FLINK_HAZARDS_CATALOGUE_H
+
+#include "flink/hazards/job.h"
+#include "scenarios/config/config.h"
+#include "scenarios/loader/scenario.h"
+
+#define HAZARD_OPTIONS_MAX 12u // of one remedy: three options in up to four places
+#define HAZARD_VALUE_SIZE 200u
+#define HAZARD_TEXT_SIZE 512u
+
+enum hazard_severity {
+    HAZARD_ERROR,   // the job can fail, hang or lose all finished work
+    HAZARD_WARNING, // a failure costs more than necessary
+    HAZARD_NOTE     // the risk depends on something that a configuration does not show
+};
+
+// The processes that must see an option, as a bit set.
+enum hazard_process { HAZARD_JOBMANAGER = 1, HAZARD_TASKMANAGER = 2, HAZARD_CLIENT = 4 };
+
+struct hazard_check;
+
+struct hazard {
+    const char *name;    // "K8S-RACE"
+    const char *numbers; // the H-numbers of invariant violations, such as "H35 H31"; may be NULL
+    enum hazard_severity severity;
+    const char *title;       // a clause without a full stop
+    const char *description; // this and the following are sentences
+    const char *evidence;
+    const char *remedy;         // in general terms; `fix` computes the values
+    const char *cost;           // of the remedy, in general terms; may be NULL
+    const char *caveat;         // may be NULL
+    const char *example;        // arguments of `recoup run` that provoke it; may be NULL
+    const char *example_result; // a phrase of that run's output
+    bool is_verified;           // the fix was seen to work on real Flink
+    bool is_partial;            // the fix only makes it rarer or less harmful
+    bool is_manual;             // the user must decide on the fix, so no plan includes it
+    bool has_policy;            // a policy of `hardened` removes it: that of its first H-number
+
+    // The condition. NULL: no configuration shows the hazard.
+    bool (*applies)(struct hazard_check *check);
+    // A condition that is tested for each setting. May be NULL.
+    bool (*applies_to)(struct hazard_check *check, const struct config_setting *setting);
+    // Why this job cannot be affected, or NULL if it can. NULL: every job can be.
+    const char *(*exemption)(const struct hazard_job *job);
+    // Whether it is the cause of an H-number that it shares with a later entry. NULL: it is.
+    bool (*explains)(struct hazard_check *check, const char *number);
+    // Computes the options and their cost. NULL: no option helps.
+    void (*fix)(struct hazard_check *check);
+};
+
+// One option in one place.
+struct hazard_option {
+    const char *key;
+    char value[HAZARD_VALUE_SIZE];         // as in config.yaml
+    unsigned processes;                    // that need it
+    unsigned elsewhere;                    // those of them that may not read `block`
+    const struct config_block *block;      // NULL: the file has no place for it
+    const struct config_setting *replaces; // NULL: it is new
+};
+
+struct hazard_fix {
+    struct hazard_option options[HAZARD_OPTIONS_MAX]; // the main option is the first
+    uint32_t n_options;
+    char cost[HAZARD_TEXT_SIZE]; // sentences, or ""
+};
+
+struct hazard_finding {
+    const struct hazard *hazard;
+    enum hazard_severity severity;
+    const char *path; // the file and line of the cause
+    uint32_t line;
+    char message[HAZARD_TEXT_SIZE]; // the condition with this configuration's values, or ""
+    struct hazard_fix fix;
+    struct hazard_fix alternative;           // another way; usually empty
+    bool prefers_alternative;                // it is much cheaper, if its caveat is acceptable
+    const char *warning;                     // to be read before the fix is applied; or NULL
+    const char *exemption;                   // why the job cannot be affected; or NULL
+    const struct config_allowance *accepted; // the comment that suppresses it; or NULL
+    const struct config_allowance *expired;  // a comment that is incomplete or has expired
+};
+
+struct hazard_report {
+    struct hazard_finding *findings;
+    uint32_t n_findings, capacity;
+    uint32_t n_errors, n_warnings, n_notes; // neither accepted nor exempt
+    uint32_t n_accepted;
+    uint32_t n_rules;   // that were tested
+    uint32_t n_passed;  // of them
+    uint32_t n_unknown; // rules that depend on a template variable
+};
+
+struct hazard_context {
+    const struct config *config;
+    const struct scenario *scenario;     // may be NULL
+    const char *config_path;             // as shown to the user
+    struct hazard_job job;               // may be replaced, for example by that of many jobs
+    const char *today;                   // "2026-12-18"; NULL: suppressions do not expire
+    const struct hazard_report *applied; // fixes that count as made; may be NULL
+};
+
+// The context of a configuration without a job. NULL stands for Flink's defaults.
+struct hazard_context hazard_context_of_config(const struct config *config);
+// The context of a valid scenario: its job, its config-file and its own options.
+struct hazard_context hazard_context_of_scenario(const struct scenario *scenario);
+
+// The number of entries, and each of them, in the order in which findings are reported.
+uint32_t hazard_count(void);
+const struct hazard *hazard_at(uint32_t index);
+// The entry with this name, in any case; NULL if there is none.
+const struct hazard *hazard_find(const char *name);
+// Whether `number`, in any case, is a word of `numbers`, which may be NULL.
+bool hazard_numbers_include(const char *numbers, const char *number);
+// Copies an entry's first H-number into `number` and returns it; NULL if it has none.
+#define HAZARD_NUMBER_SIZE 8u
+const char *hazard_first_number(const struct hazard *hazard, char number[HAZARD_NUMBER_SIZE]);
+// The cause of an invariant violation with this H-number. NULL for NULL, "" or an unknown number.
+const struct hazard *hazard_identify(const struct hazard_context *context, const char *number);
+
+// The remedy for a hazard that occurred. It has no options if none helps or all are set.
+void hazard_remedy(const struct hazard_context *context, const struct hazard *hazard,
+                   struct hazard_finding *finding);
+
+// Tests every condition. Findings are ordered by severity, with accepted ones last. Returns false
+// when out of memory. The report must be released in both cases.
+bool hazard_lint(const struct hazard_context *context, struct hazard_report *report);
+// Applies fixes until no condition asks for another one, and returns them in that order. Accepted
+// and exempt findings, notes, manual fixes and `skipped` (may be NULL) are omitted. Errors are as
+// for hazard_lint.
+bool hazard_plan(const struct hazard_context *context, const struct hazard *skipped,
+                 struct hazard_report *plan);
+// Appends a copy of a finding. Returns false when out of memory.
+bool hazard_report_add(struct hazard_report *report, const struct hazard_finding *finding);
+// The first finding of a hazard, or NULL.
+const struct hazard_finding *hazard_report_find(const struct hazard_report *report,
+                                                const struct hazard *hazard);
+// Frees the findings. Accepts a zeroed report.
+void hazard_report_release(struct hazard_report *report);
+// Whether a finding is an error or warning that is neither accepted nor exempt.
+bool hazard_finding_is_open(const struct hazard_finding *finding);
+
+// Adds an option to a fix, once for each place from which `processes` read it. Places that have
+// the value already are omitted. `key` is borrowed.
+void hazard_fix_set(const struct hazard_context *context, struct hazard_fix *fix,
+                    unsigned processes, const char *key, const char *value);
+
+// Overrides ("PATH=VALUE") that apply fixes to a scenario. Starts zeroed.
+struct hazard_overrides {
+    const char **sets;
+    uint32_t n_sets, capacity;
+    bool failed; // out of memory
+};
+// Appends one override.
+void hazard_overrides_add(struct hazard_overrides *overrides, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+// Appends the overrides that simulate a fix.
+void hazard_overrides_add_fix(struct hazard_overrides *overrides,
+                              const struct hazard_context *context, const struct hazard_fix *fix);
+// Frees the overrides and zeroes the list.
+void hazard_overrides_release(struct hazard_overrides *overrides);
+
+#endif

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Prints a plan as text to paste. Each snippet follows a heading that ends with a colon, is set off
+// by empty lines, and has the syntax and indentation of the place that the heading names.
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flink/hazards/check.h"
+#include "flink/hazards/print.h"
+#include "util/shown.h"
+
+struct printer {
+    const struct hazard_context *context;
+    const struct hazard_report *plan;
+    struct results_page *page;
+};
+
+// Iterates over the options of a plan. Starts zeroed.
+struct cursor {
+    const struct hazard_finding *finding;
+    const struct hazard_option *option;
+    char text[HAZARD_TEXT_SIZE];
+    uint32_t replaces;
+    uint32_t finding_index, option_index; // of the next option
+};
+
+static bool next_option(const struct hazard_report *plan, struct cursor *at)
+{
+    for (; at->finding_index < plan->n_findings; at->finding_index++, at->option_index = 0) {
+        at->finding = &plan->findings[at->finding_index];
+        if (at->finding->exemption == NULL && at->option_index < at->finding->fix.n_options) {
+            at->option = &at->finding->fix.options[at->option_index++];
+            at->replaces = hazard_option_text(at->option, at->text);
+            return true;
+        }
+    }
+    return false;
+}
+
+static const struct config_block *main_block(const struct hazard_context *context)
+{
+    const struct config *file = hazard_file(context);
+    return file != NULL ? config_target(file, CONFIG_MASTER) : NULL;
+}
+
+bool hazard_suppression_text(const struct hazard_context *context,
+                             const struct hazard_finding *finding, char text[HAZARD_TEXT_SIZE])
+{
+    const struct config_block *block = main_block(context);
+    if (block == NULL || block->style == CONFIG_STYLE_JSON || context->today == NULL) {
+        return false;
+    }
+    char *month = NULL;
+    long year = strtol(context->today, &month, 10);
+    (void)snprintf(text, HAZARD_TEXT_SIZE, "# recoup: allow %s until %ld%.3s-01, %s",
+                   finding->hazard->name, year + 1, month, finding->exemption);
+    return true;
+}
+
+static void print_line(const struct printer *p, uint32_t indent, const char *line)
+{
+    results_text_repeat(p->page->text, " ", indent);
+    results_page_color(p->page, RESULTS_GREEN, line);
+    results_text_char(p->page->text, '\n');
+}
+
+// Prints the suppression comments, after `heading` if there are any.
+static void print_suppressions(const struct printer *p, uint32_t indent, const char *heading)
+{
+    for (uint32_t i = 0; i < p->plan->n_findings; i++) {
+        const struct hazard_finding *finding = &p->plan->findings[i];
+        char comment[HAZARD_TEXT_SIZE];
+        if (finding->exemption != NULL && hazard_suppression_text(p->context, finding, comment)) {
+            results_text_add(p->page->text, heading);
+            heading = "";
+            print_line(p, indent, comment);
+        }
+    }
+}
+
+static bool adds_to(const struct cursor *at, const struct config_block *block)
+{
+    return at->replaces == 0 && at->option->block == block;
+}
+
+static const struct hazard_option *first_addition(const struct hazard_report *plan,
+                                                  const struct config_block *block)
+{
+    for (struct cursor at = {0}; next_option(plan, &at);) {
+        if (adds_to(&at, block)) {
+            return at.option;
+        }
+    }
+    return NULL;
+}
+
+static void print_additions(const struct printer *p, const struct config_block *block)
+{
+    struct results_text *text = p->page->text;
+    enum config_style style = block != NULL ? block->style : CONFIG_STYLE_YAML;
+    uint32_t indent = block != NULL ? block->indent : 0;
+    const char *separator = "";
+    results_text_add(text, style == CONFIG_STYLE_JSON      ? "\nAdd at the start of "
+                           : style == CONFIG_STYLE_DYNAMIC ? "\nAdd these arguments to "
+                                                           : "\nAdd to ");
+    hazard_print_place(p->context, block, text);
+    results_text_add(text, ":\n\n");
+    for (struct cursor at = {0}; next_option(p->plan, &at);) {
+        if (adds_to(&at, block) && style == CONFIG_STYLE_DYNAMIC) {
+            results_text_add(text, separator);
+            results_page_color(p->page, RESULTS_GREEN, at.text);
+            separator = " ";
+        } else if (adds_to(&at, block)) {
+            print_line(p, indent, at.text);
+        }
+    }
+    results_text_add(text, style == CONFIG_STYLE_DYNAMIC ? "\n" : "");
+    if (block == main_block(p->context) && config_block_has_comments(block)) {
+        print_suppressions(p, indent, "");
+    }
+}
+
+static void print_replacement(const struct printer *p, struct cursor *at)
+{
+    const struct config_block *block = at->option->block;
+    uint32_t column = at->option->replaces->column;
+    bool is_keyed = block->style == CONFIG_STYLE_YAML || block->style == CONFIG_STYLE_STRINGS;
+    if (block->style == CONFIG_STYLE_JSON) {
+        at->text[strlen(at->text) - 1] = '\0'; // the old member keeps its comma, if it has one
+    }
+    results_text_add(p->page->text, "\nReplace the option at ");
+    results_shown(p->page->text, hazard_path(p->context, block));
+    results_text_format(p->page->text, ":%" PRIu32 " with:\n\n", at->replaces);
+    print_line(p,
+               is_keyed && column > 0 && at->option->replaces->field == NULL ? column - 1
+                                                                             : block->indent,
+               at->text);
+}
+
+static void print_separate_suppressions(const struct printer *p)
+{
+    const struct config_block *block = main_block(p->context);
+    bool has_comments = config_block_has_comments(block);
+    struct results_text heading = {0};
+    if (block == NULL || (has_comments && first_addition(p->plan, block) != NULL)) {
+        return;
+    }
+    results_text_add(&heading, has_comments ? "\nAdd to " : "\nAdd at the end of ");
+    if (has_comments) {
+        hazard_print_place(p->context, block, &heading);
+    } else {
+        results_shown(&heading, p->context->config_path);
+    }
+    results_text_add(&heading, ":\n\n");
+    print_suppressions(p, has_comments ? block->indent : 0, results_text_string(&heading));
+    p->page->text->failed = p->page->text->failed || heading.failed;
+    results_text_release(&heading);
+}
+
+static void print_elsewhere(const struct printer *p, unsigned process, const char *heading)
+{
+    const char *previous = "";
+    for (struct cursor at = {0}; next_option(p->plan, &at);) {
+        if ((at.option->elsewhere & process) != 0 && strcmp(at.option->key, previous) != 0) {
+            results_text_add(p->page->text, previous[0] == '\0' ? heading : "");
+            previous = at.option->key;
+            (void)config_line(NULL, at.option->key, at.option->value, at.text, sizeof(at.text));
+            print_line(p, 0, at.text);
+        }
+    }
+}
+
+static void print_costs(const struct printer *p)
+{
+    const char *heading = "\nReasons and costs:\n";
+    for (uint32_t i = 0; i < p->plan->n_findings; i++) {
+        const struct hazard_finding *finding = &p->plan->findings[i];
+        struct results_text sentence = {0};
+        unsigned processes = 0;
+        char label[32];
+        if (finding->exemption != NULL) {
+            continue;
+        }
+        for (uint32_t k = 0; k < finding->fix.n_options; k++) {
+            processes |= finding->fix.options[k].processes;
+        }
+        results_text_add(p->page->text, heading);
+        heading = "";
+        results_text_add(&sentence, "For the ");
+        hazard_print_processes(processes, &sentence);
+        results_text_format(&sentence, ". Without it, %s. %s", finding->hazard->title,
+                            finding->fix.cost);
+        (void)snprintf(label, sizeof(label), "  %s", finding->hazard->name);
+        results_page_paragraph(p->page, label, HAZARD_LABEL_COLUMNS, RESULTS_PLAIN, &sentence);
+    }
+}
+
+void hazard_print_changes(const struct hazard_context *context, const struct hazard_report *plan,
+                          struct results_page *page)
+{
+    const struct printer p = {context, plan, page};
+    bool has_placeholder = false;
+    // Replacements come first, because additions would shift their line numbers.
+    for (struct cursor at = {0}; next_option(plan, &at);) {
+        has_placeholder = has_placeholder || strstr(at.option->value, "YOUR-") != NULL;
+        if (at.replaces != 0) {
+            print_replacement(&p, &at);
+        }
+    }
+    for (struct cursor at = {0}; next_option(plan, &at);) {
+        if (at.option == first_addition(plan, at.option->block)) {
+            print_additions(&p, at.option->block);
+        }
+    }
+    print_separate_suppressions(&p);
+    print_elsewhere(&p, HAZARD_JOBMANAGER,
+                    "\nAlso set on the JobManager, which is not in this file:\n\n");
+    print_elsewhere(&p, HAZARD_TASKMANAGER,
+                    "\nAlso set on the TaskManagers, which are not in this file:\n\n");
+    print_elsewhere(
+        &p, HAZARD_CLIENT,
+        "\nAlso set in every client with its own configuration (flink run, SQL client):\n\n");
+    if (has_placeholder) {
+        results_text_add(page->text, "\nReplace each YOUR-... placeholder with your own value.\n");
+    }
+    print_costs(&p);
+}

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "flink/hazards/check.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "scenarios/loader/loader.h"
+#include "scenarios/loader/storage_profiles.h"
+
+_Static_assert(SCENARIO_VALUE_TEXT >= SCENARIO_UNITS_TEXT, "room for a duration");
+
+struct hazard_context hazard_context_of_config(const struct config *config)
+{
+    static const struct config defaults = {.path = "", .name = "", .version = ""};
+    config = config != NULL ? config : &defaults;
+    return (struct hazard_context){.config = config, .config_path = config->path};
+}
+
+struct hazard_context hazard_context_of_scenario(const struct scenario *scenario)
+{
+    struct hazard_context context = hazard_context_of_config(scenario->flink);
+    context.scenario = scenario;
+    context.job = hazard_job_describe(&scenario->config);
+    if (scenario->cluster == NULL) {
+        context.config_path = scenario->path;
+    }
+    return context;
+}
+
+const struct config *hazard_file(const struct hazard_context *context)
+{
+    return context->scenario != NULL ? context->scenario->cluster : context->config;
+}
+
+const char *hazard_path(const struct hazard_context *context, const struct config_block *block)
+{
+    bool is_inline = block != NULL && block->wrapper == CONFIG_WRAPPER_SCENARIO;
+    return is_inline ? context->scenario->path : context->config_path;
+}
+
+unsigned hazard_process_of(enum config_role role)
+{
+    return role == CONFIG_WORKERS  ? HAZARD_TASKMANAGER
+           : role == CONFIG_CLIENT ? HAZARD_CLIENT
+                                   : HAZARD_JOBMANAGER;
+}
+
+struct hazard_duration hazard_duration(int64_t ns)
+{
+    struct hazard_duration duration;
+    scenario_units_duration_text(ns, duration.text);
+    return duration;
+}
+
+// --- values --------------------------------------------------------------------------------------
+
+static bool reaches(const struct hazard_option *option, enum config_role role)
+{
+    return (option->processes & hazard_process_of(role)) != 0 || option->block == NULL ||
+           option->block->role == CONFIG_ALL || option->block->role == role;
+}
+
+struct scenario_flink_value hazard_lookup(const struct hazard_context *context,
+                                          enum config_role role, const char *key)
+{
+    for (uint32_t i = context->applied != NULL ? context->applied->n_findings : 0; i > 0; i--) {
+        const struct hazard_fix *fix = &context->applied->findings[i - 1].fix;
+        for (uint32_t k = 0; k < fix->n_options; k++) {
+            if (strcmp(fix->options[k].key, key) == 0 && reaches(&fix->options[k], role)) {
+                return scenario_flink_value_parse(key, fix->options[k].value);
+            }
+        }
+    }
+    return scenario_flink_value(context->config, role, key);
+}
+
+struct scenario_flink_value hazard_value_for(struct hazard_check *check, enum config_role role,
+                                             const char *key)
+{
+    if (scenario_flink_is_later(check->context->config, key)) {
+        check->is_unknown = true;
+    }
+    struct scenario_flink_value value = hazard_lookup(check->context, role, key);
+    if (value.is_wrong) {
+        // BAD-VALUE reports it. Other rules must not compute with a number that is out of range.
+        value.number =
+            scenario_flink_value(hazard_context_of_config(NULL).config, role, key).number;
+    }
+    return value;
+}
+
+struct scenario_flink_value hazard_value(struct hazard_check *check, const char *key)
+{
+    return hazard_value_for(check, scenario_flink_reader(check->context->config, key), key);
+}
+
+bool hazard_value_is(struct hazard_check *check, const char *key, const char *choices)
+{
+    return scenario_choice_index(choices, hazard_value(check, key).text, true) >= 0;
+}
+
+// --- derived facts -------------------------------------------------------------------------------
+
+int hazard_ha(struct hazard_check *check)
+{
+    const struct scenario *scenario = check->context->scenario;
+    struct scenario_flink_value type = hazard_value(check, KEY_HA_TYPE);
+    if (type.is_set || scenario == NULL) {
+        return scenario_flink_ha_type(type.text);
+    }
+    // The loader models the restart of an application without HA as a fixed detection time.
+    bool restarts = scenario->cluster != NULL && scenario->config.ha.kind == MODEL_HA_FIXED &&
+                    scenario->cluster->mode == CONFIG_MODE_APPLICATION;
+    return restarts ? MODEL_HA_NONE : (int)scenario->config.ha.kind;
+}
+
+unsigned hazard_version(const struct hazard_check *check)
+{
+    const struct scenario *scenario = check->context->scenario;
+    const char *text = check->context->config->version;
+    if (text[0] == '\0' && scenario != NULL && scenario->profile != NULL) {
+        text = scenario->profile;
+    }
+    char *end = NULL;
+    unsigned long major = strtoul(text + strcspn(text, "0123456789"), &end, 10);
+    unsigned long minor = *end == '.' ? strtoul(end + 1, NULL, 10) : 0;
+    return major < 100 && minor < 100 ? (unsigned)(major * 100 + minor) : 0;
+}
+
+bool hazard_recovers(struct hazard_check *check)
+{
+    return !scenario_flink_recovers_nothing(check->context->config->version) &&
+           hazard_value(check, KEY_RECOVERY).number != 0 && hazard_ha(check) != MODEL_HA_NONE;
+}
+
+bool hazard_is_object_store(struct hazard_check *check)
+{
+    const struct scenario *scenario = check->context->scenario;
+    struct scenario_flink_value directory = hazard_value(check, KEY_STORAGE_DIR);
+    bool is_from_fix = directory.is_set && directory.setting == NULL;
+    if (scenario != NULL && !is_from_fix) {
+        return scenario->config.storage.durable_at == RECOUP_DURABLE_AT_CLOSE;
+    }
+    const struct scenario_storage_scheme *scheme =
+        directory.is_set ? scenario_storage_scheme_of(directory.text) : NULL;
+    return scheme != NULL &&
+           scenario_storage_profile(scheme->kind)->storage.durable_at == RECOUP_DURABLE_AT_CLOSE;
+}
+
+bool hazard_is_streaming(struct hazard_check *check)
+{
+    if (check->context->job.is_known || hazard_value_is(check, "execution.runtime-mode", "batch") ||
+        hazard_value(check, KEY_RECOVERY).number != 0) {
+        return false;
+    }
+    return check->context->config->streams ||
+           hazard_value_is(check, "execution.runtime-mode", "streaming") ||
+           hazard_value(check, "execution.checkpointing.interval").is_set;
+}
+
+bool hazard_has_fault(const struct hazard_check *check, enum model_fault_kind kind,
+                      enum model_fault_process process)
+{
+    const struct scenario *scenario = check->context->scenario;
+    for (uint32_t i = 0; scenario != NULL && i < scenario->config.n_faults; i++) {
+        const struct model_fault *fault = &scenario->config.faults[i];
+        if (fault->kind == kind && fault->process == process) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// --- the finding ---------------------------------------------------------------------------------
+
+void hazard_locate(struct hazard_check *check, enum config_role role, const char *key)
+{
+    const struct config *config = check->context->config;
+    const struct config *file = hazard_file(check->context);
+    const struct config_setting *setting = scenario_flink_value(config, role, key).setting;
+    const struct config_block *block = config_target(file != NULL ? file : config, role);
+    check->finding->line = block != NULL ? block->line : config->line;
+    if (setting != NULL && setting->line != 0) {
+        block = &config->blocks[setting->block];
+        check->finding->line = setting->line;
+    }
+    check->finding->path = hazard_path(check->context, block);
+}
+
+void hazard_describe(struct hazard_check *check, const char *key, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(check->finding->message, sizeof(check->finding->message), format, arguments);
+    va_end(arguments);
+    hazard_locate(check, scenario_flink_reader(check->context->config, key), key);
+}

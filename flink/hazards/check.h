@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the conditions and fixes of the catalogue's entries are written with.
+#ifndef RECOUP_FLINK_HAZARDS_CHECK_H
+#define RECOUP_FLINK_HAZARDS_CHECK_H
+
+#include "flink/hazards/catalogue.h"
+#include "flink/hazards/keys.h"
+#include "scenarios/loader/flink_keys.h"
+#include "sim/time_units.h"
+
+#define HAZARD_CLUSTER (HAZARD_JOBMANAGER | HAZARD_TASKMANAGER)
+
+// The evaluation of one entry.
+struct hazard_check {
+    const struct hazard_context *context;
+    struct hazard_finding *finding;
+    bool is_unknown; // a value that was read is a template variable
+};
+
+// A duration as a configuration value. The text lasts until the end of the full expression.
+struct hazard_duration {
+    char text[SCENARIO_VALUE_TEXT];
+};
+struct hazard_duration hazard_duration(int64_t ns);
+
+// The value of an option for one role, with the applied fixes.
+struct scenario_flink_value hazard_lookup(const struct hazard_context *context,
+                                          enum config_role role, const char *key);
+// The same within a condition.
+struct scenario_flink_value hazard_value_for(struct hazard_check *check, enum config_role role,
+                                             const char *key);
+// The value for the process on which the option acts.
+struct scenario_flink_value hazard_value(struct hazard_check *check, const char *key);
+// Whether that value is one of "a|b", in any case.
+bool hazard_value_is(struct hazard_check *check, const char *key, const char *choices);
+
+// The user's configuration file; NULL for a scenario without one, whose preset stands in for it.
+const struct config *hazard_file(const struct hazard_context *context);
+// The path of the file that contains a block, which may be NULL.
+const char *hazard_path(const struct hazard_context *context, const struct config_block *block);
+// The process bit of a role other than CONFIG_ALL.
+unsigned hazard_process_of(enum config_role role);
+
+// The high-availability service as enum model_ha_kind; -1 for a custom one.
+int hazard_ha(struct hazard_check *check);
+// Flink's version as major * 100 + minor; 0 if it is not known.
+unsigned hazard_version(const struct hazard_check *check);
+// Whether the JobManager records events and has a successor that replays them.
+bool hazard_recovers(struct hazard_check *check);
+// Whether the storage makes a file readable only when it is closed.
+bool hazard_is_object_store(struct hazard_check *check);
+// Whether there is no job and the configuration looks like that of a streaming job.
+bool hazard_is_streaming(struct hazard_check *check);
+// Whether the scenario injects this kind of fault into this kind of process.
+bool hazard_has_fault(const struct hazard_check *check, enum model_fault_kind kind,
+                      enum model_fault_process process);
+
+// Sets the finding's message, and its position to that of `key`.
+void hazard_describe(struct hazard_check *check, const char *key, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+// Sets the finding's position to where `role` has or would get `key`.
+void hazard_locate(struct hazard_check *check, enum config_role role, const char *key);
+// Adds an option to the finding's fix.
+void hazard_set(struct hazard_check *check, unsigned processes, const char *key, const char *value);
+// The same, unless the duration is already at least `ns`.
+void hazard_raise(struct hazard_check *check, unsigned processes, const char *key, int64_t ns);
+// Appends a sentence to the cost of a fix. A fix without one gets the entry's general cost.
+void hazard_cost(struct hazard_fix *fix, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+// The entries, by subject. Each list ends with NULL.
+extern const struct hazard *const hazards_of_files[];
+extern const struct hazard *const hazards_of_availability[];
+extern const struct hazard *const hazards_of_partitions[];
+extern const struct hazard *const hazards_of_event_log[];
+extern const struct hazard *const hazards_of_recovery[];
+
+#endif

@@ -1,0 +1,341 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Hazards that keep another JobManager from taking over.
+#include <stdio.h>
+#include <string.h>
+
+#include "flink/hazards/check.h"
+#include "scenarios/loader/storage_profiles.h"
+
+#define KEY_YARN_ATTEMPTS "yarn.application-attempts"
+
+static bool runs_on_kubernetes(const struct hazard_context *context)
+{
+    return hazard_file(context) != NULL ? context->config->kubernetes
+                                        : strncmp(context->scenario->preset, "kubernetes", 10) == 0;
+}
+
+// Whether a value can be repeated in a fix: it holds no credentials and needs no quotes.
+static bool is_printable(const char *value, size_t size)
+{
+    static const char plain[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-:/,";
+    return size < HAZARD_VALUE_SIZE - sizeof("/flink-ha") && strspn(value, plain) >= size;
+}
+
+// Gives the TaskManagers the JobManager's value of an option, or both of them `fallback`.
+static void share(struct hazard_check *check, const char *key, const char *fallback)
+{
+    struct scenario_flink_value value = hazard_value_for(check, CONFIG_MASTER, key);
+    if (!value.is_set && fallback != NULL) {
+        hazard_set(check, HAZARD_CLUSTER, key, fallback);
+    } else if (value.is_set && config_has_role(check->context->config, CONFIG_WORKERS) &&
+               !hazard_value_for(check, CONFIG_WORKERS, key).is_set) {
+        hazard_set(check, HAZARD_TASKMANAGER, key,
+                   is_printable(value.text, strlen(value.text)) ? value.text
+                                                                : "YOUR-JOBMANAGER-VALUE");
+    }
+}
+
+static bool storage_dir_applies(struct hazard_check *check)
+{
+    if (hazard_file(check->context) == NULL || hazard_value(check, KEY_STORAGE_DIR).is_set) {
+        return false;
+    }
+    hazard_describe(check, KEY_HA_TYPE, KEY_STORAGE_DIR " is missing.");
+    // A custom service may have its own storage.
+    return hazard_ha(check) > MODEL_HA_NONE || hazard_value(check, KEY_RECOVERY).number != 0;
+}
+
+// Prefers the file system that holds the cluster's checkpoints.
+static void storage_dir_fix(struct hazard_check *check)
+{
+    const char *checkpoints = hazard_value(check, "execution.checkpointing.dir").text;
+    if (checkpoints[0] == '\0') {
+        checkpoints = hazard_value(check, "state.checkpoints.dir").text;
+    }
+    const struct scenario_storage_scheme *scheme = scenario_storage_scheme_of(checkpoints);
+    const char *host = strstr(checkpoints, "://");
+    size_t root = host != NULL ? (size_t)(host + 3 - checkpoints) + strcspn(host + 3, "/") : 0;
+    if (root == 0 || scheme == NULL || scheme->kind == MODEL_STORAGE_POSIX ||
+        !is_printable(checkpoints, root)) {
+        share(check, KEY_STORAGE_DIR,
+              runs_on_kubernetes(check->context) ? "s3://YOUR-BUCKET/flink-ha"
+                                                 : "hdfs:///flink-ha");
+        return;
+    }
+    char directory[HAZARD_VALUE_SIZE];
+    (void)snprintf(directory, sizeof(directory), "%.*s/flink-ha", (int)root, checkpoints);
+    share(check, KEY_STORAGE_DIR, directory);
+}
+
+static const struct hazard storage_dir = {
+    .name = "STORAGE-DIR",
+    .severity = HAZARD_ERROR,
+    .title = "no job can start",
+    .description =
+        "High availability and job recovery store their files in high-availability.storageDir. "
+        "Without this option, every job fails at submission.",
+    .evidence = "Observed on Flink 1.20.1.",
+    .remedy = "Set high-availability.storageDir to a directory that all JobManagers can access.",
+    .applies = storage_dir_applies,
+    .fix = storage_dir_fix,
+};
+
+static bool quorum_applies(struct hazard_check *check)
+{
+    const struct config *file = hazard_file(check->context);
+    if (file == NULL || (file->n_blocks > 0 && file->blocks[0].wrapper == CONFIG_WRAPPER_DYNAMIC)) {
+        return false;
+    }
+    hazard_describe(check, KEY_HA_TYPE,
+                    KEY_HA_TYPE " is zookeeper, but " KEY_QUORUM " is missing.");
+    return hazard_ha(check) == MODEL_HA_ZOOKEEPER && !hazard_value(check, KEY_QUORUM).is_set;
+}
+
+static void quorum_fix(struct hazard_check *check)
+{
+    share(check, KEY_QUORUM, "YOUR-ZOOKEEPER:2181");
+}
+
+static const struct hazard quorum = {
+    .name = "ZK-QUORUM",
+    .severity = HAZARD_ERROR,
+    .title = "the JobManager cannot start",
+    .description =
+        "ZooKeeper's addresses have no default, and the JobManager exits without them. The rule "
+        "skips -D arguments, because the cluster's own file may have the addresses.",
+    .evidence = "Observed on Flink 1.20.5.",
+    .remedy = "Set high-availability.zookeeper.quorum to a list such as host1:2181,host2:2181.",
+    .applies = quorum_applies,
+    .fix = quorum_fix,
+};
+
+// Whether the file starts containers itself. The operator and Flink's client name the cluster.
+static bool defines_containers(const struct config *config)
+{
+    for (uint32_t i = 0; i < config->n_blocks; i++) {
+        if (config->blocks[i].role == CONFIG_MASTER &&
+            config->blocks[i].wrapper != CONFIG_WRAPPER_VALUES) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool cluster_id_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_HA_TYPE,
+                    KEY_HA_TYPE " is kubernetes, but " KEY_CLUSTER_ID " is missing.");
+    return defines_containers(check->context->config) && hazard_ha(check) == MODEL_HA_KUBERNETES &&
+           !hazard_value(check, KEY_CLUSTER_ID).is_set;
+}
+
+static void cluster_id_fix(struct hazard_check *check)
+{
+    share(check, KEY_CLUSTER_ID, "YOUR-CLUSTER");
+}
+
+static const struct hazard cluster_id = {
+    .name = "CLUSTER-ID",
+    .severity = HAZARD_WARNING,
+    .title = "the JobManager cannot start",
+    .description = "Kubernetes high availability needs kubernetes.cluster-id. The Kubernetes "
+                   "operator sets it, but containers that you define yourself do not have it.",
+    .evidence = "Read in Flink's source.",
+    .remedy = "Set kubernetes.cluster-id to a name that is unique in the namespace.",
+    .applies = cluster_id_applies,
+    .fix = cluster_id_fix,
+};
+
+static bool no_ha_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_HA_TYPE, KEY_HA_TYPE " is NONE, so %s.",
+                    check->context->config->mode == CONFIG_MODE_APPLICATION
+                        ? "a new JobManager restarts the application from the beginning"
+                        : "no JobManager takes over the job");
+    return hazard_ha(check) == MODEL_HA_NONE;
+}
+
+static void no_ha_fix(struct hazard_check *check)
+{
+    const struct config *file = hazard_file(check->context);
+    bool kubernetes = runs_on_kubernetes(check->context);
+    // Flink before 1.17 has only the old name. Later versions read both.
+    bool is_old = scenario_flink_recovers_nothing(check->context->config->version) &&
+                  config_find(check->context->config, CONFIG_MASTER, KEY_HA_TYPE) == NULL;
+    hazard_set(check, HAZARD_CLUSTER, is_old ? "high-availability" : KEY_HA_TYPE,
+               kubernetes ? "kubernetes" : "zookeeper");
+    hazard_cost(&check->finding->fix, "Needs shared storage and %s.",
+                kubernetes ? "a service account that may create, edit and delete ConfigMaps"
+                           : "a ZooKeeper ensemble");
+    if (file == NULL) {
+        return;
+    }
+    storage_dir_fix(check);
+    if (!kubernetes) {
+        quorum_fix(check);
+    } else if (defines_containers(file) ||
+               (file->n_blocks > 0 && file->blocks[0].wrapper == CONFIG_WRAPPER_CONFIG_MAP)) {
+        cluster_id_fix(check);
+    }
+}
+
+static const struct hazard no_ha = {
+    .name = "NO-HA",
+    .severity = HAZARD_ERROR,
+    .title = "a JobManager crash ends the job",
+    .description =
+        "High availability is disabled by default. The jobs of a session cluster are then lost "
+        "with their JobManager, and an application restarts from the beginning.",
+    .evidence = "Flink's documentation; simulated.",
+    .remedy = "Set high-availability.type and high-availability.storageDir on the JobManager and "
+              "the TaskManagers, together with ZooKeeper's addresses or the Kubernetes cluster ID.",
+    .cost = "Needs shared storage, and ZooKeeper or permissions on Kubernetes ConfigMaps.",
+    .caveat = "A job that takes a few minutes may be cheaper to resubmit.",
+    .example = "scenarios/recovery-off.yaml --set high-availability.type=NONE --set ha=none",
+    .example_result = "the job FAILS",
+    .applies = no_ha_applies,
+    .fix = no_ha_fix,
+};
+
+static bool workers_have_same_type(struct hazard_check *check)
+{
+    return scenario_flink_ha_type(hazard_value_for(check, CONFIG_WORKERS, KEY_HA_TYPE).text) ==
+           scenario_flink_ha_type(hazard_value_for(check, CONFIG_MASTER, KEY_HA_TYPE).text);
+}
+
+static void workers_ha_fix(struct hazard_check *check)
+{
+    bool kubernetes = hazard_ha(check) == MODEL_HA_KUBERNETES;
+    if (!workers_have_same_type(check)) {
+        hazard_set(check, HAZARD_TASKMANAGER, KEY_HA_TYPE, kubernetes ? "kubernetes" : "zookeeper");
+    }
+    share(check, KEY_STORAGE_DIR, NULL);
+    share(check, kubernetes ? KEY_CLUSTER_ID : KEY_QUORUM, NULL);
+    share(check, "high-availability.cluster-id", NULL);
+    share(check, kubernetes ? "kubernetes.namespace" : "high-availability.zookeeper.path.root",
+          NULL);
+}
+
+static bool workers_ha_applies(struct hazard_check *check)
+{
+    if (!config_has_role(check->context->config, CONFIG_WORKERS) ||
+        hazard_ha(check) <= MODEL_HA_NONE) {
+        return false;
+    }
+    workers_ha_fix(check);
+    if (check->finding->fix.n_options == 0) {
+        return false;
+    }
+    const char *key = check->finding->fix.options[0].key;
+    hazard_describe(check, key, "The TaskManagers do not have the JobManager's value of %s.", key);
+    hazard_locate(check, CONFIG_WORKERS, key);
+    return true;
+}
+
+static const struct hazard workers_ha = {
+    .name = "WORKERS-HA",
+    .severity = HAZARD_ERROR,
+    .title = "the TaskManagers cannot find the JobManager",
+    .description = "TaskManagers get the leader's address and fencing token from the "
+                   "high-availability service. They cannot register unless they have the same "
+                   "high-availability options as the JobManager.",
+    .evidence = "Read in Flink's source.",
+    .remedy = "Copy the JobManager's high-availability options to the TaskManagers.",
+    .applies = workers_ha_applies,
+    .fix = workers_ha_fix,
+};
+
+static bool yarn_once_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_YARN_ATTEMPTS,
+                    KEY_YARN_ATTEMPTS " is 1, so YARN does not start a second JobManager.");
+    return hazard_value_is(check, KEY_YARN_ATTEMPTS, "1") && hazard_ha(check) != MODEL_HA_NONE;
+}
+
+static void yarn_once_fix(struct hazard_check *check)
+{
+    hazard_set(check, HAZARD_JOBMANAGER, KEY_YARN_ATTEMPTS, "10");
+}
+
+static const struct hazard yarn_once = {
+    .name = "YARN-ONCE",
+    .severity = HAZARD_ERROR,
+    .title = "YARN ends the application at the first crash",
+    .description =
+        "yarn.application-attempts includes the first start, so a value of 1 permits no restart.",
+    .evidence = "Flink's documentation; simulated.",
+    .remedy = "Increase yarn.application-attempts where the cluster is deployed.",
+    .cost = "A JobManager that always crashes is started up to 10 times. YARN caps the value at "
+            "yarn.resourcemanager.am.max-attempts (default 2).",
+    .example =
+        "scenarios/recovery-off.yaml --set preset=yarn-zookeeper --set yarn.application-attempts=1",
+    .example_result = "the job FAILS",
+    .applies = yarn_once_applies,
+    .fix = yarn_once_fix,
+};
+
+static bool no_successor_applies(struct hazard_check *check)
+{
+    const struct scenario *scenario = check->context->scenario;
+    hazard_describe(check, KEY_HA_TYPE,
+                    "The scenario has no standby, and master.restart is never.");
+    return scenario != NULL && !scenario->config.master.standby &&
+           scenario->config.master.restart_never && hazard_ha(check) != MODEL_HA_NONE;
+}
+
+static const struct hazard no_successor = {
+    .name = "NO-SUCCESSOR",
+    .severity = HAZARD_WARNING,
+    .title = "the job stays suspended after a JobManager crash",
+    .description =
+        "High availability elects a leader among the running JobManagers. It does not start one.",
+    .evidence = "Flink's documentation; simulated.",
+    .remedy = "Run a standby JobManager, or let a supervisor restart the process.",
+    .applies = no_successor_applies,
+};
+
+static bool local_disk_applies(struct hazard_check *check)
+{
+    struct scenario_flink_value directory = hazard_value(check, KEY_STORAGE_DIR);
+    const struct scenario_storage_scheme *scheme =
+        directory.is_set ? scenario_storage_scheme_of(directory.text) : NULL;
+    hazard_describe(check, KEY_STORAGE_DIR, KEY_STORAGE_DIR " is a local path.");
+    return scheme != NULL && scheme->kind == MODEL_STORAGE_POSIX &&
+           hazard_ha(check) != MODEL_HA_NONE;
+}
+
+static const struct hazard local_disk = {
+    .name = "LOCAL-DISK",
+    .severity = HAZARD_WARNING,
+    .title = "the next JobManager may find nothing to recover",
+    .description = "A path without a scheme, or with file:, is on the JobManager's host. A "
+                   "JobManager on another host cannot read it.",
+    .evidence = "Flink's documentation.",
+    .remedy = "Use shared storage, unless every host mounts this path.",
+    .applies = local_disk_applies,
+};
+
+static bool one_execute_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_HA_TYPE,
+                    "With high availability, an application may call execute() only once.");
+    return check->context->config->mode == CONFIG_MODE_APPLICATION && hazard_version(check) < 203 &&
+           hazard_ha(check) != MODEL_HA_NONE;
+}
+
+static const struct hazard one_execute = {
+    .name = "ONE-EXECUTE",
+    .severity = HAZARD_NOTE,
+    .title = "a program that submits several jobs fails",
+    .description = "Before Flink 2.3, application mode with high availability supports one job. "
+                   "The second call of execute() fails.",
+    .evidence = "Flink's documentation.",
+    .remedy = "Run one job per application, or use a session cluster.",
+    .applies = one_execute_applies,
+};
+
+const struct hazard *const hazards_of_availability[] = {
+    &storage_dir, &quorum,       &cluster_id, &no_ha,       &workers_ha,
+    &yarn_once,   &no_successor, &local_disk, &one_execute, NULL};

@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Hazards by which the event log lacks events or misleads the next JobManager.
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "flink/hazards/check.h"
+
+// --- STORE-HANG and NO-PARALLELISM ---------------------------------------------------------------
+
+static const char *fixed_parallelism_exemption(const struct hazard_job *job)
+{
+    return job->auto_parallelism == 0 ? "every stage has a fixed parallelism" : NULL;
+}
+
+static void default_parallelism_fix(struct hazard_check *check)
+{
+    struct scenario_flink_value current = hazard_value(check, KEY_DEFAULT_PARALLELISM);
+    int64_t subtasks = check->context->job.auto_parallelism;
+    char text[24];
+    if (current.number > 1) { // Flink's distribution sets 1, so that value is not a decision
+        subtasks = current.number;
+    } else {
+        subtasks = subtasks != 0 ? subtasks : hazard_value(check, KEY_MAX_PARALLELISM).number;
+        (void)snprintf(text, sizeof(text), "%" PRId64, subtasks);
+        hazard_set(check, HAZARD_CLIENT, KEY_DEFAULT_PARALLELISM, text);
+    }
+    hazard_cost(&check->finding->fix,
+                "In every run, stages without their own parallelism get a parallelism of %" PRId64
+                ", whatever their input size.",
+                subtasks);
+}
+
+static bool store_hang_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_AUTO_PARALLELISM,
+                    "On an object store, a crash loses the parallelism that Flink chose for the "
+                    "current stage.");
+    return hazard_recovers(check) && hazard_is_object_store(check) &&
+           hazard_value(check, KEY_AUTO_PARALLELISM).number != 0;
+}
+
+static bool store_hang_explains(struct hazard_check *check, const char *number)
+{
+    const struct hazard_job *job = &check->context->job;
+    (void)number;
+    return store_hang_applies(check) && (!job->is_known || job->auto_parallelism != 0);
+}
+
+static void store_hang_fix(struct hazard_check *check)
+{
+    hazard_set(check, HAZARD_CLIENT, KEY_AUTO_PARALLELISM, "false");
+    default_parallelism_fix(check);
+    hazard_fix_set(check->context, &check->finding->alternative, HAZARD_CLUSTER, KEY_STORAGE_DIR,
+                   "hdfs:///flink-ha");
+    hazard_cost(&check->finding->alternative, "Needs replicated HDFS, without erasure coding.");
+}
+
+static const struct hazard store_hang = {
+    .name = "STORE-HANG",
+    .numbers = "H24 H7 H18",
+    .severity = HAZARD_ERROR,
+    .title = "the job can hang after a failover",
+    .description = "S3, GCS, OSS and Azure Blob Storage make a file readable only when it is "
+                   "closed. Flink closes an event file at the end of a stage, so a crash loses the "
+                   "parallelism that it chose for the next stage. The new JobManager never chooses "
+                   "it again, and the job stays RUNNING with nothing to run.",
+    .evidence =
+        "Flink 1.20.5 on an imitated object store: 1 of 1, and 0 of 1 with a fixed parallelism. "
+        "Flink 1.20.1 on the S3 API: 2 of 2. The fix worked for a SQL job (one run).",
+    .remedy =
+        "Set " KEY_AUTO_PARALLELISM
+        " to false and set parallelism.default. The client reads both options, so a session "
+        "cluster's file is not enough. Alternatively, move " KEY_STORAGE_DIR " to replicated HDFS.",
+    .cost = "In every run, stages without their own parallelism use parallelism.default, whatever "
+            "their input size.",
+    .caveat = "A job that sets the parallelism of every stage is not affected.",
+    .example = "scenarios/upstream/lost-initialization.yaml --set storage=s3 --set 'faults=[{at: "
+               "32 s, kill: master}]'",
+    .example_result = "the job has NOT ENDED",
+    .is_verified = true,
+    .has_policy = true,
+    .applies = store_hang_applies,
+    .exemption = fixed_parallelism_exemption,
+    .explains = store_hang_explains,
+    .fix = store_hang_fix,
+};
+
+static bool no_parallelism_applies(struct hazard_check *check)
+{
+    hazard_describe(
+        check, KEY_AUTO_PARALLELISM,
+        "Auto-parallelism is disabled, and parallelism.default is missing. Its default is 1.");
+    return hazard_value(check, KEY_AUTO_PARALLELISM).number == 0 &&
+           !hazard_value(check, KEY_DEFAULT_PARALLELISM).is_set && !hazard_is_streaming(check);
+}
+
+static const struct hazard no_parallelism = {
+    .name = "NO-PARALLELISM",
+    .severity = HAZARD_WARNING,
+    .title = "stages run with a single subtask",
+    .description = "With auto-parallelism disabled, a stage without its own parallelism uses "
+                   "parallelism.default, which is 1 unless it is set.",
+    .evidence = "Flink's documentation.",
+    .remedy = "Set parallelism.default in the client.",
+    .caveat = "A job that is submitted with a parallelism is not affected.",
+    .applies = no_parallelism_applies,
+    .exemption = fixed_parallelism_exemption,
+    .fix = default_parallelism_fix,
+};
+
+// --- the write buffer ----------------------------------------------------------------------------
+
+static bool flush_long_applies(struct hazard_check *check)
+{
+    int64_t interval_ns = hazard_value(check, KEY_FLUSH_INTERVAL).number;
+    if (interval_ns <= NS_PER_S || !hazard_recovers(check)) {
+        return false;
+    }
+    bool is_object_store = hazard_is_object_store(check);
+    hazard_describe(
+        check, KEY_FLUSH_INTERVAL, KEY_FLUSH_INTERVAL " is %s. %s",
+        hazard_duration(interval_ns).text,
+        is_object_store
+            ? "This saves no requests on an object store, and can hang jobs on other storage."
+            : "A crash within that time after the start of the job or of a stage can hang the "
+              "job.");
+    if (is_object_store || interval_ns < 10 * NS_PER_S) {
+        check->finding->severity = HAZARD_WARNING;
+    }
+    return true;
+}
+
+static bool flush_long_explains(struct hazard_check *check, const char *number)
+{
+    (void)number;
+    return flush_long_applies(check);
+}
+
+static void flush_long_fix(struct hazard_check *check)
+{
+    if (hazard_value(check, KEY_FLUSH_INTERVAL).number > NS_PER_S) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_FLUSH_INTERVAL, "1 s");
+    }
+}
+
+static const struct hazard flush_long = {
+    .name = "FLUSH-LONG",
+    .numbers = "H24 H7 H18",
+    .severity = HAZARD_ERROR,
+    .title = "a long flush interval can hang the job",
+    .description = "The window of FIRST-SECOND lasts as long as " KEY_FLUSH_INTERVAL
+                   ". Any value above the default of 1 s is a warning. From 10 s on it is an "
+                   "error, except on an object store, where a flush has no effect.",
+    .evidence = "One job hung with 60 s on Flink 1.20.5, and one with 2 min on 2.3.0. The first "
+                "job finished with 1 s.",
+    .remedy = "Set " KEY_FLUSH_INTERVAL " to 1 s.",
+    .cost = "Up to one flush per second in every run, as by default.",
+    .example = "scenarios/defaults.yaml --set " KEY_FLUSH_INTERVAL
+               "=1min --set 'faults=[{at: 5 s, kill: master}]'",
+    .example_result = "the job has NOT ENDED",
+    .is_verified = true,
+    .is_partial = true,
+    .has_policy = true,
+    .applies = flush_long_applies,
+    .explains = flush_long_explains,
+    .fix = flush_long_fix,
+};
+
+static void shorter_flush_fix(struct hazard_check *check)
+{
+    int64_t interval_ns = hazard_value(check, KEY_FLUSH_INTERVAL).number;
+    if (interval_ns > 100 * NS_PER_MS && !hazard_is_object_store(check)) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_FLUSH_INTERVAL,
+                   interval_ns > NS_PER_S ? "1 s" : "100 ms");
+    }
+}
+
+static const struct hazard first_second = {
+    .name = "FIRST-SECOND",
+    .numbers = "H24 H7 H18",
+    .severity = HAZARD_NOTE,
+    .title = "a crash just after the start of a job or stage hangs the job",
+    .description =
+        "The start of a stage is buffered until the next flush (1 s by default). If the JobManager "
+        "crashes in that time, the job stays RUNNING with nothing to run. This concerns the first "
+        "stage and every stage whose parallelism Flink chooses at run time.",
+    .evidence = "Flink 1.20.5: 4 of 4.",
+    .remedy = "Cancel and resubmit a job that hangs. A " KEY_FLUSH_INTERVAL
+              " of 100 ms shortens the window.",
+    .cost = "Up to ten flushes per second in every run.",
+    .example = "scenarios/defaults.yaml --set 'faults=[{at: 500 ms, kill: master}]'",
+    .example_result = "the job has NOT ENDED",
+    .is_partial = true,
+    .fix = shorter_flush_fix,
+};
+
+static const struct hazard not_flushed = {
+    .name = "NOT-FLUSHED",
+    .numbers = "H23 H14",
+    .severity = HAZARD_NOTE,
+    .title = "subtasks run again because their events were not yet flushed",
+    .description =
+        "A task-finished event stays in the write buffer until the next flush. A record that is "
+        "larger than the buffer can stay longer. Flink releases the subtask's input at once, so "
+        "after a crash the producers may run again too. The new JobManager first waits for their "
+        "partitions, and a longer worker recovery timeout only prolongs that wait.",
+    .evidence = "Flink 1.20.5: observed in three runs with a snapshot pause of 0 s. In one "
+                "comparison, a flush interval of 10 ms gained nothing over 1 s.",
+    .remedy = "Keep " KEY_FLUSH_INTERVAL " at 1 s or less. No option removes this loss completely.",
+    .cost = "Up to one flush per second in every run, as by default.",
+    .is_partial = true,
+    .fix = flush_long_fix,
+};
+
+// --- events that are missing or wrong ------------------------------------------------------------
+
+static const struct hazard snapshot_pause = {
+    .name = "SNAPSHOT-PAUSE",
+    .numbers = "H22",
+    .severity = HAZARD_NOTE,
+    .title = "subtasks that finished after the last snapshot run again",
+    .description = "Flink recovers the state of the last snapshot. It takes one at the end of each "
+                   "stage, and otherwise at most once per " KEY_MIN_PAUSE " (3 min).",
+    .evidence = "Flink 1.20.1 on HDFS: all 8 finished subtasks of the running stage ran again with "
+                "the default, and none with 0 s.",
+    .remedy = "Shorten " KEY_MIN_PAUSE ". `recoup sweep` shows the gain and the I/O for your job.",
+    .cost = "Each snapshot writes the state of all sources, in every run.",
+};
+
+static const struct hazard open_file = {
+    .name = "OPEN-FILE",
+    .numbers = "H6",
+    .severity = HAZARD_NOTE,
+    .title = "on an object store, the finished subtasks of a running stage run again",
+    .description = "An object store or erasure-coded HDFS makes an event file readable only when "
+                   "it is closed, at the end of a stage. The snapshot pause and the flush interval "
+                   "do not change this.",
+    .evidence = "Flink 1.20.1 and 2.3.0 on the S3 API: 2 of 2 with a snapshot pause of 0 s.",
+    .remedy = "No option prevents it on this storage. `recoup advise` simulates whether other "
+              "storage is worthwhile for your job.",
+};
+
+static const struct hazard write_error = {
+    .name = "WRITE-ERROR",
+    .numbers = "H1 H2 H3 H4",
+    .severity = HAZARD_WARNING,
+    .title = "event logging stops at the first error",
+    .description = "Flink stops recording after one failed write or source snapshot, and a slow "
+                   "snapshot blocks the log. A later crash loses everything that finished since. "
+                   "Subtasks that were reset in the meantime can count as finished.",
+    .evidence = "Flink 1.20.5: 3 of 3.",
+    .remedy = "Alert on the log message `Do not record events any more`.",
+    .example = "scenarios/write-error.yaml",
+    .example_result = "none of 88 finished subtasks is kept",
+};
+
+static const struct hazard log_damage = {
+    .name = "LOG-DAMAGE",
+    .numbers = "H5 H8 H9 H10 H11 H12 H13 H16 H21 H25 H26 H27",
+    .severity = HAZARD_WARNING,
+    .title = "the event log is incomplete, damaged or has two writers",
+    .description = "Flink's event log has no checksums, is never synced and does not exclude a "
+                   "former leader. Resets are logged late. Replay skips a torn record, stops at a "
+                   "missing file, does not check which job wrote the log, and deletes a log that "
+                   "it cannot read. Finished work then runs again, or the job fails.",
+    .evidence = "Flink 1.20.5, one run each: a torn record and a missing file lost all later "
+                "stages, and a record of an unknown type failed the job.",
+    .remedy = "Keep " KEY_STORAGE_DIR
+              " on replicated storage. `recoup store verify` examines a copy of the log.",
+    .example = "scenarios/zombie-master.yaml",
+    .example_result = "master 1 writes to file events.1 of the store, and master 2 leads",
+};
+
+static const struct hazard log_growth = {
+    .name = "LOG-GROWTH",
+    .numbers = "H15",
+    .severity = HAZARD_NOTE,
+    .title = "replay takes longer as the job proceeds",
+    .description = "Flink never compacts the event log, so each recovery reads all of it.",
+    .evidence = "Read in Flink's source.",
+    .remedy = "Avoid a very short snapshot pause for sources with many splits.",
+};
+
+const struct hazard *const hazards_of_event_log[] = {
+    &store_hang, &no_parallelism, &flush_long, &first_second, &not_flushed, &snapshot_pause,
+    &open_file,  &write_error,    &log_damage, &log_growth,   NULL};

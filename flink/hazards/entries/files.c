@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Hazards of the configuration file itself.
+#include <stdio.h>
+#include <string.h>
+
+#include "flink/hazards/check.h"
+
+static bool has_problem(struct hazard_check *check, const struct config_setting *setting)
+{
+    return scenario_flink_setting_check(setting, check->finding->message,
+                                        sizeof(check->finding->message));
+}
+
+static bool bad_value_applies_to(struct hazard_check *check, const struct config_setting *setting)
+{
+    return scenario_flink_keys_find(setting->key) != NULL && has_problem(check, setting);
+}
+
+static bool bad_value_applies(struct hazard_check *check)
+{
+    const struct config *config = check->context->config;
+    if (config->empty_key != NULL) {
+        hazard_describe(check, config->empty_key,
+                        "%.100s has no value. Flink rejects a config.yaml with such a key.",
+                        config->empty_key);
+        check->finding->line = config->empty_line;
+        return true;
+    }
+    struct scenario_flink_value interval = hazard_value(check, KEY_HEARTBEAT_INTERVAL);
+    struct scenario_flink_value timeout = hazard_value(check, KEY_HEARTBEAT_TIMEOUT);
+    if (interval.is_wrong || timeout.is_wrong || interval.number <= timeout.number) {
+        return false;
+    }
+    hazard_describe(check, timeout.is_set ? KEY_HEARTBEAT_TIMEOUT : KEY_HEARTBEAT_INTERVAL,
+                    "heartbeat.timeout (%s) is shorter than heartbeat.interval (%s).",
+                    hazard_duration(timeout.number).text, hazard_duration(interval.number).text);
+    return true;
+}
+
+static const struct hazard bad_value = {
+    .name = "BAD-VALUE",
+    .severity = HAZARD_ERROR,
+    .title = "Flink rejects a value",
+    .description =
+        "The process does not start, or the job fails at submission. Examples are a misspelled "
+        "choice, the unit MiB (Flink's units are b, kb, mb, gb and tb), a heartbeat.timeout below "
+        "heartbeat.interval, and a key of config.yaml without a value.",
+    .evidence = "Tested with the configuration classes of Flink 1.20.1.",
+    .remedy = "Correct the value. `recoup list options` shows the valid ones.",
+    .applies = bad_value_applies,
+    .applies_to = bad_value_applies_to,
+};
+
+static bool unknown_key_applies_to(struct hazard_check *check, const struct config_setting *setting)
+{
+    return scenario_flink_keys_find(setting->key) == NULL && has_problem(check, setting);
+}
+
+static const struct hazard unknown_key = {
+    .name = "UNKNOWN-KEY",
+    .severity = HAZARD_WARNING,
+    .title = "Flink ignores an option",
+    .description = "Flink ignores a misspelled option without a message.",
+    .evidence = "Read in Flink's source.",
+    .remedy = "Correct the name of the option, or remove it.",
+    .applies_to = unknown_key_applies_to,
+};
+
+static bool old_file_applies(struct hazard_check *check)
+{
+    const struct config *config = check->context->config;
+    for (uint32_t i = 0; hazard_version(check) >= 200 && i < config->n_blocks; i++) {
+        if (strstr(config->blocks[i].path, "flink-conf.yaml") != NULL) {
+            hazard_describe(check, KEY_HA_TYPE, "Flink 2.x does not read flink-conf.yaml.");
+            check->finding->line = config->blocks[i].line;
+            return true;
+        }
+    }
+    return false;
+}
+
+static const struct hazard old_file = {
+    .name = "OLD-FILE",
+    .severity = HAZARD_ERROR,
+    .title = "Flink does not read this file",
+    .description = "Flink 2.0 and later read only config.yaml, and do not start without it.",
+    .evidence = "Flink's documentation and source.",
+    .remedy = "Move the options to config.yaml. Quote values that contain `: `, `*` or `#`.",
+    .applies = old_file_applies,
+};
+
+static bool streaming_applies(struct hazard_check *check)
+{
+    if (!hazard_is_streaming(check)) {
+        return false;
+    }
+    bool by_mode = hazard_value_is(check, "execution.runtime-mode", "streaming");
+    const char *key = by_mode ? "execution.runtime-mode" : "execution.checkpointing.interval";
+    hazard_describe(check, key,
+                    "%s indicates a streaming job, so the rules for batch jobs were skipped.",
+                    hazard_value(check, key).is_set ? key : "The upgradeMode");
+    return true;
+}
+
+static const struct hazard streaming = {
+    .name = "STREAMING",
+    .severity = HAZARD_NOTE,
+    .title = "this looks like a streaming configuration",
+    .description =
+        "Streaming jobs recover from checkpoints and do not need job recovery. Without a job, lint "
+        "assumes streaming if the file sets the runtime mode STREAMING, a checkpoint interval or a "
+        "stateful upgradeMode. A job given to Recoup is always a batch job.",
+    .evidence = "Flink's documentation.",
+    .remedy = "If the cluster also runs batch jobs, pass one of them to `recoup advise`.",
+    .applies = streaming_applies,
+};
+
+const struct hazard *const hazards_of_files[] = {&bad_value, &old_file, &unknown_key, &streaming,
+                                                 NULL};

@@ -1,0 +1,460 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Hazards by which TaskManagers lose the result partitions of finished subtasks.
+#include <string.h>
+
+#include "flink/hazards/check.h"
+#include "util/units.h"
+
+#define KEY_INITIAL_TIMEOUT "cluster.registration.initial-timeout"
+#define KEY_MAX_TIMEOUT "cluster.registration.max-timeout"
+#define KEY_RETENTION "taskmanager.registration.timeout"
+#define KEY_REPLACEMENT "resourcemanager.taskmanager-registration.timeout"
+#define KEY_TOLERATE "high-availability.zookeeper.client.tolerate-suspended-connections"
+
+#define DEFAULT_HEARTBEAT_NS (50 * NS_PER_S)
+#define SHORT_HEARTBEAT_NS (10 * NS_PER_S)
+#define LEASE_MARGIN_NS (20 * NS_PER_S)
+
+static int64_t round_up(int64_t ns, int64_t unit_ns)
+{
+    return (ns + unit_ns - 1) / unit_ns * unit_ns;
+}
+
+static bool stop_explains(struct hazard_check *check, const char *number)
+{
+    return strcmp(number, "H17") == 0 ||
+           hazard_has_fault(check, MODEL_FAULT_TERMINATE, MODEL_PROCESS_MASTER);
+}
+
+static const struct hazard stop = {
+    .name = "STOP",
+    .numbers = "H35 H17",
+    .severity = HAZARD_WARNING,
+    .title = "a graceful shutdown of the JobManager discards finished work",
+    .description = "A JobManager that receives SIGTERM disconnects from its TaskManagers, which "
+                   "then release all partitions within half a second. A node drain, an eviction, "
+                   "an upgrade and `kubectl delete` all send SIGTERM. A grace period of 0 does not "
+                   "prevent this, because the kubelet raises it to 2 s.",
+    .evidence = "Flink 1.20.1 and 1.20.5: 6 of 6 shutdowns lost finished work, with ZooKeeper and "
+                "with Kubernetes. SIGKILL 2 s after SIGTERM lost it in 2 of 2.",
+    .remedy = "Protect the JobManager and the TaskManagers from eviction while the job runs.",
+    .cost =
+        "Node drains wait for the job. The Kubernetes operator keeps the JobManager for a further "
+        "kubernetes.operator.jm-deployment.shutdown-ttl (default 1 day), so shorten that option.",
+    .caveat = "On Kubernetes, use a PodDisruptionBudget with maxUnavailable: 0 that selects all "
+              "pods of the cluster, and the annotation "
+              "cluster-autoscaler.kubernetes.io/safe-to-evict: \"false\". Neither protects against "
+              "a change of the FlinkDeployment. On YARN, use a queue without preemption.",
+    .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, terminate: master}'",
+    .example_result = "none of 1,057 finished subtasks is kept",
+    .explains = stop_explains,
+};
+
+// --- K8S-RACE ------------------------------------------------------------------------------------
+
+// How long after a crash the lease can expire at the earliest.
+static int64_t earliest_election_ns(struct hazard_check *check)
+{
+    return hazard_value(check, KEY_LEASE).number - hazard_value(check, KEY_LEASE_RETRY).number;
+}
+
+static bool race_applies(struct hazard_check *check)
+{
+    if (!hazard_recovers(check) || hazard_ha(check) != MODEL_HA_KUBERNETES) {
+        return false;
+    }
+    int64_t heartbeat_ns = hazard_value(check, KEY_HEARTBEAT_TIMEOUT).number;
+    hazard_describe(check, KEY_HEARTBEAT_TIMEOUT,
+                    "TaskManagers release their partitions if they find a new leader before "
+                    "heartbeat.timeout (%s) expires. The lease lasts only %s.",
+                    hazard_duration(heartbeat_ns).text,
+                    hazard_duration(hazard_value(check, KEY_LEASE).number).text);
+    return heartbeat_ns > earliest_election_ns(check);
+}
+
+static bool race_explains(struct hazard_check *check, const char *number)
+{
+    (void)number;
+    return race_applies(check);
+}
+
+// The default heartbeat if the current one is longer, otherwise one that fits into the lease.
+static void offer_shorter_heartbeat(struct hazard_check *check, int64_t current_ns,
+                                    int64_t margin_ns)
+{
+    struct hazard_fix *fix = &check->finding->alternative;
+    bool is_long = current_ns > DEFAULT_HEARTBEAT_NS;
+    int64_t timeout_ns = is_long ? DEFAULT_HEARTBEAT_NS : SHORT_HEARTBEAT_NS;
+    if (timeout_ns >= current_ns) {
+        return;
+    }
+    hazard_fix_set(check->context, fix, HAZARD_CLUSTER, KEY_HEARTBEAT_TIMEOUT,
+                   hazard_duration(timeout_ns).text);
+    if (hazard_value(check, KEY_HEARTBEAT_INTERVAL).number > timeout_ns / 5) {
+        hazard_fix_set(check->context, fix, HAZARD_CLUSTER, KEY_HEARTBEAT_INTERVAL,
+                       hazard_duration(timeout_ns / 5).text);
+    }
+    if (timeout_ns > earliest_election_ns(check)) {
+        hazard_fix_set(check->context, fix, HAZARD_JOBMANAGER, KEY_LEASE,
+                       hazard_duration(timeout_ns + margin_ns).text);
+    }
+    hazard_cost(fix, "A GC pause of more than %s then fails a TaskManager.",
+                hazard_duration(timeout_ns).text);
+    check->finding->prefers_alternative = current_ns > 2 * DEFAULT_HEARTBEAT_NS;
+}
+
+static void race_fix(struct hazard_check *check)
+{
+    int64_t heartbeat_ns = hazard_value(check, KEY_HEARTBEAT_TIMEOUT).number;
+    int64_t margin_ns = hazard_value(check, KEY_LEASE_RETRY).number + LEASE_MARGIN_NS;
+    int64_t lease_ns = heartbeat_ns + margin_ns;
+    char added[RESULTS_UNITS_SIZE];
+    hazard_raise(check, HAZARD_JOBMANAGER, KEY_LEASE, lease_ns);
+    hazard_cost(&check->finding->fix, "Adds about %s to each failover.",
+                results_duration(added, lease_ns - hazard_value(check, KEY_LEASE).number));
+    offer_shorter_heartbeat(check, heartbeat_ns, margin_ns);
+}
+
+static const struct hazard race = {
+    .name = "K8S-RACE",
+    .numbers = "H35",
+    .severity = HAZARD_ERROR,
+    .title = "a JobManager crash can fail the job",
+    .description = "With Kubernetes high availability, a TaskManager can find the new leader "
+                   "before it has noticed the crash. It then releases its partitions, and the job "
+                   "fails on the first missing one. This is possible if heartbeat.timeout is "
+                   "longer than lease-duration minus retry-period, as it is by default.",
+    .evidence = "Flink 1.20.1: all finished work was lost in 9 of 9 crashes with a mock API server "
+                "and a 40 MB jar, and in 8 of 9 with kube-apiserver and a 35 kB jar. Also observed "
+                "on 2.3.0. With the mock, the longer lease prevented it in 3 of 3 and the shorter "
+                "heartbeat in 2 of 2.",
+    .remedy = "Set " KEY_LEASE
+              " to heartbeat.timeout plus retry-period plus 20 s (75 s with the defaults). "
+              "Alternatively, shorten heartbeat.timeout to 10 s and heartbeat.interval to 2 s.",
+    .cost = "Each failover takes longer by the time added to the lease. Runs without a crash are "
+            "not affected.",
+    .caveat = "Use the shorter heartbeat only if no GC pause is that long.",
+    .example = "scenarios/kubernetes-new-leader-first.yaml",
+    .example_result = "the job FAILS",
+    .is_verified = true,
+    .has_policy = true,
+    .applies = race_applies,
+    .explains = race_explains,
+    .fix = race_fix,
+};
+
+// --- REG-TWICE -----------------------------------------------------------------------------------
+
+static bool registration_applies(struct hazard_check *check)
+{
+    int64_t timeout_ns = hazard_value(check, KEY_INITIAL_TIMEOUT).number;
+    hazard_describe(check, KEY_INITIAL_TIMEOUT,
+                    "A TaskManager registers twice if the JobManager takes over %s to reply.",
+                    hazard_duration(timeout_ns).text);
+    return hazard_recovers(check) &&
+           (timeout_ns < 5 * NS_PER_S || timeout_ns <= check->context->job.reconnect_ns);
+}
+
+static void registration_fix(struct hazard_check *check)
+{
+    int64_t timeout_ns = round_up(check->context->job.reconnect_ns + NS_PER_S, 10 * NS_PER_S);
+    hazard_raise(check, HAZARD_TASKMANAGER, KEY_INITIAL_TIMEOUT, timeout_ns);
+    if (hazard_value(check, KEY_MAX_TIMEOUT).number < timeout_ns) {
+        hazard_raise(check, HAZARD_TASKMANAGER, KEY_MAX_TIMEOUT, 3 * timeout_ns);
+    }
+    hazard_cost(&check->finding->fix, "A lost registration is retried after %s.",
+                hazard_duration(timeout_ns).text);
+}
+
+static const struct hazard registration = {
+    .name = "REG-TWICE",
+    .numbers = "H30",
+    .severity = HAZARD_ERROR,
+    .title = "recovered partitions can be deleted",
+    .description =
+        "A TaskManager repeats its registration if the JobManager does not reply within "
+        "cluster.registration.initial-timeout (100 ms). The JobManager then asks for its "
+        "partitions twice, treats the second report as late and releases them. The job fails. The "
+        "risk grows with the number of TaskManagers and the load on the JobManager.",
+    .evidence =
+        "Flink 1.20.5: 7 of 28 crashes, and 3 of 3 with six TaskManagers. With the fix: 0 of 7.",
+    .remedy = "Set cluster.registration.initial-timeout to 10 s on the TaskManagers.",
+    .cost = "A lost registration is retried later, also when the cluster starts.",
+    .example = "scenarios/workers-asked-twice.yaml",
+    .example_result = "the job FAILS",
+    .is_verified = true,
+    .has_policy = true,
+    .applies = registration_applies,
+    .fix = registration_fix,
+};
+
+// --- WORKER-TIMER and STUCK-WORKER ---------------------------------------------------------------
+
+// How long the job can run after a crash: one failover, and then all of the job.
+static int64_t time_after_crash_ns(struct hazard_check *check)
+{
+    const struct hazard_job *job = &check->context->job;
+    if (!job->is_known) {
+        return 0;
+    }
+    bool is_adaptive = hazard_value(check, KEY_AUTO_PARALLELISM).number != 0;
+    // The fix for STORE-HANG may still disable auto-parallelism.
+    int64_t duration_ns = job->fixed_duration_ns;
+    if (is_adaptive && (!hazard_is_object_store(check) || job->max_duration_ns > duration_ns)) {
+        duration_ns = job->max_duration_ns;
+    }
+    return duration_ns + job->restart_ns + hazard_value(check, KEY_WORKER_WAIT).number +
+           hazard_value(check, KEY_HEARTBEAT_TIMEOUT).number;
+}
+
+static bool timer_applies(struct hazard_check *check)
+{
+    int64_t timeout_ns = hazard_value(check, KEY_RETENTION).number;
+    hazard_describe(check, KEY_RETENTION,
+                    "TaskManagers can release their partitions %s after the crash. The timeout "
+                    "must exceed the job's duration.",
+                    hazard_duration(timeout_ns).text);
+    return hazard_recovers(check) &&
+           (timeout_ns < NS_PER_HOUR || timeout_ns < time_after_crash_ns(check));
+}
+
+static void stuck_worker_fix(struct hazard_check *check)
+{
+    if (!hazard_value(check, KEY_REPLACEMENT).is_set) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_REPLACEMENT, "5 min");
+    }
+}
+
+static void timer_fix(struct hazard_check *check)
+{
+    int64_t needed_ns = time_after_crash_ns(check);
+    int64_t timeout_ns = round_up(needed_ns + needed_ns / 2 + 1, NS_PER_DAY);
+    if (hazard_value(check, KEY_RETENTION).number >= timeout_ns) {
+        return;
+    }
+    hazard_raise(check, HAZARD_TASKMANAGER, KEY_RETENTION, timeout_ns);
+    stuck_worker_fix(check);
+    hazard_cost(&check->finding->fix,
+                "Unused partitions, and TaskManager pods without a JobManager, stay for up to %s.",
+                hazard_duration(timeout_ns).text);
+}
+
+static const struct hazard timer = {
+    .name = "WORKER-TIMER",
+    .numbers = "H36",
+    .severity = HAZARD_ERROR,
+    .title = "the job can fail after it has recovered",
+    .description =
+        "At a crash, each TaskManager starts a timer of taskmanager.registration.timeout (5 min). "
+        "A new JobManager that recovers no partition never cancels it. When the timer expires, the "
+        "TaskManager releases everything that was produced since. This happens after a crash early "
+        "in the job, in its first stage on an object store, or while a source without batch "
+        "snapshots is read.",
+    .evidence = "Flink 1.20.1 with shorter timers: 7 of 7 crashes. With the fix: 0 of 1.",
+    .remedy = "Set " KEY_RETENTION
+              " on the TaskManagers to more than the job's duration. Recoup uses 1.5 times a high "
+              "estimate of it, rounded up to whole days. Also set " KEY_REPLACEMENT
+              " to 5 min on the JobManager (see STUCK-WORKER).",
+    .cost = "Unused partitions stay on disk until the timeout, and a TaskManager that holds them "
+            "is not released as idle. A TaskManager without a JobManager also runs that long. Both "
+            "can keep pods allocated.",
+    .caveat = "The disks need room for the partitions of abandoned jobs.",
+    .example = "validation/flink/observations/in-process/no-finish-timer.yaml",
+    .example_result = "the job FAILS",
+    .is_verified = true,
+    .has_policy = true,
+    .applies = timer_applies,
+    .fix = timer_fix,
+};
+
+static bool stuck_worker_applies(struct hazard_check *check)
+{
+    int64_t timeout_ns = hazard_value_for(check, CONFIG_MASTER, KEY_RETENTION).number;
+    hazard_describe(check, KEY_RETENTION, KEY_REPLACEMENT " falls back to " KEY_RETENTION " (%s).",
+                    hazard_duration(timeout_ns).text);
+    return timeout_ns > 5 * NS_PER_MIN && !hazard_value(check, KEY_REPLACEMENT).is_set;
+}
+
+static const struct hazard stuck_worker = {
+    .name = "STUCK-WORKER",
+    .severity = HAZARD_WARNING,
+    .title = "a TaskManager that fails to start is replaced late",
+    .description =
+        "On native Kubernetes and YARN, Flink replaces a TaskManager that never registers, for "
+        "example after a failed image pull. The timeout for this falls back to " KEY_RETENTION
+        ". A long value there stalls jobs without any JobManager crash.",
+    .evidence = "Flink 1.20.1 on native Kubernetes, one run each: the pod was replaced after 5 min "
+                "by default, not within 7 min with a value of 1 d, and on time with the fix.",
+    .remedy = "Set " KEY_REPLACEMENT " to 5 min on the JobManager.",
+    .cost = "A TaskManager must start within 5 min, as by default.",
+    .is_verified = true,
+    .applies = stuck_worker_applies,
+    .fix = stuck_worker_fix,
+};
+
+// --- late and interrupted processes --------------------------------------------------------------
+
+// How long after the election a healthy TaskManager may need to report its partitions.
+static int64_t report_delay_ns(struct hazard_check *check)
+{
+    return 5 * NS_PER_S + check->context->job.reconnect_ns;
+}
+
+static bool wait_applies(struct hazard_check *check)
+{
+    int64_t wait_ns = hazard_value(check, KEY_WORKER_WAIT).number;
+    hazard_describe(check, KEY_WORKER_WAIT,
+                    "The new JobManager waits only %s for the TaskManagers.",
+                    hazard_duration(wait_ns).text);
+    return hazard_recovers(check) && wait_ns < report_delay_ns(check);
+}
+
+static void wait_fix(struct hazard_check *check)
+{
+    const struct scenario *scenario = check->context->scenario;
+    int64_t pause_ns = 0;
+    for (uint32_t i = 0; scenario != NULL && i < scenario->config.n_faults; i++) {
+        const struct model_fault *fault = &scenario->config.faults[i];
+        if (fault->process == MODEL_PROCESS_WORKER && fault->lasts_ns > pause_ns) {
+            pause_ns = fault->lasts_ns;
+        }
+    }
+    // Retried registrations take up to three times as long as the reply.
+    int64_t wait_ns = round_up(3 * report_delay_ns(check) + pause_ns, 30 * NS_PER_S);
+    hazard_raise(check, HAZARD_JOBMANAGER, KEY_WORKER_WAIT, wait_ns);
+    hazard_cost(&check->finding->fix, "A lost TaskManager delays a failover by %s.",
+                hazard_duration(wait_ns).text);
+}
+
+static const struct hazard wait_short = {
+    .name = "WAIT-SHORT",
+    .numbers = "H32 H31",
+    .severity = HAZARD_WARNING,
+    .title = "TaskManagers report their partitions too late",
+    .description = "A new JobManager waits for the previous TaskManagers until " KEY_WORKER_WAIT
+                   " expires. Subtasks whose partitions are reported later run again.",
+    .evidence = "Flink 1.20.5: 6 of 8 finished subtasks ran again with 5 s, and none with 60 s.",
+    .remedy =
+        "Set " KEY_WORKER_WAIT
+        " to more than the TaskManagers need to reconnect, and at least to the default of 30 s.",
+    .cost = "A lost TaskManager delays a failover by the whole timeout.",
+    .example = "scenarios/worker-too-late.yaml",
+    .example_result = "27 of 88 finished subtasks are kept",
+    .has_policy = true,
+    .applies = wait_applies,
+    .fix = wait_fix,
+};
+
+static bool wakes_explains(struct hazard_check *check, const char *number)
+{
+    (void)number;
+    return hazard_has_fault(check, MODEL_FAULT_FREEZE, MODEL_PROCESS_MASTER);
+}
+
+static const struct hazard master_wakes = {
+    .name = "MASTER-WAKES",
+    .numbers = "H35",
+    .severity = HAZARD_WARNING,
+    .title = "a frozen JobManager resumes and disrupts its successor",
+    .description =
+        "A JobManager that freezes for longer than its leadership lasts may resume while its "
+        "successor runs the job. The TaskManagers then disconnect from the successor, fail their "
+        "tasks and release their partitions. The old JobManager also appends to the event log, so "
+        "a later recovery may wait for partitions that no longer exist.",
+    .evidence = "Flink 1.20.1 with ZooKeeper: 6 of 6, and the wait in 2 of 2. For Kubernetes, read "
+                "in Flink's source.",
+    .remedy = "Kill a JobManager that freezes, and check its host, memory and GC logs. With a "
+              "restart strategy the job survives, but finished work runs again.",
+    .example = "validation/flink/observations/zookeeper/master-hangs-over-session.yaml",
+    .example_result = "the job FAILS",
+    .explains = wakes_explains,
+};
+
+static const struct hazard leader_first = {
+    .name = "LEADER-FIRST",
+    .numbers = "H35",
+    .severity = HAZARD_NOTE,
+    .title = "a TaskManager that missed the loss of leadership releases its partitions",
+    .description =
+        "A TaskManager keeps its partitions only if it notices the loss of the old leader before "
+        "it finds the new one or is disconnected. K8S-RACE and STOP are the common causes. A pause "
+        "or a network fault during the failover has the same effect.",
+    .evidence = "Read in Flink's source; simulated.",
+    .remedy = "No option prevents it. A restart strategy lets the job continue (see NO-RESTART).",
+};
+
+static bool gc_pause_applies(struct hazard_check *check)
+{
+    int64_t timeout_ns = hazard_value(check, KEY_HEARTBEAT_TIMEOUT).number;
+    hazard_describe(check, KEY_HEARTBEAT_TIMEOUT,
+                    "A process that pauses for more than %s counts as failed.",
+                    hazard_duration(timeout_ns).text);
+    return timeout_ns < 20 * NS_PER_S;
+}
+
+static const struct hazard gc_pause = {
+    .name = "GC-PAUSE",
+    .severity = HAZARD_NOTE,
+    .title = "a GC pause can fail a TaskManager",
+    .description = "Flink treats a process as failed when heartbeat.timeout expires, whatever the "
+                   "cause. Its tasks fail, and its finished subtasks run again.",
+    .evidence = "Flink's documentation; simulated.",
+    .remedy = "Keep heartbeat.timeout above the longest pause in your GC logs.",
+    .example = "scenarios/tpcds/q72-faultless.yaml --set heartbeat.timeout=10s --set "
+               "heartbeat.interval=2s --fault '{at: 50%, freeze: worker, for: 15 s}'",
+    .example_result = "the job FAILS",
+    .applies = gc_pause_applies,
+};
+
+static void zookeeper_break_fix(struct hazard_check *check)
+{
+    hazard_set(check, HAZARD_CLUSTER, KEY_TOLERATE, "true");
+}
+
+static const struct hazard zookeeper_break = {
+    .name = "ZOOKEEPER-BREAK",
+    .severity = HAZARD_NOTE,
+    .title = "a short ZooKeeper outage restarts the running subtasks",
+    .description = "The JobManager gives up its leadership when its connection to ZooKeeper is "
+                   "suspended, for example during a server restart. It then recovers the job and "
+                   "keeps the finished subtasks.",
+    .evidence = "Flink 1.20.1: 2 of 2. The job resumed 12 s after a restart of 2 s, and 6 s after "
+                "a restart of 10 s. The fix was read in Flink's source.",
+    .remedy = "Set " KEY_TOLERATE " to true.",
+    .cost = "A disconnected JobManager acts as the leader until its session expires, possibly at "
+            "the same time as its successor.",
+    .example = "scenarios/tpcds/q72-faultless.yaml --set preset=standalone-zookeeper --fault '{at: "
+               "50%, restart: zookeeper, for: 2 s}'",
+    .example_result = "finished subtasks are kept",
+    .fix = zookeeper_break_fix,
+};
+
+static const struct hazard worker_lost = {
+    .name = "WORKER-LOST",
+    .severity = HAZARD_NOTE,
+    .title = "partitions were lost with their TaskManager",
+    .description = "Partitions are stored on the TaskManager that produced them. If it fails "
+                   "together with the JobManager, their subtasks run again.",
+    .evidence = "Observed on Flink 1.20.",
+    .remedy = "No option prevents it. Find out why the TaskManager failed or did not reconnect.",
+};
+
+static const struct hazard left_overs = {
+    .name = "LEFT-OVERS",
+    .numbers = "H33 H34",
+    .severity = HAZARD_NOTE,
+    .title = "unused partitions stay on disk after a failover",
+    .description =
+        "A new JobManager does not release partitions that were consumed before the crash or that "
+        "it did not wait for. They stay on the TaskManagers' disks until the job ends.",
+    .evidence = "Flink 1.20.5: 16 shuffle files instead of 8 in the last stage, in 2 of 2 crashes.",
+    .remedy = "Provide disk space for the output of all stages at once.",
+    .example = "scenarios/two-masters-in-a-row.yaml --set profile=flink-1.20",
+    .example_result = "outputs are left on workers at the job's end",
+};
+
+const struct hazard *const hazards_of_partitions[] = {
+    &stop,        &race,         &registration, &timer,    &stuck_worker,
+    &wait_short,  &master_wakes, &leader_first, &gc_pause, &zookeeper_break,
+    &worker_lost, &left_overs,   NULL};

@@ -1,0 +1,353 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Hazards by which job recovery is disabled or does not suit the job.
+#include <string.h>
+
+#include "flink/hazards/check.h"
+
+#define KEY_SCHEDULER "jobmanager.scheduler"
+#define KEY_SHUFFLE_MODE "execution.batch-shuffle-mode"
+#define KEY_RESTART "restart-strategy.type"
+#define KEY_FIXED_ATTEMPTS "restart-strategy.fixed-delay.attempts"
+#define KEY_RATE_FAILURES "restart-strategy.failure-rate.max-failures-per-interval"
+#define KEY_BACKOFF_ATTEMPTS "restart-strategy.exponential-delay.attempts-before-reset-backoff"
+
+#define ADAPTIVE_JOIN_COST                                                                         \
+    "On Flink 2.x, job recovery disables adaptive joins in every run. One skewed join took 137 s " \
+    "instead of 72 s (one run each)."
+// A job gets a shorter flush interval if more than one in this many crashes would hang it.
+#define CRASHES_PER_HANG 500
+
+// --- enabling recovery ---------------------------------------------------------------------------
+
+static bool recovery_off_applies(struct hazard_check *check)
+{
+    const char *version = check->context->config->version;
+    if (hazard_is_streaming(check) || hazard_ha(check) == MODEL_HA_NONE) {
+        return false;
+    }
+    if (scenario_flink_recovers_nothing(version)) {
+        hazard_describe(
+            check, KEY_RECOVERY,
+            "Flink %.10s recovers no batch job. Job recovery needs Flink 1.20 or later.", version);
+        return true;
+    }
+    hazard_describe(check, KEY_RECOVERY,
+                    "Job recovery is disabled. `recoup advise` lists the other options that it "
+                    "needs to be safe.");
+    return hazard_value(check, KEY_RECOVERY).number == 0;
+}
+
+static void recovery_off_fix(struct hazard_check *check)
+{
+    const struct hazard_job *job = &check->context->job;
+    struct hazard_fix *fix = &check->finding->fix;
+    unsigned version = hazard_version(check);
+    if (scenario_flink_recovers_nothing(check->context->config->version)) {
+        return;
+    }
+    bool may_be_2x = version == 0 || version >= 200 || job->has_adaptive_join;
+    hazard_set(check, HAZARD_CLUSTER | (may_be_2x ? HAZARD_CLIENT : 0), KEY_RECOVERY, "true");
+    hazard_cost(fix, "Every run writes an event log.");
+    if (may_be_2x) {
+        hazard_cost(fix, ADAPTIVE_JOIN_COST);
+    }
+    if (job->has_adaptive_join) {
+        check->finding->warning =
+            "This job has an adaptive join. " ADAPTIVE_JOIN_COST
+            " Recoup does not simulate this cost, so measure the job before you enable recovery.";
+    }
+    if (job->is_known && job->min_duration_ns < CRASHES_PER_HANG * NS_PER_S &&
+        hazard_value(check, KEY_FLUSH_INTERVAL).number > 100 * NS_PER_MS &&
+        !hazard_is_object_store(check)) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_FLUSH_INTERVAL, "100 ms");
+        hazard_cost(fix, "Up to ten flushes per second keep FIRST-SECOND hangs rare.");
+    }
+}
+
+static const struct hazard recovery_off = {
+    .name = "RECOVERY-OFF",
+    .severity = HAZARD_WARNING,
+    .title = "a JobManager crash loses all finished work",
+    .description = "Job recovery is disabled by default, and does not exist before Flink 1.20. A "
+                   "new JobManager then restarts a batch job from the beginning.",
+    .evidence = "Observed on Flink 1.20.5. The cost for joins was measured on 2.3.0.",
+    .remedy = "On Flink 1.20 or later, set " KEY_RECOVERY
+              " to true on the JobManager and the TaskManagers. On Flink 2.x, also set it in every "
+              "client.",
+    .cost = "Every run writes an event log. " ADAPTIVE_JOIN_COST,
+    .caveat = "Streaming jobs use checkpoints instead.",
+    .example = "scenarios/recovery-off.yaml",
+    .example_result = "none of 80 finished subtasks is kept",
+    .applies = recovery_off_applies,
+    .fix = recovery_off_fix,
+};
+
+static bool workers_off_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_RECOVERY,
+                    KEY_RECOVERY " is true for the JobManager, but not for the TaskManagers.");
+    hazard_locate(check, CONFIG_WORKERS, KEY_RECOVERY);
+    if (hazard_value(check, KEY_WORKER_RECOVERY).is_set) {
+        return hazard_recovers(check) && hazard_value_is(check, KEY_WORKER_RECOVERY, "false");
+    }
+    return config_has_role(check->context->config, CONFIG_WORKERS) && hazard_recovers(check) &&
+           hazard_value_for(check, CONFIG_WORKERS, KEY_RECOVERY).number == 0;
+}
+
+static void workers_off_fix(struct hazard_check *check)
+{
+    bool is_simulated = hazard_value(check, KEY_WORKER_RECOVERY).is_set;
+    hazard_set(check, HAZARD_TASKMANAGER, is_simulated ? KEY_WORKER_RECOVERY : KEY_RECOVERY,
+               "true");
+}
+
+static const struct hazard workers_off = {
+    .name = "WORKERS-OFF",
+    .numbers = "H37",
+    .severity = HAZARD_ERROR,
+    .title = "the TaskManagers do not keep their partitions",
+    .description = "A TaskManager keeps its partitions for a new JobManager only if job recovery "
+                   "is enabled in its own configuration.",
+    .evidence = "Read in Flink's source; simulated.",
+    .remedy = "Set " KEY_RECOVERY " to true on the TaskManagers.",
+    .example = "scenarios/defaults.yaml --set config.recoup.worker.recovery-enabled=false",
+    .example_result = "none of 88 finished subtasks is kept",
+    .applies = workers_off_applies,
+    .fix = workers_off_fix,
+};
+
+static bool client_off_applies(struct hazard_check *check)
+{
+    const struct config *file = hazard_file(check->context);
+    if (file == NULL || file->mode == CONFIG_MODE_APPLICATION || hazard_version(check) < 200 ||
+        hazard_value(check, KEY_RECOVERY).number == 0) {
+        return false;
+    }
+    if (!config_has_role(file, CONFIG_CLIENT)) {
+        hazard_describe(check, KEY_RECOVERY,
+                        "This file does not show the configuration of the clients.");
+        check->finding->severity = HAZARD_NOTE;
+        return true;
+    }
+    hazard_describe(check, KEY_RECOVERY,
+                    KEY_RECOVERY " is true for the cluster, but not for the client.");
+    hazard_locate(check, CONFIG_CLIENT, KEY_RECOVERY);
+    return hazard_value_for(check, CONFIG_CLIENT, KEY_RECOVERY).number == 0;
+}
+
+static void client_off_fix(struct hazard_check *check)
+{
+    hazard_set(check, HAZARD_CLIENT, KEY_RECOVERY, "true");
+}
+
+static const struct hazard client_off = {
+    .name = "CLIENT-OFF",
+    .severity = HAZARD_ERROR,
+    .title = "SQL joins fail unless the client enables job recovery too",
+    .description = "On Flink 2.x, a client without job recovery plans adaptive joins, which a "
+                   "cluster with job recovery cannot run. The job fails without any crash. This "
+                   "concerns the SQL client, the SQL gateway and `flink run`, but not application "
+                   "mode. The rule is a note if the file describes no client.",
+    .evidence = "Flink 2.3.0, one run each: a join failed with the option in the cluster only, and "
+                "finished with it in both or in neither.",
+    .remedy = "Set " KEY_RECOVERY " to true in every client.",
+    .cost = ADAPTIVE_JOIN_COST,
+    .is_verified = true,
+    .applies = client_off_applies,
+    .fix = client_off_fix,
+};
+
+static bool scheduler_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_SCHEDULER, KEY_SCHEDULER " is Default, which records no events.");
+    return hazard_value_is(check, KEY_SCHEDULER, "Default|Ng") &&
+           (hazard_recovers(check) ||
+            hazard_value_for(check, CONFIG_CLIENT, KEY_RECOVERY).number != 0);
+}
+
+static void scheduler_fix(struct hazard_check *check)
+{
+    hazard_set(check, HAZARD_JOBMANAGER | HAZARD_CLIENT, KEY_SCHEDULER, "AdaptiveBatch");
+}
+
+static const struct hazard scheduler = {
+    .name = "SCHEDULER",
+    .severity = HAZARD_ERROR,
+    .title = "this scheduler does not support job recovery",
+    .description = "Only AdaptiveBatch, the default scheduler for batch jobs, records events. The "
+                   "value Default disables job recovery without a message, whether it is set in "
+                   "the cluster or in the client.",
+    .evidence = "Observed on Flink 1.20.1. With Default in the client only, 1.20.5 kept 0 of 7 "
+                "finished subtasks.",
+    .remedy = "Set jobmanager.scheduler to AdaptiveBatch, or remove the option.",
+    .cost = "Flink then chooses the parallelism of stages that have none. If streaming jobs share "
+            "this configuration, remove the option instead.",
+    .example = "scenarios/defaults.yaml --set jobmanager.scheduler=Default",
+    .example_result = "none of 88 finished subtasks is kept",
+    .applies = scheduler_applies,
+    .fix = scheduler_fix,
+};
+
+static bool shuffle_applies(struct hazard_check *check)
+{
+    bool is_pipelined = hazard_value_is(check, KEY_SHUFFLE_MODE, "ALL_EXCHANGES_PIPELINED");
+    bool is_hybrid = hazard_value_is(check, KEY_SHUFFLE_MODE,
+                                     "ALL_EXCHANGES_HYBRID_FULL|ALL_EXCHANGES_HYBRID_SELECTIVE");
+    hazard_describe(check, KEY_SHUFFLE_MODE, "Flink cannot recover the partitions of %s exchanges.",
+                    is_hybrid ? "hybrid" : "pipelined");
+    return (is_pipelined || (is_hybrid && hazard_version(check) >= 200)) && hazard_recovers(check);
+}
+
+static void shuffle_fix(struct hazard_check *check)
+{
+    hazard_set(check, HAZARD_JOBMANAGER | HAZARD_CLIENT, KEY_SHUFFLE_MODE,
+               "ALL_EXCHANGES_BLOCKING");
+}
+
+static const struct hazard shuffle = {
+    .name = "SHUFFLE",
+    .severity = HAZARD_ERROR,
+    .title = "this shuffle mode does not support job recovery",
+    .description = "Pipelined exchanges leave no partitions to recover. From Flink 2.0 on, hybrid "
+                   "exchanges are recovered only if they use nothing but an external tier.",
+    .evidence = "Read in Flink's source. With hybrid shuffle, 2.3.0 kept 0 of 7 finished subtasks.",
+    .remedy = "Set execution.batch-shuffle-mode to ALL_EXCHANGES_BLOCKING.",
+    .cost = "Stages no longer overlap, so every run may take longer.",
+    .example = "scenarios/defaults.yaml --set execution.batch-shuffle-mode=ALL_EXCHANGES_PIPELINED",
+    .example_result = "none of 88 finished subtasks is kept",
+    .applies = shuffle_applies,
+    .fix = shuffle_fix,
+};
+
+// --- restart strategies --------------------------------------------------------------------------
+
+static bool no_restart_applies(struct hazard_check *check)
+{
+    if (hazard_is_streaming(check)) {
+        return false;
+    }
+    if (hazard_value_is(check, KEY_RESTART, "none|off|disable")) {
+        hazard_describe(check, KEY_RESTART,
+                        "There is no restart strategy, so the first task failure ends the job.");
+        return true;
+    }
+    const char *limit =
+        hazard_value_is(check, KEY_RESTART, "fixed-delay|fixeddelay")     ? KEY_FIXED_ATTEMPTS
+        : hazard_value_is(check, KEY_RESTART, "failure-rate|failurerate") ? KEY_RATE_FAILURES
+                                                                          : NULL;
+    if (limit == NULL || hazard_value(check, limit).number > 1) {
+        return false;
+    }
+    hazard_describe(check, KEY_RESTART,
+                    "%s permits at most one restart. Each task of a lost TaskManager can use one.",
+                    limit);
+    return true;
+}
+
+static bool restarts_are_unlimited(struct hazard_check *check)
+{
+    return hazard_value_is(check, KEY_BACKOFF_ATTEMPTS, "infinite|2147483647");
+}
+
+static void restart_limit_fix(struct hazard_check *check)
+{
+    if (restarts_are_unlimited(check)) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_BACKOFF_ATTEMPTS, "10");
+    }
+}
+
+static void no_restart_fix(struct hazard_check *check)
+{
+    hazard_set(check, HAZARD_JOBMANAGER, KEY_RESTART, "exponential-delay");
+    restart_limit_fix(check);
+}
+
+static const struct hazard no_restart = {
+    .name = "NO-RESTART",
+    .severity = HAZARD_WARNING,
+    .title = "one lost partition fails the job",
+    .description = "Batch jobs have no restart strategy by default, so a lost TaskManager or "
+                   "partition ends the job. fixed-delay and failure-rate permit one restart by "
+                   "default, which does not cover a TaskManager with two tasks.",
+    .evidence = "Flink 1.20.5: 1 of 1.",
+    .remedy = "Set " KEY_RESTART
+              " to exponential-delay, and limit the restarts with " KEY_BACKOFF_ATTEMPTS ": 10.",
+    .cost = "Use it only if the sinks tolerate retries. A job with a permanent error fails later.",
+    .caveat = "Sinks that are neither transactional nor idempotent can write results twice.",
+    .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, kill: worker}'",
+    .example_result = "the job FAILS",
+    .is_manual = true,
+    .applies = no_restart_applies,
+    .fix = no_restart_fix,
+};
+
+static bool restart_limit_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_RESTART,
+                    "exponential-delay has no limit on the number of restarts.");
+    return hazard_value_is(check, KEY_RESTART, "exponential-delay|exponentialdelay") &&
+           restarts_are_unlimited(check) && !hazard_is_streaming(check);
+}
+
+static const struct hazard restart_limit = {
+    .name = "RESTART-LIMIT",
+    .severity = HAZARD_NOTE,
+    .title = "a job with a permanent error never ends",
+    .description = "The strategy exponential-delay is unlimited by default. One bad record then "
+                   "restarts a batch job indefinitely.",
+    .evidence = "Read in Flink's source.",
+    .remedy = "Set " KEY_BACKOFF_ATTEMPTS " to 10.",
+    .caveat = "The count is reset after reset-backoff-threshold (1 h) without a failure. Raise "
+              "that option if subtasks run longer.",
+    .applies = restart_limit_applies,
+    .fix = restart_limit_fix,
+};
+
+// --- properties of the job -----------------------------------------------------------------------
+
+static const struct hazard twice = {
+    .name = "TWICE",
+    .numbers = "H19 H20 H29",
+    .severity = HAZARD_ERROR,
+    .title = "after two failures, the job can finish with wrong output",
+    .description =
+        "A recovery does not log which subtasks it reset, so the next recovery can count them as "
+        "finished. Some splits are then missing and others are read twice. For a source without "
+        "batch snapshots, one failover and a lost TaskManager are enough.",
+    .evidence = "Flink 1.20.5: 2 of 2 with a source that assigns its splits in a different order "
+                "after a restart, and 1 of 5 with a fixed order.",
+    .remedy = "After a second failure, check the job's output or run the job again.",
+    .example = "validation/flink/observations/in-process/twice-finished-with-outputs.yaml",
+    .example_result = "are finished again that an earlier recovery had taken back",
+};
+
+static const struct hazard accumulator = {
+    .name = "ACCUMULATOR",
+    .severity = HAZARD_ERROR,
+    .title = "a custom accumulator class makes every recovery fail",
+    .description = "Flink replays the event log without the job's jar. If the log contains an "
+                   "accumulator class from that jar, Flink deletes the log and fails the job.",
+    .evidence = "Flink 1.20.5: 1 of 1.",
+    .remedy = "Use Flink's built-in accumulators. With a restart strategy, the job restarts from "
+              "the beginning instead of failing.",
+    .example = "scenarios/upstream/c5-7-replay-fails.yaml --set restart-strategy.type=none",
+    .example_result = "the job FAILS",
+};
+
+static const struct hazard source_restart = {
+    .name = "SOURCE-RESTART",
+    .numbers = "H28",
+    .severity = HAZARD_NOTE,
+    .title = "a source without batch snapshots restarts from the beginning",
+    .description = "A new JobManager restores a source's enumerator from its snapshot. If the "
+                   "enumerator does not implement SupportsBatchSnapshot, the source's subtasks are "
+                   "kept only if all of them had finished.",
+    .evidence = "Flink 1.20.5 with Paimon 1.2.0: 0 of 14 finished subtasks were kept.",
+    .remedy =
+        "No option prevents it. `recoup list connectors` shows which connectors take snapshots.",
+};
+
+const struct hazard *const hazards_of_recovery[] = {
+    &recovery_off,  &workers_off, &client_off,  &scheduler,      &shuffle, &no_restart,
+    &restart_limit, &twice,       &accumulator, &source_restart, NULL};

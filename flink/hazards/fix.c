@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Builds a fix: finds the place of each option, and translates options into scenario overrides.
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flink/hazards/check.h"
+#include "scenarios/loader/storage_profiles.h"
+#include "sim/assert.h"
+#include "util/array.h"
+
+static void add_option(struct hazard_fix *fix, const struct hazard_option *option)
+{
+    for (uint32_t i = 0; i < fix->n_options; i++) {
+        struct hazard_option *same = &fix->options[i];
+        if (same->block == option->block && strcmp(same->key, option->key) == 0) {
+            same->processes |= option->processes;
+            same->elsewhere |= option->elsewhere;
+            return;
+        }
+    }
+    SIM_ALWAYS(fix->n_options < HAZARD_OPTIONS_MAX);
+    fix->options[fix->n_options++] = *option;
+}
+
+// Whether a process is certain to read a block. In application mode the JobManager is the client.
+static bool reads(const struct config *config, enum config_role role,
+                  const struct config_block *block)
+{
+    if (role == CONFIG_CLIENT) {
+        return config->mode == CONFIG_MODE_APPLICATION ||
+               (block != NULL && (block->role == CONFIG_CLIENT || block->of_job));
+    }
+    return block == NULL || block->role == CONFIG_ALL || block->role == role;
+}
+
+// Adds an option where `role` reads it in `config`.
+static void place(const struct config *config, enum config_role role, struct hazard_option option,
+                  struct hazard_fix *fix)
+{
+    // A process that the file does not describe is assumed to share the JobManager's options.
+    enum config_role reader = config_has_role(config, role) ? role : CONFIG_MASTER;
+    option.replaces = scenario_flink_value(config, reader, option.key).setting;
+    option.block = option.replaces != NULL ? &config->blocks[option.replaces->block]
+                                           : config_target(config, reader);
+    option.processes = hazard_process_of(role);
+    option.elsewhere = reads(config, role, option.block) ? 0 : option.processes;
+    add_option(fix, &option);
+}
+
+static bool has_value(const struct hazard_context *context, enum config_role role,
+                      const struct hazard_option *option)
+{
+    enum config_role reader = config_has_role(context->config, role) ? role : CONFIG_MASTER;
+    struct scenario_flink_value current = hazard_lookup(context, reader, option->key);
+    return current.is_set && strcmp(current.text, option->value) == 0;
+}
+
+void hazard_fix_set(const struct hazard_context *context, struct hazard_fix *fix,
+                    unsigned processes, const char *key, const char *value)
+{
+    static const enum config_role roles[] = {CONFIG_MASTER, CONFIG_WORKERS, CONFIG_CLIENT};
+    const struct config *config = context->config;
+    const struct config *file = strcmp(key, KEY_WORKER_RECOVERY) != 0 ? hazard_file(context) : NULL;
+    struct hazard_option option = {.key = key};
+    SIM_ASSERT(strlen(value) < sizeof(option.value));
+    (void)snprintf(option.value, sizeof(option.value), "%s", value);
+    if (scenario_flink_is_later(config, key)) {
+        return; // a template sets it, and a second line would be a duplicate key
+    }
+    for (size_t i = 0; i < sizeof(roles) / sizeof(roles[0]); i++) {
+        if ((processes & hazard_process_of(roles[i])) == 0 ||
+            has_value(context, roles[i], &option)) {
+            continue;
+        }
+        place(file != NULL ? file : config, roles[i], option, fix);
+        // A scenario that overrides its config-file would hide the fix from later simulations.
+        const struct config_setting *last = scenario_flink_value(config, roles[i], key).setting;
+        if (last != NULL && last->line != 0 &&
+            config->blocks[last->block].wrapper == CONFIG_WRAPPER_SCENARIO) {
+            place(config, roles[i], option, fix);
+        }
+    }
+}
+
+void hazard_set(struct hazard_check *check, unsigned processes, const char *key, const char *value)
+{
+    hazard_fix_set(check->context, &check->finding->fix, processes, key, value);
+}
+
+void hazard_raise(struct hazard_check *check, unsigned processes, const char *key, int64_t ns)
+{
+    if (hazard_value(check, key).number < ns) {
+        hazard_set(check, processes, key, hazard_duration(ns).text);
+    }
+}
+
+void hazard_cost(struct hazard_fix *fix, const char *format, ...)
+{
+    size_t used = strlen(fix->cost);
+    va_list arguments;
+    if (used > 0 && used + 1 < sizeof(fix->cost)) {
+        fix->cost[used++] = ' ';
+    }
+    va_start(arguments, format);
+    int length = vsnprintf(fix->cost + used, sizeof(fix->cost) - used, format, arguments);
+    va_end(arguments);
+    SIM_ALWAYS(used + (size_t)length < sizeof(fix->cost));
+}
+
+// --- overrides -----------------------------------------------------------------------------------
+
+void hazard_overrides_add(struct hazard_overrides *overrides, const char *format, ...)
+{
+    struct results_text text = {0};
+    va_list arguments;
+    va_start(arguments, format);
+    results_text_arguments(&text, format, arguments);
+    va_end(arguments);
+    results_text_char(&text, '\0');
+    if (text.failed ||
+        !UTIL_ARRAY_RESERVE(overrides->sets, overrides->capacity, overrides->n_sets + 1)) {
+        results_text_release(&text);
+        overrides->failed = true;
+        return;
+    }
+    overrides->sets[overrides->n_sets++] = text.data;
+}
+
+// A scenario may name its election and storage itself. They must not contradict the new options.
+static void follow_option(struct hazard_overrides *overrides, const struct scenario *scenario,
+                          const struct hazard_option *option, const char *key)
+{
+    if (strcmp(key, KEY_HA_TYPE) == 0) {
+        hazard_overrides_add(overrides, "ha=%s", option->value);
+    }
+    const struct scenario_storage_scheme *scheme =
+        strcmp(key, KEY_STORAGE_DIR) == 0 ? scenario_storage_scheme_of(option->value) : NULL;
+    if (scheme != NULL && (scenario == NULL || scenario->config.storage.kind != scheme->kind)) {
+        hazard_overrides_add(overrides, "storage=%s", scheme->written);
+    }
+}
+
+void hazard_overrides_add_fix(struct hazard_overrides *overrides,
+                              const struct hazard_context *context, const struct hazard_fix *fix)
+{
+    for (uint32_t i = 0; i < fix->n_options; i++) {
+        const struct hazard_option *option = &fix->options[i];
+        const struct scenario_flink_key *row = scenario_flink_keys_find(option->key);
+        const char *key = row != NULL ? row->option.key : option->key;
+        enum config_role role = option->block != NULL ? option->block->role : CONFIG_ALL;
+        if (strcmp(key, KEY_RECOVERY) == 0 && (option->processes & HAZARD_TASKMANAGER) != 0 &&
+            config_has_role(context->config, CONFIG_WORKERS)) {
+            hazard_overrides_add(overrides, "config.%s=%s", KEY_WORKER_RECOVERY, option->value);
+        }
+        // The model has one value for each other option: that of the process on which it acts.
+        if (role == CONFIG_ALL || role == scenario_flink_reader(context->config, key) ||
+            (option->elsewhere & HAZARD_JOBMANAGER) != 0) {
+            hazard_overrides_add(overrides, "config.%s=%s", key, option->value);
+            follow_option(overrides, context->scenario, option, key);
+        }
+    }
+}
+
+void hazard_overrides_release(struct hazard_overrides *overrides)
+{
+    for (uint32_t i = 0; i < overrides->n_sets; i++) {
+        free((void *)overrides->sets[i]);
+    }
+    free((void *)overrides->sets);
+    memset(overrides, 0, sizeof(*overrides));
+}

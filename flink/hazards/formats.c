@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Findings for programs: JSON, SARIF for code scanning, and annotations for GitHub Actions.
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "flink/hazards/check.h"
+#include "flink/hazards/print.h"
+
+static void put_line_number(struct results_json *json, const char *key, uint32_t line)
+{
+    results_json_key(json, key);
+    if (line != 0) {
+        results_json_u64(json, line);
+    } else {
+        results_json_null(json);
+    }
+}
+
+static void put_processes(struct results_json *json, const char *key, unsigned processes)
+{
+    static const char *const names[] = {"jobmanager", "taskmanager", "client"};
+    results_json_key(json, key);
+    results_json_array(json);
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+        if ((processes >> i & 1) != 0) {
+            results_json_string(json, names[i]);
+        }
+    }
+    results_json_end_array(json);
+}
+
+static void put_option(struct results_json *json, const struct hazard_option *option)
+{
+    results_json_put_string(json, "key", option->key);
+    results_json_put_string(json, "value", option->value);
+    put_processes(json, "where", option->processes);
+}
+
+void hazard_option_json(const struct hazard_context *context, const struct hazard_option *option,
+                        struct results_json *json)
+{
+    const struct config_block *block = option->block;
+    bool has_place = block != NULL && block->writable;
+    char text[HAZARD_TEXT_SIZE];
+    uint32_t replaces = hazard_option_text(option, text);
+    put_option(json, option);
+    put_processes(json, "elsewhere", option->elsewhere);
+    results_json_put_string(json, "text", text);
+    put_line_number(json, "replaces", replaces);
+    results_json_put_string(json, "file", has_place ? hazard_path(context, block) : NULL);
+    results_json_put_string(json, "place", has_place ? block->path : NULL);
+    put_line_number(json, "place_line", has_place ? block->line : 0);
+}
+
+void hazard_fix_json(const struct hazard_context *context, const struct hazard_fix *fix,
+                     const char *key, struct results_json *json)
+{
+    results_json_key(json, key);
+    results_json_array(json);
+    for (uint32_t i = 0; i < fix->n_options; i++) {
+        results_json_object(json);
+        if (context != NULL) {
+            hazard_option_json(context, &fix->options[i], json);
+        } else {
+            put_option(json, &fix->options[i]);
+        }
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}
+
+void hazard_violation_json(const struct hazard_context *context, const char *number,
+                           struct results_json *json)
+{
+    const struct hazard *hazard = hazard_identify(context, number);
+    struct hazard_finding finding = {0};
+    char line[HAZARD_TEXT_SIZE];
+    char page[64];
+    if (hazard != NULL) {
+        hazard_remedy(context, hazard, &finding);
+        (void)snprintf(page, sizeof(page), "docs/flink-hazards.md#%s", hazard->name);
+        for (char *at = page; *at != '\0'; at++) {
+            *at = (char)tolower((unsigned char)*at);
+        }
+    }
+    const struct hazard_fix *fix = &finding.fix;
+    if (fix->n_options > 0) {
+        (void)config_line(NULL, fix->options[0].key, fix->options[0].value, line, sizeof(line));
+    }
+    results_json_put_string(json, "rule", hazard != NULL ? hazard->name : NULL);
+    results_json_put_string(json, "what", hazard != NULL ? hazard->title : NULL);
+    results_json_put_string(json, "line", fix->n_options > 0 ? line : NULL);
+    hazard_fix_json(NULL, fix, "lines", json); // a run's result does not depend on file names
+    results_json_put_string(json, "cost", fix->n_options > 0 ? fix->cost : NULL);
+    results_json_put_string(json, "page", hazard != NULL ? page : NULL);
+}
+
+void hazard_finding_json(const struct hazard_context *context, const struct hazard_finding *finding,
+                         struct results_json *json)
+{
+    const struct hazard *hazard = finding->hazard;
+    results_json_put_string(json, "rule", hazard->name);
+    results_json_put_string(json, "severity", hazard_severity_name(finding->severity));
+    results_json_put_i64(json, "line", finding->line);
+    results_json_put_string(json, "title", hazard->title);
+    results_json_put_string(json, "sentence", finding->message);
+    hazard_fix_json(context, &finding->fix, "lines", json);
+    hazard_fix_json(context, &finding->alternative, "alternative", json);
+    results_json_put_string(json, "remedy", hazard->remedy);
+    results_json_put_string(json, "cost", finding->fix.cost);
+    results_json_put_string(json, "unless", hazard->caveat != NULL ? hazard->caveat : "");
+    results_json_put_string(json, "evidence", hazard->evidence);
+    results_json_put_string(json, "accepted_until",
+                            finding->accepted != NULL ? finding->accepted->until : NULL);
+}
+
+// The whole finding as one text, which the caller releases. A failure is passed on to `output`.
+static struct results_text message_of(const struct hazard_finding *finding,
+                                      struct results_text *output)
+{
+    struct results_text message = {0};
+    results_text_format(&message, "%s: %s ", finding->hazard->title, finding->message);
+    hazard_print_remedy(finding, &message);
+    output->failed = output->failed || message.failed;
+    return message;
+}
+
+void hazard_cases_json(const struct hazard_case *cases, uint32_t n, struct results_text *text)
+{
+    struct results_json json;
+    results_json_init(&json, text);
+    results_json_object(&json);
+    results_json_put_i64(&json, "schema", 1);
+    results_json_put_string(&json, "recoup", RECOUP_VERSION);
+    results_json_key(&json, "configurations");
+    results_json_array(&json);
+    for (uint32_t i = 0; i < n; i++) {
+        const struct hazard_report *report = &cases[i].report;
+        results_json_object(&json);
+        results_json_put_string(&json, "file", cases[i].context.config_path);
+        results_json_put_string(&json, "name", cases[i].context.config->name);
+        results_json_put_i64(&json, "errors", report->n_errors);
+        results_json_put_i64(&json, "warnings", report->n_warnings);
+        results_json_put_i64(&json, "rules_passed", report->n_passed);
+        results_json_key(&json, "findings");
+        results_json_array(&json);
+        for (uint32_t k = 0; k < report->n_findings; k++) {
+            results_json_object(&json);
+            hazard_finding_json(&cases[i].context, &report->findings[k], &json);
+            results_json_end_object(&json);
+        }
+        results_json_end_array(&json);
+        results_json_end_object(&json);
+    }
+    results_json_end_array(&json);
+    results_json_end_object(&json);
+    results_text_char(text, '\n');
+}
+
+// --- SARIF 2.1.0 ---------------------------------------------------------------------------------
+
+static void put_text(struct results_json *json, const char *key, const char *value)
+{
+    results_json_key(json, key);
+    results_json_object(json);
+    results_json_put_string(json, "text", value);
+    results_json_end_object(json);
+}
+
+static void put_driver(struct results_json *json)
+{
+    results_json_key(json, "tool");
+    results_json_object(json);
+    results_json_key(json, "driver");
+    results_json_object(json);
+    results_json_put_string(json, "name", "recoup");
+    results_json_put_string(json, "version", RECOUP_VERSION);
+    results_json_key(json, "rules");
+    results_json_array(json);
+    for (uint32_t i = 0; i < hazard_count(); i++) {
+        const struct hazard *rule = hazard_at(i);
+        results_json_object(json);
+        results_json_put_string(json, "id", rule->name);
+        put_text(json, "shortDescription", rule->title);
+        put_text(json, "fullDescription", rule->description);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+    results_json_end_object(json);
+    results_json_end_object(json);
+}
+
+static void put_location(struct results_json *json, const char *path, uint32_t line)
+{
+    results_json_key(json, "locations");
+    results_json_array(json);
+    results_json_object(json);
+    results_json_key(json, "physicalLocation");
+    results_json_object(json);
+    results_json_key(json, "artifactLocation");
+    results_json_object(json);
+    results_json_put_string(json, "uri", path);
+    results_json_end_object(json);
+    results_json_key(json, "region");
+    results_json_object(json);
+    results_json_put_i64(json, "startLine", line != 0 ? line : 1);
+    results_json_end_object(json);
+    results_json_end_object(json);
+    results_json_end_object(json);
+    results_json_end_array(json);
+}
+
+static void put_result(struct results_json *json, const struct hazard_finding *finding)
+{
+    struct results_text message = message_of(finding, json->text);
+    results_json_object(json);
+    results_json_put_string(json, "ruleId", finding->hazard->name);
+    results_json_put_string(json, "level", hazard_severity_name(finding->severity));
+    put_text(json, "message", results_text_string(&message));
+    results_text_release(&message);
+    put_location(json, finding->path, finding->line);
+    if (finding->accepted != NULL) {
+        results_json_key(json, "suppressions");
+        results_json_array(json);
+        results_json_object(json);
+        results_json_put_string(json, "kind", "inSource");
+        results_json_put_string(json, "justification", finding->accepted->reason);
+        results_json_end_object(json);
+        results_json_end_array(json);
+    }
+    results_json_end_object(json);
+}
+
+void hazard_cases_sarif(const struct hazard_case *cases, uint32_t n, struct results_text *text)
+{
+    struct results_json json;
+    results_json_init(&json, text);
+    results_json_object(&json);
+    results_json_put_string(&json, "$schema", "https://json.schemastore.org/sarif-2.1.0.json");
+    results_json_put_string(&json, "version", "2.1.0");
+    results_json_key(&json, "runs");
+    results_json_array(&json);
+    results_json_object(&json);
+    put_driver(&json);
+    results_json_key(&json, "results");
+    results_json_array(&json);
+    for (uint32_t i = 0; i < n; i++) {
+        for (uint32_t k = 0; k < cases[i].report.n_findings; k++) {
+            put_result(&json, &cases[i].report.findings[k]);
+        }
+    }
+    results_json_end_array(&json);
+    results_json_end_object(&json);
+    results_json_end_array(&json);
+    results_json_end_object(&json);
+    results_text_char(text, '\n');
+}
+
+// --- GitHub --------------------------------------------------------------------------------------
+
+// GitHub's log reads its commands from lines: what would end one, or a property, is escaped.
+static void put_escaped(struct results_text *text, const char *value, bool property)
+{
+    for (; *value != '\0'; value++) {
+        bool special =
+            strchr("%\r\n", *value) != NULL || (property && strchr(":,", *value) != NULL);
+        if (special) {
+            results_text_format(text, "%%%02X", (unsigned)(unsigned char)*value);
+        } else {
+            results_text_char(text, *value);
+        }
+    }
+}
+
+void hazard_cases_github(const struct hazard_case *cases, uint32_t n, struct results_text *text)
+{
+    static const char *const commands[] = {"error", "warning", "notice"};
+    for (uint32_t i = 0; i < n; i++) {
+        for (uint32_t k = 0; k < cases[i].report.n_findings; k++) {
+            const struct hazard_finding *finding = &cases[i].report.findings[k];
+            if (finding->accepted != NULL) {
+                continue;
+            }
+            struct results_text message = message_of(finding, text);
+            results_text_format(text, "::%s file=", commands[finding->severity]);
+            put_escaped(text, cases[i].context.config_path, true);
+            results_text_format(text, ",line=%u,title=%s::", (unsigned)finding->line,
+                                finding->hazard->name);
+            put_escaped(text, results_text_string(&message), false);
+            results_text_release(&message);
+            results_text_char(text, '\n');
+        }
+    }
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The properties of a job that decide which hazards affect it and which values fix them. They are
+// derived from the scenario without simulation, so every command arrives at the same remedy.
+#ifndef RECOUP_FLINK_HAZARDS_JOB_H
+#define RECOUP_FLINK_HAZARDS_JOB_H
+
+#include "models/config.h"
+
+// Plain data: it may be copied between processes.
+struct hazard_job {
+    bool is_known;             // false: only a configuration is examined
+    int64_t min_duration_ns;   // a low estimate of the fault-free duration
+    int64_t max_duration_ns;   // a high estimate
+    int64_t fixed_duration_ns; // a high estimate with auto-parallelism disabled
+    uint32_t auto_parallelism; // the largest that Flink would choose; 0: no stage is `auto`
+    bool has_adaptive_join;
+    int64_t restart_ns;   // a high estimate of the time until the next JobManager runs
+    int64_t reconnect_ns; // a high estimate of the time that a TaskManager needs to register
+};
+
+// Describes the job of a loaded scenario.
+struct hazard_job hazard_job_describe(const struct model_config *config);
+
+// Widens `all`, which starts zeroed, so that a remedy computed for it also suits `job`.
+void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job);
+
+#endif

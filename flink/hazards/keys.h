@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The Flink options that conditions and remedies refer to.
+#ifndef RECOUP_FLINK_HAZARDS_KEYS_H
+#define RECOUP_FLINK_HAZARDS_KEYS_H
+
+#define KEY_HA_TYPE "high-availability.type"
+#define KEY_STORAGE_DIR "high-availability.storageDir"
+#define KEY_QUORUM "high-availability.zookeeper.quorum"
+#define KEY_CLUSTER_ID "kubernetes.cluster-id"
+#define KEY_LEASE "high-availability.kubernetes.leader-election.lease-duration"
+#define KEY_LEASE_RETRY "high-availability.kubernetes.leader-election.retry-period"
+#define KEY_HEARTBEAT_TIMEOUT "heartbeat.timeout"
+#define KEY_HEARTBEAT_INTERVAL "heartbeat.interval"
+
+#define KEY_RECOVERY "execution.batch.job-recovery.enabled"
+#define KEY_MIN_PAUSE "execution.batch.job-recovery.snapshot.min-pause"
+#define KEY_WORKER_WAIT "execution.batch.job-recovery.previous-worker.recovery.timeout"
+#define KEY_FLUSH_INTERVAL "job-event.store.write-buffer.flush-interval"
+// How a scenario gives the TaskManagers their own value of KEY_RECOVERY.
+#define KEY_WORKER_RECOVERY "recoup.worker.recovery-enabled"
+
+#define KEY_AUTO_PARALLELISM "execution.batch.adaptive.auto-parallelism.enabled"
+#define KEY_MAX_PARALLELISM "execution.batch.adaptive.auto-parallelism.max-parallelism"
+#define KEY_DEFAULT_PARALLELISM "parallelism.default"
+
+#endif

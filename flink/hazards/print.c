@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Findings and remedies as text.
+#include "flink/hazards/print.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "flink/hazards/check.h"
+#include "util/shown.h"
+
+const char *hazard_severity_name(enum hazard_severity severity)
+{
+    static const char *const names[] = {"error", "warning", "note"};
+    return names[severity];
+}
+
+void hazard_print_processes(unsigned processes, struct results_text *text)
+{
+    static const char *const names[] = {"JobManager", "TaskManagers", "client"};
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+        unsigned rest = processes >> (i + 1);
+        if ((processes >> i & 1) != 0) {
+            results_text_add(text, names[i]);
+            results_text_add(text, rest == 0 ? "" : (rest & (rest - 1)) == 0 ? " and " : ", ");
+        }
+    }
+}
+
+uint32_t hazard_option_text(const struct hazard_option *option, char text[HAZARD_TEXT_SIZE])
+{
+    return config_line_in_place(option->block, option->replaces, option->key, option->value, text,
+                                HAZARD_TEXT_SIZE);
+}
+
+void hazard_print_place(const struct hazard_context *context, const struct config_block *block,
+                        struct results_text *text)
+{
+    if (block == NULL || !block->writable) {
+        results_text_add(text, "the cluster's config.yaml");
+    } else if (block->path[0] == '\0') {
+        results_shown(text, hazard_path(context, block));
+    } else {
+        results_shown(text, block->path);
+        results_text_add(text, " (");
+        results_shown(text, hazard_path(context, block));
+        results_text_format(text, ":%" PRIu32 ")", block->line);
+    }
+}
+
+void hazard_print_options(const struct hazard_fix *fix, struct results_text *text)
+{
+    for (uint32_t i = 0; i < fix->n_options; i++) {
+        const struct hazard_option *option = &fix->options[i];
+        unsigned processes = option->processes;
+        results_text_format(text, "%s%s: %s", i == 0 ? "" : " and ", option->key, option->value);
+        while (i + 1 < fix->n_options && strcmp(fix->options[i + 1].key, option->key) == 0) {
+            processes |= fix->options[++i].processes;
+        }
+        if (i + 1 == fix->n_options || fix->options[i + 1].processes != processes) {
+            results_text_add(text, " (");
+            hazard_print_processes(processes, text);
+            results_text_char(text, ')');
+        }
+    }
+}
+
+static void print_fix_sentence(const char *label, const struct hazard_fix *fix,
+                               struct results_text *text)
+{
+    results_text_add(text, label);
+    hazard_print_options(fix, text);
+    results_text_format(text, ".%s%s", fix->cost[0] != '\0' ? " " : "", fix->cost);
+}
+
+void hazard_print_remedy(const struct hazard_finding *finding, struct results_text *text)
+{
+    const struct hazard *hazard = finding->hazard;
+    bool is_fixed = hazard->fix != NULL && !hazard->is_partial && finding->message[0] == '\0';
+    if (finding->fix.n_options == 0 && is_fixed) {
+        results_text_format(text, "The usual fix is already applied; see recoup help %s.",
+                            hazard->name);
+    } else if (finding->fix.n_options == 0) {
+        results_text_add(text, hazard->remedy);
+    } else {
+        print_fix_sentence(
+            finding->hazard->is_partial ? "To make it rarer: " : "Fix: ", &finding->fix, text);
+    }
+}
+
+// --- lint ----------------------------------------------------------------------------------------
+
+// An option has a line of its own, so that nothing but the option is copied with it.
+static void print_fix(const struct hazard_context *context, const struct hazard_finding *finding,
+                      struct results_page *page)
+{
+    const struct hazard_option *previous = NULL;
+    for (uint32_t i = 0; i < finding->fix.n_options; i++) {
+        const struct hazard_option *option = &finding->fix.options[i];
+        char line[HAZARD_TEXT_SIZE];
+        uint32_t replaces = hazard_option_text(option, line);
+        bool is_elsewhere = hazard_path(context, option->block) != finding->path ||
+                            option->block == NULL || option->block->role != CONFIG_ALL;
+        if (previous == NULL || replaces != 0 || previous->block != option->block ||
+            previous->processes != option->processes) {
+            results_text_add(page->text, i == 0 ? "  Fix, for the " : "  and for the ");
+            hazard_print_processes(option->processes, page->text);
+            if (is_elsewhere) {
+                results_text_add(page->text, ", in ");
+                hazard_print_place(context, option->block, page->text);
+            }
+            results_text_format(
+                page->text, replaces != 0 ? ", instead of the value in line %" PRIu32 ":\n" : ":\n",
+                replaces);
+        }
+        results_text_format(page->text, "    %s\n", line);
+        previous = replaces == 0 ? option : NULL;
+    }
+    if (finding->fix.n_options == 0) {
+        results_page_wrap(page, "", 2, RESULTS_PLAIN, finding->hazard->remedy);
+    } else if (finding->fix.cost[0] != '\0') {
+        results_page_wrap(page, "", 2, RESULTS_PLAIN, finding->fix.cost);
+    }
+}
+
+static void print_suppression(const struct hazard_finding *finding, struct results_text *text)
+{
+    const struct config_allowance *expired = finding->expired;
+    if (finding->accepted != NULL) {
+        results_text_format(text, "  Suppressed until %s in line %" PRIu32 ": ",
+                            finding->accepted->until, finding->accepted->line);
+        results_shown(text, finding->accepted->reason);
+        results_text_char(text, '\n');
+    } else if (expired != NULL && expired->until[0] != '\0' && expired->reason[0] != '\0') {
+        results_text_format(text, "  The suppression in line %" PRIu32 " expired on %s.\n",
+                            expired->line, expired->until);
+    } else if (expired != NULL) {
+        results_text_format(text, "  The suppression in line %" PRIu32 " needs a %s.\n",
+                            expired->line, expired->until[0] == '\0' ? "date" : "reason");
+    }
+}
+
+void hazard_print_finding(const struct hazard_context *context,
+                          const struct hazard_finding *finding, struct results_page *page)
+{
+    results_shown(page->text, finding->path);
+    results_text_format(page->text, ":%" PRIu32 ": %s %s: %s\n", finding->line,
+                        finding->accepted != NULL ? "accepted"
+                                                  : hazard_severity_name(finding->severity),
+                        finding->hazard->name, finding->hazard->title);
+    if (finding->accepted == NULL) {
+        results_page_wrap(page, "", 2, RESULTS_PLAIN, finding->message);
+        print_fix(context, finding, page);
+    }
+    if (finding->accepted == NULL && finding->alternative.n_options > 0) {
+        struct results_text sentence = {0};
+        print_fix_sentence(finding->prefers_alternative ? "Consider first: " : "Alternative: ",
+                           &finding->alternative, &sentence);
+        results_page_paragraph(page, "", 2, RESULTS_PLAIN, &sentence);
+    }
+    print_suppression(finding, page->text);
+    results_page_line(page);
+}
+
+static void print_count(struct results_text *text, uint32_t n, const char *noun)
+{
+    results_text_format(text, "%" PRIu32 " %s%s, ", n, noun, n == 1 ? "" : "s");
+}
+
+void hazard_print_case(const struct hazard_case *item, struct results_page *page)
+{
+    const struct hazard_report *report = &item->report;
+    struct results_text *text = page->text;
+    for (uint32_t i = 0; i < report->n_findings; i++) {
+        hazard_print_finding(&item->context, &report->findings[i], page);
+    }
+    results_shown(text, item->context.config_path);
+    if (item->is_named) {
+        results_text_char(text, '#');
+        results_shown(text, item->context.config->name);
+    }
+    results_text_add(text, ": ");
+    print_count(text, report->n_errors, "error");
+    print_count(text, report->n_warnings, "warning");
+    if (report->n_notes != 0) {
+        print_count(text, report->n_notes, "note");
+    }
+    if (report->n_accepted != 0) {
+        results_text_format(text, "%" PRIu32 " accepted, ", report->n_accepted);
+    }
+    results_text_format(text, "%" PRIu32 " of %" PRIu32 " rules passed", report->n_passed,
+                        report->n_rules);
+    if (report->n_unknown != 0) {
+        results_text_format(text, ", %" PRIu32 " skipped because of template variables",
+                            report->n_unknown);
+    }
+    results_text_char(text, '\n');
+}

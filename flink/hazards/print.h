@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Findings and remedies as text and JSON. All commands print them through these functions.
+#ifndef RECOUP_FLINK_HAZARDS_PRINT_H
+#define RECOUP_FLINK_HAZARDS_PRINT_H
+
+#include "flink/hazards/catalogue.h"
+#include "util/json.h"
+#include "util/page.h"
+
+#define HAZARD_LABEL_COLUMNS 18u // of a list whose labels are rule names
+
+// "error", "warning" or "note".
+const char *hazard_severity_name(enum hazard_severity severity);
+// Appends "JobManager and TaskManagers" for a set of enum hazard_process.
+void hazard_print_processes(unsigned processes, struct results_text *text);
+// Writes an option in the syntax of its place, without indentation. Returns the line whose option
+// it replaces, or 0.
+uint32_t hazard_option_text(const struct hazard_option *option, char text[HAZARD_TEXT_SIZE]);
+// Appends the place of a block, such as "spec.flinkConfiguration (deployment.yaml:10)".
+void hazard_print_place(const struct hazard_context *context, const struct config_block *block,
+                        struct results_text *text);
+
+// Appends the options of a fix for use in a sentence: "a: 1 and b: 2 (JobManager)".
+void hazard_print_options(const struct hazard_fix *fix, struct results_text *text);
+// Appends sentences with the remedy of a finding and its cost.
+void hazard_print_remedy(const struct hazard_finding *finding, struct results_text *text);
+// Prints a finding as lint does.
+void hazard_print_finding(const struct hazard_context *context,
+                          const struct hazard_finding *finding, struct results_page *page);
+
+// Prints the options of a plan by place, ready to paste, with their costs. A finding with an
+// exemption is printed as a comment that suppresses it.
+void hazard_print_changes(const struct hazard_context *context, const struct hazard_report *plan,
+                          struct results_page *page);
+// Writes that comment, valid for a year. Returns false if the file cannot contain comments.
+bool hazard_suppression_text(const struct hazard_context *context,
+                             const struct hazard_finding *finding, char text[HAZARD_TEXT_SIZE]);
+
+// Writes key, value, text, replaces, where, elsewhere, file, place and place_line into the open
+// object.
+void hazard_option_json(const struct hazard_context *context, const struct hazard_option *option,
+                        struct results_json *json);
+// Writes the options of a fix as the array `key` of such objects. Without a context they have
+// only key, value and where.
+void hazard_fix_json(const struct hazard_context *context, const struct hazard_fix *fix,
+                     const char *key, struct results_json *json);
+// Writes rule, what, line, lines, cost and page for the H-number of an invariant violation, which
+// may be NULL, into the open object.
+void hazard_violation_json(const struct hazard_context *context, const char *number,
+                           struct results_json *json);
+
+// The result of lint for one configuration.
+struct hazard_case {
+    struct hazard_context context;
+    struct hazard_report report;
+    bool is_named; // its file has several configurations
+};
+// Prints the findings of a case and a summary line.
+void hazard_print_case(const struct hazard_case *item, struct results_page *page);
+// Writes the members of a lint finding into the open object.
+void hazard_finding_json(const struct hazard_context *context, const struct hazard_finding *finding,
+                         struct results_json *json);
+// Append all cases as one JSON document, as SARIF 2.1.0, or as annotations for GitHub Actions.
+void hazard_cases_json(const struct hazard_case *cases, uint32_t n, struct results_text *text);
+void hazard_cases_sarif(const struct hazard_case *cases, uint32_t n, struct results_text *text);
+void hazard_cases_github(const struct hazard_case *cases, uint32_t n, struct results_text *text);
+
+// Prints an entry as `recoup help NAME` does.
+void hazard_print_help(const struct hazard *hazard, struct results_page *page);
+// Prints the name and title of every entry.
+void hazard_print_index(struct results_page *page);
+// Appends docs/flink-hazards.md.
+void hazard_print_manual(struct results_text *text);
+
+#endif

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/run/topics.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "flink/hazards/print.h"
+#include "models/invariants.h"
+#include "results/run/report.h"
+#include "scenarios/loader/loader.h"
+#include "scenarios/loader/metrics.h"
+
+static void define(struct results_page *page, const char *name, const char *kind,
+                   const char *definition)
+{
+    results_text_format(page->text, "%s%s (%s):\n", page->text->size > 0 ? "\n" : "", name, kind);
+    results_page_wrap(page, "", 2, RESULTS_PLAIN, definition);
+}
+
+// `name` is a rule name or an H-number. An H-number can have several causes.
+static void print_hazards(const char *name, struct results_page *page)
+{
+    const struct hazard *named = hazard_find(name);
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        if (hazard_at(i) == named || hazard_numbers_include(hazard_at(i)->numbers, name)) {
+            results_text_add(page->text, page->text->size > 0 ? "\n" : "");
+            hazard_print_help(hazard_at(i), page);
+        }
+    }
+}
+
+static void print_policies(const char *name, struct results_page *page)
+{
+    static const char kind[] = "policy of the hardened profile, not available in Flink";
+    for (int i = 0; i < RECOUP_POLICY_COUNT; i++) {
+        const struct recoup_policy_info *policy = recoup_policy_info((enum recoup_policy)i);
+        char key[96];
+        (void)snprintf(key, sizeof(key), "recoup.%s", policy->key);
+        if (strcmp(key, name) == 0 || hazard_numbers_include(policy->hazards, name)) {
+            define(page, key, kind, policy->doc);
+        }
+    }
+    for (uint32_t i = 0; i < scenario_worker_policies_count(); i++) {
+        struct scenario_worker_policy_text policy = scenario_worker_policy_text(i);
+        if (strcmp(policy.key, name) == 0 || hazard_numbers_include(policy.hazards, name)) {
+            define(page, policy.key, kind, policy.doc);
+        }
+    }
+}
+
+static bool can_violate(const struct hazard *hazard, const struct model_invariant_info *invariant)
+{
+    for (const char *at = invariant->hazards; *at != '\0'; at += strspn(at, " ")) {
+        char number[8];
+        size_t size = strcspn(at, " ");
+        (void)snprintf(number, sizeof(number), "%.*s", (int)size, at);
+        if (hazard_numbers_include(hazard->numbers, number)) {
+            return true;
+        }
+        at += size;
+    }
+    return false;
+}
+
+static void print_invariant(const struct model_invariant_info *invariant, struct results_page *page)
+{
+    const char *heading = "\nKnown issues that violate it:\n";
+    define(page, invariant->id, "invariant", invariant->sentence);
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        if (can_violate(hazard_at(i), invariant)) {
+            results_text_add(page->text, heading);
+            heading = "";
+            results_page_wrap(page, hazard_at(i)->name, HAZARD_LABEL_COLUMNS, RESULTS_PLAIN,
+                              hazard_at(i)->title);
+        }
+    }
+}
+
+static void print_layer(const char *name, struct results_page *page)
+{
+    static const char *const layers[] = {
+        "A hash of the order and kind of all simulation events.",
+        "A hash of the random draws.",
+        "A hash of the storage operations and their content.",
+        "A hash of the job's state.",
+        "A hash of the event log that remains on storage.",
+        "A hash of the metrics and invariant violations.",
+    };
+    int layer = scenario_choice_index("F1|F2|F3|F4|F5|F6", name, true);
+    if (layer >= 0) {
+        define(page, name, "layer of a run's fingerprint", layers[layer]);
+    }
+}
+
+bool results_print_topic(const char *name, struct results_page *page)
+{
+    const struct scenario_metric *metric = scenario_metric_find(name);
+    const struct scenario_flink_key *key = scenario_flink_keys_find(name);
+    size_t before = page->text->size;
+    print_hazards(name, page);
+    print_policies(name, page);
+    print_layer(name, page);
+    for (uint32_t i = 0; i < model_invariant_count(); i++) {
+        if (hazard_numbers_include(model_invariant_info(i)->id, name)) {
+            print_invariant(model_invariant_info(i), page);
+        }
+    }
+    for (int cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
+        if (strcmp(model_cause_name((enum model_cause)cause), name) == 0) {
+            define(page, name, "cause of lost work",
+                   results_cause_meaning((enum model_cause)cause));
+        }
+    }
+    if (metric != NULL) {
+        define(page, metric->name, "metric", metric->definition);
+    }
+    if (key != NULL) {
+        define(page, key->option.key, "Flink option", key->option.doc);
+    }
+    return page->text->size > before;
+}

@@ -1,9 +1,0 @@
-version: 1
-name: broken
-job:
-  stages:
-    - {name: scan, parallelism: 4, duration: 10 s, source: {batch-snapshot: true}}
-    - {name: join, parallelism: auto, duration: 5 s, inputs: [{from: scan}]}
-cluster: {workers: 2, slots: 4}
-profile: hardened
-config: {execution.batch.adaptive.auto-parallelism.enabled: false}
