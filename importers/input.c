@@ -103,7 +103,7 @@ void import_input_close(struct import_input *input)
 // Makes room for `size` more bytes behind the text that was not yet taken.
 static bool make_room(struct import_input *input, size_t size)
 {
-    if (input->at > 0) {
+    if (input->text != NULL && input->at > 0) {
         memmove(input->text, input->text + input->at, input->size - input->at);
     }
     input->size -= input->at;

@@ -8,6 +8,8 @@
 #include <sys/stat.h>
 
 #include "advisor/fleet/parts.h"
+#include "util/array.h"
+#include "util/sort.h"
 
 struct walk {
     struct campaign_fleet *fleet;
@@ -35,29 +37,13 @@ static char *join(const char *folder, const char *name)
     return path;
 }
 
-// Doubles a list that is full. False when out of memory.
-static bool make_room(void **list, size_t size, uint32_t count, uint32_t *capacity)
-{
-    uint32_t wanted = *capacity == 0 ? 64 : 2 * *capacity;
-    void *grown;
-
-    if (count < *capacity) {
-        return true;
-    }
-    grown = realloc(*list, wanted * size);
-    if (grown != NULL) {
-        *list = grown;
-        *capacity = wanted;
-    }
-    return grown != NULL;
-}
-
 static bool add_file(struct walk *walk, char *name, const struct stat *status)
 {
     struct campaign_fleet *fleet = walk->fleet;
     void *list = fleet->jobs;
-    bool room = fleet->n_jobs < CAMPAIGN_FLEET_FILES_MAX &&
-                make_room(&list, sizeof(*fleet->jobs), fleet->n_jobs, &walk->capacity);
+    bool room =
+        fleet->n_jobs < CAMPAIGN_FLEET_FILES_MAX &&
+        util_array_reserve_u32(&list, &walk->capacity, fleet->n_jobs + 1, sizeof(*fleet->jobs));
 
     fleet->jobs = list;
     if (!room) {
@@ -78,7 +64,8 @@ static bool add_file(struct walk *walk, char *name, const struct stat *status)
 static bool add_folder(struct walk *walk, char *name)
 {
     void *list = walk->folders;
-    bool room = make_room(&list, sizeof(*walk->folders), walk->n_folders, &walk->folders_capacity);
+    bool room = util_array_reserve_u32(&list, &walk->folders_capacity, walk->n_folders + 1,
+                                       sizeof(*walk->folders));
 
     walk->folders = list;
     if (!room) {
@@ -143,7 +130,7 @@ static bool read_folder(struct walk *walk, const char *below)
     const struct dirent *entry;
     bool ok = folder != NULL || leave_out(walk, below);
 
-    while (ok && (entry = readdir(folder)) != NULL) {
+    while (ok && folder != NULL && (entry = readdir(folder)) != NULL) {
         ok = entry->d_name[0] == '.' || add_entry(walk, below, entry->d_name);
     }
     if (folder != NULL) {
@@ -153,9 +140,13 @@ static bool read_folder(struct walk *walk, const char *below)
     return ok;
 }
 
-static int compare(const void *a, const void *b)
+static bool name_before(const void *left, const void *right, const void *context)
 {
-    return strcmp(((const struct fleet_job *)a)->name, ((const struct fleet_job *)b)->name);
+    const struct fleet_job *a = left;
+    const struct fleet_job *b = right;
+
+    (void)context;
+    return strcmp(a->name, b->name) < 0;
 }
 
 bool fleet_files_find(struct campaign_fleet *fleet)
@@ -178,7 +169,7 @@ bool fleet_files_find(struct campaign_fleet *fleet)
     }
     free(walk.folders);
     if (ok && fleet->n_jobs > 0) {
-        qsort(fleet->jobs, fleet->n_jobs, sizeof(*fleet->jobs), compare);
+        util_sort(fleet->jobs, fleet->n_jobs, sizeof(*fleet->jobs), name_before, NULL);
     }
     return ok;
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the files of a fleet share. Internal to campaigns/fleet/.
+// What the files of a fleet share. Internal to advisor/fleet/.
 #ifndef RECOUP_ADVISOR_FLEET_PARTS_H
 #define RECOUP_ADVISOR_FLEET_PARTS_H
 

@@ -428,8 +428,7 @@ static double mm1(double (*run)(struct model *), uint64_t customers, enum draws 
 
 static void compare_mm1(bool quick, enum draws draws, const int64_t *table)
 {
-    static const char *const names[] = {"own", "from one table",
-                                        "Cimba's"};
+    static const char *const names[] = {"own", "from one table", "Cimba's"};
     uint32_t rounds = quick ? 3 : 9;
     uint64_t customers = quick ? 100000 : 1000000;
     double ns[3][BENCH_ROUNDS_MAX];

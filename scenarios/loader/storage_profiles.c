@@ -7,9 +7,8 @@
 #include <string.h>
 
 #include "sim/law.h"
+#include "sim/time_units.h"
 
-#define US INT64_C(1000)
-#define MS INT64_C(1000000)
 #define SIGMA(hundredths) ((hundredths) * (SIM_LAW_NANO / 100))
 #define MIB (UINT64_C(1) << 20)
 
@@ -26,7 +25,8 @@
 #define IDEAL "by definition"
 
 // One hflush in 10,000 is a slow sync.
-static const struct sim_law hdfs_flush_parts[2] = {LOGNORMAL(1 * MS, 53), LOGNORMAL(155 * MS, 60)};
+static const struct sim_law hdfs_flush_parts[2] = {LOGNORMAL(1 * NS_PER_MS, 53),
+                                                   LOGNORMAL(155 * NS_PER_MS, 60)};
 static const int64_t hdfs_flush_weights[2] = {999900000, 100000};
 
 static const struct scenario_storage_profile
@@ -51,18 +51,18 @@ static const struct scenario_storage_profile
                             .durable_at = RECOUP_DURABLE_AT_FLUSH,
                             .latency =
                                 {
-                                    [MODEL_STORAGE_MKDIR] = LOGNORMAL(2 * MS, 50),
-                                    [MODEL_STORAGE_LIST] = LOGNORMAL(2 * MS, 50),
-                                    [MODEL_STORAGE_CREATE] = LOGNORMAL(4 * MS, 50),
+                                    [MODEL_STORAGE_MKDIR] = LOGNORMAL(2 * NS_PER_MS, 50),
+                                    [MODEL_STORAGE_LIST] = LOGNORMAL(2 * NS_PER_MS, 50),
+                                    [MODEL_STORAGE_CREATE] = LOGNORMAL(4 * NS_PER_MS, 50),
                                     [MODEL_STORAGE_APPEND] = CONSTANT(0),
                                     [MODEL_STORAGE_FLUSH] = {.kind = SIM_LAW_MIXTURE,
                                                              .count = 2,
                                                              .parts = hdfs_flush_parts,
                                                              .weights_nano = hdfs_flush_weights},
-                                    [MODEL_STORAGE_SYNC] = LOGNORMAL(10 * MS, 60),
-                                    [MODEL_STORAGE_CLOSE] = LOGNORMAL(4 * MS, 50),
-                                    [MODEL_STORAGE_READ] = LOGNORMAL(2 * MS, 50),
-                                    [MODEL_STORAGE_REMOVE] = LOGNORMAL(2 * MS, 50),
+                                    [MODEL_STORAGE_SYNC] = LOGNORMAL(10 * NS_PER_MS, 60),
+                                    [MODEL_STORAGE_CLOSE] = LOGNORMAL(4 * NS_PER_MS, 50),
+                                    [MODEL_STORAGE_READ] = LOGNORMAL(2 * NS_PER_MS, 50),
+                                    [MODEL_STORAGE_REMOVE] = LOGNORMAL(2 * NS_PER_MS, 50),
                                 },
                             .bandwidth = 100 * MIB,
                         },
@@ -81,15 +81,15 @@ static const struct scenario_storage_profile
                             .durable_at = RECOUP_DURABLE_AT_CLOSE,
                             .latency =
                                 {
-                                    [MODEL_STORAGE_MKDIR] = LOGNORMAL(60 * MS, 29),
-                                    [MODEL_STORAGE_LIST] = LOGNORMAL(27 * MS, 62),
-                                    [MODEL_STORAGE_CREATE] = LOGNORMAL(27 * MS, 62),
+                                    [MODEL_STORAGE_MKDIR] = LOGNORMAL(60 * NS_PER_MS, 29),
+                                    [MODEL_STORAGE_LIST] = LOGNORMAL(27 * NS_PER_MS, 62),
+                                    [MODEL_STORAGE_CREATE] = LOGNORMAL(27 * NS_PER_MS, 62),
                                     [MODEL_STORAGE_APPEND] = CONSTANT(0),
                                     [MODEL_STORAGE_FLUSH] = CONSTANT(0),
                                     [MODEL_STORAGE_SYNC] = CONSTANT(0),
-                                    [MODEL_STORAGE_CLOSE] = LOGNORMAL(60 * MS, 29),
-                                    [MODEL_STORAGE_READ] = LOGNORMAL(27 * MS, 62),
-                                    [MODEL_STORAGE_REMOVE] = LOGNORMAL(60 * MS, 29),
+                                    [MODEL_STORAGE_CLOSE] = LOGNORMAL(60 * NS_PER_MS, 29),
+                                    [MODEL_STORAGE_READ] = LOGNORMAL(27 * NS_PER_MS, 62),
+                                    [MODEL_STORAGE_REMOVE] = LOGNORMAL(60 * NS_PER_MS, 29),
                                 },
                             .bandwidth = 50 * MIB, // 20 ms a MiB
                             .price_nanousd =
@@ -120,15 +120,15 @@ static const struct scenario_storage_profile
                             .durable_at = RECOUP_DURABLE_AT_CLOSE,
                             .latency =
                                 {
-                                    [MODEL_STORAGE_MKDIR] = LOGNORMAL(200 * MS, 30),
-                                    [MODEL_STORAGE_LIST] = LOGNORMAL(50 * MS, 60),
-                                    [MODEL_STORAGE_CREATE] = LOGNORMAL(50 * MS, 60),
+                                    [MODEL_STORAGE_MKDIR] = LOGNORMAL(200 * NS_PER_MS, 30),
+                                    [MODEL_STORAGE_LIST] = LOGNORMAL(50 * NS_PER_MS, 60),
+                                    [MODEL_STORAGE_CREATE] = LOGNORMAL(50 * NS_PER_MS, 60),
                                     [MODEL_STORAGE_APPEND] = CONSTANT(0),
                                     [MODEL_STORAGE_FLUSH] = CONSTANT(0),
                                     [MODEL_STORAGE_SYNC] = CONSTANT(0),
-                                    [MODEL_STORAGE_CLOSE] = LOGNORMAL(200 * MS, 30),
-                                    [MODEL_STORAGE_READ] = LOGNORMAL(50 * MS, 60),
-                                    [MODEL_STORAGE_REMOVE] = LOGNORMAL(200 * MS, 30),
+                                    [MODEL_STORAGE_CLOSE] = LOGNORMAL(200 * NS_PER_MS, 30),
+                                    [MODEL_STORAGE_READ] = LOGNORMAL(50 * NS_PER_MS, 60),
+                                    [MODEL_STORAGE_REMOVE] = LOGNORMAL(200 * NS_PER_MS, 30),
                                 },
                             .bandwidth = 61680941, // 17 ms a MiB
                             .price_nanousd =
@@ -159,15 +159,15 @@ static const struct scenario_storage_profile
                             .durable_at = RECOUP_DURABLE_AT_SYNC,
                             .latency =
                                 {
-                                    [MODEL_STORAGE_MKDIR] = CONSTANT(50 * US),
-                                    [MODEL_STORAGE_LIST] = CONSTANT(50 * US),
-                                    [MODEL_STORAGE_CREATE] = CONSTANT(50 * US),
-                                    [MODEL_STORAGE_APPEND] = CONSTANT(20 * US),
-                                    [MODEL_STORAGE_FLUSH] = CONSTANT(20 * US),
-                                    [MODEL_STORAGE_SYNC] = LOGNORMAL(800 * US, 39),
-                                    [MODEL_STORAGE_CLOSE] = CONSTANT(20 * US),
-                                    [MODEL_STORAGE_READ] = LOGNORMAL(200 * US, 50),
-                                    [MODEL_STORAGE_REMOVE] = CONSTANT(50 * US),
+                                    [MODEL_STORAGE_MKDIR] = CONSTANT(50 * NS_PER_US),
+                                    [MODEL_STORAGE_LIST] = CONSTANT(50 * NS_PER_US),
+                                    [MODEL_STORAGE_CREATE] = CONSTANT(50 * NS_PER_US),
+                                    [MODEL_STORAGE_APPEND] = CONSTANT(20 * NS_PER_US),
+                                    [MODEL_STORAGE_FLUSH] = CONSTANT(20 * NS_PER_US),
+                                    [MODEL_STORAGE_SYNC] = LOGNORMAL(800 * NS_PER_US, 39),
+                                    [MODEL_STORAGE_CLOSE] = CONSTANT(20 * NS_PER_US),
+                                    [MODEL_STORAGE_READ] = LOGNORMAL(200 * NS_PER_US, 50),
+                                    [MODEL_STORAGE_REMOVE] = CONSTANT(50 * NS_PER_US),
                                 },
                             .bandwidth = 250 * MIB,
                         },
@@ -187,15 +187,15 @@ static const struct scenario_storage_profile
                             .durable_at = RECOUP_DURABLE_AT_SYNC,
                             .latency =
                                 {
-                                    [MODEL_STORAGE_MKDIR] = LOGNORMAL(3 * MS, 50),
-                                    [MODEL_STORAGE_LIST] = LOGNORMAL(1 * MS, 50),
-                                    [MODEL_STORAGE_CREATE] = LOGNORMAL(3 * MS, 50),
-                                    [MODEL_STORAGE_APPEND] = CONSTANT(20 * US),
-                                    [MODEL_STORAGE_FLUSH] = LOGNORMAL(3 * MS, 50),
-                                    [MODEL_STORAGE_SYNC] = LOGNORMAL(3 * MS, 50),
-                                    [MODEL_STORAGE_CLOSE] = LOGNORMAL(3 * MS, 50),
-                                    [MODEL_STORAGE_READ] = LOGNORMAL(600 * US, 50),
-                                    [MODEL_STORAGE_REMOVE] = LOGNORMAL(3 * MS, 50),
+                                    [MODEL_STORAGE_MKDIR] = LOGNORMAL(3 * NS_PER_MS, 50),
+                                    [MODEL_STORAGE_LIST] = LOGNORMAL(1 * NS_PER_MS, 50),
+                                    [MODEL_STORAGE_CREATE] = LOGNORMAL(3 * NS_PER_MS, 50),
+                                    [MODEL_STORAGE_APPEND] = CONSTANT(20 * NS_PER_US),
+                                    [MODEL_STORAGE_FLUSH] = LOGNORMAL(3 * NS_PER_MS, 50),
+                                    [MODEL_STORAGE_SYNC] = LOGNORMAL(3 * NS_PER_MS, 50),
+                                    [MODEL_STORAGE_CLOSE] = LOGNORMAL(3 * NS_PER_MS, 50),
+                                    [MODEL_STORAGE_READ] = LOGNORMAL(600 * NS_PER_US, 50),
+                                    [MODEL_STORAGE_REMOVE] = LOGNORMAL(3 * NS_PER_MS, 50),
                                 },
                             .bandwidth = 100 * MIB,
                         },

@@ -31,6 +31,25 @@ cluster: {workers: 2, slots: 4}
 """
 
 
+class Unreadable(unittest.TestCase):
+    def test_a_closed_subfolder_is_reported(self):
+        as_user = ['setpriv', '--bounding-set=-dac_override,-dac_read_search']
+        if os.geteuid() != 0:
+            as_user = []
+        elif not shutil.which('setpriv') or subprocess.call([*as_user, 'true']) != 0:
+            self.skipTest('root can read every folder')
+        with tempfile.TemporaryDirectory() as folder:
+            examples = os.path.join(ROOT, 'docs', 'examples')
+            shutil.copy(os.path.join(examples, 'my-job.yaml'), folder)
+            os.mkdir(os.path.join(folder, 'closed'), 0)
+            done = subprocess.run(
+                [*as_user, RECOUP, 'advise', '--config', os.path.join(examples, 'deployment.yaml'),
+                 '--jobs', '.', '--runs', '2', '--crashes', RATE, '--period', '1 day'],
+                cwd=folder, text=True, capture_output=True)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn('the folder cannot be read', done.stdout + done.stderr)
+
+
 class Piped(unittest.TestCase):
     """Simulations read a configuration again and again, and a pipe has it once."""
 
