@@ -7,7 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/run/rules.h"
 #include "scenarios/loader/options.h"
+#include "sim/assert.h"
 
 #define CONFIG "config."
 #define POLICY "recoup."
@@ -37,12 +39,12 @@ static void add(struct campaign_what_if *w, enum results_owner owner, const char
         return; // there are fewer keys than that
     }
     change->owner = owner;
-    change->set = printed("%s=%s", path, to);
+    hazard_overrides_add(&change->overrides, "%s=%s", path, to);
     change->what = printed("%s: %s -> %s", name, from, to);
     change->key = strdup(name);
     change->to = strdup(to);
-    w->failed = w->failed || change->set == NULL || change->what == NULL || change->key == NULL ||
-                change->to == NULL;
+    w->failed = w->failed || change->overrides.failed || change->what == NULL ||
+                change->key == NULL || change->to == NULL;
     w->n_changes++;
 }
 
@@ -141,6 +143,52 @@ static bool add_profile(struct campaign_what_if *w, const struct scenario *base,
     return error != SCENARIO_ENOMEM;
 }
 
+// Adds one change that applies `count` fixes of the plan.
+static void add_fixes(struct campaign_what_if *w, const struct hazard_context *context,
+                      uint32_t first, uint32_t count)
+{
+    struct campaign_change change = {
+        .owner = RESULTS_OWNER_FLINK,
+        .fixes = {.findings = &w->plan.findings[first], .n_findings = count}};
+    struct results_text names = {0};
+
+    for (uint32_t i = 0; i < count; i++) {
+        const struct hazard_finding *finding = &change.fixes.findings[i];
+
+        hazard_overrides_add_fix(&change.overrides, context, &finding->fix);
+        results_text_format(&names, "%s%s", i > 0 ? " + " : "", finding->hazard->name);
+    }
+    w->failed = w->failed || names.failed || change.overrides.failed;
+    if (change.overrides.n_sets == 0) { // the model has none of its options
+        hazard_overrides_release(&change.overrides);
+    } else {
+        change.what = printed("The fix for %s", results_text_string(&names));
+        change.key = strdup("fixes");
+        change.to = strdup(results_text_string(&names));
+        w->failed = w->failed || change.what == NULL || change.key == NULL || change.to == NULL;
+        SIM_ALWAYS(w->n_changes < CAMPAIGN_CHANGES_MAX);
+        w->changes[w->n_changes++] = change;
+    }
+    results_text_release(&names);
+}
+
+// All fixes together come first, so that they win a tie.
+static bool add_remedies(struct campaign_what_if *w, const struct scenario *base)
+{
+    struct hazard_context context = hazard_context_of_scenario(base);
+
+    if (!hazard_lint(&context, &w->lint) || !hazard_plan(&context, NULL, &w->plan)) {
+        return false;
+    }
+    if (w->plan.n_findings > 1) {
+        add_fixes(w, &context, 0, w->plan.n_findings);
+    }
+    for (uint32_t i = 0; i < w->plan.n_findings; i++) {
+        add_fixes(w, &context, i, 1);
+    }
+    return true;
+}
+
 static bool think(struct campaign_what_if *w, const struct scenario *base, const char *path,
                   const struct scenario_overrides *overrides)
 {
@@ -166,7 +214,7 @@ static bool think(struct campaign_what_if *w, const struct scenario *base, const
 
 static void release(struct campaign_change *change)
 {
-    free(change->set);
+    hazard_overrides_release(&change->overrides);
     free(change->what);
     free(change->key);
     free(change->to);
@@ -182,6 +230,35 @@ static void drop(struct campaign_what_if *w, uint32_t index)
     memset(&w->changes[w->n_changes], 0, sizeof(w->changes[0]));
 }
 
+// Flags a change whose value a rule rejects, or that causes a finding. The whole plan is what the
+// catalogue itself recommends. Returns false when out of memory.
+static bool flag(const struct campaign_what_if *w, struct campaign_change *change,
+                 const struct scenario *changed)
+{
+    struct hazard_context context = hazard_context_of_scenario(changed);
+    const struct hazard_finding *finding;
+    struct hazard_report report;
+    bool ok;
+
+    if (change->fixes.n_findings > 0 && change->fixes.n_findings == w->plan.n_findings) {
+        return true;
+    }
+    // The rule's condition needs a path, which a storage class does not have.
+    if (strcmp(change->key, "storage") == 0 &&
+        changed->config.storage.kind == MODEL_STORAGE_POSIX) {
+        change->flagged = "LOCAL-DISK";
+        return true;
+    }
+    ok = hazard_lint(&context, &report);
+    finding = results_rule_rejecting(&report, change->key);
+    for (uint32_t i = 0; finding == NULL && i < report.n_findings; i++) {
+        finding = results_rule_is_new(&report.findings[i], &w->lint) ? &report.findings[i] : NULL;
+    }
+    change->flagged = finding != NULL ? finding->hazard->name : NULL;
+    hazard_report_release(&report);
+    return ok;
+}
+
 // False when out of memory. A change that makes no other scenario goes; one that is refused says
 // why.
 static bool load(struct campaign_what_if *w, uint32_t index, const char *path,
@@ -189,14 +266,14 @@ static bool load(struct campaign_what_if *w, uint32_t index, const char *path,
 {
     struct campaign_change *change = &w->changes[index];
     struct scenario *scenario = &w->many.cases[*n_cases].scenario;
-    const char *const sets[] = {change->set};
-    int error = campaign_many_load(scenario, path, overrides, sets, 1);
+    int error = campaign_many_load(scenario, path, overrides, change->overrides.sets,
+                                   change->overrides.n_sets);
 
     *dropped = false;
     if (error == SCENARIO_OK &&
         strcmp(scenario->canonical, w->many.cases[0].scenario.canonical) != 0) {
         change->one = (*n_cases)++;
-        return true;
+        return flag(w, change, scenario);
     }
     if (error == SCENARIO_OK) {
         *dropped = true;
@@ -216,7 +293,7 @@ bool campaign_what_if_init(struct campaign_what_if *w, struct scenario *base, co
     bool dropped;
 
     memset(w, 0, sizeof(*w));
-    if (!think(w, base, path, overrides) || w->failed ||
+    if (!add_remedies(w, base) || !think(w, base, path, overrides) || w->failed ||
         !campaign_many_init(&w->many, w->n_changes + 1, base->config.seed, runs)) {
         scenario_release(base);
         return false;
@@ -237,6 +314,8 @@ void campaign_what_if_release(struct campaign_what_if *w)
     for (uint32_t i = 0; i < w->n_changes; i++) {
         release(&w->changes[i]);
     }
+    hazard_report_release(&w->lint);
+    hazard_report_release(&w->plan);
     campaign_many_release(&w->many);
     memset(w, 0, sizeof(*w));
 }

@@ -10,7 +10,9 @@
 #define CAMPAIGN_CHANGES_MAX 400u
 
 struct campaign_change {
-    char *set;
+    struct hazard_overrides overrides; // at least one
+    struct hazard_report fixes;        // the part of `plan` that it applies; borrowed
+    const char *flagged;               // the rule that rejects the change, or NULL
     char *what;
     char *key;
     char *to;
@@ -22,11 +24,13 @@ struct campaign_change {
 struct campaign_what_if {
     struct campaign_change changes[CAMPAIGN_CHANGES_MAX];
     uint32_t n_changes;
+    struct hazard_report lint, plan; // of the unchanged scenario
     struct campaign_many many; // case 0 is the scenario as it is
     bool failed;               // out of memory
 };
 
-// Thinks of one change at a time: the other profile and each policy of it, recovery and other
+// Tries the remedies of the hazard catalogue, singly and all together.
+// Then thinks of one change at a time: the other profile and each policy of it, recovery and other
 // switches turned, each modelled number of the configuration halved and doubled, each class of
 // storage, with and without a standby master. Those that make no other scenario are left out;
 // those that a scenario refuses stay, with the reason. `base` is the scenario as it is, loaded from

@@ -62,7 +62,11 @@ static bool collect(struct what_if_command *c)
             (struct results_change){.what = change->what,
                                     .key = change->key,
                                     .to = change->to,
-                                    .set = change->set,
+                                    .set = change->overrides.sets[0],
+                                    .more_sets = change->overrides.sets + 1,
+                                    .n_more_sets = change->overrides.n_sets - 1,
+                                    .fixes = change->fixes,
+                                    .flagged = change->flagged,
                                     .owner = change->owner,
                                     .records = c->records + (size_t)change->one * many->n_seeds,
                                     .refused = change->refused};

@@ -11,6 +11,7 @@
 #include "models/version.h"
 #include "results/database/parts.h"
 #include "results/survey/parts.h"
+#include "results/survey/review.h"
 #include "util/page.h"
 #include "util/shell.h"
 #include "util/table.h"
@@ -120,6 +121,22 @@ static const struct survey_point *find_point(struct survey *survey, struct resul
     return index != SURVEY_NONE ? &survey->points[index] : NULL;
 }
 
+static void print_violations(const struct survey *survey, struct results_page *page)
+{
+    const struct survey_point *point = survey_most_affected(survey);
+    struct results_text lines = {0};
+
+    if (point == NULL) {
+        return;
+    }
+    results_text_format(&lines, "Findings at the most affected point (%s):", point->label);
+    results_page_line(page);
+    results_page_wrap(page, "", 0, RESULTS_PLAIN, results_text_string(&lines));
+    results_text_clear(&lines);
+    survey_describe_violations(survey, point, &lines);
+    results_violations_print(page, "", 2, &lines);
+}
+
 static int print_points(const struct campaign_sweep_options *options, struct survey *survey,
                         const struct results_plan *plan, struct results_page *page)
 {
@@ -156,6 +173,9 @@ static int print_points(const struct campaign_sweep_options *options, struct sur
                           : "Costs are means over all runs.");
     if (rows > 0 && !hit) {
         results_text_add(page->text, "No master died: these runs say nothing about recovery.\n");
+    }
+    if (s.code == SQLITE_OK) {
+        print_violations(survey, page);
     }
     return results_statement_release(&s);
 }

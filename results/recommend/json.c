@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "flink/hazards/print.h"
 #include "results/recommend/parts.h"
 #include "results/statistics/warnings.h"
 #include "util/json.h"
@@ -96,6 +97,8 @@ static void put_point(struct writer *w, uint32_t index)
     put_levels(w, point);
     results_json_put_u64(&w->json, "runs", point->n_runs);
     results_json_put_u64(&w->json, "unfinished", point->n_unfinished);
+    results_json_put_string(&w->json, "flagged",
+                            point->source->flagged != NULL ? point->source->flagged->name : NULL);
     results_outcomes_json(&point->source->outcomes, &w->json);
     results_json_put_u64(&w->json, "failed_over", point->n_failed_over);
     put_value(w, "mean", q->goal.unit, point->goal.value);
@@ -204,13 +207,16 @@ static void put_effects(struct writer *w)
 
 static void put_causes(struct writer *w)
 {
+    char remedy[HAZARD_TEXT_SIZE];
+
     results_json_key(&w->json, "lost_work_by_cause");
     results_json_array(&w->json);
     for (uint32_t i = 0; i < w->r->n_causes; i++) {
         results_json_object(&w->json);
         results_json_put_string(&w->json, "cause", model_cause_name(w->r->causes[i].cause));
         put_number(w, "mean_ns", w->r->causes[i].ns);
-        results_json_put_string(&w->json, "remedy", recommend_remedy(w->r->causes[i].cause));
+        results_json_put_string(&w->json, "remedy",
+                                recommend_remedy(remedy, w->r->causes[i].cause));
         results_json_end_object(&w->json);
     }
     results_json_end_array(&w->json);
@@ -228,12 +234,15 @@ static void put_findings(struct writer *w)
     results_json_key(&w->json, "findings");
     results_json_array(&w->json);
     for (uint32_t i = 0; i < w->r->n_findings; i++) {
-        const struct survey_finding *f = &w->r->findings[i];
+        const struct results_violation *f = &w->r->findings[i];
 
         results_json_object(&w->json);
         results_json_put_string(&w->json, "invariant", f->invariant);
         results_json_put_string(&w->json, "hazard", f->hazard[0] != '\0' ? f->hazard : NULL);
         results_json_put_u64(&w->json, "runs", f->runs);
+        if (w->r->review.restored) {
+            hazard_violation_json(&w->r->review.context, f->hazard, &w->json);
+        }
         results_json_end_object(&w->json);
     }
     results_json_end_array(&w->json);
@@ -250,6 +259,10 @@ static void put_lines(struct writer *w)
             results_json_put_string(&w->json, r->axes[r->lines[i].axis].path + strlen("config."),
                                     r->lines[i].value);
         }
+    }
+    for (uint32_t i = 0; i < r->n_companions; i++) {
+        results_json_put_string(&w->json, r->companions[i].option.key,
+                                r->companions[i].option.value);
     }
     results_json_end_object(&w->json);
 }

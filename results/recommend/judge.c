@@ -162,13 +162,19 @@ bool recommend_judge(struct recommendation *r)
            recommend_compare(r, r->runner_up, r->best, RECOMMEND_NONE, &r->runner_up_difference);
 }
 
+// A flagged point competes only if the answer is flagged, too.
+static bool competes(const struct recommendation *r, const struct recommend_point *point)
+{
+    return point->source->flagged == NULL || r->points[recommend_answer(r)].source->flagged != NULL;
+}
+
 uint32_t recommend_equals(const struct recommendation *r)
 {
     uint32_t n = 0;
 
     SIM_ASSERT(r->best != RECOMMEND_NONE);
     for (uint32_t i = 0; i < r->n_points; i++) {
-        n += i != r->best && r->points[i].meets &&
+        n += i != r->best && r->points[i].meets && competes(r, &r->points[i]) &&
                      !(r->points[i].goal.value > r->points[r->best].goal.value)
                  ? 1
                  : 0;
@@ -363,8 +369,8 @@ static void judge_resample(struct recommendation *r, const struct resampling *s)
 
         s->goals[i] = RESULTS_UNKNOWN;
         if (total > 0 && meets(r->question, point, s, s->offsets[i])) {
-            s->goals[i] = goal;
-            least = !any || goal < least ? goal : least;
+            s->goals[i] = competes(r, point) ? goal : RESULTS_UNKNOWN;
+            least = s->goals[i] < least ? goal : least;
             any = true;
             point->kept++;
         }

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "results/database/statement.h"
 #include "results/recommend/parts.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/options.h"
@@ -93,6 +94,9 @@ static bool is_better(struct recommendation *r, struct recommend_line *line, uin
     if (line->because == NULL && r->points[r->best].n_unfinished == 0 &&
         r->points[other].n_unfinished > 0) {
         line->because = "risk of an unfinished job"; // which has ruled the other out
+    }
+    if (line->because == NULL && r->points[other].source->settings[line->axis].flagged != NULL) {
+        line->because = "risk of a known issue";
     }
     return true;
 }
@@ -194,9 +198,56 @@ bool recommend_find_lines(struct recommendation *r)
         line->reference = RECOMMEND_NONE;
         line->is_default = equals(row, text, row->fallback);
         write_value(row, text, r->axes[axis].sampled, line->value);
-        if (!line->is_default && !judge_line(r, line, row)) {
+        line->flagged = best->source->settings[axis].flagged;
+        if (!line->is_default && line->flagged == NULL && !judge_line(r, line, row)) {
             return false;
         }
     }
     return true;
+}
+
+static bool is_listed(const struct recommendation *r, const char *key)
+{
+    for (uint32_t i = 0; i < r->n_lines; i++) {
+        if (r->lines[i].because != NULL &&
+            strcmp(r->axes[r->lines[i].axis].path + strlen("config."), key) == 0) {
+            return true;
+        }
+    }
+    for (uint32_t i = 0; i < r->n_companions; i++) {
+        if (strcmp(r->companions[i].option.key, key) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+int recommend_find_companions(struct recommendation *r)
+{
+    struct hazard_report needed = {0};
+    int code = SQLITE_OK;
+
+    for (uint32_t i = 0; code == SQLITE_OK && i < r->n_lines; i++) {
+        struct recommend_line *line = &r->lines[i];
+
+        if (line->because != NULL) {
+            code =
+                survey_review_value(&r->review, r->axes[line->axis].path, &line->flagged, &needed);
+        }
+    }
+    r->companions =
+        recommend_alloc(r, (size_t)needed.n_findings * HAZARD_OPTIONS_MAX, sizeof(*r->companions));
+    code = r->companions == NULL ? SQLITE_NOMEM : code;
+    for (uint32_t i = 0; code == SQLITE_OK && i < needed.n_findings; i++) {
+        const struct hazard_finding *finding = &needed.findings[i];
+
+        for (uint32_t k = 0; k < finding->fix.n_options; k++) {
+            if (!is_listed(r, finding->fix.options[k].key)) {
+                r->companions[r->n_companions++] =
+                    (struct recommend_companion){finding->hazard, finding->fix.options[k]};
+            }
+        }
+    }
+    hazard_report_release(&needed);
+    return code;
 }

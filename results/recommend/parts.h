@@ -29,6 +29,8 @@ bool recommend_find_neighbours(struct recommendation *r);
 bool recommend_find_effects(struct recommendation *r);
 // The lines of configuration that the best point gives, if it is of the profile flink-1.20.
 bool recommend_find_lines(struct recommendation *r);
+// Adds the options without which those lines would cause a known issue. Returns a SQLite code.
+int recommend_find_companions(struct recommendation *r);
 
 // The point that differs from `point` only by having `level` on `axis`; RECOMMEND_NONE.
 uint32_t recommend_point_at(const struct recommendation *r, uint32_t point, uint32_t axis,

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/recommend/recommend.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "results/database/parts.h"
 #include "results/database/statement.h"
 #include "results/recommend/parts.h"
+#include "results/run/report.h"
 
 static void begin(struct recommendation *r, const struct survey *survey,
                   const struct recommend_question *question)
@@ -21,9 +23,11 @@ static int find_settings(struct recommendation *r)
     if (code != SQLITE_OK || r->n_points == 0 || r->missing != NULL) {
         return code;
     }
-    return recommend_judge(r) && recommend_find_neighbours(r) && recommend_find_lines(r)
-               ? SQLITE_OK
-               : SQLITE_NOMEM;
+    if (!recommend_judge(r) || !recommend_find_neighbours(r) || !recommend_find_lines(r)) {
+        return SQLITE_NOMEM;
+    }
+    code = survey_review_init(&r->review, r->survey, r->points[recommend_answer(r)].source);
+    return code == SQLITE_OK ? recommend_find_companions(r) : code;
 }
 
 int recommend_settings(struct recommendation *r, const struct survey *survey,
@@ -82,45 +86,33 @@ enum recommend_status recommend(struct recommendation *r, const char *path,
 
 void recommendation_release(struct recommendation *r)
 {
+    survey_review_release(&r->review);
     survey_release(&r->opened);
     sim_arena_release(&r->arena);
 }
 
-const char *recommend_remedy(enum model_cause cause)
+const char *recommend_remedy(char text[HAZARD_TEXT_SIZE], enum model_cause cause)
 {
-    static const char *const remedies[] = {
-        [MODEL_CAUSE_SPECULATION] = "it is the price of speculative execution",
-        [MODEL_CAUSE_TASK_FAILURE] = "subtasks fail by themselves; shorter ones lose less",
-        [MODEL_CAUSE_WORKER_FAILURE] = "workers die; smaller subtasks lose less of their work",
-        [MODEL_CAUSE_RUNNING_AT_CRASH] =
-            "what runs at a crash is lost in any case; shorter subtasks lose less",
-        [MODEL_CAUSE_RECOVERY_DISABLED] =
-            "switch recovery on: execution.batch.job-recovery.enabled: true",
-        [MODEL_CAUSE_RECOVERY_FAILED] =
-            "replay failed and the job started over; look at the findings of these runs",
-        [MODEL_CAUSE_RECORDING_STOPPED] =
-            "the event store gave up after an error; use a more reliable HA storage",
-        [MODEL_CAUSE_NOT_RECORDED] =
-            "change the HA storage (one where a flush makes data durable), or flush more often",
-        [MODEL_CAUSE_LOG_DAMAGED] = "the event store cannot be read back; change the HA storage",
-        [MODEL_CAUSE_NOT_SNAPSHOTTED] =
-            "lower execution.batch.job-recovery.snapshot.min-pause, so that less lies behind the "
-            "last recovery point",
-        [MODEL_CAUSE_COORDINATOR_UNSUPPORTED] =
-            "the source's enumerator cannot be restored; use a connector that supports batch "
-            "snapshots",
-        [MODEL_CAUSE_WORKER_LATE] = "workers come back too late; raise "
-                                    "execution.batch.job-recovery.previous-worker.recovery.timeout",
-        [MODEL_CAUSE_PARTITION_RELEASED] =
-            "workers drop their partitions when the master goes; see the notices of the leader "
-            "election and the retention on the workers",
-        [MODEL_CAUSE_PARTITION_LOST] =
-            "workers take their partitions along; a remote shuffle service would keep them",
-        [MODEL_CAUSE_DOWNSTREAM_OF_RESET] = "it follows from what else was lost",
-        [MODEL_CAUSE_JOB_FAILED] = "the job did not finish; look at the states of these runs",
+    static const char *const rules[MODEL_CAUSE_COUNT] = {
+        [MODEL_CAUSE_WORKER_FAILURE] = "WORKER-LOST",
+        [MODEL_CAUSE_RECOVERY_DISABLED] = "RECOVERY-OFF",
+        [MODEL_CAUSE_RECOVERY_FAILED] = "LOG-DAMAGE",
+        [MODEL_CAUSE_RECORDING_STOPPED] = "WRITE-ERROR",
+        [MODEL_CAUSE_NOT_RECORDED] = "NOT-FLUSHED",
+        [MODEL_CAUSE_LOG_DAMAGED] = "LOG-DAMAGE",
+        [MODEL_CAUSE_NOT_SNAPSHOTTED] = "SNAPSHOT-PAUSE",
+        [MODEL_CAUSE_COORDINATOR_UNSUPPORTED] = "SOURCE-RESTART",
+        [MODEL_CAUSE_WORKER_LATE] = "WAIT-SHORT",
+        [MODEL_CAUSE_PARTITION_LOST] = "WORKER-LOST",
     };
+    const struct hazard *rule = rules[cause] != NULL ? hazard_find(rules[cause]) : NULL;
 
-    return (size_t)cause < sizeof(remedies) / sizeof(remedies[0]) && remedies[cause] != NULL
-               ? remedies[cause]
-               : "";
+    if (rule != NULL) {
+        (void)snprintf(text, HAZARD_TEXT_SIZE, "%s: %s; for remedies, run recoup help %s",
+                       rule->name, rule->title, rule->name);
+    } else {
+        (void)snprintf(text, HAZARD_TEXT_SIZE, "%s; to test changes, use recoup run --what-if",
+                       results_cause_meaning(cause));
+    }
+    return text;
 }

@@ -11,7 +11,7 @@
 #include "results/statistics/factorial.h"
 #include "results/statistics/sensitivity.h"
 #include "results/statistics/statistics.h"
-#include "results/survey/survey.h"
+#include "results/survey/review.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/arena.h"
 #include "util/page.h"
@@ -133,7 +133,13 @@ struct recommend_line { // an axis that is a key of Flink
     const char *fallback;       // Flink's default, in the scenario's syntax
     uint32_t reference;         // the point that it is compared with; RECOMMEND_NONE: none
     bool is_default;
+    const struct hazard *flagged; // the rule that rejects the value, or NULL
     const char *because; // what is better: "delay"; NULL: nothing for certain
+};
+
+struct recommend_companion { // an option that a recommended line needs
+    const struct hazard *rule;
+    struct hazard_option option;
 };
 
 struct recommend_cause {
@@ -169,12 +175,15 @@ struct recommendation {
     uint32_t n_neighbours;
     struct recommend_line *lines;
     uint32_t n_lines;
+    struct recommend_companion *companions;
+    uint32_t n_companions;
+    struct survey_review review;         // of the answer's point
     struct results_factorial effects;    // n_effects is 0 where there is nothing to tell
     bool too_large;                      // for an analysis of variance
     struct results_sensitivity *indices; // of each axis of a sample; else NULL
     struct recommend_cause causes[MODEL_CAUSE_COUNT]; // of the answer's point, most first
     uint32_t n_causes;
-    const struct survey_finding *findings; // of the answer's point, most runs first
+    const struct results_violation *findings; // of the answer's point, most runs first
     uint32_t n_findings;
     double phases[MODEL_PHASE_COUNT]; // mean ns per run of the answer's point
     double outage;
@@ -203,7 +212,7 @@ void recommend_text(const struct recommendation *r, const struct results_style *
 // The lines to paste into Flink's configuration; nothing where none is better for certain.
 void recommend_lines_text(const struct recommendation *r, struct results_text *text);
 void recommend_json(const struct recommendation *r, struct results_text *text);
-// What can be done about a cause of lost work, as the rest of a sentence.
-const char *recommend_remedy(enum model_cause cause);
+// Explains a cause of lost work and names the command that shows its remedies. Returns `text`.
+const char *recommend_remedy(char text[HAZARD_TEXT_SIZE], enum model_cause cause);
 
 #endif

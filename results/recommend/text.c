@@ -160,6 +160,9 @@ static void tell_point(struct teller *t, uint32_t index)
     if (point->command[0] != '\0') {
         say(t, "", RESULTS_DIM, "recoup %s", point->command);
     }
+    results_text_init(&summary);
+    survey_describe_flags(t->r->survey, point->source, &summary);
+    results_violations_print(&t->page, "rules", INDENT, &summary);
 }
 
 // --- the answer ----------------------------------------------------------------------------------
@@ -219,7 +222,7 @@ static void tell_best(struct teller *t)
 {
     const struct recommend_point *best = &t->r->points[t->r->best];
 
-    heading(t, "Take");
+    heading(t, best->source->flagged == NULL ? "Take" : "Best in these runs, but not recommended");
     say(t, "", RESULTS_GREEN, "%s", best->label);
     tell_point(t, t->r->best);
     tell_confidence(t);
@@ -242,12 +245,13 @@ static void tell_binding(struct teller *t)
     }
     if (r->n_causes > 0 && lost > 0.0) {
         char slot_time[RESULTS_UNITS_SIZE];
+        char remedy[HAZARD_TEXT_SIZE];
 
         say(t, "binding", RESULTS_YELLOW, "%s: %s lost a run, %.0f %% of all lost work",
             model_cause_name(r->causes[0].cause),
             results_slot_time(slot_time, (int64_t)r->causes[0].ns),
             share_of(r->causes[0].ns, lost));
-        say(t, "", RESULTS_PLAIN, "%s", recommend_remedy(r->causes[0].cause));
+        say(t, "", RESULTS_PLAIN, "%s", recommend_remedy(remedy, r->causes[0].cause));
     }
     for (uint32_t p = 1; p < MODEL_PHASE_COUNT; p++) {
         longest = r->phases[p] > r->phases[longest] ? p : longest;
@@ -299,9 +303,10 @@ static void tell_neighbours(struct teller *t)
         say(t, "", RESULTS_PLAIN, "%s=%.*s: %s (%s)%s", r->axes[n->axis].name, (int)size,
             label != NULL ? label : text, amount(mean, t->q->goal.unit, n->goal.mean, true),
             interval(&span, t->q->goal.unit, &n->goal.t, true),
-            point->n_unfinished > 0 ? "; not every run finishes"
-            : !point->meets         ? "; misses a bound"
-                                    : "");
+            point->n_unfinished > 0          ? "; not every run finishes"
+            : !point->meets                  ? "; misses a bound"
+            : point->source->flagged != NULL ? "; has a known issue"
+                                             : "");
     }
     if (r->n_neighbours > NEIGHBOURS_MAX) {
         say(t, "", RESULTS_DIM, "and %" PRIu32 " more (--format json lists all)",
@@ -439,20 +444,14 @@ static void tell_conditions(struct teller *t)
         r->n_without_runs > 0 ? ", others have none yet" : "", r->versions);
 }
 
-// A setting that is cheap because it loses data is no good one: the user must see it.
+// A setting that is cheap because it loses data is not a good one, so the user must see it.
 static void tell_findings(struct teller *t)
 {
-    const struct recommend_point *answer = &t->r->points[recommend_answer(t->r)];
+    const struct survey_point *answer = t->r->points[recommend_answer(t->r)].source;
+    struct results_text lines = {0};
 
-    for (uint32_t i = 0; i < t->r->n_findings; i++) {
-        const struct survey_finding *f = &t->r->findings[i];
-
-        say(t, i == 0 ? "findings" : "", RESULTS_RED,
-            "invariant %s is broken in %" PRIu32 " of %" PRIu32 " runs, %s%s%s", f->invariant,
-            f->runs, answer->n_runs,
-            f->hazard[0] != '\0' ? "which the profile permits (hazard " : "which is a bug",
-            f->hazard, f->hazard[0] != '\0' ? ")" : "");
-    }
+    survey_describe_violations(t->r->survey, answer, &lines);
+    results_violations_print(&t->page, "findings", INDENT, &lines);
 }
 
 static void tell_warnings(struct teller *t)
@@ -518,7 +517,10 @@ static void tell_line(struct teller *t, const struct recommend_line *line)
     char reference[SCENARIO_UNITS_TEXT];
     const char *key = axis->path + strlen("config.");
 
-    if (line->is_default) {
+    if (line->flagged != NULL) {
+        say(t, "", RESULTS_YELLOW, "left out: %s = %s, because of %s", key, line->value,
+            line->flagged->name);
+    } else if (line->is_default) {
         say(t, "", RESULTS_DIM, "left out: %s, since %s is Flink's default", key, line->value);
     } else if (line->because == NULL && line->reference == RECOMMEND_NONE) {
         say(t, "", RESULTS_DIM,
@@ -562,6 +564,12 @@ void recommend_lines_text(const struct recommendation *r, struct results_text *t
             results_text_format(text, "%s: %s # less %s than %s\n", axis->path + strlen("config."),
                                 line->value, line->because, reference_text(r, line, reference));
         }
+    }
+    for (uint32_t i = 0; i < r->n_companions; i++) {
+        const struct recommend_companion *companion = &r->companions[i];
+
+        results_text_format(text, "%s: %s # prevents %s; not tested by this sweep\n",
+                            companion->option.key, companion->option.value, companion->rule->name);
     }
 }
 

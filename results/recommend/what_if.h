@@ -5,6 +5,7 @@
 #ifndef RECOUP_RESULTS_RECOMMEND_WHAT_IF_H
 #define RECOUP_RESULTS_RECOMMEND_WHAT_IF_H
 
+#include "flink/hazards/catalogue.h"
 #include "results/run/many.h"
 #include "results/statistics/compare.h"
 
@@ -21,6 +22,7 @@ struct results_change { // everything here is borrowed
     const char *set;    // as --set wants it
     const char *const *more_sets; // further options of a remedy, in the same form
     uint32_t n_more_sets;
+    struct hazard_report fixes; // that the change applies; usually none
     const char *flagged; // the rule that rejects the new value, or NULL
     enum results_owner owner;
     const struct results_record *const *records; // a run per seed, NULL where there is none

@@ -3,9 +3,9 @@
 // What single changes do, for people and for programs.
 #include <inttypes.h>
 #include <math.h>
-#include <stdio.h>
 #include <string.h>
 
+#include "flink/hazards/print.h"
 #include "results/recommend/what_if.h"
 #include "results/run/report_parts.h"
 #include "results/statistics/warnings.h"
@@ -283,24 +283,21 @@ static void not_run(struct results_page *page, const struct results_what_if *w,
 }
 
 // A line of Flink's as the configuration's file wants it; as in config.yaml where there is none.
-static void paste(struct results_page *page, const struct config *cluster, const char *set)
+static void paste(struct results_page *page, const struct config *cluster,
+                  const struct results_change *change)
 {
-    const char *value = strchr(set, '=') + 1;
-    const char *name = set + strlen("config.");
-    char key[256];
     const struct config_setting *old = NULL;
     const struct config_block *block = NULL;
     char line[512];
     uint32_t place;
 
-    (void)snprintf(key, sizeof(key), "%.*s", (int)(value - 1 - name), name);
     if (cluster != NULL) {
-        enum config_role role = scenario_flink_reader(cluster, key);
+        enum config_role role = scenario_flink_reader(cluster, change->key);
 
-        old = scenario_flink_value(cluster, role, key).setting;
+        old = scenario_flink_value(cluster, role, change->key).setting;
         block = old != NULL ? &cluster->blocks[old->block] : config_target(cluster, role);
     }
-    place = config_line_in_place(block, old, key, value, line, sizeof(line));
+    place = config_line_in_place(block, old, change->key, change->to, line, sizeof(line));
     results_page_left(page, "Paste", REPORT_INDENT);
     results_text_add(page->text, line);
     if (place != 0) {
@@ -319,13 +316,15 @@ static void next_step(struct results_page *page, const struct results_what_if *w
     if (change == NULL) {
         return;
     }
+    if (change->fixes.n_findings > 0) {
+        struct hazard_context context = hazard_context_of_scenario(w->scenario);
+
+        hazard_print_changes(&context, &change->fixes, page);
+    }
     results_page_line(page);
-    if (change->owner == RESULTS_OWNER_FLINK &&
+    if (change->fixes.n_findings == 0 && change->owner == RESULTS_OWNER_FLINK &&
         strncmp(change->set, "config.", 7) == 0 && strncmp(change->key, "recoup.", 7) != 0) {
-        paste(page, w->scenario->cluster, change->set);
-        for (uint32_t i = 0; i < change->n_more_sets; i++) {
-            paste(page, w->scenario->cluster, change->more_sets[i]);
-        }
+        paste(page, w->scenario->cluster, change);
     }
     results_page_left(page, "Try one", REPORT_INDENT);
     results_text_format(page->text, "%s --set ", w->command);

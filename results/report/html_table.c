@@ -143,6 +143,9 @@ static void trouble_cell(const struct survey_point *point, struct results_text *
             broken += point->n_broken[b];
         }
     }
+    if (point->flagged != NULL) {
+        results_text_format(&words, "%s ", point->flagged->name);
+    }
     if (point->n_bugs > 0) {
         results_text_format(&words, "%u with bugs ", point->n_bugs);
     }

@@ -10,6 +10,7 @@
 #include "results/database/definition.h"
 #include "results/database/statement.h"
 #include "results/report/parts.h"
+#include "results/survey/review.h"
 #include "scenarios/loader/loader.h"
 #include "sim/assert.h"
 #include "util/shell.h"
@@ -135,7 +136,7 @@ static void cheapest(const struct survey *survey, struct results_text *text)
 
         n_front += point->front[survey->cost] ? 1 : 0;
         n_near += point->near[survey->cost] ? 1 : 0;
-        if (point->front[survey->cost] &&
+        if (point->front[survey->cost] && point->flagged == NULL &&
             (least == NULL || point->all[survey->cost].mean < least->all[survey->cost].mean)) {
             least = point;
         }
@@ -180,6 +181,9 @@ static void headline(const struct survey *survey, struct results_text *text)
     }
     results_text_format(text, "The best point is %s %s: ", best->short_name, best->label);
     survey_describe(best, text);
+    if (best->flagged != NULL) {
+        results_text_format(text, " It is not recommended because of %s.", best->flagged->name);
+    }
     results_text_char(text, '\n');
 }
 
@@ -220,6 +224,38 @@ static void warn_failures(const struct survey *survey, struct results_text *text
                                 "in which it is the same.\n",
                                 survey->axes[i].name);
         }
+    }
+}
+
+static void warn_violations(const struct survey *survey, const struct survey_point *point,
+                            struct results_text *text)
+{
+    struct results_text lines = {0};
+
+    survey_describe_violations(survey, point, &lines);
+    for (const char *line = results_text_string(&lines); !lines.failed && *line != '\0';) {
+        size_t size = strcspn(line, "\n") + 1;
+
+        if (survey->n_points > 1) {
+            results_text_format(text, "Point %td: ", point - survey->points + 1);
+        }
+        results_text_bytes(text, line, size);
+        line += size;
+    }
+    text->failed = text->failed || lines.failed;
+    results_text_release(&lines);
+}
+
+static void warn_rules(const struct survey *survey, struct results_text *text)
+{
+    const struct survey_point *best = &survey->points[survey->best];
+    const struct survey_point *affected = survey_most_affected(survey);
+
+    survey_describe_flags(survey, best, text);
+    warn_violations(survey, best, text);
+    if (affected != NULL && affected != best &&
+        (affected->outcomes.bad > 0 || best->n_violations == 0)) {
+        warn_violations(survey, affected, text);
     }
 }
 
@@ -274,6 +310,7 @@ static void warn_samples(const struct survey *survey, struct results_text *text)
 
 void overview_warnings(const struct survey *survey, struct results_text *text)
 {
+    warn_rules(survey, text);
     warn_plan(survey, text);
     warn_states(survey, text);
     warn_samples(survey, text);

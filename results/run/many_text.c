@@ -5,10 +5,10 @@
 #include <math.h>
 #include <string.h>
 
-#include "flink/hazards/print.h"
 #include "results/run/many.h"
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
+#include "results/run/rules.h"
 #include "util/table.h"
 #include "util/units.h"
 
@@ -162,33 +162,19 @@ static void note(struct results_page *page, enum results_color color, struct res
 }
 
 static void findings(struct results_page *page, const struct results_many *many,
-                     const struct results_many_summary *s, struct results_text *words)
+                     const struct results_many_summary *s)
 {
+    struct hazard_context context = hazard_context_of_scenario(many->scenario);
+    struct results_violation violations[RESULTS_MANY_FINDINGS_MAX];
+    struct results_text lines = {0};
+
     for (uint32_t i = 0; i < s->n_findings; i++) {
         const struct results_many_finding *f = &s->findings[i];
-        struct hazard_context context = hazard_context_of_scenario(many->scenario);
-        const struct hazard *hazard = hazard_identify(&context, f->hazard);
-        struct hazard_finding remedy;
 
-        results_text_add(words, "In ");
-        runs_text(words, f->runs);
-        if (hazard != NULL) {
-            results_text_format(words, " %s (%s)", hazard->title, hazard->name);
-        } else {
-            results_text_format(words, " %s is broken, which %s%s", f->invariant,
-                                f->hazard[0] != '\0' ? "the active policies permit by "
-                                                     : "no active policy explains: a bug",
-                                f->hazard);
-        }
-        results_text_format(words, "; first with seed %" PRIu64, f->seed);
-        if (hazard != NULL) {
-            results_text_add(words, ". ");
-            hazard_remedy(&context, hazard, &remedy);
-            hazard_print_remedy(&remedy, words);
-        }
-        results_report_paragraph(page, i == 0 ? "Findings" : "",
-                                 f->hazard[0] != '\0' ? RESULTS_YELLOW : RESULTS_RED, words);
+        violations[i] = (struct results_violation){f->invariant, f->hazard, f->runs, f->seed};
     }
+    results_violations_describe(&context, violations, s->n_findings, s->n, &lines);
+    results_violations_print(page, "Findings", REPORT_INDENT, &lines);
 }
 
 static void warnings(struct results_page *page, const struct results_many *many,
@@ -240,7 +226,7 @@ void results_many_report(const struct results_many *many,
         causes(&page, summary, &words);
     }
     results_page_line(&page);
-    findings(&page, many, summary, &words);
+    findings(&page, many, summary);
     warnings(&page, many, summary, &words);
     if (summary->n > 0) {
         results_page_left(&page, "Worst run", REPORT_INDENT);

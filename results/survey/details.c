@@ -182,7 +182,7 @@ static int read_axis_values(struct survey *survey, const struct survey_axis *axi
         value->number /= axis->quantity == RESULTS_QUANTITY_PLAIN ? 1e9 : 1;
         if (value->point != SURVEY_NONE) {
             survey->points[value->point].settings[axis - survey->axes] =
-                (struct survey_setting){value->text, sqlite3_column_int64(s.statement, 2)};
+                (struct survey_setting){value->text, sqlite3_column_int64(s.statement, 2), NULL};
             value->text = value_label(survey, axis, survey->points[value->point].label, value);
             s.code = value->text == NULL ? SQLITE_NOMEM : s.code;
             *n += 1;

@@ -367,9 +367,13 @@ bool survey_mark_front(struct survey *survey, enum survey_metric io)
 bool survey_ranks_before(const struct survey_point *a, double cost_a, const struct survey_point *b,
                          double cost_b)
 {
-    int order = results_rank(results_outcomes_bad_share(&a->outcomes), cost_a,
-                             results_outcomes_bad_share(&b->outcomes), cost_b);
+    double bad_a = results_outcomes_bad_share(&a->outcomes);
+    double bad_b = results_outcomes_bad_share(&b->outcomes);
+    int order = results_rank(bad_a, a->flagged != NULL, bad_b, b->flagged != NULL);
 
+    if (order == 0) {
+        order = results_rank(bad_a, cost_a, bad_b, cost_b);
+    }
     return order != 0 ? order < 0 : a->all[SURVEY_BYTES].mean < b->all[SURVEY_BYTES].mean;
 }
 

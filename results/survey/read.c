@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "results/survey/parts.h"
+#include "results/survey/review.h"
 #include "sim/assert.h"
 #include "util/label.h"
 
@@ -240,7 +241,7 @@ static int load_runs(struct survey *survey)
 }
 
 #define VIOLATIONS_SQL                                                                             \
-    "SELECT run.point_id, invariant, hazard, count(DISTINCT run_id) FROM finding"                  \
+    "SELECT run.point_id, invariant, hazard, count(DISTINCT run_id), min(seed) FROM finding"       \
     " JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id WHERE %s"                  \
     " GROUP BY 1, 2, 3 ORDER BY 1, 4 DESC, 2, 3"
 
@@ -249,7 +250,7 @@ static int load_violations(struct survey *survey)
     struct results_statement s;
     uint64_t n = count_of(survey, &s, "SELECT count(*) FROM (" VIOLATIONS_SQL ")");
     int code = results_statement_release(&s);
-    struct survey_finding *all = SIM_ARENA_NEW(&survey->arena, struct survey_finding, n + 1);
+    struct results_violation *all = SIM_ARENA_NEW(&survey->arena, struct results_violation, n + 1);
 
     if (code != SQLITE_OK || all == NULL) {
         return code != SQLITE_OK ? code : SQLITE_NOMEM;
@@ -261,6 +262,7 @@ static int load_violations(struct survey *survey)
         all[i].invariant = survey_column(survey, &s, 1);
         all[i].hazard = survey_column(survey, &s, 2);
         all[i].runs = (uint32_t)sqlite3_column_int64(s.statement, 3);
+        all[i].seed = (uint64_t)sqlite3_column_int64(s.statement, 4);
         if (index != SURVEY_NONE && survey->points[index].n_violations++ == 0) {
             survey->points[index].violations = &all[i];
         }
@@ -340,6 +342,9 @@ int survey_load(struct survey *survey)
 
     if (code == SQLITE_OK) {
         code = survey_load_axes(survey);
+    }
+    if (code == SQLITE_OK) {
+        code = survey_flag_points(survey);
     }
     if (code == SQLITE_OK) {
         code = survey_load_details(survey);

@@ -13,6 +13,7 @@
 #include "models/result.h"
 #include "results/database/database.h"
 #include "results/run/cost.h"
+#include "results/run/rules.h"
 #include "results/statistics/warnings.h"
 #include "sim/arena.h"
 #include "util/scale.h"
@@ -81,15 +82,10 @@ enum survey_filter { // flags that select runs; 0 selects all
     SURVEY_NOT_HUNG = 2
 };
 
-struct survey_finding { // an invariant violation
-    const char *invariant;
-    const char *hazard; // "": no known hazard explains it
-    uint32_t runs;
-};
-
 struct survey_setting { // a point's value on an axis, as stored
     const char *text;
     int64_t number;
+    const struct hazard *flagged; // the rule that rejects the value, or NULL
 };
 
 struct survey_point {
@@ -109,8 +105,10 @@ struct survey_point {
     uint32_t n_bugs;     // runs with findings that no policy explains
     uint32_t n_unmet;    // runs whose expectations were not met
     struct results_outcomes outcomes;
-    const struct survey_finding *violations; // most frequent first
+    const struct results_violation *violations; // most frequent first
     uint32_t n_violations;
+    const struct hazard *flagged;     // a rule that rejects one of its settings, or NULL
+    bool unchecked;                   // its scenario could not be restored to check the settings
     uint64_t total_failovers;         // in all runs
     uint32_t n_broken[SURVEY_BROKEN]; // planned runs without a result
     const char *command; // that makes its runs, without the seed; "" where it is not known
@@ -226,8 +224,8 @@ const char *survey_value(const struct survey_axis *axis, uint32_t value,
 // Whether the point has runs, and all of them finished: only then it is one to choose.
 bool survey_is_sound(const struct survey_point *point);
 
-// Returns whether point a ranks before point b: by bad outcomes, then by the given costs, then by
-// bytes written.
+// Returns whether point a ranks before point b: by bad outcomes, then unflagged before flagged,
+// then by the given costs, then by bytes written.
 bool survey_ranks_before(const struct survey_point *a, double cost_a, const struct survey_point *b,
                          double cost_b);
 // Appends a point's bad outcomes and mean costs, as results_summary_describe does.

@@ -183,6 +183,58 @@ class Agreement(unittest.TestCase):
         self.assertEqual(chosen['outcomes']['finished'],
                          max(point['outcomes']['finished'] for point in report['points']))
 
+    def test_every_screen_names_the_same_rules_and_remedies(self):
+        findings = self.many['summary']['findings']
+        self.assertLessEqual({'WORKER-TIMER', 'STORE-HANG'}, {f['rule'] for f in findings})
+        stored = self.json('recommend', 'runs.db', '--minimize', 'delay')['findings']
+        self.assertCountEqual([(f['rule'], f['runs'], f['lines']) for f in stored],
+                              [(f['rule'], f['runs'], f['lines']) for f in findings])
+        (self.folder / 'one.yaml').write_text(SWEEP.replace(', hdfs', '').replace(', 2 min', ''))
+        screens = dict(self.screens, sweep=self.text('sweep', 'one.yaml', '--db', 'one.db'))
+        for name, screen in screens.items():
+            if name != 'report html':  # its SVG paths contain such words
+                self.assertNotRegex(screen, r'\b[HWL]\d+\b', name)
+            for finding in findings:
+                self.assertIn(finding['rule'], screen, name)
+                for line in finding['lines']:
+                    self.assertIn('{key}: {value}'.format(**line), screen.replace('"', ''), name)
+
+    def test_what_if_tries_the_remedies_and_flags_half_measures(self):
+        changes = {change['what']: change for change in self.what_if['changes']}
+        self.assertGreater(changes['The fix for WORKER-TIMER']['rescued'], 0)
+        self.assertEqual(changes[LEASE + ': 15 s -> 30 s']['flagged'], 'K8S-RACE')
+        self.assertEqual(changes['storage: s3 -> posix']['flagged'], 'LOCAL-DISK')
+        best = self.what_if['changes'][0]
+        self.assertRegex(best['what'], r'^The fix for .* \+ ')
+        self.assertEqual(best['rescued'], RUNS - self.what_if['outcomes']['finished'])
+
+    def recommend_without_a_crash(self, name, key, values, config=''):
+        """No run can fail, so only the catalogue tells the values apart."""
+        job = JOB[:JOB.index('faults:')].replace('config:\n', 'config:\n' + config)
+        (self.folder / 'calm.yaml').write_text(job)
+        (self.folder / f'{name}.yaml').write_text(
+            f'version: 1\nname: {name}\nscenario: calm.yaml\nreplications: 3\n'
+            f'axes: [{{path: config.{key}, name: value, values: [{values}]}}]\n')
+        self.call('sweep', f'{name}.yaml', '--db', f'{name}.db')
+        answer = self.json('recommend', f'{name}.db', '--minimize', 'lost-work')
+        report = self.json('report', f'{name}.db')
+        self.assertEqual(report['points'][report['best'] - 1]['axes'], answer['best']['axes'])
+        return answer
+
+    def test_flagged_values_are_not_recommended(self):
+        answer = self.recommend_without_a_crash('some', LEASE, '15 s, 30 s, 2 min')
+        self.assertEqual(answer['configuration'], {LEASE: '2 min'})
+        answer = self.recommend_without_a_crash('all', LEASE, '20 s, 30 s')
+        self.assertEqual((answer['best']['flagged'], answer['configuration']), ('K8S-RACE', {}))
+        answer = self.recommend_without_a_crash('indirect', 'heartbeat.timeout', '5 min, 50 s',
+                                                f'  {LEASE}: 2 min\n')
+        self.assertEqual(answer['best']['axes'], {'value': '50 s'})
+
+    def test_a_recommended_value_comes_with_its_companions(self):
+        key = 'execution.batch.adaptive.auto-parallelism.enabled'
+        answer = self.recommend_without_a_crash('companion', key, 'true, false')
+        self.assertEqual(set(answer['configuration']), {key, 'parallelism.default'})
+
     def test_curve(self):
         curve = self.json('curve', 'job.yaml', '--points', '8')
         self.assertLess(curve['outcomes']['finished'], 8)

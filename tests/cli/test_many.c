@@ -330,11 +330,11 @@ static void what_if_writes_as_the_file_does(void **state)
         {"submit.sh",
          "flink run-application -t yarn-application -Dhigh-availability.type=zookeeper"
          " -Dhigh-availability.storageDir=hdfs:///ha job.jar\n",
-         "\nPaste       -Dexecution.batch.job-recovery.enabled=true\n"},
+         "-Dexecution.batch.job-recovery.enabled=true"},
         {"config.yaml",
          "high-availability: {type: zookeeper, storageDir: 'hdfs:///ha'}\n"
          "execution:\n  batch:\n    job-recovery.enabled: false\n",
-         "\nPaste       job-recovery.enabled: true   (in place of the one in line 4)\n"},
+         " job-recovery.enabled: true\n"},
     };
 
     (void)state;

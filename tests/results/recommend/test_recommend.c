@@ -407,7 +407,7 @@ static void no_point_and_the_nearest(void **state)
     assert_told(&r, "No setting of this sweep reaches that");
     assert_told(&r, "not-recorded: 7 slot-seconds lost a run, "
                     "78 % of all");
-    assert_told(&r, "change the HA storage");
+    assert_told(&r, "NOT-FLUSHED: ");
     assert_null(strstr(results_text_string(&text), "config.yaml"));
     results_text_release(&text);
     recommendation_release(&r);
@@ -651,9 +651,9 @@ static void findings_are_told(void **state)
                  "INSERT INTO finding SELECT id, 1, 'L1', NULL, 1, 1, '' FROM run WHERE seed = 1");
     answer(&r, path, &question, RECOMMEND_FOUND);
     assert_u64(r.n_findings, 2);
-    assert_told(&r, "R2 is broken in 3 of 4 runs, which the");
-    assert_told(&r, "(hazard H19)");
-    assert_told(&r, "L1 is broken in 1 of 4 runs, which is a");
+    assert_told(&r, "A violation in 3 of 4 runs");
+    assert_told(&r, "not checked for known issues");
+    assert_told(&r, "invariant L1 is violated");
     recommendation_release(&r);
 }
 

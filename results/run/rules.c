@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/run/rules.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "flink/hazards/print.h"
+
+static void describe_rule(const struct hazard_context *context, const struct hazard *rule,
+                          const struct results_violation *violation, const char *qualifier,
+                          uint32_t total_runs, struct results_text *lines)
+{
+    struct hazard_finding finding;
+
+    results_text_format(lines,
+                        "%s in %s%" PRIu32 " of %" PRIu32 " runs (for example seed %" PRIu64 "): ",
+                        rule != NULL ? rule->name : "A violation", qualifier, violation->runs,
+                        total_runs, violation->seed);
+    if (rule != NULL) {
+        hazard_remedy(context, rule, &finding);
+        results_text_format(lines, "%s. ", rule->title);
+        hazard_print_remedy(&finding, lines);
+    } else if (violation->hazard[0] != '\0') {
+        results_text_add(lines, "run the scenario with that seed to see the rule and its fix.");
+    } else {
+        results_text_format(
+            lines, "no known issue explains why invariant %s is violated. This is a bug in Recoup.",
+            violation->invariant);
+    }
+    results_text_char(lines, '\n');
+}
+
+void results_violations_describe(const struct hazard_context *context,
+                                 const struct results_violation *violations, uint32_t n,
+                                 uint32_t total_runs, struct results_text *lines)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        const struct results_violation *one = &violations[i];
+        const struct hazard *rule = context != NULL ? hazard_identify(context, one->hazard) : NULL;
+        bool most_frequent = true;
+        bool shared = false;
+
+        // One rule can violate several invariants, in the same runs or in others.
+        for (uint32_t k = 0; rule != NULL && k < n; k++) {
+            if (k != i && hazard_identify(context, violations[k].hazard) == rule) {
+                shared = true;
+                most_frequent = most_frequent && (one->runs > violations[k].runs ||
+                                                  (one->runs == violations[k].runs && i < k));
+            }
+        }
+        if (most_frequent) {
+            describe_rule(context, rule, one, shared && one->runs < total_runs ? "at least " : "",
+                          total_runs, lines);
+        }
+    }
+}
+
+void results_violations_print(struct results_page *page, const char *label, uint32_t indent,
+                              struct results_text *lines)
+{
+    for (size_t at = 0; !lines->failed && at < lines->size;) {
+        char *line = lines->data + at;
+        size_t size = strcspn(line, "\n");
+
+        line[size] = '\0';
+        results_page_wrap(page, at == 0 ? label : "", indent, RESULTS_YELLOW, line);
+        at += size + 1;
+    }
+    page->text->failed = page->text->failed || lines->failed;
+    results_text_release(lines);
+}
+
+const struct hazard_finding *results_rule_rejecting(const struct hazard_report *report,
+                                                    const char *key)
+{
+    for (uint32_t i = 0; i < report->n_findings; i++) {
+        const struct hazard_finding *finding = &report->findings[i];
+
+        if (hazard_finding_is_open(finding) && finding->fix.n_options > 0 &&
+            strcmp(finding->fix.options[0].key, key) == 0) {
+            return finding;
+        }
+    }
+    return NULL;
+}
+
+bool results_rule_is_new(const struct hazard_finding *finding, const struct hazard_report *before)
+{
+    const struct hazard_finding *earlier = hazard_report_find(before, finding->hazard);
+
+    return hazard_finding_is_open(finding) && (earlier == NULL || !hazard_finding_is_open(earlier));
+}

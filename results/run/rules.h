@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Applies the hazard catalogue to sets of runs: names the rules behind their invariant violations,
+// and checks a value before it is recommended.
+#ifndef RECOUP_RESULTS_RUN_RULES_H
+#define RECOUP_RESULTS_RUN_RULES_H
+
+#include "flink/hazards/catalogue.h"
+#include "util/page.h"
+
+struct results_violation {
+    const char *invariant;
+    const char *hazard; // the H-number; "": no known hazard explains it
+    uint32_t runs;
+    uint64_t seed; // of one of those runs
+};
+
+// Appends one line per rule, with its name, frequency and remedy. `context` is NULL if the scenario
+// is not available.
+void results_violations_describe(const struct hazard_context *context,
+                                 const struct results_violation *violations, uint32_t n,
+                                 uint32_t total_runs, struct results_text *lines);
+// Prints each line as a paragraph, the first with `label`, and releases the lines.
+void results_violations_print(struct results_page *page, const char *label, uint32_t indent,
+                              struct results_text *lines);
+
+// Returns the open finding whose fix replaces the value of `key`, or NULL.
+const struct hazard_finding *results_rule_rejecting(const struct hazard_report *report,
+                                                    const char *key);
+// Returns whether a finding is open although its rule was not open in `before`.
+bool results_rule_is_new(const struct hazard_finding *finding, const struct hazard_report *before);
+
+#endif

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/survey/review.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "flink/hazards/print.h"
+#include "results/database/rerun.h"
+#include "results/database/statement.h"
+#include "scenarios/loader/options.h"
+
+#define CONFIG "config."
+#define POLICY CONFIG "recoup."
+
+int survey_review_init(struct survey_review *review, const struct survey *survey,
+                       const struct survey_point *point)
+{
+    const struct scenario_overrides none = {0};
+    struct results_text canonical = {0};
+    struct results_text yaml = {0};
+    int status = SCENARIO_INVALID;
+    int code = survey_read_scenario(survey, point, &canonical);
+    const char *text = results_text_string(&canonical);
+
+    memset(review, 0, sizeof(*review));
+    if (code == SQLITE_OK && strstr(text, "{trace: ") == NULL &&
+        results_rerun_scenario(text, &yaml)) {
+        status = scenario_parse(&review->scenario, "the scenario", yaml.data, yaml.size, &none);
+    }
+    if (status == SCENARIO_OK) {
+        review->restored = true;
+        review->context = hazard_context_of_scenario(&review->scenario);
+        code = hazard_lint(&review->context, &review->report) ? SQLITE_OK : SQLITE_NOMEM;
+    } else if (status == SCENARIO_ENOMEM || yaml.failed) {
+        code = SQLITE_NOMEM;
+    }
+    results_text_release(&canonical);
+    results_text_release(&yaml);
+    return code;
+}
+
+void survey_review_release(struct survey_review *review)
+{
+    hazard_report_release(&review->report);
+    scenario_release(&review->scenario);
+}
+
+// Returns the Flink option that an axis varies, or NULL.
+static const struct scenario_option *option_of(const char *path)
+{
+    if (strncmp(path, CONFIG, strlen(CONFIG)) != 0 || strncmp(path, POLICY, strlen(POLICY)) == 0) {
+        return NULL;
+    }
+    return scenario_options_find(SCENARIO_SECTION_CONFIG, path + strlen(CONFIG));
+}
+
+static bool lint_with_default(const struct survey_review *review,
+                              const struct scenario_option *option, struct hazard_report *report)
+{
+    struct hazard_finding reset = {.fix = {.options = {{.key = option->key}}, .n_options = 1}};
+    struct hazard_report applied = {.findings = &reset, .n_findings = 1};
+    struct hazard_context context = review->context;
+
+    (void)snprintf(reset.fix.options[0].value, HAZARD_VALUE_SIZE, "%s", option->fallback);
+    context.applied = &applied;
+    return hazard_lint(&context, report);
+}
+
+int survey_review_value(const struct survey_review *review, const char *path,
+                        const struct hazard **flagged, struct hazard_report *companions)
+{
+    const struct scenario_option *option = option_of(path);
+    const struct hazard_finding *rejecting;
+    struct hazard_report with_default;
+    bool is_fix;
+    bool ok;
+
+    *flagged = NULL;
+    if (option == NULL || review->report.n_errors + review->report.n_warnings == 0) {
+        return SQLITE_OK;
+    }
+    rejecting = results_rule_rejecting(&review->report, option->key);
+    if (rejecting != NULL || option->fallback == NULL) {
+        *flagged = rejecting != NULL ? rejecting->hazard : NULL;
+        return SQLITE_OK;
+    }
+    // The value causes the findings that Flink's default does not have.
+    ok = lint_with_default(review, option, &with_default);
+    is_fix = results_rule_rejecting(&with_default, option->key) != NULL;
+    for (uint32_t i = 0; ok && *flagged == NULL && i < review->report.n_findings; i++) {
+        const struct hazard_finding *finding = &review->report.findings[i];
+
+        if (!results_rule_is_new(finding, &with_default)) {
+            continue;
+        }
+        if (!is_fix) {
+            *flagged = finding->hazard;
+        } else if (companions != NULL && !finding->hazard->is_manual) {
+            ok = hazard_report_add(companions, finding);
+        }
+    }
+    hazard_report_release(&with_default);
+    return ok ? SQLITE_OK : SQLITE_NOMEM;
+}
+
+static int flag_point(const struct survey *survey, struct survey_point *point)
+{
+    struct survey_review review;
+    int code = survey_review_init(&review, survey, point);
+
+    point->unchecked = !review.restored;
+    for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
+        code =
+            survey_review_value(&review, survey->axes[a].path, &point->settings[a].flagged, NULL);
+        if (point->flagged == NULL) {
+            point->flagged = point->settings[a].flagged;
+        }
+    }
+    survey_review_release(&review);
+    return code;
+}
+
+int survey_flag_points(struct survey *survey)
+{
+    bool has_options = false;
+    int code = SQLITE_OK;
+
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        has_options = has_options || option_of(survey->axes[a].path) != NULL;
+    }
+    for (uint32_t i = 0; has_options && code == SQLITE_OK && i < survey->n_points; i++) {
+        if (survey->points[i].n_runs > 0) {
+            code = flag_point(survey, &survey->points[i]);
+        }
+    }
+    return code;
+}
+
+static void describe_flag(const struct survey *survey, const struct survey_point *point,
+                          struct results_text *lines)
+{
+    struct survey_review review;
+    struct hazard_finding finding;
+
+    if (survey_review_init(&review, survey, point) == SQLITE_OK && review.restored) {
+        hazard_remedy(&review.context, point->flagged, &finding);
+        results_text_format(lines, "Do not use the selected point as it is. %s: %s. ",
+                            point->flagged->name, point->flagged->title);
+        hazard_print_remedy(&finding, lines);
+        results_text_char(lines, '\n');
+    } else {
+        lines->failed = true;
+    }
+    survey_review_release(&review);
+}
+
+void survey_describe_flags(const struct survey *survey, const struct survey_point *chosen,
+                           struct results_text *lines)
+{
+    if (chosen->flagged != NULL) {
+        describe_flag(survey, chosen, lines);
+        return;
+    }
+    if (chosen->unchecked) {
+        results_text_add(lines,
+                         "The options were not checked for known issues, because the database does "
+                         "not contain the whole scenario. Check them with recoup lint.\n");
+    }
+    for (uint32_t h = 0, count = hazard_count(); h < count; h++) {
+        const struct hazard *rule = hazard_at(h);
+        uint32_t n = 0;
+
+        for (uint32_t i = 0; i < survey->n_points; i++) {
+            n += survey->points[i].flagged == rule ? 1 : 0;
+        }
+        if (n > 0) {
+            results_text_format(lines, "%s rules out %u of %u points: %s.\n", rule->name, n,
+                                survey->n_points, rule->title);
+        }
+    }
+}
+
+const struct survey_point *survey_most_affected(const struct survey *survey)
+{
+    const struct survey_point *most = NULL;
+
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+
+        if (point->n_violations > 0 &&
+            (most == NULL ||
+             results_rank(results_outcomes_bad_share(&point->outcomes), point->n_findings,
+                          results_outcomes_bad_share(&most->outcomes), most->n_findings) > 0)) {
+            most = point;
+        }
+    }
+    return most;
+}
+
+void survey_describe_violations(const struct survey *survey, const struct survey_point *point,
+                                struct results_text *lines)
+{
+    struct survey_review review;
+
+    if (survey_review_init(&review, survey, point) == SQLITE_OK) {
+        results_violations_describe(review.restored ? &review.context : NULL, point->violations,
+                                    point->n_violations, point->n_runs, lines);
+    } else {
+        lines->failed = true;
+    }
+    survey_review_release(&review);
+}

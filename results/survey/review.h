@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Checks the stored points of a sweep against the hazard catalogue. Functions that return int
+// return a SQLite code.
+#ifndef RECOUP_RESULTS_SURVEY_REVIEW_H
+#define RECOUP_RESULTS_SURVEY_REVIEW_H
+
+#include "results/survey/survey.h"
+
+struct survey_review { // must not be moved
+    bool restored;     // false if the scenario needs a file that is not in the database
+    struct scenario scenario;
+    struct hazard_context context;
+    struct hazard_report report; // of lint
+};
+
+// Restores the scenario of a point and lints it. To be released in all cases.
+int survey_review_init(struct survey_review *review, const struct survey *survey,
+                       const struct survey_point *point);
+// Frees a review. Accepts a zeroed one.
+void survey_review_release(struct survey_review *review);
+
+// Checks the point's value of the axis `path`. `flagged` receives the rule that rejects the value,
+// or NULL. A value that fixes one rule may need the fixes of others; those findings are appended to
+// `companions`, unless it is NULL.
+int survey_review_value(const struct survey_review *review, const char *path,
+                        const struct hazard **flagged, struct hazard_report *companions);
+// Sets `flagged` and `unchecked` in all points and their settings.
+int survey_flag_points(struct survey *survey);
+
+// Appends one line for each of these that holds: the point has a flagged value; it could not be
+// checked; other points were ranked lower because of a flagged value.
+void survey_describe_flags(const struct survey *survey, const struct survey_point *chosen,
+                           struct results_text *lines);
+
+// Returns the point with violations that has the largest share of bad outcomes, or NULL.
+const struct survey_point *survey_most_affected(const struct survey *survey);
+// Appends the lines of results_violations_describe for a point. Sets `lines->failed` on errors.
+void survey_describe_violations(const struct survey *survey, const struct survey_point *point,
+                                struct results_text *lines);
+
+#endif
