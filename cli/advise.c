@@ -7,15 +7,16 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "advisor/advise/advice.h"
 #include "advisor/advise/advise.h"
 #include "cli/drill.h"
 #include "cli/fleet.h"
 #include "cli/lint_config.h"
 #include "cli/many.h"
 #include "cli/output.h"
+#include "flink/hazards/print.h"
 
 #define SEEDS_DEFAULT 40u
 #define SEEDS_OF_MANY 20u // of each job of a folder
@@ -29,13 +30,13 @@ static const struct cli_option advise_options[] = {
      "with --jobs: in which they ran once, as '7 days' (recorded)"},
     {"db", "FILE", CLI_TEXT, false, "with --jobs: the SQLite file that takes the results (DIR.db)"},
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
-     "ends of the JobManager to simulate, of each kind (40; jobs: 20)"},
+     "number of runs per failure type (40; with --jobs: 20)"},
     {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
     {"set", "PATH=VALUE", CLI_TEXT, true, "change one value of the job's scenario"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
      "worker processes (one per processor)"},
     {"drill", NULL, CLI_FLAG, false, "print the steps to try a crash on a staging cluster"},
-    {"show", "TOPIC", CLI_CHOICE("drain"), false, "drain: what helps where no setting does"},
+    {"show", "TOPIC", CLI_CHOICE("drain"), false, "drain: how to protect a job from node drains"},
     {"format", "text|json", CLI_CHOICE("text|json"), false, "how the answer is printed (text)"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
      "colours (auto; NO_COLOR counts)"},
@@ -43,29 +44,32 @@ static const struct cli_option advise_options[] = {
 
 struct advise_command {
     struct cli_many shared;
-    struct campaign_advise campaign;
+    struct advice advice;
+    int code; // of the last campaign
     struct config_file file;
     char *config_path; // absolute, since the scenario may lie in another folder
     char *copy;        // of a configuration that cannot be read twice; removed at the end
-    char today[16];
+    char today[CLI_DATE_SIZE];
 };
 
-static int print(const struct cli_arguments *arguments, const struct advise_answer *answer)
+// Prints the advice or, without one, the remedy for node drains.
+static int print(const struct cli_arguments *arguments, const struct advice *advice)
 {
-    struct results_text text;
+    bool is_json = advice != NULL && cli_many_is_json(arguments);
+    struct results_text text = {0};
     struct results_style style;
-    int code;
+    struct results_page page;
 
-    results_text_init(&text);
     cli_style(&style, cli_arguments_value(arguments, "color"));
-    if (answer == NULL) {
-        advise_drain(&style, &text);
-    } else if (cli_many_is_json(arguments)) {
-        advise_json(answer, &text);
+    results_page_init(&page, &text, &style);
+    if (is_json) {
+        advice_json(advice, &text);
+    } else if (advice != NULL) {
+        advice_print(advice, &page);
     } else {
-        advise_text(answer, &style, &text);
+        hazard_print_help(hazard_find("STOP"), &page);
     }
-    code = cli_output_page(&text);
+    int code = is_json ? cli_output_result(&text) : cli_output_page(&text);
     results_text_release(&text);
     return code;
 }
@@ -200,53 +204,55 @@ static int read_words(const struct cli_arguments *arguments, const char **job)
 
 // --- the whole -----------------------------------------------------------------------------------
 
-static int explain_failure(const struct campaign_advise *campaign)
+static enum advise_status execute(void *context, struct campaign_many *campaign)
 {
-    cli_complain_input(campaign->scenario.errors, campaign->scenario.n_errors, NULL);
-    if (campaign->message[0] != '\0') {
-        cli_complain("%s", campaign->message);
+    struct advise_command *c = context;
+
+    c->code = cli_many_execute(&c->shared, campaign, 0);
+    if (c->code == CLI_DONE && cli_many_judge(campaign, 0, false) == CLI_OUTSIDE) {
+        c->code = CLI_OUTSIDE;
     }
-    if (campaign->failed) {
-        cli_complain("out of memory");
+    if (c->code != CLI_DONE) {
+        return ADVISE_ABORTED;
     }
-    return campaign->failed ? CLI_OUTSIDE : CLI_USAGE;
+    return c->shared.drained ? ADVISE_INTERRUPTED : ADVISE_OK;
 }
 
-static int look(struct advise_command *c, const struct campaign_advise_options *options)
+static int advise_one(struct advise_command *c, const struct campaign_advise_options *options)
 {
-    struct advise_answer answer;
-    uint32_t first;
-    int code = CLI_DONE;
+    const struct advise_input input = {.path = options->path,
+                                       .overrides = options->overrides,
+                                       .config = options->config,
+                                       .config_path = options->config_path,
+                                       .today = options->today,
+                                       .seeds = options->seeds,
+                                       .version = options->version,
+                                       .execute = execute,
+                                       .execute_context = c};
+    const struct scenario *rejected = &c->advice.job.rejected;
 
-    memset(&answer, 0, sizeof(answer));
-    if (!campaign_advise_init(&c->campaign, options)) {
-        return explain_failure(&c->campaign);
-    }
     cli_signals_watch(&c->shared.signals);
-    while (code == CLI_DONE && !c->shared.drained && campaign_advise_next(&c->campaign, &first)) {
-        code = cli_many_execute(&c->shared, &c->campaign.many, first);
+    enum advise_status status = advice_find(&c->advice, &input);
+    if (status == ADVISE_INVALID) {
+        cli_complain_input(rejected->errors, rejected->n_errors, NULL);
+        return CLI_USAGE;
     }
-    if (code != CLI_DONE) {
-        return code;
-    }
-    if (c->campaign.failed || !campaign_advise_answer(&c->campaign, &answer)) {
+    if (status == ADVISE_NO_MEMORY) {
         cli_complain("out of memory");
         return CLI_OUTSIDE;
     }
-    answer.interrupted = c->shared.drained;
-    answer.command = "recoup";
-    code = print(c->shared.arguments, &answer);
-    return cli_worse(code, cli_signals_exit(&c->shared.signals));
+    if (status == ADVISE_ABORTED) {
+        return c->code;
+    }
+    return cli_worse(print(c->shared.arguments, &c->advice), cli_signals_exit(&c->shared.signals));
 }
 
 static int advise_all(struct advise_command *c)
 {
     struct campaign_advise_options options = {.overrides = &c->shared.overrides.scenario,
-                                              .today = c->today,
+                                              .today = cli_today(c->today),
                                               .seeds = c->shared.runs,
                                               .version = RECOUP_VERSION};
-    time_t now = time(NULL);
-    struct tm utc;
     bool fleet = cli_arguments_value(c->shared.arguments, "jobs") != NULL;
     int code = check_fleet(c->shared.arguments);
 
@@ -257,16 +263,13 @@ static int advise_all(struct advise_command *c)
     if (code == CLI_DONE) {
         code = read_config(c, &options);
     }
-    if (code == CLI_DONE && gmtime_r(&now, &utc) != NULL) {
-        (void)strftime(c->today, sizeof(c->today), "%Y-%m-%d", &utc);
-    }
     if (code != CLI_DONE) {
         return code;
     }
     if (cli_arguments_value(c->shared.arguments, "drill") != NULL) {
         return cli_drill(&c->shared, &options);
     }
-    return fleet ? cli_fleet(&c->shared, &options) : look(c, &options);
+    return fleet ? cli_fleet(&c->shared, &options) : advise_one(c, &options);
 }
 
 static int advise_execute(const struct cli_program *program, const struct cli_arguments *arguments)
@@ -288,7 +291,7 @@ static int advise_execute(const struct cli_program *program, const struct cli_ar
     if (code == CLI_DONE) {
         code = advise_all(c);
     }
-    campaign_advise_release(&c->campaign);
+    advice_release(&c->advice);
     config_release(&c->file);
     cli_many_release(&c->shared);
     if (c->copy != NULL) {
@@ -303,16 +306,14 @@ static int advise_execute(const struct cli_program *program, const struct cli_ar
 const struct cli_command cli_advise = {
     .name = "advise",
     .usage = "[SCENARIO] [--config FILE] [OPTION]...",
-    .summary = "Says what a dead JobManager costs, and which lines to change.",
-    .about =
-        "FILE is Flink's configuration as you keep it: config.yaml, flink-conf.yaml, a manifest,\n"
-        "Helm values, a compose file, -D lines (FILE#NAME where it describes several clusters;\n"
-        "- is standard input).\n"
-        "SCENARIO is the job; its own configuration counts where no FILE is given. Candidates\n"
-        "are what the rules of recoup lint ask for; they are tried with the job, and the fewest\n"
-        "that help are told. Without a job the rules' findings are shown, and no minutes.\n"
-        "With --jobs DIR it ranks all jobs of a folder by what crashes cost them a month; the\n"
-        "same command goes on after an interruption.\n\n",
+    .summary = "Recommends configuration changes for a job.",
+    .about = "Simulates JobManager failures with the current configuration and with the fixes for "
+             "its known issues, and prints the options to paste. FILE can be any format that "
+             "`recoup lint --config` reads. Use FILE#NAME to select one of several clusters, and - "
+             "for standard input. Without FILE, the scenario's own configuration is used. Without "
+             "a job, nothing is simulated.\n\n"
+             "With --jobs, it ranks all jobs in a folder by the monthly cost of crashes. Repeat "
+             "the command to resume after an interruption.\n\n",
     .options = advise_options,
     .n_options = sizeof(advise_options) / sizeof(advise_options[0]),
     .words_min = 0,
@@ -320,7 +321,7 @@ const struct cli_command cli_advise = {
     .missing = "",
     .takes_shipped = true,
     .takes_scenario = true,
-    .examples = "recoup advise tpcds/q72-defaults  # which lines make its crash cheap?\n"
+    .examples = "recoup advise tpcds/q72-defaults  # which options should change?\n"
                 "recoup advise --jobs jobs --config f.yaml --crashes 'each JobManager 1 a year'  "
                 "# which jobs lose most?\n",
     .execute = advise_execute,

@@ -151,15 +151,14 @@ static void the_page_fits_a_screen_and_says_where_to_write(void **state)
     support_program_call(&p,
                          CALL("advise", "--config", write_manifest(path, "true"), "--job", JOB));
     assert_code(&p, 0);
-    assert_has(p.out, "with the 3 lines\n");
-    assert_has(p.out, "Write in spec.flinkConfiguration\n");
-    assert_has(p.out, "\n     " LEASE ": 75 s\n");
-    assert_has(p.out, "recoup advise --show drain");
-    assert_has(p.out, "with the line in 0 of 3");
+    assert_has(p.out, "With the 4 changes below");
+    assert_has(p.out, "Add to spec.flinkConfiguration (");
+    assert_has(p.out, "\n    " LEASE ": 75 s\n");
+    assert_has(p.out, "\n  STOP ");
     for (const char *c = p.out; *c != '\0'; c++) {
         lines += *c == '\n' ? 1 : 0;
     }
-    assert_true(lines <= 30);
+    assert_true(lines <= 45);
     support_program_release(&p);
 }
 
@@ -236,7 +235,7 @@ static void a_log_that_shows_late_is_named(void **state)
         support_write(support_file(path, "long.yaml"), text);
         support_program_call(&p, CALL("advise", path));
         assert_code(&p, 0);
-        assert_true((strstr(p.out, "What is left had mostly finished") != NULL) == (i == 0));
+        assert_true((strstr(p.out, "Keep the event log on HDFS") != NULL) == (i == 0));
         support_program_release(&p);
         json_t *answer = call_json(CALL("advise", path, "--format", "json"));
         json_t *left = json_object_get(answer, "left");
@@ -245,7 +244,7 @@ static void a_log_that_shows_late_is_named(void **state)
     }
 }
 
-// What keeps a job from starting comes first; a key goes to the process that reads it.
+// A key goes to the process that reads it.
 static void workers_have_a_configuration_of_their_own(void **state)
 {
     struct support_program p;
@@ -270,10 +269,11 @@ static void workers_have_a_configuration_of_their_own(void **state)
                   "        taskmanager.numberOfTaskSlots: 4\n");
     support_program_call(&p, CALL("advise", "--config", path, "--job", JOB));
     assert_code(&p, 0);
-    assert_int_equal(strncmp(p.out, "First: no job starts (STORAGE-DIR): ", 36), 0);
-    assert_has(p.out, "Write in services.taskmanager.");
-    assert_has(p.out, "\n     " REGISTRATION ": 10 s\n");
-    assert_has(p.out, "\n     " ENABLED ": true\n");
+    assert_has(p.out, "\n  STORAGE-DIR ");
+    const char *workers = strstr(p.out, "Add to services.taskmanager.");
+    assert_non_null(workers);
+    assert_has(workers, "\n        " REGISTRATION ": 10 s\n");
+    assert_has(workers, "\n        " ENABLED ": true\n");
     support_program_release(&p);
 }
 
@@ -289,8 +289,8 @@ static void yarn_and_newer_versions_are_simulated_as_such(void **state)
                   "high-availability.storageDir: hdfs:///ha\n" ENABLED ": true\n");
     support_program_call(&p, CALL("advise", "--config", path, "--job", JOB));
     assert_code(&p, 0);
-    assert_has(p.out, "if its JobManager dies, the whole job FAILS");
-    assert_has(p.out, "yarn.application-attempts: 10   (in place of the one in line 1)");
+    assert_has(p.out, "40 of 40 runs failed");
+    assert_has(p.out, "flink-conf.yaml:1 with:\n\nyarn.application-attempts: 10\n");
     support_program_release(&p);
     support_write(support_file(path, "deployment.yaml"),
                   "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nspec:\n"
@@ -314,7 +314,7 @@ static void without_a_job_there_are_findings_and_no_minutes(void **state)
     (void)state;
     support_program_call(&p, CALL("advise", "--config", write_manifest(path, "true")));
     assert_code(&p, 0);
-    assert_has(p.out, "error K8S-RACE");
+    assert_has(p.out, "K8S-RACE");
     assert_has(p.out, "add --job SCENARIO.yaml");
     assert_null(strstr(p.out, " late"));
     support_program_release(&p);
@@ -336,11 +336,10 @@ static void without_a_job_all_lines_are_told(void **state)
     support_write(support_file(path, "config.yaml"), "parallelism.default: 4\n");
     support_program_call(&p, CALL("advise", "--config", path));
     assert_code(&p, 0);
-    then = strstr(p.out, "\nOnce the lines above are written:\n");
+    then = strstr(p.out, "\nAdd to ");
     assert_non_null(then);
-    assert_has(then, "+ " ENABLED ": true\n");
-    assert_has(then, "+ " REGISTRATION ": 10 s\n");
-    assert_null(strstr(then, "NO-HA"));
+    assert_has(then, "\n" ENABLED ": true\n");
+    assert_has(then, "\n" REGISTRATION ": 10 s\n");
     support_program_release(&p);
 }
 
@@ -352,7 +351,7 @@ static void a_scenario_is_enough(void **state)
     (void)state;
     support_program_call(&p, CALL("advise", JOB));
     assert_code(&p, 0);
-    assert_has(p.out, "Write under config: in ");
+    assert_has(p.out, "Add to config (");
     assert_has(p.out, LEASE ": 75 s\n");
     support_program_release(&p);
 }
@@ -367,7 +366,7 @@ static void the_configuration_decides_on_its_surroundings(void **state)
     support_program_call(&p, CALL("advise", SUPPORT_SCENARIOS "tiny.yaml", "--config",
                                   write_manifest(path, "true")));
     assert_code(&p, 0);
-    assert_has(p.out, "storage hdfs, as the configuration has it; the job's file says ideal\n");
+    assert_has(p.out, "specifies ideal.");
     assert_has(p.out, LEASE);
     support_program_release(&p);
 }
@@ -380,7 +379,8 @@ static void nothing_guards_a_recovery_that_is_off(void **state)
 
     (void)state;
     support_write(support_file(path, "flink-conf.yaml"),
-                  "high-availability: zookeeper\nhigh-availability.storageDir: hdfs:///ha\n");
+                  "high-availability: zookeeper\nhigh-availability.storageDir: hdfs:///ha\n"
+                  "high-availability.zookeeper.quorum: zk:2181\n");
     support_write(support_file(job, "short.yaml"),
                   "version: 1\nname: short\nprofile: flink-1.20\n"
                   "job: {stages: [{name: only, parallelism: 1, duration: 20 s}]}\n"

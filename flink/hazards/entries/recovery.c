@@ -46,7 +46,10 @@ static void recovery_off_fix(struct hazard_check *check)
     if (scenario_flink_recovers_nothing(check->context->config->version)) {
         return;
     }
-    bool may_be_2x = version == 0 || version >= 200 || job->has_adaptive_join;
+    // A scenario's profile does not prove which version runs with the user's file.
+    bool is_unstated =
+        hazard_file(check->context) != NULL && check->context->config->version[0] == '\0';
+    bool may_be_2x = is_unstated || version >= 200 || job->has_adaptive_join;
     hazard_set(check, HAZARD_CLUSTER | (may_be_2x ? HAZARD_CLIENT : 0), KEY_RECOVERY, "true");
     hazard_cost(fix, "Every run writes an event log.");
     if (may_be_2x) {

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The advice as JSON. docs/advise.md describes the fields.
+#include "advisor/advise/advice.h"
+#include "flink/hazards/print.h"
+
+static void put_optional(struct results_json *json, const char *key, bool is_known, double value)
+{
+    results_json_key(json, key);
+    if (is_known) {
+        results_json_i64(json, (int64_t)value);
+    } else {
+        results_json_null(json);
+    }
+}
+
+// For fields that have always been 0 when they are unknown.
+static void put_or_zero(struct results_json *json, const char *key, double value)
+{
+    results_json_put_i64(json, key, isfinite(value) ? (int64_t)value : 0);
+}
+
+static void put_summary(struct results_json *json, const char *key,
+                        const struct results_summary *summary)
+{
+    const struct results_spread *delay = &summary->costs[RESULTS_COST_DELAY];
+    results_json_key(json, key);
+    results_json_object(json);
+    results_json_put_u64(json, "runs", summary->outcomes.runs);
+    results_json_put_u64(json, "unfinished",
+                         summary->outcomes.counts[MODEL_OUTCOME_FAILED] +
+                             summary->outcomes.counts[MODEL_OUTCOME_HUNG]);
+    results_json_put_u64(json, "hung", summary->outcomes.counts[MODEL_OUTCOME_HUNG]);
+    results_outcomes_json(&summary->outcomes, json);
+    put_optional(json, "delay_median_ns", delay->n > 0, delay->p50);
+    put_optional(json, "delay_worst_ns", delay->n > 0, (double)delay->max);
+    put_or_zero(json, "outage_median_ns", summary->costs[RESULTS_COST_OUTAGE].p50);
+    results_json_key(json, "means");
+    results_json_object(json);
+    for (int cost = 0; cost < RESULTS_COST_COUNT; cost++) {
+        put_optional(json, results_cost_name((enum results_cost)cost), summary->costs[cost].n > 0,
+                     summary->costs[cost].mean);
+    }
+    results_json_end_object(json);
+    results_json_end_object(json);
+}
+
+static void put_saving(struct results_json *json, const struct results_comparison *change)
+{
+    const struct results_difference *delay = &change->costs[RESULTS_COST_EFFECTIVE_DELAY];
+    put_or_zero(json, "saved_mean_ns", -delay->mean);
+    put_or_zero(json, "saved_low_ns", -delay->interval.high);
+    put_or_zero(json, "saved_high_ns", -delay->interval.low);
+    results_json_put_bool(json, "clearly_better",
+                          results_prefer(&change->bad, delay) == RESULTS_CLEARLY_BETTER);
+}
+
+static void put_effects(struct results_json *json, const struct advice *advice)
+{
+    results_json_key(json, "deaths");
+    results_json_array(json);
+    for (int failure = 0; advice->job.input.path != NULL && failure < ADVISE_FAILURES; failure++) {
+        const struct advice_effect *effect = &advice->effects[failure];
+        results_json_object(json);
+        results_json_put_string(json, "death",
+                                advise_failure_info((enum advise_failure)failure)->name);
+        put_summary(json, "today", &effect->current);
+        put_summary(json, "with_lines", &effect->recommended);
+        put_saving(json, &effect->change);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}
+
+// The strongest evidence for a fix. A hazard without an example is not part of the simulation.
+static const char *evidence_level(const struct advice *advice, const struct hazard *hazard)
+{
+    if (advice->job.input.path == NULL) {
+        return "read";
+    }
+    return hazard->is_verified ? "seen" : hazard->example != NULL ? "simulated" : "read";
+}
+
+static void put_lines(struct results_json *json, const struct advice *advice)
+{
+    results_json_key(json, "lines");
+    results_json_array(json);
+    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
+        const struct hazard_finding *finding = &advice->plan.findings[i];
+        const struct hazard *hazard = finding->hazard;
+        for (uint32_t k = 0; k < finding->fix.n_options; k++) {
+            results_json_object(json);
+            hazard_option_json(&advice->job.context, &finding->fix.options[k], json);
+            results_json_put_string(json, "rule", hazard->name);
+            results_json_put_string(json, "sure", evidence_level(advice, hazard));
+            results_json_put_string(json, "evidence", hazard->evidence);
+            results_json_put_string(json, "cost", finding->fix.cost);
+            results_json_put_string(json, "unless", hazard->caveat != NULL ? hazard->caveat : "");
+            results_json_put_string(json, "warning", finding->warning);
+            results_json_end_object(json);
+        }
+    }
+    results_json_end_array(json);
+}
+
+static void put_suppressions(struct results_json *json, const struct advice *advice)
+{
+    results_json_key(json, "suppressions");
+    results_json_array(json);
+    for (uint32_t i = 0; i < advice->changes.n_findings; i++) {
+        const struct hazard_finding *finding = &advice->changes.findings[i];
+        char comment[HAZARD_TEXT_SIZE];
+        if (finding->exemption != NULL &&
+            hazard_suppression_text(&advice->job.context, finding, comment)) {
+            results_json_object(json);
+            results_json_put_string(json, "rule", finding->hazard->name);
+            results_json_put_string(json, "text", comment);
+            results_json_end_object(json);
+        }
+    }
+    results_json_end_array(json);
+}
+
+static void put_alternatives(struct results_json *json, const struct advice *advice)
+{
+    results_json_key(json, "alternatives");
+    results_json_array(json);
+    for (uint32_t i = 0; i < advice->n_alternatives; i++) {
+        const struct advice_alternative *alternative = &advice->alternatives[i];
+        results_json_object(json);
+        results_json_put_string(json, "title", alternative->title);
+        results_json_put_string(json, "instead_of",
+                                alternative->instead_of != NULL ? alternative->instead_of->name
+                                                                : NULL);
+        hazard_fix_json(&advice->job.context, &alternative->fix, "options", json);
+        results_json_put_string(json, "cost", alternative->fix.cost);
+        results_json_put_string(json, "death", advise_failure_info(alternative->failure)->name);
+        put_summary(json, "result", &alternative->summary);
+        put_saving(json, &alternative->change);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}
+
+static void put_loss(struct results_json *json, const struct advice_loss *loss)
+{
+    const struct model_stage *stage = loss->stage;
+    results_json_key(json, "left");
+    results_json_object(json);
+    results_json_put_string(json, "stage", stage != NULL ? stage->name : NULL);
+    put_optional(json, "subtask_ns", stage != NULL,
+                 stage != NULL ? (double)sim_law_mean_approximate(&stage->duration) : 0);
+    results_json_put_bool(json, "log_closes", loss->is_in_open_file);
+    results_json_end_object(json);
+}
+
+static void put_findings(struct results_json *json, const char *key,
+                         const struct hazard_report *report)
+{
+    results_json_key(json, key);
+    results_json_array(json);
+    for (uint32_t i = 0; i < report->n_findings; i++) {
+        const struct hazard_finding *finding = &report->findings[i];
+        results_json_object(json);
+        results_json_put_string(json, "rule", finding->hazard->name);
+        results_json_put_string(json, "severity", hazard_severity_name(finding->severity));
+        results_json_put_string(json, "sentence", finding->message);
+        results_json_put_bool(json, "accepted", finding->accepted != NULL);
+        results_json_put_bool(json, "affects_job", finding->exemption == NULL);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}
+
+void advice_json(const struct advice *advice, struct results_text *text)
+{
+    const struct advise_job *job = &advice->job;
+    struct results_json json;
+    results_json_init(&json, text);
+    results_json_object(&json);
+    results_json_put_u64(&json, "schema", 1);
+    results_json_put_string(&json, "recoup", job->input.version);
+    results_json_put_string(&json, "job", job->scenario.name);
+    results_json_put_string(&json, "config",
+                            job->input.config != NULL || job->scenario.cluster != NULL
+                                ? job->context.config_path
+                                : NULL);
+    results_json_put_string(&json, "note", job->note[0] != '\0' ? job->note : NULL);
+    results_json_put_u64(&json, "seeds", job->input.path != NULL ? job->input.seeds : 0);
+    results_json_put_bool(&json, "interrupted", job->status == ADVISE_INTERRUPTED);
+    put_or_zero(&json, "undisturbed_ns",
+                advice->effects[ADVISE_CRASH].current.costs[RESULTS_COST_FAULTLESS].p50);
+    put_effects(&json, advice);
+    put_lines(&json, advice);
+    put_suppressions(&json, advice);
+    put_alternatives(&json, advice);
+    put_loss(&json, &advice->loss);
+    put_findings(&json, "findings", &advice->findings);
+    put_findings(&json, "risks", &advice->risks);
+    results_json_key(&json, "not_modelled");
+    results_json_array(&json);
+    for (uint32_t i = 0; i < job->scenario.n_not_modelled; i++) {
+        results_json_string(&json, job->scenario.not_modelled[i]);
+    }
+    results_json_end_array(&json);
+    results_json_end_object(&json);
+    results_text_char(text, '\n');
+}

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "advisor/advise/trial.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flink/hazards/keys.h"
+#include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/storage_profiles.h"
+
+const struct advise_failure_info *advise_failure_info(enum advise_failure failure)
+{
+    static const struct advise_failure_info failures[ADVISE_FAILURES] = {
+        [ADVISE_CRASH] = {"killed", "Process crash", "kill: master"},
+        [ADVISE_SHUTDOWN] = {"stopped", "Graceful shutdown", "terminate: master, grace: 30 s"},
+    };
+    return &failures[failure];
+}
+
+bool advise_job_check(struct advise_job *job, bool succeeded)
+{
+    if (!succeeded && job->status <= ADVISE_INTERRUPTED) {
+        job->status = ADVISE_NO_MEMORY;
+    }
+    return succeeded;
+}
+
+// --- loading -------------------------------------------------------------------------------------
+
+static int load(const struct advise_input *input, const struct hazard_overrides *more,
+                struct scenario *scenario)
+{
+    memset(scenario, 0, sizeof(*scenario));
+    if (more->failed) {
+        return SCENARIO_ENOMEM;
+    }
+    return campaign_many_load(scenario, input->path, input->overrides, more->sets, more->n_sets);
+}
+
+// `original` is the job's scenario as written, or zeroed if that is invalid on its own.
+static void find_base(struct advise_job *job, const struct scenario *original)
+{
+    const struct config *config = job->input.config != NULL ? job->input.config : original->cluster;
+    const char *stated = config != NULL ? config->version : "";
+    enum scenario_flink_version version = scenario_flink_version_read(
+        stated[0] == '\0' && original->profile != NULL ? original->profile : stated);
+    // The advice is for Flink, so the hardened profile is never used.
+    hazard_overrides_add(
+        &job->base, "profile=flink-%s",
+        scenario_flink_version_text(version == FLINK_OLDER ? FLINK_1_20 : version));
+    if (job->input.config != NULL) {
+        hazard_overrides_add(&job->base, "config-file=%s", job->input.config_path);
+    }
+    if (job->input.config != NULL && config_is_for_yarn(config)) {
+        hazard_overrides_add(&job->base, "preset=yarn-zookeeper");
+    }
+    if (scenario_flink_recovers_nothing(stated)) {
+        hazard_overrides_add(&job->base, "config." KEY_RECOVERY "=false");
+        (void)snprintf(job->note, sizeof(job->note), "Flink %.10s recovers no batch job.", stated);
+    }
+}
+
+static void note_storage(struct advise_job *job, const struct scenario *original)
+{
+    const char *used = scenario_storage_profile(job->scenario.config.storage.kind)->name;
+    for (uint32_t i = 0; job->note[0] == '\0' && i < original->n_values; i++) {
+        const struct scenario_value *value = &original->values[i];
+        if (strcmp(value->path, "storage.profile") == 0 && value->origin != SCENARIO_DEFAULT &&
+            value->origin != SCENARIO_PRESET && strcmp(value->value, used) != 0) {
+            (void)snprintf(
+                job->note, sizeof(job->note),
+                "The storage is %s, as in the configuration. The scenario specifies %.40s.", used,
+                value->value);
+        }
+    }
+}
+
+bool advise_job_load(struct advise_job *job, const struct advise_variant *variant,
+                     struct scenario *scenario)
+{
+    struct hazard_overrides all = {.failed = job->base.failed};
+    memset(scenario, 0, sizeof(*scenario));
+    if (job->status != ADVISE_OK) {
+        return false;
+    }
+    for (uint32_t i = 0; i < job->base.n_sets; i++) {
+        hazard_overrides_add(&all, "%s", job->base.sets[i]);
+    }
+    hazard_overrides_add(&all, "faults=[{name: death, at: {uniform: {from: 0%%, to: 100%%}}, %s}]",
+                         advise_failure_info(variant->failure)->fault);
+    for (uint32_t i = 0; variant->plan != NULL && i < variant->plan->n_findings; i++) {
+        if (variant->plan->findings[i].hazard != variant->omitted) {
+            hazard_overrides_add_fix(&all, &job->context, &variant->plan->findings[i].fix);
+        }
+    }
+    if (variant->extra != NULL) {
+        hazard_overrides_add_fix(&all, &job->context, variant->extra);
+    }
+    if (variant->set != NULL) {
+        hazard_overrides_add(&all, "%s", variant->set);
+    }
+    int error = load(&job->input, &all, scenario);
+    hazard_overrides_release(&all);
+    if (error != SCENARIO_OK) {
+        job->status = error == SCENARIO_INVALID ? ADVISE_INVALID : ADVISE_NO_MEMORY;
+        job->rejected = *scenario;
+        memset(scenario, 0, sizeof(*scenario));
+    }
+    return error == SCENARIO_OK;
+}
+
+enum advise_status advise_job_open(struct advise_job *job, const struct advise_input *input)
+{
+    *job = (struct advise_job){.input = *input, .context = hazard_context_of_config(input->config)};
+    if (input->path != NULL) {
+        struct scenario original;
+        int error = load(input, &job->base, &original);
+        (void)advise_job_check(job, error != SCENARIO_ENOMEM);
+        if (error != SCENARIO_OK) {
+            scenario_release(&original); // errors that matter come up again in the next load
+        }
+        find_base(job, &original);
+        if (advise_job_load(job, &(struct advise_variant){0}, &job->scenario)) {
+            job->context = hazard_context_of_scenario(&job->scenario);
+            note_storage(job, &original);
+        }
+        scenario_release(&original);
+    }
+    job->context.today = input->today;
+    if (input->config != NULL) {
+        job->context.config_path = input->config->path;
+    }
+    return job->status;
+}
+
+void advise_job_release(struct advise_job *job)
+{
+    hazard_overrides_release(&job->base);
+    scenario_release(&job->scenario);
+    scenario_release(&job->rejected);
+}
+
+// --- trials --------------------------------------------------------------------------------------
+
+void advise_trial_run(struct advise_job *job, const struct advise_variant *variant,
+                      struct advise_trial *trial)
+{
+    struct campaign_many *campaign = &trial->campaign;
+    uint32_t seeds = job->input.seeds;
+    memset(trial, 0, sizeof(*trial));
+    trial->records = calloc(seeds, sizeof(const struct results_record *));
+    if (!advise_job_check(job,
+                          trial->records != NULL &&
+                              campaign_many_init(campaign, 1, job->scenario.config.seed, seeds))) {
+        return;
+    }
+    trial->n_records = seeds;
+    campaign->invariants_on = variant->checks_invariants;
+    campaign->version = job->input.version;
+    if (advise_job_load(job, variant, &campaign->cases[0].scenario)) {
+        job->status = job->input.execute(job->input.execute_context, campaign);
+    }
+    for (uint32_t i = 0; i < seeds; i++) {
+        trial->records[i] = campaign->runs[i].ended ? &campaign->runs[i].record : NULL;
+    }
+    (void)advise_job_check(job, results_summarize(trial->records, seeds, &trial->summary));
+}
+
+struct results_comparison advise_trial_compare(struct advise_job *job,
+                                               const struct advise_trial *baseline,
+                                               const struct advise_trial *candidate)
+{
+    struct results_comparison comparison = {0};
+    uint32_t n =
+        baseline->n_records < candidate->n_records ? baseline->n_records : candidate->n_records;
+    (void)advise_job_check(job,
+                           results_compare(baseline->records, candidate->records, n, &comparison));
+    return comparison;
+}
+
+void advise_trial_release(struct advise_trial *trial)
+{
+    campaign_many_release(&trial->campaign);
+    free((void *)trial->records);
+    trial->records = NULL;
+    trial->n_records = 0;
+}
