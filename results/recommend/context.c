@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/database/statement.h"
 #include "results/recommend/parts.h"
 #include "sim/assert.h"
 
@@ -30,7 +31,8 @@ static bool add_neighbour(struct recommendation *r, uint32_t axis, uint32_t poin
 
     n->axis = axis;
     n->point = point;
-    return recommend_compare(r, point, recommend_answer(r), RECOMMEND_NONE, &n->goal);
+    return survey_flag_point(r->survey, r->points[point].source) == SQLITE_OK &&
+           recommend_compare(r, point, recommend_answer(r), RECOMMEND_NONE, &n->goal);
 }
 
 // The nearest point that there is, below (step -1) or above.

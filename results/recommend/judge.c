@@ -7,6 +7,7 @@
 
 #include <gsl/gsl_cdf.h>
 
+#include "results/database/statement.h"
 #include "results/recommend/parts.h"
 #include "results/statistics/bootstrap.h"
 #include "results/statistics/compare.h"
@@ -136,15 +137,12 @@ static bool is_nearer(const struct recommend_question *q, const struct recommend
     return order != 0 ? order < 0 : is_better(a, b);
 }
 
-bool recommend_judge(struct recommendation *r)
+static void choose(struct recommendation *r)
 {
     r->best = r->nearest = r->runner_up = RECOMMEND_NONE;
     for (uint32_t i = 0; i < r->n_points; i++) {
         struct recommend_point *point = &r->points[i];
 
-        if (!measure_point(r->question, point)) {
-            return false;
-        }
         if (r->nearest == RECOMMEND_NONE || is_nearer(r->question, point, &r->points[r->nearest])) {
             r->nearest = i;
         }
@@ -156,6 +154,31 @@ bool recommend_judge(struct recommendation *r)
             r->best = i;
         } else if (r->runner_up == RECOMMEND_NONE || is_better(point, &r->points[r->runner_up])) {
             r->runner_up = i;
+        }
+    }
+}
+
+// Returns a chosen point that has not been checked for known issues, or NULL.
+static const struct survey_point *pending_choice(const struct recommendation *r)
+{
+    const struct survey_point *point = r->points[recommend_answer(r)].source;
+
+    if (!point->pending && r->runner_up != RECOMMEND_NONE) {
+        point = r->points[r->runner_up].source;
+    }
+    return point->pending ? point : NULL;
+}
+
+bool recommend_judge(struct recommendation *r)
+{
+    for (uint32_t i = 0; i < r->n_points; i++) {
+        if (!measure_point(r->question, &r->points[i])) {
+            return false;
+        }
+    }
+    for (choose(r); pending_choice(r) != NULL; choose(r)) {
+        if (survey_flag_point(r->survey, pending_choice(r)) != SQLITE_OK) {
+            return false;
         }
     }
     return r->runner_up == RECOMMEND_NONE ||

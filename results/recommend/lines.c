@@ -81,7 +81,8 @@ static bool is_better(struct recommendation *r, struct recommend_line *line, uin
     struct recommend_difference d;
 
     line->reference = other;
-    if (!recommend_compare(r, r->best, other, RECOMMEND_NONE, &d)) {
+    if (survey_flag_point(r->survey, r->points[other].source) != SQLITE_OK ||
+        !recommend_compare(r, r->best, other, RECOMMEND_NONE, &d)) {
         return false;
     }
     line->because = d.clear && d.mean < 0.0 ? r->question->goal.text : NULL;

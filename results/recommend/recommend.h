@@ -175,16 +175,16 @@ struct recommendation {
     uint32_t n_neighbours;
     struct recommend_line *lines;
     uint32_t n_lines;
-    struct recommend_companion *companions;
     uint32_t n_companions;
+    struct recommend_companion *companions;
     struct survey_review review;         // of the answer's point
     struct results_factorial effects;    // n_effects is 0 where there is nothing to tell
     bool too_large;                      // for an analysis of variance
     struct results_sensitivity *indices; // of each axis of a sample; else NULL
     struct recommend_cause causes[MODEL_CAUSE_COUNT]; // of the answer's point, most first
     uint32_t n_causes;
-    const struct results_violation *findings; // of the answer's point, most runs first
     uint32_t n_findings;
+    const struct results_violation *findings; // of the answer's point, most runs first
     double phases[MODEL_PHASE_COUNT]; // mean ns per run of the answer's point
     double outage;
 };

@@ -216,6 +216,10 @@ static void tell_confidence(struct teller *t)
         t->r->points[t->r->runner_up].label,
         results_percent(wins, t->r->points[t->r->runner_up].wins, RECOMMEND_RESAMPLES));
     tell_difference(t, &t->r->runner_up_difference);
+    if (t->r->points[t->r->runner_up].source->flagged != NULL) {
+        say(t, "", RESULTS_YELLOW, "not recommended because of %s",
+            t->r->points[t->r->runner_up].source->flagged->name);
+    }
 }
 
 static void tell_best(struct teller *t)

@@ -229,7 +229,10 @@ static void json_point(const struct survey *survey, uint32_t index, struct resul
     results_json_put_string(json, "point", point->label);
     json_axes(survey, point, json);
     results_json_put_u64(json, "runs", point->n_runs);
-    results_json_put_string(json, "flagged", point->flagged != NULL ? point->flagged->name : NULL);
+    if (!point->pending) {
+        results_json_put_string(json, "flagged",
+                                point->flagged != NULL ? point->flagged->name : NULL);
+    }
     results_outcomes_json(&point->outcomes, json);
     results_json_put_u64(json, "runs_with_failover", point->n_failover);
     results_json_put_u64(json, "runs_with_findings", point->n_findings);

@@ -136,7 +136,7 @@ static void cheapest(const struct survey *survey, struct results_text *text)
 
         n_front += point->front[survey->cost] ? 1 : 0;
         n_near += point->near[survey->cost] ? 1 : 0;
-        if (point->front[survey->cost] && point->flagged == NULL &&
+        if (point->front[survey->cost] &&
             (least == NULL || point->all[survey->cost].mean < least->all[survey->cost].mean)) {
             least = point;
         }
@@ -144,7 +144,8 @@ static void cheapest(const struct survey *survey, struct results_text *text)
     if (least == NULL) {
         return; // the first sentence has said why
     }
-    if (least->all[survey->cost].mean < best->all[survey->cost].mean) {
+    text->failed = text->failed || survey_flag_point(survey, least) != SQLITE_OK;
+    if (least->flagged == NULL && least->all[survey->cost].mean < best->all[survey->cost].mean) {
         results_text_format(text, "%s%s, %s against %s, %s %s %s, which loses ",
                             is_line_start(text) ? "" : " ", least_of(survey->cost),
                             results_quantity(lowest, fact->quantity, least->all[survey->cost].mean),

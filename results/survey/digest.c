@@ -10,6 +10,7 @@
 
 #include "results/statistics/compare.h"
 #include "results/survey/parts.h"
+#include "results/survey/review.h"
 #include "sim/assert.h"
 
 void survey_estimate(struct survey_estimate *estimate, double *values, uint32_t n)
@@ -382,12 +383,33 @@ static bool loses_less(const struct survey_point *a, const struct survey_point *
     return survey_ranks_before(a, a->all[SURVEY_LOST_WORK].mean, b, b->all[SURVEY_LOST_WORK].mean);
 }
 
+static int find_best(struct survey *survey)
+{
+    int code = SQLITE_OK;
+
+    while (code == SQLITE_OK) {
+        survey->best = SURVEY_NONE;
+        for (uint32_t i = 0; i < survey->n_points; i++) {
+            const struct survey_point *point = &survey->points[i];
+
+            if (point->n_runs > 0 &&
+                (survey->best == SURVEY_NONE || loses_less(point, &survey->points[survey->best]))) {
+                survey->best = i;
+            }
+        }
+        if (survey->best == SURVEY_NONE || !survey->points[survey->best].pending) {
+            break;
+        }
+        code = survey_flag_point(survey, &survey->points[survey->best]);
+    }
+    return code;
+}
+
 static void count_points(struct survey *survey)
 {
     const struct survey_point *first = NULL;
 
     survey->common_seeds = true;
-    survey->best = SURVEY_NONE;
     survey->worst = SURVEY_NONE;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
@@ -401,9 +423,6 @@ static void count_points(struct survey *survey)
         survey->common_seeds = survey->common_seeds && same_seeds(first, point);
         survey->n_failover_runs += point->n_failover;
         survey->n_bad_points += point->outcomes.bad > 0 ? 1 : 0;
-        if (survey->best == SURVEY_NONE || loses_less(point, &survey->points[survey->best])) {
-            survey->best = i;
-        }
         if (survey->worst == SURVEY_NONE ||
             lost > survey->points[survey->worst].all[SURVEY_LOST_WORK].mean) {
             survey->worst = i;
@@ -475,12 +494,17 @@ static void rank_causes(struct survey *survey)
     }
 }
 
-bool survey_digest(struct survey *survey)
+int survey_digest(struct survey *survey)
 {
+    int code = find_best(survey);
+
     count_points(survey);
     find_seeds(survey);
     find_cost(survey);
     rank_causes(survey);
-    return survey_mark_front(survey, SURVEY_BYTES) && survey_mark_front(survey, SURVEY_REQUESTS) &&
-           survey_mark_front(survey, SURVEY_COST);
+    if (!survey_mark_front(survey, SURVEY_BYTES) || !survey_mark_front(survey, SURVEY_REQUESTS) ||
+        !survey_mark_front(survey, SURVEY_COST)) {
+        return SQLITE_NOMEM;
+    }
+    return code;
 }

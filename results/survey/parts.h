@@ -18,8 +18,8 @@ int survey_load_warnings(struct survey *survey); // of the summaries
 int survey_load_axes(struct survey *survey);
 int survey_load_details(struct survey *survey); // causes, phases, crashes, findings, builds
 
-// Everything that follows from the runs. False when out of memory.
-bool survey_digest(struct survey *survey);
+// Everything that follows from the runs. Returns a SQLite code.
+int survey_digest(struct survey *survey);
 
 // Prepares `format` with the survey's condition on `point` in place of its %s.
 void survey_statement(struct survey *survey, struct results_statement *s, const char *format);

@@ -9,6 +9,7 @@
 #include "results/database/statement.h"
 #include "scenarios/loader/options.h"
 
+#define EAGER_POINTS_MAX 256u
 #define CONFIG "config."
 #define POLICY CONFIG "recoup."
 
@@ -108,6 +109,7 @@ static int flag_point(const struct survey *survey, struct survey_point *point)
     struct survey_review review;
     int code = survey_review_init(&review, survey, point);
 
+    point->pending = false;
     point->unchecked = !review.restored;
     for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
         code =
@@ -120,6 +122,12 @@ static int flag_point(const struct survey *survey, struct survey_point *point)
     return code;
 }
 
+int survey_flag_point(const struct survey *survey, const struct survey_point *selected)
+{
+    return selected->pending ? flag_point(survey, &survey->points[selected - survey->points])
+                             : SQLITE_OK;
+}
+
 int survey_flag_points(struct survey *survey)
 {
     bool has_options = false;
@@ -129,8 +137,9 @@ int survey_flag_points(struct survey *survey)
         has_options = has_options || option_of(survey->axes[a].path) != NULL;
     }
     for (uint32_t i = 0; has_options && code == SQLITE_OK && i < survey->n_points; i++) {
-        if (survey->points[i].n_runs > 0) {
-            code = flag_point(survey, &survey->points[i]);
+        survey->points[i].pending = survey->points[i].n_runs > 0;
+        if (survey->n_points <= EAGER_POINTS_MAX) {
+            code = survey_flag_point(survey, &survey->points[i]);
         }
     }
     return code;
@@ -174,7 +183,8 @@ void survey_describe_flags(const struct survey *survey, const struct survey_poin
             n += survey->points[i].flagged == rule ? 1 : 0;
         }
         if (n > 0) {
-            results_text_format(lines, "%s rules out %u of %u points: %s.\n", rule->name, n,
+            results_text_format(lines, "%s rules out %s%u of %u points: %s.\n", rule->name,
+                                survey->n_points > EAGER_POINTS_MAX ? "at least " : "", n,
                                 survey->n_points, rule->title);
         }
     }

@@ -25,8 +25,12 @@ void survey_review_release(struct survey_review *review);
 // `companions`, unless it is NULL.
 int survey_review_value(const struct survey_review *review, const char *path,
                         const struct hazard **flagged, struct hazard_report *companions);
-// Sets `flagged` and `unchecked` in all points and their settings.
+// Sets `flagged` and `unchecked` in all points and their settings. Restoring a scenario is slow, so
+// the points of a large sweep stay `pending` and count as unflagged. Whoever selects a pending
+// point must call survey_flag_point and select again.
 int survey_flag_points(struct survey *survey);
+// Checks one of the survey's points if it is pending.
+int survey_flag_point(const struct survey *survey, const struct survey_point *selected);
 
 // Appends one line for each of these that holds: the point has a flagged value; it could not be
 // checked; other points were ranked lower because of a flagged value.

@@ -167,8 +167,8 @@ static enum survey_status read_all(struct survey *survey, const char *path, cons
         return status;
     }
     code = survey_load(survey);
-    if (code == SQLITE_OK && !survey_digest(survey)) {
-        code = SQLITE_NOMEM;
+    if (code == SQLITE_OK) {
+        code = survey_digest(survey);
     }
     if (code != SQLITE_OK) {
         results_database_fail(&survey->database, code);

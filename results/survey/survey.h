@@ -108,6 +108,7 @@ struct survey_point {
     const struct results_violation *violations; // most frequent first
     uint32_t n_violations;
     const struct hazard *flagged;     // a rule that rejects one of its settings, or NULL
+    bool pending;                     // not checked yet; see survey_flag_points
     bool unchecked;                   // its scenario could not be restored to check the settings
     uint64_t total_failovers;         // in all runs
     uint32_t n_broken[SURVEY_BROKEN]; // planned runs without a result

@@ -230,6 +230,13 @@ class Agreement(unittest.TestCase):
                                                 f'  {LEASE}: 2 min\n')
         self.assertEqual(answer['best']['axes'], {'value': '50 s'})
 
+    def test_a_large_sweep_skips_flagged_points_too(self):
+        values = ', '.join(f'{seconds} s' for seconds in range(15, 275))
+        answer = self.recommend_without_a_crash('large', LEASE, values)
+        small = self.recommend_without_a_crash('small', LEASE, values[:values.index(', 90 s')])
+        self.assertEqual(list(answer['configuration']), [LEASE])
+        self.assertEqual(answer['configuration'], small['configuration'])
+
     def test_a_recommended_value_comes_with_its_companions(self):
         key = 'execution.batch.adaptive.auto-parallelism.enabled'
         answer = self.recommend_without_a_crash('companion', key, 'true, false')
