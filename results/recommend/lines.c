@@ -85,7 +85,10 @@ static bool is_better(struct recommendation *r, struct recommend_line *line, uin
         !recommend_compare(r, r->best, other, RECOMMEND_NONE, &d)) {
         return false;
     }
-    line->because = d.clear && d.mean < 0.0 ? r->question->goal.text : NULL;
+    if (d.clear && d.mean < 0.0) {
+        line->because = r->question->goal.text;
+        return true;
+    }
     for (uint32_t b = 0; line->because == NULL && b < r->question->n_bounds; b++) {
         if (!recommend_compare(r, r->best, other, b, &d)) {
             return false;
