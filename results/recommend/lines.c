@@ -10,6 +10,7 @@
 #include "results/recommend/parts.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/options.h"
+#include "sim/assert.h"
 
 // The row of the option table when an axis is a key that Flink has; else NULL.
 static const struct scenario_option *flink_key(const struct recommend_axis *axis)
@@ -80,6 +81,7 @@ static bool is_better(struct recommendation *r, struct recommend_line *line, uin
 {
     struct recommend_difference d;
 
+    SIM_ASSERT(r->question != NULL);
     line->reference = other;
     if (survey_flag_point(r->survey, r->points[other].source) != SQLITE_OK ||
         !recommend_compare(r, r->best, other, RECOMMEND_NONE, &d)) {
