@@ -96,29 +96,69 @@ static const struct hazard_option *first_addition(const struct hazard_report *pl
     return NULL;
 }
 
+static const char *instruction_for(const struct config_block *block)
+{
+    if (block->layout == CONFIG_LAYOUT_ABSENT) {
+        return "Create ";
+    }
+    if (block->layout == CONFIG_LAYOUT_VARIABLE) {
+        return "Add these lines to the environment variable ";
+    }
+    if (block->layout == CONFIG_LAYOUT_FLOW || block->style == CONFIG_STYLE_JSON) {
+        return "Add after the opening brace of ";
+    }
+    return block->style == CONFIG_STYLE_DYNAMIC ? "Add these arguments to " : "Add to ";
+}
+
+// Arguments, or the items of a map in braces, on one line.
+static void print_items(const struct printer *p, const struct config_block *block)
+{
+    bool creates_json = block->layout == CONFIG_LAYOUT_ABSENT;
+    const char *separator = "";
+    for (struct cursor at = {0}; next_option(p->plan, &at);) {
+        if (!adds_to(&at, block)) {
+            continue;
+        }
+        if (block->style != CONFIG_STYLE_DYNAMIC) {
+            (void)snprintf(at.text, sizeof(at.text),
+                           creates_json ? "\"%s\": \"%s\"" : "%s: \"%s\",", at.option->key,
+                           at.option->value);
+        }
+        results_text_add(p->page->text, separator);
+        results_page_color(p->page, RESULTS_GREEN, at.text);
+        separator = creates_json ? ", " : " ";
+    }
+    results_text_add(p->page->text, creates_json ? "},\n" : "\n");
+}
+
 static void print_additions(const struct printer *p, const struct config_block *block)
 {
+    static const struct config_block config_yaml = {.path = ""};
+    const struct config_block *form = block != NULL ? block : &config_yaml;
     struct results_text *text = p->page->text;
-    enum config_style style = block != NULL ? block->style : CONFIG_STYLE_YAML;
-    uint32_t indent = block != NULL ? block->indent : 0;
-    const char *separator = "";
-    results_text_add(text, style == CONFIG_STYLE_JSON      ? "\nAdd at the start of "
-                           : style == CONFIG_STYLE_DYNAMIC ? "\nAdd these arguments to "
-                                                           : "\nAdd to ");
+    bool is_absent = form->layout == CONFIG_LAYOUT_ABSENT;
+    bool is_json = form->style == CONFIG_STYLE_JSON;
+    results_text_format(text, "\n%s", instruction_for(form));
     hazard_print_place(p->context, block, text);
     results_text_add(text, ":\n\n");
+    if (is_absent) {
+        const char *dot = strrchr(form->path, '.');
+        results_text_repeat(text, " ", form->indent - 2);
+        results_text_format(text, is_json ? "\"%s\": {" : "%s:\n",
+                            dot != NULL ? dot + 1 : form->path);
+    }
+    if (form->style == CONFIG_STYLE_DYNAMIC || form->layout == CONFIG_LAYOUT_FLOW ||
+        (is_absent && is_json)) {
+        print_items(p, form);
+        return;
+    }
     for (struct cursor at = {0}; next_option(p->plan, &at);) {
-        if (adds_to(&at, block) && style == CONFIG_STYLE_DYNAMIC) {
-            results_text_add(text, separator);
-            results_page_color(p->page, RESULTS_GREEN, at.text);
-            separator = " ";
-        } else if (adds_to(&at, block)) {
-            print_line(p, indent, at.text);
+        if (adds_to(&at, block)) {
+            print_line(p, form->layout == CONFIG_LAYOUT_VARIABLE ? 0 : form->indent, at.text);
         }
     }
-    results_text_add(text, style == CONFIG_STYLE_DYNAMIC ? "\n" : "");
     if (block == main_block(p->context) && config_block_has_comments(block)) {
-        print_suppressions(p, indent, "");
+        print_suppressions(p, form->indent, "");
     }
 }
 
@@ -127,16 +167,15 @@ static void print_replacement(const struct printer *p, struct cursor *at)
     const struct config_block *block = at->option->block;
     uint32_t column = at->option->replaces->column;
     bool is_keyed = block->style == CONFIG_STYLE_YAML || block->style == CONFIG_STYLE_STRINGS;
+    uint32_t indent = is_keyed && column > 0 ? column - 1 : block->indent;
     if (block->style == CONFIG_STYLE_JSON) {
         at->text[strlen(at->text) - 1] = '\0'; // the old member keeps its comma, if it has one
     }
     results_text_add(p->page->text, "\nReplace the option at ");
     results_shown(p->page->text, hazard_path(p->context, block));
     results_text_format(p->page->text, ":%" PRIu32 " with:\n\n", at->replaces);
-    print_line(p,
-               is_keyed && column > 0 && at->option->replaces->field == NULL ? column - 1
-                                                                             : block->indent,
-               at->text);
+    bool is_in_line = block->layout != CONFIG_LAYOUT_LINES || at->option->replaces->field != NULL;
+    print_line(p, is_in_line ? 0 : indent, at->text);
 }
 
 static void print_separate_suppressions(const struct printer *p)
@@ -151,6 +190,8 @@ static void print_separate_suppressions(const struct printer *p)
     if (has_comments) {
         hazard_print_place(p->context, block, &heading);
     } else {
+        results_text_add(&heading,
+                         block->layout == CONFIG_LAYOUT_FLOW ? "this cluster's document in " : "");
         results_shown(&heading, p->context->config_path);
     }
     results_text_add(&heading, ":\n\n");

@@ -64,6 +64,14 @@ enum config_mode {
     CONFIG_MODE_APPLICATION, // the job is part of the master's start
 };
 
+// What adding an option to a place involves.
+enum config_layout {
+    CONFIG_LAYOUT_LINES,    // a new line
+    CONFIG_LAYOUT_FLOW,     // a new item of a YAML map in braces
+    CONFIG_LAYOUT_ABSENT,   // a new map, named by the last part of the path
+    CONFIG_LAYOUT_VARIABLE, // a new line in an environment variable that is absent or quoted
+};
+
 // A place where keys stand, and where further ones would go.
 struct config_block {
     enum config_wrapper wrapper;
@@ -74,6 +82,7 @@ struct config_block {
     uint32_t indent;  // blanks before a new line
     bool writable;    // false: an answer, which no one edits
     bool of_job;      // sent to a session with a job, long after its processes have read theirs
+    enum config_layout layout;
 };
 
 struct config_setting {

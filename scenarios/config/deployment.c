@@ -53,7 +53,10 @@ static void settings_read(struct config_reader *reader, uint32_t cluster,
                                  .indent = node->column - 1,
                                  .writable = true,
                                  .of_job = of_job};
-    if (settings != UINT32_MAX && node->kind == CONFIG_NODE_SCALAR) {
+    if (settings == UINT32_MAX || (node->kind == CONFIG_NODE_SCALAR && node->size == 0)) {
+        block.indent = document->nodes[spec].column + 1;
+        block.layout = settings == UINT32_MAX ? CONFIG_LAYOUT_ABSENT : CONFIG_LAYOUT_LINES;
+    } else if (node->kind == CONFIG_NODE_SCALAR) {
         config_embedded_read(reader, cluster, &block, "flink-conf.yaml", node);
         return;
     }

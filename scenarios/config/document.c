@@ -70,6 +70,8 @@ static struct config_document *copy_document(struct scenario_memory *memory,
             copy->literal = node->data.scalar.style == YAML_LITERAL_SCALAR_STYLE;
         } else {
             copy->kind = node->type == YAML_MAPPING_NODE ? CONFIG_NODE_MAP : CONFIG_NODE_LIST;
+            copy->flow = node->type == YAML_MAPPING_NODE &&
+                         node->data.mapping.style == YAML_FLOW_MAPPING_STYLE;
             copy->items = copy_items(memory, node, &copy->n);
         }
     }

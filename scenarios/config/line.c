@@ -35,7 +35,7 @@ bool config_block_has_comments(const struct config_block *block)
     // The entrypoint of Flink's image reads every line of FLINK_PROPERTIES as an option.
     return block == NULL ||
            (block->wrapper != CONFIG_WRAPPER_PROPERTIES && block->style != CONFIG_STYLE_DYNAMIC &&
-            block->style != CONFIG_STYLE_JSON);
+            block->style != CONFIG_STYLE_JSON && block->layout != CONFIG_LAYOUT_FLOW);
 }
 
 // Whether YAML would take a value for a number or a boolean, which a manifest refuses.

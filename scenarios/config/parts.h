@@ -34,6 +34,7 @@ struct config_node {
     size_t size;
     bool plain;   // without quotes
     bool literal; // after '|'
+    bool flow;    // a map in braces
     uint32_t line, column;
     uint32_t n;            // a list's items; a map's keys and values, alternately
     const uint32_t *items; // indices of nodes

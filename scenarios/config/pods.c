@@ -60,7 +60,9 @@ static uint32_t block_of(struct config_reader *reader, uint32_t cluster,
         process->role, scenario_print(reader->memory, "%s.%s", process->path, place),
         node->line,    node->literal ? text.indent : node->column - 1,
         true,
-        false};
+        false,
+        node->literal || style == CONFIG_STYLE_DYNAMIC ? CONFIG_LAYOUT_LINES
+                                                       : CONFIG_LAYOUT_VARIABLE};
     return config_block_add(reader, cluster, &block);
 }
 
@@ -153,6 +155,7 @@ static void silent_process(struct config_reader *reader, uint32_t cluster,
         .path = scenario_print(reader->memory, "%s.FLINK_PROPERTIES", process->path),
         .line = node->line,
         .indent = node->column - 1,
+        .layout = CONFIG_LAYOUT_VARIABLE,
         .writable = !shared && !process->has_read_only_config};
     (void)config_block_add(reader, cluster, &block);
 }

@@ -108,7 +108,8 @@ static bool map_read(const struct places *places, const struct config_document *
                                  node->line,
                                  node->column - 1,
                                  true,
-                                 false};
+                                 false,
+                                 CONFIG_LAYOUT_LINES};
     uint32_t cluster = the_cluster(places, node->line);
     uint32_t index = config_block_add(reader, cluster, &block);
     config_map_read(reader, cluster, index, document, map, false);

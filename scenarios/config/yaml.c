@@ -117,6 +117,10 @@ static bool refuse_twins(struct config_reader *reader, const struct config_docum
 void config_map_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
                      const struct config_document *document, uint32_t map, bool strict)
 {
+    struct config_block *place = &reader->clusters[cluster].blocks[block];
+    if (document->nodes[map].flow && place->style <= CONFIG_STYLE_STRINGS) {
+        place->layout = CONFIG_LAYOUT_FLOW;
+    }
     struct walk walk;
     const char *key;
     const struct config_node *key_node;

@@ -266,6 +266,24 @@ static void *extended(struct scenario_loader *loader, const void *items, size_t 
     return n != 0 ? memcpy(copy, items, n * size) : copy;
 }
 
+// The place of the scenario's own options.
+static struct config_block own_block(const struct scenario_node *config)
+{
+    struct config_block block = {.wrapper = CONFIG_WRAPPER_SCENARIO,
+                                 .path = "config",
+                                 .line = 1,
+                                 .indent = 2,
+                                 .writable = true,
+                                 .layout = CONFIG_LAYOUT_ABSENT};
+    if (config != NULL && config->origin == SCENARIO_GIVEN && config->place.column > 0) {
+        block.line = config->key_place.line;
+        block.indent = config->place.column - 1;
+        // Only a map in braces starts on the line of its key.
+        block.layout = config->place.line == block.line ? CONFIG_LAYOUT_FLOW : CONFIG_LAYOUT_LINES;
+    }
+    return block;
+}
+
 const struct config *scenario_config_combine(struct scenario_loader *loader,
                                              const struct scenario_node *config)
 {
@@ -276,12 +294,7 @@ const struct config *scenario_config_combine(struct scenario_loader *loader,
     struct config_setting *settings =
         extended(loader, all->settings, all->n_settings, config != NULL ? config->count : 0,
                  sizeof(*settings));
-    bool is_written = config != NULL && config->origin == SCENARIO_GIVEN;
-    blocks[all->n_blocks] = (struct config_block){.wrapper = CONFIG_WRAPPER_SCENARIO,
-                                                  .path = "config",
-                                                  .line = is_written ? config->key_place.line : 1,
-                                                  .indent = 2,
-                                                  .writable = true};
+    blocks[all->n_blocks] = own_block(config);
     for (const struct scenario_node *node = config != NULL ? config->first : NULL; node != NULL;
          node = node->next) {
         if (!node->from_file && node->key != NULL && node->kind == SCENARIO_NODE_SCALAR) {

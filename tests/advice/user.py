@@ -1,0 +1,84 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs recoup in a folder, and edits files by following the screen of `advise` literally."""
+import json
+import os
+import pathlib
+import re
+import subprocess
+
+RECOUP = os.path.abspath(os.environ['RECOUP'])
+CRASH = 'faults=[{name: death, at: {uniform: {from: 0%, to: 100%}}, kill: master}]'
+
+
+class User:
+    def __init__(self, folder):
+        self.folder = pathlib.Path(folder)
+
+    def write(self, name, text):
+        (self.folder / name).write_text(text)
+        return name
+
+    def read(self, name):
+        return (self.folder / name).read_text()
+
+    def run(self, *arguments, codes=(0,)):
+        done = subprocess.run([RECOUP, *map(str, arguments)], cwd=self.folder, text=True,
+                              capture_output=True, check=False)
+        assert done.returncode in codes, f'{arguments}: {done.stdout}{done.stderr}'
+        return done
+
+    def json(self, *arguments):
+        return json.loads(self.run(*arguments, '--format', 'json', codes=(0, 1)).stdout)
+
+    def lint(self, name):
+        """The findings that are not suppressed, by rule."""
+        findings = self.json('lint', '--config', name)['configurations'][0]['findings']
+        return {each['rule']: each for each in findings if each['accepted_until'] is None}
+
+    def paste(self, screen, name):
+        """Makes the edits that the screen asks for in the file `name`."""
+        lines = self.read(name).splitlines(keepends=True)
+        for heading, snippet in re.findall(r'^((?:Add|Replace|Create) .*):\n\n((?:.+\n)+)', screen,
+                                           re.MULTILINE):
+            edit(lines, heading, snippet, name)
+        self.write(name, ''.join(lines))
+
+
+def replace(line, snippet):
+    """Replaces one option of a line, which may hold several."""
+    new = snippet.strip()
+    if new.startswith('-D'):
+        return re.sub(re.escape(new.split('=')[0]) + r'=[^\s,\]]+', new, line)
+    if new.startswith('- {op'):
+        return snippet
+    key = re.match(r'[^:=]+[:=]', new)[0]
+    if '{' not in line and line.startswith(snippet[:snippet.index(key)]) and key[0] != '"':
+        return snippet
+    assert key in line, (line, snippet)
+    return re.sub(re.escape(key) + r'[^,}\n]+', new, line, count=1)
+
+
+def edit(lines, heading, snippet, name):
+    """Inserted text joins an existing item of `lines`, so that line numbers stay valid."""
+    position = re.search(re.escape(name) + r':(\d+)', heading)
+    at = int(position[1]) - 1 if position else -1
+    if heading == "Add to the cluster's config.yaml":  # the REST response then shows the options
+        options = {each['key']: each['value'] for each in json.loads(''.join(lines))}
+        options.update(line.split(': ', 1) for line in snippet.splitlines())
+        lines[:] = [json.dumps([{'key': k, 'value': v} for k, v in options.items()])]
+        return
+    assert name in heading, heading
+    if heading.startswith('Replace'):
+        lines[at] = replace(lines[at], snippet)
+    elif heading.startswith('Add after the opening brace'):
+        lines[at] = lines[at].replace('{', '{' + snippet.strip() + ' ', 1)
+    elif heading.startswith('Add these arguments'):
+        lines[at] = lines[at].replace('-D', snippet.strip() + ' -D', 1)
+    elif heading.startswith('Add these lines to the environment variable'):
+        lines[at] += f'    environment: {{FLINK_PROPERTIES: {json.dumps(snippet)}}}\n'
+    elif heading.startswith('Create'):
+        lines[at] = snippet + lines[at]
+    elif name.endswith('.tf') and heading.startswith('Add to'):
+        lines[1] += snippet
+    else:
+        lines[at] += snippet
