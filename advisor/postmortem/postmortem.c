@@ -11,11 +11,11 @@
 #include "advisor/postmortem/predict.h"
 #include "flink/hazards/print.h"
 #include "scenarios/loader/scenario.h"
+#include "sim/time_units.h"
 #include "util/json.h"
 #include "util/shown.h"
 #include "util/units.h"
 
-#define NS_PER_MS INT64_C(1000000)
 #define DAY_MS INT64_C(86400000)
 #define PHASES 5u
 

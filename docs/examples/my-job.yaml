@@ -9,6 +9,7 @@ config:                        # Flink's own keys; or config-file: PATH, in what
   high-availability.kubernetes.leader-election.lease-duration: 75 s
   cluster.registration.initial-timeout: 10 s
   taskmanager.registration.timeout: 1 d
+  resourcemanager.taskmanager-registration.timeout: 5 min
 job:
   stages:                      # of each: how many subtasks, how long one takes, what it writes
     - name: scan

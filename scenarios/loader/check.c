@@ -5,6 +5,7 @@
 
 #include "scenarios/loader/loader.h"
 #include "sim/law.h"
+#include "sim/time_units.h"
 
 // What one run may hold, and what it takes for each (docs/benchmarks.md; a split's owner, its
 // scratch, its place in the lists of attempts).
@@ -15,7 +16,6 @@
 #define SNAPSHOT_BYTES_MAX (UINT64_C(63) << 20) // the record needs a little room besides
 #define RUN_BYTES UINT64_C(8)
 
-#define NS_PER_MS INT64_C(1000000)
 #define STORE "job-event.store.write-buffer."
 #define EXPONENTIAL "restart-strategy.exponential-delay."
 #define LEADER_ELECTION "high-availability.kubernetes.leader-election."

@@ -303,6 +303,7 @@ const struct config *scenario_config_combine(struct scenario_loader *loader,
                 .value = node->text,
                 .line = node->origin == SCENARIO_GIVEN ? node->key_place.line : 0,
                 .column = node->key_place.column,
+                .outer = node->origin == SCENARIO_GIVEN ? node->outer : 0,
                 .block = all->n_blocks};
         }
     }

@@ -66,6 +66,7 @@ struct scenario_node {
     const struct scenario_note *note;  // of a default or preset
     const struct config *cluster;      // of `config`: what its config-file describes, else NULL
     bool from_file;                    // below `config`: it stands in config-file
+    uint32_t outer;                    // below `config`: bytes of `key` from the maps around it
     struct scenario_node *first, *last, *next;
     uint32_t count;
 };

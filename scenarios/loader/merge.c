@@ -25,6 +25,7 @@ static void flat_put(struct scenario_loader *loader, struct scenario_node *flat,
                        SCENARIO_MAP_KEYS_MAX);
         return;
     }
+    node->outer += (uint32_t)(strlen(key) - strlen(node->key));
     node->key = key;
     if (scenario_key_is_secret(key)) {
         scenario_secret_add(loader, node);

@@ -68,6 +68,7 @@ struct scenario {
     const char *preset;
     const char *profile;   // as given: "flink-2.1" has the policies of flink-1.20
     bool profile_given;
+    bool cluster_set;      // an override names `cluster`, so that it counts as a whole
     bool expects;          // `expect` is given
     bool expects_state;    // `expect.state` given: else the job must finish
     enum model_job_state expected_state;
@@ -79,7 +80,6 @@ struct scenario {
     // `cluster` with the scenario's own options as a last block. Their line is 0 unless they are
     // in the scenario file itself.
     const struct config *flink;
-    bool cluster_set;             // an override names it, so that it counts as a whole
     const struct scenario_value *values;
     uint32_t n_values;
     const char *const *not_modelled;       // Flink keys that change recovery but are not modelled

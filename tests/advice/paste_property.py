@@ -71,8 +71,7 @@ def bad_runs(user, name):
     preset = 'yarn-zookeeper' if name == 'submit.sh' else 'kubernetes'
     result = user.json('run', 'job.yaml', '--set', f'config-file={name}', '--set', CRASH, '--set',
                        f'preset={preset}', '--runs', 40, '--seed', 7777, '-j', 1)
-    return [[each['hazard'] for each in run['findings']] for run in result['runs']
-            if run['state'] != 'FINISHED']
+    return [run['state'] for run in result['runs'] if run['state'] != 'FINISHED']
 
 
 def check(seed, user):
