@@ -79,7 +79,8 @@ class Cases(unittest.TestCase):
         self.user.paste(self.screen(name), name)
         self.user.run('lint', '--config', name)
         # The suppression must not hide the hang from a job that it does affect.
-        self.assertIn('STORE-HANG', [each['rule'] for each in self.advice(name, *ADAPTIVE)['risks']])
+        risks = self.advice(name, *ADAPTIVE)['risks']
+        self.assertIn('STORE-HANG', [each['rule'] for each in risks])
 
     def test_the_timer_outlasts_the_job(self):
         for options in (ON, {**ON, TIMER: '1 d'}):
@@ -185,8 +186,8 @@ class Cases(unittest.TestCase):
     def test_checkpoints_do_not_make_a_batch_job_a_streaming_job(self):
         expected = values(self.advice(self.config(HA))['lines'])
         self.assertIn(RECOVERY, expected)
-        for options, form in (({**HA, 'execution.checkpointing.interval': '1 min'}, formats.session),
-                              (HA, formats.application)):
+        checkpoints = {**HA, 'execution.checkpointing.interval': '1 min'}
+        for options, form in (checkpoints, formats.session), (HA, formats.application):
             self.assertEqual(values(self.advice(self.config(options, form))['lines']), expected)
             self.assertIn('STREAMING', self.user.lint('flink.yaml'))
 
