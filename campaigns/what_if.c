@@ -144,15 +144,12 @@ static bool add_profile(struct campaign_what_if *w, const struct scenario *base,
 }
 
 // Adds one change that applies `count` fixes of the plan.
-static void add_fixes(struct campaign_what_if *w, const struct hazard_context *context,
-                      uint32_t first, uint32_t count)
+static void add_fixes(struct campaign_what_if *w, const struct hazard_context *context)
 {
-    struct campaign_change change = {
-        .owner = RESULTS_OWNER_FLINK,
-        .fixes = {.findings = &w->plan.findings[first], .n_findings = count}};
+    struct campaign_change change = {.owner = RESULTS_OWNER_FLINK, .fixes = w->plan};
     struct results_text names = {0};
 
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < w->plan.n_findings; i++) {
         const struct hazard_finding *finding = &change.fixes.findings[i];
 
         hazard_overrides_add_fix(&change.overrides, context, &finding->fix);
@@ -172,7 +169,7 @@ static void add_fixes(struct campaign_what_if *w, const struct hazard_context *c
     results_text_release(&names);
 }
 
-// All fixes together come first, so that they win a tie.
+// The fixes are one change: with few seeds, a part of them can look sufficient when it is not.
 static bool add_remedies(struct campaign_what_if *w, const struct scenario *base)
 {
     struct hazard_context context = hazard_context_of_scenario(base);
@@ -180,12 +177,7 @@ static bool add_remedies(struct campaign_what_if *w, const struct scenario *base
     if (!hazard_lint(&context, &w->lint) || !hazard_plan(&context, NULL, &w->plan)) {
         return false;
     }
-    if (w->plan.n_findings > 1) {
-        add_fixes(w, &context, 0, w->plan.n_findings);
-    }
-    for (uint32_t i = 0; i < w->plan.n_findings; i++) {
-        add_fixes(w, &context, i, 1);
-    }
+    add_fixes(w, &context);
     return true;
 }
 

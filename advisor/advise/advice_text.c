@@ -7,7 +7,6 @@
 
 #include "advisor/advise/advice.h"
 #include "flink/hazards/print.h"
-#include "sim/time_units.h"
 #include "util/shown.h"
 #include "util/table.h"
 #include "util/units.h"
@@ -18,14 +17,7 @@ static const char *mean_text(char text[RESULTS_PAGE_WIDTH_MIN],
     if (summary->costs[cost].n == 0) {
         return "-";
     }
-    double mean = summary->costs[cost].mean;
-    if (cost != RESULTS_COST_LOST_WORK) {
-        return results_cost_format(text, cost, (int64_t)mean);
-    }
-    double hours = mean / (double)NS_PER_HOUR;
-    int decimals = hours >= 100 ? 0 : hours >= 10 ? 1 : hours >= 1 ? 2 : hours >= 0.1 ? 3 : 4;
-    (void)snprintf(text, RESULTS_PAGE_WIDTH_MIN, "%.*f slot-hours", decimals, hours);
-    return text;
+    return results_cost_format(text, cost, (int64_t)summary->costs[cost].mean);
 }
 
 // An error that no option fixes. The simulation assumes that it has been corrected.

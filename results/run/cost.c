@@ -3,13 +3,15 @@
 
 #include <inttypes.h>
 #include <math.h>
+#include <stdio.h>
 
+#include "sim/time_units.h"
 #include "util/json.h"
 #include "util/units.h"
 
 _Static_assert(RESULTS_PAGE_WIDTH_MIN >= RESULTS_UNITS_SIZE + 1, "room for a sign");
 
-enum kind { TIME, COUNT, SIZE, PRICE };
+enum kind { TIME, SLOT_TIME, COUNT, SIZE, PRICE };
 
 static const struct {
     const char *label, *name;
@@ -38,6 +40,15 @@ const char *results_cost_format(char buffer[RESULTS_PAGE_WIDTH_MIN], enum result
 
     if (costs[cost].kind == TIME) {
         return results_duration(buffer, value);
+    }
+    if (costs[cost].kind == SLOT_TIME) {
+        bool is_tiny = size > 0 && size < NS_PER_HOUR / 100; // it would round to 0 in hours
+        double amount = (double)size / (double)(is_tiny ? NS_PER_S : NS_PER_HOUR);
+        int decimals = size == 0 || amount >= 100 ? 0 : amount >= 10 ? 1 : amount >= 1 ? 2 : 3;
+
+        (void)snprintf(buffer, RESULTS_PAGE_WIDTH_MIN, "%s%.*f slot-%c", value < 0 ? "-" : "",
+                       decimals, amount, is_tiny ? 's' : 'h');
+        return buffer;
     }
     if (value < 0) {
         *at++ = '-';

@@ -13,7 +13,7 @@
 // finished runs only.
 #define RESULTS_COSTS(X)                                                                           \
     X(EFFECTIVE_DELAY, "effective delay", "effective_delay_ns", TIME)                              \
-    X(LOST_WORK, "lost work", "lost_work_ns", TIME)                                                \
+    X(LOST_WORK, "lost work", "lost_work_ns", SLOT_TIME)                                           \
     X(BYTES, "event log written", "io_event_store_bytes", SIZE)                                    \
     X(REQUESTS, "event log requests", "io_requests", COUNT)                                        \
     X(PRICE, "event log price", "io_cost_nanousd", PRICE)                                          \

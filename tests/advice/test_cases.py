@@ -191,6 +191,17 @@ class Cases(unittest.TestCase):
             self.assertEqual(values(self.advice(self.config(options, form))['lines']), expected)
             self.assertIn('STREAMING', self.user.lint('flink.yaml'))
 
+    def test_a_template_variable_is_reported_first(self):
+        screen = self.screen(self.config({**ON, 'heartbeat.timeout': '${TIMEOUT}'}))
+        self.assertIn('TEMPLATE', screen.splitlines()[1])
+
+    def test_what_if_offers_the_fixes_only_together(self):
+        text = self.user.run('run', 'job.yaml', '--set', f'config-file={self.config(ON)}',
+                             '--fault', '{at: 1%, kill: master}', '--what-if', '--runs', 4,
+                             codes=(0, 1)).stdout
+        self.user.paste(text, 'flink.yaml')
+        self.user.run('lint', '--config', 'flink.yaml')
+
     def test_options_that_are_not_modelled_are_named(self):
         key = 'execution.batch.speculative.enabled'
         name = self.config({**ON, key: 'true'})

@@ -201,7 +201,7 @@ class Agreement(unittest.TestCase):
 
     def test_what_if_tries_the_remedies_and_flags_half_measures(self):
         changes = {change['what']: change for change in self.what_if['changes']}
-        self.assertGreater(changes['The fix for WORKER-TIMER']['rescued'], 0)
+        self.assertNotIn('The fix for WORKER-TIMER', changes)
         self.assertEqual(changes[LEASE + ': 15 s -> 30 s']['flagged'], 'K8S-RACE')
         self.assertEqual(changes['storage: s3 -> posix']['flagged'], 'LOCAL-DISK')
         best = self.what_if['changes'][0]

@@ -299,7 +299,7 @@ static void the_page_of_what_if(void **state)
     assert_code(&p, 0);
     assert_has(p.out, "No recommended change clearly reduces failures or delay.");
     assert_has(p.out, "Ends sooner (2)\n");
-    assert_has(p.out, "delay -2 s, lost work -3 s");
+    assert_has(p.out, "delay -2 s, lost work -3.00 slot-s");
     assert_has(p.out, "Ends later (1)\n  master.standby: true -> false");
     assert_has(p.out, "Without any effect here (");
     assert_has(p.out, "heartbeat.interval (5 s");

@@ -90,6 +90,34 @@ static const struct hazard old_file = {
     .applies = old_file_applies,
 };
 
+static bool template_applies(struct hazard_check *check)
+{
+    const struct config *config = check->context->config;
+    // Without a job, lint's summary reports the skipped rules.
+    for (uint32_t i = 0; check->context->job.is_known && i < config->n_later_keys; i++) {
+        const struct scenario_flink_key *key = scenario_flink_keys_find(config->later_keys[i]);
+        if (key != NULL && (key->option.flags & SCENARIO_NO_EFFECT) == 0) {
+            hazard_describe(check, key->option.key,
+                            "%s is a template variable. Its default is simulated, and fixes that "
+                            "depend on it are missing. Pass the rendered file.",
+                            key->option.key);
+            return true;
+        }
+    }
+    return false;
+}
+
+static const struct hazard unrendered = {
+    .name = "TEMPLATE",
+    .severity = HAZARD_ERROR,
+    .title = "an option that affects recovery has no value yet",
+    .description = "Recoup cannot simulate a job or compute a fix from a template variable. This "
+                   "rule applies only if a job is given.",
+    .evidence = "A limitation of Recoup.",
+    .remedy = "Use the output of `helm template`, `docker compose config` or `envsubst`.",
+    .applies = template_applies,
+};
+
 static bool streaming_applies(struct hazard_check *check)
 {
     if (!hazard_is_streaming(check)) {
@@ -116,5 +144,5 @@ static const struct hazard streaming = {
     .applies = streaming_applies,
 };
 
-const struct hazard *const hazards_of_files[] = {&bad_value, &old_file, &unknown_key, &streaming,
-                                                 NULL};
+const struct hazard *const hazards_of_files[] = {&bad_value,   &old_file,  &unrendered,
+                                                 &unknown_key, &streaming, NULL};
