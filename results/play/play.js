@@ -339,33 +339,6 @@ async function simulate() {
   seeds(turn);
 }
 
-// Of all steps of all settings, up to two that end the job soonest: where the lower lanes begin.
-async function advise() {
-  const steps = data.settings.map((s) => s.now);
-  const cost = (run) => run.errors || run.result.job.state !== 'FINISHED' ? Infinity
-    : run.result.job.makespan_ns;
-  let best = cost(state.runs.today);
-  for (let round = 0; round < 2; round++) {
-    let found = null;
-    for (let i = 0; i < steps.length; i++) {
-      for (let step = 0; step < data.settings[i].steps.length; step++) {
-        if (state.turn > 1) return;
-        const other = steps.map((s, k) => k === i ? step : s);
-        const here = cost(await ask(setsOf(changes(other)), false));
-        if (here < best * .99) { best = here; found = other; }
-      }
-    }
-    if (!found) break;
-    steps.splice(0, steps.length, ...found);
-  }
-  state.steps = steps;
-  for (const slider of document.querySelectorAll('input[data-setting]')) show(slider);
-  if (changes().length) {
-    byId('changed-title').textContent = 'With the lines that help most here (move the sliders)';
-    simulate();
-  }
-}
-
 function show(slider) {
   const i = Number(slider.dataset.setting), setting = data.settings[i];
   slider.value = state.steps[i];
@@ -498,5 +471,5 @@ window.onresize = paint;
 matchMedia('(prefers-color-scheme: dark)').onchange = paint;
 controls();
 moving();
-simulate().then(() => state.runs.today && data.settings.length && advise());
+simulate();
 })();
