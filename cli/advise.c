@@ -9,8 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "advisor/advise/advice.h"
-#include "advisor/advise/advise.h"
+#include "cli/advisor.h"
 #include "cli/drill.h"
 #include "cli/fleet.h"
 #include "cli/lint_config.h"
@@ -18,7 +17,6 @@
 #include "cli/output.h"
 #include "flink/hazards/print.h"
 
-#define SEEDS_DEFAULT 40u
 #define SEEDS_OF_MANY 20u // of each job of a folder
 
 static const struct cli_option advise_options[] = {
@@ -43,13 +41,11 @@ static const struct cli_option advise_options[] = {
 };
 
 struct advise_command {
-    struct cli_many shared;
+    struct cli_advisor advisor;
     struct advice advice;
-    int code; // of the last campaign
     struct config_file file;
     char *config_path; // absolute, since the scenario may lie in another folder
     char *copy;        // of a configuration that cannot be read twice; removed at the end
-    char today[CLI_DATE_SIZE];
 };
 
 // Prints the advice or, without one, the remedy for node drains.
@@ -127,9 +123,9 @@ static bool find_path(struct advise_command *c, const char *path, const char *na
 }
 
 // FILE or FILE#NAME: one configuration of the file.
-static int read_config(struct advise_command *c, struct campaign_advise_options *options)
+static int read_config(struct advise_command *c, struct advise_input *input)
 {
-    const char *given = cli_arguments_value(c->shared.arguments, "config");
+    const char *given = cli_arguments_value(c->advisor.shared.arguments, "config");
     const char *name = given != NULL ? strrchr(given, '#') : NULL;
     char *path = given != NULL ? strdup(given) : NULL;
     int error;
@@ -143,21 +139,20 @@ static int read_config(struct advise_command *c, struct campaign_advise_options 
     path[name != NULL ? (size_t)(name - given) : strlen(given)] = '\0';
     error = cli_read_config(&c->file, path);
     cli_complain_config(&c->file);
-    options->file = &c->file;
-    options->config =
+    input->config =
         error == CONFIG_OK ? config_named(&c->file, name != NULL ? name + 1 : NULL) : NULL;
-    if (error == CONFIG_OK && options->config == NULL) {
+    if (error == CONFIG_OK && input->config == NULL) {
         cli_complain("%s describes several clusters, or none of that name: --config FILE#NAME, as "
                      "in %s#%s",
                      path, path, c->file.configs[0].name);
     }
-    if (options->config != NULL && !find_path(c, path, name != NULL ? name : "")) {
+    if (input->config != NULL && !find_path(c, path, name != NULL ? name : "")) {
         free(path);
         return CLI_OUTSIDE;
     }
-    options->config_path = c->config_path;
+    input->config_path = c->config_path;
     free(path);
-    return error == CONFIG_ENOMEM ? CLI_OUTSIDE : options->config != NULL ? CLI_DONE : CLI_USAGE;
+    return error == CONFIG_ENOMEM ? CLI_OUTSIDE : input->config != NULL ? CLI_DONE : CLI_USAGE;
 }
 
 // Options that mean nothing without the one that they belong to.
@@ -204,72 +199,38 @@ static int read_words(const struct cli_arguments *arguments, const char **job)
 
 // --- the whole -----------------------------------------------------------------------------------
 
-static enum advise_status execute(void *context, struct campaign_many *campaign)
+static int advise_one(struct advise_command *c, const struct advise_input *input)
 {
-    struct advise_command *c = context;
-
-    c->code = cli_many_execute(&c->shared, campaign, 0);
-    if (c->code == CLI_DONE && cli_many_judge(campaign, 0, false) == CLI_OUTSIDE) {
-        c->code = CLI_OUTSIDE;
+    cli_signals_watch(&c->advisor.shared.signals);
+    (void)advice_find(&c->advice, input);
+    int code = cli_advisor_check(&c->advisor, &c->advice.job);
+    if (code != CLI_DONE) {
+        return code;
     }
-    if (c->code != CLI_DONE) {
-        return ADVISE_ABORTED;
-    }
-    return c->shared.drained ? ADVISE_INTERRUPTED : ADVISE_OK;
-}
-
-static int advise_one(struct advise_command *c, const struct campaign_advise_options *options)
-{
-    const struct advise_input input = {.path = options->path,
-                                       .overrides = options->overrides,
-                                       .config = options->config,
-                                       .config_path = options->config_path,
-                                       .today = options->today,
-                                       .seeds = options->seeds,
-                                       .version = options->version,
-                                       .execute = execute,
-                                       .execute_context = c};
-    const struct scenario *rejected = &c->advice.job.rejected;
-
-    cli_signals_watch(&c->shared.signals);
-    enum advise_status status = advice_find(&c->advice, &input);
-    if (status == ADVISE_INVALID) {
-        cli_complain_input(rejected->errors, rejected->n_errors, NULL);
-        return CLI_USAGE;
-    }
-    if (status == ADVISE_NO_MEMORY) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
-    if (status == ADVISE_ABORTED) {
-        return c->code;
-    }
-    return cli_worse(print(c->shared.arguments, &c->advice), cli_signals_exit(&c->shared.signals));
+    return cli_worse(print(c->advisor.shared.arguments, &c->advice),
+                     cli_signals_exit(&c->advisor.shared.signals));
 }
 
 static int advise_all(struct advise_command *c)
 {
-    struct campaign_advise_options options = {.overrides = &c->shared.overrides.scenario,
-                                              .today = cli_today(c->today),
-                                              .seeds = c->shared.runs,
-                                              .version = RECOUP_VERSION};
-    bool fleet = cli_arguments_value(c->shared.arguments, "jobs") != NULL;
-    int code = check_fleet(c->shared.arguments);
+    struct advise_input input = cli_advisor_input(&c->advisor);
+    bool fleet = cli_arguments_value(c->advisor.shared.arguments, "jobs") != NULL;
+    int code = check_fleet(c->advisor.shared.arguments);
 
     if (code == CLI_DONE && !fleet) {
-        code = read_words(c->shared.arguments, &options.path);
+        code = read_words(c->advisor.shared.arguments, &input.path);
     }
 
     if (code == CLI_DONE) {
-        code = read_config(c, &options);
+        code = read_config(c, &input);
     }
     if (code != CLI_DONE) {
         return code;
     }
-    if (cli_arguments_value(c->shared.arguments, "drill") != NULL) {
-        return cli_drill(&c->shared, &options);
+    if (cli_arguments_value(c->advisor.shared.arguments, "drill") != NULL) {
+        return cli_drill(&c->advisor, &c->file, &input);
     }
-    return fleet ? cli_fleet(&c->shared, &options) : advise_one(c, &options);
+    return fleet ? cli_fleet(&c->advisor.shared, &input) : advise_one(c, &input);
 }
 
 static int advise_execute(const struct cli_program *program, const struct cli_arguments *arguments)
@@ -285,15 +246,15 @@ static int advise_execute(const struct cli_program *program, const struct cli_ar
         cli_complain("out of memory");
         return CLI_OUTSIDE;
     }
-    code = cli_many_init(&c->shared, program, arguments,
+    code = cli_many_init(&c->advisor.shared, program, arguments,
                          cli_arguments_value(arguments, "jobs") != NULL ? SEEDS_OF_MANY
-                                                                        : SEEDS_DEFAULT);
+                                                                        : CLI_ADVISOR_RUNS);
     if (code == CLI_DONE) {
         code = advise_all(c);
     }
     advice_release(&c->advice);
     config_release(&c->file);
-    cli_many_release(&c->shared);
+    cli_many_release(&c->advisor.shared);
     if (c->copy != NULL) {
         (void)unlink(c->copy);
     }

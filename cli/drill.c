@@ -1,76 +1,46 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/drill.h"
 
-#include <stdlib.h>
+#include <stdio.h>
 
 #include "advisor/postmortem/drill.h"
 #include "cli/output.h"
-#include "results/statistics/compare.h"
 
-static int print(struct cli_many *shared, struct drill *drill, const struct campaign_many *many)
+static int predict(struct cli_advisor *advisor, const struct advise_input *input,
+                   struct results_summary *summary)
 {
-    const struct results_record **runs =
-        calloc((size_t)many->n_seeds + 1, sizeof(const struct results_record *));
-    struct results_style style;
-    struct results_text text;
-    int code = CLI_OUTSIDE;
-
-    results_text_init(&text);
-    cli_style(&style, cli_arguments_value(shared->arguments, "color"));
-    for (uint32_t i = 0; runs != NULL && i < many->n_seeds; i++) {
-        if (many->runs[i].ended) {
-            runs[i] = &many->runs[i].record;
-        }
+    struct advise_job job;
+    if (advise_job_open(&job, input) == ADVISE_OK) {
+        struct advise_trial trial;
+        char crash[64];
+        (void)snprintf(crash, sizeof(crash), "faults=[{at: %u%%, kill: master}]",
+                       (unsigned)DRILL_PERCENT);
+        cli_signals_watch(&advisor->shared.signals);
+        advise_trial_run(&job, &(struct advise_variant){.set = crash}, &trial);
+        *summary = trial.summary;
+        advise_trial_release(&trial);
     }
-    if (runs != NULL && results_summarize(runs, many->n_seeds, &drill->summary)) {
-        drill_text(drill, &style, &text);
-        code = cli_output_page(&text);
-    } else {
-        cli_complain("out of memory");
-    }
-    free(runs);
-    results_text_release(&text);
+    int code = cli_advisor_check(advisor, &job);
+    advise_job_release(&job);
     return code;
 }
 
-static int simulate(struct cli_many *shared, const struct campaign_advise_options *options,
-                    struct campaign_many *many)
+int cli_drill(struct cli_advisor *advisor, const struct config_file *file,
+              const struct advise_input *input)
 {
-    struct scenario scenario = {0};
-    int status = campaign_advise_load(options, DRILL_PERCENT, &scenario);
-    // Warnings are left to `recoup lint`.
-    int code = status == SCENARIO_OK ? CLI_DONE : cli_complain_scenario(&scenario, status);
-
-    if (code == CLI_DONE && !campaign_many_init(many, 1, scenario.config.seed, shared->runs)) {
-        cli_complain("out of memory");
-        code = CLI_OUTSIDE;
-    }
-    if (code != CLI_DONE) {
-        scenario_release(&scenario);
-        return code;
-    }
-    many->cases[0].scenario = scenario;
-    many->version = options->version;
-    cli_signals_watch(&shared->signals);
-    code = cli_many_execute(shared, many, 0);
-    // Runs without a result would bias the prediction.
-    return code == CLI_DONE && cli_many_judge(many, 0, false) == CLI_OUTSIDE ? CLI_OUTSIDE : code;
-}
-
-int cli_drill(struct cli_many *shared, const struct campaign_advise_options *options)
-{
-    struct drill drill = {.file = options->file, .config = options->config, .job = options->path};
-    struct campaign_many many = {0};
-    int code = CLI_DONE;
-
-    if (options->file == NULL) {
+    struct drill drill = {.file = file, .config = input->config, .job = input->path};
+    if (input->config == NULL) {
         cli_complain("--config FILE is missing: the steps depend on where Flink runs");
         return CLI_USAGE;
     }
-    if (options->path != NULL) {
-        code = simulate(shared, options, &many);
+    int code = input->path != NULL ? predict(advisor, input, &drill.summary) : CLI_DONE;
+    if (code == CLI_DONE) {
+        struct results_text text = {0};
+        struct results_style style;
+        cli_style(&style, cli_arguments_value(advisor->shared.arguments, "color"));
+        drill_text(&drill, &style, &text);
+        code = cli_output_page(&text);
+        results_text_release(&text);
     }
-    code = code == CLI_DONE ? print(shared, &drill, &many) : code;
-    campaign_many_release(&many);
-    return cli_worse(code, cli_signals_exit(&shared->signals));
+    return cli_worse(code, cli_signals_exit(&advisor->shared.signals));
 }

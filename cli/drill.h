@@ -4,10 +4,10 @@
 #ifndef RECOUP_CLI_DRILL_H
 #define RECOUP_CLI_DRILL_H
 
-#include "advisor/advise/advise.h"
-#include "cli/many.h"
+#include "cli/advisor.h"
 
-// `options` has the configuration, and the job where there is one. Returns the exit code.
-int cli_drill(struct cli_many *shared, const struct campaign_advise_options *options);
+// `file` contains the configuration of `input`, whose job is optional. Returns the exit code.
+int cli_drill(struct cli_advisor *advisor, const struct config_file *file,
+              const struct advise_input *input);
 
 #endif

@@ -11,13 +11,13 @@
 
 struct fleet_command {
     struct cli_many *shared;
-    struct campaign_advise advise;
+    const struct advise_input *input;
     struct campaign_fleet campaign;
     struct fleet_answer answer;
     struct results_text database; // its path, where none is given
 };
 
-static int read_options(struct fleet_command *c, const struct campaign_advise_options *options)
+static int read_options(struct fleet_command *c)
 {
     const struct cli_arguments *arguments = c->shared->arguments;
     const struct cli_output_file file = {"db", RESULTS_OUTPUT_DATABASE};
@@ -27,16 +27,15 @@ static int read_options(struct fleet_command *c, const struct campaign_advise_op
     c->answer.folder = cli_arguments_value(arguments, "jobs");
     c->answer.runs = c->shared->runs;
     if (arguments->n_words > 0 || cli_arguments_value(arguments, "job") != NULL) {
-        cli_complain("--jobs is a folder of jobs, and a single one stands beside it; leave one "
-                     "out");
+        cli_complain("--jobs cannot be combined with a single job; remove one of them");
         return CLI_USAGE;
     }
-    if (options->file == NULL) {
+    if (c->input->config == NULL) {
         cli_complain("--config FILE is missing: which configuration do the jobs run with?");
         return CLI_USAGE;
     }
     if (c->answer.crashes == NULL) {
-        cli_complain("--crashes RATE is missing: how often does a JobManager die? For example "
+        cli_complain("--crashes RATE is missing: how often does a JobManager crash? For example "
                      "--crashes 'each JobManager 0.2 a month'");
         return CLI_USAGE;
     }
@@ -94,10 +93,9 @@ static int run(struct fleet_command *c)
 {
     struct campaign_fleet_options options = {.folder = c->answer.folder,
                                              .database = c->answer.database,
-                                             .advise = &c->advise,
-                                             .runs = c->shared->runs,
+                                             .input = *c->input,
                                              .workers = c->shared->workers,
-                                             .events = cli_many_events(c->shared, "jobs")};
+                                             .events = cli_many_events(c->shared, "steps")};
     bool ok;
 
     cli_signals_watch(&c->shared->signals);
@@ -113,9 +111,8 @@ static int run(struct fleet_command *c)
         cli_complain("out of memory");
         return CLI_OUTSIDE;
     }
-    if (c->campaign.left > 0) {
-        cli_complain("interrupted; %u files are left: run the same command again to go on",
-                     (unsigned)c->campaign.left);
+    if (c->answer.interrupted) {
+        cli_complain("interrupted; run the same command again to resume");
     }
     return CLI_DONE;
 }
@@ -128,15 +125,15 @@ static int answer(struct fleet_command *c)
         return code;
     }
     code = print(c);
-    if (c->answer.n_order == 0 && c->campaign.left == 0) {
-        cli_complain("%s: no job in it that could be tried", c->answer.folder);
+    if (c->answer.n_order == 0 && !c->answer.interrupted) {
+        cli_complain("%s: the folder contains no job that can be simulated", c->answer.folder);
         return cli_worse(code, CLI_USAGE);
     }
-    code = cli_worse(code, c->campaign.left > 0 ? CLI_INCOMPLETE : CLI_DONE);
+    code = cli_worse(code, c->answer.interrupted ? CLI_INCOMPLETE : CLI_DONE);
     return cli_worse(code, cli_signals_exit(&c->shared->signals));
 }
 
-int cli_fleet(struct cli_many *shared, const struct campaign_advise_options *options)
+int cli_fleet(struct cli_many *shared, const struct advise_input *input)
 {
     struct fleet_command *c = calloc(1, sizeof(*c));
     int code;
@@ -146,20 +143,16 @@ int cli_fleet(struct cli_many *shared, const struct campaign_advise_options *opt
         return CLI_OUTSIDE;
     }
     c->shared = shared;
-    code = read_options(c, options);
+    c->input = input;
+    code = read_options(c);
     if (code == CLI_DONE) {
         code = find_database(c);
-    }
-    if (code == CLI_DONE && !campaign_advise_init(&c->advise, options)) {
-        cli_complain("out of memory");
-        code = CLI_OUTSIDE;
     }
     if (code == CLI_DONE) {
         code = answer(c);
     }
     fleet_answer_release(&c->answer);
     campaign_fleet_release(&c->campaign);
-    campaign_advise_release(&c->advise);
     results_text_release(&c->database);
     free(c);
     return code;

@@ -4,10 +4,10 @@
 #ifndef RECOUP_CLI_FLEET_H
 #define RECOUP_CLI_FLEET_H
 
-#include "advisor/advise/advise.h"
+#include "advisor/advise/trial.h"
 #include "cli/many.h"
 
-// `options` has the configuration, and no job. Returns the exit code.
-int cli_fleet(struct cli_many *shared, const struct campaign_advise_options *options);
+// `input` has the configuration, and no job. Returns the exit code.
+int cli_fleet(struct cli_many *shared, const struct advise_input *input);
 
 #endif

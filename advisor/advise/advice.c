@@ -24,39 +24,65 @@ static void make_plan(struct advice *advice, const struct hazard_context *contex
     (void)advise_job_check(&advice->job, hazard_plan(context, skipped, &advice->plan));
 }
 
-// Makes a plan and simulates it in place of `trial`.
-static void try_plan(struct advice *advice, const struct hazard_context *context,
-                     const struct hazard *skipped, struct advise_trial *trial)
+enum advice_candidate advice_choose_plan(struct advice *advice, const struct advice_judge *judge)
 {
-    make_plan(advice, context, skipped);
+    const struct hazard *recovery = hazard_find("RECOVERY-OFF");
+    struct hazard_context context = advice->job.context;
+    make_plan(advice, &context, NULL);
+    if (hazard_report_find(&advice->plan, recovery) == NULL) {
+        return ADVICE_ALL_FIXES;
+    }
+    make_plan(advice, &context, recovery);
+    (void)judge->simulate(judge->context, ADVICE_WITHOUT_RECOVERY);
+    make_plan(advice, &context, NULL);
+    if (judge->simulate(judge->context, ADVICE_ALL_FIXES)) {
+        context.job.min_duration_ns = 0; // asks for the flush interval that short jobs get
+        make_plan(advice, &context, NULL);
+        (void)judge->simulate(judge->context, ADVICE_ALL_FIXES);
+    }
+    struct results_comparison change = judge->compare(judge->context);
+    if (advice_is_worthwhile(&change) || advice->job.status != ADVISE_OK) {
+        return ADVICE_ALL_FIXES;
+    }
+    make_plan(advice, &context, recovery);
+    return ADVICE_WITHOUT_RECOVERY;
+}
+
+struct candidates {
+    struct advice *advice;
+    struct advise_trial trials[ADVICE_CANDIDATES];
+};
+
+static bool simulate_candidate(void *context, enum advice_candidate candidate)
+{
+    struct candidates *c = context;
+    struct advise_trial *trial = &c->trials[candidate];
     advise_trial_release(trial);
-    advise_trial_run(&advice->job, &(struct advise_variant){.plan = &advice->plan}, trial);
+    advise_trial_run(&c->advice->job, &(struct advise_variant){.plan = &c->advice->plan}, trial);
+    return trial->summary.outcomes.counts[MODEL_OUTCOME_HUNG] > 0;
+}
+
+static struct results_comparison compare_candidates(void *context)
+{
+    struct candidates *c = context;
+    return advise_trial_compare(&c->advice->job, &c->trials[ADVICE_WITHOUT_RECOVERY],
+                                &c->trials[ADVICE_ALL_FIXES]);
 }
 
 // Chooses the plan. `chosen` receives its trial with crashes.
 static void choose_plan(struct advice *advice, struct advise_trial *chosen)
 {
-    const struct hazard *recovery = hazard_find("RECOVERY-OFF");
-    struct hazard_context context = advice->job.context;
-    struct advise_trial without = {0};
-    if (hazard_report_find(&advice->plan, recovery) == NULL) {
-        try_plan(advice, &context, NULL, chosen);
-        return;
+    struct candidates c = {.advice = advice};
+    const struct advice_judge judge = {&c, simulate_candidate, compare_candidates};
+    enum advice_candidate best = advice_choose_plan(advice, &judge);
+    if (c.trials[best].records == NULL) {
+        (void)simulate_candidate(&c, best);
     }
-    try_plan(advice, &context, recovery, &without);
-    try_plan(advice, &context, NULL, chosen);
-    if (chosen->summary.outcomes.counts[MODEL_OUTCOME_HUNG] > 0) {
-        context.job.min_duration_ns = 0; // asks for the flush interval that short jobs get
-        try_plan(advice, &context, NULL, chosen);
+    *chosen = c.trials[best];
+    c.trials[best] = (struct advise_trial){0};
+    for (int i = 0; i < ADVICE_CANDIDATES; i++) {
+        advise_trial_release(&c.trials[i]);
     }
-    struct results_comparison change = advise_trial_compare(&advice->job, &without, chosen);
-    if (advice_is_worthwhile(&change) || advice->job.status != ADVISE_OK) {
-        advise_trial_release(&without);
-        return;
-    }
-    make_plan(advice, &context, recovery);
-    advise_trial_release(chosen);
-    *chosen = without;
 }
 
 // --- what remains --------------------------------------------------------------------------------

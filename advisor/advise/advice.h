@@ -54,6 +54,19 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
 // Frees the advice. Accepts a zeroed one.
 void advice_release(struct advice *advice);
 
+enum advice_candidate { ADVICE_WITHOUT_RECOVERY, ADVICE_ALL_FIXES, ADVICE_CANDIDATES };
+
+// Simulates candidate plans, for one job or for many. Errors go to the status of the advice's job.
+struct advice_judge {
+    void *context;
+    // Simulates crashes with the advice's current plan. Returns whether a run hung.
+    bool (*simulate)(void *context, enum advice_candidate candidate);
+    // Compares the latest runs of both candidates. ADVICE_WITHOUT_RECOVERY is the baseline.
+    struct results_comparison (*compare)(void *context);
+};
+// Sets `plan` for the context of the open job. Simulates only if job recovery is disabled.
+enum advice_candidate advice_choose_plan(struct advice *advice, const struct advice_judge *judge);
+
 // Whether a change clearly reduces bad outcomes, effective delay or lost work without clearly
 // increasing one that comes earlier in this list.
 bool advice_is_worthwhile(const struct results_comparison *change);
@@ -69,6 +82,12 @@ uint32_t advice_count_options(const struct advice *advice);
 void advice_print(const struct advice *advice, struct results_page *page);
 // Appends the part of that screen that lists the remaining risks.
 void advice_print_risks(const struct advice *advice, struct results_page *page);
+// Appends the warnings that open that screen.
+void advice_print_warnings(const struct advice *advice, struct results_page *page);
+// Appends its paragraph on options that are not modelled, if there are any.
+void advice_print_not_modelled(const struct advice *advice, struct results_page *page);
+// Writes suppressions, risks and not_modelled into the open JSON object.
+void advice_caveats_json(const struct advice *advice, struct results_json *json);
 // Appends the advice as one JSON object; see docs/advise.md.
 void advice_json(const struct advice *advice, struct results_text *text);
 

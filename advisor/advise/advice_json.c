@@ -172,6 +172,18 @@ static void put_findings(struct results_json *json, const char *key,
     results_json_end_array(json);
 }
 
+void advice_caveats_json(const struct advice *advice, struct results_json *json)
+{
+    put_suppressions(json, advice);
+    put_findings(json, "risks", &advice->risks);
+    results_json_key(json, "not_modelled");
+    results_json_array(json);
+    for (uint32_t i = 0; i < advice->job.scenario.n_not_modelled; i++) {
+        results_json_string(json, advice->job.scenario.not_modelled[i]);
+    }
+    results_json_end_array(json);
+}
+
 void advice_json(const struct advice *advice, struct results_text *text)
 {
     const struct advise_job *job = &advice->job;
@@ -192,17 +204,10 @@ void advice_json(const struct advice *advice, struct results_text *text)
                 advice->effects[ADVISE_CRASH].current.costs[RESULTS_COST_FAULTLESS].p50);
     put_effects(&json, advice);
     put_lines(&json, advice);
-    put_suppressions(&json, advice);
     put_alternatives(&json, advice);
     put_loss(&json, &advice->loss);
     put_findings(&json, "findings", &advice->findings);
-    put_findings(&json, "risks", &advice->risks);
-    results_json_key(&json, "not_modelled");
-    results_json_array(&json);
-    for (uint32_t i = 0; i < job->scenario.n_not_modelled; i++) {
-        results_json_string(&json, job->scenario.not_modelled[i]);
-    }
-    results_json_end_array(&json);
+    advice_caveats_json(advice, &json);
     results_json_end_object(&json);
     results_text_char(text, '\n');
 }

@@ -26,7 +26,7 @@ static bool is_blocking(const struct hazard_finding *risk)
     return risk->severity == HAZARD_ERROR && hazard_finding_is_open(risk);
 }
 
-static void print_warnings(const struct advice *advice, struct results_page *page)
+void advice_print_warnings(const struct advice *advice, struct results_page *page)
 {
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
         if (is_blocking(&advice->risks.findings[i])) {
@@ -143,7 +143,6 @@ static void describe_saving(const struct results_difference *delay, struct resul
 static void print_interpretation(const struct advice *advice, struct results_page *page)
 {
     const struct advice_effect *crash = &advice->effects[ADVISE_CRASH];
-    const struct scenario *scenario = &advice->job.scenario;
     struct results_text text = {0};
     char time[RESULTS_PAGE_WIDTH_MIN];
     if (advice->plan.n_findings > 0 && crash->change.pairs > 1) {
@@ -159,6 +158,13 @@ static void print_interpretation(const struct advice *advice, struct results_pag
     }
     results_text_format(&text, ". %s", advice->job.note);
     results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
+    advice_print_not_modelled(advice, page);
+}
+
+void advice_print_not_modelled(const struct advice *advice, struct results_page *page)
+{
+    const struct scenario *scenario = &advice->job.scenario;
+    struct results_text text = {0};
     for (uint32_t i = 0; i < scenario->n_not_modelled; i++) {
         results_text_add(&text,
                          i > 0 ? ", " : "These options affect recovery but are not modelled: ");
@@ -256,7 +262,7 @@ void advice_print_risks(const struct advice *advice, struct results_page *page)
 
 void advice_print(const struct advice *advice, struct results_page *page)
 {
-    print_warnings(advice, page);
+    advice_print_warnings(advice, page);
     if (advice->job.input.path != NULL) {
         print_headline(advice, page);
         print_table(advice, page);

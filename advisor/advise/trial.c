@@ -31,11 +31,25 @@ bool advise_job_check(struct advise_job *job, bool succeeded)
 static int load(const struct advise_input *input, const struct hazard_overrides *more,
                 struct scenario *scenario)
 {
+    struct scenario_overrides overrides = *input->overrides;
+    struct hazard_overrides all = {.failed = more->failed};
+    int error = SCENARIO_ENOMEM;
     memset(scenario, 0, sizeof(*scenario));
-    if (more->failed) {
-        return SCENARIO_ENOMEM;
+    for (uint32_t i = 0; i < overrides.n_sets; i++) {
+        hazard_overrides_add(&all, "%s", overrides.sets[i]);
     }
-    return campaign_many_load(scenario, input->path, input->overrides, more->sets, more->n_sets);
+    for (uint32_t i = 0; i < more->n_sets; i++) {
+        hazard_overrides_add(&all, "%s", more->sets[i]);
+    }
+    overrides.sets = all.sets;
+    overrides.n_sets = all.n_sets;
+    if (!all.failed) {
+        error = input->text != NULL ? scenario_parse(scenario, input->path, input->text,
+                                                     strlen(input->text), &overrides)
+                                    : scenario_load(scenario, input->path, &overrides);
+    }
+    hazard_overrides_release(&all);
+    return error;
 }
 
 // `original` is the job's scenario as written, or zeroed if that is invalid on its own.

@@ -29,6 +29,7 @@ enum advise_status {
 
 struct advise_input { // everything is borrowed
     const char *path; // of the job's scenario; NULL: there is no job
+    const char *text; // the scenario itself; NULL: it is read from `path`
     const struct scenario_overrides *overrides;
     const struct config *config; // replaces the scenario's configuration; may be NULL
     const char *config_path;     // how a scenario refers to it: "FILE" or "FILE#NAME"

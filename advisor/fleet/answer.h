@@ -1,114 +1,120 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Many jobs and one configuration: what crashes of their JobManagers cost a month, now and with the
-// lines that the rules ask for, which jobs lose most, and for which a line is harmful.
+// The monthly cost of JobManager crashes for many jobs that share one configuration.
 //
-// Crashes strike a job in proportion to the time that it runs. What one costs was simulated, each
-// time at a moment drawn over the whole job, and is stored; rates and periods only weigh it. A job
-// that fails is run again at once, one that hangs when it should have ended: both from the start.
+// Crashes hit a job in proportion to its running time. The cost of one crash is simulated; the
+// crash rate and the period only weight it.
 #ifndef RECOUP_ADVISOR_FLEET_ANSWER_H
 #define RECOUP_ADVISOR_FLEET_ANSWER_H
 
-#include "advisor/advise/answer.h"
+#include "advisor/advise/advice.h"
 
 #define FLEET_NS_PER_DAY INT64_C(86400000000000)
 #define FLEET_NS_PER_MONTH (30 * FLEET_NS_PER_DAY)
-#define FLEET_TOP 20u // jobs that are told by name
+#define FLEET_TOP 20u // rows of a list in the text
 
-// Configurations that each job was tried with.
+// The configurations with which each job is simulated.
 enum fleet_configuration {
     FLEET_TODAY,
-    FLEET_LINES,  // with the lines of all remedies
-    FLEET_WITHOUT // the first of those without one remedy: FLEET_WITHOUT + i
+    FLEET_LINES,  // with the whole plan
+    FLEET_WITHOUT // FLEET_WITHOUT + i: with the plan except its fix i
 };
-#define FLEET_CASES_MAX (FLEET_WITHOUT + ADVISE_REMEDIES_MAX)
 
-// Means over crashes, of one job with one configuration.
+// Means per crash, of one job with one configuration.
 struct fleet_case {
     uint32_t runs;
-    uint32_t unfinished; // of them: the job failed or hung
-    int64_t undisturbed_ns; // that the job takes without a crash
-    int64_t delay_ns;
-    int64_t lost_ns;  // slot time
-    int64_t later_ns; // the delay beside FLEET_LINES, crash by crash
+    uint32_t unfinished; // runs that failed or hung
+    int64_t faultless_ns;
+    int64_t delay_ns; // effective delay
+    int64_t lost_ns;
+    int64_t repeated_ns; // lost work, but all work of a run that failed or hung
+    int64_t later_ns;    // effective delay minus that of FLEET_LINES, paired by seed
     int64_t later_sd_ns;
 };
 
 enum fleet_state {
-    FLEET_NEW,  // not tried yet
-    FLEET_TRIED,
+    FLEET_NEW, // not read yet
+    FLEET_JOB,
     FLEET_PART,  // of another file's job
-    FLEET_OTHER, // no job
-    FLEET_OUT    // a job that is left out: `message` says why
+    FLEET_OTHER, // not a job
+    FLEET_OUT    // a skipped job; `message` has the reason
 };
 
-// What is known of one file; plain bytes, as they travel between processes.
+#define FLEET_MESSAGE_SIZE 400u
+#define FLEET_NO_TIME INT64_MIN
+
+// What a file contains. Plain data: it is copied between processes.
 struct fleet_facts {
     uint32_t state; // enum fleet_state
     uint32_t stages;
     uint64_t subtasks, slots;
-    int64_t start_ns, end_ns; // recorded, since 1970; FLEET_NO_TIME
-    int64_t makespan_ns;      // recorded, or without a crash as simulated
-    uint32_t n_cases;
-    struct fleet_case cases[FLEET_CASES_MAX];
-    char message[400];
+    int64_t start_ns, end_ns; // recorded, since 1970; or FLEET_NO_TIME
+    int64_t makespan_ns;      // recorded, or else the simulated fault-free duration
+    struct hazard_job properties;
+    char message[FLEET_MESSAGE_SIZE];
 };
-#define FLEET_NO_TIME INT64_MIN
 
 struct fleet_job {
-    char *name; // of the file, below the folder
+    char *name; // of the file, relative to the folder
     uint64_t size;
     int64_t modified_ns;
     struct fleet_facts facts;
+    char *scenario;           // imported from a recording; NULL: the file is a scenario
+    struct fleet_case *cases; // by configuration; NULL until all are simulated
 };
 
 struct fleet_monthly {
     double crashes;
     double unfinished; // jobs that fail or hang
-    double lost_ns;
+    double lost_ns, repeated_ns;
     double delay_ns;
 };
 
 struct fleet_harm {
     uint32_t job;
-    uint32_t remedy;
-    int64_t later_ns; // with its lines, on average of crashes
+    uint32_t fix;     // index in the plan
+    int64_t later_ns; // mean additional delay per crash
 };
 
 struct fleet_answer {
-    const char *folder; // borrowed, and so are the next
-    const char *database; // where the costs are kept
-    const char *crashes;  // the rate as it was given
+    const char *folder; // all constant members are borrowed
+    const char *database;
+    const char *crashes; // the rate as it was given
     const struct fleet_job *jobs;
     uint32_t n_jobs;
     double crashes_a_month; // of a JobManager that runs all the time
-    int64_t period_ns;      // in which all jobs ran once; 0: what the recordings say
-    uint32_t runs;          // crashes simulated of each job, with each configuration
-    bool interrupted;       // files are left that were not tried
-    struct advise_answer advice; // the configuration and its new lines
-    // The rest is found by fleet_answer_find.
-    uint32_t *order; // jobs that were tried, the most slot time lost first
+    int64_t period_ns;      // in which all jobs ran once; 0: derive it from the recordings
+    uint32_t runs;          // per job and configuration
+    bool interrupted;
+    const struct advice *advice; // has only job, plan, changes and risks
+    // fleet_answer_find sets the rest.
+    uint32_t *order; // the simulated jobs, the most affected first
     uint32_t n_order;
     struct fleet_harm *harms; // the largest first
     uint32_t n_harms;
-    struct fleet_monthly total[FLEET_CASES_MAX];
-    bool period_found; // it was not given
+    struct fleet_monthly *total; // by configuration
+    bool period_found;           // it was not given
 };
 
-// "each JobManager 0.2 a month", also an hour, a day, a week, a year. False: it is something else.
+// Parses "each JobManager 0.2 a month" (or hour, day, week, year). Returns false if it is invalid.
 bool fleet_read_crashes(const char *text, double *crashes_a_month);
-// "7 days", "1 month". The same.
+// Parses "7 days" or "1 month". Returns false if it is invalid.
 bool fleet_read_period(const char *text, int64_t *period_ns);
 
-// Weighs and ranks. False when out of memory. To be released in both cases.
+// Weights and ranks the jobs. Returns false when out of memory. Release it in both cases.
 bool fleet_answer_find(struct fleet_answer *answer);
+// Frees what fleet_answer_find allocated.
 void fleet_answer_release(struct fleet_answer *answer);
-// Of one job with one of its configurations.
+// The monthly cost of one simulated job with one configuration.
 struct fleet_monthly fleet_monthly_of(const struct fleet_answer *answer,
                                       const struct fleet_job *job, uint32_t configuration);
+// Converts a monthly cost to an integer, saturating at the limits.
+int64_t fleet_whole(double value);
 
+// Appends the answer as text.
 void fleet_text(const struct fleet_answer *answer, const struct results_style *style,
                 struct results_text *text);
+// Appends the answer as one JSON object; see docs/fleet.md.
 void fleet_json(const struct fleet_answer *answer, struct results_text *text);
 
 #endif

@@ -5,256 +5,303 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "advisor/advise/parts.h"
 #include "advisor/fleet/parts.h"
-#include "advisor/fleet/store.h"
-#include "models/version.h"
-#include "results/database/identity.h"
-#include "results/database/parts.h"
 
-#define JOB_WALL_NS INT64_C(900000000000) // of one job: a quarter of an hour
-#define COMMIT_NS INT64_C(250000000)      // that a kill may cost
+// Comparisons take integers, so a weighted share of bad outcomes is passed in millionths.
+#define SHARE_SCALE 1e6
 
-struct campaign {
+static const int64_t *costs_of(const struct campaign_fleet *fleet, const struct fleet_runs *runs,
+                               enum fleet_cost cost)
+{
+    return &runs->values[(size_t)cost * fleet->options.input.seeds];
+}
+
+static bool has_runs(const struct campaign_fleet *fleet, const struct fleet_trial *trials,
+                     uint32_t n_trials, uint32_t job)
+{
+    for (uint32_t i = 0; i < n_trials; i++) {
+        if (trials[i].jobs == NULL || trials[i].jobs[job] == NULL) {
+            return false;
+        }
+    }
+    return fleet->jobs[job].facts.state == FLEET_JOB;
+}
+
+static int64_t mean_of(struct campaign_fleet *fleet, const struct fleet_runs *runs,
+                       enum fleet_cost cost)
+{
+    struct results_spread spread = {0};
+    (void)advise_job_check(
+        &fleet->advice.job,
+        results_spread_of(costs_of(fleet, runs, cost), fleet->options.input.seeds, &spread));
+    return fleet_whole(spread.mean);
+}
+
+static uint32_t count_of(const struct campaign_fleet *fleet, const struct fleet_runs *runs,
+                         enum fleet_cost cost)
+{
+    uint32_t count = 0;
+    for (uint32_t r = 0; r < fleet->options.input.seeds; r++) {
+        count += costs_of(fleet, runs, cost)[r] != 0;
+    }
+    return count;
+}
+
+// --- the plan ------------------------------------------------------------------------------------
+
+struct candidates {
     struct campaign_fleet *fleet;
-    struct fleet_answer *answer;
-    struct results_database database;
-    struct fleet_store store;
-    uint32_t next; // job to be looked at
-    uint32_t known;
-    uint32_t ended; // now
-    int64_t began_ns; // of the transaction; 0: none
-    bool failed;      // the database
+    struct fleet_store *store;
+    struct fleet_trial trials[ADVICE_CANDIDATES];
 };
 
-static bool fail_database(struct campaign *c)
+static bool simulate_candidate(void *context, enum advice_candidate candidate)
 {
-    (void)snprintf(c->fleet->message, sizeof(c->fleet->message), "%s",
-                   results_text_string(&c->database.message));
-    c->fleet->refused = c->database.refused;
-    c->failed = true;
+    struct candidates *c = context;
+    struct fleet_trial *trial = &c->trials[candidate];
+    fleet_trial_release(c->fleet, trial);
+    trial->variant.plan = &c->fleet->advice.plan;
+    fleet_pass_simulate(c->fleet, c->store, trial, 1);
+    for (uint32_t job = 0; job < c->fleet->n_jobs; job++) {
+        if (has_runs(c->fleet, trial, 1, job) &&
+            count_of(c->fleet, trial->jobs[job], FLEET_HUNG) > 0) {
+            return true;
+        }
+    }
     return false;
 }
 
-static bool execute(struct campaign *c, const char *sql)
+// The cost of one seed over all jobs, each weighted by its duration, as its chance of a crash is.
+static double weighted_cost(const struct candidates *c, enum advice_candidate candidate,
+                            enum fleet_cost cost, uint32_t run)
 {
-    int code = results_database_execute(&c->database, sql);
-
-    if (code != SQLITE_OK) {
-        results_database_fail(&c->database, code);
-    }
-    return code == SQLITE_OK || fail_database(c);
-}
-
-static bool commit(struct campaign *c)
-{
-    bool open = c->began_ns != 0;
-
-    c->began_ns = 0;
-    return !open || execute(c, "COMMIT");
-}
-
-// --- what the pool asks for ----------------------------------------------------------------------
-
-static bool start(void *context, void **worker)
-{
-    return fleet_work_start(((struct campaign *)context)->fleet, worker);
-}
-
-static void work(void *context, void *worker, uint64_t item, struct campaign_reply *reply)
-{
-    fleet_work_do(((struct campaign *)context)->fleet, worker, item, reply);
-}
-
-static void end(void *context, void *worker)
-{
-    fleet_work_end(((struct campaign *)context)->fleet, worker);
-}
-
-static bool next_job(void *context, uint64_t *item)
-{
-    struct campaign *c = context;
-
-    while (c->next < c->fleet->n_jobs && c->fleet->jobs[c->next].facts.state != FLEET_NEW) {
-        c->next++;
-    }
-    *item = c->next;
-    return c->next < c->fleet->n_jobs && c->next++ < UINT32_MAX;
-}
-
-// What is said of a job whose worker has no answer. It is tried again by the next call, which may
-// have more memory.
-static void explain(struct fleet_facts *facts, const struct campaign_outcome *outcome)
-{
-    facts->state = FLEET_OUT;
-    if (outcome->end == CAMPAIGN_LIMITED) {
-        (void)snprintf(facts->message, sizeof(facts->message), "%s",
-                       outcome->out_of_memory
-                           ? "it needs more memory than a worker may take; try fewer (-j 1)"
-                           : "it took longer than 15 min");
-    } else {
-        (void)snprintf(facts->message, sizeof(facts->message), "its process died of signal %d%s%s",
-                       outcome->signal, outcome->errors[0] != '\0' ? ": " : "", outcome->errors);
-    }
-}
-
-static bool end_job(void *context, uint64_t item, const struct campaign_outcome *outcome)
-{
-    struct campaign *c = context;
-    struct fleet_job *job = &c->fleet->jobs[item];
-
-    c->ended++;
-    if (outcome->end != CAMPAIGN_ANSWERED || outcome->size != sizeof(job->facts)) {
-        explain(&job->facts, outcome);
-        return true;
-    }
-    memcpy(&job->facts, outcome->bytes, sizeof(job->facts));
-    if (c->began_ns == 0) {
-        if (!execute(c, "BEGIN IMMEDIATE")) {
-            return false;
+    double total_weight = 0;
+    double mean = 0;
+    for (uint32_t job = 0; job < c->fleet->n_jobs; job++) {
+        if (!has_runs(c->fleet, c->trials, ADVICE_CANDIDATES, job)) {
+            continue;
         }
-        c->began_ns = campaign_clock_ns();
+        const struct fleet_runs *baseline = c->trials[ADVICE_WITHOUT_RECOVERY].jobs[job];
+        double weight = fmax(1, (double)costs_of(c->fleet, baseline, FLEET_FAULTLESS)[run]);
+        double value = (double)costs_of(c->fleet, c->trials[candidate].jobs[job], cost)[run];
+        total_weight += weight;
+        mean += weight / total_weight * (value - mean);
     }
-    return fleet_store_write(&c->store, c->answer, job) || fail_database(c);
+    return mean;
 }
 
-static void tick(void *context, int64_t now_ns)
+// Jobs share their seeds and are therefore not independent. Each seed gives one pair.
+static struct results_difference compare_cost(const struct candidates *c, enum fleet_cost cost,
+                                              double scale)
 {
-    struct campaign *c = context;
-    const struct campaign_many_events *events = &c->fleet->options.events;
+    uint32_t n = c->fleet->options.input.seeds;
+    int64_t *values = calloc(2 * (size_t)n, sizeof(*values));
+    struct results_difference difference = {0};
+    for (uint32_t r = 0; values != NULL && r < n; r++) {
+        values[r] = fleet_whole(scale * weighted_cost(c, ADVICE_WITHOUT_RECOVERY, cost, r));
+        values[n + r] = fleet_whole(scale * weighted_cost(c, ADVICE_ALL_FIXES, cost, r));
+    }
+    (void)advise_job_check(&c->fleet->advice.job,
+                           values != NULL &&
+                               results_difference_of(values, values + n, n, &difference));
+    free(values);
+    difference.baseline_mean /= scale;
+    difference.mean /= scale;
+    difference.sd /= scale;
+    difference.interval.low /= scale;
+    difference.interval.high /= scale;
+    return difference;
+}
 
-    // After an error drain() ends the campaign.
-    (void)(c->began_ns == 0 || now_ns - c->began_ns < COMMIT_NS || commit(c));
-    if (events->tick != NULL) {
-        events->tick(events->context, c->known + c->ended, c->fleet->n_jobs);
+static struct results_comparison compare_candidates(void *context)
+{
+    const struct candidates *c = context;
+    struct results_comparison change = {.pairs = c->fleet->options.input.seeds};
+    change.bad = compare_cost(c, FLEET_BAD, SHARE_SCALE);
+    change.costs[RESULTS_COST_EFFECTIVE_DELAY] = compare_cost(c, FLEET_DELAY, 1);
+    change.costs[RESULTS_COST_LOST_WORK] = compare_cost(c, FLEET_LOST, 1);
+    change.costs[RESULTS_COST_FAULTLESS] = compare_cost(c, FLEET_FAULTLESS, 1);
+    return change;
+}
+
+// Gives the advice the merged properties of all jobs. The longest job supplies what the
+// configuration leaves open, such as the storage. Returns false without a job or after an error.
+static bool open_jobs(struct campaign_fleet *fleet)
+{
+    const struct fleet_job *longest = NULL;
+    struct hazard_job all = {0};
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+        const struct fleet_facts *facts = &fleet->jobs[i].facts;
+        if (facts->state != FLEET_JOB) {
+            continue;
+        }
+        if (longest == NULL || facts->properties.max_duration_ns > all.max_duration_ns) {
+            longest = &fleet->jobs[i];
+        }
+        hazard_job_merge(&all, &facts->properties);
+    }
+    if (longest == NULL || fleet->advice.job.status != ADVISE_OK) {
+        return false;
+    }
+    advise_job_release(&fleet->advice.job);
+    enum advise_status status =
+        fleet_job_open(fleet, longest, &fleet->longest_path, &fleet->advice.job);
+    fleet->advice.job.context.job = all;
+    return status == ADVISE_OK;
+}
+
+// Returns false and leaves no plan if the choice could not be completed.
+static bool choose_plan(struct campaign_fleet *fleet, struct fleet_store *store)
+{
+    struct candidates c = {.fleet = fleet, .store = store};
+    (void)advice_choose_plan(&fleet->advice,
+                             &(struct advice_judge){&c, simulate_candidate, compare_candidates});
+    for (int i = 0; i < ADVICE_CANDIDATES; i++) {
+        fleet_trial_release(fleet, &c.trials[i]);
+    }
+    if (fleet->advice.job.status != ADVISE_OK) {
+        hazard_report_release(&fleet->advice.plan);
+        return false;
+    }
+    advice_review_plan(&fleet->advice);
+    return true;
+}
+
+// --- its effect ----------------------------------------------------------------------------------
+
+static struct fleet_case summarize(struct campaign_fleet *fleet, const struct fleet_runs *runs,
+                                   const struct fleet_runs *recommended)
+{
+    uint32_t n = fleet->options.input.seeds;
+    struct results_difference later = {0};
+    (void)advise_job_check(&fleet->advice.job,
+                           results_difference_of(costs_of(fleet, recommended, FLEET_DELAY),
+                                                 costs_of(fleet, runs, FLEET_DELAY), n, &later));
+    return (struct fleet_case){.runs = n,
+                               .unfinished = count_of(fleet, runs, FLEET_BAD),
+                               .faultless_ns = mean_of(fleet, runs, FLEET_FAULTLESS),
+                               .delay_ns = mean_of(fleet, runs, FLEET_DELAY),
+                               .lost_ns = mean_of(fleet, runs, FLEET_LOST),
+                               .repeated_ns = mean_of(fleet, runs, FLEET_REPEATED),
+                               .later_ns = fleet_whole(later.mean),
+                               .later_sd_ns = n > 1 ? fleet_whole(later.sd) : 0};
+}
+
+static void summarize_job(struct campaign_fleet *fleet, const struct fleet_trial *trials,
+                          uint32_t n_trials, uint32_t index)
+{
+    struct fleet_job *job = &fleet->jobs[index];
+    job->cases = calloc(n_trials, sizeof(*job->cases));
+    if (job->cases == NULL) {
+        fleet->advice.job.status = ADVISE_NO_MEMORY;
+        return;
+    }
+    for (uint32_t i = 0; i < n_trials; i++) {
+        job->cases[i] = summarize(fleet, trials[i].jobs[index], trials[FLEET_LINES].jobs[index]);
+    }
+    if (job->facts.makespan_ns <= 0) {
+        job->facts.makespan_ns = job->cases[FLEET_TODAY].faultless_ns;
     }
 }
 
-static bool drain(void *context)
+static void measure(struct campaign_fleet *fleet, struct fleet_store *store)
 {
-    const struct campaign *c = context;
-    const struct campaign_many_events *events = &c->fleet->options.events;
-
-    return c->failed || (events->drain != NULL && events->drain(events->context));
+    const struct hazard_report *plan = &fleet->advice.plan;
+    uint32_t n = FLEET_WITHOUT + plan->n_findings;
+    struct fleet_trial *trials = calloc(n, sizeof(*trials));
+    if (trials == NULL) {
+        fleet->advice.job.status = ADVISE_NO_MEMORY;
+        return;
+    }
+    for (uint32_t i = FLEET_LINES; i < n; i++) {
+        trials[i].variant.plan = plan;
+        trials[i].variant.omitted =
+            i >= FLEET_WITHOUT ? plan->findings[i - FLEET_WITHOUT].hazard : NULL;
+    }
+    fleet_pass_simulate(fleet, store, trials, n);
+    for (uint32_t job = 0; job < fleet->n_jobs; job++) {
+        if (has_runs(fleet, trials, n, job)) {
+            summarize_job(fleet, trials, n, job);
+        }
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        fleet_trial_release(fleet, &trials[i]);
+    }
+    free(trials);
 }
 
 // --- the whole -----------------------------------------------------------------------------------
 
-// What a job's costs depend on, besides the job. Other crash rates need no new runs.
-static bool find_key(const struct campaign_fleet *fleet, char key[RESULTS_KEY_SIZE])
+// Loads the configuration with a trivial job, so that its errors are reported only once.
+static bool check_configuration(struct campaign_fleet *fleet)
 {
-    const struct campaign_advise *advise = fleet->options.advise;
-    const struct scenario_overrides *overrides = advise->options.overrides;
-    struct results_text text;
-    const char *part;
-    bool good;
-
-    results_text_init(&text);
-    results_text_format(&text, "%d %u %d %llu\n", MODEL_VERSION, (unsigned)fleet->options.runs,
-                        overrides->seed_given, (unsigned long long)overrides->seed);
-    for (uint32_t i = 0; i < advise->config.n_settings; i++) {
-        const struct config_setting *setting = &advise->config.settings[i];
-
-        results_text_format(&text, "%u %s: %s\n", (unsigned)setting->block, setting->key,
-                            setting->value);
-    }
-    for (uint32_t i = 0; i < advise->n_remedies; i++) {
-        const struct doctor_finding *finding = &advise->remedies[i].finding;
-
-        results_text_format(&text, "%s\n", finding->rule->id);
-        for (uint32_t k = 0; k < finding->n_lines; k++) {
-            results_text_format(&text, "%s: %s\n", finding->lines[k].key, finding->lines[k].value);
-        }
-    }
-    for (uint32_t i = 0; i < overrides->n_sets; i++) {
-        results_text_format(&text, "%s\n", overrides->sets[i]);
-    }
-    part = results_text_string(&text);
-    good = !text.failed;
-    results_key(&part, 1, key);
-    results_text_release(&text);
-    return good;
+    static const struct scenario_overrides none = {0};
+    struct advise_input input = fleet->options.input;
+    input.overrides = &none;
+    input.path = "probe";
+    input.text = "version: 1\nname: probe\ncluster: {workers: 1, slots: 1}\n"
+                 "job: {stages: [{name: work, parallelism: 1, duration: 1 s}]}\n";
+    return advise_job_open(&fleet->advice.job, &input) == ADVISE_OK;
 }
 
-static bool open_store(struct campaign *c)
+// Returns whether there is an answer, and sets the message otherwise.
+static bool conclude(struct campaign_fleet *fleet, struct fleet_store *store)
 {
-    char key[RESULTS_KEY_SIZE];
-
-    if (!results_database_open(&c->database, c->fleet->options.database,
-                               RESULTS_DATABASE_WAIT_MS)) {
-        return fail_database(c);
+    const struct advise_job *job = &fleet->advice.job;
+    const char *message = "out of memory";
+    if (store->failed) {
+        message = results_text_string(&store->database.message);
+        fleet->refused = store->database.refused;
+    } else if (job->status == ADVISE_INVALID) {
+        message =
+            job->rejected.n_errors > 0 ? job->rejected.errors[0].text : "invalid configuration";
+        fleet->refused = true;
+    } else if (job->status != ADVISE_NO_MEMORY) {
+        return job->status != ADVISE_ABORTED;
     }
-    if (!find_key(c->fleet, key)) {
-        (void)snprintf(c->fleet->message, sizeof(c->fleet->message), "out of memory");
-        return false;
-    }
-    return fleet_store_open(&c->store, &c->database, key, c->answer) || fail_database(c);
-}
-
-static bool recall(struct campaign *c)
-{
-    for (uint32_t i = 0; i < c->fleet->n_jobs; i++) {
-        struct fleet_job *job = &c->fleet->jobs[i];
-
-        if (job->facts.state == FLEET_NEW && !fleet_store_read(&c->store, job)) {
-            return fail_database(c);
-        }
-        c->known += job->facts.state != FLEET_NEW ? 1 : 0;
-    }
-    return true;
-}
-
-static bool work_off(struct campaign *c)
-{
-    struct campaign_pool_options options = {.workers = c->fleet->options.workers,
-                                            .item_wall_ns = JOB_WALL_NS};
-    struct campaign_tasks tasks = {.context = c,
-                                   .start = start,
-                                   .work = work,
-                                   .end = end,
-                                   .next = next_job,
-                                   .done = end_job,
-                                   .tick = tick,
-                                   .drain = drain};
-    enum campaign_result result = campaign_pool_run(&options, &tasks, c->fleet->message,
-                                                    sizeof(c->fleet->message));
-
-    for (uint32_t i = 0; i < c->fleet->n_jobs; i++) {
-        c->fleet->left += c->fleet->jobs[i].facts.state == FLEET_NEW ? 1 : 0;
-    }
-    return result != CAMPAIGN_OUTSIDE && !c->failed && commit(c);
+    (void)snprintf(fleet->message, sizeof(fleet->message), "%s", message);
+    return false;
 }
 
 bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_fleet_options *options,
                         struct fleet_answer *answer)
 {
-    struct campaign c = {.fleet = fleet, .answer = answer};
-    bool ok;
-
+    struct fleet_store store = {0};
     memset(fleet, 0, sizeof(*fleet));
     fleet->options = *options;
-    if (!fleet_probe(fleet)) {
-        return false;
+    if (!check_configuration(fleet)) {
+        return conclude(fleet, &store);
     }
-    fleet->refused = true;
     if (!fleet_files_find(fleet)) {
+        fleet->refused = true;
         return false;
     }
-    fleet->refused = false;
-    ok = campaign_advise_answer(options->advise, &answer->advice) && open_store(&c) &&
-         recall(&c) && work_off(&c);
-    fleet_store_release(&c.store);
-    results_database_close(&c.database);
     answer->jobs = fleet->jobs;
     answer->n_jobs = fleet->n_jobs;
-    answer->interrupted = fleet->left > 0;
+    answer->advice = &fleet->advice;
+    if (fleet_store_open(&store, options->database, &options->input)) {
+        fleet_pass_read(fleet, &store);
+        if (open_jobs(fleet) && choose_plan(fleet, &store)) {
+            measure(fleet, &store);
+        }
+    }
+    answer->interrupted = fleet->advice.job.status == ADVISE_INTERRUPTED;
+    if (fleet->advice.job.status == ADVISE_OK || answer->interrupted) {
+        fleet_store_write(&store, answer);
+    }
+    bool ok = conclude(fleet, &store);
+    results_database_close(&store.database);
     return ok;
 }
 
 void campaign_fleet_release(struct campaign_fleet *fleet)
 {
+    advice_release(&fleet->advice);
+    results_text_release(&fleet->longest_path);
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
         free(fleet->jobs[i].name);
+        free(fleet->jobs[i].scenario);
+        free(fleet->jobs[i].cases);
     }
     free(fleet->jobs);
     memset(fleet, 0, sizeof(*fleet));

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `recoup advise --jobs`: tries one configuration with every job of a folder, by several processes,
-// and keeps in a database what was found. The same call goes on where an earlier one ended,
-// however that was.
+// `recoup advise --jobs`: finds one plan for all jobs of a folder and simulates each job with it.
+// Results are cached in a database, so a repeated command resumes.
 #ifndef RECOUP_ADVISOR_FLEET_FLEET_H
 #define RECOUP_ADVISOR_FLEET_FLEET_H
 
-#include "advisor/advise/advise.h"
 #include "advisor/fleet/answer.h"
 
 #define CAMPAIGN_FLEET_FILES_MAX 100000u
@@ -14,25 +12,26 @@
 struct campaign_fleet_options { // everything here is borrowed
     const char *folder;
     const char *database;
-    struct campaign_advise *advise; // initialised without a job; loses lines that cannot be tried
-    uint32_t runs;
+    struct advise_input input; // with a configuration and without a job
     uint32_t workers;
-    struct campaign_many_events events; // counts jobs
+    struct campaign_many_events events; // counts the steps of the current pass
 };
 
 struct campaign_fleet {
     struct campaign_fleet_options options;
     struct fleet_job *jobs;
     uint32_t n_jobs;
-    uint32_t left;     // not tried, after an interruption
+    struct advice advice; // its job is the longest one, with the merged properties of all
+    struct results_text longest_path;
     bool refused;      // after a failure: the input is wrong, not the machine
     char message[512]; // after a failure, or a warning
 };
 
-// Tries what is not known yet. The caller has filled in what `answer` was asked; it gets the jobs
-// and the lines. False: `message`. To be released in any case.
+// Sets `jobs`, `advice` and `interrupted` in the answer. Returns false with a `message`. The fleet
+// must be released in both cases.
 bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_fleet_options *options,
                         struct fleet_answer *answer);
+// Frees the fleet. Accepts a zeroed one.
 void campaign_fleet_release(struct campaign_fleet *fleet);
 
 #endif

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/fleet/answer.h"
+#include "flink/hazards/print.h"
 #include "util/json.h"
 
 // Thousandths, since JSON has integers only here.
@@ -8,46 +9,46 @@ static int64_t milli(double value)
     return value < 9e15 ? (int64_t)(value * 1000 + 0.5) : INT64_MAX;
 }
 
-static int64_t whole(double ns)
-{
-    return ns < -9e18 ? -INT64_MAX : ns < 9e18 ? (int64_t)ns : INT64_MAX;
-}
-
 static void put_monthly(struct results_json *json, const char *key, const struct fleet_monthly *m)
 {
     results_json_key(json, key);
     results_json_object(json);
     results_json_put_i64(json, "crashes_milli", milli(m->crashes));
     results_json_put_i64(json, "unfinished_milli", milli(m->unfinished));
-    results_json_put_i64(json, "lost_work_ns", whole(m->lost_ns));
-    results_json_put_i64(json, "delay_ns", whole(m->delay_ns));
+    results_json_put_i64(json, "lost_work_ns", fleet_whole(m->repeated_ns));
+    results_json_put_i64(json, "run_lost_work_ns", fleet_whole(m->lost_ns));
+    results_json_put_i64(json, "delay_ns", fleet_whole(m->delay_ns));
     results_json_end_object(json);
 }
 
 static void put_lines(struct results_json *json, const struct fleet_answer *a)
 {
-    const struct advise_answer *advice = &a->advice;
-    char text[512];
-
     results_json_key(json, "lines");
     results_json_array(json);
-    for (uint32_t i = 0; i < advice->n_remedies; i++) {
-        const struct doctor_finding *finding = &advice->remedies[i].finding;
-
-        for (uint32_t k = 0; k < finding->n_lines; k++) {
-            uint32_t old = advise_line_text(advice, &finding->lines[k], text, sizeof text);
-
+    for (uint32_t i = 0; i < a->advice->plan.n_findings; i++) {
+        const struct hazard_finding *finding = &a->advice->plan.findings[i];
+        for (uint32_t k = 0; k < finding->fix.n_options; k++) {
             results_json_object(json);
-            results_json_put_string(json, "rule", finding->rule->id);
-            results_json_put_string(json, "key", finding->lines[k].key);
-            results_json_put_string(json, "value", finding->lines[k].value);
-            results_json_put_string(json, "text", text);
-            doctor_put_replaces(json, old);
+            results_json_put_string(json, "rule", finding->hazard->name);
+            hazard_option_json(&a->advice->job.context, &finding->fix.options[k], json);
+            results_json_put_string(json, "cost", finding->fix.cost);
+            results_json_put_string(json, "warning", finding->warning);
             put_monthly(json, "month_without", &a->total[FLEET_WITHOUT + i]);
             results_json_end_object(json);
         }
     }
     results_json_end_array(json);
+}
+
+static void put_case(struct results_json *json, const char *key, const struct fleet_case *one)
+{
+    results_json_key(json, key);
+    results_json_object(json);
+    results_json_put_u64(json, "unfinished", one->unfinished);
+    results_json_put_i64(json, results_cost_name(RESULTS_COST_EFFECTIVE_DELAY), one->delay_ns);
+    results_json_put_i64(json, results_cost_name(RESULTS_COST_LOST_WORK), one->lost_ns);
+    results_json_put_i64(json, results_cost_name(RESULTS_COST_FAULTLESS), one->faultless_ns);
+    results_json_end_object(json);
 }
 
 static void put_job(struct results_json *json, const struct fleet_answer *a,
@@ -64,6 +65,8 @@ static void put_job(struct results_json *json, const struct fleet_answer *a,
     results_json_put_i64(json, "makespan_ns", job->facts.makespan_ns);
     put_monthly(json, "month_today", &today);
     put_monthly(json, "month_with_lines", &with);
+    put_case(json, "crash_today", &job->cases[FLEET_TODAY]);
+    put_case(json, "crash_with_lines", &job->cases[FLEET_LINES]);
     results_json_end_object(json);
 }
 
@@ -76,8 +79,7 @@ static void put_harms(struct results_json *json, const struct fleet_answer *a)
 
         results_json_object(json);
         results_json_put_string(json, "job", a->jobs[harm->job].name);
-        results_json_put_string(json, "rule",
-                                a->advice.remedies[harm->remedy].finding.rule->id);
+        results_json_put_string(json, "rule", a->advice->plan.findings[harm->fix].hazard->name);
         results_json_put_i64(json, "later_ns", harm->later_ns);
         results_json_end_object(json);
     }
@@ -110,9 +112,9 @@ void fleet_json(const struct fleet_answer *a, struct results_text *text)
     results_json_init(&json, text);
     results_json_object(&json);
     results_json_put_u64(&json, "schema", 1);
-    results_json_put_string(&json, "recoup", a->advice.version);
+    results_json_put_string(&json, "recoup", a->advice->job.input.version);
     results_json_put_string(&json, "folder", a->folder);
-    results_json_put_string(&json, "config", a->advice.file->path);
+    results_json_put_string(&json, "config", a->advice->job.context.config_path);
     results_json_put_string(&json, "database", a->database);
     results_json_put_string(&json, "crashes", a->crashes);
     results_json_put_i64(&json, "period_ns", a->period_ns);
@@ -121,6 +123,7 @@ void fleet_json(const struct fleet_answer *a, struct results_text *text)
     put_monthly(&json, "month_today", &a->total[FLEET_TODAY]);
     put_monthly(&json, "month_with_lines", &a->total[FLEET_LINES]);
     put_lines(&json, a);
+    advice_caveats_json(a->advice, &json);
     results_json_key(&json, "jobs");
     results_json_array(&json);
     for (uint32_t i = 0; i < a->n_order; i++) {

@@ -1,10 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/fleet/store.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <xxhash.h>
 
+#include "campaigns/pool/pool.h"
+#include "models/version.h"
 #include "results/database/parts.h"
+#include "results/database/statement.h"
+
+#define COMMIT_NS INT64_C(250000000)
+// Increase this when struct fleet_facts or struct fleet_runs changes.
+#define CACHE_VERSION 1
 
 static const char schema[] =
     "CREATE TABLE IF NOT EXISTS fleet("
@@ -22,171 +31,175 @@ static const char schema[] =
     "  configuration TEXT NOT NULL, runs INTEGER NOT NULL, unfinished INTEGER NOT NULL,"
     "  undisturbed_ns INTEGER NOT NULL, delay_ns INTEGER NOT NULL, lost_work_ns INTEGER NOT NULL,"
     "  later_ns INTEGER NOT NULL, later_sd_ns INTEGER NOT NULL, PRIMARY KEY(job_id, n))"
-    "  STRICT, WITHOUT ROWID;";
+    "  STRICT, WITHOUT ROWID;"
+    "CREATE TABLE IF NOT EXISTS fleet_cache("
+    "  cache_key TEXT NOT NULL, name TEXT NOT NULL, size INTEGER NOT NULL,"
+    "  modified_ns INTEGER NOT NULL, checksum INTEGER NOT NULL, reply BLOB NOT NULL,"
+    "  PRIMARY KEY(cache_key, name)) STRICT;";
 
 static const char *const state_names[] = {
-    [FLEET_NEW] = "",          [FLEET_TRIED] = "tried",  [FLEET_PART] = "part",
+    [FLEET_NEW] = "",         [FLEET_JOB] = "tried",    [FLEET_PART] = "part",
     [FLEET_OTHER] = "no job", [FLEET_OUT] = "left out",
 };
 
-static enum fleet_state find_state(const char *name)
+static void check(struct fleet_store *store, int code)
 {
-    enum fleet_state state = FLEET_OUT;
-
-    while (state != FLEET_NEW && strcmp(name, state_names[state]) != 0) {
-        state--;
+    if (code != SQLITE_OK && !store->failed) {
+        results_database_fail(&store->database, code);
+        store->failed = true;
     }
-    return state;
 }
 
-static bool failed(struct fleet_store *store, int code)
+static void prepare(struct fleet_store *store, struct results_statement *s, const char *sql)
 {
-    if (code != SQLITE_OK) {
-        results_database_fail(store->database, code);
+    *s = (struct results_statement){.code = SQLITE_ABORT};
+    if (!store->failed) {
+        results_statement_init(s, store->database.connection, sql);
     }
-    return code != SQLITE_OK;
 }
 
-static int add_fleet(struct fleet_store *store, const char *key, const struct fleet_answer *answer)
+// Executes and releases a statement. Returns the integer that it selects, or 0.
+static int64_t finish(struct fleet_store *store, struct results_statement *s)
 {
-    struct results_statement s;
-    int code;
-
-    results_statement_init(&s, store->database->connection,
-                           "INSERT INTO fleet(fleet_key, recoup, config, runs) VALUES(?, ?, ?, ?)"
-                           " ON CONFLICT DO NOTHING");
-    results_statement_text(&s, key);
-    results_statement_text(&s, answer->advice.version);
-    results_statement_text(&s, answer->advice.file->path);
-    results_statement_i64(&s, answer->runs);
-    results_statement_execute(&s);
-    code = results_statement_release(&s);
-    if (code != SQLITE_OK) {
-        return code;
+    int64_t value = 0;
+    while (results_statement_row(s)) {
+        value = sqlite3_column_int64(s->statement, 0);
     }
-    results_statement_init(&s, store->database->connection,
-                           "SELECT id FROM fleet WHERE fleet_key = ?");
-    results_statement_text(&s, key);
-    if (results_statement_row(&s)) {
-        store->fleet = sqlite3_column_int64(s.statement, 0);
-    }
-    return results_statement_release(&s);
+    check(store, results_statement_release(s));
+    return value;
 }
 
-bool fleet_store_open(struct fleet_store *store, struct results_database *database, const char *key,
-                      const struct fleet_answer *answer)
+static void begin(struct fleet_store *store)
 {
-    int code = results_database_execute(database, schema);
+    if (store->began_ns == 0 && !store->failed) {
+        check(store, results_database_execute(&store->database, "BEGIN IMMEDIATE"));
+        store->began_ns = campaign_clock_ns();
+    }
+}
 
-    memset(store, 0, sizeof *store);
-    store->database = database;
-    if (failed(store, code) || failed(store, add_fleet(store, key, answer))) {
+void fleet_store_commit(struct fleet_store *store)
+{
+    if (store->began_ns != 0 && !store->failed) {
+        check(store, results_database_execute(&store->database, "COMMIT"));
+    }
+    store->began_ns = 0;
+}
+
+void fleet_store_commit_if_due(struct fleet_store *store, int64_t now_ns)
+{
+    if (now_ns - store->began_ns >= COMMIT_NS) {
+        fleet_store_commit(store);
+    }
+}
+
+// --- the cache -----------------------------------------------------------------------------------
+
+// Hashes and releases a text.
+static void make_key(struct fleet_store *store, struct results_text *text,
+                     char key[RESULTS_KEY_SIZE])
+{
+    const char *part = results_text_string(text);
+    results_key(&part, 1, key);
+    check(store, text->failed ? SQLITE_NOMEM : SQLITE_OK);
+    results_text_release(text);
+}
+
+bool fleet_store_open(struct fleet_store *store, const char *path, const struct advise_input *input)
+{
+    const struct config *config = input->config;
+    struct results_text text = {0};
+    memset(store, 0, sizeof(*store));
+    if (!results_database_open(&store->database, path, RESULTS_DATABASE_WAIT_MS)) {
+        store->failed = true;
         return false;
     }
-    results_statement_init(&store->find, database->connection,
-                           "SELECT id, state, stages, subtasks, slots, start_ns, end_ns,"
-                           " makespan_ns, message FROM fleet_job"
-                           " WHERE fleet_id = ? AND name = ? AND size = ? AND modified_ns = ?");
-    results_statement_init(&store->cases, database->connection,
-                           "SELECT n, runs, unfinished, undisturbed_ns, delay_ns, lost_work_ns,"
-                           " later_ns, later_sd_ns FROM fleet_case WHERE job_id = ? ORDER BY n");
-    results_statement_init(&store->remove_cases, database->connection,
-                           "DELETE FROM fleet_case WHERE job_id IN"
-                           " (SELECT id FROM fleet_job WHERE fleet_id = ? AND name = ?)");
-    results_statement_init(&store->add_job, database->connection,
-                           "INSERT INTO fleet_job(fleet_id, name, size, modified_ns, state, stages,"
-                           " subtasks, slots, start_ns, end_ns, makespan_ns, message)"
-                           " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
-                           " ON CONFLICT(fleet_id, name) DO UPDATE SET size = excluded.size,"
-                           " modified_ns = excluded.modified_ns, state = excluded.state,"
-                           " stages = excluded.stages, subtasks = excluded.subtasks,"
-                           " slots = excluded.slots, start_ns = excluded.start_ns,"
-                           " end_ns = excluded.end_ns, makespan_ns = excluded.makespan_ns,"
-                           " message = excluded.message");
-    results_statement_init(&store->add_case, database->connection,
-                           "INSERT INTO fleet_case SELECT id, ?, ?, ?, ?, ?, ?, ?, ?, ?"
-                           " FROM fleet_job WHERE fleet_id = ? AND name = ?");
-    return !failed(store, store->find.code) && !failed(store, store->cases.code) &&
-           !failed(store, store->remove_cases.code) && !failed(store, store->add_job.code) &&
-           !failed(store, store->add_case.code);
-}
-
-void fleet_store_release(struct fleet_store *store)
-{
-    // Their errors have been reported where they came.
-    (void)results_statement_release(&store->find);
-    (void)results_statement_release(&store->cases);
-    (void)results_statement_release(&store->remove_cases);
-    (void)results_statement_release(&store->add_job);
-    (void)results_statement_release(&store->add_case);
-}
-
-// --- reading -------------------------------------------------------------------------------------
-
-static uint32_t column_u32(sqlite3_stmt *row, int column)
-{
-    int64_t value = sqlite3_column_int64(row, column);
-
-    return value < 0 ? 0 : value > UINT32_MAX ? UINT32_MAX : (uint32_t)value;
-}
-
-static int64_t column_time(sqlite3_stmt *row, int column)
-{
-    return sqlite3_column_type(row, column) == SQLITE_NULL ? FLEET_NO_TIME
-                                                           : sqlite3_column_int64(row, column);
-}
-
-static void read_cases(struct fleet_store *store, int64_t row, struct fleet_facts *facts)
-{
-    struct results_statement *s = &store->cases;
-
-    results_statement_i64(s, row);
-    while (results_statement_row(s)) {
-        // The tables may be another program's by now.
-        if (sqlite3_column_int64(s->statement, 0) != facts->n_cases ||
-            facts->n_cases == FLEET_CASES_MAX) {
-            facts->state = FLEET_NEW;
-            break;
-        }
-        facts->cases[facts->n_cases++] =
-            (struct fleet_case){column_u32(s->statement, 1),
-                                column_u32(s->statement, 2),
-                                sqlite3_column_int64(s->statement, 3),
-                                sqlite3_column_int64(s->statement, 4),
-                                sqlite3_column_int64(s->statement, 5),
-                                sqlite3_column_int64(s->statement, 6),
-                                sqlite3_column_int64(s->statement, 7)};
+    check(store, results_database_execute(&store->database, schema));
+    // Replies are in the layout of the machine, so that is a part of the key.
+    results_text_format(&text, "%s %d %d %d %zu\n", input->version, MODEL_VERSION, CACHE_VERSION,
+                        __BYTE_ORDER__, sizeof(struct fleet_facts));
+    results_text_format(&text, "%" PRIu32 " %d %" PRIu64 "\n", input->seeds,
+                        input->overrides->seed_given, input->overrides->seed);
+    results_text_format(&text, "%s %d %" PRIu32 " %d\n", config->version, (int)config->mode,
+                        config->masters, config->kubernetes);
+    for (uint32_t i = 0; i < config->n_settings; i++) {
+        const struct config_setting *setting = &config->settings[i];
+        results_text_format(&text, "%d %s: %s\n", (int)config->blocks[setting->block].role,
+                            setting->key, setting->value);
     }
-    results_statement_again(s);
+    for (uint32_t i = 0; i < input->overrides->n_sets; i++) {
+        results_text_format(&text, "%s\n", input->overrides->sets[i]);
+    }
+    make_key(store, &text, store->key);
+    return !store->failed;
 }
 
-bool fleet_store_read(struct fleet_store *store, struct fleet_job *job)
+void fleet_store_key(struct fleet_store *store, const struct advise_variant *variant,
+                     char key[RESULTS_KEY_SIZE])
 {
-    struct results_statement *s = &store->find;
-    struct fleet_facts *facts = &job->facts;
+    struct results_text text = {0};
+    results_text_add(&text, store->key);
+    for (uint32_t i = 0; variant->plan != NULL && i < variant->plan->n_findings; i++) {
+        const struct hazard_finding *finding = &variant->plan->findings[i];
+        for (uint32_t k = 0; finding->hazard != variant->omitted && k < finding->fix.n_options;
+             k++) {
+            const struct hazard_option *option = &finding->fix.options[k];
+            results_text_format(&text, "\n%u %s: %s", option->processes, option->key,
+                                option->value);
+        }
+    }
+    make_key(store, &text, key);
+}
 
-    results_statement_i64(s, store->fleet);
+static void put_file(struct results_statement *s, const struct fleet_job *job)
+{
     results_statement_text(s, job->name);
     results_statement_u64(s, job->size);
     results_statement_i64(s, job->modified_ns);
-    if (results_statement_row(s)) {
-        sqlite3_stmt *row = s->statement;
-
-        facts->state = find_state(results_column_text(row, 1));
-        facts->stages = column_u32(row, 2);
-        facts->subtasks = (uint64_t)sqlite3_column_int64(row, 3);
-        facts->slots = (uint64_t)sqlite3_column_int64(row, 4);
-        facts->start_ns = column_time(row, 5);
-        facts->end_ns = column_time(row, 6);
-        facts->makespan_ns = sqlite3_column_int64(row, 7);
-        (void)snprintf(facts->message, sizeof facts->message, "%s", results_column_text(row, 8));
-        read_cases(store, sqlite3_column_int64(row, 0), facts);
-    }
-    results_statement_again(s);
-    return !failed(store, s->code) && !failed(store, store->cases.code);
 }
 
-// --- writing -------------------------------------------------------------------------------------
+static int64_t checksum(const void *bytes, size_t size)
+{
+    return (int64_t)(XXH3_64bits(bytes, size) >> 1);
+}
+
+bool fleet_store_get(struct fleet_store *store, const char *key, const struct fleet_job *job,
+                     struct results_text *reply)
+{
+    struct results_statement s;
+    bool found = false;
+    prepare(store, &s,
+            "SELECT reply, checksum FROM fleet_cache"
+            " WHERE cache_key = ? AND name = ? AND size = ? AND modified_ns = ?");
+    results_statement_text(&s, key);
+    put_file(&s, job);
+    if (results_statement_row(&s)) {
+        const void *bytes = sqlite3_column_blob(s.statement, 0);
+        size_t size = (size_t)sqlite3_column_bytes(s.statement, 0);
+        found = bytes != NULL && checksum(bytes, size) == sqlite3_column_int64(s.statement, 1);
+        if (found) {
+            results_text_bytes(reply, bytes, size);
+        }
+    }
+    check(store, results_statement_release(&s));
+    return found;
+}
+
+void fleet_store_put(struct fleet_store *store, const char *key, const struct fleet_job *job,
+                     const void *reply, size_t size)
+{
+    struct results_statement s;
+    begin(store);
+    prepare(store, &s, "INSERT OR REPLACE INTO fleet_cache VALUES(?, ?, ?, ?, ?, ?)");
+    results_statement_text(&s, key);
+    put_file(&s, job);
+    results_statement_i64(&s, checksum(reply, size));
+    if (s.code == SQLITE_OK) {
+        s.code = sqlite3_bind_blob64(s.statement, s.next++, reply, size, SQLITE_STATIC);
+    }
+    (void)finish(store, &s);
+}
+
+// --- results -------------------------------------------------------------------------------------
 
 static void put_time(struct results_statement *s, int64_t time_ns)
 {
@@ -197,59 +210,89 @@ static void put_time(struct results_statement *s, int64_t time_ns)
     }
 }
 
-static void write_case(struct fleet_store *store, const struct fleet_answer *answer,
-                       const struct fleet_job *job, uint32_t n)
+static int64_t write_fleet(struct fleet_store *store, const struct advice *advice)
 {
-    const struct fleet_case *one = &job->facts.cases[n];
-    struct results_statement *s = &store->add_case;
-    char name[64] = "today";
-
-    if (n == FLEET_LINES) {
-        (void)snprintf(name, sizeof name, "all lines");
-    } else if (n >= FLEET_WITHOUT) {
-        (void)snprintf(name, sizeof name, "without %s",
-                       answer->advice.remedies[n - FLEET_WITHOUT].finding.rule->id);
-    }
-    results_statement_i64(s, n);
-    results_statement_text(s, name);
-    results_statement_i64(s, one->runs);
-    results_statement_i64(s, one->unfinished);
-    results_statement_i64(s, one->undisturbed_ns);
-    results_statement_i64(s, one->delay_ns);
-    results_statement_i64(s, one->lost_ns);
-    results_statement_i64(s, one->later_ns);
-    results_statement_i64(s, one->later_sd_ns);
-    results_statement_i64(s, store->fleet);
-    results_statement_text(s, job->name);
-    results_statement_execute(s);
+    struct results_statement s;
+    char key[RESULTS_KEY_SIZE];
+    fleet_store_key(store, &(struct advise_variant){.plan = &advice->plan}, key);
+    prepare(store, &s,
+            "INSERT INTO fleet(fleet_key, recoup, config, runs) VALUES(?, ?, ?, ?)"
+            " ON CONFLICT(fleet_key) DO UPDATE SET runs = excluded.runs RETURNING id");
+    results_statement_text(&s, key);
+    results_statement_text(&s, advice->job.input.version);
+    results_statement_text(&s, advice->job.context.config_path);
+    results_statement_i64(&s, advice->job.input.seeds);
+    return finish(store, &s);
 }
 
-bool fleet_store_write(struct fleet_store *store, const struct fleet_answer *answer,
-                       const struct fleet_job *job)
+// Writes a job without cases, and returns its id.
+static int64_t write_job(struct fleet_store *store, int64_t fleet_id, const struct fleet_job *job)
 {
     const struct fleet_facts *facts = &job->facts;
-    struct results_statement *s = &store->remove_cases;
+    struct results_statement s;
+    prepare(store, &s,
+            "INSERT INTO fleet_job(fleet_id, name, size, modified_ns, state, stages,"
+            " subtasks, slots, start_ns, end_ns, makespan_ns, message)"
+            " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
+            " ON CONFLICT(fleet_id, name) DO UPDATE SET size = excluded.size,"
+            " modified_ns = excluded.modified_ns, state = excluded.state,"
+            " stages = excluded.stages, subtasks = excluded.subtasks,"
+            " slots = excluded.slots, start_ns = excluded.start_ns,"
+            " end_ns = excluded.end_ns, makespan_ns = excluded.makespan_ns,"
+            " message = excluded.message RETURNING id");
+    results_statement_i64(&s, fleet_id);
+    put_file(&s, job);
+    results_statement_text(&s, state_names[facts->state]);
+    results_statement_i64(&s, facts->stages);
+    results_statement_u64(&s, facts->subtasks);
+    results_statement_u64(&s, facts->slots);
+    put_time(&s, facts->start_ns);
+    put_time(&s, facts->end_ns);
+    results_statement_i64(&s, facts->makespan_ns);
+    results_statement_text(&s, facts->message);
+    int64_t id = finish(store, &s);
+    prepare(store, &s, "DELETE FROM fleet_case WHERE job_id = ?");
+    results_statement_i64(&s, id);
+    (void)finish(store, &s);
+    return id;
+}
 
-    results_statement_i64(s, store->fleet);
-    results_statement_text(s, job->name);
-    results_statement_execute(s);
-    s = &store->add_job;
-    results_statement_i64(s, store->fleet);
-    results_statement_text(s, job->name);
-    results_statement_u64(s, job->size);
-    results_statement_i64(s, job->modified_ns);
-    results_statement_text(s, state_names[facts->state]);
-    results_statement_i64(s, facts->stages);
-    results_statement_u64(s, facts->subtasks);
-    results_statement_u64(s, facts->slots);
-    put_time(s, facts->start_ns);
-    put_time(s, facts->end_ns);
-    results_statement_i64(s, facts->makespan_ns);
-    results_statement_text(s, facts->message);
-    results_statement_execute(s);
-    for (uint32_t n = 0; n < facts->n_cases; n++) {
-        write_case(store, answer, job, n);
+static void write_cases(struct fleet_store *store, int64_t job_id, const struct hazard_report *plan,
+                        const struct fleet_case *cases)
+{
+    struct results_statement s;
+    prepare(store, &s, "INSERT INTO fleet_case VALUES(?, ?, ? || ?, ?, ?, ?, ?, ?, ?, ?)");
+    for (uint32_t n = 0; n < FLEET_WITHOUT + plan->n_findings; n++) {
+        results_statement_i64(&s, job_id);
+        results_statement_i64(&s, n);
+        results_statement_text(&s, n == FLEET_TODAY   ? "today"
+                                   : n == FLEET_LINES ? "all lines"
+                                                      : "without ");
+        results_statement_text(
+            &s, n >= FLEET_WITHOUT ? plan->findings[n - FLEET_WITHOUT].hazard->name : "");
+        results_statement_i64(&s, cases[n].runs);
+        results_statement_i64(&s, cases[n].unfinished);
+        results_statement_i64(&s, cases[n].faultless_ns);
+        results_statement_i64(&s, cases[n].delay_ns);
+        results_statement_i64(&s, cases[n].repeated_ns);
+        results_statement_i64(&s, cases[n].later_ns);
+        results_statement_i64(&s, cases[n].later_sd_ns);
+        results_statement_execute(&s);
     }
-    return !failed(store, store->remove_cases.code) && !failed(store, s->code) &&
-           !failed(store, store->add_case.code);
+    check(store, results_statement_release(&s));
+}
+
+void fleet_store_write(struct fleet_store *store, const struct fleet_answer *answer)
+{
+    begin(store);
+    int64_t fleet_id = write_fleet(store, answer->advice);
+    for (uint32_t i = 0; i < answer->n_jobs; i++) {
+        const struct fleet_job *job = &answer->jobs[i];
+        if (job->cases != NULL) {
+            write_cases(store, write_job(store, fleet_id, job), &answer->advice->plan, job->cases);
+        } else if (job->facts.state != FLEET_NEW && job->facts.state != FLEET_JOB) {
+            (void)write_job(store, fleet_id, job);
+        }
+    }
+    fleet_store_commit(store);
 }

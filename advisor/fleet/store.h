@@ -1,31 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What was found out of each job of a fleet, in three tables of a result database, beside what
-// sweeps keep there. A fleet is known by what its costs depend on: configuration, lines, crashes
-// and model; a file by its name, size and time of change.
+// The tables of a fleet in a result database. fleet_cache holds the replies of workers; a file is
+// identified by its name, size and modification time. fleet, fleet_job and fleet_case hold the
+// results for users' queries, and are never read back.
 #ifndef RECOUP_ADVISOR_FLEET_STORE_H
 #define RECOUP_ADVISOR_FLEET_STORE_H
 
 #include "advisor/fleet/answer.h"
 #include "results/database/database.h"
-#include "results/database/statement.h"
+#include "results/database/identity.h"
 
 struct fleet_store {
-    struct results_database *database; // open; borrowed
-    int64_t fleet;                     // its row
-    struct results_statement find, cases, add_job, add_case, remove_cases;
+    struct results_database database;
+    char key[RESULTS_KEY_SIZE]; // of the program, the configuration and the command's options
+    int64_t began_ns;           // of the open transaction, or 0
+    bool failed;                // the database has the message, and later calls do nothing
 };
 
-// Finds the fleet, or adds it, and makes the tables where they are missing. False with the
-// database's message. To be released in both cases, before the database is closed.
-bool fleet_store_open(struct fleet_store *store, struct results_database *database,
-                      const char *key, const struct fleet_answer *answer);
-void fleet_store_release(struct fleet_store *store);
-
-// Fills in the facts of a job whose file is as it was; it stays FLEET_NEW where nothing is known.
-bool fleet_store_read(struct fleet_store *store, struct fleet_job *job);
-// Writes the facts, within the caller's transaction.
-bool fleet_store_write(struct fleet_store *store, const struct fleet_answer *answer,
-                       const struct fleet_job *job);
+// Opens the database and creates missing tables. Returns false after an error. The caller closes
+// `database` in both cases.
+bool fleet_store_open(struct fleet_store *store, const char *path,
+                      const struct advise_input *input);
+// Computes the key of the runs with a variant's options.
+void fleet_store_key(struct fleet_store *store, const struct advise_variant *variant,
+                     char key[RESULTS_KEY_SIZE]);
+// Appends the cached reply for an unchanged file. Returns false if it is absent or damaged.
+bool fleet_store_get(struct fleet_store *store, const char *key, const struct fleet_job *job,
+                     struct results_text *reply);
+// Caches a reply. Begins a transaction if none is open.
+void fleet_store_put(struct fleet_store *store, const char *key, const struct fleet_job *job,
+                     const void *reply, size_t size);
+// Commits the open transaction, if there is one.
+void fleet_store_commit(struct fleet_store *store);
+// Commits it if it is old enough, which limits what a killed command loses.
+void fleet_store_commit_if_due(struct fleet_store *store, int64_t now_ns);
+// Writes and commits the results.
+void fleet_store_write(struct fleet_store *store, const struct fleet_answer *answer);
 
 #endif

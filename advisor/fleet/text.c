@@ -1,22 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <inttypes.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "advisor/fleet/answer.h"
+#include "flink/hazards/print.h"
 #include "util/shown.h"
+#include "util/table.h"
 #include "util/units.h"
-
-#define LABEL 26u // columns of the table
-#define CELL 25u
-#define TIME 13u // of the list
-#define OUT_SHOWN 20u
-#define NEWS_NS 1e9 // a month or a crash; a difference of less is none
-
-static int64_t whole(double ns)
-{
-    return ns < -9e18 ? -INT64_MAX : ns < 9e18 ? (int64_t)ns : INT64_MAX;
-}
 
 // "0", "<0.001", "0.034", "1.2", "310".
 static const char *count(char text[RESULTS_UNITS_SIZE], double value)
@@ -24,268 +14,172 @@ static const char *count(char text[RESULTS_UNITS_SIZE], double value)
     if (value > 0 && value < 0.001) {
         (void)snprintf(text, RESULTS_UNITS_SIZE, "<0.001");
     } else {
-        (void)snprintf(text, RESULTS_UNITS_SIZE, value >= 100 ? "%.0f" : "%.2g", value);
+        (void)snprintf(text, RESULTS_UNITS_SIZE, value >= 10 ? "%.0f" : "%.2g", value);
     }
     return text;
 }
 
-static void wrap(struct results_page *page, uint32_t indent, enum results_color color,
-                 struct results_text *words)
+static void print_headline(const struct fleet_answer *a, struct results_page *page)
 {
-    results_page_wrap(page, "", indent, color, results_text_string(words));
-    results_text_clear(words);
-}
-
-// --- the sums ------------------------------------------------------------------------------------
-
-static void headline(struct results_page *page, const struct fleet_answer *a,
-                     struct results_text *words)
-{
-    char jobs[RESULTS_UNITS_SIZE];
-    char period[RESULTS_UNITS_SIZE];
-    char crashes[RESULTS_UNITS_SIZE];
-
-    results_text_format(words, "%s job%s, run once in %s", results_count(jobs, a->n_order),
-                        a->n_order == 1 ? "" : "s", results_duration(period, a->period_ns));
-    results_text_format(words, "%s; %s crashes a month hit them (%s).",
-                        a->period_found ? " by their times (--period sets it)" : "",
-                        count(crashes, a->total[FLEET_TODAY].crashes), a->crashes);
+    struct results_text text = {0};
+    char value[RESULTS_UNITS_SIZE];
+    results_text_format(&text, "%s job%s: ", results_count(value, a->n_order),
+                        a->n_order == 1 ? "" : "s");
+    results_text_format(&text, "expect %s JobManager crashes per month. ",
+                        count(value, a->total[FLEET_TODAY].crashes));
+    results_text_format(&text, "In %s of them, the job fails or hangs",
+                        count(value, a->total[FLEET_TODAY].unfinished));
+    if (a->advice->plan.n_findings > 0) {
+        results_text_format(&text, " (%s with the changes below).",
+                            count(value, a->total[FLEET_LINES].unfinished));
+    } else {
+        results_text_add(&text, ". No change is recommended.");
+    }
     if (a->interrupted) {
-        results_text_add(words, " Interrupted: there are more jobs.");
+        results_text_add(&text, " The simulation was interrupted, so some jobs are missing.");
     }
-    wrap(page, 0, RESULTS_BOLD, words);
+    results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
 }
 
-static void row(struct results_page *page, const char *label, const char *today, const char *lines)
+static void add_headings(struct util_table *table, const char *first)
 {
-    results_page_left(page, label, LABEL);
-    results_page_left(page, today, CELL);
-    results_text_add(page->text, lines);
-    results_page_line(page);
+    util_table_add(table, first);
+    util_table_add(table, "Failed or hung");
+    util_table_add(table, "Effective delay");
+    util_table_add(table, "Lost work");
 }
 
-static void table(struct results_page *page, const struct fleet_answer *a)
+static void add_costs(struct util_table *table, int64_t delay_ns, double lost_ns)
 {
-    const struct fleet_monthly *today = &a->total[FLEET_TODAY];
-    const struct fleet_monthly *with = &a->total[FLEET_LINES];
-    uint32_t n = advise_lines(&a->advice);
-    char head[RESULTS_UNITS_SIZE];
-    char one[RESULTS_UNITS_SIZE];
-    char other[RESULTS_UNITS_SIZE];
-
-    (void)snprintf(head, sizeof head, "with the %" PRIu32 " line%s", n, n == 1 ? "" : "s");
-    results_page_line(page);
-    row(page, "A month", "today", n > 0 ? head : "");
-    row(page, "jobs that fail or hang", count(one, today->unfinished),
-        n > 0 ? count(other, with->unfinished) : "");
-    row(page, "work to be done again", results_slot_time(one, whole(today->lost_ns)),
-        n > 0 ? results_slot_time(other, whole(with->lost_ns)) : "");
-    row(page, "delay of all jobs", results_duration(one, whole(today->delay_ns)),
-        n > 0 ? results_duration(other, whole(with->delay_ns)) : "");
+    char text[RESULTS_PAGE_WIDTH_MIN];
+    util_table_add(table, results_cost_format(text, RESULTS_COST_EFFECTIVE_DELAY, delay_ns));
+    util_table_add(table, results_cost_format(text, RESULTS_COST_LOST_WORK, fleet_whole(lost_ns)));
 }
 
-// --- lines ---------------------------------------------------------------------------------------
-
-static bool is_news(double ns)
+static void print_totals(const struct fleet_answer *a, struct results_page *page)
 {
-    return ns >= NEWS_NS || ns <= -NEWS_NS;
-}
-
-// "saves 3 slot-hours, costs 2 s of delay a month"; nothing where neither is news.
-static bool say_amounts(struct results_text *words, double work_ns, double delay_ns,
-                        const char *each)
-{
-    bool same = is_news(work_ns) && (work_ns > 0) == (delay_ns > 0);
+    const struct hazard_report *plan = &a->advice->plan;
+    // With a single fix, the plan without it is the current configuration.
+    uint32_t rows = plan->n_findings + (plan->n_findings > 1 ? FLEET_WITHOUT : FLEET_LINES);
+    struct util_table table;
     char text[RESULTS_UNITS_SIZE];
-
-    if (!is_news(work_ns) && !is_news(delay_ns)) {
-        return false;
-    }
-    if (is_news(work_ns)) {
-        results_text_format(words, "%s%s", work_ns > 0 ? "saves " : "costs ",
-                            results_slot_time(text, whole(work_ns < 0 ? -work_ns : work_ns)));
-    }
-    if (is_news(delay_ns)) {
-        results_text_add(words, same ? " and " : is_news(work_ns) ? ", " : "");
-        results_text_format(words, "%s%s of delay",
-                            same           ? ""
-                            : delay_ns > 0 ? "saves "
-                                           : "costs ",
-                            results_duration(text, whole(delay_ns < 0 ? -delay_ns : delay_ns)));
-    }
-    results_text_add(words, each);
-    return true;
-}
-
-// What the lines of a remedy are worth in one crash, on average of those that strike these jobs.
-static bool say_crash(const struct fleet_answer *a, uint32_t remedy, struct results_text *words)
-{
-    double work_ns = 0;
-    double delay_ns = 0;
-    double all = 0;
-
-    for (uint32_t i = 0; i < a->n_order; i++) {
-        const struct fleet_job *job = &a->jobs[a->order[i]];
-        const struct fleet_case *without = &job->facts.cases[FLEET_WITHOUT + remedy];
-        double weight = (double)job->facts.makespan_ns;
-
-        work_ns += weight * (double)(without->lost_ns - job->facts.cases[FLEET_LINES].lost_ns);
-        delay_ns += weight * (double)without->later_ns;
-        all += weight;
-    }
-    return all > 0 && say_amounts(words, work_ns / all, delay_ns / all, " a crash");
-}
-
-static bool is_harmful(const struct fleet_answer *a, uint32_t remedy)
-{
-    for (uint32_t i = 0; i < a->n_harms; i++) {
-        if (a->harms[i].remedy == remedy) {
-            return true;
+    util_table_init(&table, "lrrr");
+    add_headings(&table, "Total per month");
+    for (uint32_t i = 0; i < rows; i++) {
+        if (i < FLEET_WITHOUT) {
+            util_table_add(&table, i == FLEET_TODAY ? "Current options" : "With the changes");
+        } else {
+            util_table_format(&table, "  except %s",
+                              plan->findings[i - FLEET_WITHOUT].hazard->name);
         }
+        util_table_add(&table, count(text, a->total[i].unfinished));
+        add_costs(&table, fleet_whole(a->total[i].delay_ns), a->total[i].lost_ns);
     }
-    return false;
-}
-
-// What would come back without the lines of one remedy: a month, or where crashes are so rare that
-// nothing is left of it in a month, a crash.
-static void say_worth(const struct fleet_answer *a, uint32_t remedy, struct results_text *words)
-{
-    const struct fleet_monthly *with = &a->total[FLEET_LINES];
-    const struct fleet_monthly *without = &a->total[FLEET_WITHOUT + remedy];
-
-    results_text_format(words, "%s: ", a->advice.remedies[remedy].finding.rule->id);
-    if (say_amounts(words, without->lost_ns - with->lost_ns, without->delay_ns - with->delay_ns,
-                    " a month") ||
-        say_crash(a, remedy, words)) {
-        return;
-    }
-    results_text_add(words, is_harmful(a, remedy)
-                                ? "saves other jobs what it costs those below"
-                            : a->advice.remedies[remedy].sure == ADVISE_SEEN
-                                ? "changes nothing in the simulation; its help was seen on real "
-                                  "Flink"
-                                : "changes nothing for these jobs");
-}
-
-static void lines(struct results_page *page, const struct fleet_answer *a,
-                  struct results_text *words)
-{
-    const struct advise_answer *advice = &a->advice;
-    char text[512];
-
     results_page_line(page);
-    if (advise_lines(advice) == 0) {
-        results_text_add(words, "No rule asks for another line.");
-        wrap(page, 0, RESULTS_PLAIN, words);
-        return;
-    }
-    (void)config_place(advice->file, config_target(advice->config, CONFIG_MASTER), text,
-                       sizeof text);
-    results_text_add(words, "Write in ");
-    results_shown(words, text);
-    wrap(page, 0, RESULTS_BOLD, words);
-    for (uint32_t i = 0; i < advice->n_remedies; i++) {
-        for (uint32_t k = 0; k < advice->remedies[i].finding.n_lines; k++) {
-            uint32_t old = doctor_line_in_place(&advice->remedies[i].finding.lines[k], text,
-                                                sizeof text);
-            results_text_add(page->text, "  ");
-            results_page_color(page, RESULTS_GREEN, text);
-            if (old != 0) {
-                results_text_format(page->text, "   (in place of the one in line %" PRIu32 ")",
-                                    old);
-            }
-            results_text_char(page->text, '\n');
-        }
-        say_worth(a, i, words);
-        wrap(page, 4, RESULTS_DIM, words);
-    }
+    util_table_finish(&table, 0, page->text);
+}
+
+static void print_assumptions(const struct fleet_answer *a, struct results_page *page)
+{
+    struct results_text text = {0};
+    char period[RESULTS_UNITS_SIZE];
+    results_text_format(&text, "This assumes that each job runs once in %s%s, and the crash rate '",
+                        results_duration(period, a->period_ns),
+                        a->period_found ? " (see --period)" : "");
+    results_shown(&text, a->crashes);
+    results_text_add(
+        &text, "'. Effective delay includes the time to rerun a failed job. The monthly total also "
+               "includes the simulated effect of the changes on runs without a crash.");
+    results_page_line(page);
+    results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
+    advice_print_not_modelled(a->advice, page);
 }
 
 // --- jobs ----------------------------------------------------------------------------------------
 
-static void top(struct results_page *page, const struct fleet_answer *a)
+static void print_omitted(uint32_t n, struct results_page *page)
 {
-    uint32_t n = a->n_order < FLEET_TOP ? a->n_order : FLEET_TOP;
-    char text[RESULTS_UNITS_SIZE];
-
-    results_page_line(page);
-    results_page_left(page, "Slot time lost a month", 2 * TIME);
-    results_text_add(page->text, "A crash");
-    results_page_line(page);
-    results_page_left(page, "today", TIME);
-    results_page_left(page, "with lines", TIME);
-    results_page_left(page, "delays", TIME);
-    results_text_add(page->text, "Job");
-    results_page_line(page);
-    for (uint32_t i = 0; i < n; i++) {
-        const struct fleet_job *job = &a->jobs[a->order[i]];
-        int64_t today_ns = whole(fleet_monthly_of(a, job, FLEET_TODAY).lost_ns);
-        int64_t with_ns = whole(fleet_monthly_of(a, job, FLEET_LINES).lost_ns);
-
-        results_page_left(page, results_duration(text, today_ns), TIME);
-        results_page_left(page, results_duration(text, with_ns), TIME);
-        results_page_left(page, results_duration(text, job->facts.cases[FLEET_TODAY].delay_ns),
-                          TIME);
-        results_shown(page->text, job->name);
-        results_page_line(page);
+    if (n > FLEET_TOP) {
+        results_text_format(page->text, "  and %" PRIu32 " more; --format json lists all\n",
+                            n - FLEET_TOP);
     }
 }
 
-static void harms(struct results_page *page, const struct fleet_answer *a,
-                  struct results_text *words)
+static void add_name(struct util_table *table, const struct fleet_job *job)
 {
-    char text[RESULTS_UNITS_SIZE];
+    struct results_text name = {0};
+    results_shown(&name, job->name);
+    util_table_add(table, results_text_string(&name));
+    table->cells.failed = table->cells.failed || name.failed;
+    results_text_release(&name);
+}
 
+static void add_case(struct util_table *table, const struct fleet_case *one)
+{
+    util_table_format(table, "%" PRIu32 " of %" PRIu32, one->unfinished, one->runs);
+    add_costs(table, one->delay_ns, (double)one->lost_ns);
+}
+
+static void print_jobs(const struct fleet_answer *a, struct results_page *page)
+{
+    struct util_table table;
+    util_table_init(&table, "lrrr");
+    add_headings(&table, "Mean per crash");
+    for (uint32_t i = 0; i < a->n_order && i < FLEET_TOP; i++) {
+        const struct fleet_job *job = &a->jobs[a->order[i]];
+        add_name(&table, job);
+        add_case(&table, &job->cases[FLEET_TODAY]);
+        if (a->advice->plan.n_findings > 0) {
+            util_table_add(&table, "  with the changes");
+            add_case(&table, &job->cases[FLEET_LINES]);
+        }
+    }
+    results_text_add(
+        page->text, "\nJobs, ranked by failures and hangs per month, then by delay per month:\n\n");
+    util_table_finish(&table, 0, page->text);
+    print_omitted(a->n_order, page);
+}
+
+static void print_harms(const struct fleet_answer *a, struct results_page *page)
+{
+    struct util_table table;
+    char text[RESULTS_UNITS_SIZE];
     if (a->n_harms == 0) {
         return;
     }
     results_page_line(page);
-    results_text_format(words, "Harmful: after a crash these jobs end later with a line than "
-                               "without it%s",
-                        a->n_harms > FLEET_TOP ? ", the worst first" : "");
-    wrap(page, 0, RESULTS_YELLOW, words);
+    results_page_wrap(page, "", 0, RESULTS_YELLOW,
+                      "These fixes clearly increase a job's mean delay per crash:");
+    util_table_init(&table, "lrl");
     for (uint32_t i = 0; i < a->n_harms && i < FLEET_TOP; i++) {
         const struct fleet_harm *harm = &a->harms[i];
-
-        results_page_left(page, a->advice.remedies[harm->remedy].finding.rule->id, 14);
-        results_page_left(page, results_duration(text, harm->later_ns), 14);
-        results_shown(page->text, a->jobs[harm->job].name);
-        results_page_line(page);
+        util_table_add(&table, a->advice->plan.findings[harm->fix].hazard->name);
+        util_table_format(&table, "+%s", results_duration(text, harm->later_ns));
+        add_name(&table, &a->jobs[harm->job]);
     }
-    if (a->n_harms > FLEET_TOP) {
-        results_text_format(page->text, "and %" PRIu32 " more; --format json has all\n",
-                            a->n_harms - FLEET_TOP);
-    }
+    util_table_finish(&table, 2, page->text);
+    print_omitted(a->n_harms, page);
 }
 
-static void left_out(struct results_page *page, const struct fleet_answer *a)
+static void print_skipped(const struct fleet_answer *a, struct results_page *page)
 {
     uint32_t others = 0;
     uint32_t n = 0;
-
     for (uint32_t i = 0; i < a->n_jobs; i++) {
-        others += a->jobs[i].facts.state == FLEET_OTHER ? 1 : 0;
-        if (a->jobs[i].facts.state != FLEET_OUT) {
+        others += a->jobs[i].facts.state == FLEET_OTHER;
+        if (a->jobs[i].facts.state != FLEET_OUT || n++ >= FLEET_TOP) {
             continue;
         }
-        if (n == 0) {
-            results_text_add(page->text, "\nLeft out\n");
-        }
-        if (n++ < OUT_SHOWN) {
-            results_text_add(page->text, "  ");
-            results_shown(page->text, a->jobs[i].name);
-            results_text_add(page->text, ": ");
-            results_shown(page->text, a->jobs[i].facts.message);
-            results_text_char(page->text, '\n');
-        }
+        results_text_add(page->text, n == 1 ? "\nSkipped:\n  " : "  ");
+        results_shown(page->text, a->jobs[i].name);
+        results_text_add(page->text, ": ");
+        results_shown(page->text, a->jobs[i].facts.message);
+        results_text_char(page->text, '\n');
     }
-    if (n > OUT_SHOWN) {
-        results_text_format(page->text, "  and %" PRIu32 " more; --format json has all\n",
-                            n - OUT_SHOWN);
-    }
+    print_omitted(n, page);
     if (others > 0) {
-        results_text_format(page->text, "\n%" PRIu32 " other file%s no recorded job\n", others,
-                            others == 1 ? " is" : "s are");
+        results_text_format(page->text, "\nIgnored %" PRIu32 " %s.\n", others,
+                            others == 1 ? "file that is not a job" : "files that are not jobs");
     }
 }
 
@@ -293,26 +187,21 @@ void fleet_text(const struct fleet_answer *a, const struct results_style *style,
                 struct results_text *text)
 {
     struct results_page page;
-    struct results_text words;
-
     results_page_init(&page, text, style);
-    if (a->n_order == 0 && !a->interrupted) { // nothing was tried, so that no line is advised
-        left_out(&page, a);
+    if (a->n_order == 0) {
+        print_skipped(a, &page);
         return;
     }
-    results_text_init(&words);
-    headline(&page, a, &words);
-    table(&page, a);
-    lines(&page, a, &words);
-    top(&page, a);
-    harms(&page, a, &words);
-    left_out(&page, a);
-    results_page_line(&page);
-    results_text_format(&words, "All of it is simulated: %" PRIu32 " crashes of each job. Kept in ",
-                        a->runs);
-    results_shown(&words, a->database);
-    results_text_add(&words, ": other rates, and files that are added, need only what is new.");
-    wrap(&page, 0, RESULTS_DIM, &words);
-    text->failed = text->failed || words.failed;
-    results_text_release(&words);
+    advice_print_warnings(a->advice, &page);
+    print_headline(a, &page);
+    print_totals(a, &page);
+    print_assumptions(a, &page);
+    hazard_print_changes(&a->advice->job.context, &a->advice->changes, &page);
+    print_harms(a, &page);
+    advice_print_risks(a->advice, &page);
+    print_jobs(a, &page);
+    print_skipped(a, &page);
+    results_text_add(text, "\nThe simulated results are stored in ");
+    results_shown(text, a->database);
+    results_text_add(text, ".\n");
 }

@@ -1,216 +1,44 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The worker's side of a fleet: reads one job and simulates the ends of its JobManager, with each
-// configuration the same ones.
+// The work of a worker process: reading one file, or simulating one job with one set of options.
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "advisor/advise/parts.h"
 #include "advisor/fleet/parts.h"
 #include "campaigns/scenario_files.h"
 #include "importers/import.h"
 #include "models/run.h"
-#include "results/statistics/statistics.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "sim/error.h"
 #include "util/memory_limit.h"
 
-struct worker {
-    struct sim_arena arena;
-    struct advise_sets sets;
-    int64_t *delays; // of the crashes with all lines, and behind them with another configuration
-};
-
-struct job {
-    const struct campaign_fleet *fleet;
-    struct worker *worker;
-    const char *path;
-    struct results_import_job recorded; // an empty scenario: the file is one itself
-    struct fleet_facts *facts;
-    bool lacks_memory; // nothing is known of the job: another try may have more
-};
-
-bool fleet_work_start(const struct campaign_fleet *fleet, void **out)
+size_t fleet_runs_size(const struct campaign_fleet *fleet)
 {
-    struct worker *worker = calloc(1, sizeof(*worker));
-
-    *out = worker;
-    if (worker == NULL) {
-        return false;
-    }
-    sim_arena_init(&worker->arena, results_memory_share(fleet->options.workers));
-    worker->delays = calloc(2 * (size_t)fleet->options.runs, sizeof(*worker->delays));
-    return worker->delays != NULL;
+    return sizeof(struct fleet_runs) + sizeof(int64_t) * FLEET_COSTS * fleet->options.input.seeds;
 }
 
-void fleet_work_end(const struct campaign_fleet *fleet, void *out)
+enum advise_status fleet_job_open(const struct campaign_fleet *fleet, const struct fleet_job *job,
+                                  struct results_text *path, struct advise_job *opened)
 {
-    struct worker *worker = out;
-
-    (void)fleet;
-    sim_arena_release(&worker->arena);
-    free(worker->delays);
-    free(worker);
+    struct advise_input input = fleet->options.input;
+    results_text_format(path, "%s/%s", fleet->options.folder, job->name);
+    input.path = results_text_string(path);
+    input.text = job->scenario;
+    *opened = (struct advise_job){.status = ADVISE_NO_MEMORY};
+    return path->failed ? opened->status : advise_job_open(opened, &input);
 }
 
-static bool lack(struct job *job)
+// Reports a job that could not be loaded. Lack of memory is not cached, because it may pass.
+static void explain(const struct advise_job *job, char message[FLEET_MESSAGE_SIZE],
+                    struct campaign_reply *reply)
 {
-    job->lacks_memory = true;
-    return false;
+    reply->failed = reply->failed || job->status == ADVISE_NO_MEMORY;
+    (void)snprintf(message, FLEET_MESSAGE_SIZE, "%s",
+                   job->rejected.n_errors > 0 ? job->rejected.errors[0].text : "not a scenario");
 }
 
-static bool leave_out(struct fleet_facts *facts, const char *why)
-{
-    facts->state = FLEET_OUT;
-    (void)snprintf(facts->message, sizeof(facts->message), "%s", why);
-    return false;
-}
-
-// --- one configuration ---------------------------------------------------------------------------
-
-static int load(struct job *job, struct scenario *scenario)
-{
-    const struct campaign_fleet_options *options = &job->fleet->options;
-    const struct scenario_overrides *given = options->advise->options.overrides;
-    const struct results_text *text = &job->recorded.scenario;
-    struct scenario_overrides all = *given;
-    const char **joined = calloc((size_t)given->n_sets + job->worker->sets.n + 1, sizeof(*joined));
-    int status = SCENARIO_ENOMEM;
-
-    memset(scenario, 0, sizeof(*scenario));
-    if (joined == NULL) {
-        return status;
-    }
-    for (uint32_t i = 0; i < given->n_sets; i++) {
-        joined[i] = given->sets[i];
-    }
-    for (uint32_t i = 0; i < job->worker->sets.n; i++) {
-        joined[given->n_sets + i] = job->worker->sets.list[i];
-    }
-    all.sets = joined;
-    all.n_sets += job->worker->sets.n;
-    status = text->size > 0 ? scenario_parse(scenario, job->path, text->data, text->size, &all)
-                            : scenario_load(scenario, job->path, &all);
-    free(joined);
-    return status;
-}
-
-// One crash. A job that fails is run again at once, one that hangs when it should have ended.
-static int crash(struct job *job, const struct scenario *scenario, struct fleet_case *sum,
-                 int64_t *delay_ns)
-{
-    struct model_run_options options = {.invariants = MODEL_INVARIANTS_OFF};
-    struct model_result result;
-    int64_t undisturbed_ns = MODEL_MAKESPAN_UNKNOWN;
-    int error;
-
-    memset(&result, 0, sizeof(result));
-    error = model_run_pair(&scenario->config, &options, &job->worker->arena, &result,
-                           &undisturbed_ns);
-    if (error == 0 && undisturbed_ns >= 0) {
-        bool finished = result.state == MODEL_JOB_FINISHED;
-
-        *delay_ns = finished                           ? result.makespan_ns - undisturbed_ns
-                    : result.state == MODEL_JOB_FAILED ? result.makespan_ns
-                                                       : undisturbed_ns;
-        sum->runs++;
-        sum->unfinished += finished ? 0 : 1;
-        sum->undisturbed_ns += undisturbed_ns / job->fleet->options.runs;
-        sum->delay_ns += *delay_ns / job->fleet->options.runs;
-        sum->lost_ns += (finished ? result.lost_ns : result.busy_ns) / job->fleet->options.runs;
-    }
-    model_result_release(&result);
-    return error;
-}
-
-static bool compare(struct job *job, const int64_t *delays, struct fleet_case *one)
-{
-    const int64_t *with_lines = job->worker->delays;
-    uint32_t runs = job->fleet->options.runs;
-    int64_t *later = calloc((size_t)runs + 1, sizeof(*later));
-    struct results_sample sample;
-    struct results_moments moments;
-    bool good;
-
-    for (uint32_t r = 0; later != NULL && r < runs; r++) {
-        later[r] = delays[r] - with_lines[r];
-    }
-    good = later != NULL && results_sample_init(&sample, later, runs);
-    if (good) {
-        results_sample_moments(&sample, &moments);
-        one->later_ns = (int64_t)moments.mean;
-        one->later_sd_ns = runs > 1 ? (int64_t)moments.sd : 0;
-        results_sample_release(&sample);
-    }
-    free(later);
-    return good || lack(job);
-}
-
-static bool simulate(struct job *job, struct scenario *scenario, uint32_t index)
-{
-    struct fleet_case *one = &job->facts->cases[index];
-    uint32_t runs = job->fleet->options.runs;
-    int64_t *delays = job->worker->delays + (index == FLEET_LINES ? 0 : runs);
-    uint64_t seed = scenario->config.seed;
-
-    for (uint32_t r = 0; r < runs; r++) {
-        int error = scenario_reseed(scenario, r == 0 ? seed : scenario_seed_common(seed, r)) ==
-                            SCENARIO_OK
-                        ? crash(job, scenario, one, &delays[r])
-                        : SIM_ENOMEM;
-
-        if (error != 0) {
-            return error == SIM_ENOMEM ? lack(job) : leave_out(job->facts, sim_strerror(error));
-        }
-        if (one->runs != r + 1) {
-            return leave_out(job->facts, "it does not end, even without a crash");
-        }
-    }
-    return compare(job, delays, one);
-}
-
-static bool try_configuration(struct job *job, uint32_t index)
-{
-    const struct campaign_advise *advise = job->fleet->options.advise;
-    struct scenario scenario;
-    int error;
-    bool good;
-
-    advise_sets_begin(&job->worker->sets, &advise->config, advise->options.config_path,
-                          ADVISE_KILLED);
-    for (uint32_t i = 0; index != FLEET_TODAY && i < advise->n_remedies; i++) {
-        if (index != FLEET_WITHOUT + i) {
-            advise_sets_add(&job->worker->sets, &advise->remedies[i]);
-        }
-    }
-    error = load(job, &scenario);
-    good = error == SCENARIO_OK;
-    if (error == SCENARIO_ENOMEM) {
-        (void)lack(job);
-    } else if (!good) {
-        (void)leave_out(job->facts,
-                        scenario.n_errors > 0 ? scenario.errors[0].text : "no scenario");
-    }
-    if (good && index == FLEET_LINES && job->recorded.scenario.size == 0) {
-        job->facts->stages = scenario.config.n_stages;
-        job->facts->slots = (uint64_t)scenario.config.cluster.workers *
-                            scenario.config.cluster.slots;
-        for (uint32_t i = 0; i < scenario.config.n_stages; i++) {
-            job->facts->subtasks += scenario.config.stages[i].parallelism;
-        }
-    }
-    if (good && index >= FLEET_WITHOUT &&
-        !advise_is_of_job(&advise->remedies[index - FLEET_WITHOUT], &scenario.config)) {
-        job->facts->cases[index] = job->facts->cases[FLEET_LINES];
-    } else {
-        good = good && simulate(job, &scenario, index);
-    }
-    scenario_release(&scenario);
-    return good;
-}
-
-// --- one job -------------------------------------------------------------------------------------
+// --- reading -------------------------------------------------------------------------------------
 
 // A table of exact times, which the scenario of the same name reads.
 static bool is_table_of_scenario(const char *path)
@@ -225,64 +53,150 @@ static bool is_table_of_scenario(const char *path)
     return campaign_kind_of(scenario) == CAMPAIGN_KIND_SCENARIO;
 }
 
-// Reads a recorded job. False: `facts` says what the file is.
-static bool read_recorded(struct job *job)
+static void read_recording(const char *path, struct results_import_job *recorded,
+                           struct fleet_facts *facts)
 {
-    struct fleet_facts *facts = job->facts;
-    struct results_text errors;
-    enum results_import_found found;
-
-    results_text_init(&errors);
-    found = results_import_job(&job->recorded, job->path, &errors);
-    if (found == RESULTS_IMPORT_PART || is_table_of_scenario(job->path)) {
+    struct results_text errors = {0};
+    enum results_import_found found = results_import_job(recorded, path, &errors);
+    if (found == RESULTS_IMPORT_PART || is_table_of_scenario(path)) {
         facts->state = FLEET_PART;
     } else if (found == RESULTS_IMPORT_OTHER) {
         facts->state = FLEET_OTHER;
     } else if (found == RESULTS_IMPORT_NONE) {
         const char *text = results_text_string(&errors);
-        size_t path = strlen(job->path);
-
-        // The path is told with the job, and a message is one line.
-        text += strncmp(text, job->path, path) == 0 ? path + strspn(text + path, ": ") : 0;
-        (void)leave_out(facts, text);
-        facts->message[strcspn(facts->message, "\n")] = '\0';
+        size_t size = strlen(path);
+        // The message is printed on one line after the name of the file.
+        text += strncmp(text, path, size) == 0 ? size + strspn(text + size, ": ") : 0;
+        facts->state = FLEET_OUT;
+        (void)snprintf(facts->message, sizeof(facts->message), "%.*s", (int)strcspn(text, "\n"),
+                       text);
     } else {
-        facts->stages = job->recorded.stages;
-        facts->subtasks = job->recorded.subtasks;
-        facts->slots = job->recorded.slots;
-        facts->start_ns = job->recorded.start_ns;
-        facts->end_ns = job->recorded.end_ns;
-        facts->makespan_ns = job->recorded.makespan_ns;
+        facts->stages = recorded->stages;
+        facts->subtasks = recorded->subtasks;
+        facts->slots = recorded->slots;
+        facts->start_ns = recorded->start_ns;
+        facts->end_ns = recorded->end_ns;
+        facts->makespan_ns = recorded->makespan_ns;
     }
     results_text_release(&errors);
-    return facts->state == FLEET_TRIED;
 }
 
-void fleet_work_do(const struct campaign_fleet *fleet, void *out, uint64_t item,
-                   struct campaign_reply *reply)
+static void describe(const struct campaign_fleet *fleet, struct fleet_job *job,
+                     struct campaign_reply *reply)
 {
-    struct fleet_facts facts = {
-        .state = FLEET_TRIED, .start_ns = FLEET_NO_TIME, .end_ns = FLEET_NO_TIME};
-    struct job job = {.fleet = fleet, .worker = out, .facts = &facts};
-    struct results_text path;
-    bool good;
-
-    results_text_init(&path);
-    results_text_format(&path, "%s/%s", fleet->options.folder, fleet->jobs[item].name);
-    job.path = results_text_string(&path);
-    good = campaign_kind_of(job.path) == CAMPAIGN_KIND_SCENARIO || read_recorded(&job);
-    // With all lines first: the others are compared with it.
-    good = good && try_configuration(&job, FLEET_LINES) && try_configuration(&job, FLEET_TODAY);
-    for (uint32_t i = 0; good && i < fleet->options.advise->n_remedies; i++) {
-        good = try_configuration(&job, FLEET_WITHOUT + i);
+    struct fleet_facts *facts = &job->facts;
+    struct results_text path = {0};
+    struct advise_job opened;
+    if (fleet_job_open(fleet, job, &path, &opened) != ADVISE_OK) {
+        facts->state = FLEET_OUT;
+        explain(&opened, facts->message, reply);
+    } else if (job->scenario == NULL) {
+        const struct model_config *config = &opened.scenario.config;
+        facts->stages = config->n_stages;
+        facts->slots = (uint64_t)config->cluster.workers * config->cluster.slots;
+        for (uint32_t i = 0; i < config->n_stages; i++) {
+            facts->subtasks += config->stages[i].parallelism;
+        }
     }
-    if (good) {
-        facts.n_cases = FLEET_WITHOUT + fleet->options.advise->n_remedies;
-        facts.makespan_ns = facts.makespan_ns > 0 ? facts.makespan_ns
-                                                  : facts.cases[FLEET_TODAY].undisturbed_ns;
-    }
-    campaign_reply_add(reply, &facts, sizeof(facts));
-    reply->failed = reply->failed || job.lacks_memory || path.failed;
-    results_import_job_release(&job.recorded);
+    facts->properties = opened.context.job;
+    advise_job_release(&opened);
     results_text_release(&path);
+}
+
+void fleet_work_read(const struct campaign_fleet *fleet, const struct fleet_job *job,
+                     struct campaign_reply *reply)
+{
+    struct fleet_job found = {
+        .name = job->name,
+        .facts = {.state = FLEET_JOB, .start_ns = FLEET_NO_TIME, .end_ns = FLEET_NO_TIME}};
+    struct results_import_job recorded = {0};
+    struct results_text path = {0};
+    results_text_format(&path, "%s/%s", fleet->options.folder, job->name);
+    if (campaign_kind_of(results_text_string(&path)) != CAMPAIGN_KIND_SCENARIO) {
+        read_recording(results_text_string(&path), &recorded, &found.facts);
+    }
+    const char *scenario = results_text_string(&recorded.scenario);
+    if (found.facts.state == FLEET_JOB) {
+        found.scenario = scenario[0] != '\0' ? recorded.scenario.data : NULL;
+        describe(fleet, &found, reply);
+    }
+    campaign_reply_add(reply, &found.facts, sizeof(found.facts));
+    campaign_reply_add(reply, scenario, strlen(scenario) + 1);
+    reply->failed = reply->failed || path.failed || recorded.scenario.failed;
+    results_import_job_release(&recorded);
+    results_text_release(&path);
+}
+
+// --- simulating ----------------------------------------------------------------------------------
+
+static int run_once(const struct scenario *scenario, struct sim_arena *arena,
+                    int64_t costs[FLEET_COSTS])
+{
+    const struct model_run_options options = {.invariants = MODEL_INVARIANTS_OFF};
+    struct model_result result = {0};
+    costs[FLEET_FAULTLESS] = MODEL_MAKESPAN_UNKNOWN;
+    int error =
+        model_run_pair(&scenario->config, &options, arena, &result, &costs[FLEET_FAULTLESS]);
+    if (error == 0 && costs[FLEET_FAULTLESS] >= 0) {
+        enum model_outcome outcome = model_outcome_of(result.state);
+        costs[FLEET_BAD] = outcome != MODEL_OUTCOME_FINISHED;
+        costs[FLEET_HUNG] = outcome == MODEL_OUTCOME_HUNG;
+        costs[FLEET_DELAY] =
+            model_effective_delay_ns(outcome, result.makespan_ns, costs[FLEET_FAULTLESS]);
+        costs[FLEET_LOST] = result.lost_ns;
+        costs[FLEET_REPEATED] = outcome == MODEL_OUTCOME_FINISHED ? result.lost_ns : result.busy_ns;
+    }
+    model_result_release(&result);
+    return error;
+}
+
+// Uses the seeds of `recoup run --runs`. Returns false when out of memory.
+static bool run_all(const struct campaign_fleet *fleet, struct scenario *scenario,
+                    struct fleet_runs *runs)
+{
+    uint32_t n = fleet->options.input.seeds;
+    uint64_t seed = scenario->config.seed;
+    struct sim_arena arena;
+    int error = 0;
+    sim_arena_init(&arena, results_memory_share(fleet->options.workers));
+    for (uint32_t r = 0; r < n; r++) {
+        int64_t costs[FLEET_COSTS] = {0};
+        int loaded = scenario_reseed(scenario, r == 0 ? seed : scenario_seed_common(seed, r));
+        error = loaded == SCENARIO_OK ? run_once(scenario, &arena, costs) : SIM_ENOMEM;
+        if (error != 0 || costs[FLEET_FAULTLESS] < 0) {
+            (void)snprintf(runs->message, sizeof(runs->message), "%s",
+                           error != 0 ? sim_strerror(error)
+                                      : "the job does not finish, even without a crash");
+            break;
+        }
+        for (size_t cost = 0; cost < FLEET_COSTS; cost++) {
+            runs->values[cost * n + r] = costs[cost];
+        }
+    }
+    sim_arena_release(&arena);
+    return error != SIM_ENOMEM;
+}
+
+void fleet_work_simulate(const struct campaign_fleet *fleet, const struct fleet_job *job,
+                         const struct advise_variant *variant, struct campaign_reply *reply)
+{
+    struct fleet_runs *runs = calloc(1, fleet_runs_size(fleet));
+    struct results_text path = {0};
+    struct scenario scenario = {0};
+    struct advise_job opened;
+    if (runs == NULL) {
+        reply->failed = true;
+        return;
+    }
+    if (fleet_job_open(fleet, job, &path, &opened) != ADVISE_OK ||
+        !advise_job_load(&opened, variant, &scenario)) {
+        explain(&opened, runs->message, reply);
+    } else if (!run_all(fleet, &scenario, runs)) {
+        reply->failed = true;
+    }
+    campaign_reply_add(reply, runs, fleet_runs_size(fleet));
+    scenario_release(&scenario);
+    advise_job_release(&opened);
+    results_text_release(&path);
+    free(runs);
 }

@@ -242,6 +242,35 @@ class Agreement(unittest.TestCase):
         answer = self.recommend_without_a_crash('companion', key, 'true, false')
         self.assertEqual(set(answer['configuration']), {key, 'parallelism.default'})
 
+    def test_advise_fleet_and_lint(self):
+        (self.folder / 'jobs').mkdir()
+        (self.folder / 'jobs/job.yaml').write_text(JOB)
+        for enabled in ('false', 'true'):
+            (self.folder / 'flink.yaml').write_text(
+                f'execution.batch.job-recovery.enabled: {enabled}\n'
+                'high-availability.type: kubernetes\nhigh-availability.storageDir: s3://b/ha\n')
+            advise = ('advise', '--config', 'flink.yaml', '--runs', str(RUNS))
+            one = self.json(*advise, 'jobs/job.yaml')
+            fleet = self.json(*advise, '--jobs', 'jobs', '--crashes', 'each JobManager 1 a day')
+            self.assertEqual(*([line['text'] for line in x['lines']] for x in (one, fleet)))
+            self.assertEqual(one['suppressions'], fleet['suppressions'])
+            for case in ('today', 'with_lines'):
+                crash = one['deaths'][0][case]
+                for key, value in fleet['jobs'][0]['crash_' + case].items():
+                    self.assertEqual(value, {**crash, **crash['means']}[key], key)
+        job = ('job.yaml', '--set', 'config-file=flink.yaml')
+        runs = self.json('run', *job, '--runs', str(RUNS), '--set', 'faults=[{name: death, '
+                         'at: {uniform: {from: 0%, to: 100%}}, kill: master}]')['summary']
+        today = one['deaths'][0]['today']
+        self.assertEqual(today['outcomes'], runs['outcomes'])
+        for key in ('effective_delay_ns', 'lost_work_ns'):
+            self.assertAlmostEqual(today['means'][key], runs['metrics'][key]['mean'], delta=1)
+        for screen in (self.text('lint', *job), self.text('lint', '--config', 'flink.yaml')):
+            for line in one['lines']:
+                # The parallelism depends on the job, which lint --config does not know.
+                self.assertIn(line['key' if line['key'] == 'parallelism.default' else 'text'],
+                              screen)
+
     def test_curve(self):
         curve = self.json('curve', 'job.yaml', '--points', '8')
         self.assertLess(curve['outcomes']['finished'], 8)

@@ -116,7 +116,8 @@ class Fleet(unittest.TestCase):
         self.assertEqual(self.answer('-j', '3', '--db', 'three.db'), one)
         self.assertEqual(len(one['jobs']), 6)
         lost = [job['month_today']['lost_work_ns'] for job in one['jobs']]
-        self.assertEqual(lost, sorted(lost, reverse=True))
+        bad = [job['crash_today']['unfinished'] * job['makespan_ns'] for job in one['jobs']]
+        self.assertEqual(bad, sorted(bad, reverse=True))
         self.assertAlmostEqual(sum(lost), one['month_today']['lost_work_ns'], delta=10)
         ten = self.answer('--db', 'one.db', rate='each JobManager 2 per month')
         self.assertAlmostEqual(ten['month_today']['lost_work_ns'],
@@ -132,30 +133,56 @@ class Fleet(unittest.TestCase):
     def test_a_line_that_is_there_already_is_replaced(self):
         self.write('flink.yaml', CONFIG % 'true' + 'cluster:\n  registration:\n'
                                                    '    initial-timeout: 1 s\n')
-        self.assertIn('\n  initial-timeout: 10 s   (in place of the one in line 6)\n',
+        self.assertIn('Replace the option at flink.yaml:6 with:\n\n    initial-timeout: 10 s\n',
                       self.call().stdout)
 
     def test_a_killed_one_goes_on(self):
         whole = self.answer('--db', 'whole.db')
         process = subprocess.Popen(self.command('--db', 'killed.db', '-j', '1'), cwd=self.folder,
                                    stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        while process.poll() is None and self.ask('killed.db', 'SELECT id FROM fleet_job') == []:
+        while process.poll() is None and self.ask('killed.db', 'SELECT 1 FROM fleet_cache') == []:
             time.sleep(0.01)
         process.send_signal(signal.SIGKILL)
         process.wait()
         self.assertEqual(self.answer('--db', 'killed.db'), whole)
 
-    def test_only_what_changed_is_tried_again(self):
-        self.call()
-        self.ask('jobs.db', 'UPDATE fleet_case SET lost_work_ns = 7')
+    def test_only_changed_files_are_read_and_simulated_again(self):
+        self.write('flink.yaml', CONFIG % 'false')
+        first = self.answer()
+        self.ask('jobs.db', 'CREATE TABLE computed(name)')
+        self.ask('jobs.db', 'CREATE TRIGGER log AFTER INSERT ON fleet_cache'
+                            ' BEGIN INSERT INTO computed VALUES(new.name); END')
         names = sorted(os.listdir(self.path('jobs')))
-        self.write('jobs/typed.yaml', SCENARIO)
-        os.remove(self.path('jobs', names[0]))
-        os.utime(self.path('jobs', names[1]))
+        for name in names[1:]:  # reading these files would now fail
+            before = os.stat(self.path('jobs', name))
+            self.write('jobs/' + name, '{' * before.st_size)
+            os.utime(self.path('jobs', name), ns=(before.st_atime_ns, before.st_mtime_ns))
+        self.assertEqual(self.answer(), first)
+        os.utime(self.path('jobs', names[0]))
+        shutil.copy(self.path('jobs', names[0]), self.path('jobs', 'new'))
         self.answer()
-        again = self.ask('jobs.db', 'SELECT DISTINCT name FROM fleet_job JOIN fleet_case'
-                                    ' ON job_id = id WHERE lost_work_ns <> 7 ORDER BY name')
-        self.assertEqual(again, [(names[1],), ('typed.yaml',)])
+        self.assertCountEqual(self.ask('jobs.db', 'SELECT DISTINCT name FROM computed'),
+                              [(names[0],), ('new',)])
+
+    def test_a_damaged_cache_is_rebuilt(self):
+        first = self.answer()
+        self.ask('jobs.db', 'UPDATE fleet_cache SET reply = zeroblob(length(reply))')
+        self.assertEqual(self.answer(), first)
+
+    def test_the_options_suit_every_job(self):
+        shutil.rmtree(self.path('jobs'))
+        os.mkdir(self.path('jobs'))
+        self.write('flink.yaml', CONFIG.replace('hdfs:///', 's3://') % 'true')
+        self.write('jobs/long.yaml', SCENARIO.replace('1 min', '30 h'))
+        long = {line['rule']: line['value'] for line in self.answer()['lines']}
+        self.assertNotIn('STORE-HANG', long)
+        self.write('jobs/adaptive.yaml', SCENARIO.replace(
+            '1 min}', '1 min, output: 16 mb},'
+            ' {name: sum, parallelism: auto, duration: 1 min, inputs: [{from: work}]}'))
+        both = {line['rule']: line['value'] for line in self.answer()['lines']}
+        self.assertIn('STORE-HANG', both)
+        self.assertEqual(both['WORKER-TIMER'], long['WORKER-TIMER'])
+        self.assertNotEqual(both['WORKER-TIMER'], '1 d')
 
     def test_a_folder_of_mixed_things(self):
         names = sorted(os.listdir(self.path('jobs')))
@@ -190,7 +217,7 @@ class Fleet(unittest.TestCase):
             self.assertIn("as in 'each JobManager 0.2 a month'",
                           self.call(rate=rate, code=2).stderr)
         self.assertIn('--period', self.call('--period', '7', code=2).stderr)
-        self.assertIn('leave one out', self.call('--job', 'x.yaml', code=2).stderr)
+        self.assertIn('remove one of them', self.call('--job', 'x.yaml', code=2).stderr)
         self.assertIn('leave --jobs out', self.call('--drill', code=2).stderr)
         alone = subprocess.run([RECOUP, 'advise', '--config', 'flink.yaml', '--crashes', RATE],
                                cwd=self.folder, text=True, capture_output=True)
@@ -203,7 +230,7 @@ class Fleet(unittest.TestCase):
         self.assertIn('jobs: ', self.call(code=2).stderr)
         os.mkdir(self.path('jobs'))
         empty = self.call(code=2)
-        self.assertIn('no job in it', empty.stderr)
+        self.assertIn('contains no job', empty.stderr)
         self.assertEqual(empty.stdout.strip(), '')
 
 

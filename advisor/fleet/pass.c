@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One pass over all jobs. Each result comes from the cache or, failing that, from a worker.
+#define _POSIX_C_SOURCE 200809L
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "advisor/fleet/parts.h"
+
+#define ITEM_WALL_NS INT64_C(900000000000) // 15 min
+
+// An item is job * per_job + trial, so that an interrupted pass completes some jobs.
+struct pass {
+    struct campaign_fleet *fleet;
+    struct fleet_store *store;
+    struct fleet_trial *trials; // NULL: the pass reads the files
+    uint32_t per_job;
+    uint64_t n_items, next;
+    uint64_t n_missing, n_ended; // items for the workers
+};
+
+static struct fleet_job *job_of(const struct pass *pass, uint64_t item)
+{
+    return &pass->fleet->jobs[item / pass->per_job];
+}
+
+static struct fleet_runs **runs_of(const struct pass *pass, uint64_t item)
+{
+    return &pass->trials[item % pass->per_job].jobs[item / pass->per_job];
+}
+
+static const char *key_of(const struct pass *pass, uint64_t item)
+{
+    return pass->trials != NULL ? pass->trials[item % pass->per_job].key : pass->store->key;
+}
+
+static bool is_missing(const struct pass *pass, uint64_t item)
+{
+    uint32_t state = job_of(pass, item)->facts.state;
+    return pass->trials == NULL ? state == FLEET_NEW
+                                : state == FLEET_JOB && *runs_of(pass, item) == NULL;
+}
+
+static void skip(struct fleet_job *job, const char *reason)
+{
+    job->facts.state = FLEET_OUT;
+    (void)snprintf(job->facts.message, sizeof(job->facts.message), "%.*s",
+                   (int)FLEET_MESSAGE_SIZE - 1, reason);
+}
+
+// Returns false when out of memory. A malformed reply is ignored, so its item stays missing.
+static bool take_facts(struct fleet_job *job, const char *bytes, size_t size)
+{
+    struct fleet_facts facts;
+    if (size <= sizeof(facts) || bytes[size - 1] != '\0') {
+        return true;
+    }
+    memcpy(&facts, bytes, sizeof(facts));
+    if (facts.state == FLEET_NEW || facts.state > FLEET_OUT) {
+        return true;
+    }
+    facts.message[sizeof(facts.message) - 1] = '\0';
+    job->facts = facts;
+    if (bytes[sizeof(facts)] == '\0') {
+        return true;
+    }
+    job->scenario = strdup(bytes + sizeof(facts));
+    return job->scenario != NULL;
+}
+
+// Takes a reply of either kind; the result is that of take_facts.
+static bool take_reply(struct pass *pass, uint64_t item, const void *bytes, size_t size)
+{
+    if (pass->trials == NULL) {
+        return take_facts(job_of(pass, item), bytes, size);
+    }
+    if (size != fleet_runs_size(pass->fleet)) {
+        return true;
+    }
+    struct fleet_runs *runs = malloc(size);
+    if (runs == NULL) {
+        return false;
+    }
+    memcpy(runs, bytes, size);
+    *runs_of(pass, item) = runs;
+    if (runs->message[0] != '\0') {
+        skip(job_of(pass, item), runs->message);
+    }
+    return true;
+}
+
+// --- callbacks of the pool -----------------------------------------------------------------------
+
+static void work(void *context, void *worker, uint64_t item, struct campaign_reply *reply)
+{
+    const struct pass *pass = context;
+    (void)worker;
+    if (pass->trials == NULL) {
+        fleet_work_read(pass->fleet, job_of(pass, item), reply);
+    } else {
+        fleet_work_simulate(pass->fleet, job_of(pass, item),
+                            &pass->trials[item % pass->per_job].variant, reply);
+    }
+}
+
+static bool next_item(void *context, uint64_t *item)
+{
+    struct pass *pass = context;
+    while (pass->next < pass->n_items) {
+        *item = pass->next++;
+        if (is_missing(pass, *item)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// The failure of a worker is not cached, because the next command may have more memory.
+static bool end_item(void *context, uint64_t item, const struct campaign_outcome *outcome)
+{
+    struct pass *pass = context;
+    struct fleet_job *job = job_of(pass, item);
+    pass->n_ended++;
+    if (outcome->end == CAMPAIGN_ANSWERED) {
+        fleet_store_put(pass->store, key_of(pass, item), job, outcome->bytes, outcome->size);
+        return advise_job_check(&pass->fleet->advice.job,
+                                take_reply(pass, item, outcome->bytes, outcome->size));
+    }
+    if (outcome->end == CAMPAIGN_LIMITED) {
+        skip(job, outcome->out_of_memory ? "out of memory; try fewer processes (-j 1)"
+                                         : "the simulation took longer than 15 min");
+        return true;
+    }
+    char reason[FLEET_MESSAGE_SIZE];
+    (void)snprintf(reason, sizeof(reason), "its process ended with signal %d%s%.300s",
+                   outcome->signal, outcome->errors[0] != '\0' ? ": " : "", outcome->errors);
+    skip(job, reason);
+    return true;
+}
+
+static void tick(void *context, int64_t now_ns)
+{
+    struct pass *pass = context;
+    const struct campaign_many_events *events = &pass->fleet->options.events;
+    fleet_store_commit_if_due(pass->store, now_ns);
+    if (events->tick != NULL) {
+        events->tick(events->context, pass->n_ended, pass->n_missing);
+    }
+}
+
+static bool drain(void *context)
+{
+    const struct pass *pass = context;
+    const struct campaign_many_events *events = &pass->fleet->options.events;
+    return pass->store->failed || (events->drain != NULL && events->drain(events->context));
+}
+
+// --- passes --------------------------------------------------------------------------------------
+
+static uint64_t count_missing(const struct pass *pass)
+{
+    uint64_t n = 0;
+    for (uint64_t item = 0; item < pass->n_items; item++) {
+        n += is_missing(pass, item);
+    }
+    return n;
+}
+
+static void run_pass(struct pass *pass)
+{
+    struct campaign_fleet *fleet = pass->fleet;
+    struct advise_job *job = &fleet->advice.job;
+    pass->n_items = (uint64_t)fleet->n_jobs * pass->per_job;
+    for (uint64_t item = 0; job->status == ADVISE_OK && item < pass->n_items; item++) {
+        struct results_text reply = {0};
+        if (is_missing(pass, item) &&
+            fleet_store_get(pass->store, key_of(pass, item), job_of(pass, item), &reply)) {
+            (void)advise_job_check(job,
+                                   !reply.failed && take_reply(pass, item, reply.data, reply.size));
+        }
+        results_text_release(&reply);
+    }
+    pass->n_missing = job->status == ADVISE_OK ? count_missing(pass) : 0;
+    if (pass->n_missing == 0) {
+        return;
+    }
+    const struct campaign_pool_options options = {.workers = fleet->options.workers,
+                                                  .item_wall_ns = ITEM_WALL_NS};
+    const struct campaign_tasks tasks = {.context = pass,
+                                         .work = work,
+                                         .next = next_item,
+                                         .done = end_item,
+                                         .tick = tick,
+                                         .drain = drain};
+    enum campaign_result result =
+        campaign_pool_run(&options, &tasks, fleet->message, sizeof(fleet->message));
+    fleet_store_commit(pass->store);
+    if (job->status == ADVISE_OK && (result == CAMPAIGN_OUTSIDE || pass->store->failed)) {
+        job->status = ADVISE_ABORTED;
+    } else if (job->status == ADVISE_OK && count_missing(pass) > 0) {
+        job->status = ADVISE_INTERRUPTED;
+    }
+}
+
+void fleet_pass_read(struct campaign_fleet *fleet, struct fleet_store *store)
+{
+    run_pass(&(struct pass){.fleet = fleet, .store = store, .per_job = 1});
+}
+
+void fleet_pass_simulate(struct campaign_fleet *fleet, struct fleet_store *store,
+                         struct fleet_trial *trials, uint32_t n_trials)
+{
+    for (uint32_t i = 0; i < n_trials; i++) {
+        trials[i].jobs = calloc((size_t)fleet->n_jobs + 1, sizeof(struct fleet_runs *));
+        (void)advise_job_check(&fleet->advice.job, trials[i].jobs != NULL);
+        fleet_store_key(store, &trials[i].variant, trials[i].key);
+    }
+    run_pass(&(struct pass){.fleet = fleet, .store = store, .trials = trials, .per_job = n_trials});
+}
+
+void fleet_trial_release(const struct campaign_fleet *fleet, struct fleet_trial *trial)
+{
+    for (uint32_t i = 0; trial->jobs != NULL && i < fleet->n_jobs; i++) {
+        free(trial->jobs[i]);
+    }
+    free((void *)trial->jobs);
+    memset(trial, 0, sizeof(*trial));
+}

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Connects the advisor to the command line: its runs, progress, signals and errors.
+#ifndef RECOUP_CLI_ADVISOR_H
+#define RECOUP_CLI_ADVISOR_H
+
+#include "advisor/advise/advice.h"
+#include "cli/lint_config.h"
+#include "cli/many.h"
+
+#define CLI_ADVISOR_RUNS 40u // the default for one job
+
+struct cli_advisor {
+    struct cli_many shared;
+    int code; // of the last campaign
+    char today[CLI_DATE_SIZE];
+};
+
+// Returns an input without a job or configuration. It points into `advisor`, whose member `shared`
+// must be initialized.
+struct advise_input cli_advisor_input(struct cli_advisor *advisor);
+// Reports the error of a job and returns its exit code. An interruption gives CLI_DONE.
+int cli_advisor_check(const struct cli_advisor *advisor, const struct advise_job *job);
+
+#endif
