@@ -204,10 +204,6 @@ uint32_t config_line_in_place(const struct config_block *block, const struct con
 // Whether a line that starts with '#' is a comment inside `block` (NULL: config.yaml).
 bool config_block_has_comments(const struct config_block *block);
 
-// "deployment.yaml, spec.flinkConfiguration": the place in words, for "paste under ...".
-size_t config_place(const struct config_file *file, const struct config_block *block, char *text,
-                    size_t size);
-
 // Whether Flink, in any version that Recoup knows, has this key.
 bool config_key_is_flink(const char *key);
 // Whether it is written for YARN, which starts and limits masters in its own way.

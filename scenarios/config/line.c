@@ -105,17 +105,3 @@ uint32_t config_line_in_place(const struct config_block *block, const struct con
     (void)config_line(block, key + (placed ? old->outer : 0), value, line, size);
     return placed ? old->line : 0;
 }
-
-size_t config_place(const struct config_file *file, const struct config_block *block, char *text,
-                    size_t size)
-{
-    int wanted;
-    if (block == NULL || !block->writable) {
-        wanted = snprintf(text, size, "the cluster's config.yaml");
-    } else if (block->path[0] == '\0') {
-        wanted = snprintf(text, size, "%s", file->path);
-    } else {
-        wanted = snprintf(text, size, "%s (%s:%u)", block->path, file->path, (unsigned)block->line);
-    }
-    return wanted > 0 ? (size_t)wanted : 0;
-}

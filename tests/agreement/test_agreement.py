@@ -265,7 +265,10 @@ class Agreement(unittest.TestCase):
         self.assertEqual(today['outcomes'], runs['outcomes'])
         for key in ('effective_delay_ns', 'lost_work_ns'):
             self.assertAlmostEqual(today['means'][key], runs['metrics'][key]['mean'], delta=1)
-        for screen in (self.text('lint', *job), self.text('lint', '--config', 'flink.yaml')):
+        for words in (job, ('--config', 'flink.yaml')):
+            done = subprocess.run([self.recoup, 'lint', *words], cwd=self.folder, text=True,
+                                  capture_output=True)
+            screen = ' '.join((done.stdout + done.stderr).split())
             for line in one['lines']:
                 # The parallelism depends on the job, which lint --config does not know.
                 self.assertIn(line['key' if line['key'] == 'parallelism.default' else 'text'],

@@ -123,8 +123,11 @@ class Fleet(unittest.TestCase):
         self.assertAlmostEqual(ten['month_today']['lost_work_ns'],
                                10 * one['month_today']['lost_work_ns'], delta=100)
 
-    def test_without_recovery_the_line_for_it_is_worth_most(self):
+    def test_recovery_is_enabled_only_if_it_is_clearly_better(self):
         self.write('flink.yaml', CONFIG % 'false')
+        self.assertEqual(self.answer()['lines'], [])
+        self.write('jobs/long.yaml', SCENARIO.replace('parallelism: 8, duration: 1 min',
+                                                      'parallelism: 160, duration: 20 min'))
         answer = self.answer()
         self.assertIn('execution.batch.job-recovery.enabled', [x['key'] for x in answer['lines']])
         self.assertLess(answer['month_with_lines']['lost_work_ns'],
