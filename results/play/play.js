@@ -228,9 +228,9 @@ const finished = (r, ns) => r.job.state === 'FINISHED' && ns !== null ? ns : Inf
 const ROWS = [
   ['the job ends', (r) => `${r.job.state} after ${duration(r.job.makespan_ns)}`,
     (r) => finished(r, r.job.makespan_ns)],
-  ['later than without a crash',
-    (r) => finished(r, r.job.delay_ns) === Infinity ? '-' : duration(r.job.delay_ns),
-    (r) => finished(r, r.job.delay_ns)],
+  ['effective delay',
+    (r) => r.job.effective_delay_ns === null ? '-' : duration(r.job.effective_delay_ns),
+    (r) => finished(r, r.job.effective_delay_ns)],
   ['without a JobManager', (r) => duration(r.job.outage_ns), (r) => r.job.outage_ns],
   ['lost work', (r) => slots(r.job.lost_work_ns), (r) => r.job.lost_work_ns],
   ['finished subtasks forgotten', (r) => String(r.job.finished_forgotten), (r) => r.job.finished_forgotten],
@@ -298,26 +298,31 @@ function take() {
 
 async function seeds(turn) {
   const many = 40, found = {today: [], changed: []};
-  const middle = (list) => [...list].sort((a, b) => a - b);
+  const row = byId('numbers').tBodies[0].insertRow(0), single = byId('verdict').textContent;
+  row.append(Object.assign(document.createElement('th'),
+    {scope: 'row', textContent: 'runs that failed or hung'}));
+  const cells = {today: row.insertCell(), changed: row.insertCell()};
+  const bad = (name) =>
+    `${found[name].filter((job) => job.state !== 'FINISHED').length} of ${found[name].length}`;
+  const mean = (name, key, format) => {
+    const values = found[name].map((job) => job[key]).filter((value) => value !== null);
+    return values.length ? format(Math.trunc(values.reduce((a, b) => a + b) / values.length)) : '-';
+  };
+  const say = (name) => `effective delay ${mean(name, 'effective_delay_ns', duration)}, ` +
+    `lost work ${mean(name, 'lost_work_ns', slots)}`;
   for (let seed = 1; seed <= many && turn === state.turn; seed++) {
     for (const [name, own] of [['today', []], ['changed', changes()]]) {
       const run = await askSeeds(setsOf(own, seed), false);
       if (turn !== state.turn || run.errors) return;
       found[name].push(run.result.job);
     }
-    const say = (name) => {
-      const ended = found[name].filter((job) => job.state === 'FINISHED' && job.delay_ns !== null);
-      const late = middle(ended.map((job) => job.delay_ns));
-      const lost = middle(ended.map((job) => job.lost_work_ns));
-      const hung = found[name].length - ended.length;
-      const range = (list, words) => `${words(list[list.length >> 1])} (${words(list[0])} to ` +
-        `${words(list[list.length - 1])})`;
-      return (ended.length ? `ends ${range(late, duration)} late, loses ${range(lost, slots)}` : '') +
-        (hung ? `${ended.length ? '; ' : ''}does not finish in ${hung} of ${found[name].length}` : '');
-    };
-    byId('seeds').textContent = `${seed} of ${many} seeds, median and range. As it is: ${say('today')}.` +
+    for (const name in cells) cells[name].textContent = bad(name);
+    byId('seeds').textContent = `${seed} of ${many} seeds, mean per run. As it is: ${say('today')}.` +
       (changes().length ? ` With your changes: ${say('changed')}.` : '');
   }
+  if (turn !== state.turn) return;
+  byId('verdict').textContent = `${bad('today')} runs failed or hung` +
+    (changes().length ? `; with your changes, ${bad('changed')}` : '') + `. The run below: ${single}`;
 }
 
 async function simulate() {

@@ -134,9 +134,10 @@ class Play(unittest.TestCase):
                       self.page('defaults', *own))
         said = self.browser.run('return document.getElementById("verdict").textContent')
         self.assertIn('With the faults of this scenario the job ends as FAILED.', said)
-        late = self.browser.run('''return document.getElementById("numbers").tBodies[0]
-                                   .rows[1].cells[1].textContent''')
-        self.assertEqual(late, '-')
+        self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
+        bad = self.browser.run('return document.querySelector("#numbers td").textContent')
+        self.assertEqual(bad, '40 of 40')
+        self.assertNotIn('NaN', self.browser.run('return document.body.innerText'))
 
     def test_keys_step_through_the_decisions(self):
         self.page('defaults')
