@@ -130,7 +130,7 @@ static void the_page_tells_the_range(void **state)
     assert_code(&p, 0);
     assert_has(p.out, "crash-before-stage-end (flink-1.20): 0 of 25 runs failed or hung.");
     assert_has(p.out, "a JobManager died in 25 of 25");
-    assert_has(p.out, "mean       median          p95      maximum\n");
+    assert_has(p.out, "mean        median           p95       maximum\n");
     assert_has(p.out, "in 25 of 25 runs\n");
     assert_has(p.out, "--set cluster.workers=12 --seed ");
     assert_null(strstr(p.out, "fewer than 20 runs"));
