@@ -38,6 +38,7 @@ struct model_source {
     uint32_t splits;
     uint64_t split_state_bytes; // bytes of one split in a snapshot
     enum model_assignment assignment;
+    bool is_input_format; // it has no coordinator, so `present` is false
 };
 
 struct model_coordinator {
@@ -51,6 +52,7 @@ struct model_stage {
     uint32_t parallelism; // 0: auto
     bool is_auto;         // the job sets no parallelism, even if `parallelism` is the default one
     bool adaptive_join;   // Flink 2.x optimises it at run time unless job recovery is enabled
+    bool commits;         // it makes the files of its producers visible, as in a FileSink
     struct sim_law duration;
     struct sim_law output; // bytes that one subtask produces
     bool rerun_fresh;      // draw duration and output per attempt, not per subtask
@@ -102,6 +104,22 @@ struct model_master {
     uint32_t attempts;
     int64_t attempts_interval_ns; // 0: the whole run
     bool backoff; // Kubernetes: a container that dies again and again is started later and later
+    struct sim_law replace; // like `restart`, after the loss of its node
+    bool replace_never;
+    bool dies_on_sigterm; // the JVM runs with -Xrs
+    bool stops_workers;   // YARN: a graceful shutdown also stops the workers' containers
+};
+
+// Races whose probabilities (in 1e-9) are estimated from few real runs. The scenario keys below
+// `estimates` describe each one.
+struct model_estimates {
+    int64_t address_removed_nano;
+    int64_t asked_late_nano;
+    int64_t lease_reacquired_nano;
+    int64_t election_first_nano;
+    int64_t busy_master_nano;
+    struct sim_law busy_reply;
+    uint32_t busy_workers;
 };
 
 // What the workers see of a dead leader's address under Kubernetes: that it is gone before the next
@@ -155,6 +173,9 @@ struct model_storage {
     struct sim_law latency[MODEL_STORAGE_OPS];
     uint64_t bandwidth; // bytes a second, 0: without a limit
     uint64_t price_nanousd[MODEL_STORAGE_OPS];
+    // A list price is due only if the server gets a request. A user's price is due per operation.
+    bool is_list_price[MODEL_STORAGE_OPS];
+    uint64_t new_directory_nanousd; // added to the list price of the first mkdir
 };
 
 struct model_timeouts {
@@ -235,6 +256,8 @@ struct model_fault {
     enum model_fault_moment moment;
     int error;      // STORE_ERROR: the RECOUP_E... code that the operation reports
     uint64_t count; // STORE_ERROR: how many operations from the nth on fail; 0: all
+    bool loses_node;       // KILL of the master: its whole node fails
+    uint32_t node_workers; // that run on this node
 };
 
 // --- the whole -----------------------------------------------------------------------------------
@@ -251,6 +274,9 @@ struct model_config {
     struct model_auto_parallelism auto_parallelism;
     uint32_t default_parallelism; // parallelism.default; 0: not set
     bool release_partitions; // jobmanager.partition.release-during-job-execution
+    bool hybrid_hangs;       // hybrid shuffle on Flink 1.20: recovered outputs are never consumable
+    int64_t publish_ns;      // from the end of the last subtask to the end of the job
+    struct model_estimates estimates;
     struct model_cluster cluster;
     struct model_master master;
     struct model_ha ha;

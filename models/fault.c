@@ -249,6 +249,42 @@ static void miss(struct model_world *w, uint32_t fault)
     }
 }
 
+// The k-th worker alive, k drawn; MODEL_NONE if none is.
+static uint32_t random_worker(struct model_world *w, uint32_t fault)
+{
+    struct sim_law law = {.kind = SIM_LAW_UNIFORM, .a = 0, .b = (int64_t)w->workers.n_alive - 1};
+    struct model_fault_state *s = state_of(w, fault);
+    int64_t left;
+
+    if (w->workers.n_alive == 0) {
+        return MODEL_NONE;
+    }
+    left = world_sample(w, &law, MODEL_STREAM_FAULT_TARGET, fault, s->targets, 0);
+    s->targets++;
+    SIM_ASSERT(left < (int64_t)w->workers.n_alive);
+    for (uint32_t i = 0; i < w->config->cluster.workers; i++) {
+        if (w->workers.list[i].alive && left-- == 0) {
+            return i;
+        }
+    }
+    SIM_ALWAYS(false);
+    return MODEL_NONE;
+}
+
+static void lose_node(struct model_world *w, uint32_t fault)
+{
+    w->election.node_lost = true;
+    master_kill(w);
+    for (uint32_t i = 0; i < fault_of(w, fault)->node_workers; i++) {
+        uint32_t worker = random_worker(w, fault);
+
+        if (worker == MODEL_NONE || w->ended) {
+            return;
+        }
+        worker_kill(w, worker, false);
+    }
+}
+
 static void strike_master(struct model_world *w, uint32_t fault)
 {
     const struct model_fault *f = fault_of(w, fault);
@@ -265,12 +301,16 @@ static void strike_master(struct model_world *w, uint32_t fault)
         master_freeze(w, f->lasts_ns);
     } else if (f->kind == MODEL_FAULT_UNREACHABLE) {
         election_unreachable(w, f->lasts_ns);
-    } else if (f->kind == MODEL_FAULT_KILL) {
+    } else if (f->loses_node) {
+        lose_node(w, fault);
+    } else if (f->kind == MODEL_FAULT_KILL ||
+               (f->kind == MODEL_FAULT_TERMINATE && w->config->master.dies_on_sigterm)) {
         master_kill(w);
     } else if (f->kind == MODEL_FAULT_PARTITION) {
         master_cut_off(w, f->unaware_ns);
     } else {
         SIM_ASSERT(f->kind == MODEL_FAULT_TERMINATE);
+        w->election.stops_workers = w->config->master.stops_workers;
         master_terminate(w, f->grace_ns);
     }
 }
@@ -301,28 +341,6 @@ void faults_thaw(struct model_world *w, uint32_t entity, uint64_t life)
     if (worker->alive && worker->frozen && worker->deaths == life) {
         worker_thaw(w, entity);
     }
-}
-
-// The k-th worker alive, k drawn; MODEL_NONE if none is.
-static uint32_t random_worker(struct model_world *w, uint32_t fault)
-{
-    struct sim_law law = {.kind = SIM_LAW_UNIFORM, .a = 0, .b = (int64_t)w->workers.n_alive - 1};
-    struct model_fault_state *s = state_of(w, fault);
-    int64_t left;
-
-    if (w->workers.n_alive == 0) {
-        return MODEL_NONE;
-    }
-    left = world_sample(w, &law, MODEL_STREAM_FAULT_TARGET, fault, s->targets, 0);
-    s->targets++;
-    SIM_ASSERT(left < (int64_t)w->workers.n_alive);
-    for (uint32_t i = 0; i < w->config->cluster.workers; i++) {
-        if (w->workers.list[i].alive && left-- == 0) {
-            return i;
-        }
-    }
-    SIM_ALWAYS(false);
-    return MODEL_NONE;
 }
 
 static void strike(struct model_world *w, uint32_t fault, uint32_t target)

@@ -42,6 +42,7 @@ struct model_master_state {
     bool stop_pending;    // terminated while stepping
     bool cut_pending;     // cut off while stepping
     int64_t unaware_ns;   // then: how long it will not notice
+    bool publishing;      // all subtasks have finished, but the last finish is not recorded yet
     bool stopped;         // STOPPED was seen
     uint32_t incarnation; // from 1
     int64_t granted_ns;
@@ -131,6 +132,8 @@ void adoption_resume(struct model_world *w);
 uint64_t master_step(struct model_world *w, const struct recoup_event *event);
 void master_timer(struct model_world *w, uint32_t incarnation);
 void master_finish_report(struct model_world *w, uint32_t attempt);
+// The output is published: records the finish of the job's last attempt and ends the job.
+void master_published(struct model_world *w, uint32_t attempt);
 struct recoup_event master_finish_event(struct model_world *w, uint32_t attempt); // for the library
 // The running attempt fails, for want of an input (`missing`: stage << 32 | subtask) or not
 // (MODEL_INPUTS_THERE). The master learns of it one latency later.

@@ -29,6 +29,7 @@ static const struct kind_row kinds[MODEL_EVENT_KINDS] = {
     [MODEL_EVENT_MASTER_TIMER] = {"MASTER_TIMER", "the timer of the recovery code is due", OTHER},
     [MODEL_EVENT_SNAPSHOT_DONE] = {"SNAPSHOT_DONE", "a coordinator delivers its snapshot", OTHER},
     [MODEL_EVENT_CANCELED] = {"CANCELED", "every attempt of a reset is cancelled", OTHER},
+    [MODEL_EVENT_PUBLISHED] = {"PUBLISHED", "the job's output is published", OTHER},
     [MODEL_EVENT_RESTART_DELAY] = {"RESTART_DELAY", "the back-off of a reset is over", OTHER},
     [MODEL_EVENT_LEADERSHIP_LOST] = {"LEADERSHIP_LOST", "the old leader's claim is gone", OTHER},
     [MODEL_EVENT_WORKERS_TOLD] = {"WORKERS_TOLD", "the workers learn that there is no leader",

@@ -14,11 +14,11 @@ static const struct {
 #undef X
 };
 
-enum model_outcome model_outcome_of(enum model_job_state state)
+enum model_outcome model_outcome_of(enum model_job_state state, bool has_duplicates)
 {
     switch (state) {
     case MODEL_JOB_FINISHED:
-        return MODEL_OUTCOME_FINISHED;
+        return has_duplicates ? MODEL_OUTCOME_WRONG_OUTPUT : MODEL_OUTCOME_FINISHED;
     case MODEL_JOB_FAILED:
     case MODEL_JOB_SUSPENDED:
         return MODEL_OUTCOME_FAILED;
@@ -27,6 +27,11 @@ enum model_outcome model_outcome_of(enum model_job_state state)
         break;
     }
     return MODEL_OUTCOME_HUNG;
+}
+
+enum model_outcome model_result_outcome(const struct model_result *result)
+{
+    return model_outcome_of(result->state, result->tasks_duplicated > 0);
 }
 
 const char *model_outcome_name(enum model_outcome outcome)

@@ -18,7 +18,8 @@ enum model_delay_rule {
 #define MODEL_OUTCOMES(X)                                                                          \
     X(FINISHED, "finished", MODEL_DELAY_EXTRA)                                                     \
     X(FAILED, "failed", MODEL_DELAY_ELAPSED)                                                       \
-    X(HUNG, "hung", MODEL_DELAY_FAULTLESS)
+    X(HUNG, "hung", MODEL_DELAY_FAULTLESS)                                                         \
+    X(WRONG_OUTPUT, "wrong-output", MODEL_DELAY_EXTRA)
 
 enum model_outcome {
 #define X(id, name, rule) MODEL_OUTCOME_##id,
@@ -29,8 +30,10 @@ enum model_outcome {
 
 // Classifies a final job state. A SUSPENDED job has failed: it ended visibly and no JobManager
 // resumes it. A run that reaches its time limit or event limit (TIMEOUT) has hung.
-enum model_outcome model_outcome_of(enum model_job_state state);
-// Returns "finished", "failed" or "hung".
+enum model_outcome model_outcome_of(enum model_job_state state, bool has_duplicates);
+// The outcome of a result.
+enum model_outcome model_result_outcome(const struct model_result *result);
+// Returns the name in the table.
 const char *model_outcome_name(enum model_outcome outcome);
 // Returns how the effective delay of this outcome is computed.
 enum model_delay_rule model_outcome_delay_rule(enum model_outcome outcome);

@@ -115,6 +115,7 @@ struct model_result {
     uint64_t tasks;    // subtasks of the initialized stages at the end
     uint64_t attempts; // attempts that were sent to a worker
     uint64_t tasks_rerun;
+    uint64_t tasks_duplicated; // whose rows are in the output of the finished job twice
     uint64_t finished_forgotten;
     int64_t outage_ns;
     int64_t busy_ns;
@@ -132,6 +133,7 @@ struct model_result {
         uint64_t events, bytes, appends, flushes, syncs, files, snapshots, snapshot_bytes;
         uint64_t replay_bytes, replay_reads;
         uint64_t requests[MODEL_STORAGE_OPS];
+        uint64_t server_requests;
         uint64_t cost_nanousd;
     } io;
     int64_t recording_ns;

@@ -24,6 +24,7 @@ static void feed_result(struct model_world *w, const struct model_result *r)
                               (int64_t)r->tasks,
                               (int64_t)r->attempts,
                               (int64_t)r->tasks_rerun,
+                              (int64_t)r->tasks_duplicated,
                               (int64_t)r->finished_forgotten,
                               r->outage_ns,
                               r->busy_ns,
@@ -128,6 +129,7 @@ static int fill_result(struct model_world *w, struct model_result *r)
     faults_finish(w, r);
     fill_io(w, r);
     storage_finish(w, r);
+    r->tasks_duplicated = output_finish(w);
     invariants_finish(w, r);
     if (w->error != 0)
         return w->error;
@@ -140,6 +142,14 @@ static int fill_result(struct model_world *w, struct model_result *r)
 }
 
 // --- the run ------------------------------------------------------------------------------------
+
+static int64_t node_replacement_ns(const struct model_config *config)
+{
+    for (uint32_t i = 0; i < config->n_faults; i++)
+        if (config->faults[i].loses_node)
+            return sim_law_mean_approximate(&config->master.replace);
+    return 0;
+}
 
 static int64_t sum_of_timeouts(const struct model_config *c)
 {
@@ -155,6 +165,7 @@ static int64_t sum_of_timeouts(const struct model_config *c)
                              sim_law_mean_approximate(&c->master.start),
                              sim_law_mean_approximate(&c->master.restart),
                              sim_law_mean_approximate(&c->cluster.restart),
+                             node_replacement_ns(c),
                              c->restart.delay_ns};
     int64_t sum = 0;
 

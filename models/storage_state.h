@@ -85,6 +85,7 @@ struct model_storage_state {
     uint64_t requests[MODEL_STORAGE_OPS];  // issued
     uint64_t done[MODEL_STORAGE_OPS];      // ended without an error
     uint64_t replay_bytes;
+    uint64_t server_requests;
     uint64_t cost_nanousd;
 };
 

@@ -43,6 +43,7 @@ static const uint8_t class_of[MODEL_EVENT_KINDS] = {
     [MODEL_EVENT_STEPS_DOWN] = SIM_CLASS_HAPPENING,
     [MODEL_EVENT_MASTER_WAKES] = SIM_CLASS_HAPPENING,
     [MODEL_EVENT_SAVE] = SIM_CLASS_FAULT,
+    [MODEL_EVENT_PUBLISHED] = SIM_CLASS_HAPPENING,
 };
 
 // --- small services -----------------------------------------------------------------------------
@@ -125,6 +126,14 @@ int64_t world_sample(struct model_world *w, const struct sim_law *law, enum mode
     if (w->last_draws != NULL)
         observe_draw(w, (uint32_t)stream, entity, n, value);
     return value;
+}
+
+bool world_happens(struct model_world *w, int64_t probability_nano, enum model_stream stream,
+                   uint64_t entity, uint64_t n)
+{
+    const struct sim_law unit = {.kind = SIM_LAW_UNIFORM, .a = 0, .b = SIM_LAW_NANO - 1};
+
+    return world_sample(w, &unit, stream, entity, n, 0) >= SIM_LAW_NANO - probability_nano;
 }
 
 void world_end(struct model_world *w, enum model_job_state state)
@@ -215,7 +224,8 @@ static int init_parts(struct model_world *w)
         (error = init_stages(w)) != 0 || (error = schedule_init(w)) != 0 ||
         (error = ledger_init(w)) != 0 || (error = storage_init(w)) != 0 ||
         (error = workers_init(w)) != 0 || (error = coordinators_init(w)) != 0 ||
-        (error = invariants_init(w)) != 0 || (error = faults_init(w)) != 0)
+        (error = output_init(w)) != 0 || (error = invariants_init(w)) != 0 ||
+        (error = faults_init(w)) != 0)
         return error;
     return w->error;
 }
@@ -310,6 +320,8 @@ static void dispatch_master(struct model_world *w, const struct sim_event *event
         master_canceled(w, event->arg);
     else if (event->kind == MODEL_EVENT_RESTART_DELAY)
         master_restart_delay(w, event->entity, event->arg);
+    else if (event->kind == MODEL_EVENT_PUBLISHED)
+        master_published(w, event->entity);
     else if (event->kind == MODEL_EVENT_STEPS_DOWN)
         election_steps_down(w, event->entity);
     else if (event->kind == MODEL_EVENT_MASTER_WAKES)

@@ -116,6 +116,7 @@ enum model_event_kind {
     MODEL_EVENT_MASTER_WAKES,  // happening: one that hung for longer than it led; entity =
                                // incarnation, arg 1: workers get its answers
     MODEL_EVENT_SAVE,          // fault: the first one would strike now (prefix.h); not dispatched
+    MODEL_EVENT_PUBLISHED,     // happening: the output is published; entity = the last attempt
     MODEL_EVENT_KINDS
 };
 
@@ -214,6 +215,7 @@ struct model_world_stage {
 #include "models/ledger.h"
 #include "models/master.h"
 #include "models/outage.h"
+#include "models/output.h"
 #include "models/prefix.h"
 #include "models/schedule.h"
 #include "models/storage.h"
@@ -245,6 +247,7 @@ struct model_world {
     uint32_t *stage_hint;           // the last answer of world_stage_of; no part of the state
     uint32_t n_subtasks;            // capacity of all stages
     struct model_subtask *subtasks; // by gid
+    struct model_commit *commits;   // by gid; NULL: the job has no committer
     uint64_t *subpartitions;        // scratch of a parallelism's decision (parallelism.c)
     struct sim_chunks attempts;     // struct model_attempt
     uint32_t n_attempts;
@@ -305,6 +308,9 @@ void *world_alloc_uncleared(struct model_world *w, size_t count, size_t size);
 // Draws: one law at one address.
 int64_t world_sample(struct model_world *w, const struct sim_law *law, enum model_stream stream,
                      uint64_t entity, uint64_t n, uint64_t row);
+// Draws whether something with this probability happens.
+bool world_happens(struct model_world *w, int64_t probability_nano, enum model_stream stream,
+                   uint64_t entity, uint64_t n);
 
 // The job's end: from whoever decides it. Only the first call counts.
 void world_end(struct model_world *w, enum model_job_state state);

@@ -16,6 +16,7 @@ bool fleet_files_find(struct campaign_fleet *fleet);
 enum fleet_cost {
     FLEET_BAD,
     FLEET_HUNG,
+    FLEET_WRONG,
     FLEET_FAULTLESS,
     FLEET_DELAY,
     FLEET_LOST,

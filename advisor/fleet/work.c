@@ -138,8 +138,9 @@ static int run_once(const struct scenario *scenario, struct sim_arena *arena,
     int error =
         model_run_pair(&scenario->config, &options, arena, &result, &costs[FLEET_FAULTLESS]);
     if (error == 0 && costs[FLEET_FAULTLESS] >= 0) {
-        enum model_outcome outcome = model_outcome_of(result.state);
+        enum model_outcome outcome = model_result_outcome(&result);
         costs[FLEET_BAD] = outcome != MODEL_OUTCOME_FINISHED;
+        costs[FLEET_WRONG] = outcome == MODEL_OUTCOME_WRONG_OUTPUT;
         costs[FLEET_HUNG] = outcome == MODEL_OUTCOME_HUNG;
         costs[FLEET_DELAY] =
             model_effective_delay_ns(outcome, result.makespan_ns, costs[FLEET_FAULTLESS]);

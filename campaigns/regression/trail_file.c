@@ -474,7 +474,7 @@ static void derive_effective_delay(struct results_trail *trail)
 
     if (faultless_ns > 0 && *metric_of(trail, "makespan") >= 0) {
         *metric_of(trail, "effective-delay") = model_effective_delay_ns(
-            model_outcome_of(trail->state), *metric_of(trail, "makespan"), faultless_ns);
+            model_outcome_of(trail->state, false), *metric_of(trail, "makespan"), faultless_ns);
     }
 }
 

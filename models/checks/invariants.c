@@ -523,6 +523,9 @@ static const char *hang_hazard(const struct model_world *w, uint32_t *initialize
     if (*initialized == 0) {
         return "H18"; // an empty log: nothing was ever initialized
     }
+    if (w->config->hybrid_hangs && *unfinished > 0) {
+        return "H40";
+    }
     return *initialized < w->config->n_stages ? "H7" : "H24";
 }
 

@@ -55,11 +55,12 @@ static const struct model_invariant_info invariants[] = {
     {"T4", "no consumer mixes partitions of two attempts of one producer", "H29", true},
     {"T5", "attempt ids are never reused", "", true},
     {"T6", "a parallelism decided before the crash is unchanged after it", "", true},
-    {"T7", "the job's commit and side effects happen exactly once", "", false},
+    {"T7", "the job's commit and side effects happen exactly once", "H38", true},
     {"T8", "useful and lost work are the busy time, and each lost attempt has one cause", "", true},
     {"T9", "no finished task is re-run without a recorded reason", "H19 H21 H2", true},
     {"T10", "every split and every partition consumed came from exactly one attempt",
      "H19 H21 H2 H29", true},
+    {"T11", "each split of an InputFormat source is read once", "H39", true},
     {"W1", "a worker that reconnects in time keeps its partitions", "H35 H36", true},
     {"W2", "after the timeout a worker is lost; a later return is fenced", "", false},
     {"W3", "tracked is reported and needed; the rest is released, or its producers reset",
@@ -67,10 +68,10 @@ static const struct model_invariant_info invariants[] = {
     {"W4", "no partition leaks", "H30 H31 H33 H34", true},
     {"W5", "a worker never serves data of a superseded attempt", "", true},
     {"W6", "slots are never oversubscribed", "", true},
-    {"L1", "when faults stop, the job reaches a final state", "H7 H18 H24", true},
+    {"L1", "when faults stop, the job reaches a final state", "H7 H18 H24 H40", true},
     {"L2", "recovery time stays within the scenario's limit", "", false},
     {"L3", "no crash loop", "", false},
-    {"L4", "the event queue is never empty while work remains", "H7 H18 H24", true},
+    {"L4", "the event queue is never empty while work remains", "H7 H18 H24 H40", true},
     {"L5", "no busy loop at one instant of virtual time", "", true},
 };
 
@@ -105,7 +106,14 @@ struct invariant_hazard {
     int policy; // enum recoup_policy, or one of the worker's
 };
 
-enum { HAZARD_NONE = -1, HAZARD_H35 = -2, HAZARD_H36 = -3, HAZARD_H37 = -4 };
+enum {
+    HAZARD_NONE = -1,
+    HAZARD_H35 = -2,
+    HAZARD_H36 = -3,
+    HAZARD_H37 = -4,
+    HAZARD_OF_CONNECTOR = -5, // no policy of the recovery code removes it
+    HAZARD_H40 = -6
+};
 
 static const struct invariant_hazard hazards[] = {
     {"H1", RECOUP_POLICY_ON_ERROR},
@@ -145,6 +153,9 @@ static const struct invariant_hazard hazards[] = {
     {"H35", HAZARD_H35},
     {"H36", HAZARD_H36},
     {"H37", HAZARD_H37},
+    {"H38", HAZARD_OF_CONNECTOR},
+    {"H39", HAZARD_OF_CONNECTOR},
+    {"H40", HAZARD_H40},
 };
 
 static const struct invariant_hazard *hazard_find(const char *id, size_t size)
@@ -174,8 +185,11 @@ static bool hazard_active(const struct model_config *config, const struct invari
     if (hazard->policy == HAZARD_H37) {
         return !worker->recovery_enabled;
     }
-    if (hazard->policy == HAZARD_NONE) {
-        return false;
+    if (hazard->policy == HAZARD_H40) {
+        return config->hybrid_hangs;
+    }
+    if (hazard->policy == HAZARD_NONE || hazard->policy == HAZARD_OF_CONNECTOR) {
+        return hazard->policy == HAZARD_OF_CONNECTOR;
     }
     info = recoup_policy_info((enum recoup_policy)hazard->policy);
     SIM_ASSERT(info->flink != info->hardened);

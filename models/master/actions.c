@@ -436,6 +436,35 @@ static void record_finish(struct model_world *w, uint32_t index, uint32_t stage)
     SIM_ASSERT(SIM_ERGO(w->master.alive, w->master.incarnation == incarnation));
 }
 
+// Flink finalizes the sinks before it records the last finish. Returns whether that has begun.
+static bool begin_publishing(struct model_world *w, uint32_t index)
+{
+    uint32_t stage = world_attempt(w, index)->stage;
+
+    if (w->config->publish_ns == 0 || w->master.finished != w->master.subtasks_total)
+        return false;
+    for (uint32_t i = 0; i < w->config->n_stages; i++)
+        if (w->stages[i].parallelism == 0)
+            return false;
+    w->master.publishing = true;
+    world_push(w, w->now_ns + w->config->publish_ns, MODEL_EVENT_PUBLISHED, index, 0);
+    if (w->faults.progress_armed)
+        faults_progress(w, stage, w->stages[stage].parallelism, w->stages[stage].parallelism);
+    return true;
+}
+
+void master_published(struct model_world *w, uint32_t index)
+{
+    const struct model_attempt *attempt = world_attempt(w, index);
+
+    if (!w->master.running || attempt->incarnation != w->master.incarnation)
+        return;
+    SIM_ASSERT(w->master.publishing);
+    w->master.publishing = false;
+    record_finish(w, index, attempt->stage);
+    master_check_completion(w);
+}
+
 void master_finish_report(struct model_world *w, uint32_t index)
 {
     struct model_master_state *m = &w->master;
@@ -456,6 +485,8 @@ void master_finish_report(struct model_world *w, uint32_t index)
     m->finished++;
     worker_vacate(w, index);
     invariants_attempt_finished(w, index);
+    if (begin_publishing(w, index))
+        return;
     record_finish(w, index, stage);
     if (!m->alive || !m->running || w->error != 0)
         return; // a fault by store operation struck within the step

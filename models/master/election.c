@@ -16,10 +16,6 @@
 #define BACKOFF_FORGOTTEN_NS INT64_C(600000000000)
 #define ZOOKEEPER_PINGS 3  // in one session timeout
 #define POLLS_MAX 1024u    // of a contender until the claim is free
-// The dispatcher's own address is seen from a little before to a little after the moment at which
-// the contender of a job without a jar registers.
-#define DISPATCHER_LEAD_NS INT64_C(20000000)
-#define DISPATCHER_LAG_NS INT64_C(120000000)
 #define ZOOKEEPER_RETRY_NS INT64_C(1000000000)
 #define ZOOKEEPER_TICKS 20 // in the longest session that a server grants; the shortest has two
 
@@ -68,16 +64,14 @@ static int64_t session_end_ns(struct model_world *w, const struct model_ha *ha)
     return end_ns + phase_ns(w, MODEL_STREAM_TICK, tick_ns);
 }
 
-// A process that stops in order gives its lease up, and then takes it once more before it has
-// ended: 3 of 4 times on Flink 1.20.1 with Kubernetes.
-static bool takes_it_again(struct model_world *w)
+// A JobManager that shuts down releases its Kubernetes lease, but may acquire it again.
+static bool reacquires_lease(struct model_world *w)
 {
-    const struct sim_law quarter = {.kind = SIM_LAW_UNIFORM, .a = 0, .b = 3};
-
     SIM_ASSERT(w->election.graceful);
     return w->config->ha.kind == MODEL_HA_KUBERNETES && w->election.held_until_ns == 0 &&
            w->config->profile == RECOUP_PROFILE_FLINK_1_20 &&
-           world_sample(w, &quarter, MODEL_STREAM_DETECT, 1, w->election.incarnation, 0) > 0;
+           world_happens(w, w->config->estimates.lease_reacquired_nano, MODEL_STREAM_DETECT, 1,
+                         w->election.incarnation);
 }
 
 static int64_t detection_ns(struct model_world *w)
@@ -85,7 +79,7 @@ static int64_t detection_ns(struct model_world *w)
     const struct model_ha *ha = &w->config->ha;
 
     SIM_ASSERT(ha->kind != MODEL_HA_NONE);
-    if (w->election.graceful && !takes_it_again(w)) {
+    if (w->election.graceful && !reacquires_lease(w)) {
         return w->election.held_until_ns > w->now_ns ? w->election.held_until_ns - w->now_ns : 0;
     }
     if (ha->kind == MODEL_HA_FIXED) {
@@ -185,16 +179,16 @@ static bool contender_at(struct model_world *w, int64_t *at_ns)
     if (master->standby) {
         return true;
     }
-    if (e->back_ns > 0) { // the process lives, and finds the election again
+    if (e->back_ns > 0 && !e->node_lost) { // the process lives, and finds the election again
         *at_ns = e->back_ns > w->now_ns ? e->back_ns : w->now_ns;
         return true;
     }
-    if (master->restart_never) {
+    if (e->node_lost ? master->replace_never : master->restart_never) {
         return false;
     }
-    *at_ns = e->died_ns + e->backoff_ns +
-             world_sample(w, &master->restart, MODEL_STREAM_MASTER_RESTART, 0, e->incarnation,
-                          e->incarnation);
+    *at_ns = e->died_ns + (e->node_lost ? 0 : e->backoff_ns) +
+             world_sample(w, e->node_lost ? &master->replace : &master->restart,
+                          MODEL_STREAM_MASTER_RESTART, 0, e->incarnation, e->incarnation);
     if (w->config->ha.kind != MODEL_HA_FIXED) { // its process starts while the claim still holds
         *at_ns += world_sample(w, &master->boot, MODEL_STREAM_MASTER_RESTART, 1, e->incarnation,
                                e->incarnation);
@@ -311,18 +305,13 @@ static int64_t fetch_ns(const struct model_world *w)
 // Kubernetes: a dead leader's address stands in the ConfigMap until the next one's is written over
 // it, unless some change of the ConfigMap is handled while the new process contends for the job and
 // has not confirmed yet (DefaultLeaderElectionService.notifyLeaderInformationChangeInternal).
-// Changes are the dispatcher's own address, which comes about when the contender of a job with a
-// small jar does, and renewals of the lease. 40 mb of jar were late in 9 of 9 takeovers, 20 kb in 1
-// of 9. Returns when the address goes, or -1.
+// Such changes are renewals of the lease and the dispatcher's own address, which is usually written
+// too early. Returns when the address is removed, or -1.
 static int64_t address_removed_ns(struct model_world *w, int64_t start_ns, int64_t jar_ns)
 {
     const struct model_ha *ha = &w->config->ha;
-    const struct sim_law lag = {.kind = SIM_LAW_UNIFORM, .a = 0, .b = DISPATCHER_LAG_NS};
     int64_t contends_ns = w->now_ns + start_ns / 2 + jar_ns,
             ends_ns = w->now_ns + start_ns + jar_ns;
-    int64_t dispatcher_ns =
-        w->now_ns + start_ns / 2 - DISPATCHER_LEAD_NS +
-        world_sample(w, &lag, MODEL_STREAM_ADDRESS, 0, w->election.incarnation, 0);
     int64_t renewal_ns = ends_ns;
 
     SIM_ASSERT(contends_ns <= ends_ns);
@@ -333,8 +322,9 @@ static int64_t address_removed_ns(struct model_world *w, int64_t start_ns, int64
         renewal_ns = w->now_ns + ((contends_ns - w->now_ns) / ha->retry_period_ns + 1) *
                                      ha->retry_period_ns;
     }
-    if (dispatcher_ns >= contends_ns && dispatcher_ns < ends_ns) {
-        return dispatcher_ns;
+    if (world_happens(w, w->config->estimates.address_removed_nano, MODEL_STREAM_ADDRESS, 0,
+                      w->election.incarnation)) {
+        return contends_ns;
     }
     if (renewal_ns < ends_ns) {
         return renewal_ns;
@@ -357,7 +347,7 @@ void election_granted(struct model_world *w)
     e->incarnation++;
     e->leading = true;
     e->held_until_ns = e->back_ns = 0;
-    e->suspended = false;
+    e->suspended = e->node_lost = e->stops_workers = false;
     e->granted_ns = w->now_ns;
     outage_enter(w, MODEL_PHASE_START);
     start_ns = world_sample(w, &w->config->master.start, MODEL_STREAM_MASTER_START, 0,

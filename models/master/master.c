@@ -237,7 +237,7 @@ static void die(struct model_world *w, enum death how)
     if (m->started)
         protection_leader_ended(w);
     m->started = m->running = m->terminating = m->asking = m->answering = m->failed = false;
-    m->todo.adopted = false;
+    m->publishing = m->todo.adopted = false;
     m->todo.adoption = 0;
     outage_begin(w, held);
     faults_master_dead(w);
@@ -325,7 +325,7 @@ bool master_puts_off(struct model_world *w, const struct sim_event *event)
         event->kind == MODEL_EVENT_GRACE_END || event->kind == MODEL_EVENT_MASTER_START ||
         event->kind == MODEL_EVENT_SPLIT_REQUEST || event->kind == MODEL_EVENT_WORKER_REGISTER ||
         event->kind == MODEL_EVENT_WORKER_REPORT || event->kind == MODEL_EVENT_WORKER_GOODBYE ||
-        event->kind == MODEL_EVENT_WORKER_DEAD_NOTICED;
+        event->kind == MODEL_EVENT_WORKER_DEAD_NOTICED || event->kind == MODEL_EVENT_PUBLISHED;
 
     SIM_ASSERT(m->alive);
     if (event->kind == MODEL_EVENT_MASTER_TIMER && event->entity == m->incarnation) {

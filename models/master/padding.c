@@ -13,6 +13,8 @@
 
 // A finish, and what a recovery point adds without and with coordinators.
 #define FINISHED_BYTES 3249u
+// Measured in a MiniCluster, which `ha: {detect}` stands for. Separate processes write less.
+#define MINI_CLUSTER_BYTES 11u
 #define POINT_BYTES 80u
 #define COORDINATORS_BYTES 139u
 #define COORDINATOR_BYTES 32u
@@ -38,6 +40,7 @@ static uint64_t finished_bytes(const struct model_world *w, const struct recoup_
         bytes += coordinator_nominal_bytes(record->finished.snapshots[i].data,
                                            record->finished.snapshots[i].size);
     }
+    bytes -= w->config->ha.kind != MODEL_HA_FIXED ? MINI_CLUSTER_BYTES : 0;
     bytes += n > 0 ? POINT_BYTES : 0;
     bytes += coordinators > 0 ? COORDINATORS_BYTES + COORDINATOR_BYTES * coordinators : 0;
     SIM_ASSERT(bytes >= n);

@@ -109,6 +109,19 @@ static bool stage_complete(const struct model_world *w, uint32_t stage)
     return state.initialized && state.finished == state.parallelism;
 }
 
+// With hybrid shuffle, Flink 1.20 waits until this JobManager has scheduled each producer. It never
+// schedules a recovered one.
+static uint32_t unscheduled_producers(const struct model_world *w, uint32_t gid, uint32_t count)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = gid; w->config->hybrid_hangs && i < gid + count; i++)
+        if (w->subtasks[i].state == MODEL_SUBTASK_FINISHED &&
+            world_attempt(w, w->subtasks[i].attempt)->incarnation != w->master.incarnation)
+            n++;
+    return n;
+}
+
 static uint32_t unfinished_producers(const struct model_world *w,
                                      const struct recoup_edge_spec *edge, uint32_t index)
 {
@@ -121,7 +134,7 @@ static uint32_t unfinished_producers(const struct model_world *w,
     for (uint32_t i = first; i < first + count; i++)
         unfinished +=
             w->subtasks[producer->gid_first + i].state == MODEL_SUBTASK_FINISHED ? 0u : 1u;
-    return unfinished;
+    return unfinished + unscheduled_producers(w, producer->gid_first + first, count);
 }
 
 // A waiting subtask whose inputs are complete becomes ready.
@@ -145,7 +158,12 @@ static void recompute_stage(struct model_world *w, uint32_t index)
     stage->blocked_inputs = 0;
     for (uint32_t e = 0; e < stage->n_in_edges; e++) {
         const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
-        if (edge->exchange == RECOUP_ALL_TO_ALL && !stage_complete(w, edge->producer))
+        const struct model_world_stage *producer = &w->stages[edge->producer];
+        if (edge->exchange != RECOUP_ALL_TO_ALL)
+            continue;
+        if (!stage_complete(w, edge->producer))
+            stage->blocked_inputs++;
+        if (unscheduled_producers(w, producer->gid_first, producer->parallelism) > 0)
             stage->blocked_inputs++;
     }
     for (uint32_t i = 0; i < stage->parallelism; i++) {
@@ -308,6 +326,8 @@ void schedule_attempt_start(struct model_world *w, uint32_t index)
     ledger_started(w, index);
     if (!inputs_found(w, index))
         return;
+    if (spec->commits)
+        output_commit(w, index);
     bool pulls = w->stages[stage].coordinator != MODEL_NONE && splits_attempt_started(w, index);
     // A draw is a long chain of dependent operations: before the checks the processor does both at
     // once.

@@ -13,6 +13,7 @@
 #include "recovery/log/padding.h"
 #include "sim/time_units.h"
 
+#include "models/storage/requests.h"
 #include "sim/banned.h"
 
 #define FINISH_BYTES 65536u  // read at a time when the surviving bytes are hashed
@@ -163,8 +164,7 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
     latency_ns = world_sample(w, &config->latency[op], MODEL_STREAM_STORAGE, op, s->requests[op],
                               s->requests[op]);
     latency_ns += transfer_ns(bytes_moved(w, action, op, incarnation), config->bandwidth);
-    s->requests[op]++;
-    s->cost_nanousd += config->price_nanousd[op];
+    storage_count_requests(w, action, op);
     s->serial++;
     *operation = (struct model_storage_operation){
         .busy = true, .torn = fault.torn, .serial = s->serial, .incarnation = incarnation,
@@ -715,6 +715,7 @@ void storage_finish(struct model_world *w, struct model_result *result)
     result->io.replay_bytes = s->replay_bytes;
     result->io.replay_reads = s->done[MODEL_STORAGE_READ];
     memcpy(result->io.requests, s->requests, sizeof(result->io.requests));
+    result->io.server_requests = s->server_requests;
     result->io.cost_nanousd = s->cost_nanousd;
     SIM_ASSERT(s->done[MODEL_STORAGE_CREATE] <= s->requests[MODEL_STORAGE_CREATE]);
     feed_store(w);

@@ -116,17 +116,15 @@ void workers_master_killed(struct model_world *w)
     }
 }
 
-// A master that stops in order takes its leave of each worker, and gives its leadership up at about
-// the same time. With ZooKeeper 1 of 9 workers heard of that first, and kept its outputs.
-static bool hears_of_it_first(struct model_world *w, uint32_t worker)
+// A master that shuts down disconnects its workers and gives up its leadership at about the same
+// time. A worker keeps its partitions if the election notifies it first.
+static bool is_notified_by_election(struct model_world *w, uint32_t worker)
 {
-    const struct sim_law ninth = {.kind = SIM_LAW_UNIFORM, .a = 0, .b = 8};
-
     SIM_ASSERT(worker < w->config->cluster.workers);
     return election_tells_first(w) ||
            (w->config->ha.kind == MODEL_HA_ZOOKEEPER &&
-            world_sample(w, &ninth, MODEL_STREAM_ADDRESS, 2 + worker, w->election.incarnation, 0) ==
-                8);
+            world_happens(w, w->config->estimates.election_first_nano, MODEL_STREAM_ADDRESS,
+                          2 + worker, w->election.incarnation));
 }
 
 void workers_master_disconnects(struct model_world *w)
@@ -136,11 +134,17 @@ void workers_master_disconnects(struct model_world *w)
     for (uint32_t i = 0; i < w->config->cluster.workers; i++) {
         struct model_worker *self = worker_of(w, i);
 
+        if (w->election.stops_workers && self->alive) {
+            if (self->connected) {
+                worker_disconnect(w, i, false);
+            }
+            worker_kill(w, i, true);
+        }
         forget(w, i);
         if (counts_on(w, self)) {
             world_push(w, w->now_ns + worker_latency_to_worker(w, i),
-                       hears_of_it_first(w, i) ? MODEL_EVENT_WORKER_NOTICE
-                                               : MODEL_EVENT_MASTER_GOODBYE,
+                       is_notified_by_election(w, i) ? MODEL_EVENT_WORKER_NOTICE
+                                                     : MODEL_EVENT_MASTER_GOODBYE,
                        i, worker_life(self));
         }
     }
@@ -189,21 +193,13 @@ void workers_told(struct model_world *w)
 
 // --- registration -------------------------------------------------------------------------------
 
-// What a new master takes to answer a registration, for each worker that it has to answer, where
-// the scenario has no law of it. Mostly nothing that matters; but where the master is short of
-// processor time, as one in five is, it is up to seconds, and grows no more with the number of
-// workers once there are some. (Flink 1.20.5 on two cores: answers took up to 1.6 s, and 4 of 25
-// masters of two or three workers were too slow for Flink's 100 ms, all 3 of six workers. Twelve
-// workers at a load of 8 had their answers within 0.2 s.)
-#define BUSY_WITH_MAX 6u
+// The time per worker that a new master needs to reply to a registration, unless it is busy.
 static const struct sim_law answer_idle = {.kind = SIM_LAW_CONSTANT, .a = 1000000};
-static const struct sim_law answer_busy = {
-    .kind = SIM_LAW_UNIFORM, .a = 20000000, .b = 400000000};
 
 static int64_t answer_ns(struct model_world *w, uint32_t worker)
 {
     const struct model_cluster *cluster = &w->config->cluster;
-    struct sim_law fifth = {.kind = SIM_LAW_UNIFORM, .a = 0, .b = 4};
+    const struct model_estimates *estimates = &w->config->estimates;
     struct model_worker *self = worker_of(w, worker);
     uint64_t n = w->master.incarnation;
     int64_t each_ns, share;
@@ -215,14 +211,16 @@ static int64_t answer_ns(struct model_world *w, uint32_t worker)
     if (!cluster->answers_by_load) {
         return worker_latency_to_master(w, worker);
     }
-    bool busy = world_sample(w, &fifth, MODEL_STREAM_LOAD, 0, n, 0) == 0;
-    each_ns = world_sample(w, busy ? &answer_busy : &answer_idle, MODEL_STREAM_LOAD, 1, n, 0);
+    bool busy =
+        !world_happens(w, SIM_LAW_NANO - estimates->busy_master_nano, MODEL_STREAM_LOAD, 0, n);
+    each_ns =
+        world_sample(w, busy ? &estimates->busy_reply : &answer_idle, MODEL_STREAM_LOAD, 1, n, 0);
     struct sim_law half = {.kind = SIM_LAW_UNIFORM, .a = 500, .b = 1000};
     share = world_sample(w, &half, MODEL_STREAM_RECONNECT, worker, self->reconnects++, worker);
-    uint32_t workers =
-        busy && cluster->workers > BUSY_WITH_MAX ? BUSY_WITH_MAX : cluster->workers;
-    SIM_ASSERT(each_ns <= INT64_MAX / 1000 / MODEL_WORKERS_MAX);
-    return worker_latency_to_master(w, worker) + each_ns * workers / 1000 * share;
+    uint32_t workers = busy && cluster->workers > estimates->busy_workers ? estimates->busy_workers
+                                                                          : cluster->workers;
+    int64_t all_ns = each_ns < SIM_LAW_MAX / 2 / workers ? each_ns * workers : SIM_LAW_MAX / 2;
+    return worker_latency_to_master(w, worker) + all_ns / 1000 * share;
 }
 
 // How often a worker had sent its registration when the master entered it, `answered_ns` after the
@@ -328,7 +326,9 @@ static void lose_registration(struct model_world *w, uint32_t worker)
     SIM_ASSERT(self->registered == w->master.incarnation);
     SIM_ASSERT(!self->connected || self->frozen);
     self->usable = false;
-    master_worker_lost(w, worker);
+    if (!w->master.publishing) { // by then the job needs no worker
+        master_worker_lost(w, worker);
+    }
     self->registered = 0;
     for (uint32_t slot = 0; slot < slots; slot++) {
         w->workers.slot_attempt[(size_t)worker * slots + slot] = MODEL_NONE;
@@ -377,17 +377,15 @@ static void offer_slots(struct model_world *w, uint32_t worker, bool kept)
                MODEL_EVENT_WORKER_SLOTS_READY, worker, worker_life(self));
 }
 
-// Workers that have found a new leader drop what they hold in a moment. Their master asks for it
-// before that, but for 1 of 25 masters on Flink 1.20.1, which found nothing and waited. Who says
-// how often they are asked wants them asked in time.
+// Workers that have found a new leader release their partitions within a moment, but the master
+// usually asks for them first. A scenario that sets cluster.asked wants them asked in time.
 static bool is_asked_too_late(struct model_world *w)
 {
-    const struct sim_law one_of_25 = {.kind = SIM_LAW_UNIFORM, .a = 0, .b = 24};
-
     SIM_ASSERT(w->master.alive);
     return w->config->ha.kind == MODEL_HA_KUBERNETES &&
            w->config->cluster.asked == MODEL_ASKED_BY_TIME &&
-           world_sample(w, &one_of_25, MODEL_STREAM_ENTRY, 1, w->master.incarnation, 0) == 24;
+           world_happens(w, w->config->estimates.asked_late_nano, MODEL_STREAM_ENTRY, 1,
+                         w->master.incarnation);
 }
 
 void worker_register(struct model_world *w, uint32_t worker, uint64_t arg)
@@ -398,8 +396,7 @@ void worker_register(struct model_world *w, uint32_t worker, uint64_t arg)
 
     SIM_ASSERT((uint32_t)arg > 0);
     if (!same_life || w->ended || !w->master.started || w->master.terminating ||
-        (uint32_t)arg != w->master.incarnation ||
-        counts_on(w, self)) {
+        w->master.publishing || (uint32_t)arg != w->master.incarnation || counts_on(w, self)) {
         return;
     }
     if (self->registered == w->master.incarnation) {

@@ -77,19 +77,21 @@ static int from_version_1(struct results_database *database)
 // Until version 2 there was one version of the model.
 static int from_version_2(struct results_database *database)
 {
-    int code = results_database_execute(
+    return results_database_execute(
         database, "ALTER TABLE sweep ADD COLUMN model INTEGER;"
                   "UPDATE sweep SET model = 1 WHERE kind = 'sweep';"
                   "ALTER TABLE run ADD COLUMN model INTEGER NOT NULL DEFAULT 1;");
-
-    return code == SQLITE_OK ? add_missing_columns(database) : code;
 }
 
 // Version 3 had no outcomes and no effective delay.
 static int from_version_3(struct results_database *database)
 {
     struct results_text sql;
+    int code = add_missing_columns(database);
 
+    if (code != SQLITE_OK) {
+        return code;
+    }
     results_text_init(&sql);
     results_schema_outcomes(&sql);
     results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",

@@ -95,10 +95,12 @@ void results_schema_outcomes(struct results_text *sql)
                                          [MODEL_DELAY_ELAPSED] = "job_makespan_ns",
                                          [MODEL_DELAY_FAULTLESS] = "job_faultless_makespan_ns"};
 
-    results_text_add(sql, "ALTER TABLE run ADD COLUMN job_outcome TEXT AS (CASE state");
+    results_text_add(sql, "ALTER TABLE run ADD COLUMN job_outcome TEXT AS (CASE");
+    results_text_format(sql, " WHEN job_tasks_duplicated > 0 THEN '%s'",
+                        model_outcome_name(MODEL_OUTCOME_WRONG_OUTPUT));
     for (enum model_job_state state = MODEL_JOB_FINISHED; state <= MODEL_JOB_TIMEOUT; state++) {
-        results_text_format(sql, " WHEN '%s' THEN '%s'", model_job_state_name(state),
-                            model_outcome_name(model_outcome_of(state)));
+        results_text_format(sql, " WHEN state = '%s' THEN '%s'", model_job_state_name(state),
+                            model_outcome_name(model_outcome_of(state, false)));
     }
     results_text_add(sql, " END) VIRTUAL;\n"
                           "ALTER TABLE run ADD COLUMN effective_delay_ns INTEGER AS"

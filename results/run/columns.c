@@ -6,7 +6,7 @@
 const struct results_column *results_column(uint32_t id)
 {
     static const struct results_column columns[RESULTS_COLUMN_COUNT] = {
-#define X(column, nullable, expression) {#column, nullable},
+#define X(column, nullable, expression) {#column, (nullable) != 0},
         RESULTS_COLUMNS(X)
 #undef X
     };
@@ -39,7 +39,7 @@ void results_columns_fill(const struct results_run *run,
     uint32_t n = 0;
 
 #define X(column, nullable, expression)                                                            \
-    values[n].null = (nullable) && !run->faultless_known;                                          \
+    values[n].null = (nullable) == 1 && !run->faultless_known;                                     \
     values[n].value = values[n].null ? 0 : TO_INT64(expression);                                   \
     n++;
     RESULTS_COLUMNS(X)

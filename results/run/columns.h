@@ -8,7 +8,7 @@
 #include "results/run/run.h"
 
 // X(column, nullable, expression) with `run` (struct results_run) and `r` (struct model_result) in
-// scope.
+// scope. Nullable is 1 if the value needs the fault-free run, and 2 if earlier releases lack it.
 #define RESULTS_COLUMNS(X)                                                                         \
     X(events, 0, r->events)                                                                        \
     X(job_makespan_ns, 0, r->makespan_ns)                                                          \
@@ -45,7 +45,9 @@
     X(io_requests_mkdir, 0, r->io.requests[MODEL_STORAGE_MKDIR])                                   \
     X(io_cost_nanousd, 0, r->io.cost_nanousd)                                                      \
     X(protection_recording_ns, 0, r->recording_ns)                                                 \
-    X(protection_unprotected_ns, 0, r->unprotected_ns)
+    X(protection_unprotected_ns, 0, r->unprotected_ns)                                             \
+    X(job_tasks_duplicated, 2, r->tasks_duplicated)                                                \
+    X(io_server_requests, 2, r->io.server_requests)
 
 enum results_column_id {
 #define X(column, nullable, expression) RESULTS_COLUMN_##column,
@@ -56,7 +58,7 @@ enum results_column_id {
 
 struct results_column {
     const char *name; // "job_makespan_ns"
-    bool nullable;    // null where the twin without faults was not computed
+    bool nullable;
 };
 
 struct results_value {

@@ -70,7 +70,8 @@ static int64_t add(int64_t a, uint64_t b)
 
 enum model_outcome results_record_outcome(const struct results_record *record)
 {
-    return model_outcome_of((enum model_job_state)record->facts.state);
+    return model_outcome_of((enum model_job_state)record->facts.state,
+                            record->facts.values[RESULTS_COLUMN_job_tasks_duplicated].value > 0);
 }
 
 bool results_record_cost(const struct results_record *record, enum results_cost cost,
@@ -84,6 +85,7 @@ bool results_record_cost(const struct results_record *record, enum results_cost 
         [RESULTS_COST_OUTAGE] = RESULTS_COLUMN_job_outage_ns,
         [RESULTS_COST_FORGOTTEN] = RESULTS_COLUMN_job_finished_forgotten,
         [RESULTS_COST_BYTES] = RESULTS_COLUMN_io_event_store_bytes,
+        [RESULTS_COST_REQUESTS] = RESULTS_COLUMN_io_server_requests,
         [RESULTS_COST_PRICE] = RESULTS_COLUMN_io_cost_nanousd,
     };
     const struct results_value *values = record->facts.values;
@@ -92,13 +94,6 @@ bool results_record_cost(const struct results_record *record, enum results_cost 
     if (cost == RESULTS_COST_KEPT) {
         for (uint32_t i = 0; i < record->facts.n_failovers; i++) {
             *value = add(*value, record->failovers[i].finished_recovered);
-        }
-        return true;
-    }
-    if (cost == RESULTS_COST_REQUESTS) {
-        for (uint32_t c = RESULTS_COLUMN_io_requests_create; c <= RESULTS_COLUMN_io_requests_mkdir;
-             c++) {
-            *value = add(*value, (uint64_t)values[c].value);
         }
         return true;
     }
@@ -137,7 +132,7 @@ int64_t results_record_lost_ns(const struct results_record *record, uint32_t cau
 
 enum model_outcome results_run_outcome(const struct results_run *run)
 {
-    return model_outcome_of(run->result->state);
+    return model_result_outcome(run->result);
 }
 
 bool results_run_effective_delay(const struct results_run *run, int64_t *delay_ns)
@@ -173,7 +168,9 @@ void results_outcomes_describe(const struct results_outcomes *outcomes, struct r
         return;
     }
     for (uint32_t i = MODEL_OUTCOME_FINISHED + 1; i < MODEL_OUTCOME_COUNT; i++) {
-        const char *name = model_outcome_name((enum model_outcome)i);
+        const char *name = i == MODEL_OUTCOME_WRONG_OUTPUT
+                               ? "produced wrong output"
+                               : model_outcome_name((enum model_outcome)i);
         uint32_t count = outcomes->counts[i];
 
         if (count > 0 && first) {

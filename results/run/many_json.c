@@ -65,6 +65,7 @@ static void put_run(struct results_json *json, const struct results_record *reco
     }
     results_json_put_string(json, "state",
                             model_job_state_name((enum model_job_state)record->facts.state));
+    results_json_put_string(json, "outcome", model_outcome_name(results_record_outcome(record)));
     results_json_key(json, "fingerprint");
     results_json_hex(json, record->facts.fingerprint, sizeof(record->facts.fingerprint));
     results_json_put_bool(json, "expectations_met", record->facts.expectations_met);

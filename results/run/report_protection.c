@@ -4,16 +4,6 @@
 #include "results/run/report_parts.h"
 #include "util/units.h"
 
-static uint64_t requests_total(const struct model_result *r)
-{
-    uint64_t total = 0;
-
-    for (uint32_t op = 0; op < MODEL_STORAGE_OPS; op++) {
-        total += r->io.requests[op];
-    }
-    return total;
-}
-
 static void say_recording(const struct results_run *run, struct results_text *words)
 {
     char on[RESULTS_UNITS_SIZE];
@@ -40,7 +30,7 @@ static void say_cost(const struct results_page *page, const struct model_result 
 
     results_report_plural(words, r->io.files, "file");
     results_text_add(words, results_report_dot(page));
-    results_report_plural(words, requests_total(r), "request");
+    results_report_plural(words, r->io.server_requests, "request");
     results_text_format(words, "%s%s in ", results_report_dot(page),
                         results_size(size, r->io.bytes));
     results_report_plural(words, r->io.events, "event");

@@ -48,6 +48,7 @@ static void write_job(const struct results_run *run, struct results_json *json)
     results_json_key(json, "job");
     results_json_object(json);
     results_json_put_string(json, "state", model_job_state_name(r->state));
+    results_json_put_string(json, "outcome", model_outcome_name(model_result_outcome(r)));
     results_json_put_i64(json, "makespan_ns", r->makespan_ns);
     put_i64_or_null(json, "faultless_makespan_ns", run->faultless_known,
                     run->faultless_makespan_ns);
@@ -57,6 +58,7 @@ static void write_job(const struct results_run *run, struct results_json *json)
     results_json_put_u64(json, "tasks", r->tasks);
     results_json_put_u64(json, "attempts", r->attempts);
     results_json_put_u64(json, "tasks_rerun", r->tasks_rerun);
+    results_json_put_u64(json, "tasks_duplicated", r->tasks_duplicated);
     results_json_put_u64(json, "failovers", r->n_failovers);
     results_json_put_i64(json, "outage_ns", r->outage_ns);
     results_json_put_u64(json, "finished_forgotten", r->finished_forgotten);
@@ -154,6 +156,7 @@ static void write_io(const struct model_result *r, struct results_json *json)
         results_json_put_u64(json, model_storage_op_name(ops[i]), r->io.requests[ops[i]]);
     }
     results_json_end_object(json);
+    results_json_put_u64(json, "server_requests", r->io.server_requests);
     results_json_put_u64(json, "cost_nanousd", r->io.cost_nanousd);
     results_json_end_object(json);
 }

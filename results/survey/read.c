@@ -23,10 +23,12 @@ const struct survey_metric_fact *survey_metric_fact(enum survey_metric metric)
         {"outage", "outage", "outage per run", "job_outage_ns", RESULTS_QUANTITY_DURATION},
         {"io-event-store-bytes", "bytes", "bytes written to the event store, per run",
          "io_event_store_bytes", RESULTS_QUANTITY_SIZE},
-        {"requests", "requests", "requests to the event store, per run",
-         "io_requests_create + io_requests_append + io_requests_flush + io_requests_sync +"
+        {"requests", "requests", "requests to the storage server, per run",
+         // Runs of earlier releases have only the number of operations.
+         "coalesce(io_server_requests,"
+         " io_requests_create + io_requests_append + io_requests_flush + io_requests_sync +"
          " io_requests_close + io_requests_read + io_requests_list + io_requests_remove +"
-         " io_requests_mkdir",
+         " io_requests_mkdir)",
          RESULTS_QUANTITY_COUNT},
         {"io-cost-nanousd", "price", "price of the requests, per run", "io_cost_nanousd",
          RESULTS_QUANTITY_PRICE},

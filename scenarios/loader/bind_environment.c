@@ -256,12 +256,15 @@ static void bind_price(struct scenario_loader *loader,
     const struct scenario_node *node = scenario_node_find(prices, name);
     int64_t value = 0;
     const char *canonical = "";
+    loader->draft.config.storage.is_list_price[op] = node == NULL;
     if (node == NULL) {
         const char *text = scenario_print(&loader->memory, "%" PRIu64 " nano-usd", *price);
         scenario_record(loader, path, text,
                         profile_note(loader, profile, profile->price_source, text, *price != 0));
     } else if (scenario_bind_scalar(loader, scenario_options_find(SCENARIO_SECTION_PRICE, name),
                                     node, &value, &canonical)) {
+        // Equal values must give equal results, because they identify a run.
+        loader->draft.config.storage.is_list_price[op] = *price == (uint64_t)value;
         *price = (uint64_t)value;
         scenario_record(loader, path, canonical, node);
     }

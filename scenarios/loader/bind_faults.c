@@ -249,10 +249,10 @@ static void bind_restart(const struct fault_binding *b, const struct scenario_no
 
 static void bind_effect(const struct fault_binding *b)
 {
-    static const char *const keys[] = {"kill",   "terminate", "partition", "freeze",
-                                       "restart", "fail",      NULL};
-    const struct scenario_node *node =
-        exactly_one(b, keys, "effect", "kill, terminate, partition, freeze, restart or fail");
+    static const char *const keys[] = {"kill",   "terminate", "node-loss", "partition",
+                                       "freeze", "restart",   "fail",      NULL};
+    const struct scenario_node *node = exactly_one(
+        b, keys, "effect", "kill, terminate, node-loss, partition, freeze, restart or fail");
     if (node == NULL) {
         return;
     }
@@ -265,7 +265,10 @@ static void bind_effect(const struct fault_binding *b)
         bind_restart(b, node);
         return;
     }
+    b->fault->loses_node = strcmp(node->key, "node-loss") == 0;
+    b->fault->node_workers = b->fault->loses_node ? 1 : 0;
     b->fault->kind = strcmp(node->key, "kill") == 0        ? MODEL_FAULT_KILL
+                     : b->fault->loses_node                ? MODEL_FAULT_KILL
                      : strcmp(node->key, "terminate") == 0 ? MODEL_FAULT_TERMINATE
                      : strcmp(node->key, "freeze") == 0    ? MODEL_FAULT_FREEZE
                      : field(b, "heals-after") != NULL     ? MODEL_FAULT_UNREACHABLE
@@ -299,6 +302,13 @@ static void check_combination(const struct fault_binding *b)
            field(b, "freeze") != NULL || field(b, "restart") != NULL ||
                (field(b, "partition") != NULL && field(b, "heals-after") == NULL),
            "it goes with 'freeze' and 'restart', and with 'partition' alone");
+    refuse(b, "workers", b->fault->loses_node, "it goes with 'node-loss'");
+    if (field(b, "workers") != NULL &&
+        b->fault->node_workers > b->loader->draft.config.cluster.workers) {
+        scenario_error(b->loader, field(b, "workers")->place,
+                       "workers must be at most cluster.workers (%" PRIu32 ")",
+                       b->loader->draft.config.cluster.workers);
+    }
     refuse(b, "target", worker, "it chooses a worker");
 }
 
@@ -377,6 +387,7 @@ static void bind_fault(struct scenario_loader *loader, const struct scenario_nod
     bind_effect(&b);
     bind_given(&b, "nth");
     bind_given(&b, "moment");
+    bind_given(&b, "workers");
     bind_given(&b, "grace");
     bind_given(&b, "for");
     bind_given(&b, "heals-after");

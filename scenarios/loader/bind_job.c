@@ -234,7 +234,13 @@ static void bind_source(struct scenario_loader *loader, const struct scenario_no
     } else if (named != NULL) {
         const struct scenario_connector *connector = connector_of(loader, named);
         stage->coordinator.batch_snapshot = connector != NULL && connector->batch_snapshot;
-        if (connector != NULL) {
+        if (connector != NULL && (strcmp(connector->name, SCENARIO_INPUT_FORMAT) == 0 ||
+                                  strcmp(connector->name, SCENARIO_JDBC) == 0)) {
+            stage->source.is_input_format = true;
+            stage->source.present = stage->coordinator.present = false;
+            scenario_record(loader, scenario_key_path(loader, path, "connector"),
+                            SCENARIO_INPUT_FORMAT, named);
+        } else if (connector != NULL) {
             record_connector(loader, connector, path);
         }
     } else if (given != NULL) {

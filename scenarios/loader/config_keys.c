@@ -432,6 +432,7 @@ static void limit_masters(struct scenario_loader *loader)
     bool yarn = strncmp(loader->preset, "yarn", 4) == 0;
     master->attempts = yarn ? 2 : 0;
     master->attempts_interval_ns = INT64_C(10000000000);
+    master->stops_workers = yarn && loader->draft.config.profile == RECOUP_PROFILE_FLINK_1_20;
     master->backoff = strncmp(loader->preset, "kubernetes", 10) == 0;
 }
 
@@ -479,7 +480,9 @@ void scenario_bind_config(struct scenario_loader *loader, const struct scenario_
     scenario_follow_config(loader, map);
     for (const struct scenario_node *node = map != NULL ? map->first : NULL; node != NULL;
          node = node->next) {
-        classify(loader, node);
+        if (!scenario_follow_jobmanager(loader, node)) {
+            classify(loader, node);
+        }
     }
     loader->draft.ha_type = -1;
     limit_masters(loader);

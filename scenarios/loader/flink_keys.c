@@ -191,9 +191,15 @@ static const struct scenario_flink_key rows[] = {
              "nothing that could be recovered, nor do hybrid ones from Flink 2.0 on.",
              "ExecutionOptions"),
      .bind = scenario_flink_bind_shuffle_mode},
+    {APPLIED("jobmanager.partition.hybrid.partition-data-consume-constraint", SCENARIO_SPECIAL,
+             "UNFINISHED_PRODUCERS, ONLY_FINISHED_PRODUCERS or ALL_PRODUCERS_FINISHED", 0, 0, NULL,
+             NONE,
+             "When the consumers of a hybrid shuffle start. With the first value, which is the "
+             "default, a recovered job hangs on Flink 1.20.",
+             "JobManagerOptions"),
+     .bind = scenario_flink_bind_hybrid_constraint},
     {APPLIED("shuffle-service-factory.class", SCENARIO_SPECIAL, "a class", 0, 0, NULL, NONE,
-             "The shuffle service. Recoup models Flink's own; a remote one keeps partitions "
-             "outside the workers.",
+             "The shuffle service. With any but the built-in one, nothing is recovered.",
              "ShuffleServiceOptions"),
      .bind = scenario_flink_bind_shuffle_service},
     {APPLIED("yarn.application-attempts", SCENARIO_SPECIAL, "integer from 1", 1, INT32_MAX, NULL,

@@ -82,6 +82,11 @@ int scenario_config_messages(struct scenario *scenario, const struct config_file
 // The election that a value of high-availability.type names, as enum model_ha_kind; -1: another.
 int scenario_flink_ha_type(const char *text);
 
+// Whether a value of shuffle-service-factory.class names Flink's own shuffle service.
+bool scenario_flink_is_builtin_shuffle(const char *factory);
+// Whether JVM options include -Xrs, with which SIGTERM runs no shutdown hooks.
+bool scenario_flink_has_xrs(const char *options);
+
 // The values that flink_keys.c binds by hand (flink_values.c).
 typedef void scenario_flink_bind(struct scenario_loader *loader, const struct scenario_option *row,
                                  const struct scenario_node *node);
@@ -91,6 +96,7 @@ scenario_flink_bind scenario_flink_bind_restart_type;
 scenario_flink_bind scenario_flink_bind_attempts;
 scenario_flink_bind scenario_flink_bind_scheduler;
 scenario_flink_bind scenario_flink_bind_shuffle_mode;
+scenario_flink_bind scenario_flink_bind_hybrid_constraint;
 scenario_flink_bind scenario_flink_bind_shuffle_service;
 scenario_flink_bind scenario_flink_bind_default_parallelism;
 scenario_flink_bind scenario_flink_bind_yarn_attempts;

@@ -222,10 +222,47 @@ void scenario_flink_bind_shuffle_mode(struct scenario_loader *loader,
         no_recovery(loader, node, "pipelined exchanges leave no outputs that could be kept");
     } else if (mode > 1 && loader->flink >= FLINK_2_0) {
         no_recovery(loader, node,
-                    "from Flink 2.0 on a hybrid shuffle recovers only with an external tier alone");
+                    "Flink 2.x records no events with hybrid shuffle");
     } else if (mode > 1) {
+        loader->draft.config.hybrid_hangs = loader->flink == FLINK_1_20;
         scenario_not_modelled(loader, node);
     }
+}
+
+// Bound after execution.batch-shuffle-mode.
+void scenario_flink_bind_hybrid_constraint(struct scenario_loader *loader,
+                                           const struct scenario_option *row,
+                                           const struct scenario_node *node)
+{
+    static const char choices[] =
+        "UNFINISHED_PRODUCERS|ONLY_FINISHED_PRODUCERS|ALL_PRODUCERS_FINISHED";
+    const char *text = word_bind(loader, row, node);
+    int choice = text != NULL ? scenario_choice_index(choices, text, true) : 0;
+    if (choice < 0) {
+        scenario_warning(loader, node->place, "Flink rejects '%s'; expected %s",
+                         scenario_quote(loader, text), row->choices);
+    } else if (choice > 0) {
+        loader->draft.config.hybrid_hangs = false;
+    }
+}
+
+bool scenario_flink_is_builtin_shuffle(const char *factory)
+{
+    const char *dot = strrchr(factory, '.');
+    return strcmp(dot != NULL ? dot + 1 : factory, "NettyShuffleServiceFactory") == 0;
+}
+
+bool scenario_flink_has_xrs(const char *options)
+{
+    static const char separators[] = " \t\r\n\"'";
+    while (*options != '\0') {
+        size_t size = strcspn(options, separators);
+        if (size == strlen("-Xrs") && strncmp(options, "-Xrs", size) == 0) {
+            return true;
+        }
+        options += size + strspn(options + size, separators);
+    }
+    return false;
 }
 
 void scenario_flink_bind_shuffle_service(struct scenario_loader *loader,
@@ -233,7 +270,8 @@ void scenario_flink_bind_shuffle_service(struct scenario_loader *loader,
                                          const struct scenario_node *node)
 {
     const char *text = word_bind(loader, row, node);
-    if (text != NULL && strstr(text, "NettyShuffleServiceFactory") == NULL) {
+    if (text != NULL && !scenario_flink_is_builtin_shuffle(text)) {
+        no_recovery(loader, node, "only the built-in shuffle service is known to support recovery");
         scenario_not_modelled(loader, node);
     }
 }

@@ -5,6 +5,7 @@
 // the scenario gives itself are left alone.
 #include <string.h>
 
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/storage_profiles.h"
 
@@ -63,12 +64,36 @@ static void follow_storage(struct scenario_loader *loader, const struct scenario
     }
 }
 
+bool scenario_follow_jobmanager(struct scenario_loader *loader, const struct scenario_node *node)
+{
+    static const char jvm_keys[] = "env.java.opts.jobmanager|env.java.opts.all|env.java.opts|"
+                                   "env.java.default-opts.jobmanager|env.java.default-opts.all";
+    int64_t replicas = 0;
+    if (node->kind != SCENARIO_NODE_SCALAR) {
+        return false;
+    }
+    if (strcmp(node->key, "kubernetes.jobmanager.replicas") == 0 &&
+        scenario_units_integer(node->text, &replicas) == SCENARIO_UNITS_OK) {
+        loader->draft.standby = replicas > 1 || (node->from_file && loader->draft.standby);
+        return true;
+    }
+    if (scenario_choice_index(jvm_keys, node->key, false) < 0 ||
+        !scenario_flink_has_xrs(node->text)) {
+        return false;
+    }
+    loader->draft.config.master.dies_on_sigterm = true;
+    // The other JVM options may contain passwords.
+    scenario_record(loader, scenario_key_path(loader, "config", node->key), "-Xrs", node);
+    return true;
+}
+
 void scenario_follow_config(struct scenario_loader *loader, const struct scenario_node *config)
 {
     follow_storage(loader, config);
     if (config == NULL || config->cluster == NULL) {
         return;
     }
+    loader->draft.standby = config->cluster->masters > 1;
     const struct scenario_node *type = scenario_config_node(config, "high-availability.type");
     bool none = type == NULL || (type->kind == SCENARIO_NODE_SCALAR &&
                                  scenario_choice_index("none", type->text, true) == 0);

@@ -101,7 +101,7 @@ struct scenario_draft {
     uint32_t version;
     const char *name, *about, *base, *config_file;
     int preset, profile;
-    bool standby;
+    bool standby;                      // Flink's configuration asks for several JobManagers
     int ha_type;                       // high-availability.type, when given
     const char *storage_dir;
     int restart_kind;
@@ -402,6 +402,8 @@ void scenario_not_modelled(struct scenario_loader *loader, const struct scenario
 enum recoup_profile scenario_profile_policies(int profile);
 // What follows from `config` where it came from a whole file (follow.c).
 void scenario_follow_config(struct scenario_loader *loader, const struct scenario_node *config);
+// Applies an option that says how JobManagers are started. Returns whether it has an effect.
+bool scenario_follow_jobmanager(struct scenario_loader *loader, const struct scenario_node *node);
 
 // The worker model's policies (H35 to H37), for lists.
 struct scenario_worker_policy_text {
@@ -425,6 +427,9 @@ const struct scenario_preset_row *scenario_preset_rows_at(uint32_t index);
 #define SCENARIO_PROFILES "flink-1.20|hardened|flink-2.0|flink-2.1|flink-2.2|flink-2.3"
 #define SCENARIO_PRESETS "kubernetes|kubernetes-standby|yarn-zookeeper|standalone-zookeeper"
 
+// The connectors that have no coordinator.
+#define SCENARIO_INPUT_FORMAT "input-format"
+#define SCENARIO_JDBC "jdbc"
 struct scenario_connector {
     const char *name;
     bool batch_snapshot;

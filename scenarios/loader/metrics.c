@@ -28,7 +28,7 @@ struct row {
 };
 
 #define REQUEST(op, name)                                                                          \
-    {{"io-requests-" name, "io_requests_" name, COUNT, LOW, "Requests of kind " name "."},        \
+    {{"io-requests-" name, "io_requests_" name, COUNT, LOW, "Operations of kind " name "."},      \
      R(io.requests[op])}
 
 static const struct row rows[] = {
@@ -50,6 +50,9 @@ static const struct row rows[] = {
     {{"tasks-rerun", "job_tasks_rerun", COUNT, LOW,
       "How often a finished subtask was taken back and started again."},
      R(tasks_rerun)},
+    {{"tasks-duplicated", "job_tasks_duplicated", COUNT, LOW,
+      "Subtasks whose rows are in the output of the finished job twice."},
+     R(tasks_duplicated)},
     {{"failovers", "job_failovers", COUNT, LOW, "Failovers of the master."}, FAILOVERS},
     {{"outage", "job_outage_ns", NS, LOW,
       "From a master's death to the new master's first decision to deploy, summed."},
@@ -94,6 +97,9 @@ static const struct row rows[] = {
     REQUEST(MODEL_STORAGE_CLOSE, "close"),
     REQUEST(MODEL_STORAGE_READ, "read"),
     REQUEST(MODEL_STORAGE_REMOVE, "remove"),
+    {{"io-server-requests", "io_server_requests", COUNT, LOW,
+      "Requests that the storage server receives for the event log, without the clean-up."},
+     R(io.server_requests)},
     {{"io-cost-nanousd", "io_cost_nanousd", USD, LOW, "Price of all requests."},
      R(io.cost_nanousd)},
     {{"protection-recording", "protection_recording_ns", NS, HIGH,
@@ -166,7 +172,7 @@ static int special_value(const struct model_result *result, int64_t faultless_ns
         *value = result->makespan_ns - faultless_ns;
         return faultless_ns < 0 ? 1 : 0;
     case EFFECTIVE_DELAY:
-        *value = model_effective_delay_ns(model_outcome_of(result->state), result->makespan_ns,
+        *value = model_effective_delay_ns(model_result_outcome(result), result->makespan_ns,
                                           faultless_ns);
         return faultless_ns < 0 ? 1 : 0;
     default:

@@ -76,6 +76,8 @@ static const struct scenario_option rows[] = {
      NULL},
     {SCENARIO_SECTION_ROOT, "network", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "The network.", NULL},
+    {SCENARIO_SECTION_ROOT, "estimates", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
+     "The probabilities of races in Flink. The defaults rest on few real runs.", NULL},
     {SCENARIO_SECTION_ROOT, "faults", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
      "What goes wrong, and when.", NULL},
     {SCENARIO_SECTION_ROOT, "expect", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
@@ -94,7 +96,12 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_JOB, "jar", SCENARIO_SIZE, NULL, 0, INT64_C(1) << 40, "0 b", 0,
      CONFIG(jar_bytes), NONE,
      "Size of the job's jar, which each new master fetches from the HA storage before it contends "
-     "for the job; under Kubernetes a large one costs the workers' data.",
+     "for the job.",
+     NULL},
+    {SCENARIO_SECTION_JOB, "publish", SCENARIO_DURATION, NULL, 0, TIME_MAX, NULL, 0,
+     CONFIG(publish_ns), NONE,
+     "Time that the JobManager needs after the last subtask to publish the output, as for the SQL "
+     "filesystem sink. A crash during it is a failover.",
      NULL},
     {SCENARIO_SECTION_JOB, "stages", SCENARIO_LIST, NULL, 0, 0, NULL, SCENARIO_REQUIRED, NONE, NONE,
      "The stages, producers before their consumers; ready subtasks are placed in this order.",
@@ -125,6 +132,11 @@ static const struct scenario_option rows[] = {
      MODEL(stage, adaptive_join), NONE,
      "Whether the stage is an adaptive join of Flink 2.x, which job recovery disables. It is not "
      "simulated; `recoup advise` warns about it.",
+     NULL},
+    {SCENARIO_SECTION_STAGE, "commits", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     MODEL(stage, commits), NONE,
+     "Whether the stage is the committer of a FileSink. A producer that runs again after its "
+     "committer has started duplicates its rows.",
      NULL},
     {SCENARIO_SECTION_STAGE, "rerun", SCENARIO_CHOICE, "same|fresh", 0, 0, "same", 0, NONE, NONE,
      "Whether a new attempt of a subtask takes as long as the first (skew belongs to the data) or "
@@ -209,6 +221,9 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_MASTER, "restart", SCENARIO_LAW_OR_NEVER, NULL, 0, 0, NULL,
      SCENARIO_PRESET_ROW | SCENARIO_FLAG, CONFIG(master.restart), CONFIG(master.restart_never),
      "Time from a master's death to the start of a new process in its place.", NULL},
+    {SCENARIO_SECTION_MASTER, "replace", SCENARIO_LAW_OR_NEVER, NULL, 0, 0, NULL,
+     SCENARIO_PRESET_ROW | SCENARIO_FLAG, CONFIG(master.replace), CONFIG(master.replace_never),
+     "The same after the loss of its node, which the platform must detect first.", NULL},
     {SCENARIO_SECTION_MASTER, "boot", SCENARIO_LAW, NULL, 0, 0, "{uniform: {from: 3 s, to: 5 s}}",
      SCENARIO_ASSUMED, CONFIG(master.boot), NONE,
      "Time from that start until the process can lead; 0 under a simple election.",
@@ -235,6 +250,39 @@ static const struct scenario_option rows[] = {
 
     {SCENARIO_SECTION_NETWORK, "latency", SCENARIO_LAW, NULL, 0, 0, NULL, SCENARIO_PRESET_ROW,
      CONFIG(network_latency), NONE, "Time of a message, one way.", NULL},
+
+    // --- estimates -------------------------------------------------------------------------------
+    {SCENARIO_SECTION_ESTIMATES, "address-removed", SCENARIO_SHARE, NULL, 0, ONE, "11%",
+     SCENARIO_ASSUMED, CONFIG(estimates.address_removed_nano), NONE,
+     "Kubernetes: probability that the old leader's address is removed before the new one is "
+     "written, which avoids K8S-RACE.",
+     "1 of 9 failovers with kube-apiserver"},
+    {SCENARIO_SECTION_ESTIMATES, "asked-late", SCENARIO_SHARE, NULL, 0, ONE, "4%",
+     SCENARIO_ASSUMED, CONFIG(estimates.asked_late_nano), NONE,
+     "K8S-RACE: probability that TaskManagers release their partitions before they report them. "
+     "The job then starts over instead of failing.",
+     "1 of 25 failovers"},
+    {SCENARIO_SECTION_ESTIMATES, "lease-reacquired", SCENARIO_SHARE, NULL, 0, ONE, "75%",
+     SCENARIO_ASSUMED, CONFIG(estimates.lease_reacquired_nano), NONE,
+     "Kubernetes: probability that a JobManager acquires its lease again while it shuts down.",
+     "3 of 4 shutdowns"},
+    {SCENARIO_SECTION_ESTIMATES, "election-first", SCENARIO_SHARE, NULL, 0, ONE, "11%",
+     SCENARIO_ASSUMED, CONFIG(estimates.election_first_nano), NONE,
+     "ZooKeeper: probability that a TaskManager learns of a graceful shutdown from the election "
+     "first, and so keeps its partitions.",
+     "1 of 9 TaskManagers"},
+    {SCENARIO_SECTION_ESTIMATES, "busy-master", SCENARIO_SHARE, NULL, 0, ONE, "40%",
+     SCENARIO_ASSUMED, CONFIG(estimates.busy_master_nano), NONE,
+     "Probability that a new JobManager is short of CPU time, which can cause REG-TWICE.",
+     "fitted to REG-TWICE in 7 of 28 failovers on a machine with two cores"},
+    {SCENARIO_SECTION_ESTIMATES, "busy-reply", SCENARIO_LAW, NULL, 0, 0,
+     "{uniform: {from: 20 ms, to: 400 ms}}", SCENARIO_ASSUMED, CONFIG(estimates.busy_reply), NONE,
+     "Time per TaskManager that such a JobManager needs to reply to a registration.",
+     "28 failovers on a machine with two cores; replies took up to 1.6 s"},
+    {SCENARIO_SECTION_ESTIMATES, "busy-workers", SCENARIO_COUNT32, NULL, 1, MODEL_WORKERS_MAX, "6",
+     SCENARIO_ASSUMED, CONFIG(estimates.busy_workers), NONE,
+     "Number of TaskManagers beyond which that time stops growing.",
+     "3 failovers with 6 TaskManagers; replies to 12 were no slower"},
 
     // --- storage ---------------------------------------------------------------------------------
     {SCENARIO_SECTION_STORAGE, "profile", SCENARIO_CHOICE, "ideal|hdfs|s3|gcs|posix|nfs", 0, 0,
@@ -300,6 +348,15 @@ static const struct scenario_option rows[] = {
      "Effect: the process dies now (SIGKILL).", NULL},
     {SCENARIO_SECTION_FAULT, "terminate", SCENARIO_CHOICE, PROCESSES, 0, 0, NULL, 0, NONE, NONE,
      "Effect: SIGTERM with a grace period (eviction, drain).", NULL},
+    {SCENARIO_SECTION_FAULT, "node-loss", SCENARIO_CHOICE, "master|jobmanager", 0, 0, NULL, 0,
+     NONE, NONE,
+     "Effect: its node fails without notice. Without a standby, the next one starts after "
+     "master.replace.",
+     NULL},
+    {SCENARIO_SECTION_FAULT, "workers", SCENARIO_COUNT32, NULL, 0, MODEL_WORKERS_MAX, "1", 0,
+     MODEL(fault, node_workers), NONE,
+     "With node-loss: how many workers, chosen at random, run on that node and fail with it.",
+     ASSUMPTION},
     {SCENARIO_SECTION_FAULT, "partition", SCENARIO_CHOICE, "master|jobmanager", 0, 0, NULL, 0,
      NONE, NONE,
      "Effect: cut off from its workers and from the leader election, not from the storage; others "

@@ -24,6 +24,7 @@
     X(SCENARIO_SECTION_STORAGE, "storage", "The event store's file system, written as a map")      \
     X(SCENARIO_SECTION_PRICE, "storage.price", "What one request costs")                           \
     X(SCENARIO_SECTION_NETWORK, "network", "The network")                                          \
+    X(SCENARIO_SECTION_ESTIMATES, "estimates", "Values that are estimated from few real runs")     \
     X(SCENARIO_SECTION_FAULT, "faults[]", "One fault")                                             \
     X(SCENARIO_SECTION_WHEN, "faults[].when", "A state of the job that triggers a fault")          \
     X(SCENARIO_SECTION_EXPECT, "expect", "What must hold at the end")                              \

@@ -12,6 +12,8 @@
 #define LAW_LOAD "{uniform: {from: 500 ms, to: 2 s}}"
 #define POD "Kubernetes SLO: a pod starts within 5 s (p99), image present"
 #define LAW_START "{uniform: {from: 5 s, to: 15 s}}"
+#define LAW_EVICTION "{uniform: {from: 345 s, to: 355 s}}"
+#define EVICTION "Kubernetes defaults: node monitor 40 to 50 s, toleration 300 s; pod start 5 s"
 #define DEFINED "what the preset means"
 
 static const struct scenario_preset_row rows[] = {
@@ -20,6 +22,7 @@ static const struct scenario_preset_row rows[] = {
     {"kubernetes", "master.start", LAW_LOAD, START, true},
     {"kubernetes", "master.standby", "false", DEFINED, false},
     {"kubernetes", "master.restart", "5 s", POD, true},
+    {"kubernetes", "master.replace", LAW_EVICTION, EVICTION, true},
     {"kubernetes", "network.latency", "500 us", ASSUMED, true},
     {"kubernetes", "ha", "kubernetes", DEFINED, false},
     {"kubernetes", "storage", "s3", DEFINED, true},
@@ -30,6 +33,7 @@ static const struct scenario_preset_row rows[] = {
     {"kubernetes-standby", "master.start", LAW_LOAD, START, true},
     {"kubernetes-standby", "master.standby", "true", DEFINED, false},
     {"kubernetes-standby", "master.restart", "5 s", POD, true},
+    {"kubernetes-standby", "master.replace", LAW_EVICTION, EVICTION, true},
     {"kubernetes-standby", "network.latency", "500 us", ASSUMED, true},
     {"kubernetes-standby", "ha", "kubernetes", DEFINED, false},
     {"kubernetes-standby", "storage", "s3", DEFINED, true},
@@ -41,6 +45,8 @@ static const struct scenario_preset_row rows[] = {
     {"yarn-zookeeper", "master.standby", "false", DEFINED, false},
     {"yarn-zookeeper", "master.restart", "15 s",
      "assumption: YARN starts a new application attempt", true},
+    {"yarn-zookeeper", "master.replace", "615 s",
+     "YARN default: a silent node expires after 600 s; new attempt 15 s", true},
     {"yarn-zookeeper", "network.latency", "500 us", ASSUMED, true},
     {"yarn-zookeeper", "ha", "zookeeper", DEFINED, false},
     {"yarn-zookeeper", "storage", "hdfs", DEFINED, true},
@@ -52,6 +58,8 @@ static const struct scenario_preset_row rows[] = {
     {"standalone-zookeeper", "master.standby", "true", DEFINED, false},
     {"standalone-zookeeper", "master.restart", "never",
      "assumption: nothing restarts a standalone master", true},
+    {"standalone-zookeeper", "master.replace", "never",
+     "assumption: nothing replaces a standalone master", true},
     {"standalone-zookeeper", "network.latency", "500 us", ASSUMED, true},
     {"standalone-zookeeper", "ha", "zookeeper", DEFINED, false},
     {"standalone-zookeeper", "storage", "nfs", "assumption: a mounted directory", true},
@@ -69,6 +77,11 @@ const struct scenario_preset_row *scenario_preset_rows_at(uint32_t index)
 
 struct scenario_node *scenario_preset_node(struct scenario_loader *loader, const char *path)
 {
+    if (strcmp(path, "master.standby") == 0 && loader->draft.standby) {
+        struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
+        note->detail = "JobManager replicas";
+        return scenario_node_default(loader, "true", SCENARIO_CONFIG, note);
+    }
     for (uint32_t i = 0; i < scenario_preset_rows_count(); i++) {
         const struct scenario_preset_row *row = &rows[i];
         if (strcmp(row->path, path) == 0 && strcmp(row->preset, loader->preset) == 0) {
@@ -90,6 +103,8 @@ static const struct scenario_connector connectors[] = {
     {"hive", true, "hive 3.0.0-1.20: FileSource's enumerator"},
     {"hive-pruned", false, "hive 3.0.0-1.20 DynamicHiveSplitEnumerator: dynamic partition pruning"},
     {"hybrid", true, "Flink 1.20 HybridSourceSplitEnumerator"},
+    {SCENARIO_INPUT_FORMAT, false, "an InputFormat has no coordinator; observed on Flink 1.20.5"},
+    {SCENARIO_JDBC, false, "the SQL source of jdbc 3.3.0 and 4.0.0 is an InputFormat"},
     {"kafka", false, "kafka 3.4.0-1.20 and 4.0.1-2.0: its enumerator lacks the interface"},
 };
 

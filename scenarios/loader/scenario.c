@@ -17,7 +17,8 @@ static void bind_environment_sections(struct scenario_loader *loader)
         enum scenario_section section;
     } sections[] = {{"cluster", SCENARIO_SECTION_CLUSTER},
                     {"master", SCENARIO_SECTION_MASTER},
-                    {"network", SCENARIO_SECTION_NETWORK}};
+                    {"network", SCENARIO_SECTION_NETWORK},
+                    {"estimates", SCENARIO_SECTION_ESTIMATES}};
     for (size_t i = 0; i < sizeof(sections) / sizeof(sections[0]); i++) {
         const struct scenario_node *map = scenario_node_find(loader->root, sections[i].key);
         bool required = sections[i].section == SCENARIO_SECTION_CLUSTER;

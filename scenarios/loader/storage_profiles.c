@@ -94,12 +94,13 @@ static const struct scenario_storage_profile
                             .bandwidth = 50 * MIB, // 20 ms a MiB
                             .price_nanousd =
                                 {
-                                    [MODEL_STORAGE_MKDIR] = 5000,
+                                    [MODEL_STORAGE_MKDIR] = 15800, // 2 HEAD and 3 LIST
                                     [MODEL_STORAGE_LIST] = 5000,
                                     [MODEL_STORAGE_CREATE] = 5400, // HEAD and LIST
                                     [MODEL_STORAGE_CLOSE] = 5000,
-                                    [MODEL_STORAGE_READ] = 400,
+                                    [MODEL_STORAGE_READ] = 800, // HEAD and GET
                                 },
+                            .new_directory_nanousd = 26600, // 4 HEAD, 4 LIST and PUT
                         },
                     .source = {"assumption: as a PUT", "assumption: as a GET",
                                "assumption: two probes, as a GET", "S3A saves no data before close",
@@ -108,7 +109,7 @@ static const struct scenario_storage_profile
                     .bandwidth_source = "20 ms per MiB: S3 Standard PUT (secondary report, coarse)",
                     .price_source =
                         "S3 Standard: PUT and LIST $0.005, GET and HEAD $0.0004 per 1,000, DELETE "
-                        "free; a create is a HEAD and a LIST",
+                        "free; requests as flink-s3-fs-hadoop sends them",
                 },
             [MODEL_STORAGE_GCS] =
                 {

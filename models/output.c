@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "models/output.h"
+
+#include "models/checks/internal.h"
+#include "models/world.h"
+
+#include "sim/banned.h"
+
+int output_init(struct model_world *w)
+{
+    for (uint32_t i = 0; i < w->config->n_stages; i++) {
+        if (w->config->stages[i].commits) {
+            w->commits = world_alloc(w, w->n_subtasks, sizeof(*w->commits));
+            break;
+        }
+    }
+    return w->error;
+}
+
+// Committing the same files again changes nothing, but each attempt of a writer uses new names.
+static void commit_writer(struct model_world *w, uint32_t gid)
+{
+    struct model_commit *commit = &w->commits[gid];
+    uint32_t attempt = w->subtasks[gid].attempt;
+
+    if (attempt != MODEL_NONE && (commit->count == 0 || commit->attempt != attempt)) {
+        commit->attempt = attempt;
+        commit->count++;
+    }
+}
+
+void output_commit(struct model_world *w, uint32_t attempt)
+{
+    const struct model_attempt *committer = world_attempt(w, attempt);
+    const struct model_world_stage *stage = &w->stages[committer->stage];
+
+    if (stage->n_in_edges == 0) {
+        commit_writer(w, committer->gid); // the writer is chained to the committer
+    }
+    for (uint32_t e = 0; e < stage->n_in_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
+        const struct model_world_stage *writers = &w->stages[edge->producer];
+        uint32_t first = 0;
+        uint32_t count = writers->parallelism;
+
+        if (edge->exchange == RECOUP_POINTWISE) {
+            recoup_pointwise_producers(writers->parallelism, stage->parallelism,
+                                       committer->gid - stage->gid_first, &first, &count);
+        }
+        for (uint32_t i = first; i < first + count; i++) {
+            commit_writer(w, writers->gid_first + i);
+        }
+    }
+}
+
+static uint32_t count_committed_twice(const struct model_world *w,
+                                      const struct model_world_stage *stage)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; w->commits != NULL && i < stage->capacity; i++) {
+        // A subtask beyond the final parallelism has left its rows to the others.
+        uint32_t expected = i < stage->parallelism ? 1 : 0;
+
+        n += w->commits[stage->gid_first + i].count > expected ? 1 : 0;
+    }
+    return n;
+}
+
+// Each JobManager assigns all splits of an InputFormat. The subtasks of the last one that ran the
+// stage have therefore read everything, and those recovered from earlier ones are duplicates.
+static uint32_t count_read_twice(const struct model_world *w, const struct model_world_stage *stage)
+{
+    uint32_t last = 0;
+    uint32_t of_last = 0;
+
+    for (uint32_t i = 0; i < stage->parallelism; i++) {
+        uint32_t attempt = w->subtasks[stage->gid_first + i].attempt;
+        uint32_t incarnation = world_attempt(w, attempt)->incarnation;
+
+        if (incarnation > last) {
+            last = incarnation;
+            of_last = 0;
+        }
+        of_last += incarnation == last ? 1 : 0;
+    }
+    return stage->parallelism - of_last;
+}
+
+uint64_t output_finish(struct model_world *w)
+{
+    uint64_t total = 0;
+
+    for (uint32_t i = 0; w->state == MODEL_JOB_FINISHED && i < w->config->n_stages; i++) {
+        const struct model_stage *spec = &w->config->stages[i];
+        const struct model_world_stage *stage = &w->stages[i];
+        uint32_t committed = count_committed_twice(w, stage);
+        uint32_t read = spec->source.is_input_format ? count_read_twice(w, stage) : 0;
+
+        if (committed > 0) {
+            invariants_report(w, "T7", "H38",
+                              "the rows of %u of %u subtasks of %s were committed twice", committed,
+                              stage->parallelism, spec->name);
+        }
+        if (read > 0) {
+            invariants_report(w, "T11", "H39",
+                              "the splits of %u of %u subtasks of %s were read twice", read,
+                              stage->parallelism, spec->name);
+        }
+        total += committed > read ? committed : read;
+    }
+    return total;
+}

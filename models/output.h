@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Detects rows that reach the job's output twice. This is part of the result, so it does not depend
+// on whether invariants are checked.
+#ifndef RECOUP_MODELS_OUTPUT_H
+#define RECOUP_MODELS_OUTPUT_H
+
+#include <stdint.h>
+
+struct model_world;
+
+// What has been committed of one writer subtask.
+struct model_commit {
+    uint32_t attempt; // whose files were committed last
+    uint32_t count;   // of different attempts
+};
+
+// Allocates the state if the job has a committer. Returns 0 or SIM_ENOMEM.
+int output_init(struct model_world *w);
+// An attempt of a committer stage has started, and makes the files of its writers visible.
+void output_commit(struct model_world *w, uint32_t attempt);
+// At the end of a run: reports the duplicates of a finished job as invariant violations, and
+// returns the number of subtasks whose rows are duplicated.
+uint64_t output_finish(struct model_world *w);
+
+#endif
