@@ -9,10 +9,14 @@
 #include "cli/program.h"
 #include "importers/import.h"
 
+#define SPLITS_MAX 100000000
+
 static const struct cli_option import_options[] = {
     {"o", "DIR", CLI_TEXT, false, "the folder that takes the scenarios (the working directory)"},
     {"exact", NULL, CLI_FLAG, false,
-     "keep each subtask's own time, in a table beside the scenario"},
+     "write all subtask times to a CSV file next to the scenario"},
+    {"splits", "N", CLI_NUMBER(1, SPLITS_MAX), false,
+     "number of splits (files) of the largest source"},
 };
 
 static bool is_kind(const char *word)
@@ -32,11 +36,13 @@ static int import_execute(const struct cli_program *program, const struct cli_ar
     bool named = arguments->n_words > 1 && is_kind(arguments->words[0]);
     const char *folder = cli_arguments_value(arguments, "o");
     bool exact = cli_arguments_value(arguments, "exact") != NULL;
+    uint64_t splits = cli_arguments_number(arguments, "splits", 0);
     struct results_import_request request = {.files = arguments->words + (named ? 1 : 0),
                                              .n_files = arguments->n_words - (named ? 1 : 0),
                                              .kind = named ? arguments->words[0] : NULL,
                                              .folder = folder != NULL ? folder : ".",
                                              .exact = exact,
+                                             .splits = (uint32_t)splits,
                                              .unique = (uint64_t)getpid()};
     struct results_text errors;
     struct results_text page;

@@ -13,7 +13,7 @@
 #include "util/shown.h"
 
 #define INSTANTS 5u
-#define CRASH_SETS 3u
+#define CRASH_SETS 4u
 
 struct weighing {
     const struct import_job *job;
@@ -35,14 +35,39 @@ const char *import_assumption_text(enum import_assumption assumption)
 {
     static const char *const texts[IMPORT_ASSUMPTIONS] = {
         [IMPORT_ASSUMES_RECOVERY] = "job recovery is on",
-        [IMPORT_ASSUMES_SNAPSHOTS] = "no source can snapshot its splits",
-        [IMPORT_ASSUMES_SPLITS] = "each source has a split a subtask",
+        [IMPORT_ASSUMES_AUTO] = "Flink decided the parallelism at run time",
+        [IMPORT_ASSUMES_SNAPSHOTS] = "a file source, which can snapshot its splits",
+        [IMPORT_ASSUMES_NO_SNAPSHOTS] = "a source that cannot snapshot its splits",
+        [IMPORT_ASSUMES_INPUT_FORMAT] = "an InputFormat source",
+        [IMPORT_ASSUMES_SPLITS] = "one split per source subtask",
         [IMPORT_ASSUMES_EVEN] = "subtasks of a stage take equally long",
-        [IMPORT_ASSUMES_CLUSTER] = "the widest stage filled the cluster",
+        [IMPORT_ASSUMES_CLUSTER] = "the job filled the cluster at its peak",
         [IMPORT_ASSUMES_EDGES] = "a stage waited for what had ended",
     };
 
     return texts[assumption];
+}
+
+const char *import_assumption_risk(enum import_assumption assumption)
+{
+    static const char *const texts[IMPORT_ASSUMPTIONS] = {
+        [IMPORT_ASSUMES_AUTO] = "if the job sets it, predicted hangs may not occur",
+        [IMPORT_ASSUMES_INPUT_FORMAT] = "if not, a crash does not duplicate its rows",
+        [IMPORT_ASSUMES_SPLITS] = "event log bytes are a lower bound; import with --splits N",
+        [IMPORT_ASSUMES_EDGES] = "the effect of other dependencies was not simulated",
+    };
+
+    return texts[assumption];
+}
+
+enum import_assumption import_connector_assumption(enum import_connector connector)
+{
+    if (connector == IMPORT_CONNECTOR_INPUT_FORMAT) {
+        return IMPORT_ASSUMES_INPUT_FORMAT;
+    }
+    return connector == IMPORT_CONNECTOR_FILESYSTEM || connector == IMPORT_CONNECTOR_HIVE
+               ? IMPORT_ASSUMES_SNAPSHOTS
+               : IMPORT_ASSUMES_NO_SNAPSHOTS;
 }
 
 // Appends a setting of one stage that turns the assumption round; nothing where it has no say.
@@ -55,11 +80,11 @@ static void put_stage_set(struct results_text *set, const struct import_job *job
         longest_ns =
             job->tasks[i].duration_ns > longest_ns ? job->tasks[i].duration_ns : longest_ns;
     }
-    if (assumption == IMPORT_ASSUMES_SNAPSHOTS && stage->reads_files) {
-        results_text_format(set, "job.stages.%s.source.connector=datagen", stage->name);
-    } else if (assumption == IMPORT_ASSUMES_SPLITS && stage->reads_files) {
-        results_text_format(set, "job.stages.%s.source.splits=%" PRIu64, stage->name,
-                            4 * (uint64_t)stage->count);
+    if (stage->reads_files && assumption == import_connector_assumption(stage->connector)) {
+        results_text_format(set, "job.stages.%s.source.%s", stage->name,
+                            assumption == IMPORT_ASSUMES_SNAPSHOTS       ? "connector=paimon"
+                            : stage->connector == IMPORT_CONNECTOR_OTHER ? "batch-snapshot=true"
+                                                                         : "connector=filesystem");
     } else if (assumption == IMPORT_ASSUMES_EVEN) {
         results_text_format(set, "job.stages.%s.duration={uniform: {from: %" PRId64
                                  " ns, to: %" PRId64 " ns}}",
@@ -129,6 +154,9 @@ static bool crash(struct weighing *w, const char **sets, uint32_t n_sets,
         "{at: 10%, kill: master}", "{at: 30%, kill: master}", "{at: 50%, kill: master}",
         "{at: 70%, kill: master}", "{at: 90%, kill: master}"};
 
+    if (w->job->flink.options.size > 0) { // the archive's configuration may recover nothing
+        sets[n_sets++] = "config.execution.batch.job-recovery.enabled=true";
+    }
     sets[n_sets++] = "ha={detect: 10 s}";
     sets[n_sets++] = "config.cluster.registration.initial-timeout=10 s";
     sets[n_sets++] = "config.taskmanager.registration.timeout=30 d";
@@ -190,7 +218,7 @@ bool import_weigh(const struct import_job *job, const struct import_shape *shape
     simulated->makespan_ns = w.makespan_ns;
     good = good && crash(&w, sets, 0, usual_ns);
     for (int i = 0; good && i < IMPORT_ASSUMPTIONS; i++) {
-        if (assumed[i].made && i != IMPORT_ASSUMES_EDGES) {
+        if (assumed[i].made && import_assumption_risk((enum import_assumption)i) == NULL) {
             good = weigh(&w, (enum import_assumption)i, usual_ns, &assumed[i]);
         }
     }

@@ -9,10 +9,13 @@
 
 enum import_assumption {
     IMPORT_ASSUMES_RECOVERY,  // job recovery is on
-    IMPORT_ASSUMES_SNAPSHOTS, // no source can snapshot its splits
+    IMPORT_ASSUMES_AUTO,      // Flink decided the parallelism
+    IMPORT_ASSUMES_SNAPSHOTS, // a source can snapshot its splits
+    IMPORT_ASSUMES_NO_SNAPSHOTS,
+    IMPORT_ASSUMES_INPUT_FORMAT,
     IMPORT_ASSUMES_SPLITS,    // one split a subtask
     IMPORT_ASSUMES_EVEN,      // all subtasks of a stage take its time
-    IMPORT_ASSUMES_CLUSTER,   // as many slots as the widest stage has subtasks
+    IMPORT_ASSUMES_CLUSTER,   // as many slots as subtasks ran at once
     IMPORT_ASSUMES_EDGES,     // who waits for whom follows from the times
     IMPORT_ASSUMPTIONS
 };
@@ -31,8 +34,12 @@ struct import_simulated {
 
 // What moves the answer by less is not told for itself: 1 s, or 1 % of the job.
 int64_t import_telling_ns(const struct import_simulated *simulated);
-// "no source can snapshot its splits"
+// "job recovery is on"
 const char *import_assumption_text(enum import_assumption assumption);
+// The consequence of an assumption that cannot be expressed as a delay; NULL for the others.
+const char *import_assumption_risk(enum import_assumption assumption);
+// What is assumed about a source with this connector.
+enum import_assumption import_connector_assumption(enum import_connector connector);
 
 // Runs the scenario `text` (its file will be `path`) without faults, and then with a crash of the
 // master at several instants, as it is and with each assumption turned round. False after a

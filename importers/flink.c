@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "importers/flink_setup.h"
 #include "importers/read.h"
 #include "models/config.h"
 
@@ -93,6 +94,7 @@ static void read_job(struct import_job *job, const json_t *document)
     json_array_foreach(nodes, i, node) {
         read_inputs(job, node);
     }
+    import_flink_classify(job, document);
 }
 
 static const char *worker_of(const json_t *subtask)
@@ -173,6 +175,9 @@ static void read_subtasks(struct import_job *job, uint32_t stage, const json_t *
 
         told = told || (job->taken_over && put_recovered(job, &task, subtask));
         job->unfinished = job->unfinished || !told;
+        if (import_integer(json_object_get(subtask, "metrics"), "write-records", 0) > 0) {
+            job->stages[stage].readers++;
+        }
     }
 }
 
@@ -256,7 +261,11 @@ bool import_read_flink(struct import_job *job, json_t *const *documents, uint32_
 
     job->failed = job->failed || told == NULL;
     for (uint32_t i = 0; i < count && !job->failed; i++) {
-        if (rank_of(documents[i]) == 0) {
+        import_flink_config(job, documents[i]);
+        import_flink_classpath(job, json_object_get(documents[i], "classpath"));
+    }
+    for (uint32_t i = 0; i < count && !job->failed; i++) {
+        if (json_object_get(documents[i], "vertices") != NULL) {
             read_job(job, documents[i]);
         }
     }
@@ -276,8 +285,8 @@ bool import_read_flink(struct import_job *job, json_t *const *documents, uint32_
     return !job->failed;
 }
 
-// Whether a path of the archive holds a document that is read: /jobs/ID, or below it
-// /vertices/ID with nothing, /subtasktimes or /taskmanagers behind it.
+// Whether a path of the archive holds a document that is read: /jobs/ID, or below it the
+// JobManager's setup and /vertices/ID with nothing, /subtasktimes or /taskmanagers behind it.
 static bool is_read(const char *path)
 {
     const char *rest;
@@ -287,7 +296,8 @@ static bool is_read(const char *path)
     }
     rest = path + 6 + strcspn(path + 6, "/");
     if (strncmp(rest, "/vertices/", 10) != 0) {
-        return rest[0] == '\0';
+        return rest[0] == '\0' || strcmp(rest, "/jobmanager/config") == 0 ||
+               strcmp(rest, "/jobmanager/environment") == 0;
     }
     rest += 10 + strcspn(rest + 10, "/");
     return rest[0] == '\0' || strcmp(rest, "/subtasktimes") == 0 ||

@@ -191,6 +191,7 @@ static void finish_job(struct importing *m, struct import_job *job, const char *
     struct outputs o = {.name = {.data = NULL}};
 
     job->exact = job->exact || m->request->exact;
+    job->splits = m->request->splits;
     good = good && import_shape_find(&shape, job, path, m->errors);
     if (good) {
         put_name(&o.name, path);

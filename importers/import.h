@@ -19,6 +19,7 @@ struct results_import_request {
     const char *kind;   // "flink", "spark", "wfcommons", "csv"; NULL: as recognised
     const char *folder; // that takes the scenarios; made if it is not there
     bool exact;         // each subtask keeps its own time, in a table beside the scenario
+    uint32_t splits;    // of the widest sources; 0: one per subtask
     uint64_t unique;    // for temporary names: a process id
 };
 
@@ -30,8 +31,7 @@ enum results_imported results_import(const struct results_import_request *reques
 
 #define RESULTS_IMPORT_NO_TIME INT64_MIN
 
-// A recorded job as a scenario that no file takes. Subtasks draw their times from the recorded
-// distribution.
+// A recorded job as a scenario that no file takes.
 struct results_import_job {
     struct results_text scenario;
     const char *kind; // "an event log of Spark"

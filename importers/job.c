@@ -24,9 +24,16 @@ void import_job_release(struct import_job *job)
     free(job->stages);
     free(job->tasks);
     free(job->edges);
+    results_text_release(&job->flink.options);
     json_decref(job->stage_keys);
     json_decref(job->worker_keys);
     memset(job, 0, sizeof *job);
+}
+
+bool import_job_is_flink(const struct import_job *job)
+{
+    return job->kind == IMPORT_FLINK_ARCHIVE || job->kind == IMPORT_FLINK_JOB ||
+           job->kind == IMPORT_FLINK_VERTEX;
 }
 
 static bool fail(struct import_job *job, const char *limit)

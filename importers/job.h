@@ -11,6 +11,8 @@
 
 #include <jansson.h>
 
+#include "util/text.h"
+
 #define IMPORT_TASKS_MAX 100000000u
 #define IMPORT_NAME_SIZE 64u
 #define IMPORT_TIME_UNKNOWN INT64_MIN
@@ -25,6 +27,25 @@ enum import_kind {
     IMPORT_WFCOMMONS,
     IMPORT_TASKS_TABLE,
     IMPORT_STAGES_TABLE
+};
+
+enum import_connector {
+    IMPORT_CONNECTOR_FILESYSTEM,
+    IMPORT_CONNECTOR_HIVE,
+    IMPORT_CONNECTOR_PAIMON,
+    IMPORT_CONNECTOR_INPUT_FORMAT,
+    IMPORT_CONNECTOR_OTHER // assumed to have no batch snapshots
+};
+
+// The cluster, as far as a Flink archive records it. Zero means unknown.
+struct import_flink {
+    struct results_text options; // lines of the scenario's `config`
+    uint32_t omitted_options;    // modelled, but set to a value that Recoup does not support
+    char version[8];             // "2.3"
+    unsigned jars;               // kinds of connectors on the class path
+    uint32_t slots;
+    uint32_t max_parallelism;
+    bool has_fixed_parallelism;
 };
 
 struct import_task {
@@ -43,7 +64,10 @@ struct import_stage {
     uint32_t parallelism;        // as recorded; 0: as many as there are tasks
     uint32_t first, count;       // its tasks, once they are in order
     bool reads_files;
+    enum import_connector connector;
+    uint32_t readers;            // subtasks that emitted records
     bool adaptive_join;
+    bool is_auto, is_forward, commits; // as in struct model_stage
     bool listed;                 // a table of stages has told of it
     int64_t start_ns, end_ns;    // submitted and completed; IMPORT_TIME_UNKNOWN
     int64_t order_ns;            // when the run worked on it
@@ -65,6 +89,8 @@ struct import_job {
     uint32_t n_edges, edges_capacity;
     json_t *stage_keys;  // to indices; jansson's objects are hash tables
     json_t *worker_keys;
+    struct import_flink flink;
+    uint32_t splits;         // from --splits; 0: not given
     uint32_t workers, slots; // slots of each; 0: the recording does not tell
     int64_t start_ns, end_ns; // of the job itself; IMPORT_TIME_UNKNOWN
     int64_t makespan_ns;      // recorded, by those or by its tasks; 0: unknown
@@ -78,13 +104,16 @@ struct import_job {
     bool driven;              // a driver collects what no stage reads, and later ones wait for it
     bool even;                // tasks were made of what is known of their stage
     bool splits_known;        // a source's tasks are its splits
-    bool exact;               // each task keeps its own duration
+    bool exact;               // durations and outputs go into a CSV file
     bool failed;              // out of memory, or beyond a limit
     const char *limit;        // which one; NULL: out of memory
 };
 
 void import_job_init(struct import_job *job, enum import_kind kind);
 void import_job_release(struct import_job *job); // accepts a zeroed one
+
+// Whether Flink recorded the job.
+bool import_job_is_flink(const struct import_job *job);
 
 // The stage or worker of this key, made when it is new. UINT32_MAX after a failure.
 uint32_t import_job_stage(struct import_job *job, const char *key);

@@ -2,10 +2,10 @@
 #include "importers/law.h"
 
 #include <inttypes.h>
-#include <math.h>
+#include <stdlib.h>
+#include <string.h>
 
-#define POINTS 9u
-#define SHIFTS 20u
+#define LINE_WIDTH 72u // after which a list continues on the next line
 
 // Durations in the largest of these units that holds all values of a law exactly.
 static int64_t unit_of(const struct import_ranked *values, uint32_t count)
@@ -45,77 +45,78 @@ static void put_single(struct results_text *text, int64_t value, int64_t unit_ns
     }
 }
 
-static double quantile(const struct import_ranked *values, uint32_t count, int64_t unit_ns,
-                       double p)
+// Replaces neighbouring values by their mean so that about `limit` runs remain. The largest values
+// stay as they are, because they decide when a stage ends. False: out of memory.
+static bool condense(struct import_ranked *values, uint32_t count, uint32_t limit, int64_t unit_ns)
 {
-    double place = p * (double)(count - 1);
-    uint32_t low = (uint32_t)place;
-    uint32_t high = low + 1 < count ? low + 1 : count - 1;
-    int64_t from_units = values[low].key / unit_ns; // exact, by the choice of the unit
-    int64_t to_units = values[high].key / unit_ns;
-    double from = (double)from_units;
-    double to = (double)to_units;
+    struct import_ranked *sorted = malloc(count * sizeof *sorted);
+    uint32_t block = count / (limit / 2) + 1;
 
-    return from + (to - from) * (place - (double)low);
-}
-
-static double clamp(double value, double least, double most)
-{
-    return value < least ? least : value > most ? most : value;
-}
-
-// Shifts the inner points together until the law's mean is that of the sample, as far as their
-// order and the ends allow.
-static void keep_mean(const double p[POINTS], double at[POINTS], double wanted)
-{
-    double weights[POINTS - 1];
-    double inner = 0;
-
-    for (uint32_t i = 0; i + 1 < POINTS; i++) {
-        weights[i] = (p[i + 1] - p[i]) / 2;
+    if (sorted == NULL) {
+        return false;
     }
-    for (uint32_t i = 1; i + 1 < POINTS; i++) {
-        inner += weights[i - 1] + weights[i];
-    }
-    for (uint32_t n = 0; n < SHIFTS; n++) {
-        double mean = 0;
+    memcpy(sorted, values, count * sizeof *sorted);
+    import_sort(sorted, count);
+    int64_t ordinary_max = sorted[count - 1 - limit / 4].key;
+    free(sorted);
+    for (uint32_t first = 0; first < count;) {
+        uint32_t n = 0;
+        double sum = 0;
 
-        for (uint32_t i = 0; i + 1 < POINTS; i++) {
-            mean += weights[i] * (at[i] + at[i + 1]);
+        for (; n < block && first + n < count && values[first + n].key <= ordinary_max; n++) {
+            sum += (double)values[first + n].key;
         }
-        for (uint32_t i = 1; i + 1 < POINTS; i++) {
-            at[i] = clamp(at[i] + (wanted - mean) / inner, at[i - 1], at[POINTS - 1]);
+        for (uint32_t i = 0; i < n; i++) {
+            double mean = sum / n + (double)unit_ns / 2;
+
+            values[first + i].key =
+                mean < (double)ordinary_max ? (int64_t)mean / unit_ns * unit_ns : ordinary_max;
         }
+        first += n > 0 ? n : 1;
     }
+    return true;
 }
 
-void import_law(struct results_text *text, struct import_ranked *values, uint32_t count,
-                enum import_unit unit)
+static uint32_t run_length(const struct import_ranked *values, uint32_t count)
 {
-    static const double p[POINTS] = {0, 0.05, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 1};
+    uint32_t n = 1;
+
+    while (n < count && values[n].key == values[0].key) {
+        n++;
+    }
+    return n;
+}
+
+bool import_law(struct results_text *text, struct import_ranked *values, uint32_t count,
+                uint32_t limit, enum import_unit unit)
+{
     int64_t unit_ns = unit == IMPORT_BYTES ? 1 : unit_of(values, count);
-    double at[POINTS];
-    double sum = 0;
+    size_t line_start = text->size;
 
-    import_sort(values, count);
-    if (values[0].key == values[count - 1].key) {
+    if (run_length(values, count) == count) {
         put_single(text, values[0].key / unit_ns, unit_ns, unit);
-        return;
+        return true;
     }
-    for (uint32_t i = 0; i < count; i++) {
-        int64_t units = values[i].key / unit_ns;
+    if (count > limit && !condense(values, count, limit, unit_ns)) {
+        return false;
+    }
+    results_text_add(text, "{values: [");
+    for (uint32_t i = 0; i < count;) {
+        uint32_t n = run_length(values + i, count - i);
 
-        sum += (double)units;
-    }
-    for (uint32_t i = 0; i < POINTS; i++) {
-        at[i] = quantile(values, count, unit_ns, p[i]);
-    }
-    keep_mean(p, at, sum / (double)count);
-    results_text_add(text, "{quantiles: [");
-    for (uint32_t i = 0; i < POINTS; i++) {
-        results_text_format(text, "%s[%g, ", i > 0 ? ", " : "", p[i]);
-        put(text, (int64_t)rint(at[i]), unit_ns, unit);
-        results_text_char(text, ']');
+        if (text->size - line_start > LINE_WIDTH) {
+            results_text_add(text, ",\n        ");
+            line_start = text->size;
+        } else if (i > 0) {
+            results_text_add(text, ", ");
+        }
+        if (n > 1) {
+            results_text_format(text, "[%" PRIu32 ", ", n);
+        }
+        put_single(text, values[i].key / unit_ns, unit_ns, unit);
+        results_text_add(text, n > 1 ? "]" : "");
+        i += n;
     }
     results_text_add(text, "]}");
+    return true;
 }

@@ -3,11 +3,12 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
+#include "importers/flink_setup.h"
+#include "importers/write.h"
 #include "util/shell.h"
 #include "util/units.h"
-
-#define TELLING_PERCENT 2.0 // a difference for which the exact times are offered
 
 static double difference_percent(const struct import_report *r)
 {
@@ -57,6 +58,28 @@ static void put_idle(struct results_text *page, const struct import_report *r)
                         results_percent(share, (uint64_t)idle_ns, (uint64_t)recorded_ns));
 }
 
+static void put_setup(struct results_text *page, const struct import_job *job)
+{
+    const struct import_flink *flink = &job->flink;
+    const char *profile = import_flink_profile(flink);
+
+    if (flink->options.size > 0) {
+        results_text_add(page, "          the cluster's configuration, without paths or secrets\n");
+    }
+    if (flink->version[0] != '\0' && strcmp(flink->version, profile) != 0) {
+        results_text_format(page, "Note      Flink %s is not modelled; the scenario uses %s\n",
+                            flink->version, profile);
+    }
+    if (flink->omitted_options > 0) {
+        results_text_add(page, "Note      options with unsupported values were omitted; see the "
+                               "scenario\n");
+    }
+    if (!job->exact && job->n_tasks > IMPORT_LISTED_MAX) {
+        results_text_add(page, "Note      times are averaged, except for the slowest subtasks; "
+                               "--exact keeps all\n");
+    }
+}
+
 static void put_notes(struct results_text *page, const struct import_report *r)
 {
     const struct import_job *job = r->job;
@@ -97,6 +120,7 @@ static void put_assumed(struct results_text *page, const struct import_report *r
 
     for (int i = 0; i < IMPORT_ASSUMPTIONS; i++) {
         const struct import_assumed *a = &r->assumed[i];
+        const char *risk = import_assumption_risk((enum import_assumption)i);
 
         if (!a->made) {
             continue;
@@ -107,10 +131,14 @@ static void put_assumed(struct results_text *page, const struct import_report *r
         }
         results_text_format(page, "%s %s (line %" PRIu32 ")\n", head,
                             import_assumption_text((enum import_assumption)i), a->line);
-        results_text_format(page, a->weighed ? "            if not, a crash costs up to %s %s\n"
-                                             : "            what it matters was not tried\n",
-                            results_duration(effect, llabs(a->effect_ns)),
-                            a->effect_ns < 0 ? "less" : "more");
+        if (a->weighed) {
+            results_text_format(page, "            if not, a crash costs up to %s %s\n",
+                                results_duration(effect, llabs(a->effect_ns)),
+                                a->effect_ns < 0 ? "less" : "more");
+        } else {
+            results_text_format(page, "            %s\n",
+                                risk != NULL ? risk : "effect unknown: a trial run did not finish");
+        }
         head = "         ";
         told++;
     }
@@ -142,13 +170,9 @@ void import_report(struct results_text *page, const struct import_report *r, boo
     put_check(page, r);
     results_text_char(page, '\n');
     put_idle(page, r);
-    if (!r->job->exact && (difference_percent(r) > TELLING_PERCENT ||
-                           difference_percent(r) < -TELLING_PERCENT)) {
-        results_text_add(page, "          --exact keeps each subtask's own time, in a table beside "
-                               "the scenario\n");
-    }
     results_text_add(page, "Read      durations, edges, parallelism, bytes; no SQL, host or user "
                            "names kept\n");
+    put_setup(page, r->job);
     put_notes(page, r);
     put_assumed(page, r);
     results_text_add(page, "Next      recoup advise --config YOUR-FLINK.yaml --job ");

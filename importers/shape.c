@@ -146,6 +146,10 @@ static bool find_times(struct import_job *job, struct import_shape *shape)
         job->end_ns = last_ns;
     }
     shape->makespan_ns = job->end_ns - job->start_ns;
+    // After a failover, the time since the last subtask may include the outage.
+    if (import_job_is_flink(job) && !job->unfinished && job->recovered < job->n_tasks) {
+        shape->publish_ns = job->end_ns - last_ns;
+    }
     return !job->failed;
 }
 
@@ -169,7 +173,7 @@ static bool find_idle(struct import_job *job, struct import_shape *shape)
         shape->idle_ns += starts[i].key > until_ns ? starts[i].key - until_ns : 0;
         until_ns = end_ns > until_ns ? end_ns : until_ns;
     }
-    shape->idle_ns += job->end_ns > until_ns ? job->end_ns - until_ns : 0;
+    shape->idle_ns += job->end_ns > until_ns ? job->end_ns - until_ns - shape->publish_ns : 0;
     free(starts);
     job->failed = job->failed || !good;
     return good;

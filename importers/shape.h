@@ -14,6 +14,7 @@ struct import_shape {
     uint32_t *inputs;      // edges, by the stage that reads
     int64_t makespan_ns;   // recorded; 0: unknown
     int64_t idle_ns;       // of it, while no task ran; -1: the recording has no times of tasks
+    int64_t publish_ns;    // from the end of the last subtask to the end of a Flink job
     bool cluster_known;    // workers and slots are the recording's
 };
 

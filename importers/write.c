@@ -9,11 +9,16 @@
 #include <string.h>
 #include <strings.h>
 
+#include "importers/flink_setup.h"
 #include "importers/law.h"
 #include "importers/read.h"
+#include "sim/time_units.h"
 #include "util/units.h"
 
-#define SPLIT_STATE_BYTES 200u // of one split of a file source in a snapshot
+#define SPLIT_STATE_BYTES 104u // of a file split with a short path, measured on Flink 1.20
+// An estimate. Without it, subtasks end in the same phase of the flush timer under every seed.
+#define VARIATION "3%"
+#define STAGE_LISTED_MIN 4u
 
 struct writer {
     struct results_text *text;
@@ -71,7 +76,9 @@ static void assume(struct writer *w, enum import_assumption assumption)
     a->made = true;
     a->line = line;
     results_text_format(w->text, ": %s", import_assumption_text(assumption));
-    if (a->weighed && llabs(a->effect_ns) < import_telling_ns(w->simulated)) {
+    if (assumption == IMPORT_ASSUMES_SPLITS) {
+        results_text_format(w->text, "; %s", import_assumption_risk(assumption));
+    } else if (a->weighed && llabs(a->effect_ns) < import_telling_ns(w->simulated)) {
         results_text_add(w->text, "; matters little");
     } else if (a->weighed) {
         results_text_format(w->text, "; if not, a crash costs up to %s %s",
@@ -95,6 +102,14 @@ static bool is_even(const struct import_job *job, const struct import_stage *sta
     return true;
 }
 
+// A stage's share of the values that fit into the file.
+static uint32_t list_limit(const struct import_job *job, const struct import_stage *stage)
+{
+    uint64_t share = (uint64_t)IMPORT_LISTED_MAX * stage->count / job->n_tasks;
+
+    return share > STAGE_LISTED_MIN ? (uint32_t)share : STAGE_LISTED_MIN;
+}
+
 static void put_law(struct writer *w, const struct import_stage *stage, enum import_unit unit)
 {
     const struct import_task *tasks = &w->job->tasks[stage->first];
@@ -110,10 +125,8 @@ static void put_law(struct writer *w, const struct import_stage *stage, enum imp
         values[i].key = unit == IMPORT_NS ? tasks[i].duration_ns : tasks[i].output_bytes;
         values[i].order = i;
     }
-    w->failed = w->failed || values == NULL;
-    if (!w->failed) {
-        import_law(w->text, values, stage->count, unit);
-    }
+    w->failed = w->failed || values == NULL ||
+                !import_law(w->text, values, stage->count, list_limit(w->job, stage), unit);
     free(values);
 }
 
@@ -139,26 +152,62 @@ static void put_inputs(struct writer *w, uint32_t stage)
     }
 }
 
+// Flink gives a source no more subtasks than it has splits. So a source that is narrower than
+// another has one split per subtask, and --splits applies to the widest ones.
+static uint32_t count_splits(const struct import_job *job, const struct import_stage *stage)
+{
+    for (uint32_t i = 0; stage->is_auto && i < job->n_stages; i++) {
+        const struct import_stage *other = &job->stages[i];
+
+        if (other->reads_files && other->is_auto && other->count > stage->count) {
+            return stage->count;
+        }
+    }
+    return job->splits != 0 ? job->splits : stage->count;
+}
+
+static void put_source(struct writer *w, const struct import_stage *stage)
+{
+    static const char *const connectors[] = {
+        [IMPORT_CONNECTOR_FILESYSTEM] = "connector: filesystem",
+        [IMPORT_CONNECTOR_HIVE] = "connector: hive",
+        [IMPORT_CONNECTOR_PAIMON] = "connector: paimon",
+        [IMPORT_CONNECTOR_INPUT_FORMAT] = "connector: input-format",
+        [IMPORT_CONNECTOR_OTHER] = "batch-snapshot: false",
+    };
+
+    results_text_format(w->text, "      source:\n        %s", connectors[stage->connector]);
+    assume(w, import_connector_assumption(stage->connector));
+    results_text_format(w->text, "\n        splits: %" PRIu32, count_splits(w->job, stage));
+    if (!w->job->splits_known && w->job->splits == 0) {
+        assume(w, IMPORT_ASSUMES_SPLITS);
+    }
+    results_text_format(w->text, "\n        split-state: %u b\n", SPLIT_STATE_BYTES);
+    // The recorded times of Flink's subtasks already show which of them pulled the splits.
+    if (import_job_is_flink(w->job) || w->job->splits != 0) {
+        results_text_add(w->text, "        assignment: fixed\n");
+    }
+}
+
 static void put_stage(struct writer *w, uint32_t index)
 {
     const struct import_stage *stage = &w->job->stages[index];
 
     results_text_add(w->text, "    - name: ");
     put_name(w->text, stage->name);
-    results_text_format(w->text, "\n      parallelism: %" PRIu32 "\n", stage->count);
+    if (stage->is_auto) {
+        results_text_add(w->text, "\n      parallelism: auto");
+        assume(w, IMPORT_ASSUMES_AUTO);
+    }
+    results_text_format(w->text, "\n      %s: %" PRIu32 "\n",
+                        stage->is_auto ? "recorded-parallelism" : "parallelism", stage->count);
+    results_text_add(w->text, stage->is_forward ? "      forward: true\n" : "");
+    results_text_add(w->text, stage->commits ? "      commits: true\n" : "");
     if (stage->adaptive_join) {
         results_text_add(w->text, "      adaptive-join: true\n");
     }
     if (stage->reads_files) {
-        results_text_format(w->text,
-                            "      source: {splits: %" PRIu32
-                            ", split-state: %u b, connector: filesystem}",
-                            stage->count, SPLIT_STATE_BYTES);
-        assume(w, IMPORT_ASSUMES_SNAPSHOTS);
-        if (!w->job->splits_known) {
-            assume(w, IMPORT_ASSUMES_SPLITS);
-        }
-        results_text_char(w->text, '\n');
+        put_source(w, stage);
     }
     put_inputs(w, index);
     results_text_add(w->text, "      duration: ");
@@ -166,8 +215,27 @@ static void put_stage(struct writer *w, uint32_t index)
     if (w->job->even) {
         assume(w, IMPORT_ASSUMES_EVEN);
     }
+    if (!w->job->exact && !is_even(w->job, stage, IMPORT_NS)) {
+        results_text_add(w->text, "\n      variation: " VARIATION);
+    }
     results_text_add(w->text, "\n      output: ");
     put_law(w, stage, IMPORT_BYTES);
+    results_text_char(w->text, '\n');
+}
+
+static void put_config(struct writer *w)
+{
+    const struct import_flink *flink = &w->job->flink;
+
+    results_text_format(w->text, "profile: flink-%s\n", import_flink_profile(flink));
+    if (flink->options.size > 0) {
+        results_text_add(w->text, "config:  # from the archive\n");
+        results_text_bytes(w->text, flink->options.data, flink->options.size);
+        return;
+    }
+    results_text_add(w->text, "config:  # yours goes here\n"
+                              "  execution.batch.job-recovery.enabled: true");
+    assume(w, IMPORT_ASSUMES_RECOVERY);
     results_text_char(w->text, '\n');
 }
 
@@ -185,18 +253,21 @@ static void put_head(struct writer *w)
     }
     results_text_add(w->text, "version: 1\nname: ");
     put_name(w->text, w->name);
-    results_text_add(w->text, "\nabout: What does this recorded job lose with its JobManager?\n"
-                              "profile: flink-1.20\nconfig:  # yours goes here\n"
-                              "  execution.batch.job-recovery.enabled: true");
-    assume(w, IMPORT_ASSUMES_RECOVERY);
-    results_text_format(w->text, "\ncluster:\n  workers: %" PRIu32, w->job->workers);
+    results_text_add(w->text, "\nabout: What does this recorded job lose with its JobManager?\n");
+    put_config(w);
+    results_text_format(w->text, "cluster:\n  workers: %" PRIu32, w->job->workers);
     if (!w->shape->cluster_known) {
         assume(w, IMPORT_ASSUMES_CLUSTER);
     }
     results_text_format(w->text,
                         "\n  slots: %" PRIu32
-                        "\n  deploy: 0 s  # the recorded times contain it\njob:\n  stages:\n",
+                        "\n  deploy: 0 s  # the recorded times contain it\njob:\n",
                         w->job->slots);
+    if (w->shape->publish_ns > 0) {
+        results_text_format(w->text, "  publish: %" PRId64 " ms\n",
+                            w->shape->publish_ns / NS_PER_MS);
+    }
+    results_text_add(w->text, "  stages:\n");
 }
 
 bool import_write_scenario(struct results_text *text, const struct import_job *job,

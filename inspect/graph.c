@@ -29,6 +29,7 @@ static void add_stage(struct results_store_graph *g, const struct model_config *
     uint32_t most =
         rule->default_source_parallelism > rule->max ? rule->default_source_parallelism : rule->max;
 
+    most = stage->recorded_parallelism > most ? stage->recorded_parallelism : most;
     g->stages[i].parallelism = stage->parallelism;
     g->stages[i].parallelism_max = most > 0 ? most : 1;
     for (uint32_t k = 0; k < stage->n_inputs; k++) {

@@ -53,7 +53,10 @@ struct model_stage {
     bool is_auto;         // the job sets no parallelism, even if `parallelism` is the default one
     bool adaptive_join;   // Flink 2.x optimises it at run time unless job recovery is enabled
     bool commits;         // it makes the files of its producers visible, as in a FileSink
+    bool is_forward;      // its parallelism is decided together with that of a producer
+    uint32_t recorded_parallelism; // the result of `auto` in a recorded run; 0: none
     struct sim_law duration;
+    int64_t variation_nano; // each duration differs by up to this share, in either direction
     struct sim_law output; // bytes that one subtask produces
     bool rerun_fresh;      // draw duration and output per attempt, not per subtask
     int64_t reading_ns;    // how long an attempt reads its inputs, from its start on

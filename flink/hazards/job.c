@@ -42,6 +42,9 @@ static uint32_t expected_parallelism(const struct model_config *config,
     if (!stage->is_auto) {
         return stage->parallelism;
     }
+    if (stage->recorded_parallelism != 0) {
+        return stage->recorded_parallelism;
+    }
     if (stage->n_inputs == 0) {
         uint32_t sources = rule->default_source_parallelism;
         return sources != 0 && sources < rule->max ? sources : rule->max;
@@ -57,15 +60,24 @@ static uint32_t expected_parallelism(const struct model_config *config,
     return subtasks < rule->min ? rule->min : subtasks > rule->max ? rule->max : (uint32_t)subtasks;
 }
 
+// The factor on a stage's durations if it has `subtasks`. A recorded stage keeps its total work.
+static double work_factor(const struct model_stage *stage, uint32_t subtasks)
+{
+    uint32_t loaded = stage->parallelism != 0 ? stage->parallelism : stage->recorded_parallelism;
+    return stage->recorded_parallelism != 0 ? (double)loaded / subtasks : 1;
+}
+
 // The bound of list scheduling: all other subtasks keep the slots busy, then the longest starts.
 static double stage_bound_ns(const struct model_config *config, const struct model_stage *stage,
                              uint32_t subtasks)
 {
     double slots = (double)config->cluster.workers * config->cluster.slots;
     double deploy_ns = (double)sim_law_mean_approximate(&config->cluster.deploy);
-    double mean_ns = deploy_ns + (double)sim_law_mean_approximate(&stage->duration);
-    double longest_ns = deploy_ns + (double)high_value(&stage->duration);
-    if (stage->source.splits != 0 && stage->source.splits < subtasks) {
+    double factor = work_factor(stage, subtasks) * (1 + (double)stage->variation_nano / 1e9);
+    double mean_ns = deploy_ns + factor * (double)sim_law_mean_approximate(&stage->duration);
+    double longest_ns = deploy_ns + factor * (double)high_value(&stage->duration);
+    if (stage->source.assignment == MODEL_ASSIGNMENT_PULL && stage->source.splits != 0 &&
+        stage->source.splits < subtasks) {
         longest_ns *= (double)subtasks / stage->source.splits;
     }
     return longest_ns + (subtasks > slots ? (subtasks - 1) * mean_ns / slots : 0);
@@ -83,7 +95,8 @@ static void estimate_durations(const struct model_config *config, const uint32_t
         const struct model_stage *stage = &config->stages[i];
         double waves = parallelism[i] > slots ? parallelism[i] / slots : 1;
         uint32_t fixed = fallback > 1 ? fallback : job->auto_parallelism;
-        low_ns += waves * (double)sim_law_mean_approximate(&stage->duration);
+        low_ns += waves * work_factor(stage, parallelism[i]) *
+                  (double)sim_law_mean_approximate(&stage->duration);
         high_ns += stage_bound_ns(config, stage, parallelism[i]);
         fixed_ns += stage_bound_ns(config, stage, stage->is_auto ? fixed : parallelism[i]);
     }

@@ -26,6 +26,8 @@ uint32_t world_auto_limit(const struct model_config *config, uint32_t stage)
 
     SIM_ASSERT(config->stages[stage].parallelism == 0);
     SIM_ASSERT(rule->max > 0);
+    if (config->stages[stage].recorded_parallelism != 0)
+        return config->stages[stage].recorded_parallelism;
     return config->stages[stage].n_inputs == 0 && sources != 0 && sources < rule->max ? sources
                                                                                        : rule->max;
 }
@@ -210,7 +212,7 @@ uint32_t master_decide_parallelism(struct model_world *w, uint32_t stage)
 
     if (w->config->stages[stage].parallelism != 0)
         return w->config->stages[stage].parallelism;
-    if (w->stages[stage].n_in_edges == 0)
+    if (w->stages[stage].n_in_edges == 0 || w->config->stages[stage].recorded_parallelism != 0)
         return world_auto_limit(w->config, stage);
     SIM_ASSERT(volume > 0 && rule->min > 0);
     struct inputs inputs = look_at_inputs(w, stage);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "models/duration.h"
 #include "models/world.h"
 
 #include "sim/banned.h"
@@ -311,7 +312,6 @@ void schedule_attempt_start(struct model_world *w, uint32_t index)
 {
     struct model_attempt *attempt = world_attempt(w, index);
     uint32_t stage = attempt->stage;
-    const struct model_stage *spec = &w->config->stages[stage];
 
     if (attempt->state != MODEL_ATTEMPT_DEPLOYING)
         return; // its worker or its master died meanwhile, or it was cancelled
@@ -333,9 +333,8 @@ void schedule_attempt_start(struct model_world *w, uint32_t index)
     // once.
     if (!pulls)
         attempt->end_ns =
-            w->now_ns + world_sample(w, &spec->duration, MODEL_STREAM_DURATION, attempt->gid,
-                                     spec->rerun_fresh ? attempt->number : 0,
-                                     attempt->gid - w->stages[stage].gid_first);
+            w->now_ns + duration_sample_ns(w, attempt, MODEL_STREAM_DURATION, attempt->gid,
+                                           attempt->gid - w->stages[stage].gid_first);
     invariants_attempt_started(w, index);
     if (!pulls)
         world_push(w, attempt->end_ns, MODEL_EVENT_ATTEMPT_END, index, 0);

@@ -6,6 +6,7 @@
 // Sources that assign by partition give each subtask its share (assignment: fixed).
 #include "models/coordinator.h"
 
+#include "models/duration.h"
 #include "models/wide.h"
 #include "models/world.h"
 
@@ -91,10 +92,8 @@ uint32_t splits_held_back(struct model_world *w, uint32_t index)
 static int64_t reading_ns(struct model_world *w, const struct model_coordinator_state *c,
                           const struct model_attempt *attempt, uint32_t split)
 {
-    const struct model_stage *spec = &w->config->stages[c->stage];
-    int64_t share_ns = world_sample(w, &spec->duration, MODEL_STREAM_SPLIT,
-                                    (uint64_t)c->stage << 32 | split,
-                                    spec->rerun_fresh ? attempt->number : 0, split);
+    int64_t share_ns =
+        duration_sample_ns(w, attempt, MODEL_STREAM_SPLIT, (uint64_t)c->stage << 32 | split, split);
 
     SIM_ASSERT(share_ns >= 0 && c->splits > 0);
     return (int64_t)wide_muldiv((uint64_t)share_ns, w->stages[c->stage].parallelism, c->splits);

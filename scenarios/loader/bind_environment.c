@@ -34,6 +34,16 @@ static const struct scenario_node *ha_default(struct scenario_loader *loader)
     return scenario_preset_node(loader, "ha");
 }
 
+// Whether `node` comes from the command line and so replaces the scenario's own Flink option.
+static bool overrides_option(const struct scenario_loader *loader, const struct scenario_node *node,
+                             const char *key)
+{
+    const struct scenario_node *option =
+        scenario_config_node(scenario_node_find(loader->root, "config"), key);
+    return node->origin == SCENARIO_OVERRIDE && option != NULL && !option->from_file
+           && option->origin != SCENARIO_OVERRIDE;
+}
+
 static void bind_ha_kind(struct scenario_loader *loader, const struct scenario_node *node,
                          bool given)
 {
@@ -43,7 +53,8 @@ static void bind_ha_kind(struct scenario_loader *loader, const struct scenario_n
         return;
     }
     int asked = loader->draft.ha_type;
-    if (given && asked >= 0 && asked != (int)kind) {
+    if (given && asked >= 0 && asked != (int)kind
+        && !overrides_option(loader, node, "high-availability.type")) {
         scenario_error(loader, node->place, "ha is %s, but config's high-availability.type is %s",
                        canonical, scenario_choice_text(loader, HA_KINDS, asked));
     }
@@ -190,7 +201,8 @@ static bool bind_profile(struct scenario_loader *loader, const struct scenario_n
         return false;
     }
     const char *uri = loader->draft.storage_dir;
-    if (given != NULL && uri != NULL && contradicts((int)*kind, scheme_profile(uri))) {
+    if (given != NULL && uri != NULL && contradicts((int)*kind, scheme_profile(uri))
+        && !overrides_option(loader, node, "high-availability.storageDir")) {
         scenario_error(loader, node->place,
                        "storage is %s, but config's high-availability.storageDir is '%s'",
                        canonical, scenario_quote(loader, uri));

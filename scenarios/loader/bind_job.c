@@ -206,6 +206,7 @@ static void default_splits(struct scenario_loader *loader, struct model_stage *s
     uint32_t tasks = stage->parallelism != 0                  ? stage->parallelism
                      : rule->default_source_parallelism != 0 ? rule->default_source_parallelism
                                                               : rule->max;
+    tasks = stage->recorded_parallelism != 0 ? stage->recorded_parallelism : tasks;
     stage->source.splits = tasks;
     note->source = "assumption: one per subtask";
     note->assumed = true;
@@ -352,6 +353,7 @@ static void bind_stage(struct scenario_loader *loader, const struct names *names
         bind_coordinator(loader, coordinator, scenario_key_path(loader, path, "coordinator"),
                          stage);
     }
+    scenario_apply_recorded(loader, map, stage);
 }
 
 static void bind_stages(struct scenario_loader *loader, const struct scenario_node *list)

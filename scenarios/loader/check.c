@@ -111,6 +111,7 @@ static uint32_t subtasks_of(const struct scenario_loader *loader, uint32_t stage
 {
     const struct model_config *config = &loader->draft.config;
     uint32_t parallelism = config->stages[stage].parallelism;
+    parallelism = parallelism != 0 ? parallelism : config->stages[stage].recorded_parallelism;
     return parallelism != 0 ? parallelism : config->auto_parallelism.max;
 }
 

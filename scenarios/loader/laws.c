@@ -19,7 +19,8 @@ static const struct scenario_law_syntax syntaxes[SCENARIO_LAW_SYNTAXES] = {
 };
 
 #define LAW_KINDS                                                                                  \
-    "exponential, uniform, normal, lognormal, weibull, pareto, quantiles, trace, mixture"
+    "exponential, uniform, normal, lognormal, weibull, pareto, quantiles, values, trace, mixture"
+#define VALUES_MAX 20000000 // in all lists of a scenario, with their repetitions
 
 const struct scenario_law_syntax *scenario_law_syntax_at(uint32_t index)
 {
@@ -171,6 +172,63 @@ static bool parse_quantiles(struct scenario_loader *loader, const struct scenari
     return good;
 }
 
+// How often an item of `values` occurs: once, or as in [count, value]. 0 after an error.
+static uint32_t repetitions(struct scenario_loader *loader, const struct scenario_node *item)
+{
+    int64_t count = 1;
+    if (item->kind == SCENARIO_NODE_LIST
+        && (item->count != 2 || item->first->kind != SCENARIO_NODE_SCALAR
+            || scenario_units_integer(item->first->text, &count) != SCENARIO_UNITS_OK || count < 1
+            || count > VALUES_MAX)) {
+        scenario_error(loader, item->place,
+                       "expected a value, or [count, value] with a count from 1 to %d", VALUES_MAX);
+        return 0;
+    }
+    return (uint32_t)count;
+}
+
+// A trace that is written in the scenario itself.
+static bool parse_values(struct scenario_loader *loader, const struct scenario_node *list,
+                         enum scenario_law_unit unit, struct scenario_law *out)
+{
+    if (list->kind != SCENARIO_NODE_LIST || list->count == 0 || unit == SCENARIO_LAW_SHARE) {
+        scenario_error(loader, list->place, "expected a list of durations or sizes");
+        return false;
+    }
+    uint64_t total = 0;
+    for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
+        uint32_t count = repetitions(loader, item);
+        if (count == 0) {
+            return false;
+        }
+        total += count;
+    }
+    loader->listed_values += total;
+    if (loader->listed_values > VALUES_MAX) {
+        scenario_error(loader, list->place,
+                       "the scenario lists more than %d values; use quantiles", VALUES_MAX);
+        return false;
+    }
+    struct sim_law_point *points = scenario_allocate_array(&loader->memory, total, sizeof(*points));
+    uint64_t digest = SCENARIO_DIGEST_START;
+    uint32_t n = 0;
+    for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
+        int64_t value = 0;
+        if (!scenario_law_value(loader, item->kind == SCENARIO_NODE_LIST ? item->last : item, unit,
+                                &value)) {
+            return false;
+        }
+        for (uint32_t left = repetitions(loader, item); left > 0; left--) {
+            points[n++].value = value;
+            digest = scenario_digest_add(digest, value);
+        }
+    }
+    out->law = (struct sim_law){.kind = SIM_LAW_TRACE, .count = n, .points = points};
+    out->text = scenario_print(&loader->memory, "{values: %" PRIu32 ", digest: %016" PRIx64 "}", n,
+                               digest);
+    return true;
+}
+
 static const char *text_of(struct scenario_loader *loader, const struct scenario_node *map,
                            const char *key)
 {
@@ -238,6 +296,7 @@ static void unknown_law(struct scenario_loader *loader, const struct scenario_no
         scenario_nearest_offer(&nearest, syntaxes[i].name);
     }
     scenario_nearest_offer(&nearest, "quantiles");
+    scenario_nearest_offer(&nearest, "values");
     scenario_nearest_offer(&nearest, "trace");
     scenario_nearest_offer(&nearest, "mixture");
     if (nearest.best != NULL) {
@@ -289,6 +348,9 @@ static bool parse_plain(struct scenario_loader *loader, const struct scenario_no
     const struct scenario_node *child = node->first;
     if (strcmp(child->key, "quantiles") == 0) {
         return parse_quantiles(loader, child, unit, &out->law);
+    }
+    if (strcmp(child->key, "values") == 0) {
+        return parse_values(loader, child, unit, out);
     }
     if (strcmp(child->key, "mixture") == 0) {
         scenario_error(loader, child->key_place, "a mixture cannot be part of a mixture");

@@ -140,6 +140,7 @@ struct scenario_loader {
     const char *no_recovery_why;
     bool starts_over;                  // each new master starts the job from zero
     struct scenario_trace_column *traces;
+    uint64_t listed_values; // in all {values: [...]} so far
 };
 
 // --- messages (message.c) ------------------------------------------------------------------------
@@ -353,6 +354,9 @@ const struct scenario_trace_column *scenario_trace_read(struct scenario_loader *
                                                         const char *path, const char *column,
                                                         const char *unit,
                                                         enum scenario_law_unit law);
+// FNV-1a over the values of a trace, so that a changed value changes the scenario's identity.
+#define SCENARIO_DIGEST_START UINT64_C(0xcbf29ce484222325)
+uint64_t scenario_digest_add(uint64_t digest, int64_t value);
 
 // --- binding (bind.c and its neighbours) ---------------------------------------------------------
 
@@ -383,6 +387,9 @@ struct scenario_node *scenario_preset_node(struct scenario_loader *loader, const
 void scenario_bind_root(struct scenario_loader *loader);
 void scenario_bind_config(struct scenario_loader *loader, const struct scenario_node *map);
 void scenario_bind_job(struct scenario_loader *loader, const struct scenario_node *map);
+// Divides the work of a bound stage with recorded-parallelism among its actual subtasks.
+void scenario_apply_recorded(struct scenario_loader *loader, const struct scenario_node *map,
+                             struct model_stage *stage);
 // The index of the stage that `node` names; MODEL_NO_STAGE after an error.
 uint32_t scenario_stage_find(struct scenario_loader *loader, const struct scenario_node *node);
 void scenario_bind_environment(struct scenario_loader *loader);  // ha, storage

@@ -112,9 +112,24 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_STAGE, "parallelism", SCENARIO_COUNT32_OR_AUTO, NULL, 1,
      RECOUP_PARALLELISM_MAX, NULL, SCENARIO_REQUIRED, MODEL(stage, parallelism), NONE,
      "Number of subtasks, or auto: the adaptive rules and their options decide.", NULL},
+    {SCENARIO_SECTION_STAGE, "recorded-parallelism", SCENARIO_COUNT32, NULL, 1,
+     RECOUP_PARALLELISM_MAX, NULL, 0, MODEL(stage, recorded_parallelism), NONE,
+     "Number of subtasks that duration and output were recorded with. Parallelism auto is decided "
+     "at run time with this result. Any other parallelism divides the same total work.",
+     NULL},
+    {SCENARIO_SECTION_STAGE, "forward", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     MODEL(stage, is_forward), NONE,
+     "Whether a stage with parallelism auto has a forward input. It is then decided together with "
+     "its producer and can start before the producer has finished. Needs recorded-parallelism.",
+     NULL},
     {SCENARIO_SECTION_STAGE, "duration", SCENARIO_LAW, NULL, 0, 0, NULL, SCENARIO_REQUIRED,
      MODEL(stage, duration), NONE,
      "Time of one attempt: reading, work and writing, without deploying.", NULL},
+    {SCENARIO_SECTION_STAGE, "variation", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
+     MODEL(stage, variation_nano), NONE,
+     "Each duration is longer or shorter by a uniform random share up to this one, so that "
+     "recorded durations differ between seeds.",
+     NULL},
     {SCENARIO_SECTION_STAGE, "reading", SCENARIO_DURATION, NULL, 0, TIME_MAX, "10 s", 0,
      MODEL(stage, reading_ns), NONE,
      "How long an attempt reads its inputs, at most its duration; at the end of that time it fails "

@@ -106,6 +106,7 @@ static const struct scenario_connector connectors[] = {
     {SCENARIO_INPUT_FORMAT, false, "an InputFormat has no coordinator; observed on Flink 1.20.5"},
     {SCENARIO_JDBC, false, "the SQL source of jdbc 3.3.0 and 4.0.0 is an InputFormat"},
     {"kafka", false, "kafka 3.4.0-1.20 and 4.0.1-2.0: its enumerator lacks the interface"},
+    {"paimon", false, "paimon 1.2.0 StaticFileStoreSplitEnumerator; seen in a failover of a job"},
 };
 
 uint32_t scenario_connectors_count(void)

@@ -83,8 +83,7 @@ static bool cell_value(struct scenario_loader *loader, const struct scenario_tab
     return status == SCENARIO_UNITS_OK;
 }
 
-// FNV-1a over the values, so that a changed file changes the scenario's identity.
-static uint64_t digest_add(uint64_t digest, int64_t value)
+uint64_t scenario_digest_add(uint64_t digest, int64_t value)
 {
     for (unsigned i = 0; i < 8; i++) {
         digest = (digest ^ ((uint64_t)value >> (8 * i) & 0xff)) * UINT64_C(0x100000001b3);
@@ -143,7 +142,7 @@ static bool read_column(struct scenario_loader *loader, const struct scenario_ta
     bool good = true;
     uint64_t sum = 0;
     column->points = points;
-    column->digest = UINT64_C(0xcbf29ce484222325);
+    column->digest = SCENARIO_DIGEST_START;
     for (uint32_t line = table->header + 1;
          line <= table->file->n_lines && loader->n_errors < SCENARIO_ERRORS_MAX;
          line += scenario_table_lines(table->file, line)) {
@@ -167,7 +166,7 @@ static bool read_column(struct scenario_loader *loader, const struct scenario_ta
             continue;
         }
         points[column->count].value = value;
-        column->digest = digest_add(column->digest, value);
+        column->digest = scenario_digest_add(column->digest, value);
         column->count++;
         sum += (uint64_t)value;
     }

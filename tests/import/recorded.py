@@ -18,6 +18,7 @@ import sys
 import tempfile
 
 DIFFERENCE_MAX = 0.05
+STRUCTURE = r'(?:workers|slots|name|parallelism|splits|from|exchange): [\w-]+'
 
 
 def load(path):
@@ -70,7 +71,8 @@ def check_query(checker, query, measured_s):
                   '%s: simulated %.1f s, measured %.1f s' % (query, simulated_s, measured_s))
     committed = os.path.join(checker.root, 'scenarios', 'tpcds', query + '-base.yaml')
     for key in ('cluster', 'job'):
-        checker.check(part(path, key) is not None and part(path, key) == part(committed, key),
+        found, wanted = (re.findall(STRUCTURE, part(one, key)) for one in (path, committed))
+        checker.check(found and found == wanted,
                       '%s: %s is that of scenarios/tpcds/%s-base.yaml' % (query, key, query))
 
 

@@ -167,14 +167,14 @@ static void a_job_of_flink(void **state)
     import_bytes(&i, "job.json", flink_job);
     assert_int_equal(i.outcome, RESULTS_IMPORTED);
     assert_secret(&i);
-    assert_has(i.scenario, "    - name: source\n      parallelism: 4\n      source: {splits: 4, ");
-    assert_has(i.scenario, "    - name: hash-join\n      parallelism: 2\n      inputs:\n"
+    assert_has(i.scenario, "      recorded-parallelism: 4\n      source:\n");
+    assert_has(i.scenario, "      recorded-parallelism: 2\n      inputs:\n"
                            "        - {from: source, exchange: all-to-all}\n"
                            "      duration: 1 min  # assumed as in line ");
-    assert_has(i.scenario, "    - name: sink\n      parallelism: 2\n      inputs:\n"
+    assert_has(i.scenario, "      recorded-parallelism: 2\n      forward: true\n      inputs:\n"
                            "        - {from: hash-join, exchange: pointwise}\n");
     assert_has(i.scenario, "      output: 1024 b\n");
-    assert_has(i.scenario, "workers: 4  # assumed: the widest stage filled the cluster");
+    assert_has(i.scenario, "workers: 4  # assumed: the job filled the cluster");
     assert_has(results_text_string(&i.page), "recorded 1 min 30 s (");
     import_release(&i);
 }
@@ -193,9 +193,8 @@ static void vertices_beside_their_job(void **state)
     import_files(&i, files, 2, "flink", "both");
     assert_int_equal(i.outcome, RESULTS_IMPORTED);
     assert_secret(&i);
-    assert_has(i.scenario, "[0, 20000 ms]");
+    assert_has(i.scenario, "{values: [20 s, 1 min]}");
     assert_has(i.scenario, "faults:\n  - {at: 70%, kill: jobmanager}");
-    assert_has(i.scenario, "[1, 60000 ms]");
     assert_has(results_text_string(&i.page), "failed over itself: 1 subtask ran more than once");
     import_release(&i);
 }
@@ -225,9 +224,8 @@ static void a_job_whose_master_died(void **state)
     save(paths[1], "died-vertex.json", vertex, sizeof vertex - 1);
     import_files(&i, files, 2, NULL, "died");
     assert_int_equal(i.outcome, RESULTS_IMPORTED);
-    assert_has(i.scenario, "  workers: 1\n  slots: 1\n");
-    assert_has(i.scenario, "[0, 5000 ms]");
-    assert_has(i.scenario, "[1, 7000 ms]");
+    assert_has(i.scenario, "  workers: 2  # assumed");
+    assert_has(i.scenario, "{values: [5 s, 7 s]}");
     assert_has(results_text_string(&i.page), "its JobManager died, and the record begins behind");
     assert_has(results_text_string(&i.page), "of 1 subtask that had finished only how long they");
     assert_null(strstr(results_text_string(&i.page), "recorded 10 s"));
@@ -299,7 +297,7 @@ static void an_archive_of_the_history_server(void **state)
     assert_int_equal(i.outcome, RESULTS_IMPORTED);
     assert_secret(&i);
     assert_has(i.scenario, "# Written by recoup import from an archive of Flink's history server.");
-    assert_has(i.scenario, "[0, 20000 ms]");
+    assert_has(i.scenario, "{values: [20 s, 1 min]}");
     import_release(&i);
     results_text_release(&archive);
 }
@@ -313,7 +311,7 @@ static void an_event_log_of_spark(void **state)
     import_bytes(&i, "spark.log", spark_log);
     assert_int_equal(i.outcome, RESULTS_IMPORTED);
     assert_secret(&i);
-    assert_has(i.scenario, "    - name: stage-0\n      parallelism: 1\n      source: {splits: 1, ");
+    assert_has(i.scenario, "    - name: stage-0\n      parallelism: 1\n      source:\n");
     assert_has(i.scenario, "      duration: 2 s\n      output: 70 b\n"
                            "    - name: stage-3\n      parallelism: 1\n      inputs:\n"
                            "        - {from: stage-0, exchange: all-to-all}\n"

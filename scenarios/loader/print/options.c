@@ -289,6 +289,8 @@ static void markdown_laws(FILE *out)
         fprintf(out, "}}` | %s |\n", syntax->doc);
     }
     fputs("| `{quantiles: [[0, VALUE], ..., [1, VALUE]]}` | linear between the points |\n"
+          "| `{values: [VALUE, [COUNT, VALUE], ...]}` | one value per subtask, in order, like a "
+          "trace; a pair repeats its value |\n"
           "| `{trace: FILE.csv, column: NAME, unit: UNIT}` | subtask i takes row i modulo rows; "
           "cells carry a unit, "
           "or `unit`, or the column's name ends in it (`run_ms`) |\n"

@@ -293,7 +293,8 @@ static void print_law(FILE *out, const char *name, const char *value)
         fprintf(out, "}, \"required\": [\"%s\"", s->a);
         fprintf(out, s->b != NULL ? ", \"%s\"]}," : "]},%s", s->b != NULL ? s->b : "");
     }
-    fputs("\n      \"quantiles\": {\"type\": \"array\"}, \"mixture\": {\"type\": \"array\"},"
+    fputs("\n      \"values\": {\"type\": \"array\"},"
+          "\n      \"quantiles\": {\"type\": \"array\"}, \"mixture\": {\"type\": \"array\"},"
           "\n      \"trace\": {\"type\": \"string\"}, \"column\": {\"type\": \"string\"}, "
           "\"unit\": {\"type\": \"string\"}}}]}",
           out);

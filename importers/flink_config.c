@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The configuration in an archive, reduced to the options that affect a simulation.
+#include <stdio.h>
+#include <string.h>
+
+#include "importers/flink_setup.h"
+#include "importers/read.h"
+#include "models/config.h"
+#include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/loader.h"
+#include "scenarios/loader/storage_profiles.h"
+
+#define VALUE_SIZE 64u
+#define AUTO_PARALLELISM "execution.batch.adaptive.auto-parallelism."
+
+// The value of an option, by its current name or else an older one. NULL: not set.
+static const char *find_value(const json_t *entries, const char *key)
+{
+    const struct scenario_flink_key *row = scenario_flink_keys_find(key);
+    const char *value = NULL;
+    for (size_t i = 0; i < json_array_size(entries); i++) {
+        const json_t *entry = json_array_get(entries, i);
+        const char *name = import_string(entry, "key");
+        if (strcmp(name, key) == 0) {
+            return import_string(entry, "value");
+        }
+        if (row != NULL && row->old != NULL && scenario_choice_index(row->old, name, false) >= 0) {
+            value = import_string(entry, "value");
+        }
+    }
+    return value;
+}
+
+// 0: not set, or not a number up to `max`.
+static uint32_t find_count(const json_t *entries, const char *key, uint32_t max)
+{
+    const char *text = find_value(entries, key);
+    int64_t count = 0;
+    bool is_valid = text != NULL && scenario_units_integer(text, &count) == SCENARIO_UNITS_OK;
+    return is_valid && count > 0 && count <= max ? (uint32_t)count : 0;
+}
+
+static bool is_set_to(const json_t *entries, const char *key, const char *choices)
+{
+    const char *text = find_value(entries, key);
+    return text != NULL && scenario_choice_index(choices, text, true) >= 0;
+}
+
+// Replaces paths and class names with neutral values that have the same effect. NULL: the value
+// cannot be copied.
+static const char *anonymise(const struct scenario_option *option, const char *value,
+                             char buffer[VALUE_SIZE])
+{
+    static const char *const ha_types[] = {"NONE", "zookeeper", "kubernetes"};
+    static const char plain[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789 ._-";
+    if (strcmp(option->key, "high-availability.type") == 0) {
+        int type = scenario_flink_ha_type(value);
+        return type >= 0 ? ha_types[type] : NULL;
+    }
+    if (strcmp(option->key, "high-availability.storageDir") == 0) {
+        const struct scenario_storage_scheme *scheme = scenario_storage_scheme_of(value);
+        if (scheme == NULL) {
+            return NULL;
+        }
+        (void)snprintf(buffer, VALUE_SIZE, "%s://%sredacted", scheme->scheme,
+                       strcmp(scheme->scheme, "file") == 0 ? "/" : "");
+        return buffer;
+    }
+    if (strcmp(option->key, "shuffle-service-factory.class") == 0) {
+        return strstr(value, "NettyShuffleServiceFactory") != NULL
+                   ? "org.apache.flink.runtime.io.network.NettyShuffleServiceFactory"
+                   : "redacted.ShuffleServiceFactory";
+    }
+    if (strncmp(option->key, "env.java.opts", strlen("env.java.opts")) == 0) {
+        return strstr(value, "-Xrs") != NULL ? "-Xrs" : "-Dredacted";
+    }
+    bool is_plain = value[0] != '\0' && value[strspn(value, plain)] == '\0';
+    return is_plain && option->type != SCENARIO_TEXT &&
+                   !scenario_flink_value_parse(option->key, value).is_wrong
+               ? value
+               : NULL;
+}
+
+static void copy_option(struct import_flink *flink, const json_t *entries,
+                        const struct scenario_option *option)
+{
+    char buffer[VALUE_SIZE];
+    const char *value = find_value(entries, option->key);
+    if (value == NULL && strcmp(option->key, "execution.batch.job-recovery.enabled") == 0) {
+        value = "false";
+    }
+    if (value == NULL && strcmp(option->key, "high-availability.type") == 0) {
+        value = "NONE";
+    }
+    if (value == NULL) {
+        return;
+    }
+    value = anonymise(option, value, buffer);
+    if (value == NULL) {
+        results_text_format(&flink->options, "  # %s: omitted, unsupported value\n", option->key);
+        flink->omitted_options++;
+        return;
+    }
+    results_text_format(&flink->options, "  %s: %s\n", option->key, value);
+}
+
+void import_flink_config(struct import_job *job, const json_t *entries)
+{
+    struct import_flink *flink = &job->flink;
+    if (json_array_size(entries) == 0 || flink->options.size > 0) {
+        return;
+    }
+    for (uint32_t i = 0; i < scenario_flink_keys_count(); i++) {
+        const struct scenario_option *option = &scenario_flink_keys_at(i)->option;
+        if ((option->flags & (SCENARIO_NOT_MODELLED | SCENARIO_NO_EFFECT)) == 0) {
+            copy_option(flink, entries, option);
+        }
+    }
+    flink->slots = find_count(entries, "taskmanager.numberOfTaskSlots", MODEL_SLOTS_MAX);
+    flink->max_parallelism =
+        find_count(entries, AUTO_PARALLELISM "max-parallelism", RECOUP_PARALLELISM_MAX);
+    flink->has_fixed_parallelism = is_set_to(entries, AUTO_PARALLELISM "enabled", "false") ||
+                                   is_set_to(entries, "jobmanager.scheduler", "Default|Ng");
+    job->failed = job->failed || flink->options.failed;
+}

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// How long a subtask or a split takes.
+#ifndef RECOUP_MODELS_DURATION_H
+#define RECOUP_MODELS_DURATION_H
+
+#include "models/world.h"
+
+// Samples the duration of the attempt's stage as world_sample does, and applies its variation.
+int64_t duration_sample_ns(struct model_world *w, const struct model_attempt *attempt,
+                           enum model_stream stream, uint64_t entity, uint64_t row);
+
+#endif
