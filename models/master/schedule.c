@@ -326,7 +326,7 @@ void schedule_attempt_start(struct model_world *w, uint32_t index)
     ledger_started(w, index);
     if (!inputs_found(w, index))
         return;
-    if (spec->commits)
+    if (w->config->stages[stage].commits)
         output_commit(w, index);
     bool pulls = w->stages[stage].coordinator != MODEL_NONE && splits_attempt_started(w, index);
     // A draw is a long chain of dependent operations: before the checks the processor does both at
