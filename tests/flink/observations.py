@@ -1,12 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every observation of real Flink, asked of Recoup.
+"""Replays the stored observations of real Flink. It starts no cluster.
 
     observations.py --recoup BINARY [--update]
 
-Exit 1 when an answer differs and validation/flink/differences.json does not list it, when it lists
-what no longer differs, and when docs/flink.md or the README's headline says something else than
-these answers; --update writes both.
+Fails if no seed reproduces a run and differences.json does not explain it, if a stored run was
+changed, or if a published figure is outdated. --update writes the figures and registers new runs.
 """
 import argparse
 import pathlib
@@ -15,8 +14,15 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / 'validation' / 'flink'))
 
-import page  # noqa: E402 - found through the line above
+import blind  # noqa: E402 - found through the line above
+import fitted  # noqa: E402
+import ledger  # noqa: E402
+import page  # noqa: E402
 import replay  # noqa: E402
+
+
+def filled(name, **blocks):
+    return page.fill((ROOT / name).read_text(encoding='utf-8'), **blocks)
 
 
 def main():
@@ -28,13 +34,21 @@ def main():
     outages = replay.compare_outages(arguments.recoup)
     known = replay.read_known()
     found = replay.complaints(replay.seen_differences(replayed, outages), known)
-    readme = (ROOT / 'README.md').read_text(encoding='utf-8')
-    for name, text in (('docs/flink.md', page.write(replayed, outages, known)),
-                       ('README.md', page.mark_readme(readme, replayed))):
+    found += ledger.check(replay.HERE, arguments.update)
+    scores = fitted.score_all(arguments.recoup, [one.observation for one in replayed])
+    campaigns = {path.name: blind.read_campaign(path) for path in sorted(blind.CAMPAIGNS.glob('*'))}
+    runs = [run for campaign in campaigns.values() for run in campaign]
+    headline = page.headline(scores, runs)
+    pages = {'README.md': filled('README.md', accuracy=headline),
+             'docs/flink.md': filled('docs/flink.md', accuracy=headline,
+                                     blind=page.blind_summary(runs),
+                                     fitted=page.fitted_summary(scores, replayed, outages)),
+             'validation/flink/results.md': page.results(scores, campaigns, known)}
+    for name, text in pages.items():
         if arguments.update:
             (ROOT / name).write_text(text, encoding='utf-8')
         elif (ROOT / name).read_text(encoding='utf-8') != text:
-            found.append(f'{name}: says something else; run this with --update')
+            found.append(f'{name}: is outdated; run this with --update')
     for line in found:
         print(line, file=sys.stderr)
     print(f'{sum(len(one.answers) for one in replayed)} runs of {len(replayed)} experiments, '

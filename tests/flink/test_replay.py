@@ -1,12 +1,19 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The comparison with real Flink fails when it should, on answers made by hand."""
+import importlib.util
+import json
 import pathlib
 import sys
+import tempfile
 import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / 'validation' / 'flink'))
 
+import blind  # noqa: E402
+import fitted  # noqa: E402
+import jobs  # noqa: E402
+import ledger  # noqa: E402
 from outcome import Outcome, differences, read_observations, run_of  # noqa: E402
 from replay import KNOWN, OBSERVATIONS, Known, complaints, read_known  # noqa: E402
 from simulator import Attempt, Simulated, by_length  # noqa: E402
@@ -84,6 +91,84 @@ class Complaining(unittest.TestCase):
         known = [Known('why', frozenset({('a/b', 'state')}))]
         self.assertEqual(complaints(self.seen, known), [])
         self.assertIn('no longer differs', complaints({}, known)[0])
+
+
+class Scoring(unittest.TestCase):
+    def test_one_matching_seed_is_not_a_hit(self):
+        failed, finished = Outcome(state='FAILED'), Outcome(state='FINISHED')
+        for count, hit in ((1, False), (100, False), (101, True)):
+            score = fitted.score('a/b', failed, [(failed, count), (finished, 200 - count)])
+            self.assertEqual((score.most_likely, score.probability), (hit, count / 200))
+
+    def test_seeds_with_the_same_number_of_reruns_add_up(self):
+        predicted = [(Outcome(rerun=({'scan': subtasks},)), count)
+                     for subtasks, count in (([0], 3), ([1], 3), ([0, 1], 4))]
+        score = fitted.score('a/b', Outcome(rerun=(1,)), predicted)
+        self.assertEqual((score.most_likely, score.probability), (True, 0.6))
+
+    def test_blind_outcomes(self):
+        case = {'predicted': {'outcomes': {'failed': 50, 'finished': 150}}}
+        for outcome, expected in (('finished', (True, 0.75, False)),
+                                  ('failed', (False, 0.25, False)),
+                                  ('wrong-output', (False, 0, True)),
+                                  ('harness-error', (False, 0, False))):
+            run = blind.BlindRun(case, {'outcome': outcome})
+            self.assertEqual((run.most_likely, run.probability, run.unwarned), expected)
+
+    def test_blind_ranges(self):
+        case = {'remaining_s': 4, 'predicted': {'delay_s': [8, 9, 10]}}
+        for duration_s, inside in ((16.9, False), (17, True), (19, True), (19.1, False)):
+            run = blind.BlindRun(case, {'duration_s': duration_s, 'crash_s': 5, 'rerun': 0})
+            self.assertEqual(run.in_range('delay_s'), inside)
+            self.assertFalse(run.in_range('rerun'))
+
+
+class Folders(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.home = pathlib.Path(folder.name)
+
+    def write(self, name, text):
+        path = self.home / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text, encoding='utf-8')
+        return path
+
+    def test_observations_are_append_only(self):
+        def errors(*states, update=True):
+            self.write('observations/a/b.json',
+                       json.dumps({'runs': [{'state': state} for state in states]}))
+            return ' '.join(ledger.check(self.home, update))
+
+        self.write('ledger.txt', '')
+        self.assertIn('not in ledger.txt', errors('FAILED', update=False))
+        self.assertEqual(errors('FAILED'), '')
+        self.assertEqual(errors('FAILED', 'HANGS'), '')
+        self.assertIn('changed or removed', errors('FAILED'))
+        self.assertIn('changed or removed', errors('FINISHED', 'HANGS'))
+        self.assertEqual(errors('FAILED', 'HANGS', update=False), '')
+
+    def test_a_dropped_run_or_a_late_prediction_is_rejected(self):
+        self.write('predictions.jsonl', '{"run": 1, "written": "2026-01-02"}')
+        for runs, message in (('', 'one result'), ('{"run": 1, "written": "2026-01-01"}', 'after')):
+            self.write('runs.jsonl', runs)
+            with self.assertRaisesRegex(ValueError, message):
+                blind.read_campaign(self.home)
+
+    def test_duplicate_rows_count_and_unpublished_rows_do_not(self):
+        self.write('bucket/part-0', 'a\na\nb\n')
+        self.write('.staging/part-1', 'c\n')
+        self.assertEqual(jobs.check_output(self.home, ['a', 'b', 'c']),
+                         {'expected': 3, 'missing': 1, 'extra': 1})
+
+    @unittest.skipUnless(importlib.util.find_spec('yaml'), 'PyYAML is not installed')
+    def test_flink_gets_options_that_recoup_does_not_model(self):
+        from plan import written_config
+        self.write('base.yaml', 'config: {web.submit.enable: false, pekko.framesize: 1 mb}')
+        scenario = self.write('job.yaml', 'base: base.yaml\nconfig: {pekko: {framesize: 2 mb}}')
+        self.assertEqual(written_config(scenario),
+                         {'web.submit.enable': 'false', 'pekko.framesize': '2 mb'})
 
 
 class Files(unittest.TestCase):

@@ -12,20 +12,22 @@ import os
 import pathlib
 import random
 import re
+import secrets
 import select
+import shlex
 import shutil
 import signal
-import socket
 import subprocess
 import time
-import urllib.request
 import zipfile
 from collections.abc import Callable, Iterator
 from typing import IO, Any
 
+import install
 from plan import Fault, Plan, size
+from services import (JVM_OPTIONS, LOCAL, START_LIMIT_S, Services, answers, environment, fetch,
+                      free_port)
 
-START_LIMIT_S = 180
 TOGETHER = 6  # workers that start at a time: they share the processors
 OPENED = ('java.lang', 'java.lang.reflect', 'java.io', 'java.net', 'java.nio', 'java.text',
           'java.time', 'java.util', 'java.util.concurrent', 'java.util.concurrent.atomic',
@@ -43,7 +45,6 @@ logger.worker.level = DEBUG
 logger.partitions.name = org.apache.flink.runtime.io.network.partition.ResultPartitionManager
 logger.partitions.level = DEBUG
 '''
-LOCAL = '127.0.0.1'
 # TaskManagers that Flink's scripts do not start want every part of their memory named.
 WORKER_MEMORY = {'taskmanager.memory.task.heap.size': '128m',
                  'taskmanager.memory.task.off-heap.size': '0m',
@@ -62,18 +63,6 @@ def now_ms() -> int:
     return time.time_ns() // 1_000_000
 
 
-def free_port() -> int:
-    with socket.socket() as taken:
-        taken.bind((LOCAL, 0))
-        return int(taken.getsockname()[1])
-
-
-def answers(port: int) -> bool:
-    with socket.socket() as asked:
-        asked.settimeout(0.5)
-        return asked.connect_ex((LOCAL, port)) == 0
-
-
 @dataclasses.dataclass(frozen=True, order=True)
 class Line:
     """A line of a log: when, whose, by which class, what."""
@@ -90,6 +79,7 @@ class Process:
     def __init__(self, name: str, log: pathlib.Path, popen: subprocess.Popen[str]) -> None:
         self.name, self.log, self.popen = name, log, popen
         self.rest_port = 0
+        self.wrapped = False  # the JVM is the only child of the process that was started
         self._stream: IO[str] | None = None
         self._rest = ''
 
@@ -98,7 +88,13 @@ class Process:
         return self.popen.poll() is None
 
     def send(self, number: signal.Signals) -> None:
-        if self.alive:
+        if not self.alive:
+            return
+        pid = self.popen.pid
+        if self.wrapped and number != signal.SIGKILL:
+            for child in pathlib.Path(f'/proc/{pid}/task/{pid}/children').read_bytes().split():
+                os.kill(int(child), number)
+        else:
             self.popen.send_signal(number)
 
     def end(self) -> None:
@@ -122,15 +118,18 @@ class Process:
 class Cluster:
     """What all kinds have in common: a folder, a configuration, Java processes."""
 
-    def __init__(self, plan: Plan, work: pathlib.Path, target: pathlib.Path) -> None:
-        self.plan, self.work, self.target = plan, work, target
+    def __init__(self, plan: Plan, work: pathlib.Path, services: Services) -> None:
+        self.plan, self.work, self.services = plan, work, services
+        self.flink = services.flink
+        self.libraries = [str(self.flink.jar)]  # in addition to those of the distribution
+        self.variables: dict[str, str] = {}
         self.processes: list[Process] = []
         shutil.rmtree(work, ignore_errors=True)
         for folder in ('conf', 'ha', 'log', 'tmp'):
             (work / folder).mkdir(parents=True)
         self.job = work / 'job.json'
         self.job.write_text(json.dumps(plan.job), encoding='utf-8')
-        (work / 'conf' / 'log4j.properties').write_text(LOGGING, encoding='utf-8')
+        (work / 'conf' / 'log4j-console.properties').write_text(LOGGING, encoding='utf-8')
         self.config = {'taskmanager.numberOfTaskSlots': plan.values['cluster.slots'],
                        'io.tmp.dirs': str(work / 'tmp'), **plan.config,
                        'high-availability.storageDir': f'store://{work}/ha'}
@@ -155,24 +154,31 @@ class Cluster:
         lines = [f'{key}: {json.dumps(value)}\n' for key, value in sorted(self.config.items())]
         (self.work / 'conf' / 'config.yaml').write_text(''.join(lines), encoding='utf-8')
 
+    def jvm_options(self, name: str) -> list[str]:
+        """The options that the harness needs, without those of the Flink configuration."""
+        return [*JVM_OPTIONS,
+                *(f'--add-opens=java.base/{package}=ALL-UNNAMED' for package in OPENED),
+                f'-Drecoup.log={self.work}/log/{name}.log', f'-Djava.io.tmpdir={self.work}/tmp',
+                f'-Duser.home={self.work}',
+                f'-Dlog4j.configurationFile={self.work}/conf/log4j-console.properties',
+                *(f'-Drecoup.store.{key}={value}' for key, value in self.plan.store().items())]
+
     def java(self, name: str, main: str, *arguments: str, heap_mb: int) -> Process:
-        """Starts a class of Flink's or ours."""
+        """Starts a class with the configured JVM options, as Flink's scripts do."""
+        role = {'master': 'jobmanager', 'worker': 'taskmanager'}.get(name.partition('-')[0], name)
+        configured = ' '.join(self.config.get(f'env.java.opts.{key}', '') for key in ('all', role))
+        return self.spawn(name, ['java', f'-Xmx{heap_mb}m', *self.jvm_options(name),
+                                 *shlex.split(configured), '-cp',
+                                 ':'.join([f'{self.flink.home}/lib/*', *self.libraries]), main,
+                                 *arguments])
+
+    def spawn(self, name: str, command: list[str], **more: str) -> Process:
         log = self.work / 'log' / f'{name}.log'
-        store = [f'-Drecoup.store.{key}={value}' for key, value in self.plan.store().items()]
-        command = ['java', f'-Xmx{heap_mb}m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1',
-                   *(f'--add-opens=java.base/{package}=ALL-UNNAMED' for package in OPENED),
-                   f'-Drecoup.log={log}', f'-Djava.io.tmpdir={self.work / "tmp"}',
-                   f'-Dlog4j.configurationFile={self.work / "conf" / "log4j.properties"}', *store,
-                   '-cp', f'{self.target / "scenario-job.jar"}:{self.target / "lib"}/*', main,
-                   *arguments]
-        # No other cluster may be found, whatever a client looks at.
-        environment = {key: value for key, value in os.environ.items()
-                       if not key.startswith(('KUBE', 'FLINK')) and 'proxy' not in key.lower()}
-        environment |= {'FLINK_CONF_DIR': str(self.work / 'conf'),
-                        'KUBECONFIG': str(self.work / 'conf' / 'kubeconfig')}
+        variables = {**environment(self.work), 'FLINK_CONF_DIR': str(self.work / 'conf'),
+                     **self.variables, **more}
         with log.with_suffix('.err').open('w', encoding='utf-8') as errors:
             popen = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                     stderr=errors, text=True, env=environment)
+                                     stderr=errors, text=True, env=variables, cwd=self.work)
         process = Process(name, log, popen)
         self.processes.append(process)
         return process
@@ -253,10 +259,12 @@ class OneProcess(Cluster):
 class Processes(Cluster):
     """Each master and worker a process of its own."""
 
-    def __init__(self, plan: Plan, work: pathlib.Path, target: pathlib.Path) -> None:
-        super().__init__(plan, work, target)
+    def __init__(self, plan: Plan, work: pathlib.Path, services: Services) -> None:
+        super().__init__(plan, work, services)
+        self.id = f'recoup-{secrets.token_hex(4)}'
         self.masters: list[Process] = []
         self.workers: list[Process] = []
+        self.exits: list[dict[str, float]] = []  # of the JobManagers that received a signal
         self.due: list[tuple[int, Callable[[], object]]] = []  # when, what
         slots = plan.values['cluster.slots']
         self.config |= {'jobmanager.rpc.address': LOCAL, 'jobmanager.bind-host': LOCAL,
@@ -266,11 +274,25 @@ class Processes(Cluster):
                         'pekko.startup-timeout': f'{START_LIMIT_S} s',
                         'taskmanager.load-balance.mode': 'SLOTS', **WORKER_MEMORY}
 
-    def start_election(self) -> None:
-        raise NotImplementedError
+    def connect_services(self) -> None:
+        """Configures leader election and storage."""
+        self.config |= {'high-availability.type': self.plan.election,
+                        'high-availability.cluster-id': self.id,
+                        'security.delegation.tokens.enabled': 'false'}
+        if self.plan.election == 'kubernetes':
+            self.config |= {**self.services.kubernetes, 'kubernetes.cluster-id': self.id}
+            self.variables['KUBECONFIG'] = self.config['kubernetes.config.file']
+        else:
+            self.config |= self.services.zookeeper()
+        if self.plan.storage_service == 's3':
+            self.config |= self.services.s3
+            self.variables['FLINK_PLUGINS_DIR'] = str(self.flink.s3_plugins)
+        elif self.plan.storage_service == 'hdfs':
+            self.config |= self.services.hdfs
+            self.libraries.append(f'{install.hdfs_client()}/*')
 
     def start(self) -> None:
-        self.start_election()
+        self.connect_services()
         self.write_configuration()
         first = self.start_master()
         workers = self.plan.count('cluster.workers')
@@ -290,13 +312,27 @@ class Processes(Cluster):
 
     def start_master(self) -> Process:
         rest, rpc = free_port(), free_port()
-        master = self.java(f'master-{len(self.masters) + 1}', 'org.apache.flink.runtime.entrypoint'
-                           '.StandaloneSessionClusterEntrypoint', '--configDir',
-                           str(self.work / 'conf'), '-D', f'rest.port={rest}', '-D',
-                           f'rest.bind-port={rest}', '-D', f'jobmanager.rpc.port={rpc}',
-                           heap_mb=384)
+        name = f'master-{len(self.masters) + 1}'
+        ports = [f'-Drest.port={rest}', f'-Drest.bind-port={rest}', f'-Djobmanager.rpc.port={rpc}']
+        if self.plan.launcher == 'java':
+            master = self.java(name, 'org.apache.flink.runtime.entrypoint'
+                               '.StandaloneSessionClusterEntrypoint', '--configDir',
+                               str(self.work / 'conf'), *ports, heap_mb=384)
+        else:
+            master = self.start_by_script(name, ports)
         master.rest_port = rest
         self.masters.append(master)
+        return master
+
+    def start_by_script(self, name: str, arguments: list[str]) -> Process:
+        """Uses jobmanager.sh, optionally as process 1 of a PID namespace as in a container."""
+        wrapper = ['unshare', '--pid', '--kill-child'] if self.plan.launcher == 'pid1' else []
+        master = self.spawn(
+            name, [*wrapper, str(self.flink.home / 'bin' / 'jobmanager.sh'), 'start-foreground',
+                   '-D', 'jobmanager.memory.process.size=1g', *arguments],
+            JVM_ARGS=' '.join(self.jvm_options(name)), HADOOP_CLASSPATH=':'.join(self.libraries),
+            FLINK_LOG_DIR=str(self.work / 'log'), FLINK_PID_DIR=str(self.work / 'tmp'))
+        master.wrapped = bool(wrapper)
         return master
 
     def worker_names(self) -> list[str]:
@@ -312,10 +348,8 @@ class Processes(Cluster):
     def rest(master: Process, path: str) -> dict[str, Any]:
         """What a master answers; nothing while it does not."""
         try:
-            with urllib.request.urlopen(f'http://{LOCAL}:{master.rest_port}{path}',
-                                        timeout=5) as answer:
-                found: dict[str, Any] = json.load(answer)
-                return found
+            found: dict[str, Any] = json.loads(fetch(f'http://{LOCAL}:{master.rest_port}{path}'))
+            return found
         except (OSError, ValueError):
             return {}
 
@@ -328,7 +362,7 @@ class Processes(Cluster):
 
     def jar(self) -> pathlib.Path:
         """The job's jar, filled up to the size that the scenario gives it."""
-        jar = self.target / 'scenario-job.jar'
+        jar = self.flink.jar
         if 'job.jar' not in self.plan.values:
             return jar
         filled = self.work / 'job.jar'
@@ -346,6 +380,10 @@ class Processes(Cluster):
         return self.masters[max(grants)[1]]
 
     def strike(self, fault: Fault) -> int:
+        if fault.kind == 'restart':
+            self.services.stop('zookeeper')
+            self.later(fault.for_s, self.services.zookeeper)
+            return now_ms()
         struck = self.leader() if fault.worker is None else self.workers[fault.worker]
         at_ms = now_ms()
         if fault.kind == 'freeze':
@@ -353,10 +391,21 @@ class Processes(Cluster):
             self.later(fault.for_s, lambda: struck.send(signal.SIGCONT))
             return at_ms
         struck.send(signal.SIGTERM if fault.kind == 'terminate' else signal.SIGKILL)
-        again = self.start_master if fault.worker is None else self.start_worker
-        self.later(self.plan.wait_s('cluster.restart' if fault.worker is not None
-                                    else 'master.restart'), again)
+        if fault.kind == 'terminate':
+            self.later(fault.grace_s, struck.end)
+        self.replace(struck, at_ms)
         return at_ms
+
+    def replace(self, process: Process, signalled_ms: int) -> None:
+        """Schedules the replacement of a process once it has exited."""
+        if process.alive:
+            self.later(0, lambda: self.replace(process, signalled_ms))
+        elif process in self.masters:
+            self.exits.append({'code': process.popen.returncode,
+                               'after_s': (now_ms() - signalled_ms) / 1000})
+            self.later(self.plan.wait_s('master.restart'), self.start_master)
+        else:
+            self.later(self.plan.wait_s('cluster.restart'), self.start_worker)
 
     def later(self, after_s: float | None, what: Callable[[], object]) -> None:
         if after_s is not None:
@@ -367,53 +416,3 @@ class Processes(Cluster):
             self.due.remove(entry)
             entry[1]()
         return super().new_lines()
-
-
-class ZooKeeper(Processes):
-    """Leaders are elected by the ZooKeeper that comes with Flink."""
-
-    def start_election(self) -> None:
-        port = free_port()
-        settings = self.work / 'conf' / 'zoo.cfg'
-        settings.write_text(f'tickTime=2000\ndataDir={self.work}/zookeeper\nclientPort={port}\n'
-                            f'clientPortAddress={LOCAL}\nadmin.enableServer=false\n'
-                            'maxClientCnxns=0\n', encoding='utf-8')
-        self.start_server()
-        self.await_that(lambda: answers(port), 'ZooKeeper')
-        self.config['high-availability.zookeeper.quorum'] = f'{LOCAL}:{port}'
-
-    def start_server(self) -> None:
-        self.server = self.java(
-            'zookeeper', 'org.apache.flink.runtime.zookeeper.FlinkZooKeeperQuorumPeer',
-            '--zkConfigFile', str(self.work / 'conf' / 'zoo.cfg'), '--peerId', '1', heap_mb=96)
-
-    def strike(self, fault: Fault) -> int:
-        if fault.kind != 'restart':
-            return super().strike(fault)
-        at_ms = now_ms()
-        self.server.end()
-        self.later(fault.for_s, self.start_server)
-        return at_ms
-
-
-class Kubernetes(Processes):
-    """Leaders are elected through a mock of the Kubernetes API (KubernetesMock.java)."""
-
-    def start_election(self) -> None:
-        port = free_port()
-        url = f'http://{LOCAL}:{port}'
-        settings = self.work / 'conf' / 'kubeconfig'
-        settings.write_text(
-            'apiVersion: v1\nkind: Config\ncurrent-context: mock\n'
-            f'clusters: [{{name: mock, cluster: {{server: "{url}"}}}}]\n'
-            'users: [{name: mock, user: {}}]\n'
-            'contexts: [{name: mock, context: {cluster: mock, user: mock, namespace: default}}]\n',
-            encoding='utf-8')
-        self.java('api-server', 'recoup.flink.KubernetesMock', str(port), heap_mb=96)
-        self.await_that(lambda: answers(port), 'the API server')
-        self.config |= {'high-availability.type': 'kubernetes', 'kubernetes.cluster-id': 'recoup',
-                        'kubernetes.config.file': str(settings)}
-
-
-KINDS: dict[str, type[Cluster]] = {'in-process': OneProcess, 'zookeeper': ZooKeeper,
-                                   'kubernetes': Kubernetes}

@@ -11,8 +11,9 @@ import threading
 import time
 from typing import Any
 
-from cluster import KINDS, Cluster, Line, Processes, now_ms
+from cluster import Cluster, Line, OneProcess, Processes, now_ms
 from plan import Fault, Plan, PlanError
+from services import Services
 
 POLL_S = 0.01
 RECOVERY_TIMEOUT = 'config.execution.batch.job-recovery.previous-worker.recovery.timeout'
@@ -97,15 +98,15 @@ class Death:
 class EventLog(threading.Thread):
     """Hard links to the event log's files outlive their removal at the job's end."""
 
-    def __init__(self, cluster: Cluster, folder: pathlib.Path) -> None:
+    def __init__(self, cluster: Cluster, folder: pathlib.Path, poll_s: float = POLL_S / 2) -> None:
         super().__init__(daemon=True)
-        self.cluster, self.folder = cluster, folder
+        self.cluster, self.folder, self.poll_s = cluster, folder, poll_s
         self.links: dict[int, pathlib.Path] = {}
         self.over = threading.Event()
         folder.mkdir()
 
     def run(self) -> None:
-        while not self.over.wait(POLL_S / 2):
+        while not self.over.wait(self.poll_s):
             for path in self.cluster.event_files():
                 try:
                     number = path.stat().st_ino
@@ -136,9 +137,10 @@ def records(path: pathlib.Path) -> int:
 class Experiment:
     """One run of a plan."""
 
-    def __init__(self, plan: Plan, work: pathlib.Path, target: pathlib.Path) -> None:
+    def __init__(self, plan: Plan, work: pathlib.Path, services: Services) -> None:
         self.plan = plan
-        self.cluster = KINDS[plan.election](plan, work, target)
+        kind = OneProcess if plan.election == 'in-process' else Processes
+        self.cluster: Cluster = kind(plan, work, services)
         self.progress = Progress()
         self.lines: list[Line] = []
         self.quiet_s = QUIET_S + (plan.wait_s(RECOVERY_TIMEOUT) or 0)
@@ -216,7 +218,11 @@ class Experiment:
             sizes = log.sizes()
         finally:
             self.cluster.close()
-        return {'load': round(load, 1), **self.told(), **sizes}
+        found = {'load': round(load, 1), **self.told()}
+        if self.plan.storage_service:  # the event log is measured in local folders only
+            found.pop('log_bytes', None)
+            return found
+        return found | sizes
 
     def told(self) -> dict[str, Any]:
         """What the logs say, in the fields of an observation."""
@@ -231,6 +237,8 @@ class Experiment:
         if len(deaths) == 1 and isinstance(self.cluster, Processes):
             found['log_bytes'] = deaths[0].log_bytes
             found['released'] = self.released(deaths[0])
+        if self.plan.launcher != 'java' and isinstance(self.cluster, Processes):
+            found |= {'launcher': self.plan.launcher, 'exits': self.cluster.exits}
         if any('Received late report' in line.text for line in self.lines):
             found['late_reports'] = True
         return found

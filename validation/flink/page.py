@@ -1,28 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Writes docs/flink.md: the experiments on real Flink with Recoup's answers beside them."""
+"""Generates the accuracy figures of the manual and the tables of individual runs."""
 from __future__ import annotations
 
 import collections
 import re
+import statistics
+from collections.abc import Iterable, Sequence
 from typing import Any
 
-from outcome import Observation, Outcome, Run, read_observations
-from replay import OBSERVATIONS, Answer, Known, Outages, Replayed
+from blind import BlindRun
+from fitted import Score
+from outcome import Observation, Outcome, read_observations
+from replay import OBSERVATIONS, SIZES, Known, Outages, Replayed
 
-WORLDS = {
-    'in-process': ('Masters that fail inside one process',
-                   'Little is left to chance, so the very same subtasks must run again. Where the '
-                   'parallelism is decided at run time, Flink\'s answer must be among those of 200 '
-                   'seeds.'),
-    'zookeeper': ('Processes, ZooKeeper and kill -9',
-                  'Recoup is told what a user knows before the crash. Where its answer depends on '
-                  'chance, Flink\'s must be among those of 200 seeds.'),
-    'kubernetes': ('Processes and Kubernetes leader election',
-                   'The same. Several runs of an experiment ended differently on real Flink, too.'),
-}
-# Quantities of a job's fate; the others are sizes.
-FATE = ('state', 'rerun', 'attempts', 'released')
-README_SHARE = re.compile(r'\d+ of \d+ runs on real Flink')
 ABOUT = re.compile(r'^about: (.*(?:\n  .*)*)', re.MULTILINE)
 
 
@@ -58,150 +48,141 @@ def counted(texts: list[str]) -> str:
     return '<br>'.join(f'{n} × {text}' for text, n in found)
 
 
-def verdict(answers: tuple[Answer, ...]) -> str:
-    """Recoup's column: the same fate, or what it says instead."""
-    other = [f'{quantity} {told(quantity, values[1])}' for answer in answers
-             for quantity, values in answer.differs.items() if quantity in FATE]
-    if not other:
-        return 'the same'
-    same = sum(not set(answer.differs) & set(FATE) for answer in answers)
-    text = '**differs:** ' + ', '.join(dict.fromkeys(other))
-    return text + (f' ({same} of {len(answers)} the same)' if same else '')
+def table(head: str, rows: Iterable[Sequence[object]]) -> str:
+    return '\n'.join([f'| {head} |', '|' + '---|' * (head.count('|') + 1),
+                      *(f'| {" | ".join(map(str, row))} |' for row in rows)])
 
 
-def told(quantity: str, value: Any) -> str:
-    return '; then '.join(again(one) for one in value) if quantity == 'rerun' else str(value)
+def share(hits: Iterable[bool]) -> str:
+    values = list(hits)
+    return f'{sum(values)} of {len(values)} ({statistics.mean(values):.0%})' if values else '-'
 
 
-def experiment_rows(replayed: list[Replayed], world: str) -> list[str]:
-    rows = []
-    for one in replayed:
-        if one.observation.path.parent.name == world:
-            link = f'../validation/flink/observations/{one.observation.name}.yaml'
-            seen = counted([fate(run.outcome) for run in one.observation.runs])
-            rows.append(f'| [{one.observation.path.stem}]({link}) | {about(one.observation)} | '
-                        f'{seen} | {verdict(one.answers)} |')
-    return rows
+def mean_probability(runs: Sequence[Score | BlindRun]) -> str:
+    return f'{statistics.mean(run.probability for run in runs):.0%}'
 
 
-def versions(runs: list[Run]) -> str:
-    return ', '.join(sorted({run.flink for run in runs}))
-
-
-def agreement(replayed: list[Replayed], quantities: tuple[str, ...]) -> tuple[int, int]:
-    """Runs that agree in all these quantities, and runs in which one of them was observed."""
-    answers = [answer for one in replayed for answer in one.answers
-               if any(getattr(answer.run.outcome, name) is not None for name in quantities)]
-    return sum(not set(answer.differs) & set(quantities) for answer in answers), len(answers)
-
-
-def share(replayed: list[Replayed], quantities: tuple[str, ...]) -> str:
-    same, all_runs = agreement(replayed, quantities)
-    return f'{same} of {all_runs} ({100 * same // all_runs} %)'
-
-
-def headline(replayed: list[Replayed]) -> str:
-    """The sentence for whoever reads no further."""
-    runs = [run for one in replayed for run in one.observation.runs]
-    same, all_runs = agreement(replayed, FATE)
-    return (f'In {same} of {all_runs} runs on real Apache Flink ({versions(runs)}), most of which\n'
-            'lost a master, Recoup says how the job ends and what runs again.')
-
-
-def mark_readme(readme: str, replayed: list[Replayed]) -> str:
-    """The README with the share that agrees today."""
-    same, all_runs = agreement(replayed, FATE)
-    text, found = README_SHARE.subn(f'{same} of {all_runs} runs on real Flink', readme)
-    if found != 1:
-        raise ValueError(f'README.md has {found} sentences with "N of M runs on real Flink"')
+def fill(text: str, **blocks: str) -> str:
+    """Replaces the lines between <!-- NAME --> and <!-- /NAME --> for each block."""
+    for name, block in blocks.items():
+        before, start, rest = text.partition(f'<!-- {name} -->\n')
+        _, end, after = rest.partition(f'<!-- /{name} -->')
+        if not end:
+            raise ValueError(f'the markers <!-- {name} --> and <!-- /{name} --> are missing')
+        text = f'{before}{start}{block}\n{end}{after}'
     return text
 
 
-def left_out(observations: list[Observation]) -> list[str]:
-    return [f'| {about(one)} | {counted([fate(run.outcome) for run in one.runs])} | '
-            f'{one.without_counterpart} |' for one in observations if one.without_counterpart]
+def headline(scores: list[Score], runs: list[BlindRun]) -> str:
+    fitted = ('On the runs that the model was fitted to, its most likely outcome and number of '
+              f're-runs match in {share(one.most_likely for one in scores)}.')
+    if not runs:
+        return fitted
+    completed = [run for run in runs if run.completed]
+    return ('In blind tests on real Flink, the most likely outcome was right in '
+            f'{share(run.most_likely for run in runs)} runs.\nThe predicted 90% range contained '
+            f'the number of re-runs in {share(run.in_range("rerun") for run in completed)} '
+            'completed jobs,\nand the delay in '
+            f'{share(run.in_range("delay_s") for run in completed)}.\n{fitted}')
 
 
-def known_rows(known: list[Known]) -> list[str]:
-    rows = []
-    for one in known:
-        quantities = ', '.join(sorted({quantity for _, quantity in one.differs}))
-        names = sorted({name for name, _ in one.differs})
-        shown = ', '.join(names[:3]) + (f' and {len(names) - 3} more' if len(names) > 3 else '')
-        rows.append(f'| {one.reason} | {quantities} | {shown} |')
-    return rows
+def fitted_summary(scores: list[Score], replayed: list[Replayed], outages: Outages) -> str:
+    def of_kind(*kinds: str) -> list[Score]:
+        return [one for one in scores if one.experiment.startswith(kinds)]
+
+    groups = {'All': scores, 'One process': of_kind('in-process'),
+              'Separate processes, ZooKeeper': of_kind('zookeeper'),
+              'Separate processes, Kubernetes': of_kind('kubernetes'),
+              'Separate processes, only jobs that failed':
+                  [one for one in of_kind('zookeeper', 'kubernetes') if one.state == 'FAILED']}
+    sizes = share(not SIZES & set(answer.differs) for one in replayed for answer in one.answers
+                  if any(getattr(answer.run.outcome, name) is not None for name in SIZES))
+    return (table('Runs | Most likely result is right | Mean probability of the observed result',
+                  [(name, share(one.most_likely for one in group), mean_probability(group))
+                   for name, group in groups.items()])
+            + '\n\nWith a seed that reproduces the result, the event log has the right number of '
+            f'files and records,\nand the right size within 2%, in {sizes} runs. The mean outage '
+            f'with ZooKeeper is\n{outages.flink_s:.1f} s on Flink and {outages.recoup_s:.1f} s in '
+            'Recoup.')
 
 
-HEAD = '''# Held against real Flink
+def blind_summary(runs: list[BlindRun]) -> str:
+    if not runs:
+        return 'No blind campaign is stored.'
+    completed = [run for run in runs if run.completed]
 
-{headline}
+    def inside(*names: str) -> str:
+        return share(all(map(run.in_range, names)) for run in completed)
 
-| what must agree | runs that do |
-|---|---|
-| how the job ends, and what runs again | {fate} |
-| files, records and bytes of the event log (within 2 %) | {sizes} |
-| the outage under ZooKeeper, on average | {flink_s:.1f} s on Flink, {recoup_s:.1f} s in Recoup |
+    def errors(name: str) -> list[tuple[float, float]]:
+        """The absolute error of the predicted median, and the observed value."""
+        return [(abs(run.case['predicted'][name][1] - run.value(name)), run.value(name))
+                for run in completed
+                if name in run.case['predicted'] and name in (*run.seen, 'delay_s')]
 
-This page is generated; `flink.observations`, a test of every build, asks Recoup all of it again and
-fails when an answer moves. To see an experiment on real Flink, or one of your own (Java 17, Maven;
-Flink is fetched by name):
-
-```sh
-scripts/validate-flink in-process/waves        # prints both sides; --list names all experiments
-```
-
-## What was imitated
-
-Flink is Flink: its released classes, unchanged unless a row says so. Around it
-
-- everything ran on one machine with two cores, often a busy one; so times are rough, and which
-  subtasks run again is not;
-- tasks sleep for their duration and then write their bytes;
-- leader election of Kubernetes ran against a mock of its API server, the one of Flink's own tests;
-- the event log lay in a local folder. As an object store it shows a file only once it is closed;
-- sources gave each subtask a fixed share of the splits.
-'''
-
-SETTLED = '''
-## A job that fails minutes after the crash
-
-Workers keep their outputs when a master is lost, and each starts a timer for them,
-`taskmanager.registration.timeout` (5 min). Only a master that asks what they hold stops it. The
-next one asks for nothing
-
-- when nothing had finished: the old one died early in the first stage;
-- when it finds no log: on S3 or GCS nothing of it is visible before the first stage has ended;
-- when it needs no output again: a source without batch snapshots, such as Kafka's, was half read.
-
-The job starts that stage anew, and runs. When the timer is over, the worker waits for the tasks
-that it runs just then, and releases **all** outputs of the job, those of the new attempts too. A
-task that began meanwhile fails with `File writer is already closed`, a later reader with
-`PartitionNotFoundException`. Without a restart strategy, the default of batch jobs, the job FAILS
-some minutes after it had seemingly survived. `no-finish-timer`, `first-stage-object-store` and
-`no-snapshot-timer` below show it with shorter timers.
-
-With `taskmanager.registration.timeout` longer than the job, the timer never ends.
-'''
+    return table('Measure | Result | Target', [
+        ('Most likely outcome is right', share(run.most_likely for run in runs), '90%'),
+        ('Mean probability of the observed outcome', mean_probability(runs), ''),
+        ('Re-runs and delay both inside the 90% range', inside('rerun', 'delay_s'), '80%'),
+        ('Re-runs inside the 90% range', inside('rerun'), ''),
+        ('Delay inside the 90% range', inside('delay_s'), ''),
+        ('Median absolute error of the delay',
+         f'{statistics.median(error for error, _ in errors("delay_s")):.1f} s', ''),
+        ('Failure, hang or wrong output that no seed predicted',
+         sum(run.unwarned for run in runs), 0),
+        ('Event log size within 15% (local folder)',
+         share(error <= 0.15 * seen for error, seen in errors('log_bytes')), ''),
+        ('Event log requests within 10% (MinIO)',
+         share(error <= 0.1 * seen for error, seen in errors('requests')), ''),
+        ('Harness errors, counted as wrong outcomes',
+         sum(run.seen['outcome'] == 'harness-error' for run in runs), '')])
 
 
-def section(title: str, text: str, head: str, rows: list[str]) -> str:
-    """A heading, a paragraph if there is one, and a table."""
-    return '\n'.join(['', f'## {title}', '', *([text, ''] if text else []), f'| {head} |',
-                      '|' + '---|' * (head.count('|') + 1), *rows, ''])
+def blind_row(run: BlindRun) -> list[object]:
+    case, predicted = run.case, run.case['predicted']
+
+    def marked(text: str, hit: bool) -> str:
+        return text if hit else f'**{text}**'
+
+    def compared(name: str) -> str:
+        if not run.completed:
+            return '-'
+        bounds = ' to '.join(f'{one:g}' for one in predicted.get(name, [])[::2]) or 'none'
+        return marked(f'{round(run.value(name), 2):g} ({bounds})', run.in_range(name))
+
+    return [case['run'], case['job'], case['storage'], case['ha'],
+            'advised' if case['advised'] else 'default', f'`{case["crash"]["trigger"]}`',
+            marked(run.seen['outcome'], run.most_likely),
+            ', '.join(f'{count} {name}' for name, count in predicted['outcomes'].items()),
+            compared('rerun'), compared('delay_s')]
 
 
-def write(replayed: list[Replayed], outages: Outages, known: list[Known]) -> str:
-    """The whole page."""
-    parts = [HEAD.format(headline=headline(replayed), fate=share(replayed, FATE),
-                         sizes=share(replayed, ('files', 'events', 'bytes', 'log_bytes')),
-                         flink_s=outages.flink_s, recoup_s=outages.recoup_s)]
-    if known:
-        parts.append(section('Where Recoup still differs', '', 'why | in what | experiments',
-                             known_rows(known)))
-    parts.append(SETTLED)
-    parts += [section(title, text, 'experiment | what it asks | on real Flink | in Recoup',
-                      experiment_rows(replayed, world)) for world, (title, text) in WORLDS.items()]
-    parts.append(section('Seen on Flink, without a counterpart in Recoup', '',
-                         'what was done | on real Flink | why Recoup cannot be asked',
-                         left_out(read_observations(OBSERVATIONS))))
-    return ''.join(parts)
+def fitted_row(observation: Observation, scores: list[Score]) -> list[str]:
+    own = [one for one in scores if one.experiment == observation.name]
+    return [f'[{observation.name}](observations/{observation.name}.yaml)', about(observation),
+            counted([fate(run.outcome) for run in observation.runs]),
+            share(one.most_likely for one in own), mean_probability(own)]
+
+
+def results(scores: list[Score], campaigns: dict[str, list[BlindRun]], known: list[Known]) -> str:
+    """The page with every run."""
+    observations = read_observations(OBSERVATIONS)
+    parts = ['# Runs on real Flink', 'Generated by `tests/flink/observations.py --update`. '
+             '[Accuracy](../../docs/flink.md) explains the measures.']
+    for name, runs in campaigns.items():
+        parts += [f'## Blind campaign {name}',
+                  'Predicted 90% ranges are in parentheses. Misses are bold.',
+                  table('Run | Job | Storage | HA | Settings | Crash | Outcome | Predicted | '
+                        'Re-runs | Delay, s', map(blind_row, runs))]
+    parts += ['## Fitted runs',
+              table('Experiment | Description | On Flink | Most likely result is right | '
+                    'Mean probability', [fitted_row(one, scores) for one in observations
+                                         if not one.without_counterpart]),
+              '## Known differences',
+              table('Experiment | Quantity | Cause',
+                    [(*pair, one.reason) for one in known for pair in sorted(one.differs)]),
+              '## Experiments that Recoup cannot simulate',
+              table('Description | On Flink | Limit of the model',
+                    [(about(one), counted([fate(run.outcome) for run in one.runs]),
+                      one.without_counterpart) for one in observations if one.without_counterpart])]
+    return '\n\n'.join(parts) + '\n'

@@ -15,6 +15,8 @@ import re
 import subprocess
 from typing import Any
 
+import yaml  # type: ignore[import]
+
 from simulator import Simulated, SimulationError, simulate
 
 SECONDS = {'ns': 1e-9, 'us': 1e-6, 'ms': 1e-3, 's': 1.0, 'min': 60.0, 'h': 3600.0}
@@ -57,6 +59,7 @@ class Fault:
     after_s: float  # since the last of them; without any since the fault before, or the job's start
     for_s: float  # how long it is frozen or down
     ends: bool  # whether a leadership ends with it in Recoup
+    grace_s: float  # from SIGTERM to SIGKILL
 
 
 @dataclasses.dataclass(frozen=True)
@@ -68,6 +71,14 @@ class Plan:
     config: dict[str, str]
     faults: tuple[Fault, ...]
     values: dict[str, str]  # all of the scenario, by path
+    launcher: str = 'java'  # how a JobManager process starts: java, script or pid1
+
+    @property
+    def storage_service(self) -> str | None:
+        """hdfs or s3. None selects a local folder, which can also inject storage faults."""
+        profile = self.values['storage.profile']
+        real = self.election != 'in-process' and set(self.store()) == {'shown-at'}
+        return profile if real and profile in ('hdfs', 's3') else None
 
     @property
     def election(self) -> str:
@@ -102,6 +113,26 @@ def seconds_or_zero(text: str) -> float:
     return float(found[1]) * SECONDS[found[2]] if found else 0.0
 
 
+def flattened(options: dict[str, Any], prefix: str = '') -> dict[str, str]:
+    found = {}
+    for key, value in options.items():
+        if isinstance(value, dict):
+            found.update(flattened(value, f'{prefix}{key}.'))
+        else:
+            found[prefix + key] = json.dumps(value) if isinstance(value, list) else value
+    return found
+
+
+def written_config(scenario: pathlib.Path) -> dict[str, str]:
+    """The Flink options of a scenario and its bases, including those that Recoup ignores."""
+    document = yaml.load(scenario.read_text(encoding='utf-8'), yaml.BaseLoader)
+    if 'config-file' in document:
+        raise PlanError(f'{scenario}: config-file may point Flink at real services; copy the '
+                        'options for the experiment into config')
+    inherited = written_config(scenario.parent / document['base']) if 'base' in document else {}
+    return inherited | flattened(document.get('config') or {})
+
+
 def resolved(recoup: pathlib.Path, scenario: pathlib.Path) -> tuple[dict[str, str], dict[str, str]]:
     """Every value of a scenario by path, and Flink's keys that it sets."""
     done = subprocess.run([str(recoup), 'lint', str(scenario), '--format', 'json'],
@@ -112,6 +143,7 @@ def resolved(recoup: pathlib.Path, scenario: pathlib.Path) -> tuple[dict[str, st
     values = {entry['path']: entry['value'] for entry in entries}
     config = {entry['path'].removeprefix('config.'): entry['value'] for entry in entries
               if entry['path'].startswith('config.') and entry['origin'] in ('given', 'base')}
+    config |= written_config(scenario)
     ours = [key for key in config if key.startswith('recoup.')]
     if ours:
         raise PlanError(f'{scenario}: sets {ours[0]}, which real Flink does not have')
@@ -189,7 +221,8 @@ def faults_of(run: Simulated, values: dict[str, str]) -> tuple[Fault, ...]:
         found.append(Fault(struck['kind'], worker, busy, len(since),
                            (at_us - (since[-1] if since else before_us)) / 1e6,
                            seconds_or_zero(values.get(f'faults.{index}.for', '')),
-                           worker is None and ends_leadership(struck['at_ns'], strikes, losses)))
+                           worker is None and ends_leadership(struck['at_ns'], strikes, losses),
+                           seconds(values.get(f'faults.{index}.grace', '30 s'))))
         before_us = at_us
     return tuple(found)
 

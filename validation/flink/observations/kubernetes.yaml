@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Each master and worker a process of its own, leader election through a mock of the Kubernetes API.
+# Each master and worker a process of its own, leader election through the Kubernetes API.
 version: 1
 name: kubernetes
 profile: flink-1.20

@@ -1,0 +1,96 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Installs Flink and its services below build/flink. Each part is installed on first use."""
+from __future__ import annotations
+
+import functools
+import pathlib
+import shutil
+import subprocess
+import sys
+from collections.abc import Callable
+
+HERE = pathlib.Path(__file__).resolve().parent
+BUILD = HERE.parents[1] / 'build' / 'flink'
+HADOOP = '3.4.1'
+DEPENDENCY_PLUGIN = 'org.apache.maven.plugins:maven-dependency-plugin:3.6.1'
+
+
+def call(program: str, *arguments: object) -> None:
+    """Runs a tool and shows its output only if it fails."""
+    if shutil.which(program) is None:
+        raise RuntimeError(f'{program} is not installed; see validation/flink/README.md')
+    done = subprocess.run([program, *map(str, arguments)], check=False, text=True,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+    if done.returncode:
+        raise RuntimeError(f'{program} failed with exit code {done.returncode}:\n{done.stdout}')
+
+
+def once(folder: pathlib.Path, install: Callable[[pathlib.Path], None]) -> pathlib.Path:
+    """Fills a folder, unless an earlier installation completed."""
+    marker = folder.with_name(f'{folder.name}.installed')
+    if not (marker.exists() and folder.exists()):
+        print(f'Installing {folder}', file=sys.stderr)
+        shutil.rmtree(folder, ignore_errors=True)
+        install(folder)
+        marker.touch()
+    return folder
+
+
+def copy_jars(folder: pathlib.Path, *artifacts: str) -> None:
+    for artifact in artifacts:
+        call('mvn', '-q', '-B', f'{DEPENDENCY_PLUGIN}:copy', f'-Dartifact={artifact}',
+             f'-DoutputDirectory={folder}')
+
+
+def server(name: str) -> pathlib.Path:
+    """The executable kube-apiserver, etcd or minio."""
+    return once(BUILD / 'servers', lambda folder: call(
+        'micromamba', 'create', '-y', '-p', folder, '-c', 'conda-forge', 'kubernetes-server',
+        'etcd', 'minio-server')) / 'bin' / name
+
+
+def hdfs_servers() -> pathlib.Path:
+    return once(BUILD / 'hdfs-servers', lambda folder: call(
+        'mvn', '-q', '-B', '-f', HERE / 'hdfs-pom.xml', f'-Dhadoop.version={HADOOP}',
+        f'{DEPENDENCY_PLUGIN}:copy-dependencies', '-DincludeScope=runtime',
+        f'-DoutputDirectory={folder}'))
+
+
+def hdfs_client() -> pathlib.Path:
+    return once(BUILD / 'hdfs-client', lambda folder: copy_jars(
+        folder, f'org.apache.hadoop:hadoop-client-api:{HADOOP}',
+        f'org.apache.hadoop:hadoop-client-runtime:{HADOOP}', 'commons-logging:commons-logging:1.2'))
+
+
+class Flink:
+    """One Flink release and the jobs compiled against it."""
+
+    def __init__(self, version: str) -> None:
+        self.version = version
+        self.folder = BUILD / version
+
+    @functools.cached_property
+    def home(self) -> pathlib.Path:
+        """The distribution. Apache's PyPI packages contain its bin/ and lib/."""
+        return once(self.folder / 'distribution', lambda folder: call(
+            sys.executable, '-m', 'pip', 'install', '--no-deps', '--no-compile', '--target', folder,
+            f'apache-flink=={self.version}', f'apache-flink-libraries=={self.version}')) / 'pyflink'
+
+    @functools.cached_property
+    def s3_plugins(self) -> pathlib.Path:
+        return once(self.folder / 'plugins', lambda folder: copy_jars(
+            folder / 's3', f'org.apache.flink:flink-s3-fs-hadoop:{self.version}'))
+
+    @functools.cached_property
+    def jar(self) -> pathlib.Path:
+        jar = self.folder / 'scenario-job.jar'
+        changed = max(path.stat().st_mtime for path in [HERE / 'pom.xml', *HERE.glob('src/**/*')])
+        if not jar.exists() or jar.stat().st_mtime < changed:
+            call('mvn', '-q', '-B', '-f', HERE / 'pom.xml', f'-Dflink.version={self.version}',
+                 'package')
+            jar.touch()
+        return jar
+
+    def class_data(self, role: str) -> pathlib.Path:
+        """The class data sharing archive of a kind of process. It shortens the JVM's start."""
+        return self.folder / f'{role}.jsa'
