@@ -178,7 +178,8 @@ struct model_storage {
     uint64_t price_nanousd[MODEL_STORAGE_OPS];
     // A list price is due only if the server gets a request. A user's price is due per operation.
     bool is_list_price[MODEL_STORAGE_OPS];
-    uint64_t new_directory_nanousd; // added to the list price of the first mkdir
+    uint64_t new_directory_nanousd;   // added to the list price of the first mkdir
+    uint64_t empty_directory_nanousd; // and of each mkdir before the first file exists
 };
 
 struct model_timeouts {

@@ -55,7 +55,7 @@ enum model_stream {
     MODEL_STREAM_HEARTBEAT = 17, // phase of a worker's heartbeats: entity worker, n = registration
     MODEL_STREAM_SPLIT = 18,     // time to read a split: entity stage * 2^32 + split; n as duration
     MODEL_STREAM_LOAD = 19,      // a new master's load: entity 0, n = incarnation
-    MODEL_STREAM_ENTRY = 20,     // when it enters workers: entity 0, n = incarnation; entity 1:
+    MODEL_STREAM_ENTRY = 20,     // when it enters workers: entity 0, n = incarnation; from 1 on:
                                  // whether it asks those too late that drop what they hold
     MODEL_STREAM_TICK =
         21, // phase of ZooKeeper's tick at a session's end: entity 0, n = incarnation

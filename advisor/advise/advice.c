@@ -126,6 +126,12 @@ void advice_review_plan(struct advice *advice)
         }
     }
     hazard_report_release(&left);
+    // STOP remains if the JVM options cannot be repeated in a fix. lint does not report it.
+    struct hazard_finding stop;
+    hazard_remedy(&context, hazard_find("STOP"), &stop);
+    if (stop.message[0] != '\0' && hazard_finding_is_open(&stop)) {
+        append(advice, &advice->risks, &stop);
+    }
 }
 
 static bool shows_hazard(const struct hazard_context *context, const struct results_record *record,
@@ -168,21 +174,6 @@ static void add_observed_risks(struct advice *advice)
         }
     }
     advise_trial_release(&trial);
-}
-
-static void add_shutdown_risk(struct advice *advice, const struct advise_trial *recommended)
-{
-    struct results_comparison change = advise_trial_compare(
-        &advice->job, &recommended[ADVISE_SHUTDOWN], &recommended[ADVISE_CRASH]);
-    const struct results_difference *lost = &change.costs[RESULTS_COST_LOST_WORK];
-    if (lost->clear && lost->mean < 0) {
-        const struct hazard_context context = context_after_plan(advice);
-        struct hazard_finding finding;
-        hazard_remedy(&context, hazard_find("STOP"), &finding);
-        (void)snprintf(finding.message, sizeof(finding.message),
-                       "A node drain or upgrade discards finished work.");
-        append(advice, &advice->risks, &finding);
-    }
 }
 
 // The work that all runs lost in a stage (NULL: any) to a cause.
@@ -256,7 +247,6 @@ static void simulate(struct advice *advice)
     if (recommended[ADVISE_CRASH].summary.outcomes.bad > 0) {
         add_observed_risks(advice);
     }
-    add_shutdown_risk(advice, recommended);
     find_loss(advice, &recommended[ADVISE_CRASH]);
     advice_find_alternatives(advice, recommended);
     for (int failure = 0; failure < ADVISE_FAILURES; failure++) {

@@ -102,9 +102,14 @@ static void add_row(struct util_table *table, const char *label,
 
 static void print_table(const struct advice *advice, struct results_page *page)
 {
-    static const char *const headings[] = {"",           "Failed", "Mean effective", "Mean",
-                                           "Mean bytes", "",       "or hung",        "delay",
-                                           "lost work",  "written"};
+    uint32_t wrong = 0;
+    for (int failure = 0; failure < ADVISE_FAILURES; failure++) {
+        wrong += advice->effects[failure].current.outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] +
+                 advice->effects[failure].recommended.outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT];
+    }
+    const char *const headings[] = {
+        "", wrong > 0 ? "Failed, hung" : "Failed",     "Mean effective", "Mean",      "Mean bytes",
+        "", wrong > 0 ? "or wrong output" : "or hung", "delay",          "lost work", "written"};
     struct util_table table;
     util_table_init(&table, "lrrrr");
     for (size_t i = 0; i < sizeof(headings) / sizeof(headings[0]); i++) {
@@ -156,7 +161,14 @@ static void print_interpretation(const struct advice *advice, struct results_pag
         results_text_format(&text, " now, and %s with the changes",
                             mean_text(time, &crash->recommended, RESULTS_COST_FAULTLESS));
     }
-    results_text_format(&text, ". %s", advice->job.note);
+    results_text_format(&text, ". Node loss includes %s TaskManager.",
+                        advise_node_workers(&advice->job) > 0 ? "one" : "no");
+    for (uint32_t i = 0; crash->current.outcomes.counts[MODEL_OUTCOME_FAILED] > 0 &&
+                         i < advice->findings.n_findings;
+         i++) {
+        hazard_print_estimate(&advice->job.scenario, advice->findings.findings[i].hazard, &text);
+    }
+    results_text_format(&text, " %s", advice->job.note);
     results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
     advice_print_not_modelled(advice, page);
 }

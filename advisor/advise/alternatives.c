@@ -5,7 +5,8 @@
 #include "flink/hazards/check.h"
 #include "sim/assert.h"
 
-// A replacement for a fix must be as safe as that fix. An addition must be a clear gain.
+// A replacement for a fix must be as safe as that fix. An addition must be a clear gain or prevent
+// bad outcomes.
 static void try_alternative(struct advice *advice, const struct advise_trial *recommended,
                             struct advice_alternative *alternative, const char *set)
 {
@@ -22,7 +23,8 @@ static void try_alternative(struct advice *advice, const struct advise_trial *re
     advise_trial_release(&trial);
     bool is_useful = alternative->instead_of != NULL
                          ? alternative->change.broken <= alternative->change.rescued
-                         : advice_is_worthwhile(&alternative->change);
+                         : advice_is_worthwhile(&alternative->change) ||
+                               alternative->change.rescued > alternative->change.broken;
     if (is_useful && advice->job.status == ADVISE_OK) {
         SIM_ALWAYS(advice->n_alternatives < ADVICE_ALTERNATIVES_MAX);
         advice->alternatives[advice->n_alternatives++] = *alternative;
@@ -70,17 +72,30 @@ static void try_standby(struct advice *advice, const struct advise_trial *recomm
 {
     const struct scenario *scenario = &advice->job.scenario;
     bool is_yarn = scenario->config.master.attempts != 0; // YARN runs one JobManager at a time
-    if (scenario->config.master.standby || advice->job.context.config->masters > 1 || is_yarn) {
+    if (scenario->config.master.standby || is_yarn) {
         return;
     }
-    struct advice_alternative alternative = {.title = "Run a standby JobManager"};
+    struct advice_alternative alternative = {.title = "Run a standby JobManager on another node",
+                                             .failure = ADVISE_NODE_LOSS};
     hazard_cost(&alternative.fix, "A second JobManager runs all the time.");
     try_alternative(advice, recommended, &alternative, "master.standby=true");
+}
+
+static void try_frequent_snapshots(struct advice *advice, const struct advise_trial *recommended)
+{
+    const struct hazard_finding *sink =
+        hazard_report_find(&advice->risks, hazard_find("SINK-TWICE"));
+    if (sink != NULL && sink->fix.n_options > 0) {
+        struct advice_alternative alternative = {.title = "Make duplicate rows rarer",
+                                                 .fix = sink->fix};
+        try_alternative(advice, recommended, &alternative, NULL);
+    }
 }
 
 void advice_find_alternatives(struct advice *advice,
                               const struct advise_trial recommended[ADVISE_FAILURES])
 {
+    try_frequent_snapshots(advice, recommended);
     try_heartbeat(advice, recommended);
     try_hdfs(advice, recommended);
     try_standby(advice, recommended);

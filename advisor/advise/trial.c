@@ -14,6 +14,7 @@ const struct advise_failure_info *advise_failure_info(enum advise_failure failur
     static const struct advise_failure_info failures[ADVISE_FAILURES] = {
         [ADVISE_CRASH] = {"killed", "Process crash", "kill: master"},
         [ADVISE_SHUTDOWN] = {"stopped", "Graceful shutdown", "terminate: master, grace: 30 s"},
+        [ADVISE_NODE_LOSS] = {"node-lost", "Node loss", "node-loss: master"},
     };
     return &failures[failure];
 }
@@ -59,6 +60,9 @@ static void find_base(struct advise_job *job, const struct scenario *original)
     const char *stated = config != NULL ? config->version : "";
     enum scenario_flink_version version = scenario_flink_version_read(
         stated[0] == '\0' && original->profile != NULL ? original->profile : stated);
+    if (version == FLINK_OLDER && strtol(stated, NULL, 10) >= 2) {
+        version = FLINK_VERSIONS - 1; // a later release than Recoup knows
+    }
     // The advice is for Flink, so the hardened profile is never used.
     hazard_overrides_add(
         &job->base, "profile=flink-%s",
@@ -90,6 +94,12 @@ static void note_storage(struct advise_job *job, const struct scenario *original
     }
 }
 
+unsigned advise_node_workers(const struct advise_job *job)
+{
+    const struct model_cluster *cluster = &job->scenario.config.cluster;
+    return cluster->workers > 1 || !cluster->restart_never ? 1 : 0;
+}
+
 bool advise_job_load(struct advise_job *job, const struct advise_variant *variant,
                      struct scenario *scenario)
 {
@@ -103,6 +113,9 @@ bool advise_job_load(struct advise_job *job, const struct advise_variant *varian
     }
     hazard_overrides_add(&all, "faults=[{name: death, at: {uniform: {from: 0%%, to: 100%%}}, %s}]",
                          advise_failure_info(variant->failure)->fault);
+    if (variant->failure == ADVISE_NODE_LOSS) {
+        hazard_overrides_add(&all, "faults.death.workers=%u", advise_node_workers(job));
+    }
     for (uint32_t i = 0; variant->plan != NULL && i < variant->plan->n_findings; i++) {
         if (variant->plan->findings[i].hazard != variant->omitted) {
             hazard_overrides_add_fix(&all, &job->context, &variant->plan->findings[i].fix);

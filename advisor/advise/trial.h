@@ -9,7 +9,7 @@
 #include "flink/hazards/catalogue.h"
 #include "results/statistics/compare.h"
 
-enum advise_failure { ADVISE_CRASH, ADVISE_SHUTDOWN, ADVISE_FAILURES };
+enum advise_failure { ADVISE_CRASH, ADVISE_SHUTDOWN, ADVISE_NODE_LOSS, ADVISE_FAILURES };
 
 struct advise_failure_info {
     const char *name;  // in JSON
@@ -57,6 +57,8 @@ struct advise_job {
 enum advise_status advise_job_open(struct advise_job *job, const struct advise_input *input);
 // Frees the job. Accepts a zeroed one.
 void advise_job_release(struct advise_job *job);
+// How many TaskManagers fail with the JobManager's node: one, unless none would be left for good.
+unsigned advise_node_workers(const struct advise_job *job);
 // Records a lack of memory unless `succeeded`, which it returns.
 bool advise_job_check(struct advise_job *job, bool succeeded);
 

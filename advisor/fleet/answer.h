@@ -24,6 +24,7 @@ enum fleet_configuration {
 struct fleet_case {
     uint32_t runs;
     uint32_t unfinished; // runs that failed or hung
+    uint32_t wrong_output;
     int64_t faultless_ns;
     int64_t delay_ns; // effective delay
     int64_t lost_ns;
@@ -66,6 +67,7 @@ struct fleet_job {
 struct fleet_monthly {
     double crashes;
     double unfinished; // jobs that fail or hang
+    double wrong_output;
     double lost_ns, repeated_ns;
     double delay_ns;
 };

@@ -178,7 +178,9 @@ static struct fleet_case summarize(struct campaign_fleet *fleet, const struct fl
                            results_difference_of(costs_of(fleet, recommended, FLEET_DELAY),
                                                  costs_of(fleet, runs, FLEET_DELAY), n, &later));
     return (struct fleet_case){.runs = n,
-                               .unfinished = count_of(fleet, runs, FLEET_BAD),
+                               .unfinished = count_of(fleet, runs, FLEET_BAD) -
+                                             count_of(fleet, runs, FLEET_WRONG),
+                               .wrong_output = count_of(fleet, runs, FLEET_WRONG),
                                .faultless_ns = mean_of(fleet, runs, FLEET_FAULTLESS),
                                .delay_ns = mean_of(fleet, runs, FLEET_DELAY),
                                .lost_ns = mean_of(fleet, runs, FLEET_LOST),

@@ -15,6 +15,7 @@ static void put_monthly(struct results_json *json, const char *key, const struct
     results_json_object(json);
     results_json_put_i64(json, "crashes_milli", milli(m->crashes));
     results_json_put_i64(json, "unfinished_milli", milli(m->unfinished));
+    results_json_put_i64(json, "wrong_output_milli", milli(m->wrong_output));
     results_json_put_i64(json, "lost_work_ns", fleet_whole(m->repeated_ns));
     results_json_put_i64(json, "run_lost_work_ns", fleet_whole(m->lost_ns));
     results_json_put_i64(json, "delay_ns", fleet_whole(m->delay_ns));
@@ -45,6 +46,7 @@ static void put_case(struct results_json *json, const char *key, const struct fl
     results_json_key(json, key);
     results_json_object(json);
     results_json_put_u64(json, "unfinished", one->unfinished);
+    results_json_put_u64(json, "wrong_output", one->wrong_output);
     results_json_put_i64(json, results_cost_name(RESULTS_COST_EFFECTIVE_DELAY), one->delay_ns);
     results_json_put_i64(json, results_cost_name(RESULTS_COST_LOST_WORK), one->lost_ns);
     results_json_put_i64(json, results_cost_name(RESULTS_COST_FAULTLESS), one->faultless_ns);

@@ -45,6 +45,7 @@ struct fleet_monthly fleet_monthly_of(const struct fleet_answer *a, const struct
 
     if (one->runs > 0) {
         m.unfinished = m.crashes * one->unfinished / one->runs;
+        m.wrong_output = m.crashes * one->wrong_output / one->runs;
         m.lost_ns = m.crashes * (double)one->lost_ns;
         m.repeated_ns = m.crashes * (double)one->repeated_ns;
         // An option may slow a job down that never crashes.
@@ -59,7 +60,8 @@ static bool is_more_affected(const void *left, const void *right, const void *co
     const struct fleet_answer *a = context;
     struct fleet_monthly x = fleet_monthly_of(a, &a->jobs[*(const uint32_t *)left], FLEET_TODAY);
     struct fleet_monthly y = fleet_monthly_of(a, &a->jobs[*(const uint32_t *)right], FLEET_TODAY);
-    int order = results_rank(x.unfinished, x.delay_ns, y.unfinished, y.delay_ns);
+    int order = results_rank(x.unfinished + x.wrong_output, x.delay_ns,
+                             y.unfinished + y.wrong_output, y.delay_ns);
     return order != 0 ? order > 0 : x.lost_ns > y.lost_ns;
 }
 
@@ -69,6 +71,7 @@ static void add_to_totals(struct fleet_answer *a, const struct fleet_job *job)
         struct fleet_monthly m = fleet_monthly_of(a, job, c);
         a->total[c].crashes += m.crashes;
         a->total[c].unfinished += m.unfinished;
+        a->total[c].wrong_output += m.wrong_output;
         a->total[c].lost_ns += m.lost_ns;
         a->total[c].repeated_ns += m.repeated_ns;
         a->total[c].delay_ns += m.delay_ns;
@@ -81,7 +84,8 @@ static void add_to_totals(struct fleet_answer *a, const struct fleet_job *job)
 static bool is_harmful(const struct fleet_answer *a, const struct fleet_job *job, uint32_t fix)
 {
     const struct fleet_case *without = &job->cases[FLEET_WITHOUT + fix];
-    if (without->runs < 2 || without->unfinished > job->cases[FLEET_LINES].unfinished) {
+    if (without->runs < 2 || without->unfinished > job->cases[FLEET_LINES].unfinished ||
+        without->wrong_output > job->cases[FLEET_LINES].wrong_output) {
         return false;
     }
     double comparisons = (double)a->n_order * a->advice->plan.n_findings;

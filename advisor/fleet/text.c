@@ -35,6 +35,12 @@ static void print_headline(const struct fleet_answer *a, struct results_page *pa
     } else {
         results_text_add(&text, ". No change is recommended.");
     }
+    if (a->total[FLEET_TODAY].wrong_output + a->total[FLEET_LINES].wrong_output > 0) {
+        results_text_format(&text, " Jobs with wrong output: %s per month",
+                            count(value, a->total[FLEET_TODAY].wrong_output));
+        results_text_format(&text, " now, and %s with the recommended options.",
+                            count(value, a->total[FLEET_LINES].wrong_output));
+    }
     if (a->interrupted) {
         results_text_add(&text, " The simulation was interrupted, so some jobs are missing.");
     }

@@ -37,7 +37,7 @@ static void put_strike(const struct campaign_explain *e, const struct model_stri
     const struct model_fault *fault = &e->scenario->config.faults[strike->fault];
 
     results_text_format(text, "the fault '%s' (%s", fault->name,
-                        results_fault_kind_name(fault->kind));
+                        results_fault_kind_name(fault));
     if (strike->worker != UINT32_MAX) {
         results_text_format(text, " worker %" PRIu32, strike->worker);
     } else {

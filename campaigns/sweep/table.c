@@ -89,8 +89,8 @@ static void add_row(const struct survey_point *point, struct util_table *table)
 
 static void add_head(const struct scenario_sweep *sweep, struct util_table *table)
 {
-    static const char *const upper[] = {"", "failed", "effective", "lost work", "", ""};
-    static const char *const lower[] = {"or hung", "delay", "(slot time)", "written", "unmet"};
+    static const char *const upper[] = {"", "bad", "effective", "lost work", "", ""};
+    static const char *const lower[] = {"outcomes", "delay", "(slot time)", "written", "unmet"};
 
     util_table_init(table, "lrrrrr");
     for (size_t i = 0; i < sizeof(upper) / sizeof(upper[0]); i++) {

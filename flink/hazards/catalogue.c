@@ -17,8 +17,8 @@
 const struct hazard *hazard_at(uint32_t index)
 {
     static const struct hazard *const *const subjects[] = {
-        hazards_of_files, hazards_of_availability, hazards_of_partitions, hazards_of_event_log,
-        hazards_of_recovery};
+        hazards_of_files,      hazards_of_availability, hazards_of_output,  hazards_of_shutdown,
+        hazards_of_partitions, hazards_of_event_log,    hazards_of_recovery};
     for (size_t i = 0; i < sizeof(subjects) / sizeof(subjects[0]); i++) {
         for (const struct hazard *const *entry = subjects[i]; *entry != NULL; entry++) {
             if (index-- == 0) {
@@ -248,7 +248,7 @@ bool hazard_lint(const struct hazard_context *context, struct hazard_report *rep
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct hazard *hazard = hazard_at(i);
         bool is_rule = hazard->applies != NULL || hazard->applies_to != NULL;
-        if (is_rule && !lint_rule(context, hazard, report)) {
+        if (is_rule && !hazard->is_advice_only && !lint_rule(context, hazard, report)) {
             return false;
         }
     }

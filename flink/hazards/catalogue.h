@@ -45,10 +45,13 @@ struct hazard {
     const char *caveat;         // may be NULL
     const char *example;        // arguments of `recoup run` that provoke it; may be NULL
     const char *example_result; // a phrase of that run's output
-    bool is_verified;           // the fix was seen to work on real Flink
-    bool is_partial;            // the fix only makes it rarer or less harmful
-    bool is_manual;             // the user must decide on the fix, so no plan includes it
-    bool has_policy;            // a policy of `hardened` removes it: that of its first H-number
+    const char *estimate;       // the scenario key on which its simulated rate rests; may be NULL
+    const char *estimate_overrides; // keys ("a|b") with which a scenario replaces that estimate
+    bool is_verified;               // the fix was seen to work on real Flink
+    bool is_partial;                // the fix only makes it rarer or less harmful
+    bool is_manual;                 // the user must decide on the fix, so no plan includes it
+    bool is_advice_only;            // it is no misconfiguration, so plans fix it but lint omits it
+    bool has_policy;                // a policy of `hardened` removes it: that of its first H-number
 
     // The condition. NULL: no configuration shows the hazard.
     bool (*applies)(struct hazard_check *check);

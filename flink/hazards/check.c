@@ -129,10 +129,17 @@ unsigned hazard_version(const struct hazard_check *check)
     return major < 100 && minor < 100 ? (unsigned)(major * 100 + minor) : 0;
 }
 
+bool hazard_has_remote_shuffle(struct hazard_check *check)
+{
+    struct scenario_flink_value factory = hazard_value(check, KEY_SHUFFLE_SERVICE);
+    return factory.is_set && !scenario_flink_is_builtin_shuffle(factory.text);
+}
+
 bool hazard_recovers(struct hazard_check *check)
 {
     return !scenario_flink_recovers_nothing(check->context->config->version) &&
-           hazard_value(check, KEY_RECOVERY).number != 0 && hazard_ha(check) != MODEL_HA_NONE;
+           hazard_value(check, KEY_RECOVERY).number != 0 && hazard_ha(check) != MODEL_HA_NONE &&
+           !hazard_has_remote_shuffle(check);
 }
 
 bool hazard_is_object_store(struct hazard_check *check)

@@ -46,6 +46,8 @@ unsigned hazard_process_of(enum config_role role);
 int hazard_ha(struct hazard_check *check);
 // Flink's version as major * 100 + minor; 0 if it is not known.
 unsigned hazard_version(const struct hazard_check *check);
+// Whether a shuffle service other than Flink's own is configured.
+bool hazard_has_remote_shuffle(struct hazard_check *check);
 // Whether the JobManager records events and has a successor that replays them.
 bool hazard_recovers(struct hazard_check *check);
 // Whether the storage makes a file readable only when it is closed.
@@ -72,6 +74,8 @@ void hazard_cost(struct hazard_fix *fix, const char *format, ...)
 // The entries, by subject. Each list ends with NULL.
 extern const struct hazard *const hazards_of_files[];
 extern const struct hazard *const hazards_of_availability[];
+extern const struct hazard *const hazards_of_output[];
+extern const struct hazard *const hazards_of_shutdown[];
 extern const struct hazard *const hazards_of_partitions[];
 extern const struct hazard *const hazards_of_event_log[];
 extern const struct hazard *const hazards_of_recovery[];

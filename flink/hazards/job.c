@@ -117,6 +117,8 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
         if (stage->is_auto && parallelism[i] > job.auto_parallelism) {
             job.auto_parallelism = parallelism[i];
         }
+        job.has_committer = job.has_committer || stage->commits;
+        job.has_input_format = job.has_input_format || stage->source.is_input_format;
         job.has_adaptive_join = job.has_adaptive_join || stage->adaptive_join;
     }
     estimate_durations(config, parallelism, &job);
@@ -136,6 +138,8 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     all->max_duration_ns = larger(all->max_duration_ns, job->max_duration_ns);
     all->fixed_duration_ns = larger(all->fixed_duration_ns, job->fixed_duration_ns);
     all->auto_parallelism = (uint32_t)larger(all->auto_parallelism, job->auto_parallelism);
+    all->has_committer = all->has_committer || job->has_committer;
+    all->has_input_format = all->has_input_format || job->has_input_format;
     all->has_adaptive_join = all->has_adaptive_join || job->has_adaptive_join;
     all->restart_ns = larger(all->restart_ns, job->restart_ns);
     all->reconnect_ns = larger(all->reconnect_ns, job->reconnect_ns);

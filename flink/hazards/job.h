@@ -15,6 +15,8 @@ struct hazard_job {
     int64_t fixed_duration_ns; // a high estimate with auto-parallelism disabled
     uint32_t auto_parallelism; // the largest that Flink would choose; 0: no stage is `auto`
     bool has_adaptive_join;
+    bool has_committer;
+    bool has_input_format;
     int64_t restart_ns;   // a high estimate of the time until the next JobManager runs
     int64_t reconnect_ns; // a high estimate of the time that a TaskManager needs to register
 };

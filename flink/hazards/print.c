@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "flink/hazards/check.h"
+#include "scenarios/loader/loader.h"
 #include "util/shown.h"
 
 const char *hazard_severity_name(enum hazard_severity severity)
@@ -85,6 +86,25 @@ void hazard_print_remedy(const struct hazard_finding *finding, struct results_te
     } else {
         print_fix_sentence(
             finding->hazard->is_partial ? "To make it rarer: " : "Fix: ", &finding->fix, text);
+    }
+}
+
+void hazard_print_estimate(const struct scenario *scenario, const struct hazard *hazard,
+                           struct results_text *text)
+{
+    const struct scenario_value *estimate = NULL;
+    for (uint32_t i = 0; hazard->estimate != NULL && i < scenario->n_values; i++) {
+        const struct scenario_value *value = &scenario->values[i];
+        if (strcmp(value->path, hazard->estimate) == 0 && value->assumed) {
+            estimate = value;
+        } else if (value->origin != SCENARIO_DEFAULT && strncmp(value->value, "by-", 3) != 0 &&
+                   scenario_choice_index(hazard->estimate_overrides, value->path, false) >= 0) {
+            return;
+        }
+    }
+    if (estimate != NULL) {
+        results_text_format(text, " The rate of %s rests on %s = %s (%s).", hazard->name,
+                            estimate->path, estimate->value, estimate->source);
     }
 }
 

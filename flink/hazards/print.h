@@ -25,6 +25,9 @@ void hazard_print_place(const struct hazard_context *context, const struct confi
 void hazard_print_options(const struct hazard_fix *fix, struct results_text *text);
 // Appends sentences with the remedy of a finding and its cost.
 void hazard_print_remedy(const struct hazard_finding *finding, struct results_text *text);
+// Appends a space and a sentence if the hazard's rate in this scenario rests on an estimate.
+void hazard_print_estimate(const struct scenario *scenario, const struct hazard *hazard,
+                           struct results_text *text);
 // Prints a finding as lint does.
 void hazard_print_finding(const struct hazard_context *context,
                           const struct hazard_finding *finding, struct results_page *page);

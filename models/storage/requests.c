@@ -12,7 +12,8 @@ static const uint8_t s3_requests[MODEL_STORAGE_OPS] = {
     [MODEL_STORAGE_READ] = 2,   // HEAD and GET
     [MODEL_STORAGE_REMOVE] = 1, // assumed
 };
-#define S3_NEW_DIRECTORY_REQUESTS 10u // 4 HEAD, 4 LIST, PUT and DELETE
+#define S3_NEW_DIRECTORY_REQUESTS 6u   // 2 HEAD, 2 LIST, PUT and DELETE
+#define S3_EMPTY_DIRECTORY_REQUESTS 4u // 2 HEAD and 2 LIST
 
 static uint32_t requests_of(const struct model_storage *storage, const struct recoup_action *action,
                             enum model_storage_op op)
@@ -39,9 +40,14 @@ void storage_count_requests(struct model_world *w, const struct recoup_action *a
     // The last file is closed during the clean-up after the job, which is not counted.
     bool is_cleanup = w->ended && op == MODEL_STORAGE_CLOSE;
     uint32_t requests = is_cleanup ? 0 : requests_of(storage, action, op);
+    bool is_s3_start = op == MODEL_STORAGE_MKDIR && storage->kind == MODEL_STORAGE_S3;
     bool is_list_price = storage->is_list_price[op];
 
-    if (op == MODEL_STORAGE_MKDIR && state->done[op] == 0 && storage->kind == MODEL_STORAGE_S3) {
+    if (is_s3_start && state->done[MODEL_STORAGE_CLOSE] == 0) {
+        requests += S3_EMPTY_DIRECTORY_REQUESTS;
+        state->cost_nanousd += is_list_price ? storage->empty_directory_nanousd : 0;
+    }
+    if (is_s3_start && state->done[MODEL_STORAGE_MKDIR] == 0) {
         requests += S3_NEW_DIRECTORY_REQUESTS;
         state->cost_nanousd += is_list_price ? storage->new_directory_nanousd : 0;
     }

@@ -379,12 +379,12 @@ static void offer_slots(struct model_world *w, uint32_t worker, bool kept)
 
 // Workers that have found a new leader release their partitions within a moment, but the master
 // usually asks for them first. A scenario that sets cluster.asked wants them asked in time.
-static bool is_asked_too_late(struct model_world *w)
+static bool is_asked_too_late(struct model_world *w, uint32_t worker)
 {
     SIM_ASSERT(w->master.alive);
     return w->config->ha.kind == MODEL_HA_KUBERNETES &&
            w->config->cluster.asked == MODEL_ASKED_BY_TIME &&
-           world_happens(w, w->config->estimates.asked_late_nano, MODEL_STREAM_ENTRY, 1,
+           world_happens(w, w->config->estimates.asked_late_nano, MODEL_STREAM_ENTRY, 1 + worker,
                          w->master.incarnation);
 }
 
@@ -409,7 +409,7 @@ void worker_register(struct model_world *w, uint32_t worker, uint64_t arg)
     }
     begin_connection(w, self);
     master_worker_registered(w, worker);
-    if (self->dropping && is_asked_too_late(w)) {
+    if (self->dropping && is_asked_too_late(w, worker)) {
         worker_drop(w, worker);
     }
     if (still_registered(w, self) && w->master.asking) {

@@ -52,8 +52,7 @@ static void outcome_words(const struct results_comparison *c, struct results_tex
     if (c->bad.any) {
         uint32_t before = (uint32_t)llround(c->bad.baseline_mean * c->pairs);
 
-        results_text_format(words,
-                            "failed or hung runs %" PRIu32 " -> %" PRIu32 " of %" PRIu32 "%s",
+        results_text_format(words, "bad outcomes %" PRIu32 " -> %" PRIu32 " of %" PRIu32 "%s",
                             before, before + c->broken - c->rescued, c->pairs,
                             c->bad.clear ? "" : " (not a clear difference)");
     }
@@ -346,11 +345,11 @@ void results_what_if_report(const struct results_what_if *w, const struct result
     results_text_init(&words);
     results_report_interrupted(&page, w->made, w->asked, "run", &words);
     heading(&page, w, &words);
-    group(&page, w, RESULTS_EFFECT_RESCUES, "Fewer runs fail or hang", &words);
+    group(&page, w, RESULTS_EFFECT_RESCUES, "Fewer bad outcomes", &words);
     group(&page, w, RESULTS_EFFECT_SOONER, "Ends sooner", &words);
     group(&page, w, RESULTS_EFFECT_LATER, "Ends later", &words);
     group(&page, w, RESULTS_EFFECT_UNCLEAR, "Ends neither clearly sooner nor later", &words);
-    group(&page, w, RESULTS_EFFECT_UNFINISHED, "More runs fail or hang", &words);
+    group(&page, w, RESULTS_EFFECT_UNFINISHED, "More bad outcomes", &words);
     without_effect(&page, w, &words);
     refused(&page, w, &words);
     not_run(&page, w, &words);

@@ -43,7 +43,7 @@ static void head(const struct survey *survey, const bool *shown, struct results_
     results_text_add(text, "<thead><tr>\n");
     header(text, " aria-sort=\"ascending\"", "#");
     if (survey->outcomes.bad > 0) {
-        header(text, "", "failed or hung");
+        header(text, "", "bad outcomes");
     }
     if (survey->n_axes == 0) {
         header(text, "", "point");

@@ -55,7 +55,7 @@ static void table(const struct survey *survey, struct results_text *text)
     uint32_t shown = 0;
 
     results_text_format(text,
-                        "| # | point | runs | failed or hung | hit | %s | lost work | "
+                        "| # | point | runs | bad outcomes | hit | %s | lost work | "
                         "lost work, if hit | bytes | requests | front |\n"
                         "|---|---|---|---|---|---|---|---|---|---|---|\n",
                         survey_metric_fact(time)->title);

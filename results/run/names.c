@@ -17,11 +17,11 @@ const char *results_profile_name(enum recoup_profile profile)
     return "";
 }
 
-const char *results_fault_kind_name(enum model_fault_kind kind)
+const char *results_fault_kind_name(const struct model_fault *fault)
 {
-    switch (kind) {
+    switch (fault->kind) {
     case MODEL_FAULT_KILL:
-        return "kill";
+        return fault->loses_node ? "node-loss" : "kill";
     case MODEL_FAULT_TERMINATE:
         return "terminate";
     case MODEL_FAULT_STORE_ERROR:

@@ -181,7 +181,7 @@ static void write_faults(const struct results_run *run, struct results_json *jso
 
         results_json_object(json);
         results_json_put_string(json, "name", fault->name);
-        results_json_put_string(json, "kind", results_fault_kind_name(fault->kind));
+        results_json_put_string(json, "kind", results_fault_kind_name(fault));
         results_json_put_string(json, "target", results_fault_target(target, fault, fired));
         put_i64_or_null(json, "at_ns", fired->fired, fired->at_ns);
         results_json_put_bool(json, "fired", fired->fired);

@@ -20,6 +20,9 @@ static void describe_rule(const struct hazard_context *context, const struct haz
         hazard_remedy(context, rule, &finding);
         results_text_format(lines, "%s. ", rule->title);
         hazard_print_remedy(&finding, lines);
+        if (context->scenario != NULL) {
+            hazard_print_estimate(context->scenario, rule, lines);
+        }
     } else if (violation->hazard[0] != '\0') {
         results_text_add(lines, "run the scenario with that seed to see the rule and its fix.");
     } else {

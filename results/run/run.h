@@ -31,7 +31,7 @@ const char *results_profile_name(enum recoup_profile profile);
 // What users call the process that leads the job: "JobManager" where the recovery is Flink's.
 const char *results_master(enum recoup_profile profile);
 // "kill", "terminate", "store-error".
-const char *results_fault_kind_name(enum model_fault_kind kind);
+const char *results_fault_kind_name(const struct model_fault *fault);
 
 // Appends why a fault never fired: "since the job ends before, after 35.6 s".
 void results_why_not_fired(const struct model_config *config, const struct model_result *result,

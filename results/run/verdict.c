@@ -157,6 +157,13 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
     size_t before;
 
     results_text_format(text, "%s: ", run->scenario->name);
+    if (run->result->tasks_duplicated > 0) {
+        char count[RESULTS_UNITS_SIZE];
+
+        results_text_format(text, "WRONG OUTPUT: the rows of %s subtask%s are duplicated; ",
+                            results_count(count, run->result->tasks_duplicated),
+                            run->result->tasks_duplicated == 1 ? "" : "s");
+    }
     if (run->result->state != MODEL_JOB_FINISHED) {
         say_not_finished(run, text);
     } else if (!any_fired(run->result) && run->result->lost_ns == 0) {

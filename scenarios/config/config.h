@@ -203,6 +203,8 @@ uint32_t config_line_in_place(const struct config_block *block, const struct con
 
 // Whether a line that starts with '#' is a comment inside `block` (NULL: config.yaml).
 bool config_block_has_comments(const struct config_block *block);
+// Whether a new value in this block can contain significant spaces.
+bool config_keeps_spaces(const struct config_block *block);
 
 // Whether Flink, in any version that Recoup knows, has this key.
 bool config_key_is_flink(const char *key);

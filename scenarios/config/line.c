@@ -38,6 +38,12 @@ bool config_block_has_comments(const struct config_block *block)
             block->style != CONFIG_STYLE_JSON && block->layout != CONFIG_LAYOUT_FLOW);
 }
 
+bool config_keeps_spaces(const struct config_block *block)
+{
+    // The entrypoint of Flink's image removes white space from FLINK_PROPERTIES.
+    return block->wrapper != CONFIG_WRAPPER_PROPERTIES && block->style != CONFIG_STYLE_DYNAMIC;
+}
+
 // Whether YAML would take a value for a number or a boolean, which a manifest refuses.
 static bool needs_quotes(const char *value)
 {
@@ -80,9 +86,9 @@ size_t config_line(const struct config_block *block, const char *key, const char
         wanted = snprintf(line, size, "\"%s\": \"%s\",", key, value);
         break;
     case CONFIG_STYLE_PATCH:
-        wanted = snprintf(line, size,
-                          "- {op: add, path: /spec/flinkConfiguration/%s, value: \"%s\"}", key,
-                          value);
+        wanted =
+            snprintf(line, size, "- {op: add, path: /spec/flinkConfiguration/%s, value: \"%s\"}",
+                     key, value);
         break;
     case CONFIG_STYLE_HCL:
         wanted = snprintf(line, size, "\"%s\" = \"%s\"", key, value);
@@ -95,8 +101,8 @@ uint32_t config_line_in_place(const struct config_block *block, const struct con
                               const char *key, const char *value, char *line, size_t size)
 {
     // A deprecated name inside other maps cannot be edited into `key`, which overrides it anyway.
-    bool placed = old != NULL && block != NULL && block->writable &&
-                  strncmp(key, old->key, old->outer) == 0;
+    bool placed =
+        old != NULL && block != NULL && block->writable && strncmp(key, old->key, old->outer) == 0;
     if (placed && old->field != NULL) {
         (void)snprintf(line, size, block->style == CONFIG_STYLE_JSON ? "\"%s\": %s," : "%s: %s",
                        old->field, value);

@@ -219,10 +219,11 @@ void scenario_flink_bind_shuffle_mode(struct scenario_loader *loader,
                        "BLOCKING, PIPELINED, HYBRID_FULL or HYBRID_SELECTIVE",
                        scenario_quote(loader, text));
     } else if (mode == 1) {
-        no_recovery(loader, node, "pipelined exchanges leave no outputs that could be kept");
-    } else if (mode > 1 && loader->flink >= FLINK_2_0) {
         no_recovery(loader, node,
-                    "Flink 2.x records no events with hybrid shuffle");
+                    "pipelined exchanges leave no partitions, and Flink rejects them unless "
+                    "jobmanager.scheduler is Default");
+    } else if (mode > 1 && loader->flink >= FLINK_2_0) {
+        no_recovery(loader, node, "Flink 2.x records no events with hybrid shuffle");
     } else if (mode > 1) {
         loader->draft.config.hybrid_hangs = loader->flink == FLINK_1_20;
         scenario_not_modelled(loader, node);

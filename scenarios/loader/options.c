@@ -272,11 +272,11 @@ static const struct scenario_option rows[] = {
      "Kubernetes: probability that the old leader's address is removed before the new one is "
      "written, which avoids K8S-RACE.",
      "1 of 9 failovers with kube-apiserver"},
-    {SCENARIO_SECTION_ESTIMATES, "asked-late", SCENARIO_SHARE, NULL, 0, ONE, "4%",
+    {SCENARIO_SECTION_ESTIMATES, "asked-late", SCENARIO_SHARE, NULL, 0, ONE, "20%",
      SCENARIO_ASSUMED, CONFIG(estimates.asked_late_nano), NONE,
-     "K8S-RACE: probability that TaskManagers release their partitions before they report them. "
-     "The job then starts over instead of failing.",
-     "1 of 25 failovers"},
+     "K8S-RACE: probability that a TaskManager releases its partitions before it reports them. "
+     "If all do, the job starts over instead of failing.",
+     "6 of 30 TaskManagers on a loaded machine"},
     {SCENARIO_SECTION_ESTIMATES, "lease-reacquired", SCENARIO_SHARE, NULL, 0, ONE, "75%",
      SCENARIO_ASSUMED, CONFIG(estimates.lease_reacquired_nano), NONE,
      "Kubernetes: probability that a JobManager acquires its lease again while it shuts down.",
@@ -289,7 +289,7 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_ESTIMATES, "busy-master", SCENARIO_SHARE, NULL, 0, ONE, "40%",
      SCENARIO_ASSUMED, CONFIG(estimates.busy_master_nano), NONE,
      "Probability that a new JobManager is short of CPU time, which can cause REG-TWICE.",
-     "fitted to REG-TWICE in 7 of 28 failovers on a machine with two cores"},
+     "fitted to 7 of 28 failovers on two cores"},
     {SCENARIO_SECTION_ESTIMATES, "busy-reply", SCENARIO_LAW, NULL, 0, 0,
      "{uniform: {from: 20 ms, to: 400 ms}}", SCENARIO_ASSUMED, CONFIG(estimates.busy_reply), NONE,
      "Time per TaskManager that such a JobManager needs to reply to a registration.",

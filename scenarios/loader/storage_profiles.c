@@ -100,7 +100,8 @@ static const struct scenario_storage_profile
                                     [MODEL_STORAGE_CLOSE] = 5000,
                                     [MODEL_STORAGE_READ] = 800, // HEAD and GET
                                 },
-                            .new_directory_nanousd = 26600, // 4 HEAD, 4 LIST and PUT
+                            .new_directory_nanousd = 15800,   // 2 HEAD, 2 LIST and PUT
+                            .empty_directory_nanousd = 10800, // 2 HEAD and 2 LIST
                         },
                     .source = {"assumption: as a PUT", "assumption: as a GET",
                                "assumption: two probes, as a GET", "S3A saves no data before close",

@@ -103,7 +103,8 @@ void reads(struct model_test *t, uint32_t consumer, uint32_t producer,
 
 void source(struct model_test *t, uint32_t index, uint32_t splits, bool batch_snapshot)
 {
-    t->stages[index].source = (struct model_source){true, splits, 100, MODEL_ASSIGNMENT_FIXED};
+    t->stages[index].source =
+        (struct model_source){true, splits, 100, MODEL_ASSIGNMENT_FIXED, false};
     t->stages[index].coordinator = (struct model_coordinator){true, batch_snapshot, 0};
 }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Hazards by which TaskManagers lose the result partitions of finished subtasks.
-#include <string.h>
-
 #include "flink/hazards/check.h"
 #include "util/units.h"
 
@@ -20,36 +18,6 @@ static int64_t round_up(int64_t ns, int64_t unit_ns)
 {
     return (ns + unit_ns - 1) / unit_ns * unit_ns;
 }
-
-static bool stop_explains(struct hazard_check *check, const char *number)
-{
-    return strcmp(number, "H17") == 0 ||
-           hazard_has_fault(check, MODEL_FAULT_TERMINATE, MODEL_PROCESS_MASTER);
-}
-
-static const struct hazard stop = {
-    .name = "STOP",
-    .numbers = "H35 H17",
-    .severity = HAZARD_WARNING,
-    .title = "a graceful shutdown of the JobManager discards finished work",
-    .description = "A JobManager that receives SIGTERM disconnects from its TaskManagers, which "
-                   "then release all partitions within half a second. A node drain, an eviction, "
-                   "an upgrade and `kubectl delete` all send SIGTERM. A grace period of 0 does not "
-                   "prevent this, because the kubelet raises it to 2 s.",
-    .evidence = "Flink 1.20.1 and 1.20.5: 6 of 6 shutdowns lost finished work, with ZooKeeper and "
-                "with Kubernetes. SIGKILL 2 s after SIGTERM lost it in 2 of 2.",
-    .remedy = "Protect the JobManager and the TaskManagers from eviction while the job runs.",
-    .cost =
-        "Node drains wait for the job. The Kubernetes operator keeps the JobManager for a further "
-        "kubernetes.operator.jm-deployment.shutdown-ttl (default 1 day), so shorten that option.",
-    .caveat = "On Kubernetes, use a PodDisruptionBudget with maxUnavailable: 0 that selects all "
-              "pods of the cluster, and the annotation "
-              "cluster-autoscaler.kubernetes.io/safe-to-evict: \"false\". Neither protects against "
-              "a change of the FlinkDeployment. On YARN, use a queue without preemption.",
-    .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, terminate: master}'",
-    .example_result = "none of 1,057 finished subtasks is kept",
-    .explains = stop_explains,
-};
 
 // --- K8S-RACE ------------------------------------------------------------------------------------
 
@@ -135,6 +103,8 @@ static const struct hazard race = {
     .cost = "Each failover takes longer by the time added to the lease. Runs without a crash are "
             "not affected.",
     .caveat = "Use the shorter heartbeat only if no GC pause is that long.",
+    .estimate = "estimates.address-removed",
+    .estimate_overrides = "ha.old-address",
     .example = "scenarios/kubernetes-new-leader-first.yaml",
     .example_result = "the job FAILS",
     .is_verified = true,
@@ -178,9 +148,12 @@ static const struct hazard registration = {
         "partitions twice, treats the second report as late and releases them. The job fails. The "
         "risk grows with the number of TaskManagers and the load on the JobManager.",
     .evidence =
-        "Flink 1.20.5: 7 of 28 crashes, and 3 of 3 with six TaskManagers. With the fix: 0 of 7.",
+        "Flink 1.20.5: 7 of 28 crashes, and 3 of 3 with six TaskManagers. With the fix: 0 of 7. "
+        "SQL and DataStream jobs on an overloaded machine: 4 of 11, and 0 of 28 with the fix.",
     .remedy = "Set cluster.registration.initial-timeout to 10 s on the TaskManagers.",
     .cost = "A lost registration is retried later, also when the cluster starts.",
+    .estimate = "estimates.busy-master",
+    .estimate_overrides = "cluster.asked|cluster.reconnect",
     .example = "scenarios/workers-asked-twice.yaml",
     .example_result = "the job FAILS",
     .is_verified = true,
@@ -455,6 +428,5 @@ static const struct hazard left_overs = {
 };
 
 const struct hazard *const hazards_of_partitions[] = {
-    &stop,        &race,         &registration, &timer,    &stuck_worker,
-    &wait_short,  &master_wakes, &leader_first, &gc_pause, &zookeeper_break,
-    &worker_lost, &left_overs,   NULL};
+    &race,         &registration, &timer,           &stuck_worker, &wait_short, &master_wakes,
+    &leader_first, &gc_pause,     &zookeeper_break, &worker_lost,  &left_overs, NULL};

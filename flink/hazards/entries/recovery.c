@@ -7,6 +7,7 @@
 
 #define KEY_SCHEDULER "jobmanager.scheduler"
 #define KEY_SHUFFLE_MODE "execution.batch-shuffle-mode"
+#define KEY_CONSTRAINT "jobmanager.partition.hybrid.partition-data-consume-constraint"
 #define KEY_RESTART "restart-strategy.type"
 #define KEY_FIXED_ATTEMPTS "restart-strategy.fixed-delay.attempts"
 #define KEY_RATE_FAILURES "restart-strategy.failure-rate.max-failures-per-interval"
@@ -15,6 +16,9 @@
 #define ADAPTIVE_JOIN_COST                                                                         \
     "On Flink 2.x, job recovery disables adaptive joins in every run. One skewed join took 137 s " \
     "instead of 72 s (one run each)."
+#define DUPLICATES_WARNING                                                                         \
+    "Do not enable it for a job with an InputFormat source, such as JDBC 3.3: a failover then "    \
+    "duplicates rows (INPUT-TWICE). A FileSink can do so with or without it (SINK-TWICE)."
 // A job gets a shorter flush interval if more than one in this many crashes would hang it.
 #define CRASHES_PER_HANG 500
 
@@ -23,7 +27,8 @@
 static bool recovery_off_applies(struct hazard_check *check)
 {
     const char *version = check->context->config->version;
-    if (hazard_is_streaming(check) || hazard_ha(check) == MODEL_HA_NONE) {
+    if (hazard_is_streaming(check) || hazard_ha(check) == MODEL_HA_NONE ||
+        hazard_has_remote_shuffle(check)) {
         return false;
     }
     if (scenario_flink_recovers_nothing(version)) {
@@ -43,7 +48,7 @@ static void recovery_off_fix(struct hazard_check *check)
     const struct hazard_job *job = &check->context->job;
     struct hazard_fix *fix = &check->finding->fix;
     unsigned version = hazard_version(check);
-    if (scenario_flink_recovers_nothing(check->context->config->version)) {
+    if (scenario_flink_recovers_nothing(check->context->config->version) || job->has_input_format) {
         return;
     }
     // A scenario's profile does not prove which version runs with the user's file.
@@ -51,7 +56,7 @@ static void recovery_off_fix(struct hazard_check *check)
         hazard_file(check->context) != NULL && check->context->config->version[0] == '\0';
     bool may_be_2x = is_unstated || version >= 200 || job->has_adaptive_join;
     hazard_set(check, HAZARD_CLUSTER | (may_be_2x ? HAZARD_CLIENT : 0), KEY_RECOVERY, "true");
-    hazard_cost(fix, "Every run writes an event log.");
+    hazard_cost(fix, "Every run writes an event log. " DUPLICATES_WARNING);
     if (may_be_2x) {
         hazard_cost(fix, ADAPTIVE_JOIN_COST);
     }
@@ -68,6 +73,11 @@ static void recovery_off_fix(struct hazard_check *check)
     }
 }
 
+static const char *recovery_off_exemption(const struct hazard_job *job)
+{
+    return job->has_input_format ? "the job has an InputFormat source (see INPUT-TWICE)" : NULL;
+}
+
 static const struct hazard recovery_off = {
     .name = "RECOVERY-OFF",
     .severity = HAZARD_WARNING,
@@ -79,10 +89,11 @@ static const struct hazard recovery_off = {
               " to true on the JobManager and the TaskManagers. On Flink 2.x, also set it in every "
               "client.",
     .cost = "Every run writes an event log. " ADAPTIVE_JOIN_COST,
-    .caveat = "Streaming jobs use checkpoints instead.",
+    .caveat = DUPLICATES_WARNING " Streaming jobs use checkpoints instead.",
     .example = "scenarios/recovery-off.yaml",
     .example_result = "none of 80 finished subtasks is kept",
     .applies = recovery_off_applies,
+    .exemption = recovery_off_exemption,
     .fix = recovery_off_fix,
 };
 
@@ -192,35 +203,95 @@ static const struct hazard scheduler = {
     .fix = scheduler_fix,
 };
 
+static bool is_hybrid(struct hazard_check *check)
+{
+    return hazard_value_is(check, KEY_SHUFFLE_MODE,
+                           "ALL_EXCHANGES_HYBRID_FULL|ALL_EXCHANGES_HYBRID_SELECTIVE");
+}
+
 static bool shuffle_applies(struct hazard_check *check)
 {
-    bool is_pipelined = hazard_value_is(check, KEY_SHUFFLE_MODE, "ALL_EXCHANGES_PIPELINED");
-    bool is_hybrid = hazard_value_is(check, KEY_SHUFFLE_MODE,
-                                     "ALL_EXCHANGES_HYBRID_FULL|ALL_EXCHANGES_HYBRID_SELECTIVE");
-    hazard_describe(check, KEY_SHUFFLE_MODE, "Flink cannot recover the partitions of %s exchanges.",
-                    is_hybrid ? "hybrid" : "pipelined");
-    return (is_pipelined || (is_hybrid && hazard_version(check) >= 200)) && hazard_recovers(check);
+    if (!hazard_recovers(check)) {
+        return false;
+    }
+    if (!is_hybrid(check)) {
+        hazard_describe(
+            check, KEY_SHUFFLE_MODE,
+            "Flink cannot recover pipelined exchanges, and rejects them unless " KEY_SCHEDULER
+            " is Default.");
+        return hazard_value_is(check, KEY_SHUFFLE_MODE, "ALL_EXCHANGES_PIPELINED");
+    }
+    hazard_describe(check, KEY_SHUFFLE_MODE,
+                    "With hybrid exchanges, a recovered job hangs on Flink 1.20, and Flink 2.x "
+                    "recovers nothing.");
+    return hazard_version(check) >= 200 ||
+           !hazard_value_is(check, KEY_CONSTRAINT,
+                            "ALL_PRODUCERS_FINISHED|ONLY_FINISHED_PRODUCERS");
 }
 
 static void shuffle_fix(struct hazard_check *check)
 {
+    if (is_hybrid(check) && hazard_version(check) < 200) {
+        struct hazard_fix *alternative = &check->finding->alternative;
+        hazard_fix_set(check->context, alternative, HAZARD_JOBMANAGER, KEY_CONSTRAINT,
+                       "ALL_PRODUCERS_FINISHED");
+        hazard_cost(alternative,
+                    "Works only on Flink 1.20, and also keeps stages from overlapping.");
+    }
     hazard_set(check, HAZARD_JOBMANAGER | HAZARD_CLIENT, KEY_SHUFFLE_MODE,
                "ALL_EXCHANGES_BLOCKING");
 }
 
 static const struct hazard shuffle = {
     .name = "SHUFFLE",
+    .numbers = "H40",
     .severity = HAZARD_ERROR,
     .title = "this shuffle mode does not support job recovery",
-    .description = "Pipelined exchanges leave no partitions to recover. From Flink 2.0 on, hybrid "
-                   "exchanges are recovered only if they use nothing but an external tier.",
-    .evidence = "Read in Flink's source. With hybrid shuffle, 2.3.0 kept 0 of 7 finished subtasks.",
-    .remedy = "Set execution.batch-shuffle-mode to ALL_EXCHANGES_BLOCKING.",
+    .description = "Pipelined exchanges leave no partitions to recover. With hybrid exchanges, "
+                   "Flink 1.20 never schedules the consumers of a recovered subtask, so the job "
+                   "hangs. Flink 2.x restarts such a job from the beginning.",
+    .evidence = "With hybrid shuffle, Flink 1.20.5 hung in 2 of 2 crashes, and kept 7 of 7 "
+                "finished subtasks with ALL_PRODUCERS_FINISHED. 2.3.0 kept 0 of 7. "
+                "ONLY_FINISHED_PRODUCERS was not tested.",
+    .remedy = "Set execution.batch-shuffle-mode to ALL_EXCHANGES_BLOCKING. On Flink 1.20 you can "
+              "instead set " KEY_CONSTRAINT " to ALL_PRODUCERS_FINISHED.",
     .cost = "Stages no longer overlap, so every run may take longer.",
     .example = "scenarios/defaults.yaml --set execution.batch-shuffle-mode=ALL_EXCHANGES_PIPELINED",
     .example_result = "none of 88 finished subtasks is kept",
     .applies = shuffle_applies,
     .fix = shuffle_fix,
+};
+
+static bool remote_shuffle_applies(struct hazard_check *check)
+{
+    hazard_describe(
+        check, KEY_SHUFFLE_SERVICE,
+        KEY_SHUFFLE_SERVICE
+        " is not Flink's built-in service, so a JobManager crash loses all finished work.");
+    if (!hazard_has_remote_shuffle(check) || hazard_is_streaming(check)) {
+        return false;
+    }
+    if (hazard_value(check, KEY_RECOVERY).number == 0) {
+        check->finding->severity = HAZARD_WARNING; // nobody relies on recovery
+    }
+    return true;
+}
+
+static const struct hazard remote_shuffle = {
+    .name = "REMOTE-SHUFFLE",
+    .severity = HAZARD_ERROR,
+    .title = "this shuffle service does not support job recovery",
+    .description =
+        "Flink records job events only if the shuffle master supports batch snapshots. That of "
+        "Apache Celeborn does not, and Recoup assumes the same of any unknown service.",
+    .evidence =
+        "Read in the source of Flink and of Celeborn 0.5.4 to 0.7.0. Vendors' builds may differ.",
+    .remedy = "For job recovery, remove " KEY_SHUFFLE_SERVICE
+              ". Partitions are then stored on the TaskManagers and are lost with them.",
+    .example = "scenarios/defaults.yaml --set "
+               "config.shuffle-service-factory.class=RemoteShuffleServiceFactory",
+    .example_result = "none of 88 finished subtasks is kept",
+    .applies = remote_shuffle_applies,
 };
 
 // --- restart strategies --------------------------------------------------------------------------
@@ -352,5 +423,5 @@ static const struct hazard source_restart = {
 };
 
 const struct hazard *const hazards_of_recovery[] = {
-    &recovery_off,  &workers_off, &client_off,  &scheduler,      &shuffle, &no_restart,
-    &restart_limit, &twice,       &accumulator, &source_restart, NULL};
+    &recovery_off, &workers_off,   &client_off, &scheduler,   &shuffle,        &remote_shuffle,
+    &no_restart,   &restart_limit, &twice,      &accumulator, &source_restart, NULL};

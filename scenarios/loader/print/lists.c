@@ -159,6 +159,8 @@ static const struct {
     {"{at: 95 s, kill: master}", "The process dies at a time, or at a law of it."},
     {"{at: 50%, terminate: master, grace: 30 s}",
      "SIGTERM at a share of the fault-free makespan, and SIGKILL after the grace period."},
+    {"{at: 50%, node-loss: master, workers: 2}",
+     "The master's node fails without notice, with two workers on it."},
     {"{when: {stage: join, finished: 50%}, kill: master}",
      "Once, when the master's count of finished subtasks first reaches the share."},
     {"{every: {exponential: {mean: 1 h}}, kill: worker, target: random}",

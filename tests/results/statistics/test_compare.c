@@ -13,7 +13,8 @@ static void effective_delay_follows_the_outcome(void **state)
     assert_i64(model_effective_delay_ns(model_outcome_of(MODEL_JOB_FINISHED, false), 130, 100), 30);
     assert_i64(model_effective_delay_ns(model_outcome_of(MODEL_JOB_FAILED, false), 70, 100), 70);
     assert_i64(model_effective_delay_ns(model_outcome_of(MODEL_JOB_SUSPENDED, false), 70, 100), 70);
-    assert_i64(model_effective_delay_ns(model_outcome_of(MODEL_JOB_TIMEOUT, false), 9000, 100), 100);
+    assert_i64(model_effective_delay_ns(model_outcome_of(MODEL_JOB_TIMEOUT, false), 9000, 100),
+               100);
 }
 
 // Compares pairs of which the first `changed` go from `from` to `to`, and the rest stay at `from`.

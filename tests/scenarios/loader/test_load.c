@@ -349,7 +349,7 @@ static void HaAndStorageForms(void **state)
     support_load_more(&s, "storage: s3\n");
     assert_int_equal(s.config.storage.durable_at, RECOUP_DURABLE_AT_CLOSE);
     assert_u64(s.config.storage.price_nanousd[MODEL_STORAGE_CLOSE], 5000);
-    assert_u64(s.config.storage.price_nanousd[MODEL_STORAGE_READ], 400);
+    assert_u64(s.config.storage.price_nanousd[MODEL_STORAGE_READ], 800);
     scenario_release(&s);
 }
 

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Hazards by which a job finishes with duplicate rows after one JobManager failure.
+#include "flink/hazards/check.h"
+
+static bool input_twice_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_RECOVERY,
+                    "The job has an InputFormat source, whose splits are all read again after a "
+                    "recovery.");
+    return check->context->job.has_input_format && hazard_recovers(check);
+}
+
+static void input_twice_fix(struct hazard_check *check)
+{
+    hazard_set(check, HAZARD_CLUSTER, KEY_RECOVERY, "false");
+}
+
+static const struct hazard input_twice = {
+    .name = "INPUT-TWICE",
+    .numbers = "H39",
+    .severity = HAZARD_ERROR,
+    .title = "a recovered job can finish with duplicate rows",
+    .description = "An InputFormat source has no operator coordinator. The new JobManager keeps "
+                   "its finished subtasks, but assigns all splits again to the remaining ones. The "
+                   "job ends as FINISHED. The SQL source of the JDBC connector is an InputFormat "
+                   "in versions 3.3.0 and 4.0.0, but not in 3.4.0 and 4.1.0.",
+    .evidence = "12 rows instead of 8 in 2 of 2 crashes on Flink 1.20.5 and 1 of 1 on 2.3.0. With "
+                "job recovery disabled: 8 rows. The JDBC versions were read in the source.",
+    .remedy = "Disable job recovery until the job uses a connector with the Source API (FLIP-27).",
+    .cost = "A crash then restarts the job from the beginning. To keep job recovery, replace the "
+            "InputFormat source instead.",
+    .example = "scenarios/input-format-source.yaml",
+    .example_result = "WRONG OUTPUT",
+    .is_verified = true,
+    .applies = input_twice_applies,
+    .fix = input_twice_fix,
+};
+
+static bool sink_twice_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_MIN_PAUSE,
+                    "A crash while the sink commits can duplicate rows. Check the output after a "
+                    "failover.");
+    return check->context->job.has_committer;
+}
+
+// An object store loses the events of the running stage whatever these options are.
+static void sink_twice_fix(struct hazard_check *check)
+{
+    if (!hazard_recovers(check) || hazard_is_object_store(check)) {
+        return;
+    }
+    if (hazard_value(check, KEY_MIN_PAUSE).number > 0) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_MIN_PAUSE, "0 s");
+    }
+    if (hazard_value(check, KEY_FLUSH_INTERVAL).number > 100 * NS_PER_MS) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_FLUSH_INTERVAL, "100 ms");
+    }
+}
+
+static const struct hazard sink_twice = {
+    .name = "SINK-TWICE",
+    .numbers = "H38",
+    .severity = HAZARD_WARNING,
+    .title = "a FileSink can commit rows twice",
+    .description = "A FileSink commits the files of one writer while other writers still run. A "
+                   "writer that runs again after that writes the same rows under new file names, "
+                   "and the job ends as FINISHED. This happens with and without job recovery. The "
+                   "SQL filesystem sink was not affected.",
+    .evidence = "Flink 1.20 and 2.3, for 15,000 rows: about 23,450 in 3 of 3 crashes with the "
+                "default snapshot pause or without recovery, 15,892 with a pause of 0 s, and "
+                "15,000 with a flush interval of 10 ms as well (one run each).",
+    .remedy = "After a failover, check the output, or delete it and run the job again. With the "
+              "event log on replicated HDFS, a snapshot pause of 0 s and a short flush interval "
+              "narrow the window.",
+    .cost = "Every run writes a snapshot of all sources for each finished subtask.",
+    .example = "scenarios/file-sink-commits-twice.yaml",
+    .example_result = "WRONG OUTPUT",
+    .is_partial = true,
+    .is_manual = true,
+    .applies = sink_twice_applies,
+    .fix = sink_twice_fix,
+};
+
+const struct hazard *const hazards_of_output[] = {&input_twice, &sink_twice, NULL};

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The graceful shutdown of a JobManager, and the JVM option that prevents it.
+#include <stdio.h>
+#include <string.h>
+
+#include "flink/hazards/check.h"
+#include "scenarios/loader/loader.h"
+
+#define KEY_JVM_OPTIONS "env.java.opts.jobmanager"
+
+static bool has_xrs(struct hazard_check *check)
+{
+    static const char *const keys[] = {KEY_JVM_OPTIONS, "env.java.opts.all", "env.java.opts",
+                                       "env.java.default-opts.jobmanager",
+                                       "env.java.default-opts.all"};
+    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+        if (scenario_flink_has_xrs(hazard_value(check, keys[i]).text)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_standard_option(const char *option)
+{
+    static const char *const prefixes[] = {"-X",      "--add-",  "-verbose", "-server", "-Dfile.",
+                                           "-Duser.", "-Djava.", "-Dsun.",   "-Dlog.",  "-Dlog4j"};
+    for (size_t i = 0; i < sizeof(prefixes) / sizeof(prefixes[0]); i++) {
+        if (strncmp(option, prefixes[i], strlen(prefixes[i])) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// A fix must repeat the current options. An unknown system property could be a password.
+static bool can_repeat(const char *options)
+{
+    static const char plain[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-+=:/ ";
+    size_t size = strlen(options);
+    if (size + sizeof(" -Xrs") > HAZARD_VALUE_SIZE || strspn(options, plain) < size ||
+        scenario_key_is_secret(options)) {
+        return false;
+    }
+    for (const char *at = options; *at != '\0'; at += strspn(at, " ")) {
+        if (!is_standard_option(at)) {
+            return false;
+        }
+        at += strcspn(at, " ");
+        if (at[-1] == ':') { // followed by a space, it would be YAML syntax
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool stop_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_JVM_OPTIONS,
+                    "A node drain or upgrade discards finished work. To keep it, append -Xrs "
+                    "to " KEY_JVM_OPTIONS ".");
+    return hazard_recovers(check) && !has_xrs(check);
+}
+
+static bool stop_explains(struct hazard_check *check, const char *number)
+{
+    return strcmp(number, "H17") == 0 ||
+           (hazard_has_fault(check, MODEL_FAULT_TERMINATE, MODEL_PROCESS_MASTER) &&
+            !has_xrs(check));
+}
+
+static void stop_fix(struct hazard_check *check)
+{
+    struct scenario_flink_value current = hazard_value(check, KEY_JVM_OPTIONS);
+    char options[HAZARD_VALUE_SIZE];
+    if (has_xrs(check) || !can_repeat(current.text) ||
+        (current.setting != NULL &&
+         !config_keeps_spaces(&check->context->config->blocks[current.setting->block]))) {
+        return;
+    }
+    (void)snprintf(options, sizeof(options), "%s%s-Xrs", current.text,
+                   current.text[0] != '\0' ? " " : "");
+    hazard_set(check, HAZARD_JOBMANAGER, KEY_JVM_OPTIONS, options);
+}
+
+static const struct hazard stop = {
+    .name = "STOP",
+    .numbers = "H35 H17",
+    .severity = HAZARD_WARNING,
+    .title = "a graceful shutdown discards finished work",
+    .description = "A JobManager that receives SIGTERM disconnects from its TaskManagers, which "
+                   "then release all partitions within half a second. On YARN it also stops their "
+                   "containers. A node drain, an eviction, an upgrade and `kubectl delete` all "
+                   "send SIGTERM. A grace period of 0 does not prevent this, because the kubelet "
+                   "raises it to 2 s.",
+    .evidence = "Flink 1.20.1 and 1.20.5: 6 of 6 shutdowns lost finished work. With -Xrs, 4 of 4 "
+                "kept all of it: two with Kubernetes, one through Flink's start script, and one as "
+                "process 1 of a PID namespace. -Xrs was not tested on YARN.",
+    .remedy = "Append -Xrs to " KEY_JVM_OPTIONS ". SIGTERM then has the effect of a crash, so "
+              "apply the other fixes of `recoup advise` too.",
+    .cost = "Keep any JVM options that you set elsewhere. Signals trigger no shutdown hooks or "
+            "thread dumps, and a container takes its whole grace period to stop.",
+    .caveat = "-Xrs does not save the partitions of TaskManagers that are evicted too. To prevent "
+              "evictions on Kubernetes, use a PodDisruptionBudget with maxUnavailable: 0 that "
+              "selects all pods of the cluster, and the annotation "
+              "cluster-autoscaler.kubernetes.io/safe-to-evict: \"false\". Node drains then wait "
+              "for the job, and for kubernetes.operator.jm-deployment.shutdown-ttl (default 1 "
+              "day), so shorten that option. Nothing protects against a change of the "
+              "FlinkDeployment. On YARN, use a queue without preemption.",
+    .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, terminate: master}'",
+    .example_result = "none of 1,057 finished subtasks is kept",
+    .is_verified = true,
+    .is_advice_only = true,
+    .has_policy = true,
+    .applies = stop_applies,
+    .explains = stop_explains,
+    .fix = stop_fix,
+};
+
+const struct hazard *const hazards_of_shutdown[] = {&stop, NULL};
