@@ -415,7 +415,7 @@ static void check_wait(struct model_world *w)
     int64_t limit_ns = options->worker_recovery_timeout_ns;
     int64_t waited_ns;
 
-    if (!w->outage.open) {
+    if (!w->outage.open || w->master.thaws_ns > 0) { // a frozen master cannot keep a deadline
         return;
     }
     SIM_ASSERT(w->outage.n_failovers > 0);
@@ -436,7 +436,7 @@ static void check_acceptance(struct model_world *w)
     int64_t limit_ns = w->config->accept_ns > 0 ? w->config->accept_ns : RECOUP_ACCEPT_NS_DEFAULT;
     int64_t waited_ns;
 
-    if (!w->outage.open) {
+    if (!w->outage.open || w->master.thaws_ns > 0) { // a frozen master cannot keep a deadline
         return;
     }
     SIM_ASSERT(w->outage.n_failovers > 0);

@@ -460,6 +460,7 @@ static void report_assumed(struct results_page *page, const struct results_run *
                                           "master.start",
                                           "master.restart",
                                           "storage",
+                                          "estimates",
                                           "cluster.restart",
                                           "cluster.deploy",
                                           "network.latency"};

@@ -12,7 +12,7 @@
 static const struct {
     char letter;
     uint32_t count;
-} invariants[] = {{'S', 16}, {'N', 6}, {'R', 12}, {'T', 10},
+} invariants[] = {{'S', 16}, {'N', 6}, {'R', 12}, {'T', 11},
                   {'W', 6},  {'L', 5}, {'M', 9},  {'A', 4}};
 
 static bool is_invariant(const char *id)

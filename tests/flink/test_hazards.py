@@ -33,7 +33,7 @@ class Hazards(unittest.TestCase):
                 self.assertIn(expected, ' '.join(done.stdout.split()), done.stderr)
 
     def test_every_h_number_leads_to_an_entry(self):
-        for number in range(1, 38):
+        for number in range(1, 41):
             self.assertIn(recoup('help', f'H{number}').stdout.split(' ')[0], ENTRIES, number)
         self.assertEqual(recoup('help', 'H99').returncode, 2)
 

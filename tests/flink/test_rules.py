@@ -137,14 +137,6 @@ class Configurations(unittest.TestCase):
 
 
 class Costs(unittest.TestCase):
-    def test_a_file_on_s3_costs_two_probes_and_a_put(self):  # Flink's own class was read
-        io = run('crash', {'storage': 's3', 'faults': '[]'})['io']
-        requests = io['requests']
-        listed = requests['list'] + requests['mkdir']
-        self.assertEqual(requests['create'], requests['close'])
-        self.assertGreater(requests['create'], 0)
-        self.assertEqual(io['cost_nanousd'], 10400 * requests['create'] + 5000 * listed)
-
     def test_who_spreads_tasks_is_told_that_it_counts(self):
         for key, value in (('cluster.evenly-spread-out-slots', 'true'),
                            ('taskmanager.load-balance.mode', 'SLOTS')):

@@ -64,6 +64,21 @@ static const struct simulated {
      WORK_NOT_RECOVERED,
      false,
      {"config.execution.batch-shuffle-mode=ALL_EXCHANGES_PIPELINED"}},
+    {"SHUFFLE",
+     BAD_OUTCOME,
+     true,
+     {"config.execution.batch-shuffle-mode=all_exchanges_hybrid_full"}},
+    {"STOP", WORK_NOT_RECOVERED, false, {"faults=[{at: 60%, terminate: master}]"}},
+    {"INPUT-TWICE",
+     BAD_OUTCOME,
+     true,
+     {"job.stages.scan.source={connector: jdbc}", "faults.0.at=30%"}},
+    {"SINK-TWICE",
+     BAD_OUTCOME,
+     true,
+     {"job.stages=[{name: write, parallelism: 6, duration: {uniform: {from: 10 s, to: 2 min}}}, "
+      "{name: commit, parallelism: 6, duration: 1 s, commits: true, inputs: [{from: write, "
+      "exchange: pointwise}]}]"}},
     {"NO-RESTART", BAD_OUTCOME, false, {"faults=[{at: 60%, kill: worker}]"}},
     {"NO-RESTART",
      BAD_OUTCOME,
@@ -135,7 +150,7 @@ static struct tally simulate(const struct simulated *row, struct scenario *scena
         assert_int_equal(scenario_reseed(scenario, seed), SCENARIO_OK);
         assert_int_equal(
             model_run_pair(&scenario->config, &options, &arena, &result, &faultless_ns), 0);
-        tally.harmed += result.state != MODEL_JOB_FINISHED ||
+        tally.harmed += result.state != MODEL_JOB_FINISHED || result.tasks_duplicated > 0 ||
                         (row->harm == WORK_NOT_RECOVERED && result.finished_forgotten > 0) ||
                         (row->harm == FAILOVER && result.n_failovers > 0);
         for (uint32_t i = 0; i < result.n_findings; i++) {
