@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: c5-1-sources-finished
-scenario: 5194bc702da3abcbbf05c85f2c0bdb04
+scenario: 16bc2b95412b1ff0d83fe2574ab0c86f
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,18 +15,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 93
-    fingerprint: 0893a4c9fcec9293befdb36266cf317d
+    fingerprint: eedf6601d2185309d2d87ccb60668b77
     layers:
       F1: 2f37a994d39afe9940dff38f29485949
       F2: 92ea6f0a8814896afb7beff1d0749d7b
       F3: e49e90468a9cba9dea56be8dee1d40c0
       F4: c15c8175fd18492973ccc51856102bd7
       F5: 64545994c06cb49adbbe87b423d8f69d
-      F6: 7fead2737bb732ba122ab645fed0c586
+      F6: 34fb2367486e78e32aa3c802ef858624
     spacing: 16
     points: [
       2a87f6ee316a984f, 8a3740f0058f4a5a, 447b811c9c2359d6, 50459c479c2359d6,
@@ -36,9 +37,11 @@ metrics:
   makespan: {values: [50000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [35000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [15000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [15000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [12], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [17], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -65,6 +68,7 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [21], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [40000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

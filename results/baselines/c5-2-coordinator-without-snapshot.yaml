@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: c5-2-coordinator-without-snapshot
-scenario: c336a435d3bb349160463a08b8f46d12
+scenario: fe28de155939de8a43becab4d25d7381
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,18 +15,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 123
-    fingerprint: 78c0c4ad69dfb725466efcd50d642a92
+    fingerprint: ef4c8b73a273792934b0a035798874c2
     layers:
       F1: 0583e97a0bb4e65158ec8c4979b0bb81
       F2: 92ea6f0a8814896afb7beff1d0749d7b
       F3: e4250c8cc8b7b97923424d219c764cf9
       F4: d4ade583fe97d7fb4df586e140dd06d0
       F5: afa3ca2010a08d7f5b0eff87a16a2c0c
-      F6: f576ad22e10dbadba23f30997bde1d49
+      F6: b155ae17e32f43a695d85355928f483f
     spacing: 16
     points: [
       2a87f6ee316a984f, 8bdb74da316a984f, 2a4c6a239a3c54f5, b627f47eaa595ca2,
@@ -36,9 +37,11 @@ metrics:
   makespan: {values: [53000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [35000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [18000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [18000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [12], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [18], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [2], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [11000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [2], better: lower, tolerance: 1%, gate: true}
@@ -65,6 +68,7 @@ metrics:
   io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [32], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [42000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [1000000000], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: c5-3-time-bomb
-scenario: 1b08b5a561e9fa98fcdb53ae9191f761
+scenario: 042561e95598f03935662f74db1e4d64
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -14,18 +14,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 144
-    fingerprint: 8e56a6e1e18a1137db1638896d4315c3
+    fingerprint: 20f639db2d9f6dd30a1a469e690169b5
     layers:
       F1: fee07549d897440c7da49713765998ed
       F2: dd4e6b60add5b4445c71833d188e5e16
       F3: 766e30ad5df939ed8e93a0557e60b368
       F4: 742c4b377f62e14ac426efcce6d3236b
       F5: 0a6951d4dd8abb69e916697835cd3a70
-      F6: 1ae15a1dfe7eb54671b7ca79e314433b
+      F6: 2c7ebc5c3ed202b67916c0f6789d25a8
     spacing: 16
     points: [
       1ba13481316a984f, 06fb37174ffd89e5, 348dc2c786827e62, e76a6a7286827e62,
@@ -36,9 +37,11 @@ metrics:
   makespan: {values: [70000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [35000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [35000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [35000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [12], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [24], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [5], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -65,6 +68,7 @@ metrics:
   io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [35], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [60000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: c5-4-partition-missing
-scenario: 7d2c58d6d6385b2a4bd990cdb41fa2c7
+scenario: 0dd45ad0c5ac00426912b885a512c54c
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,18 +15,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 109
-    fingerprint: 21cbfd274a6a78b2a3c5e1e9b8934b9b
+    fingerprint: 2b5898afae674e15cc1edbbcfa22b7dd
     layers:
       F1: 24f617b8ae5319ead2d1d3e5649e3596
       F2: dd4e6b60add5b4445c71833d188e5e16
       F3: 5d17e93a6f1a145cd26501b3c7fc4733
       F4: 564e229a09899d89bd6853e0a3f9d92f
       F5: dcf34ba8b6047d07c49daea2b27ecb47
-      F6: dc5968de5863f219379ff9816628f091
+      F6: 815d8f492c1fddf139ff77bc317f219a
     spacing: 16
     points: [
       1ba13481316a984f, 2eccae90058f4a5a, ed954bc09c2359d6, 8a57a0d89c2359d6,
@@ -36,9 +37,11 @@ metrics:
   makespan: {values: [61000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [35000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [26000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [26000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [12], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [18], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [1], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [11000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [1], better: lower, tolerance: 1%, gate: true}
@@ -65,6 +68,7 @@ metrics:
   io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [27], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [50000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [1000000000], better: lower, tolerance: 1%, gate: true}

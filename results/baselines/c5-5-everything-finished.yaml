@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: c5-5-everything-finished
-scenario: d9273e169056a5e3a833acfd7950d863
+scenario: 45732218cafdfa1cfd4a51428fc42584
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,18 +15,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 95
-    fingerprint: b5ba4e00eefecc4e05718f0d2ba364ea
+    fingerprint: 988dd0075817f4380817340720ac839d
     layers:
       F1: 100b3d913111a591be64a5c6f50e597e
       F2: 92ea6f0a8814896afb7beff1d0749d7b
       F3: ee77af953c0482ac526a1f569d3b0c1d
       F4: 3f9bb0b4107b6e3b609e6b58829231cd
       F5: 80662bea15ddd4b46b9c9de1a7650625
-      F6: f980e3747fd3bb77cf39465f79e372bd
+      F6: 49a5bad679a0e19621e37afaa189ee13
     spacing: 16
     points: [
       2a87f6ee316a984f, 8a3740f0058f4a5a, 25333dcf5de6ae4c, a8cab98e3053986b,
@@ -36,9 +37,11 @@ metrics:
   makespan: {values: [52000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [40000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [12000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [12000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [13], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [14], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -65,6 +68,7 @@ metrics:
   io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [6], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [29], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [42000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: c5-7-replay-fails
-scenario: 9f1272a92bde66a77172540e3c91bb11
+scenario: 3254ce5aa25a6ee3966e41b9255b52b2
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,18 +15,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 112
-    fingerprint: d641002ec872ba3984c292c380da9a2e
+    fingerprint: 919f463fcd622aae1016abf27a79b76b
     layers:
       F1: 125cfe991c9b31c33ae93ef7dceb7896
       F2: 92ea6f0a8814896afb7beff1d0749d7b
       F3: 98317d67097878517c622d90ec1a93ad
       F4: 800e6471c6a26564992d4c1e3968993f
       F5: e8b350d6f3b1f3e848b5be2baee9865b
-      F6: 4cf9cff26fe45cc0387396fbcdaef214
+      F6: 7b1403bd7b2f466410f4583cdc82ee1f
     spacing: 16
     points: [
       2a87f6ee316a984f, 8a3740f0058f4a5a, b54babf285d21c86, c2841b9d17635d4a,
@@ -36,9 +37,11 @@ metrics:
   makespan: {values: [60000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [35000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [25000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [25000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [12], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [22], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [5], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [5], better: lower, tolerance: 1%, gate: true}
@@ -65,6 +68,7 @@ metrics:
   io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [30], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [50000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

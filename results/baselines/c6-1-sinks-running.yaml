@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: c6-1-sinks-running
-scenario: 4304ed6be7a36d1f0cec597bceaf1f1e
+scenario: a8a15ca9b1077dc14fd2ddba22029e5f
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,18 +15,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 110
-    fingerprint: 4fc8f3461422750376b75b5f57689279
+    fingerprint: b04b96f8d44f005eec48652fd8517ecb
     layers:
       F1: 61b120af7088400b115634f8bbc7f541
       F2: 3fd7ce78b1ce2ef61e135982114e3080
       F3: 297a970d888b30f4950258c94873ee5b
       F4: 468275ff1b9af3cc0327b6bb93dddc2e
       F5: 07457c66a822a920baecd837955bb39f
-      F6: a068f0eb0b2736f95e6f34f386fdbf86
+      F6: 8bd1e7f6e9effb782238df0630d1f125
     spacing: 16
     points: [
       39b86a12436cda76, 8e18c1ff436cda76, 8428daf0a420fac5, 0501d130e84c96f8,
@@ -36,9 +37,11 @@ metrics:
   makespan: {values: [45000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [30000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [15000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [15000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [16], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [24], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -65,6 +68,7 @@ metrics:
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [15], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [35000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: c6-2-source-not-all-finished
-scenario: e8a7e1414240633dbce6ab1c17fe59fa
+scenario: 5db1f3c2209f530c0dc68fd893811192
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,18 +15,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 104
-    fingerprint: e9e888cbd4e0606bbad49b9d120460c1
+    fingerprint: c1fe9bb8c27b5c73ab99908c46ce4bfb
     layers:
       F1: 6fe732579f1993b7f8b6329540f82195
       F2: 3fd7ce78b1ce2ef61e135982114e3080
       F3: 6830532461b6055048c24f2a5ce41453
       F4: 711b11b14b689c9fc8a3160f2741b9c3
       F5: 1884a5194e4f1632c0b9e9c5d29740f9
-      F6: 0accb89268516031dd24ef943b3c545a
+      F6: f74fd2882d3efca3325795ed0c69ab0a
     spacing: 16
     points: [
       c3402d5f436cda76, bdd06a2d436cda76, 909d1416f71dfc25, 2b1b0d6ec629a853,
@@ -36,9 +37,11 @@ metrics:
   makespan: {values: [65000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [40000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [25000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [25000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [16], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [17], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -65,6 +68,7 @@ metrics:
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [18], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [55000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

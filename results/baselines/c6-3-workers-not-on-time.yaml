@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: c6-3-workers-not-on-time
-scenario: 034a9223fee0f266078e4af85218ce8d
+scenario: cbc10825bf95943b70b81338cf99cf9f
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,31 +15,34 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 147
-    fingerprint: 2e9656e7706079598f8ffbe3536ba187
+    fingerprint: ea81245b99cf6c6890058c82586e6a2d
     layers:
       F1: ffb376887d55ee1e3ba668119b243397
       F2: 022a25dda27a33d45e3f94e87ca0d8cb
       F3: 3d651ece1cca127c807554cc2123becb
       F4: e70a678b0818c956ae9a76ee683b1556
       F5: 24b0de4f42d0f799a02e877660187b6e
-      F6: 6b8dda4f29f52506b80af6bf42316203
+      F6: e3d3f5360c5450a6c7e53d8742b51428
     spacing: 16
     points: [
       39b86a12436cda76, c23e4aa9436cda76, 88d409eaa420fac5, 51a9cf06e84c96f8,
-      241482b6bbeee553, 48ed275be696dca0, 61678c4c00c0216f, 4a3a21233b835391,
-      73942d905e9cefa1]
+      480e7f4cbbeee553, 24f7daa1e696dca0, 0d7d71b600c0216f, 2620dcd93b835391,
+      1f8ed06a5e9cefa1]
 metrics:
   events: {values: [147], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [55006144000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [30002000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [25004144000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [25004144000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [16], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [32], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [8], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [10003784000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [8], better: lower, tolerance: 1%, gate: true}
@@ -66,6 +69,7 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [19], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [45006144000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: crash-after-stage-end
-scenario: 2404356187c0c323c07ca71261242fb9
+scenario: 0ad878e9d44463da010d3de6ecd5ef19
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,50 +15,53 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1375
-    fingerprint: 86ef68395a57e0beeffea5f57e412077
+    fingerprint: b80054cdcd30d45cd0033bab2bc52e89
     layers:
-      F1: 6f546b1af3c642d2f65a4b2803b678e3
+      F1: 5c82973f1867f7fc1696968f0b226a13
       F2: 7a5cb80088ba50bf5d0cd4ff81254817
-      F3: e4578dc0558066ac46f2b0eb7345192c
+      F3: eed0848e7bbd99af8801fa43dbcdbe82
       F4: f1193dab5508177efa7d6c4ad5026bc9
-      F5: 33cc05005ba0ce0262b8bdbee6adf432
-      F6: 12e451103702566f973f9a805243b7be
+      F5: e71b2e7a7a0583235a5516f8ed1ba912
+      F6: c3e92187419fcaa0a4ab31431db6214e
     spacing: 64
     points: [
       2f7b582559fddb26, 3c1eb5161f61b91d, fe036b991f61b91d, b47fb67c1f61b91d,
       f3987d901f61b91d, 54a5b9cd1f61b91d, 18aaac1a1f61b91d, a722c5d81f61b91d,
       207142a51f61b91d, 872662c31f61b91d, 45060f8c1f61b91d, ac934e311f61b91d,
-      bf77861c1f61b91d, 85db1409db49915e, 5a56e8a092ee6487, 668a460d92ee6487,
-      aaaa5df792ee6487, 0ed653d1c0652e1b, f726c986d8596ded, 2e1acfff308118df,
-      e43ccf83f438c7db]
+      bf77861c1f61b91d, 85db1409c5b77c07, b8c17ddd6729c58b, eac5938b6729c58b,
+      5d4d41296729c58b, 3774ab6f38e306ae, bb5f17e7d03d890b, 300abf3bade41c37,
+      f1e1d6274c40c9cd]
 metrics:
   events: {values: [1375], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [98402825833], better: lower, tolerance: 1%, gate: true}
+  makespan: {values: [98402813140], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59029150486], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [39373675347], better: lower, tolerance: 1%, gate: true}
+  delay: {values: [39373662654], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [39373662654], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [128], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [39362103347], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [39362090759], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
   busy: {values: [1809323139468], better: lower, tolerance: 1%, gate: false}
   useful: {values: [1809323139468], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [0], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [131], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [749082], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [747674], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [18], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [18], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [5], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [327416], better: lower, tolerance: 1%, gate: false}
-  io-replay-bytes: {values: [722866], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [721546], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
@@ -69,9 +72,10 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [29], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
-  protection-recording: {values: [59037799282], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [35315117], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [59037799177], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [35302529], better: lower, tolerance: 1%, gate: true}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: crash-before-stage-end
-scenario: cfc2f6f11051bd58e6767b687c975a93
+scenario: 7daa7bbd2bf20ae799636e299ed773e8
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,50 +15,53 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1529
-    fingerprint: 1bf65c04f9c4cb7c1fd44d6148888e7d
+    fingerprint: 1220a01067c7e9b3b28098f6cb5a2370
     layers:
-      F1: fe699f19bb686eca911e84cd6b1b552c
+      F1: 0b3a09b0968995fbed19ec16087a26ba
       F2: c7e02e2e3c91e770c2959ef5a16ab8bf
-      F3: 238c92a146648ca7a6b064327fb0ede3
+      F3: ffe3d60c43dcbd15d1fdba0f488bef27
       F4: c90b0efe9abed73f12504cfbccb9eaf1
-      F5: a0d1e9093b2d2aaecf32fae43b846230
-      F6: 44b48e005d9ab9370a43b767b3a9fcb0
+      F5: 0297c4747338b9e97eb9a8c7c62b9d4d
+      F6: 9fe79aaa4662a8f007419bbb69bd3c6a
     spacing: 64
     points: [
       2f7b582559fddb26, 3c1eb5161f61b91d, fe036b991f61b91d, b47fb67c1f61b91d,
       f3987d901f61b91d, 54a5b9cd1f61b91d, 18aaac1a1f61b91d, a722c5d81f61b91d,
       207142a51f61b91d, 872662c31f61b91d, 45060f8c1f61b91d, ac934e311f61b91d,
-      bf77861c1f61b91d, 85db1409db49915e, 5a56e8a092ee6487, 668a460d92ee6487,
-      aaaa5df792ee6487, 0ed653d1c0652e1b, f726c986d8596ded, 2e1acfff308118df,
-      789a4aed1004e848, 8429c719ffbce53d, 9bc031d31c66adac]
+      bf77861c1f61b91d, 85db1409c5b77c07, b8c17ddd6729c58b, eac5938b6729c58b,
+      5d4d41296729c58b, 3774ab6f38e306ae, bb5f17e7d03d890b, 300abf3bade41c37,
+      1ae4a53a74a3e10f, d8ceaf883898e808, 03bcbc42edb3e838]
 metrics:
   events: {values: [1529], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [124215795711], better: lower, tolerance: 1%, gate: true}
+  makespan: {values: [124215783437], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59029150486], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [65186645225], better: lower, tolerance: 1%, gate: true}
+  delay: {values: [65186632951], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [65186632951], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [168], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [39], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [39362009401], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [39361997127], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [39], better: lower, tolerance: 1%, gate: true}
   busy: {values: [2575386786673], better: lower, tolerance: 1%, gate: false}
   useful: {values: [1809323139468], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [766063647205], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [1014356907], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [170], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [869591], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [867776], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [29], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [29], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [6], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [327416], better: lower, tolerance: 1%, gate: false}
-  io-replay-bytes: {values: [713015], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [711728], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
@@ -69,9 +72,10 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [41], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [84850863106], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [35221171], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [35208897], better: lower, tolerance: 1%, gate: true}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

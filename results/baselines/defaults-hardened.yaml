@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: defaults-hardened
-scenario: 6a71b0a0064798d208d5ece6549849ef
+scenario: d5c3cda1530713aff4909fdbcd589771
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,34 +15,37 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1464
-    fingerprint: b63fd81c39802491f34f9cf88b714082
+    fingerprint: ad4674bd2d2d85640465797e5da0fff7
     layers:
       F1: a1bab32783625d4a0b07c4c5e87ee5b5
       F2: 7e0014166275880ee31dbe694f6fef21
       F3: 7ef736d2fc3c53ae2690a1f5028ec092
       F4: 456f6fc0f4b8953c755da09d7761ea0b
       F5: 36f982ca86cdd7fda45eb993f6fae8bc
-      F6: a6be3b5481b086edbf48028090b034c6
+      F6: df184e03b348166265f5b3b08538c397
     spacing: 64
     points: [
       3be43d574cd5939a, 40ff901d4cd5939a, 9ac4a0be4cd5939a, 270ac29c4cd5939a,
       c7bfff774cd5939a, 909a43cd4cd5939a, b3722ad94cd5939a, 55bad7854cd5939a,
       562da0e74cd5939a, f39420db4cd5939a, 41069f594cd5939a, 10f4dfb64cd5939a,
       9610b5fd4cd5939a, 783b482081f9945d, 5222837fe9f3ed0d, 7e42fec1e9f3ed0d,
-      b3d29e6fe9f3ed0d, ac7a1d9948bf8dfd, d7d0df8901ab2824, 45dca3e1b2d81788,
-      20c4dbe83176b0b1, 36981934df22fca7]
+      b3d29e6fe9f3ed0d, ac7a1d9948bf8dfd, d7d0df8901ab2824, 933d38e7b2d81788,
+      7a8496513176b0b1, cce89214df22fca7]
 metrics:
   events: {values: [1464], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [114507138706], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59034644867], better: lower, tolerance: 1%, gate: false}
   delay: {values: [55472493839], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [55472493839], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [161], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [1], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [39356821013], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [1], better: lower, tolerance: 1%, gate: true}
@@ -69,6 +72,7 @@ metrics:
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [41], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [75141900108], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [35527164], better: lower, tolerance: 1%, gate: true}

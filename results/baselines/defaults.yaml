@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: defaults
-scenario: c57953c53fd3e7929411563eddbb087d
+scenario: 4726faa69d0a3b8a2b9242edd532f812
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,50 +15,53 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1471
-    fingerprint: 4d244eb31383809e1372213d20598c21
+    fingerprint: 1a3dfee1027c508ed8436e652d13c7d3
     layers:
-      F1: d9a2171d04f72cff6632e5d15bc26051
+      F1: 6e16bc26a4bfbe8eeefbf1779e0848d1
       F2: 0f8122763500b8c9e8ad1d277c0fa9fa
-      F3: dc351797cb5c444511a8ebbadcbedbb9
+      F3: 0a161d5f50bbd0edc5f24fbd91f29930
       F4: 8534c4324b9fd47abfe9bb0d3cd0bdc9
-      F5: 85a4251b5d8dd65960e7e61597333806
-      F6: 43fab97937e4152e20feb83840c16b53
+      F5: 80e9194b2a00d2ba9ed17c48c45edefb
+      F6: a4b089938924237cb8f7f8f3a4eec62c
     spacing: 64
     points: [
       2f7b582559fddb26, 3c1eb5161f61b91d, fe036b991f61b91d, b47fb67c1f61b91d,
       f3987d901f61b91d, 54a5b9cd1f61b91d, 18aaac1a1f61b91d, a722c5d81f61b91d,
       207142a51f61b91d, 872662c31f61b91d, 45060f8c1f61b91d, ac934e311f61b91d,
-      bf77861c1f61b91d, 85db1409db49915e, 5a56e8a092ee6487, 668a460d92ee6487,
-      aaaa5df792ee6487, 0ed653d1c0652e1b, c25997de3e7d20ed, 8552f56faa875760,
-      11a3be4eca051d4d, dfcf35549136d194]
+      bf77861c1f61b91d, 85db1409c5b77c07, b8c17ddd6729c58b, eac5938b6729c58b,
+      5d4d41296729c58b, 3774ab6f38e306ae, cd8e28620f68f6a9, 32484e746fb3cbc7,
+      01597535d09cc724, 6af7733764134bde]
 metrics:
   events: {values: [1471], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [114505900878], better: lower, tolerance: 1%, gate: true}
+  makespan: {values: [114505891751], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59029150486], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [55476750392], better: lower, tolerance: 1%, gate: true}
+  delay: {values: [55476741265], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [55476741265], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [168], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [8], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [39361077566], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [39361068439], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [8], better: lower, tolerance: 1%, gate: true}
   busy: {values: [2438598892456], better: lower, tolerance: 1%, gate: false}
   useful: {values: [1809323139468], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [629275752988], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [137802251124], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [139], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [771881], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [770396], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [20], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [20], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [6], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [327416], better: lower, tolerance: 1%, gate: false}
-  io-replay-bytes: {values: [615305], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [614348], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
@@ -69,9 +72,10 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [32], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [75141900108], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [34289336], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [34280209], better: lower, tolerance: 1%, gate: true}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: ideal-one-stage
-scenario: 4cc00ecee4299c677b6b24c1e0bcde5e
+scenario: a13da21113f948efdc2965ec2e6f2077
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -12,18 +12,19 @@ reasons:
   - {recoup: '0.2.0', why: 'Scenarios have job.stages[].records, which is 0 here.'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 30
-    fingerprint: e883240db9f330812eb1af00055f4898
+    fingerprint: 48485b3f9a1e6d199d5f5c13fcadfec6
     layers:
       F1: e8878c25830098b2916506b4337b0f68
       F2: 3258ca92e0a00944b2987a9d949e807c
       F3: 99aa06d3014798d86001c324468d497f
       F4: 99aa06d3014798d86001c324468d497f
       F5: 2c0a8a99dc147d5445c3b49d035665b2
-      F6: ff0940bc76eb180c2534f1c05e156035
+      F6: 41e75dda7b4f4a6e5d2a078f14aae57c
     spacing: 16
     points: [
       75439984a4faafd0]
@@ -32,9 +33,11 @@ metrics:
   makespan: {values: [90000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [90000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [0], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [0], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [10], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [10], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [0], better: lower, tolerance: 1%, gate: false}
   outage: {values: [0], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -61,6 +64,7 @@ metrics:
   io-requests-close: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [0], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [90000000000], better: lower, tolerance: 1%, gate: true}

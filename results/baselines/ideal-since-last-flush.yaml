@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: ideal-since-last-flush
-scenario: 2c224acf17f36f12b044c6dafeb82d94
+scenario: f20969e1bce05effd00bdf13290bbc0a
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -13,18 +13,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 113
-    fingerprint: a245e924b078dfb197c7b2dfbed22071
+    fingerprint: 9a2327456e96b8a77cdb61536c8031e2
     layers:
       F1: 65b932b02206bd59ecad3a224720051e
       F2: d2a334ac67455a76a804a6cae0e75801
       F3: 20fecc8ae2fa9dab70808a4b03d7af1d
       F4: fb7afa6c467187c3093a85575cd3c393
       F5: 1bbe35c11af04973849538de0548b20a
-      F6: 49d3a03c3e512b3a466b5dad9787ba15
+      F6: 0452841df203f7913085d2f4df7687e6
     spacing: 16
     points: [
       f354449059fddb26, 530f7bd859fddb26, 86c8df12ccf62756, 038a03491180dd92,
@@ -34,9 +35,11 @@ metrics:
   makespan: {values: [26200000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [14000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [12200000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [12200000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [20], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [24], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [3], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [3], better: lower, tolerance: 1%, gate: true}
@@ -63,6 +66,7 @@ metrics:
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [14], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [16200000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

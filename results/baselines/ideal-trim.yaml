@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: ideal-trim
-scenario: ab21d4ad46e2a3a37ed6f2793a8d815c
+scenario: 505c622d93e310af82e64dc43830f592
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -13,18 +13,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 242
-    fingerprint: 6f7bdadb0699fa7aa8c135419f2cb446
+    fingerprint: 551e458658526cd0ea0e35ef8cb229d8
     layers:
       F1: 5efabdc000850c53b9244915d82cfa67
       F2: d2a334ac67455a76a804a6cae0e75801
       F3: 94acef9d89a2d1d106a41cfc4717b3bf
       F4: 613e0866e94aec6786dc0ed0633f24ef
       F5: a7da16348e40cb513203686dc9e34ad8
-      F6: 44e89ad092ce5a3266f30dede8cd7f34
+      F6: 3e19cad0cc1e4135beeab5398faa3482
     spacing: 16
     points: [
       53c6ef80eb074fa0, 9438bfdaa75ed148, d8719afb29454ff5, 2426a41a8a2ab525,
@@ -36,9 +37,11 @@ metrics:
   makespan: {values: [47500000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [30000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [17500000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [17500000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [30], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [38], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [7], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [7], better: lower, tolerance: 1%, gate: true}
@@ -65,6 +68,7 @@ metrics:
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [84], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [37500000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: ideal-wait-ends-early
-scenario: e29baa484a7023ac2b8d1e3575e346d3
+scenario: cf4812107d2344da409dc2477d6413b3
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -13,18 +13,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 70
-    fingerprint: 976aa7641f016d65901ac708c8e80b78
+    fingerprint: 072c15dd6d8a4766c389b91469d1a332
     layers:
       F1: d6795818151bb8965c90cd969b5d431c
       F2: d45a88143c105a4a4e0a222b2b17a26d
       F3: 1a4436a2642ab75f783cb80178d0f3df
       F4: 90e3597f806fcca9ef8b904bd8ce9619
       F5: 4b4a88d9c8f0d2e47da727d6e5796e54
-      F6: 64d1f2e46a41e9027302c321041e4b28
+      F6: 8533e770bf3c2ac4912a907dada9ce8c
     spacing: 16
     points: [
       f1d2f307be5ae017, 99d1cf661e0cadcb, 3fb85c9d8ea230da, b795e36f8ea230da]
@@ -33,9 +34,11 @@ metrics:
   makespan: {values: [49000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [30000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [19000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [19000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [8], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [12], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [14000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -62,6 +65,7 @@ metrics:
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [15], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [35000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [4000000000], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: ideal-wait-times-out
-scenario: 81968ca70c4314d018b280443c353989
+scenario: 7c56ae629d1c26839e26fe869a4b775f
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -13,18 +13,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 75
-    fingerprint: c5ed97a8215e19ed3d91638651e99ca1
+    fingerprint: be76277b26afe49e68e68cdfd9416acd
     layers:
       F1: 331f19db17032d8364c079d45b6ec86b
       F2: e0df3d7ff56eb08dcf16bc006750fb5c
       F3: da06a36e65158327691a21bd8160f142
       F4: 7ec2e26ec98a39457d8bbe783e38c350
       F5: e1520e883efb002f3af6dc3fe927a2d2
-      F6: 6e603e6064694a58bb8271135e4203fb
+      F6: cea24b8ef1412fd74b250120a51ecce4
     spacing: 16
     points: [
       9de613a1be5ae017, b106c0581c261264, 8e5242b78ea230da, f0e35c44fff54318]
@@ -33,9 +34,11 @@ metrics:
   makespan: {values: [105000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [30000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [75000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [75000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [8], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [14], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [2], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [40000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [2], better: lower, tolerance: 1%, gate: true}
@@ -62,6 +65,7 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [21], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [65000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [30000000000], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: ideal-waves-recovered
-scenario: 4926248104425450c08f6e4dfbbf5321
+scenario: 54e1b74ae9e6e04fb4043b6a5718bf1b
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -13,18 +13,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 131
-    fingerprint: ed3caffcd97726aec0a3c2247179d334
+    fingerprint: a1342a0ca9197288cc86609205537e04
     layers:
       F1: 2b97ee6a44d4a068f7ac8dbde02d9b9f
       F2: e0df3d7ff56eb08dcf16bc006750fb5c
       F3: c29f45dcee54e4f23bfa1beefc80878e
       F4: e2ddf104009d872e1dc7fc9d1e9881cf
       F5: 38004b988308c8eb84ee40f14a74bf28
-      F6: 7a0154ae7a42075f9cc3d2ed8bee5f71
+      F6: b9449d1c796cfcb28489fb6b53101461
     spacing: 16
     points: [
       f1d2f307c5aefa92, c50cefd062aa2013, 883b0e07ed043983, 1418bad82e953271,
@@ -34,9 +35,11 @@ metrics:
   makespan: {values: [75000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [60000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [15000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [15000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [24], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [28], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -63,6 +66,7 @@ metrics:
   io-requests-close: {values: [6], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [6], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [35], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [65000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

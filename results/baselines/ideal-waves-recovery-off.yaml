@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: ideal-waves-recovery-off
-scenario: 1cbf5cc317c9312f3001a0749734f436
+scenario: 82e3bd2cecee3e65fd5398efcc7e0767
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -12,18 +12,19 @@ reasons:
   - {recoup: '0.2.0', why: 'Scenarios have job.stages[].records, which is 0 here.'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 125
-    fingerprint: 97498207fbe8ed19c5f5cac3b5895367
+    fingerprint: b341d4126a6b8387ac3e4e54fe77966a
     layers:
       F1: 6a91a72213f3f76c471b2ae4cc238ad1
       F2: e0df3d7ff56eb08dcf16bc006750fb5c
       F3: 99aa06d3014798d86001c324468d497f
       F4: c7a34492e0c8d2bc0137c64bdcc9927d
       F5: 2c0a8a99dc147d5445c3b49d035665b2
-      F6: 8888447df4498dbce4c34c000bb1facc
+      F6: 6c2cd2a2c99e745d1c2193d2fd06cc51
     spacing: 16
     points: [
       bcc6e516a4faafd0, 518241eca4faafd0, f0c388cab4b1d0dc, 40433c74b4b1d0dc,
@@ -33,9 +34,11 @@ metrics:
   makespan: {values: [105000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [60000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [45000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [45000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [24], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [40], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [12], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [12], better: lower, tolerance: 1%, gate: true}
@@ -62,6 +65,7 @@ metrics:
   io-requests-close: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [0], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [95000000000], better: lower, tolerance: 1%, gate: true}

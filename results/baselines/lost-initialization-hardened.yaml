@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: lost-initialization-hardened
-scenario: 2406a9b274cef7b0e6c79e2c2f84fc80
+scenario: 279ca520152958a0c745bff797d17509
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,18 +15,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 91
-    fingerprint: c65f031360da8ec2f61046d59ceb1f2d
+    fingerprint: e269552c6e42e8a58d5e05635c0c5de3
     layers:
       F1: 1bdbc6d8331dfaf4fc8242fe8dfecfde
       F2: 92ea6f0a8814896afb7beff1d0749d7b
       F3: f7fb478b8d5b1f0efd73ba9e0f0d977a
       F4: 7e1d592637deae6d58a34997591609cd
       F5: 9dd2859ce635f1d2fe24669ef9c1866a
-      F6: 11269045cb6ca9d72fb7c83d94bb48f6
+      F6: c01f98f9aea48ed1915540dd01cfd426
     spacing: 16
     points: [
       371e2930b1ced938, 47832538e6c08b6f, 8260928632c9d4a9, ac9126460a0d5fcb,
@@ -36,9 +37,11 @@ metrics:
   makespan: {values: [45000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [35000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [10000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [12], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [14], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [10000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -65,6 +68,7 @@ metrics:
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [24], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [35000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: lost-initialization
-scenario: bab8ad5f867ee630422063e7eef32112
+scenario: aee0a90799162521fbe5a344dd99ed86
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,18 +15,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: TIMEOUT
     events: 87
-    fingerprint: 8a8780d0f96e1214b0a6ed17725a1c8d
+    fingerprint: 7eaf968e54f451db7b8f8745366db0b9
     layers:
       F1: 77295f9399b045086b800484ee743025
       F2: 92ea6f0a8814896afb7beff1d0749d7b
       F3: ff79857de672ff55be6136fa8118987a
       F4: c6d2c98cad706bfc9b065b453e2b1c83
       F5: bdd9f69c1f944b88180590df3efa04e2
-      F6: e6b36d0a272de0859b321972878187bd
+      F6: 9b6fe951f7ce8955acad671da14a632b
     spacing: 16
     points: [
       4a77e79c316a984f, e06c959b058f4a5a, 8470eb635de6ae4c, cc9593bb5debad6d,
@@ -36,9 +37,11 @@ metrics:
   makespan: {values: [1359000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [35000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [1324000000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [35000000000], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [10], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [12], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [1329000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -65,6 +68,7 @@ metrics:
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [17], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [1349000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

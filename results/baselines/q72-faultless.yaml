@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: q72-faultless
-scenario: 7a01664ebb7d00235be06976db6d8f22
+scenario: 95a28594b88157ac5b3d0f8a5cdf53fe
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,35 +15,38 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 6631
-    fingerprint: 3a2bcf5159ac80c6575f6710fe0e16e0
+    fingerprint: c035060e949d62e33d4ba2a063fce39f
     layers:
-      F1: 313457f09187aba69ef2807ce2c6465e
+      F1: cf7f9a42b60046b6d0302d8ce90fc0dc
       F2: b979aaa712ea89d29ebf97663c4f821f
-      F3: b2d83337574558f489650dcb3614c1a2
-      F4: 3ea8b783f516e376dfb7a4511f187585
-      F5: 58568e74b9c5632ecdbaa04670736a71
-      F6: 7e1ff8803dbaeec02b70de25cb7d9c1b
+      F3: b10282419172de591e87c19ac4e99cc7
+      F4: 1e210a884f688dde461f9c2491fa3173
+      F5: d7147a7ba40bc2eec98287e64277fb15
+      F6: 8dd1e2667cc4fb7663fe297967a8ded1
     spacing: 256
     points: [
-      8597e415fe9c6a3f, 43352820a48a5253, 6ded837fa48a5253, 8ab46969c1f57482,
-      a4063364c1f57482, c654ee72c1f57482, cf87a3abc1f57482, 98598e74c1f57482,
-      00606035eef4d533, 1422d76d4531ccd3, 6837339f4531ccd3, 9be76a9343000bd1,
-      f638843014a0085d, 4d53a5359b592196, ee9a665310f7f8a0, 79b49528fc7370c3,
-      83971c633df772a1, ec80315b3df772a1, ce733b2b3df772a1, 6f2a11af5eeae506,
-      353fb49cf108a73b, 375126f9fee051f6, 9214c2dc07fe9825, eb193c590386eb13,
-      9622efed15618cd2]
+      6e948062ef950fb9, e75b774de527d309, 3adf5f4fe527d309, 67906fafdd685ad2,
+      223165c2dd685ad2, c80c9c22dd685ad2, a8f348cadd685ad2, 5f958a10dd685ad2,
+      d9f22aed61c4c9cb, 7fec1c71c60480ea, 501cee8fc60480ea, 1612200c4fe768b8,
+      dafa70f86b0194b0, e6b7355e1408aa2c, 854afd20eb6ff2ce, 771ce68bbe19116a,
+      05b297e73dcc9b4d, ba1947e03dcc9b4d, bcb029823dcc9b4d, 445562f0a0357151,
+      14cd71e588d3dab4, a3dd1d98c74f37bd, 0a70222ecc88eb02, 25cdb54f91af48e5,
+      a71d9626908f00da]
 metrics:
   events: {values: [6631], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [71237644595], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [71237644595], better: lower, tolerance: 1%, gate: false}
   delay: {values: [0], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [0], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [1441], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [1441], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [0], better: lower, tolerance: 1%, gate: false}
   outage: {values: [0], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -52,7 +55,7 @@ metrics:
   lost-work: {values: [0], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [1459], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [5260061], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [5244210], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [49], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [49], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -70,6 +73,7 @@ metrics:
   io-requests-close: {values: [18], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [86], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [71234721391], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [2923204], better: lower, tolerance: 1%, gate: true}

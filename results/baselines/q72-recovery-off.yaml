@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: q72-recovery-off
-scenario: ff48ef28a4c782f52acaf5c089350071
+scenario: f8d8af2cba467dc16e2981fb2c128296
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -13,34 +13,37 @@ reasons:
   - {recoup: '0.2.0', why: 'Scenarios have job.stages[].records, which is 0 here.'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 11991
-    fingerprint: e7372f7b1efbffa654530689f0e54009
+    fingerprint: 278dd4f7a006711e4e42674e72500e43
     layers:
       F1: d86a85e1abcdcc29bccf42e1c3f11b5d
       F2: 7a049745623a31c640191e8e5d19c60f
       F3: 99aa06d3014798d86001c324468d497f
       F4: f3db6d2c3ee3c35e216616ee58cf9ea9
       F5: 2c0a8a99dc147d5445c3b49d035665b2
-      F6: 98fa2a637a08574416cb5ce5a7db487c
+      F6: 920d7f9644129fb4e54be368dad66ebe
     spacing: 512
     points: [
       70f4160ba4faafd0, 2b0c0b8ba4faafd0, d0c20f24a4faafd0, e8f29874a4faafd0,
       fc9d2631a4faafd0, af05d079a4faafd0, 329fe6b5a4faafd0, 73296154a4faafd0,
-      956f9f19a4faafd0, 0804bc2ca4faafd0, b3f95c0cc408047a, ce9c9d9ac408047a,
-      0a96dd67c408047a, 3f5cee22c408047a, 8ae9001dc408047a, a31be645c408047a,
-      e34db476c408047a, b054c9eac408047a, 80a9409cc408047a, 37bfaae6c408047a,
-      c0ab8e11c408047a, c3322e76c408047a, 7e673460c408047a]
+      956f9f19a4faafd0, 0804bc2ca4faafd0, 496049ddc408047a, b36445b4c408047a,
+      9e0f99a3c408047a, e36192f8c408047a, cdfdac27c408047a, 440f08bac408047a,
+      bb75c08ac408047a, 656cc5dac408047a, 748dd9d0c408047a, 04475a35c408047a,
+      7ea54daec408047a, 185ec90bc408047a, ce4618a7c408047a]
 metrics:
   events: {values: [11991], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [146187181520], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [71234721391], better: lower, tolerance: 1%, gate: false}
   delay: {values: [74952460129], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [74952460129], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [1441], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [2626], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [1057], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [39335099434], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [1057], better: lower, tolerance: 1%, gate: true}
@@ -67,6 +70,7 @@ metrics:
   io-requests-close: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [0], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [106857470086], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: q88-defaults
-scenario: dfb94ab9d5ae0120d2d33d96d6fa5b96
+scenario: c311a70e913344b949890b77478adf62
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,49 +15,52 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 17715
-    fingerprint: 8348ce85f55cf690675819d518821c54
+    fingerprint: 8c67838f56006a9320d4dedebe7a93f9
     layers:
-      F1: f126d8d0645ddbbe31d6ae35fad4bfee
+      F1: 7d7635076d48b2c1c4dad3628a8bd0eb
       F2: 901c500e63d97e03fd1bbfc928a7c17b
-      F3: c8492dc8cdcbd07ce84c81be1addba36
-      F4: 57c9778f76b60fc449c96cd9cd689a97
-      F5: 650476e3e96ee56124e308d4ef7b3007
-      F6: 52a9d4740505530b404811e0ce079aac
+      F3: da8137f7791a402a0ad564b6190c74b0
+      F4: 4202682e9cabad07afa4edcad7f57111
+      F5: d6fb68cfe7cd1fc8c6101c8aaf93679e
+      F6: d4fb9cc58a16475724382dee19fec31c
     spacing: 1024
     points: [
-      68886989c287cac4, 45de338959f440c9, 06b1bf6bbcfd2e9b, c16c26848ff4be2a,
-      ec4838c0818324d7, f69ea249818324d7, b70d5aa35e00ad80, 90f0905e537d0f71,
-      4c7bf37064d30bf6, 5d1e6f916123e878, 8767b1d13060fbe5, 987be213641c0bb2,
-      075b42ed5e99fc46, 75d2fdaee812c5ad, 6e3f102732dd54ed, 0310f213a24dad55,
-      2f2413bf12ce3976]
+      385eb38bb26cf49b, 44bb540de6969e57, 083b64037d71e1dd, e6d3f72ee661cb61,
+      8fadee7847fcf215, 6f2508b447fcf215, bb735dcabab6b156, 0aa776860b67648e,
+      98457a94412fb1bd, 3bb6036f76b62f7b, 40277b0ba2cb6685, ac42a1d8e76ed908,
+      65cd45d50fb81339, 3269c1aa7f1b56bf, 0ace1fdd8cc9fcbc, 0547fa667fa5baea,
+      9ff0ee03ac4c1928]
 metrics:
   events: {values: [17715], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [289984891179], better: lower, tolerance: 1%, gate: true}
+  makespan: {values: [289984754382], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [245393317594], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [44591573585], better: lower, tolerance: 1%, gate: true}
+  delay: {values: [44591436788], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [44591436788], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [3472], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [3488], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [39448425093], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [39448288296], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
   busy: {values: [3934991921091], better: lower, tolerance: 1%, gate: false}
   useful: {values: [3852698776483], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [82293144608], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [609752374640], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [3498], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [12827224], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [12789032], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [44], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [44], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [26], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [49], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [1188552], better: lower, tolerance: 1%, gate: false}
-  io-replay-bytes: {values: [4851478], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [4837134], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [29], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
@@ -68,9 +71,10 @@ metrics:
   io-requests-close: {values: [26], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [29], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [112], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [250533542882], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [121636863], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [121500066], better: lower, tolerance: 1%, gate: true}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

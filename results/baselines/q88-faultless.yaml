@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: q88-faultless
-scenario: 1204c724a77265247d4c028b33ab76a8
+scenario: 7a18d6133134c35e658c89f63ce6c8c7
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,33 +15,36 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 17545
-    fingerprint: 0e709d0b16ce0d344db6403cebfb8964
+    fingerprint: 1fd980c21bb4bb5e1a435e3c71c3a099
     layers:
-      F1: 93c2b65f00162b19a46226342bfa7538
+      F1: 1d61f645f92ccebec2bcf4e324af9f14
       F2: 64007f363e8c54b0e20225b7c620aacd
-      F3: df2664e315bcf8e7e3855ac45058e7f6
-      F4: 30cc37009af9d9e40f0235657e7fd800
-      F5: fce1e8a3f7a04c022d14675584454073
-      F6: d98105931256410c2eb1f294410cd900
+      F3: 4bf03d01d6eb79383132e2e65b3037e7
+      F4: ea79a37e6ede895b86a87e4f547f458b
+      F5: 3b102a12e93fa28e5975e9110607762b
+      F6: 19c0f0153eeb92b3b57a8d9590a92587
     spacing: 1024
     points: [
-      c6b97a9ec287cac4, c9fbb1ce59f440c9, cde1d4e5bcfd2e9b, 55a227d88ff4be2a,
-      72ffe1c5818324d7, ff2cc692818324d7, db94b22cdbdf48e1, 74d8c6b8dbdf48e1,
-      deb7a7215101f03f, 77f0fb11ba234188, 6e22d4cc5212694f, d1d328ad61a5f5d2,
-      6bfaf62504c19562, b5aa5aee51d472ae, e2d8f2c25c9bd69a, 4e05e23a396ec468,
-      5f75937581e557b2]
+      c4fd7e24b26cf49b, 5edee222e6969e57, 7ad78ba77d71e1dd, 2b1580b1e661cb61,
+      a2f3fdc647fcf215, 6d4dbcc747fcf215, 44eda9d95c3b12fe, 730e4a685c3b12fe,
+      472505f6b741ce2b, c1241fa9d4aa7a9d, 602f5640c4add62c, 49efe1f8b4ae1feb,
+      74d39da3068b66ab, 4f4932fce903ab3c, e92dd868b9b6bb34, 63eb8e11d50658c9,
+      db6b7f827f99eb0f]
 metrics:
   events: {values: [17545], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [245393317594], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [245393317594], better: lower, tolerance: 1%, gate: false}
   delay: {values: [0], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [0], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [3472], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [3472], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [0], better: lower, tolerance: 1%, gate: false}
   outage: {values: [0], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -50,7 +53,7 @@ metrics:
   lost-work: {values: [0], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [3498], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [12738893], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [12700701], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [46], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [46], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -68,6 +71,7 @@ metrics:
   io-requests-close: {values: [26], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [99], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [245390394390], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [2923204], better: lower, tolerance: 1%, gate: true}

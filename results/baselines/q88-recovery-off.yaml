@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: q88-recovery-off
-scenario: 5f4074fba9c952574b3b0e5f0a0f5088
+scenario: e1fac25364130df40c07bab76fd64e73
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -13,34 +13,37 @@ reasons:
   - {recoup: '0.2.0', why: 'Scenarios have job.stages[].records, which is 0 here.'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 24003
-    fingerprint: c646963c1c88a86526a5d47f2d343dfb
+    fingerprint: 196adf2536e14e8d1189c9d5e9086bf4
     layers:
       F1: b82d9573fbcafd843909d4cfb9248cdb
       F2: 8e78b07083974b5864456f3ceb424318
       F3: 99aa06d3014798d86001c324468d497f
       F4: eebbc68df5e323c27f98ee8950da71e8
       F5: 2c0a8a99dc147d5445c3b49d035665b2
-      F6: 16b3195d72ba75365d21b0283366d044
+      F6: ba4a256689fd4678d5978eb59c8827c8
     spacing: 1024
     points: [
       d4466f9da4faafd0, 4cff7595a4faafd0, cde66b73a4faafd0, b66729cfa4faafd0,
-      0f75a794a4faafd0, 2e5b02bea4faafd0, e7f858485273a8ba, 26444e855273a8ba,
-      7b91fb1b5273a8ba, 6c9863975273a8ba, 4eb4f9b15273a8ba, 5aab60ac5273a8ba,
-      bab688865273a8ba, 77b0ae2d5273a8ba, c98c6dd85273a8ba, f2abb0c95273a8ba,
-      ac2d2e3c5273a8ba, 0e711a8d5273a8ba, 7a3f50ed5273a8ba, a39b5aa95273a8ba,
-      c2bd85ff5273a8ba, deb93da35273a8ba, 0c253a205273a8ba]
+      0f75a794a4faafd0, 2e5b02bea4faafd0, 309c78e85273a8ba, f1206e255273a8ba,
+      537ba2695273a8ba, 8ad2b5fa5273a8ba, 07567d095273a8ba, 964818075273a8ba,
+      65c80de45273a8ba, 5b9529da5273a8ba, 55709d5a5273a8ba, 0ea10cb65273a8ba,
+      502792435273a8ba, 729c2dd05273a8ba, 06d267b05273a8ba, cd7738c95273a8ba,
+      ac51e79f5273a8ba, 23eea3945273a8ba, f172a4175273a8ba]
 metrics:
   events: {values: [24003], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [407417441019], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [245390394390], better: lower, tolerance: 1%, gate: false}
   delay: {values: [162027046629], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [162027046629], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [3472], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [4792], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [1304], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [39331849434], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [1304], better: lower, tolerance: 1%, gate: true}
@@ -67,6 +70,7 @@ metrics:
   io-requests-close: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [0], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [368087729585], better: lower, tolerance: 1%, gate: true}

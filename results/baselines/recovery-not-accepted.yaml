@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: recovery-not-accepted
-scenario: 3427a1b100db20422c634b04e7bff36b
+scenario: 97ffc980c1286186d34237d7d26877b7
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'New: a recovery that fails after the log was read and applied.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,34 +15,37 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 2834
-    fingerprint: 48cb841ea22dc9ec63e10f1e85bad347
+    fingerprint: 510a64a4679c0d0281092090be62957a
     layers:
       F1: 85644070eee1b4de45076563bc755ab6
       F2: 72ef8f75190b86a375bee8f7ff080929
       F3: 0d2a2c0c0f167bf58f901f32542820c5
       F4: 283ad1e7a07866900a3f91855dc80c55
       F5: 1619ca398fe8c0feae697c9184c78422
-      F6: 0423b94b2c6898b78a7f7b67623af206
+      F6: 8e22b9513da6709ebd1a94e0c711d35d
     spacing: 128
     points: [
       40ff901d4cd5939a, 270ac29c4cd5939a, 909a43cd4cd5939a, 55bad7854cd5939a,
       f39420db4cd5939a, 10f4dfb64cd5939a, 783b482081f9945d, 7e42fec1e9f3ed0d,
-      53a861b3d5c53ed4, 1c2fdbdf2a9cc309, 10b5245fa9b8cddd, 4a7a3f76b031f47f,
-      f4026ffc6cd3477c, 2257eb8e6cd3477c, 7d6e9a596cd3477c, c77e9a206cd3477c,
-      84378d436cd3477c, 2ea089666cd3477c, a4bcda406cd3477c, 1ea912966cd3477c,
-      e3fe740c6cd3477c, d98720266cd3477c]
+      53a861b3d5c53ed4, 1c2fdbdf2a9cc309, a86583a2a9b8cddd, 1f7a958eb031f47f,
+      6cf2a3c46cd3477c, ad878c426cd3477c, 5cde053d6cd3477c, 56dfb02c6cd3477c,
+      46f798406cd3477c, 7790132e6cd3477c, c3bcbdea6cd3477c, 79a9753c6cd3477c,
+      84fe13a66cd3477c, fd769d1a6cd3477c]
 metrics:
   events: {values: [2834], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [445520903415], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59034644867], better: lower, tolerance: 1%, gate: false}
   delay: {values: [386486258548], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [386486258548], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [248], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [100], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [340373653278], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [100], better: lower, tolerance: 1%, gate: true}
@@ -69,6 +72,7 @@ metrics:
   io-requests-close: {values: [44], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [9], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [147], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [26936234551], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [379254957430], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: recovery-off
-scenario: e23ee9ed65c894fe222feceff17d5724
+scenario: 4f83cc160272fbaae48b4f37d7e9e197
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -13,33 +13,36 @@ reasons:
   - {recoup: '0.2.0', why: 'Scenarios have job.stages[].records, which is 0 here.'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 2489
-    fingerprint: 2741340df0edcd850b2beef403efc8ab
+    fingerprint: 6dd210deaf5d0d515be693a6939438f1
     layers:
       F1: d9976187d7f640ef8690a71c1ec2468e
       F2: e825a153e3e1b79d4946532121421805
       F3: 99aa06d3014798d86001c324468d497f
       F4: 197446ebe81e80a7e47baa9ebb4c3f6d
       F5: 2c0a8a99dc147d5445c3b49d035665b2
-      F6: f75be54bb54b42a9209d6f73591e0996
+      F6: d8aad2566836064cb8bf5a6790971aae
     spacing: 128
     points: [
       08681c75a4faafd0, a615864aa4faafd0, 4d3992a3a4faafd0, 6d6b739ba4faafd0,
       5831bd61a4faafd0, 8aff6707a4faafd0, 8696b484a4faafd0, 498feccca4faafd0,
-      9cf0cc10a4faafd0, d8ef39c814747cde, 6c8092dd14747cde, 2b68932914747cde,
-      82c0a5f414747cde, 9940b7c114747cde, 2015fa8514747cde, 436fd5e914747cde,
-      e14f0fd714747cde, 16dd0c0214747cde, 0927e73f14747cde]
+      9cf0cc10a4faafd0, 45ff3dfe14747cde, 9f1093e514747cde, f0596b9a14747cde,
+      1961ed2914747cde, ae410b8114747cde, 16a483dc14747cde, 3a1ed5ad14747cde,
+      118e802b14747cde, e61c83fe14747cde, 59a6149514747cde]
 metrics:
   events: {values: [2489], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [127877412357], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59026227282], better: lower, tolerance: 1%, gate: false}
   delay: {values: [68851185075], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [68851185075], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [248], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [80], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [39336321434], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [80], better: lower, tolerance: 1%, gate: true}
@@ -66,6 +69,7 @@ metrics:
   io-requests-close: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [0], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [88547700923], better: lower, tolerance: 1%, gate: true}

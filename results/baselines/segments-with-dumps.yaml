@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: segments-with-dumps
-scenario: a42e7594282ec44d556d93c7af55819a
+scenario: 07a7eb78c8e92719b46fcba8ca0e530f
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -13,18 +13,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 422
-    fingerprint: d1f83f917117fed0cbb586a4ee5f8f3e
+    fingerprint: 4938c078544abb1a566dfd48ed6c3cb4
     layers:
       F1: fd5a0d5731815b65c8a2c87bca05fb47
       F2: 3258ca92e0a00944b2987a9d949e807c
       F3: e90a6a3d32de36e1402f7ec068ed7046
       F4: 7b27fde426ce8d874953d3fa220e3642
       F5: 609c31ede4f96f1bc91a1acc9beb333f
-      F6: aa8c84009f2f260f6ca8dab09b5cf814
+      F6: 0c835f4453702cfb7edf9aaf97e9e0ac
     spacing: 16
     points: [
       4d325b358fea82f8, f328efa87df17b20, 28727b9767725808, 253632ef4dea3c9e,
@@ -39,9 +40,11 @@ metrics:
   makespan: {values: [439200000000000], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [439200000000000], better: lower, tolerance: 1%, gate: false}
   delay: {values: [0], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [0], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [60], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [60], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [0], better: lower, tolerance: 1%, gate: false}
   outage: {values: [0], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -68,6 +71,7 @@ metrics:
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [125], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [439200000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}

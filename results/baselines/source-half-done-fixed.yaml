@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: source-half-done-fixed
-scenario: 76cb4e605ed2b4c53af196732933ebe6
+scenario: 87278c1275005dad923c20f24c99b9b8
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -14,50 +14,53 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 679
-    fingerprint: aa6954dd32f24a0dbd1ab8744ddff519
+    fingerprint: c241729ca260061b9535a47368618411
     layers:
-      F1: f285f8a76aee6e0bf28c06dbe483cf99
+      F1: e7a5b05dd1c36b6fc1411fe3209ed5f2
       F2: ce8707feb4ee5ec4efa75b78e399c06e
-      F3: a2c388a7f474172ae7d4ea239f37cf04
+      F3: d8ebfcce5f9d414dc4494da2aab5e22f
       F4: b264b2a94517035c060f3d64c9a110e0
-      F5: 2b8a8db33ffbdf0b1baa980de615c01e
-      F6: 581c2fdfa1dc086f7ad60c29aecaccfb
+      F5: 6c790b337f9df36c424ba10eb6e504ef
+      F6: f75c1aa86bb8f10d7a8f922441417642
     spacing: 32
     points: [
-      8489f34259fddb26, effc563262e7ea74, bad6142ad222cfef, 04549472ab190cc0,
-      f63bfacc23c40b99, 2dfff0adcb7a88f7, abc9d1c702c35a5b, c028cf1ca0deea1f,
-      d22e54723a4cda33, bf4bbb123a4cda33, e87b479a04e6c9ef, b3b400f4cfe622da,
-      452429c3959633d3, f8a9547b82fc08ce, 2c1af48482c88963, 5e9a10e4f427d3c0,
-      715af47c06d972de, e1c35207f3ef0919, 76aac6d78e63e2e5, 702b784e252a1731,
-      7a88fd7021afec73]
+      8489f34259fddb26, d217806d2c49f40d, d5517bad8604007d, f9039f6bad42e437,
+      eb3a98f53cef2c39, 1a30b72d3567e840, b15ed0eb2f7ae93f, e4850ca17ddce3b9,
+      02f17bfeb736a5f3, 4a499094b736a5f3, 98762cd56cc40c0f, dcf2a31c5559cd1e,
+      1eea377f8bc7af95, c69e5678c9c3e859, c90058b28a140589, 89a18d4f64f03377,
+      0e2ed98a47aba159, 8dc5178164df8130, 6f8cc2ba401916b3, 7ae8c0a0bc2eff54,
+      06c4b131cb962818]
 metrics:
   events: {values: [679], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [112707509050], better: lower, tolerance: 1%, gate: true}
+  makespan: {values: [112707504959], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [64688215227], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [48019293823], better: lower, tolerance: 1%, gate: true}
+  delay: {values: [48019289732], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [48019289732], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [120], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [165], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [6], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [39356866456], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [39356862365], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [6], better: lower, tolerance: 1%, gate: true}
   busy: {values: [2124244458804], better: lower, tolerance: 1%, gate: false}
   useful: {values: [1788117540203], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [336126918601], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [266303496834], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [128], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [2696210], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [2694835], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [45], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [45], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [34], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [2282280], better: lower, tolerance: 1%, gate: false}
-  io-replay-bytes: {values: [941081], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [940652], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
@@ -68,9 +71,10 @@ metrics:
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [54], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [73347719390], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [30078226], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [30074135], better: lower, tolerance: 1%, gate: true}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

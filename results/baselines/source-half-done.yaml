@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: source-half-done
-scenario: c6e5b63406ce3a00b2d6a1767e64792b
+scenario: 49a794bbfc87f2c53a2b148c47e0b6d0
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,36 +15,39 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 2046
-    fingerprint: acb69bb3fab30b9951d54b6002041630
+    fingerprint: c6212b644d0faab94452b6f2be7b6038
     layers:
-      F1: 2a7de3f9308d96160ffed4e8cc1c42b8
+      F1: 8996264b8ff2f7a37704f1a6c992034d
       F2: 7057cb94021f36018b6694d3e1b61241
-      F3: ece8744fbfb43baffdcd59258e91ade8
+      F3: 50a6303f6615392036d5b3567d7f0b7c
       F4: ac075792531eb1c433608028a3468bad
-      F5: 7edcd31b8967e240186fe1b22481ec73
-      F6: 673c0a2d1a7d271d07f4f4dfc4bdd3fc
+      F5: 51c4fd82d0f710bd60b38c7a1c412dc8
+      F6: f54d124fec04a4c84429ae43abbaa9cb
     spacing: 64
     points: [
       10c3bfc959fddb26, 212983b41f61b91d, 409ced601f61b91d, d4f0e2f31f61b91d,
-      0c8580101f61b91d, 054832ec1f61b91d, 137f18e07d627c82, 28068de349bcb0b9,
-      fed01c7049bcb0b9, b39ac43749bcb0b9, 8b89864149bcb0b9, a073276049bcb0b9,
-      1ddd275a49bcb0b9, 8a5c4dab49bcb0b9, b417d4e649bcb0b9, bbcdc16449bcb0b9,
-      a75be20c49bcb0b9, 61ab92c749bcb0b9, d6d079b949bcb0b9, 4c6c4cec49bcb0b9,
-      620fc65b49bcb0b9, 5ce29217bef9af8c, 2c73db34b7dc49bb, e258809b69aaa203,
-      2837431b4ad2bd36, 95d4709727ab92fb, 6e065ad76e5527d7, d6f2db00bd89a8ef,
-      c8735dd721c9f358, 923086383f64b537, 9b16ecf433285bfe]
+      0c8580101f61b91d, 054832ec1f61b91d, 137f18e07d627c82, f123921349bcb0b9,
+      d51fed4449bcb0b9, e08231af49bcb0b9, 4a107a8449bcb0b9, 149e8ed049bcb0b9,
+      5313407c49bcb0b9, 9c81c89e49bcb0b9, a333934f49bcb0b9, fc31178d49bcb0b9,
+      db0b44a149bcb0b9, ea62e29049bcb0b9, 4842a00f49bcb0b9, 196511f649bcb0b9,
+      d237981049bcb0b9, 5576a30800746731, 3923eaa819c152eb, 1aa13887068f86ea,
+      7f9d4895b89d76e4, 25df7d5148574edf, 8c8e444e03b7ce92, f366de6165850856,
+      e66ad00f0eeb9c54, 3aed36424de1517b, 71d9fcc085c7b551]
 metrics:
   events: {values: [2046], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [110372017305], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59029150486], better: lower, tolerance: 1%, gate: false}
   delay: {values: [51342866819], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [51342866819], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [168], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [39344040023], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
@@ -53,7 +56,7 @@ metrics:
   lost-work: {values: [469883071840], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [1524380936600], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [131], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [13547724], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [13546316], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [29], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [29], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -71,6 +74,7 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [40], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [71031664078], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [10641793], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: storage-hdfs
-scenario: b5462dc7aeaadcdfa2c5d6c86c7f5a19
+scenario: 6d11dc7b0804e6164db0c2143582ab5b
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,50 +15,53 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1449
-    fingerprint: 148ebef2cb58d94dce941fa7b596f235
+    fingerprint: d9b0215c93dcfc10d98fb8a293b7dda1
     layers:
-      F1: f9eb36c2f69c3c9215e3ee29179dd916
+      F1: e15112bb2be8f4a505af9bb7f8b5bda6
       F2: 70dcef6a1e38c791b472b56cd0c16a32
-      F3: 3325b1f2d987009ce868d7d9d6908897
+      F3: 9dfd45cfa9ec0d1a5ca08b45447c705b
       F4: 0551ddb147eb12231a4b1e9bc74394a2
-      F5: 21a9b5df5baa473e68cd326106889d50
-      F6: a87f6cd1f65fa82c03ad1c34284e7192
+      F5: aee263c50d8ab3f1d2fdaee8ab8dfd18
+      F6: 103a75091059cc4f77a8c255038850b4
     spacing: 64
     points: [
       2f7b582559fddb26, 3c1eb5161f61b91d, fe036b991f61b91d, b47fb67c1f61b91d,
       f3987d901f61b91d, 54a5b9cd1f61b91d, 18aaac1a1f61b91d, a722c5d81f61b91d,
       207142a51f61b91d, 872662c31f61b91d, 45060f8c1f61b91d, ac934e311f61b91d,
-      bf77861c1f61b91d, 85db1409db49915e, 5a56e8a092ee6487, 668a460d92ee6487,
-      aaaa5df792ee6487, 0ed653d1c0652e1b, d9f5bd14a16ea010, 36877cf5fbc03358,
-      056d6cd36132485e, 955ca96f7be5b445]
+      bf77861c1f61b91d, 85db1409c5b77c07, b8c17ddd6729c58b, eac5938b6729c58b,
+      5d4d41296729c58b, 3774ab6f38e306ae, 08138d05e876ebc4, ae29995bab02b098,
+      6652ff3e1e781678, d26f22866e35f39e]
 metrics:
   events: {values: [1449], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [120333771636], better: lower, tolerance: 1%, gate: true}
+  makespan: {values: [120333760412], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59029150486], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [61304621150], better: lower, tolerance: 1%, gate: true}
+  delay: {values: [61304609926], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [61304609926], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [150], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [12], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [39361701078], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [39361689854], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [12], better: lower, tolerance: 1%, gate: true}
   busy: {values: [2264386606821], better: lower, tolerance: 1%, gate: false}
   useful: {values: [1809323139468], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [455063467353], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [20390390775], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [143], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [778955], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [777448], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [21], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [21], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [13], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [327416], better: lower, tolerance: 1%, gate: false}
-  io-replay-bytes: {values: [680685], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [679508], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
@@ -69,9 +72,10 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [33], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [80969147354], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [34912848], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [34901624], better: lower, tolerance: 1%, gate: true}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

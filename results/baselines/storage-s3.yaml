@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: storage-s3
-scenario: f2630225179fc0006233a54bf3671872
+scenario: 6a8b33cfbb1392bf523b32399efe5432
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,50 +15,53 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 1515
-    fingerprint: 56d671ff72c142ad92a6aa069932581a
+    fingerprint: af04f7fc5ba8d1ee1ed7ed76ccc0efe0
     layers:
-      F1: 363bfd3f27c682ee90fef26fee28c5e1
+      F1: 61ce2ecbf4808d0b13230e7b4e8b4374
       F2: 581ae32b50fb4bc07e473e9e3a366f3a
-      F3: e497a617ca95becc11d1e2d8372966e8
+      F3: 7047b4348e18a3291267f648af9fede3
       F4: db3d43ba2f95e1045f741cbd0f854fe0
-      F5: 6b79ede0f52432b808e3c21c08ffc5eb
-      F6: 4faa0a57e08e6aea2277ef813eac0fd7
+      F5: 79c578b0458ee7206931d28438725e36
+      F6: 52ec502785c783f81a5ca361ed8da694
     spacing: 64
     points: [
       740e60e359fddb26, 7acaa5a508806b09, e000d74208806b09, a4dbcbea08806b09,
       908f709108806b09, e8280b8708806b09, 538a7aa208806b09, 149d680008806b09,
       3bca15ea08806b09, e36ec14e08806b09, 4273c3c408806b09, 4f076a6d08806b09,
-      b5397fde08806b09, 1f563052cca8434a, 4edf8c55e8d20540, 703debfee8d20540,
-      5ef4d065e8d20540, 5c47f0e2ca79bfec, 3b84a483d6915804, 70ec506e21c9b4ab,
-      33aae923cb63f57e, e10465762966c799, b2aced9c935121ba]
+      b5397fde08806b09, 1f563052d256ae13, 4edf8c551d15a44c, 703debfe1d15a44c,
+      5ef4d0651d15a44c, 23e34dd732ff9759, 2eae5ea79f8913d0, ec8543b7710b376b,
+      461592c3ab7a1318, 7e5068e626631179, 4ab3aa812d506342]
 metrics:
   events: {values: [1515], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [120518226198], better: lower, tolerance: 1%, gate: true}
+  makespan: {values: [120518209413], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59094131361], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [61424094837], better: lower, tolerance: 1%, gate: true}
+  delay: {values: [61424078052], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [61424078052], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [168], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [30], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [39481174765], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [39481157980], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [30], better: lower, tolerance: 1%, gate: true}
   busy: {values: [2556010752805], better: lower, tolerance: 1%, gate: false}
   useful: {values: [1809323139468], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [746687613337], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [20390390775], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [161], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [837741], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [836036], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [25], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [25], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [15], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [327416], better: lower, tolerance: 1%, gate: false}
-  io-replay-bytes: {values: [592506], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [591626], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
@@ -69,9 +72,10 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-cost-nanousd: {values: [57400], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [36], better: lower, tolerance: 1%, gate: false}
+  io-cost-nanousd: {values: [100600], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [80969147354], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [219367410], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [219350625], better: lower, tolerance: 1%, gate: true}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

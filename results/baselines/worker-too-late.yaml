@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: worker-too-late
-scenario: 0abd0efa27a3cd8256c543cf9a81e028
+scenario: 2e58c2e397b5d18f35f983fbf4444a2f
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,51 +15,54 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 883
-    fingerprint: 6ae552c7be06c5a679e4b57b183e9f1c
+    fingerprint: b25259937bf2957c598296fb62d8ea56
     layers:
-      F1: 14da8251fbcba531d33b814baf6cc1da
+      F1: 7c5eefcd64eebd47aaa2d5043ac352ba
       F2: 72a464483f51b705ef16b3bddbe4544b
-      F3: bbd8458cfeb6e9ff8e32cc5d4f8e3158
+      F3: 361d233bd232c0c237b0fb53ac9d8f7f
       F4: 8d1d71d271fee7b4c6fe488f3ca43c6c
-      F5: 134d159189c6cf72a79b39afa6d3287f
-      F6: becae9d7478e07f8e8ce5c2b75a20bbf
+      F5: d1920a8c6c2561896f6cd59fca77d788
+      F6: fc693db6800727c331ff950e2991482a
     spacing: 32
     points: [
-      8489f34259fddb26, d0ae2903233b24b3, 10a72a697692d058, e934955e28c5140f,
-      7207ca5fa9ed306e, cb97fc799915b9b5, 9f00b97bc0937c22, ea64e8438fcda34b,
-      a23befd682653825, f9f7172e35c5a6bf, 9f8bc3a3bc563821, 6a41cf4c263f32bb,
-      658589eff075c36a, 2f900622c724128b, 2326344bc724128b, d773d13acc52ae64,
-      82045d4bae612fb8, 8cbc85895e5eac12, f8cbed1096cfee50, 60627c0d45b83949,
-      b597bc4475998380, c54d79ee96198ea2, a8128f2996198ea2, f5b644a915666c0d,
-      c1b092385a9efefd, 54946c8ed6d6f456, 50f726f9afdd47d9]
+      8489f34259fddb26, bb8fa33a8a3e5766, 2adccb136fb81f67, 5d1e32d69eb9c11c,
+      2cdbf42f16b7c9e3, 111b98cf18488814, f6c7bbd73ca68cfb, d1667fa6eea93136,
+      63f264c216248789, c5d9ee2b93b1ebd7, 1f89d1dbc95840c9, 72366e9b53f47d57,
+      c8b10b4285be8c86, fd149283f1ce393c, b5193524f1ce393c, 6ccdb4bbd658cf1a,
+      21fb642ab8674a8a, 6931a0fc657a3d16, 853d4309400d8908, d3623aff4ab7954a,
+      4039bf6c0a6b970a, 7858a069557cf295, 0a84b4ed557cf295, c7cfd8e032ecf5d2,
+      1780a1475453fbfc, 188998dd4239d0df, 158b753a4adbcf39]
 metrics:
   events: {values: [883], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [190680250937], better: lower, tolerance: 1%, gate: true}
+  makespan: {values: [190680242335], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [69938715227], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [120741535710], better: lower, tolerance: 1%, gate: true}
+  delay: {values: [120741527108], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [120741527108], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [221], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [61], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [69350401050], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [69350392448], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [61], better: lower, tolerance: 1%, gate: true}
   busy: {values: [3169785795443], better: lower, tolerance: 1%, gate: false}
   useful: {values: [1828117540203], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [1341668255240], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [137802251124], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [192], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [1252347], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [1250334], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [64], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [64], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [5], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [9], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [651124], better: lower, tolerance: 1%, gate: false}
-  io-replay-bytes: {values: [596796], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [595894], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
@@ -70,9 +73,10 @@ metrics:
   io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [78], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [121326926683], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [30023612820], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [30023604218], better: lower, tolerance: 1%, gate: true}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: workers-asked-twice
-scenario: 06d1cfd4cc5b1327efbcbe898c1132f4
+scenario: 34f852533b94c2d248ac7759bd53b2ff
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.2.0', why: 'Recovery as seen on Flink 1.20.5: lost inputs are missed when they are read, workers may be asked twice, new masters start in 0.5 to 2 s'}
   - {recoup: '0.2.0', why: 'Under flink-1.20 the records of the event log are as long as those that Flink 1.20.5 wrote'}
@@ -12,50 +12,53 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FAILED
     events: 1386
-    fingerprint: 186d6f8369e0f673aaf14f428c274308
+    fingerprint: f92fef68274fda3c92f7f50e66b18ed8
     layers:
-      F1: 87b5fa7b53dcc2d6d60ccf780b91ff04
+      F1: a14a24dcc22b69f3533e59e445ef0645
       F2: 0420851e5c65936570a2753d2ec70a45
-      F3: 17e8c3369ef80f6bfe253f1ec854d860
+      F3: 9197eaa1ddb3ba5b30de214f03076777
       F4: 6fb422caa22ab3018730e31fb32642ba
-      F5: 1d14995ef22a59522c06d9d5d2193efc
-      F6: 07702c1bf8bb2505101066d927e4085d
+      F5: 438ceb703abad527cb9837495a09a261
+      F6: 900ea1f078d79655c56a13257731ba2e
     spacing: 64
     points: [
       2f7b582559fddb26, 3c1eb5161f61b91d, fe036b991f61b91d, b47fb67c1f61b91d,
       f3987d901f61b91d, 54a5b9cd1f61b91d, 18aaac1a1f61b91d, a722c5d81f61b91d,
       207142a51f61b91d, 872662c31f61b91d, 45060f8c1f61b91d, ac934e311f61b91d,
-      bf77861c1f61b91d, 85db1409db49915e, 5a56e8a092ee6487, 668a460d92ee6487,
-      aaaa5df792ee6487, 0ed653d1c0652e1b, c25997de3e7d20ed, 9d23c7e0aa875760,
-      156e8415aa875760]
+      bf77861c1f61b91d, 85db1409c5b77c07, b8c17ddd6729c58b, eac5938b6729c58b,
+      5d4d41296729c58b, 3774ab6f38e306ae, cd8e28620f68f6a9, 97e5d2ed6fb3cbc7,
+      fa4d15606fb3cbc7]
 metrics:
   events: {values: [1386], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [105366408147], better: lower, tolerance: 1%, gate: true}
+  makespan: {values: [105366399020], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59029150486], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [46337257661], better: lower, tolerance: 1%, gate: true}
+  delay: {values: [46337248534], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [105366399020], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [160], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [8], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [39361077566], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [39361068439], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [8], better: lower, tolerance: 1%, gate: true}
   busy: {values: [2539520888344], better: lower, tolerance: 1%, gate: false}
   useful: {values: [0], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [2539520888344], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [137802251124], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [91], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [615305], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [614348], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [6], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [6], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [4], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [327416], better: lower, tolerance: 1%, gate: false}
-  io-replay-bytes: {values: [615305], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [614348], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
@@ -66,9 +69,10 @@ metrics:
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [15], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [66002407377], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [34289336], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [34280209], better: lower, tolerance: 1%, gate: true}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [908000000000], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

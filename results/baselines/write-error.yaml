@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: write-error
-scenario: 7dbde7eb9978a2188b1c16540706f5f4
+scenario: 69040c5d9860ffc5f54bd165c6fec133
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -16,33 +16,36 @@ reasons:
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
   - {recoup: '0.2.0', why: 'after a failed flush Flink writes its buffer once more'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 2569
-    fingerprint: 7815aa3cb3589b2637568b2ea0f66baf
+    fingerprint: c5104456733e0638a75ba554e9ccde4f
     layers:
-      F1: 3156176bda8d229e7409be8f956c2fa9
+      F1: d46c91c4a1c22d33b407975c4ac0f3e7
       F2: a50bafdb1c1c8532b6c801af2cd78c52
-      F3: 170b1bce586941b833fc5eb2890a83e7
+      F3: 8dcf68cf0710e5dd37f6cca7b14cd7d5
       F4: 6af72284589767978a135f390abd9ea3
-      F5: 7f6dddd8a0d8e2c41a0b4a15a6941292
-      F6: 50e8544a080ebd56946291b82cae3869
+      F5: 3c172308e8d6da97e34c40c5f8003420
+      F6: 34372e921039ef91b451f0803d7f7658
     spacing: 128
     points: [
       ed621b05d607f664, cec76dabd607f664, e9c538d6d607f664, 2ddb8bedd607f664,
       b0e56de0d607f664, a99c357ed607f664, f39e1ceed607f664, 84c302c2d607f664,
-      507d6695d607f664, ce283f8a9bf996f5, a5a01b869bf996f5, ce1fb44a9bf996f5,
-      a663de359bf996f5, 178280e99bf996f5, ba9217009bf996f5, e5a2cc2b9bf996f5,
-      fa458dbb63940732, 1dd39d3663940732, 6eb4809346ed541e, 350a920e63c28def]
+      507d6695d607f664, c9a978f49bf996f5, eea1640e9bf996f5, 15dcd1519bf996f5,
+      a2e3859f9bf996f5, ee82cb029bf996f5, 34521e6e9bf996f5, ef8359b49bf996f5,
+      ba2d703360126263, e324644860126263, d650684a56262902, 3051f1cc05cddc48]
 metrics:
   events: {values: [2569], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [141426886300], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59029150486], better: lower, tolerance: 1%, gate: false}
   delay: {values: [82397735814], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [82397735814], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [248], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [88], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [39344078437], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [88], better: lower, tolerance: 1%, gate: true}
@@ -51,7 +54,7 @@ metrics:
   lost-work: {values: [1631520888344], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [137802251124], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [131], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [753030], better: lower, tolerance: 1%, gate: true}
+  io-event-store-bytes: {values: [751622], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [19], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [18], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -69,6 +72,7 @@ metrics:
   io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [31], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [60036990046], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [42060184820], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: zombie-master-fenced
-scenario: 235991dfa15774c02076aa8161254da2
+scenario: 0d60517caee7e9b3a9beadc5bf9322f2
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'New: a deposed master goes on writing (fault partition).'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,18 +15,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1943
-    fingerprint: 8c4eb5f5ce90aff745fede8409f63ef8
+    events: 1945
+    fingerprint: 214c17fbcbe1151513cf8892ab260793
     layers:
-      F1: b0220fe6b5b8aab0605aa8067898ba6a
-      F2: 03f988de43734323ca91a388f52ca756
+      F1: 7e74bfa0f0cb24e3f94af48d954c4c76
+      F2: 0366782d688c76a56cb48b92d5287fca
       F3: 0e6c9ec8b45cd09123fa790754ed530c
       F4: 61c41c7638f4db43f8175c7194ef1238
       F5: f43ad5064a003cac4d4925577dbc732a
-      F6: cdaaba0ef558154f712336f767e031fe
+      F6: c20d4f65e483665a92ce26cdd1005fb3
     spacing: 64
     points: [
       8c891cfe4cd5939a, f30860de4cd5939a, 931606e24cd5939a, bdee7ddd4cd5939a,
@@ -35,18 +36,20 @@ runs:
       ae7429d44cd5939a, f2128f944cd5939a, e54607654cd5939a, dcdd7480394d11dd,
       f902c84c8546c9c6, 7f99156cea3655a6, 49ca5bb8ea3655a6, 7730cdf1ea3655a6,
       6087427a0be66499, 9e3cde91e8b1198d, 0ddbbf7a48c85ccf, 64b51153b2b0e1b0,
-      817d05c4d91556c2, fc1e0240162fa720, ee18e530812a3a1b, af7c2e36c6e99932,
-      383cc1ab542985bf, 5e3a02f0345afc38]
+      c6bb0a3cd91556c2, 1a0b97c8162fa720, 89b44429812a3a1b, c1fb51aec6051c53,
+      4390703ce6ef2740, 6c727535345afc38]
 metrics:
-  events: {values: [1943], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [99991548879], better: lower, tolerance: 1%, gate: true}
+  events: {values: [1945], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [102254726279], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [60487446933], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [39504101946], better: lower, tolerance: 1%, gate: true}
+  delay: {values: [41767279346], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [41767279346], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [184], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [2], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [14062633011], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [16325810411], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
   busy: {values: [2509391577307], better: lower, tolerance: 1%, gate: false}
   useful: {values: [1811030447127], better: neither, tolerance: 1%, gate: false}
@@ -71,9 +74,10 @@ metrics:
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [6], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [151], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [85920498283], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [71050596], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [2334227996], better: lower, tolerance: 1%, gate: true}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: zombie-master
-scenario: 01c1ec44cdbf97b3b86da346433bc259
+scenario: 0f56fed7ec363c03b0a088195d33fed5
 recoup: '0.2.0'
-model: 2
+model: 3
 reasons:
   - {recoup: '0.1.0', why: 'New: a deposed master goes on writing (fault partition).'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,18 +15,19 @@ reasons:
   - {recoup: '0.2.0', why: 'The bytes of a log are hashed block by block'}
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 1761
-    fingerprint: 957a70ff1b67e8dd093936829c905d5a
+    events: 1763
+    fingerprint: 270d57c792322ed803bd624937553d4c
     layers:
-      F1: 60eb988d375629eee80d93cc5561ee84
-      F2: 5060d717adfc1544b5a448930356847a
-      F3: 798f4ca6fb06230437be1825a00ac65c
-      F4: c5ec65bbea6ac62449ce8ad6e628dd69
+      F1: 04cb4449a1b03cea388a7b2562b551f0
+      F2: b7a97de9507dd7ff6bcf8ece06ab6fc1
+      F3: 5291c3f3bae8c41cdbd9bdef7238688c
+      F4: 54c5b2e3ab211c9c14fc81aaff5cde35
       F5: 8036cbb60a9950d400d397317806b678
-      F6: be7428a0168a978cb76fef3070af49e6
+      F6: d448a0d58a36859058f1564c37139a68
     spacing: 64
     points: [
       e9a2994359fddb26, 240e97e159fddb26, d99c0ca059fddb26, a0b9bf2359fddb26,
@@ -34,18 +35,20 @@ runs:
       85cfb60f59fddb26, 413fdb8459fddb26, 6d5f131359fddb26, 1f49114359fddb26,
       12e0a8ad59fddb26, d7e56bc959fddb26, 35c7113959fddb26, 6566a2be0ba7eeb0,
       0a7dadf979a0e08a, 5b03291979a0e08a, 45215ec979a0e08a, c7622ef2c1e09f8a,
-      df709ab3461faa40, b6db24d20bdcd58c, 0938b718a1f81db7, 6c9493204e2cf96e,
-      5706333518f500a0, 31aca578115c3f0b, a9fb1b007bb2f69e]
+      df709ab3461faa40, b6db24d20bdcd58c, d692408ea1f81db7, 3e0bb4174e2cf96e,
+      790ce20518f500a0, cab178e3115c3f0b, a0f97ebe137a72fb]
 metrics:
-  events: {values: [1761], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [100134799908], better: lower, tolerance: 1%, gate: true}
+  events: {values: [1763], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [102397977308], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [60481952552], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [39652847356], better: lower, tolerance: 1%, gate: true}
+  delay: {values: [41916024756], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [41916024756], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [196], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [12], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [2], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [14355214207], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [16618391607], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [12], better: lower, tolerance: 1%, gate: true}
   busy: {values: [2616919291399], better: lower, tolerance: 1%, gate: false}
   useful: {values: [1811030447127], better: neither, tolerance: 1%, gate: false}
@@ -70,9 +73,10 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [31], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [33], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [85776662497], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [358137411], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [2621314811], better: lower, tolerance: 1%, gate: true}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

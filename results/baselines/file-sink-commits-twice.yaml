@@ -1,0 +1,80 @@
+version: 2
+baseline: file-sink-commits-twice
+scenario: 3396096d906f879f24ea6afe7b767861
+recoup: '0.2.0'
+model: 3
+reasons:
+  - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
+runs:
+  - seed: 1
+    state: FINISHED
+    events: 203
+    fingerprint: 9d5549d8705ade8c15bc4e627360e4a7
+    layers:
+      F1: e3419b3b228638bd1947ef36e94964f7
+      F2: bdd89bdff351e74b688a531deb74f5e8
+      F3: dff91b257fc1636a9d69c9adae653a44
+      F4: cbb4f9ddbfa1e44f62a9d948a79e12ec
+      F5: 3120936a2240322248077747dc45ccbf
+      F6: dd5629293dd007b48f74aecdb37deafa
+    spacing: 16
+    points: [
+      0ae29ce6e9339ae0, 59b0bc845634d5aa, 2c6cf34421ef8df2, 41a2b7aa36d97f91,
+      f727225bfe6b270c, 1d91533a8522a936, 2900ee038522a936, 9b937087757eb12e,
+      34827b4d5f09cfbc, 257db5ae2df85b55, e997cad85728b90f, 34331c5b0b64107b]
+metrics:
+  events: {values: [203], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [244655407365], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [155878568234], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [88776839131], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [88776839131], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [24], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [36], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [8], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [4], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [39350221594], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [8], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [1380476310151], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [1000991798824], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [379484511327], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [128883419013], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [35], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [104189], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [22], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [22], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [4], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [52013], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [22], better: lower, tolerance: 1%, gate: false}
+  io-requests-flush: {values: [22], better: lower, tolerance: 1%, gate: false}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [34], better: lower, tolerance: 1%, gate: false}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [205302262567], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [23433364], better: lower, tolerance: 1%, gate: true}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [196706470148], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [1000000000], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [181778041179], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
