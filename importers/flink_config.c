@@ -69,12 +69,9 @@ static const char *anonymise(const struct scenario_option *option, const char *v
         return buffer;
     }
     if (strcmp(option->key, "shuffle-service-factory.class") == 0) {
-        return strstr(value, "NettyShuffleServiceFactory") != NULL
+        return scenario_flink_is_builtin_shuffle(value)
                    ? "org.apache.flink.runtime.io.network.NettyShuffleServiceFactory"
                    : "redacted.ShuffleServiceFactory";
-    }
-    if (strncmp(option->key, "env.java.opts", strlen("env.java.opts")) == 0) {
-        return strstr(value, "-Xrs") != NULL ? "-Xrs" : "-Dredacted";
     }
     bool is_plain = value[0] != '\0' && value[strspn(value, plain)] == '\0';
     return is_plain && option->type != SCENARIO_TEXT &&
@@ -106,6 +103,24 @@ static void copy_option(struct import_flink *flink, const json_t *entries,
     results_text_format(&flink->options, "  %s: %s\n", option->key, value);
 }
 
+// Options that decide how a JobManager ends and is replaced.
+static void copy_jobmanager_options(struct import_flink *flink, const json_t *entries)
+{
+    static const char replicas_key[] = "kubernetes.jobmanager.replicas";
+    uint32_t replicas = find_count(entries, replicas_key, INT32_MAX);
+    if (replicas > 1) {
+        results_text_format(&flink->options, "  %s: %u\n", replicas_key, (unsigned)replicas);
+    }
+    for (size_t i = 0; i < json_array_size(entries); i++) {
+        const json_t *entry = json_array_get(entries, i);
+        if (scenario_choice_index(SCENARIO_JVM_KEYS, import_string(entry, "key"), false) >= 0 &&
+            scenario_flink_has_xrs(import_string(entry, "value"))) {
+            results_text_add(&flink->options, "  env.java.opts.jobmanager: -Xrs\n");
+            return;
+        }
+    }
+}
+
 void import_flink_config(struct import_job *job, const json_t *entries)
 {
     struct import_flink *flink = &job->flink;
@@ -118,6 +133,7 @@ void import_flink_config(struct import_job *job, const json_t *entries)
             copy_option(flink, entries, option);
         }
     }
+    copy_jobmanager_options(flink, entries);
     flink->slots = find_count(entries, "taskmanager.numberOfTaskSlots", MODEL_SLOTS_MAX);
     flink->max_parallelism =
         find_count(entries, AUTO_PARALLELISM "max-parallelism", RECOUP_PARALLELISM_MAX);

@@ -178,6 +178,10 @@ static void put_source(struct writer *w, const struct import_stage *stage)
 
     results_text_format(w->text, "      source:\n        %s", connectors[stage->connector]);
     assume(w, import_connector_assumption(stage->connector));
+    if (stage->connector == IMPORT_CONNECTOR_INPUT_FORMAT) { // its splits are never logged
+        results_text_char(w->text, '\n');
+        return;
+    }
     results_text_format(w->text, "\n        splits: %" PRIu32, count_splits(w->job, stage));
     if (!w->job->splits_known && w->job->splits == 0) {
         assume(w, IMPORT_ASSUMES_SPLITS);

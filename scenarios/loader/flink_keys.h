@@ -84,6 +84,10 @@ int scenario_flink_ha_type(const char *text);
 
 // Whether a value of shuffle-service-factory.class names Flink's own shuffle service.
 bool scenario_flink_is_builtin_shuffle(const char *factory);
+// The keys that hold JVM options of the JobManager.
+#define SCENARIO_JVM_KEYS \
+    "env.java.opts.jobmanager|env.java.opts.all|env.java.opts|" \
+    "env.java.default-opts.jobmanager|env.java.default-opts.all"
 // Whether JVM options include -Xrs, with which SIGTERM runs no shutdown hooks.
 bool scenario_flink_has_xrs(const char *options);
 

@@ -66,8 +66,6 @@ static void follow_storage(struct scenario_loader *loader, const struct scenario
 
 bool scenario_follow_jobmanager(struct scenario_loader *loader, const struct scenario_node *node)
 {
-    static const char jvm_keys[] = "env.java.opts.jobmanager|env.java.opts.all|env.java.opts|"
-                                   "env.java.default-opts.jobmanager|env.java.default-opts.all";
     int64_t replicas = 0;
     if (node->kind != SCENARIO_NODE_SCALAR) {
         return false;
@@ -77,7 +75,7 @@ bool scenario_follow_jobmanager(struct scenario_loader *loader, const struct sce
         loader->draft.standby = replicas > 1 || (node->from_file && loader->draft.standby);
         return true;
     }
-    if (scenario_choice_index(jvm_keys, node->key, false) < 0 ||
+    if (scenario_choice_index(SCENARIO_JVM_KEYS, node->key, false) < 0 ||
         !scenario_flink_has_xrs(node->text)) {
         return false;
     }

@@ -77,7 +77,8 @@ static void divide(struct scenario_loader *loader, const struct scenario_node *m
                    const struct model_stage *stage, struct sim_law *law)
 {
     struct ratio ratio = {stage->recorded_parallelism, stage->parallelism};
-    bool is_per_split = law == &stage->duration && stage->source.splits > 0 &&
+    bool is_per_split = law == &stage->duration && stage->source.present &&
+                        stage->source.splits > 0 &&
                         stage->source.assignment == MODEL_ASSIGNMENT_PULL;
     const char *problem = NULL;
     if (law->kind == SIM_LAW_TRACE && !is_per_split) {
