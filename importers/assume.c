@@ -13,7 +13,7 @@
 #include "util/shown.h"
 
 #define INSTANTS 5u
-#define CRASH_SETS 4u
+#define CRASH_SETS 5u
 
 struct weighing {
     const struct import_job *job;
@@ -145,8 +145,8 @@ static bool run(struct weighing *w, const char *const *sets, uint32_t n_sets, co
 }
 
 // What crashes at several instants cost, with these settings, behind which there is room for
-// CRASH_SETS more. A new master leads after 10 s, and no registration is late, so that no race
-// hides what the job itself loses.
+// CRASH_SETS more. A new master leads after 10 s, the event log is on HDFS and no registration is
+// late, so that no race or hang hides what the job itself loses.
 static bool crash(struct weighing *w, const char **sets, uint32_t n_sets,
                   int64_t delays_ns[INSTANTS])
 {
@@ -157,6 +157,7 @@ static bool crash(struct weighing *w, const char **sets, uint32_t n_sets,
     if (w->job->flink.options.size > 0) { // the archive's configuration may recover nothing
         sets[n_sets++] = "config.execution.batch.job-recovery.enabled=true";
     }
+    sets[n_sets++] = "storage=hdfs";
     sets[n_sets++] = "ha={detect: 10 s}";
     sets[n_sets++] = "config.cluster.registration.initial-timeout=10 s";
     sets[n_sets++] = "config.taskmanager.registration.timeout=30 d";
@@ -188,11 +189,13 @@ static bool weigh(struct weighing *w, enum import_assumption assumption,
         at += strlen(at) + 1;
     }
     if (good && n_sets > 0 && crash(w, sets, n_sets, delays_ns)) {
-        assumed->weighed = true;
         for (uint32_t i = 0; i < INSTANTS; i++) {
             int64_t effect_ns = delays_ns[i] - usual_ns[i];
 
-            assumed->weighed = assumed->weighed && delays_ns[i] >= 0 && usual_ns[i] >= 0;
+            if (delays_ns[i] < 0 || usual_ns[i] < 0) {
+                continue;
+            }
+            assumed->weighed = true;
             assumed->effect_ns = llabs(effect_ns) > llabs(assumed->effect_ns) ? effect_ns
                                                                               : assumed->effect_ns;
         }

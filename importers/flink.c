@@ -94,7 +94,6 @@ static void read_job(struct import_job *job, const json_t *document)
     json_array_foreach(nodes, i, node) {
         read_inputs(job, node);
     }
-    import_flink_classify(job, document);
 }
 
 static const char *worker_of(const json_t *subtask)
@@ -241,6 +240,12 @@ static void read_vertex(struct import_job *job, const json_t *document, int rank
 {
     uint32_t stage = import_job_stage(job, import_string(document, "id"));
 
+    if (stage != UINT32_MAX && rank == 2) {
+        const json_t *first = json_array_get(json_object_get(document, "subtasks"), 0);
+        int64_t created_ns = entered(json_object_get(first, "timestamps"), "CREATED");
+
+        job->stages[stage].created_ns = created_ns > 0 ? created_ns : 0;
+    }
     if (stage == UINT32_MAX || told[stage] != 0) {
         return;
     }
@@ -280,6 +285,9 @@ bool import_read_flink(struct import_job *job, json_t *const *documents, uint32_
         if (told[i] == 0) {
             fill_stage(job, i);
         }
+    }
+    for (uint32_t i = 0; i < count && !job->failed; i++) {
+        import_flink_classify(job, documents[i]);
     }
     free(told);
     return !job->failed;

@@ -154,6 +154,23 @@ static bool has_own_parallelism(const json_t *vertex, uint32_t parallelism, int6
            (max == 1 || (auto_max != 0 && max == default_max_parallelism(parallelism)));
 }
 
+// Flink creates the subtasks of an undecided vertex only after all its producers have finished.
+// After a restart, a producer's times may be those of a later attempt.
+static bool was_created_early(const struct import_job *job, const struct import_stage *stage,
+                              const json_t *inputs)
+{
+    if (stage->created_ns == 0 || job->restarted || job->taken_over) {
+        return false;
+    }
+    for (size_t i = 0; i < json_array_size(inputs); i++) {
+        uint32_t from = import_job_find_stage(job, import_string(json_array_get(inputs, i), "id"));
+        if (from != UINT32_MAX && stage->created_ns <= job->stages[from].start_ns) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static const json_t *find_node(const json_t *document, const char *id)
 {
     const json_t *nodes = json_object_get(json_object_get(document, "plan"), "nodes");
@@ -195,6 +212,7 @@ void import_flink_classify(struct import_job *job, const json_t *document)
         stage->connector =
             guess_connector(job->flink.jars, name, import_string(node, "description"));
         stage->is_auto = !job->flink.has_fixed_parallelism && !job->pipelined &&
+                         !was_created_early(job, stage, json_object_get(node, "inputs")) &&
                          !has_own_parallelism(vertex, stage->parallelism, auto_max);
         follow_forward_input(job, stage, json_object_get(node, "inputs"));
     }

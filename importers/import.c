@@ -5,6 +5,7 @@
 #include "importers/import.h"
 
 #include <errno.h>
+#include <glob.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -28,6 +29,7 @@ struct importing {
     struct results_text *page, *errors;
     struct part *parts;
     uint32_t n_parts;
+    bool is_brief; // one line per job
     enum results_imported outcome;
 };
 
@@ -204,7 +206,7 @@ static void finish_job(struct importing *m, struct import_job *job, const char *
     }
     if (good) {
         report.path = results_text_string(&o.path);
-        import_report(m->page, &report, m->request->n_files > IMPORT_REPORT_WHOLE_MAX);
+        import_report(m->page, &report, m->is_brief);
     } else {
         worsen(m, RESULTS_IMPORT_INVALID);
     }
@@ -350,8 +352,8 @@ static const char *family_of(enum import_kind kind)
                                                                        : "flink";
 }
 
-// Imports a file that is a whole job, and keeps one that is a part.
-static void take_file(struct importing *m, const char *path)
+// Imports a file that is a whole job, and keeps one that is a part if the user named it.
+static void take_file(struct importing *m, const char *path, bool is_named)
 {
     json_t *document;
     enum import_kind kind = import_recognise(path, &document, m->errors);
@@ -373,10 +375,52 @@ static void take_file(struct importing *m, const char *path)
     } else if (kind == IMPORT_WFCOMMONS) {
         import_job_init(&job, kind);
         finish_job(m, &job, path, import_read_workflow(&job, path, document, m->errors));
+    } else if (!is_named) {
+        complain(m, path, "this is not an archive; name the file itself to import it");
     } else {
         m->parts[m->n_parts++] = (struct part){path, kind, json_incref(document), false};
     }
     json_decref(document);
+}
+
+// Flink 2.3 stores archives as CLUSTER/applications/ID/jobs/ID. False: `path` is no directory of
+// that layout, nor the one above it.
+static bool find_archives(const char *path, glob_t *found)
+{
+    static const char *const layouts[] = {"/*/applications/*/jobs/*", "/applications/*/jobs/*",
+                                          "/*/jobs/*", "/jobs/*"};
+
+    for (size_t i = 0; path[0] != '\0' && i < sizeof layouts / sizeof layouts[0]; i++) {
+        struct results_text pattern = {0};
+
+        for (const char *at = path; *at != '\0'; at++) {
+            results_text_add(&pattern, strchr("*?[\\", *at) != NULL ? "\\" : "");
+            results_text_char(&pattern, *at);
+        }
+        results_text_add(&pattern, layouts[i]);
+        int code = glob(pattern.failed ? "" : results_text_string(&pattern), 0, NULL, found);
+        results_text_release(&pattern);
+        if (code == 0) {
+            return true;
+        }
+        globfree(found);
+    }
+    return false;
+}
+
+static void take_path(struct importing *m, const char *path)
+{
+    glob_t found = {0};
+
+    if (!find_archives(path, &found)) {
+        take_file(m, path, true);
+        return;
+    }
+    m->is_brief = m->is_brief || found.gl_pathc > IMPORT_REPORT_WHOLE_MAX;
+    for (size_t i = 0; i < found.gl_pathc; i++) {
+        take_file(m, found.gl_pathv[i], false);
+    }
+    globfree(&found);
 }
 
 enum results_imported results_import(const struct results_import_request *request,
@@ -384,13 +428,14 @@ enum results_imported results_import(const struct results_import_request *reques
 {
     struct importing m = {.request = request, .page = page, .errors = errors};
 
+    m.is_brief = request->n_files > IMPORT_REPORT_WHOLE_MAX;
     m.parts = calloc((size_t)request->n_files + 1, sizeof *m.parts);
     if (m.parts == NULL) {
         results_text_add(errors, "out of memory\n");
         return RESULTS_IMPORT_UNWRITTEN;
     }
     for (uint32_t i = 0; i < request->n_files; i++) {
-        take_file(&m, request->files[i]);
+        take_path(&m, request->files[i]);
     }
     import_parts(&m);
     for (uint32_t i = 0; i < m.n_parts; i++) {

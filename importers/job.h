@@ -70,6 +70,7 @@ struct import_stage {
     bool is_auto, is_forward, commits; // as in struct model_stage
     bool listed;                 // a table of stages has told of it
     int64_t start_ns, end_ns;    // submitted and completed; IMPORT_TIME_UNKNOWN
+    int64_t created_ns;          // when Flink created its subtasks; 0: unknown
     int64_t order_ns;            // when the run worked on it
     int64_t output_bytes;        // of all tasks, where they do not tell it themselves; -1: unknown
 };

@@ -182,8 +182,10 @@ static void put_source(struct writer *w, const struct import_stage *stage)
         results_text_char(w->text, '\n');
         return;
     }
-    results_text_format(w->text, "\n        splits: %" PRIu32, count_splits(w->job, stage));
-    if (!w->job->splits_known && w->job->splits == 0) {
+    if (w->job->splits_known || w->job->splits != 0) {
+        results_text_format(w->text, "\n        splits: %" PRIu32, count_splits(w->job, stage));
+    } else {
+        results_text_add(w->text, "\n        splits-unknown: true");
         assume(w, IMPORT_ASSUMES_SPLITS);
     }
     results_text_format(w->text, "\n        split-state: %u b\n", SPLIT_STATE_BYTES);

@@ -35,6 +35,7 @@ enum model_assignment { MODEL_ASSIGNMENT_PULL, MODEL_ASSIGNMENT_FIXED };
 
 struct model_source {
     bool present;
+    bool splits_unknown; // `splits` is a lower bound
     uint32_t splits;
     uint64_t split_state_bytes; // bytes of one split in a snapshot
     enum model_assignment assignment;

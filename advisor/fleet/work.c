@@ -95,7 +95,9 @@ static void describe(const struct campaign_fleet *fleet, struct fleet_job *job,
         facts->stages = config->n_stages;
         facts->slots = (uint64_t)config->cluster.workers * config->cluster.slots;
         for (uint32_t i = 0; i < config->n_stages; i++) {
-            facts->subtasks += config->stages[i].parallelism;
+            const struct model_stage *stage = &config->stages[i];
+            facts->subtasks +=
+                stage->parallelism != 0 ? stage->parallelism : stage->recorded_parallelism;
         }
     }
     facts->properties = opened.context.job;

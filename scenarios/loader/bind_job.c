@@ -228,6 +228,8 @@ static void bind_source(struct scenario_loader *loader, const struct scenario_no
     stage->coordinator.present = true;
     if (scenario_node_find(map, "splits") == NULL) {
         default_splits(loader, stage, path);
+    } else {
+        stage->source.splits_unknown = false;
     }
     if (named != NULL && given != NULL) {
         scenario_error(loader, given->key_place,

@@ -170,6 +170,20 @@ static void check_snapshots(struct scenario_loader *loader)
     }
 }
 
+static void warn_unknown_splits(struct scenario_loader *loader)
+{
+    const struct model_config *config = &loader->draft.config;
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        const struct model_stage *stage = &config->stages[i];
+        if (stage->source.splits_unknown && stage->coordinator.batch_snapshot) {
+            scenario_warning(loader, scenario_no_place(),
+                             "event log bytes are a lower bound, because the number of splits is "
+                             "unknown; set source.splits, or import with --splits N");
+            return;
+        }
+    }
+}
+
 static bool kills_master(const struct model_fault *fault)
 {
     return fault->kind != MODEL_FAULT_STORE_ERROR && fault->process == MODEL_PROCESS_MASTER;
@@ -260,6 +274,7 @@ void scenario_check(struct scenario_loader *loader)
     check_snapshots(loader);
     if (loader->errors_total == 0) {
         warn_recovery(loader);
+        warn_unknown_splits(loader);
         warn_storage(loader);
         warn_slots(loader);
         warn_name(loader);

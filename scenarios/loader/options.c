@@ -179,6 +179,9 @@ static const struct scenario_option rows[] = {
      NULL},
     {SCENARIO_SECTION_SOURCE, "splits", SCENARIO_COUNT32, NULL, 0, UINT32_MAX - 1, NULL, 0,
      MODEL(source, splits), NONE, "Number of splits; without it, one per subtask.", NULL},
+    {SCENARIO_SECTION_SOURCE, "splits-unknown", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     MODEL(source, splits_unknown), NONE,
+     "Whether to report event log bytes as a lower bound as long as splits is not set.", NULL},
     {SCENARIO_SECTION_SOURCE, "assignment", SCENARIO_CHOICE, "pull|fixed", 0, 0, "pull", 0,
      MODEL(source, assignment), NONE,
      "Whether a running subtask asks for the next split until none is left, so that the first ones "
