@@ -104,7 +104,8 @@ void reads(struct model_test *t, uint32_t consumer, uint32_t producer,
 void source(struct model_test *t, uint32_t index, uint32_t splits, bool batch_snapshot)
 {
     t->stages[index].source =
-        (struct model_source){true, splits, 100, MODEL_ASSIGNMENT_FIXED, false};
+        (struct model_source){.present = true, .splits = splits, .split_state_bytes = 100,
+                              .assignment = MODEL_ASSIGNMENT_FIXED};
     t->stages[index].coordinator = (struct model_coordinator){true, batch_snapshot, 0};
 }
 
