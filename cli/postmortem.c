@@ -50,7 +50,8 @@ const struct cli_command cli_postmortem = {
         "LOG are the logs of the old and the new JobManager and of the TaskManagers, in any order\n"
         "and layout, as long as lines begin with a time. For each failover: the outage by phase,\n"
         "how many finished subtasks were kept, which known hazard took the others, and the lines\n"
-        "of configuration against it. Logs at INFO, Flink's default, are enough.\n\n",
+        "of configuration against it. Logs at INFO, Flink's default, are enough.\n"
+        "A job that hangs, or whose output may contain duplicate rows, is reported as such.\n\n",
     .options = postmortem_options,
     .n_options = sizeof(postmortem_options) / sizeof(postmortem_options[0]),
     .words_min = 1,

@@ -188,9 +188,11 @@ static void judge_recovery(struct judge_verdict *v, const struct story *story,
 }
 
 // Why TaskManagers deleted outputs that the recovery had counted on.
-static void judge_outputs(struct judge_verdict *v, const struct story_failover *f)
+static void judge_outputs(struct judge_verdict *v, const struct story *story,
+                          const struct story_failover *f)
 {
     struct scenario_flink_value election = value_of(v, KEY_HA_TYPE);
+    bool has_logs = story_has_worker_logs(story);
 
     if (seen(f, SIGN_LATE_REPORT) && f->missing == 0) {
         add(v, "REG-TWICE", f->evidence[SIGN_LATE_REPORT], NULL);
@@ -202,10 +204,24 @@ static void judge_outputs(struct judge_verdict *v, const struct story_failover *
         add(v, "STOP", f->evidence[SIGN_OUTPUT_GONE], NULL);
     } else if (election.is_set && scenario_flink_ha_type(election.text) != MODEL_HA_KUBERNETES) {
         add(v, "WORKER-LOST", f->evidence[SIGN_OUTPUT_GONE],
-            "the logs of the TaskManagers would tell");
+            has_logs ? "likely; the given TaskManager logs show no other cause"
+                     : "the logs of the TaskManagers would tell");
     } else {
         add(v, "K8S-RACE", f->evidence[SIGN_OUTPUT_GONE],
-            "likely; the logs of the TaskManagers would tell");
+            has_logs ? "likely; an idle TaskManager does not log this race"
+                     : "likely; the logs of the TaskManagers would tell");
+    }
+}
+
+static void judge_duplicates(struct judge_verdict *v, const struct story_failover *f)
+{
+    if (v->may_duplicate && f->written_twice > 0) {
+        add(v, "SINK-TWICE", STORY_NONE,
+            "likely; a writer ran again after its committer had started");
+    }
+    if (v->may_duplicate && f->read_twice > 0) {
+        add(v, "INPUT-TWICE", STORY_NONE,
+            "likely; only some subtasks of a legacy source were recovered");
     }
 }
 
@@ -219,13 +235,15 @@ static void find_causes(struct judge_verdict *v, const struct story *story,
     if (recovered && v->hangs) {
         // The same causes, told apart in the same way, as for a simulated hang.
         add(v, hazard_identify(&v->context, "H7")->name, f->evidence[SIGN_RECOVERED],
-            v->configured || f->finished == 0 ? NULL : "or STORE-HANG, on an object store");
+            !v->configured && f->finished > 0 ? "or STORE-HANG, on an object store"
+            : v->may_be_cut ? "likely; check that the job is RUNNING with no running subtask"
+                            : NULL);
     }
     if (taken_back && !v->failed) {
         judge_recovery(v, story, f);
     }
     if (recovered && v->dropped && timer == STORY_NONE) {
-        judge_outputs(v, f);
+        judge_outputs(v, story, f);
     }
     if (timer != STORY_NONE) {
         add_timer(v, story, f, timer);
@@ -238,6 +256,23 @@ static void find_causes(struct judge_verdict *v, const struct story *story,
     }
     if (v->failed && seen(f, SIGN_NO_RESTART)) {
         add(v, "NO-RESTART", f->evidence[SIGN_NO_RESTART], NULL);
+    }
+}
+
+// A JobManager schedules subtasks as soon as the job is RUNNING. A hung one may log nothing more.
+static void judge_hang(struct judge_verdict *v, const struct story *story,
+                       const struct story_failover *f, const char *end)
+{
+    if (f->running_ms == 0 || f->works_ms != 0) {
+        return;
+    }
+    if (strcmp(end, "RUNNING") == 0) {
+        int64_t last_ms = story->processes[story->events[f->after].process].last_ms;
+
+        v->may_be_cut = last_ms - f->running_ms <= QUIET_MS;
+        v->hangs = !v->may_be_cut || f->recovers_ms != 0;
+    } else if (strncmp(end, "CANCEL", strlen("CANCEL")) == 0 || strcmp(end, "SUSPENDED") == 0) {
+        v->hangs = story->events[f->end].at_ms - f->running_ms > QUIET_MS;
     }
 }
 
@@ -259,13 +294,13 @@ void judge(struct judge_verdict *verdict, const struct story *story,
     }
     verdict->context = hazard_context_of_config(verdict->configured ? &verdict->config : NULL);
     verdict->failed = strcmp(end, "FAILED") == 0 || strcmp(end, "FAILING") == 0;
-    verdict->hangs = strcmp(end, "RUNNING") == 0 && failover->works_ms == 0 &&
-                     failover->running_ms != 0 &&
-                     master->last_ms - failover->running_ms > QUIET_MS;
+    judge_hang(verdict, story, failover, end);
+    verdict->may_duplicate = !verdict->failed && failover->written_twice + failover->read_twice > 0;
     // The log may end before a consumer misses them.
     verdict->dropped = failover->finished > 0 &&
                        (seen(failover, SIGN_OUTPUT_GONE) || seen(failover, SIGN_NEW_LEADER) ||
                         (seen(failover, SIGN_LATE_REPORT) && failover->missing == 0));
+    judge_duplicates(verdict, failover);
     find_causes(verdict, story, failover);
 }
 

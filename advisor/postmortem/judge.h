@@ -7,7 +7,7 @@
 #include "flink/hazards/catalogue.h"
 #include "flink/logs/story.h"
 
-#define JUDGE_CAUSES_MAX 6u
+#define JUDGE_CAUSES_MAX 8u
 
 struct judge_cause {
     struct hazard_finding finding; // with the remedy for the logged configuration
@@ -16,11 +16,13 @@ struct judge_cause {
 };
 
 struct judge_verdict {
-    struct judge_cause causes[JUDGE_CAUSES_MAX]; // in the order in which they struck
+    struct judge_cause causes[JUDGE_CAUSES_MAX]; // the most serious first
     uint32_t n_causes;
     bool dropped; // TaskManagers deleted outputs that the recovery had counted on
     bool failed;  // the job ended so
     bool hangs;   // it recovered and then did nothing
+    bool may_be_cut; // or its log was cut just after the recovery
+    bool may_duplicate; // the output may contain rows twice
     bool configured; // the logs hold the configuration
     struct config_file file; // as the new JobManager logged it
     struct config config;    // the same with the version of Flink

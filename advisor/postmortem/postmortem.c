@@ -158,13 +158,25 @@ static void put_kept(struct results_text *page, const struct judge_verdict *v,
                                   " had to run again", f->rerun);
     } else {
         if (f->rerun > 0) {
-            results_text_format(page, "; %" PRIu32 " had to run again", f->rerun);
+            results_text_format(page, "; %" PRIu32 " %s", f->rerun,
+                                v->hangs ? "not recovered" : "had to run again");
         }
         results_text_add(page, v->dropped ? "; then their outputs were deleted" : "");
     }
-    results_text_add(page, v->failed  ? ", and the job FAILED\n"
-                           : v->hangs ? "; then the job did nothing\n"
-                                      : "\n");
+    results_text_add(page, v->failed ? ", and the job FAILED\n" : "\n");
+}
+
+static void put_outcome(struct results_text *page, const struct judge_verdict *v)
+{
+    if (v->hangs) {
+        results_text_add(page, "Outcome   the job HANGS: no subtask was scheduled after the "
+                               "recovery\n");
+        results_text_add(page, v->may_be_cut ? "          (unless the log was cut there)\n" : "");
+    }
+    if (v->may_duplicate) {
+        results_text_add(page, "Outcome   possible WRONG OUTPUT: check the output for duplicate "
+                               "rows\n");
+    }
 }
 
 static void put_cause(struct results_text *page, const struct story *story,
@@ -215,16 +227,11 @@ static void put_lines(struct results_text *text, const struct judge_verdict *v)
 static void put_missing(struct results_text *page, const struct story *story,
                         const struct story_failover *f, const struct judge_verdict *v)
 {
-    bool workers = false;
-
-    for (uint32_t i = 0; i < story->n_processes; i++) {
-        workers = workers || !story->processes[i].leads;
-    }
     results_text_add(page, "Not shown when the election noticed the death");
     if (f->how == STORY_DEATH_SILENT) {
         results_text_add(page, "; when exactly that was");
     }
-    if (!workers) {
+    if (!story_has_worker_logs(story)) {
         results_text_add(page, "; what the\n          TaskManagers did: add their logs");
     }
     if (!v->configured) {
@@ -252,6 +259,7 @@ static void put_failover(struct results_text *page, const struct story *story,
                         story->processes[after->process].version);
     put_outage(page, f, predicted);
     put_kept(page, &verdict, f);
+    put_outcome(page, &verdict);
     for (uint32_t i = 0; i < verdict.n_causes; i++) {
         put_cause(page, story, &verdict.causes[i], i == 0 ? "Why       " : "And       ");
     }
@@ -336,6 +344,8 @@ static void json_failover(struct results_json *json, const struct story *story,
     results_json_put_u64(json, "finished", f->finished);
     results_json_put_u64(json, "ran_again", f->rerun);
     results_json_put_bool(json, "outputs_deleted", verdict.dropped);
+    results_json_put_bool(json, "hangs", verdict.hangs);
+    results_json_put_bool(json, "possible_wrong_output", verdict.may_duplicate);
     results_json_put_string(json, "state",
                             f->end == STORY_NONE ? NULL : story->events[f->end].state);
     json_causes(json, story, &verdict);

@@ -111,6 +111,28 @@ static uint32_t count_list(const char *list)
     return count;
 }
 
+static unsigned read_roles(const char *line)
+{
+    bool is_input_format =
+        strstr(line, "Source: Custom Source") != NULL || strstr(line, "InputFormat") != NULL;
+
+    return (strstr(line, ": Writer") != NULL ? SIGN_ROLE_WRITER : 0U) |
+           (strstr(line, ": Committer") != NULL ? SIGN_ROLE_COMMITTER : 0U) |
+           (is_input_format ? SIGN_ROLE_INPUT_FORMAT : 0U);
+}
+
+// Flink 2.3 logs the state of an application like that of a job, and its name may contain "Job ".
+static bool is_application_state(const char *line, const char *job)
+{
+    for (const char *at = strstr(line, "Application "); at != NULL && at < job;
+         at = strstr(at + 1, "Application ")) {
+        if (at == line || isalnum((unsigned char)at[-1]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void read_details(struct sign_line *found, const char *line, const char *at,
                          const char *then)
 {
@@ -129,6 +151,7 @@ static void read_details(struct sign_line *found, const char *line, const char *
     if (found->sign == SIGN_SUBTASK_STATE || found->sign == SIGN_DEPLOYS ||
         found->sign == SIGN_OUTPUT_GONE) {
         read_attempt(found, line);
+        found->roles = read_roles(line);
         found->of_worker = strstr(line, ")#") != NULL; // "join (1/4)#0 (...) switched from"
     }
     if (found->sign == SIGN_PARTITIONS) {
@@ -147,6 +170,9 @@ bool sign_read(struct sign_line *found, const char *line, size_t size)
                                ? at
                                : strstr(at + strlen(rows[i].text), rows[i].then);
 
+        if (then != NULL && rows[i].sign == SIGN_JOB_STATE && is_application_state(line, at)) {
+            break;
+        }
         if (then != NULL) {
             found->sign = rows[i].sign;
             read_details(found, line, at, then);

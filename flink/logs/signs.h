@@ -59,6 +59,9 @@ const struct sign_row *sign_row_at(uint32_t index);
 
 #define SIGN_TEXT_SIZE 160u
 
+// Operators that the name of a vertex shows.
+enum sign_role { SIGN_ROLE_WRITER = 1, SIGN_ROLE_COMMITTER = 2, SIGN_ROLE_INPUT_FORMAT = 4 };
+
 // What one line tells.
 struct sign_line {
     enum sign sign;
@@ -68,6 +71,7 @@ struct sign_line {
     uint64_t vertex[2];    // of a subtask
     uint64_t graph;        // which run of a job the subtask's attempt is of
     uint32_t subtask;
+    unsigned roles; // of the subtask: enum sign_role
     bool has_subtask;
     bool of_worker;        // it tells of the subtask as the TaskManager that runs it does
     uint32_t count;        // PARTITIONS: how many are missing

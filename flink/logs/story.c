@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "flink/logs/copies.h"
+#include "flink/logs/duplicates.h"
 #include "flink/logs/graphs.h"
 #include "flink/logs/lines.h"
 #include "flink/logs/rolled.h"
@@ -92,6 +93,7 @@ static void add_event(struct story *story, uint32_t process, const struct sign_l
                                   .graph = line->graph,
                                   .subtask = line->subtask,
                                   .count = line->count,
+                                  .roles = line->roles,
                                   .has_subtask = line->has_subtask,
                                   .of_worker = line->of_worker};
     memcpy(event->state, line->state, sizeof event->state);
@@ -409,9 +411,7 @@ static void find_death(const struct story *story, struct story_failover *f)
     }
 }
 
-// Whether a subtask is to run: a job that fails may never deploy what it had to do again. A log
-// that begins in its midst may lack the first of the two lines.
-static bool is_scheduled(const struct story_event *event)
+bool story_is_scheduled(const struct story_event *event)
 {
     return event->sign == SIGN_DEPLOYS ||
            (event->sign == SIGN_SUBTASK_STATE && strcmp(event->state, "SCHEDULED") == 0);
@@ -452,17 +452,20 @@ static void find_phases(const struct story *story, struct story_failover *f, int
             }
         } else if (own && e->sign == SIGN_PARTITIONS) {
             f->missing = e->count;
-        } else if (own && is_scheduled(e)) {
+        } else if (own && story_is_scheduled(e)) {
             note_first(&f->works_ms, e->at_ms);
         }
     }
 }
 
-// Follows the subtasks under one JobManager, and counts those that had finished and started again.
-static void follow(struct story *story, struct subtasks *finished, uint32_t start, int64_t until_ms,
-                   struct story_failover *f)
+// Follows the subtasks under one JobManager, and counts the finished ones that it did not keep.
+static void follow(struct story *story, struct subtasks *finished, struct duplicates *duplicates,
+                   uint32_t start, int64_t until_ms, struct story_failover *f)
 {
     const struct story_event *begin = &story->events[start];
+    struct subtasks confirmed = {.slots = NULL}; // recovered or finished under this JobManager
+    // A filtered log may lack the lines about recovered subtasks.
+    bool shows_recovered = f->works_ms == 0 || f->recovers_ms == 0;
 
     for (uint32_t i = start; i < story->n_events && story->events[i].process == begin->process;
          i++) {
@@ -471,18 +474,42 @@ static void follow(struct story *story, struct subtasks *finished, uint32_t star
         if (!e->has_subtask || e->at_ms >= until_ms || story_is_foreign(story, e, begin->job)) {
             continue;
         }
-        if (is_scheduled(e)) {
+        duplicates_observe(duplicates, e, f);
+        if (story_is_scheduled(e)) {
             bool again = subtasks_set(finished, e->vertex, e->subtask, false, &story->failed);
 
             f->rerun += again ? 1 : 0;
             f->taken_back += again && f->troubled_ms == 0 ? 1 : 0;
         } else if (strcmp(e->state, "FINISHED") == 0) {
             (void)subtasks_set(finished, e->vertex, e->subtask, true, &story->failed);
+            (void)subtasks_set(&confirmed, e->vertex, e->subtask, true, &story->failed);
+            shows_recovered = shows_recovered || e->at_ms <= f->works_ms;
         }
         if (strcmp(e->state, "FAILED") == 0) {
             note_first(&f->troubled_ms, e->at_ms);
         }
     }
+    // A job that hangs or fails never schedules some of the subtasks that it has lost.
+    if (shows_recovered && story_is_settled(f) &&
+        (f->end == STORY_NONE || strcmp(story->events[f->end].state, "FINISHED") != 0)) {
+        uint32_t lost = subtasks_retain(finished, &confirmed);
+
+        f->rerun += lost;
+        f->taken_back += lost;
+    }
+    duplicates_conclude(duplicates, f);
+    story->failed = story->failed || duplicates->failed;
+    subtasks_release(&confirmed);
+}
+
+bool story_has_worker_logs(const struct story *story)
+{
+    for (uint32_t i = 0; i < story->n_processes; i++) {
+        if (!story->processes[i].leads) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool story_is_settled(const struct story_failover *failover)
@@ -510,6 +537,7 @@ static bool is_recovered(const struct story *story, uint32_t start)
 static void tell_run(struct story *story, const uint32_t *starts, uint32_t n, int64_t end_ms)
 {
     struct subtasks finished = {.slots = NULL};
+    struct duplicates duplicates = {.failed = false};
     struct story_failover first = {.rerun = 0}; // nothing is told of it
 
     if (story->orphan == STORY_NONE && is_recovered(story, starts[0])) {
@@ -533,8 +561,9 @@ static void tell_run(struct story *story, const uint32_t *starts, uint32_t n, in
                          (i > 1 && f[-1].stopped && !story_is_settled(&f[-1]));
             story->n_failovers++;
         }
-        follow(story, &finished, starts[i], until_ms, i > 0 ? f : &first);
+        follow(story, &finished, &duplicates, starts[i], until_ms, i > 0 ? f : &first);
     }
+    duplicates_release(&duplicates);
     subtasks_release(&finished);
 }
 

@@ -36,6 +36,7 @@ struct story_event {
     uint64_t graph; // of a subtask; once all is read its number in the story, from 1; 0: none
     uint32_t subtask;
     uint32_t count;
+    unsigned roles; // of the subtask: enum sign_role
     bool has_subtask;
     bool of_worker; // as the TaskManager tells of the subtask
     char state[16];
@@ -70,8 +71,10 @@ struct story_failover {
     enum story_death how;
     int64_t death_ms;
     int64_t leads_ms, recovers_ms, replayed_ms, running_ms, works_ms; // 0: not in the logs
-    uint32_t finished, rerun; // subtasks: at the death; of these scheduled again later
+    uint32_t finished, rerun; // subtasks: at the death; of these not recovered, or scheduled again
     uint32_t taken_back;      // of those by the recovery itself, before any subtask failed
+    uint32_t written_twice;   // sink writers that ran again after their committer had started
+    uint32_t read_twice;      // recovered InputFormat subtasks whose splits were assigned again
     int64_t back_ms;          // of one that hung: when it went on
     bool stopped; // and did not die; or one before it was, and nobody had recovered the job since
     int64_t troubled_ms;      // when the first subtask failed under the new one; 0: none did
@@ -106,6 +109,13 @@ bool story_read(struct story *story, const char *path, struct results_text *erro
 // Finds the failovers once all logs are read. False: out of memory.
 bool story_tell(struct story *story);
 void story_release(struct story *story); // accepts a zeroed one
+
+// Whether a subtask is to run: a job that fails may never deploy what it had to do again. A log
+// that begins in its midst may lack the first of the two lines.
+bool story_is_scheduled(const struct story_event *event);
+
+// Whether any log is from a process that never led a job.
+bool story_has_worker_logs(const struct story *story);
 
 // Whether the new JobManager came so far that what is kept of the job is known.
 bool story_is_settled(const struct story_failover *failover);

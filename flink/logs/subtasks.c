@@ -58,6 +58,26 @@ bool subtasks_set(struct subtasks *set, const uint64_t vertex[2], uint32_t subta
     return was;
 }
 
+bool subtasks_contains(const struct subtasks *set, const uint64_t vertex[2], uint32_t subtask)
+{
+    return set->capacity > 0 && find(set->slots, set->capacity, vertex, subtask)->in;
+}
+
+uint32_t subtasks_retain(struct subtasks *set, const struct subtasks *other)
+{
+    uint32_t before = set->count;
+
+    for (uint32_t i = 0; i < set->capacity; i++) {
+        struct subtask_slot *slot = &set->slots[i];
+
+        if (slot->in && !subtasks_contains(other, slot->vertex, slot->subtask)) {
+            slot->in = false;
+            set->count--;
+        }
+    }
+    return before - set->count;
+}
+
 void subtasks_release(struct subtasks *set)
 {
     free(set->slots);

@@ -22,6 +22,10 @@ struct subtasks {
 // Puts a subtask in or takes it out; returns whether it was in. Sets `*failed` when memory is out.
 bool subtasks_set(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask, bool in,
                   bool *failed);
+// Whether a subtask is in the set.
+bool subtasks_contains(const struct subtasks *set, const uint64_t vertex[2], uint32_t subtask);
+// Removes the subtasks that are not in `other`, and returns their number.
+uint32_t subtasks_retain(struct subtasks *set, const struct subtasks *other);
 void subtasks_release(struct subtasks *set); // accepts a zeroed one
 
 #endif

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Signs in the logs that a failover duplicated rows.
+#ifndef RECOUP_FLINK_LOGS_DUPLICATES_H
+#define RECOUP_FLINK_LOGS_DUPLICATES_H
+
+#include "flink/logs/story.h"
+#include "flink/logs/subtasks.h"
+
+// The state of one run of a job. Starts zeroed.
+struct duplicates {
+    struct subtasks committed;  // indices of the committers that have started
+    struct subtasks kept_input; // InputFormat subtasks that the current JobManager has recovered
+    struct subtasks reread;     // InputFormat vertices of which it has scheduled a subtask
+    struct subtasks written;    // writers that have finished
+    bool failed;                // out of memory
+};
+
+// Takes the next subtask event of a JobManager. Counts writers that run again in `failover`.
+void duplicates_observe(struct duplicates *state, const struct story_event *event,
+                        struct story_failover *failover);
+
+// Call after the last event of each JobManager. Counts the input that was read again in `failover`.
+void duplicates_conclude(struct duplicates *state, struct story_failover *failover);
+
+// Frees the sets.
+void duplicates_release(struct duplicates *state);
+
+#endif
