@@ -75,7 +75,9 @@ const struct cli_command cli_import = {
         "  csv        a table with a row a task, and one with a row a stage\n"
         "All may be compressed by zstd or gzip.\n"
         "The scenario is run without faults, and its time is compared with the recorded one. What\n"
-        "the file does not tell is marked '# assumed'. No text of the file is kept. Nothing is\n"
+        "the file does not tell is marked '# assumed'. Without --splits, event log bytes are a\n"
+        "lower bound. An archive's Flink version and recovery options are kept; SQL, host names,\n"
+        "paths and secrets are not. FILE may be an archive directory of Flink 2.3. Nothing is\n"
         "overwritten. Exit code 2: a file is no recorded job; the others are imported.\n\n",
     .options = import_options,
     .n_options = sizeof(import_options) / sizeof(import_options[0]),

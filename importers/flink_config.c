@@ -10,6 +10,7 @@
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/storage_profiles.h"
+#include "scenarios/loader/trial.h"
 
 #define VALUE_SIZE 64u
 #define AUTO_PARALLELISM "execution.batch.adaptive.auto-parallelism."
@@ -121,6 +122,24 @@ static void copy_jobmanager_options(struct import_flink *flink, const json_t *en
     }
 }
 
+// Options can be valid alone and contradict each other, if the job overrode one of them.
+static bool can_be_simulated(const struct results_text *options)
+{
+    struct results_text text = {0};
+    struct results_text errors = {0};
+    struct model_result result = {.state = MODEL_JOB_FAILED};
+    struct scenario_trial trial = {.path = "archive", .text = &text};
+    results_text_add(&text, "version: 1\nname: probe\nprofile: flink-1.20\n"
+                            "cluster: {workers: 1, slots: 1}\n"
+                            "job: {stages: [{name: a, parallelism: 1, duration: 1 s}]}\nconfig:\n");
+    results_text_bytes(&text, options->data, options->size);
+    bool is_valid = !text.failed && scenario_trial_run(&trial, &result, NULL, &errors);
+    model_result_release(&result);
+    results_text_release(&errors);
+    results_text_release(&text);
+    return is_valid;
+}
+
 void import_flink_config(struct import_job *job, const json_t *entries)
 {
     struct import_flink *flink = &job->flink;
@@ -140,4 +159,5 @@ void import_flink_config(struct import_job *job, const json_t *entries)
     flink->has_fixed_parallelism = is_set_to(entries, AUTO_PARALLELISM "enabled", "false") ||
                                    is_set_to(entries, "jobmanager.scheduler", "Default|Ng");
     job->failed = job->failed || flink->options.failed;
+    flink->is_rejected = !job->failed && !can_be_simulated(&flink->options);
 }

@@ -63,7 +63,11 @@ static void put_setup(struct results_text *page, const struct import_job *job)
     const struct import_flink *flink = &job->flink;
     const char *profile = import_flink_profile(flink);
 
-    if (flink->options.size > 0) {
+    if (flink->is_rejected) {
+        results_text_add(page, "Note      the archive's configuration was not used, because it "
+                               "cannot be simulated;\n          uncomment it in the scenario and "
+                               "run recoup lint for the reason\n");
+    } else if (flink->options.size > 0) {
         results_text_add(page, "          the cluster's configuration, without paths or secrets\n");
     }
     if (flink->version[0] != '\0' && strcmp(flink->version, profile) != 0) {

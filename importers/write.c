@@ -234,7 +234,7 @@ static void put_config(struct writer *w)
     const struct import_flink *flink = &w->job->flink;
 
     results_text_format(w->text, "profile: flink-%s\n", import_flink_profile(flink));
-    if (flink->options.size > 0) {
+    if (flink->options.size > 0 && !flink->is_rejected) {
         results_text_add(w->text, "config:  # from the archive\n");
         results_text_bytes(w->text, flink->options.data, flink->options.size);
         return;
@@ -243,6 +243,10 @@ static void put_config(struct writer *w)
                               "  execution.batch.job-recovery.enabled: true");
     assume(w, IMPORT_ASSUMES_RECOVERY);
     results_text_char(w->text, '\n');
+    for (size_t i = 0; i < flink->options.size; i++) {
+        results_text_add(w->text, i == 0 || flink->options.data[i - 1] == '\n' ? "#" : "");
+        results_text_char(w->text, flink->options.data[i]);
+    }
 }
 
 static void put_head(struct writer *w)

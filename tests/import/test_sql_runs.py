@@ -1,0 +1,81 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares predictions from unedited imports, and postmortem, with recorded Flink jobs."""
+import json
+import pathlib
+import statistics
+import sys
+
+from command import Case, as_json, main, simulate
+
+DATA = pathlib.Path(__file__).resolve().parents[3] / 'shared/data/flink-runs/sql'
+SPLITS = {'knobs': 6, 'many': 3000, 'stream': 24}
+SEEDS = range(1, 8)
+# In these runs a flush came just in time, which the simulation finds unlikely or misses.
+FALSE_ALARMS = {('stream-2.3', 'commit-pause-0-flush-10ms'), ('q5-1.20', 'sort-flush-60s')}
+
+
+def recorded_runs(job):
+    for path in sorted(job.glob('*/outcome.json')):
+        run = json.loads(path.read_text())
+        run['crash'] = (run['plan'].get('kill') or {}).get('recoup')
+        finished = 'wrong-output' if run.get('output_right') is False else 'finished'
+        run['outcome'] = {'HANGS': 'hung', 'FAILED': 'failed', 'FINISHED': finished}[run['state']]
+        yield path.parent, run
+
+
+class SqlRuns(Case):
+    def predictions(self):
+        for archive in sorted(DATA.glob('*/job.json.gz')):
+            splits = SPLITS.get(archive.parent.name.split('-')[0])
+            scenario = self.import_job(archive, *(['--splits', splits] if splits else []))
+            for folder, run in recorded_runs(archive.parent):
+                config = 'config-file=%s' % (folder / 'config.yaml')
+                yield run, splits, [simulate(scenario, config, crash=run['crash'], seed=seed)
+                                    for seed in (SEEDS if run['crash'] else [1])]
+
+    def test_predictions(self):
+        outcomes, reruns, ratios = [], [], []
+        for run, splits, results in self.predictions():
+            name = (run['job'], run['run'])
+            outcome = statistics.mode(one['job']['outcome'] for one in results)
+            # Failures come from a race, which is not the most likely result of any one crash.
+            if run['outcome'] != 'failed' and name not in FALSE_ALARMS:
+                self.assertEqual(outcome, run['outcome'], name)
+            if run['crash']:
+                outcomes.append(outcome == run['outcome'])
+            if run['crash'] and run['state'] == 'FINISHED':
+                rerun = statistics.median(one['job']['tasks_rerun'] for one in results)
+                reruns.append(rerun == run['rerun'])
+            if splits and run['state'] == 'FINISHED' and run['log_bytes']:
+                size = statistics.median(one['io']['event_store']['bytes'] for one in results)
+                ratios.append(size / run['log_bytes'])
+                self.assertAlmostEqual(ratios[-1], 1, delta=0.15, msg=name)
+        print(f'outcome: {sum(outcomes)} of {len(outcomes)}; '
+              f're-runs: {sum(reruns)} of {len(reruns)}; '
+              f'bytes: {min(ratios):.2f} to {max(ratios):.2f} in {len(ratios)} runs')
+        self.assertGreaterEqual(statistics.mean(reruns), 0.75)
+
+    def test_postmortem(self):
+        kept = {}
+        for job in sorted(DATA.iterdir()):
+            for folder, run in recorded_runs(job):
+                logs = sorted(folder.glob('*.log.gz'))
+                if not run['crash'] or not logs:
+                    continue
+                (found,) = as_json('postmortem', *logs)['failovers']
+                kept[run['job'], run['run']] = found['finished'] - found['ran_again']
+                self.assertEqual(found['hangs'], run['outcome'] == 'hung', folder)
+                self.assertEqual(found['possible_wrong_output'], run['outcome'] == 'wrong-output',
+                                 folder)
+                if run['state'] == 'FINISHED':
+                    self.assertEqual(found['ran_again'], run['rerun'], folder)
+        print(f'postmortem: {len(kept)} runs')
+        self.assertEqual(kept['q3-1.20', 'join-object-store'], 38)
+        self.assertEqual(kept['stream-1.20', 'commit-on'], 16)
+
+
+if __name__ == '__main__':
+    if not DATA.is_dir():
+        print('skipped: the recordings are not in ../shared/data')
+        sys.exit(77)
+    main()
