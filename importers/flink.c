@@ -2,6 +2,7 @@
 //
 // Answers of Flink's REST API, as they come from /jobs/ID and the paths below it, or as the history
 // server keeps them. Several tell of the same vertex; the most exact one counts.
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -37,7 +38,7 @@ static void name_stage(struct import_stage *stage, const char *vertex)
         // The operator that stands first leads its chain; of words at one place the longer counts.
         if (at != NULL && (first == NULL || at < first)) {
             first = at;
-            strcpy(stage->name, words[i][1]);
+            (void)snprintf(stage->name, sizeof stage->name, "%s", words[i][1]);
         }
     }
 }

@@ -50,7 +50,7 @@ static void put_single(struct results_text *text, int64_t value, int64_t unit_ns
 static bool condense(struct import_ranked *values, uint32_t count, uint32_t limit, int64_t unit_ns)
 {
     struct import_ranked *sorted = malloc(count * sizeof *sorted);
-    uint32_t block = count / (limit / 2) + 1;
+    uint32_t block = limit > 1 ? count / (limit / 2) + 1 : count;
 
     if (sorted == NULL) {
         return false;
