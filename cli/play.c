@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/advisor.h"
 #include "cli/output.h"
 #include "cli/overrides.h"
 #include "cli/program.h"
@@ -87,9 +88,26 @@ static int load(const struct cli_arguments *arguments, const struct cli_override
     return error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
 }
 
-static int make_page(const struct cli_arguments *arguments, const struct cli_overrides *overrides,
-                     const struct results_text *module, struct results_text *html)
+// The advice is for Flink, so a scenario with the hardened profile gets none.
+static int find_advice(struct cli_advisor *advisor, const struct scenario *scenario,
+                       struct advice *advice)
 {
+    struct advise_input input = cli_advisor_input(advisor);
+
+    if (scenario->config.profile == RECOUP_PROFILE_HARDENED) {
+        return CLI_DONE;
+    }
+    input.path = advisor->shared.arguments->words[0];
+    (void)advice_find_plan(advice, &input);
+    return cli_advisor_check(advisor, &advice->job);
+}
+
+static int make_page(struct cli_advisor *advisor, const struct results_text *module,
+                     struct results_text *html)
+{
+    const struct cli_arguments *arguments = advisor->shared.arguments;
+    const struct cli_overrides *overrides = &advisor->shared.overrides;
+    struct advice advice = {0};
     struct results_play_setting settings[RESULTS_PLAY_SETTINGS_MAX];
     struct results_play_page page = {
         .settings = settings, .module = module->data, .module_size = module->size};
@@ -102,6 +120,10 @@ static int make_page(const struct cli_arguments *arguments, const struct cli_ove
     memset(&scenario, 0, sizeof(scenario));
     code = load(arguments, overrides, &scenario);
     if (code == CLI_DONE) {
+        code = find_advice(advisor, &scenario, &advice);
+    }
+    if (code == CLI_DONE) {
+        page.plan = &advice.plan;
         // A page is given away: it tells of no folder of whoever made it.
         results_text_add(&command, "recoup ");
         cli_command_words(&command, arguments);
@@ -115,6 +137,7 @@ static int make_page(const struct cli_arguments *arguments, const struct cli_ove
             code = CLI_OUTSIDE;
         }
     }
+    advice_release(&advice);
     scenario_release(&scenario);
     results_text_release(&why);
     results_text_release(&command);
@@ -150,16 +173,15 @@ static int allowed(const char *path)
 
 static int play_execute(const struct cli_program *program, const struct cli_arguments *arguments)
 {
-    struct cli_overrides overrides;
+    struct cli_advisor advisor = {0};
     struct results_text path, module, html;
     int code;
 
-    (void)program;
     results_text_init(&path);
     results_text_init(&module);
     results_text_init(&html);
     choose_path(arguments, &path);
-    code = cli_overrides_collect(&overrides, arguments);
+    code = cli_many_init(&advisor.shared, program, arguments, CLI_ADVISOR_RUNS);
     if (code == CLI_DONE) {
         code = allowed(results_text_string(&path));
     }
@@ -169,12 +191,12 @@ static int play_execute(const struct cli_program *program, const struct cli_argu
         code = CLI_OUTSIDE;
     }
     if (code == CLI_DONE) {
-        code = make_page(arguments, &overrides, &module, &html);
+        code = make_page(&advisor, &module, &html);
     }
     if (code == CLI_DONE) {
         code = deliver(results_text_string(&path), &html);
     }
-    cli_overrides_release(&overrides);
+    cli_many_release(&advisor.shared);
     results_text_release(&path);
     results_text_release(&module);
     results_text_release(&html);

@@ -271,6 +271,20 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
     return job->status;
 }
 
+enum advise_status advice_find_plan(struct advice *advice, const struct advise_input *input)
+{
+    struct candidates c = {.advice = advice};
+    const struct advice_judge judge = {&c, simulate_candidate, compare_candidates};
+    memset(advice, 0, sizeof(*advice));
+    if (advise_job_open(&advice->job, input) == ADVISE_OK) {
+        (void)advice_choose_plan(advice, &judge);
+    }
+    for (int i = 0; i < ADVICE_CANDIDATES; i++) {
+        advise_trial_release(&c.trials[i]);
+    }
+    return advice->job.status;
+}
+
 void advice_release(struct advice *advice)
 {
     hazard_report_release(&advice->findings);

@@ -51,6 +51,8 @@ struct advice {
 // Finds the advice. It can be printed after ADVISE_OK and ADVISE_INTERRUPTED, and must be released
 // in any case.
 enum advise_status advice_find(struct advice *advice, const struct advise_input *input);
+// The same for a job, but sets only `plan` and simulates only what decides it.
+enum advise_status advice_find_plan(struct advice *advice, const struct advise_input *input);
 // Frees the advice. Accepts a zeroed one.
 void advice_release(struct advice *advice);
 

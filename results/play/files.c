@@ -128,6 +128,9 @@ static void write_config(const struct scenario *scenario, struct results_text *t
     if (scenario->cluster->mode == CONFIG_MODE_APPLICATION) {
         results_text_add(text, "  job: {}\n");
     }
+    if (scenario->cluster->masters > 1) {
+        results_text_add(text, "  jobManager: {replicas: 2}\n");
+    }
     results_text_add(text, "  flinkConfiguration:\n");
     for (uint32_t i = 0; i < scenario->n_values; i++) {
         const struct scenario_value *value = &scenario->values[i];

@@ -5,13 +5,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "flink/hazards/print.h"
 #include "models/run.h"
 #include "results/run/report.h"
 #include "results/run/result_json.h"
+#include "scenarios/loader/sweep/sweep.h"
 #include "sim/arena.h"
 #include "util/json.h"
 
 #define ARENA_BYTES (UINT64_C(1) << 30) // a browser gives a page at most 4 GiB
+#define SEEDS 40u
 #define SETS_MAX 64u
 
 // What an observer of the run gathers, each as the inside of a JSON array.
@@ -127,6 +130,43 @@ static void put_lanes(struct results_text *out, struct gathering *g)
     put_raw(out, "strikes", &g->strikes);
 }
 
+// The seeds of `recoup run --runs`, as strings because JavaScript's numbers have 53 bits.
+static void put_seeds(struct results_text *out, uint64_t seed)
+{
+    results_text_format(out, ",\"seeds\":[\"%llu\"", (unsigned long long)seed);
+    for (uint32_t i = 1; i < SEEDS; i++) {
+        results_text_format(out, ",\"%llu\"", (unsigned long long)scenario_seed_common(seed, i));
+    }
+    results_text_char(out, ']');
+}
+
+static void put_findings(struct results_text *out, const struct scenario *scenario)
+{
+    const struct hazard_context context = hazard_context_of_scenario(scenario);
+    struct hazard_report report;
+    struct results_json json;
+
+    out->failed = !hazard_lint(&context, &report) || out->failed;
+    results_text_add(out, ",\"findings\":");
+    results_json_init(&json, out);
+    results_json_array(&json);
+    for (uint32_t i = 0; i < report.n_findings; i++) {
+        const struct hazard_finding *finding = &report.findings[i];
+
+        // The page has only the options that are simulated, so it can check only such rules.
+        if (hazard_finding_is_open(finding) && finding->hazard->example != NULL) {
+            results_json_object(&json);
+            results_json_put_string(&json, "rule", finding->hazard->name);
+            results_json_put_string(&json, "severity", hazard_severity_name(finding->severity));
+            results_json_put_string(&json, "title", finding->hazard->title);
+            results_json_put_string(&json, "message", finding->message);
+            results_json_end_object(&json);
+        }
+    }
+    results_json_end_array(&json);
+    hazard_report_release(&report);
+}
+
 static void put_errors(struct results_text *out, const struct scenario *scenario)
 {
     struct results_json json;
@@ -173,6 +213,8 @@ static void run(const struct scenario *scenario, bool lanes, struct results_text
         results_run_json(&run, out);
         if (lanes) {
             put_lanes(out, &gathering);
+            put_seeds(out, scenario->config.seed);
+            put_findings(out, scenario);
         }
         results_text_char(out, '}');
     }

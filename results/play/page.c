@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "flink/hazards/print.h"
 #include "results/play/assets.h"
 #include "results/play/files.h"
 #include "results/run/crash_curve.h"
@@ -73,6 +74,38 @@ static void put_overrides(struct results_json *json, const struct scenario *scen
     results_json_end_array(json);
 }
 
+// The recommended options as overrides, and a sentence for each fix.
+static bool put_advice(struct results_json *json, const struct results_play_page *page)
+{
+    const struct hazard_context context = hazard_context_of_scenario(page->scenario);
+    struct hazard_overrides overrides = {0};
+    struct results_text reason = {0};
+    bool failed = false;
+
+    results_json_key(json, "reasons");
+    results_json_array(json);
+    for (uint32_t i = 0; page->plan != NULL && i < page->plan->n_findings; i++) {
+        const struct hazard_finding *finding = &page->plan->findings[i];
+
+        hazard_overrides_add_fix(&overrides, &context, &finding->fix);
+        results_text_format(&reason, "%s: %s. ", finding->hazard->name, finding->hazard->title);
+        hazard_print_remedy(finding, &reason);
+        results_json_string(json, results_text_string(&reason));
+        failed = failed || reason.failed || overrides.failed;
+        results_text_clear(&reason);
+    }
+    results_json_end_array(json);
+    results_json_key(json, "advice");
+    results_json_array(json);
+    for (uint32_t i = 0; i < overrides.n_sets; i++) {
+        results_json_string(json, overrides.sets[i]);
+    }
+    results_json_end_array(json);
+    hazard_overrides_release(&overrides);
+    results_text_release(&reason);
+    return !failed;
+}
+
 static bool put_data(const struct results_play_page *page, struct results_text *text,
                      struct results_text *why)
 {
@@ -95,7 +128,7 @@ static bool put_data(const struct results_play_page *page, struct results_text *
     results_json_put_i64(&json, "grace_ns", death.grace_ns);
     put_settings(&json, page);
     put_overrides(&json, page->scenario, page->overrides);
-    done = results_play_files_put(&json, &files, page->scenario, why);
+    done = put_advice(&json, page) && results_play_files_put(&json, &files, page->scenario, why);
     results_json_end_object(&json);
     return done && !text->failed;
 }

@@ -5,6 +5,7 @@
 #ifndef RECOUP_RESULTS_PLAY_PAGE_H
 #define RECOUP_RESULTS_PLAY_PAGE_H
 
+#include "flink/hazards/catalogue.h"
 #include "results/play/settings.h"
 #include "util/text.h"
 
@@ -13,7 +14,8 @@ struct results_play_page { // everything here is borrowed
     const struct scenario_overrides *overrides; // that it was loaded with; NULL: none
     const struct results_play_setting *settings;
     uint32_t n_settings;
-    const char *module; // the simulator, text of recoup-play.js
+    const struct hazard_report *plan; // what `recoup advise` recommends; may be NULL
+    const char *module;               // the simulator, text of recoup-play.js
     size_t module_size;
     const char *command; // that runs the scenario: "recoup run nightly.yaml"
 };

@@ -198,7 +198,8 @@ function attemptAt(canvas, run, end, event) {
 // --- the page ----------------------------------------------------------------------------------
 
 const ask = makeWorker(), askSeeds = makeWorker();
-const state = {steps: data.settings.map((s) => s.now), crash: null, stopped: data.stopped,
+// A step is null until its slider is moved.
+const state = {steps: data.settings.map(() => null), crash: null, stopped: data.stopped,
   seed: data.seed, runs: {}, now: Infinity, turn: 0};
 
 function crashSets() {
@@ -207,10 +208,20 @@ function crashSets() {
     ? `faults=[{name: stop, at: ${state.crash}%, terminate: master, grace: ${data.grace_ns || 30e9} ns}]`
     : `faults=[{name: crash, at: ${state.crash}%, kill: master}]`];
 }
-function changes(steps = state.steps) {
-  return data.settings.map((s, i) => steps[i] === s.now ? null : `${s.path}=${s.steps[steps[i]]}`)
-    .filter(Boolean);
+const advice = () => byId('advised').checked ? data.advice : [];
+const pathOf = (set) => set.slice(0, set.indexOf('='));
+function changes() {
+  const sets = new Map(advice().map((set) => [pathOf(set), set]));
+  data.settings.forEach((s, i) => {
+    if (state.steps[i] === s.now) sets.delete(s.path);
+    else if (state.steps[i] !== null) sets.set(s.path, `${s.path}=${s.steps[state.steps[i]]}`);
+  });
+  return [...sets.values()];
 }
+const listItems = (id, texts) => byId(id).replaceChildren(
+  ...texts.map((textContent) => Object.assign(document.createElement('li'), {textContent})));
+const ending = (job) => job.state + (job.outcome === 'wrong-output' ? ' with wrong output' : '');
+const rejections = () => state.runs.changed.findings.filter((f) => f.severity === 'error');
 const setsOf = (own, seed = state.seed) => [...data.sets, ...crashSets(), ...own, `seed=${seed}`];
 
 function end() {
@@ -224,9 +235,9 @@ function paint() {
 }
 
 // A job that fails early is not sooner done.
-const finished = (r, ns) => r.job.state === 'FINISHED' && ns !== null ? ns : Infinity;
+const finished = (r, ns) => r.job.outcome === 'finished' && ns !== null ? ns : Infinity;
 const ROWS = [
-  ['the job ends', (r) => `${r.job.state} after ${duration(r.job.makespan_ns)}`,
+  ['the job ends', (r) => `${ending(r.job)} after ${duration(r.job.makespan_ns)}`,
     (r) => finished(r, r.job.makespan_ns)],
   ['effective delay',
     (r) => r.job.effective_delay_ns === null ? '-' : duration(r.job.effective_delay_ns),
@@ -257,12 +268,13 @@ function numbers() {
     }
   }
   byId('fingerprints').textContent = `Fingerprints: ${today.result.fingerprint}` +
-    (changed === today ? '.' : `, and with your changes ${changed.result.fingerprint}.`);
+    (changed === today ? '.' : `, and with the changes ${changed.result.fingerprint}.`);
 }
 
 function verdict() {
   const a = state.runs.today.result.job, b = state.runs.changed.result.job;
-  const how = a.state === 'FINISHED' ? `ends ${duration(a.delay_ns || 0)} late` : `ends as ${a.state}`;
+  const how = a.outcome === 'finished' ? `ends ${duration(a.delay_ns || 0)} late`
+    : `ends as ${ending(a)}`;
   if (state.crash === null && data.calm) {
     byId('verdict').textContent = 'Nothing strikes in this scenario. Choose the moment at which ' +
       'its JobManager ends, to see what that costs.';
@@ -275,13 +287,16 @@ function verdict() {
     : `If its JobManager ${state.stopped ? 'is stopped' : 'dies'} ${when}, the job ${how}. `;
   if (changes().length === 0) {
     text += 'Move a slider to see what a setting changes.';
-  } else if (a.state !== b.state) {
-    text += `With ${changes().length === 1 ? 'the changed line' : 'the changed lines'} it ends as ${b.state}.`;
+  } else if (ending(a) !== ending(b)) {
+    text += `With ${changes().length === 1 ? 'the changed line' : 'the changed lines'} it ends as ${ending(b)}.`;
   } else if (a.state !== 'FINISHED' || a.makespan_ns === b.makespan_ns) {
-    text += 'Your changes do not change that.';
+    text += 'The changes make no difference.';
   } else {
     const less = a.makespan_ns - b.makespan_ns;
-    text += `With your changes it ends ${duration(Math.abs(less))} ${less < 0 ? 'later' : 'sooner'} than that.`;
+    text += `With the changes it ends ${duration(Math.abs(less))} ${less < 0 ? 'later' : 'sooner'} than that.`;
+  }
+  if (rejections().length > 0) {
+    text += ` recoup lint rejects these options (${rejections().map((f) => f.rule).join(', ')}).`;
   }
   byId('verdict').textContent = text;
 }
@@ -290,20 +305,22 @@ function take() {
   const own = [...changes(), ...crashSets()];
   byId('command').textContent = [data.command,
     ...own.flatMap((set) => ['--set', shell(set)]), '--seed', state.seed].join(' ');
-  const lines = changes().filter((set) => set.startsWith('config.'))
+  const lines = changes().filter((set) => /^config\.(?!recoup\.)/.test(set))
     .map((set) => set.slice(7).replace('=', ': '));
-  byId('lines-part').hidden = lines.length === 0;
+  byId('lines-part').hidden = lines.length === 0 || rejections().length > 0;
+  listItems('findings', state.runs.changed.findings.map(
+    (f) => `${f.severity} ${f.rule}: ${f.title}. ${f.message}`));
   byId('lines').textContent = lines.join('\n');
 }
 
 async function seeds(turn) {
-  const many = 40, found = {today: [], changed: []};
+  const list = state.runs.today.seeds, many = list.length, found = {today: [], changed: []};
   const row = byId('numbers').tBodies[0].insertRow(0), single = byId('verdict').textContent;
   row.append(Object.assign(document.createElement('th'),
-    {scope: 'row', textContent: 'runs that failed or hung'}));
+    {scope: 'row', textContent: 'failed, hung or wrong output'}));
   const cells = {today: row.insertCell(), changed: row.insertCell()};
   const bad = (name) =>
-    `${found[name].filter((job) => job.state !== 'FINISHED').length} of ${found[name].length}`;
+    `${found[name].filter((job) => job.outcome !== 'finished').length} of ${found[name].length}`;
   const mean = (name, key, format) => {
     const values = found[name].map((job) => job[key]).filter((value) => value !== null);
     return values.length ? format(Math.trunc(values.reduce((a, b) => a + b) / values.length)) : '-';
@@ -312,17 +329,17 @@ async function seeds(turn) {
     `lost work ${mean(name, 'lost_work_ns', slots)}`;
   for (let seed = 1; seed <= many && turn === state.turn; seed++) {
     for (const [name, own] of [['today', []], ['changed', changes()]]) {
-      const run = await askSeeds(setsOf(own, seed), false);
+      const run = await askSeeds(setsOf(own, list[seed - 1]), false);
       if (turn !== state.turn || run.errors) return;
       found[name].push(run.result.job);
     }
     for (const name in cells) cells[name].textContent = bad(name);
     byId('seeds').textContent = `${seed} of ${many} seeds, mean per run. As it is: ${say('today')}.` +
-      (changes().length ? ` With your changes: ${say('changed')}.` : '');
+      (changes().length ? ` With the changes: ${say('changed')}.` : '');
   }
   if (turn !== state.turn) return;
-  byId('verdict').textContent = `${bad('today')} runs failed or hung` +
-    (changes().length ? `; with your changes, ${bad('changed')}` : '') + `. The run below: ${single}`;
+  byId('verdict').textContent = `${bad('today')} runs failed, hung or had wrong output` +
+    (changes().length ? `; with the changes, ${bad('changed')}` : '') + `. The run below: ${single}`;
 }
 
 async function simulate() {
@@ -332,6 +349,7 @@ async function simulate() {
   if (turn !== state.turn) return;
   if (today.errors || changed.errors) {
     byId('verdict').textContent = (today.errors || changed.errors).join(' ');
+    byId('lines-part').hidden = true;
     return;
   }
   state.runs = {today, changed};
@@ -346,10 +364,13 @@ async function simulate() {
 
 function show(slider) {
   const i = Number(slider.dataset.setting), setting = data.settings[i];
-  slider.value = state.steps[i];
-  slider.setAttribute('aria-valuetext', setting.steps[state.steps[i]]);
-  slider.parentNode.querySelector('output').textContent = setting.steps[state.steps[i]];
-  slider.parentNode.classList.toggle('moved', state.steps[i] !== setting.now);
+  const step = state.steps[i] === null ? setting.now : state.steps[i];
+  const advised = state.steps[i] === null && advice().find((set) => pathOf(set) === setting.path);
+  const text = advised ? `${advised.slice(setting.path.length + 1)} (recommended)` : setting.steps[step];
+  slider.value = step;
+  slider.setAttribute('aria-valuetext', text);
+  slider.parentNode.querySelector('output').textContent = text;
+  slider.parentNode.classList.toggle('moved', Boolean(advised) || step !== setting.now);
 }
 
 function control(label, make) {
@@ -370,13 +391,18 @@ function range(from, to, value) {
 }
 
 function controls() {
+  byId('advice-part').hidden = data.advice.length === 0;
+  listItems('reasons', data.reasons);
+  byId('advised').onchange = () => {
+    document.querySelectorAll('input[data-setting]').forEach(show);
+    simulate();
+  };
   data.settings.forEach((setting, i) => {
     const [input] = control(setting.path.replace(/^config\./, ''),
                             () => range(0, setting.steps.length - 1, setting.now));
     input.dataset.setting = i;
     input.oninput = () => {
       state.steps[i] = Number(input.value);
-      byId('changed-title').textContent = 'With your changes';
       show(input);
       simulate();
     };
@@ -394,8 +420,8 @@ function controls() {
   };
   const [kind] = control('how it ends', () => {
     const select = document.createElement('select');
-    select.add(new Option('killed: out of memory, node lost', 'killed'));
-    select.add(new Option('stopped: drain, upgrade', 'stopped'));
+    select.add(new Option('process crash', 'killed'));
+    select.add(new Option('graceful shutdown', 'stopped'));
     select.value = data.stopped ? 'stopped' : 'killed';
     return select;
   });
@@ -409,8 +435,9 @@ function controls() {
     {type: 'number', min: 0, max: 1e15, step: 1, value: data.seed}));
   seed.onchange = () => { state.seed = Math.max(0, Math.floor(Number(seed.value) || 0)); simulate(); };
   byId('reset').onclick = () => {
-    Object.assign(state, {steps: data.settings.map((s) => s.now), crash: null, stopped: data.stopped,
+    Object.assign(state, {steps: data.settings.map(() => null), crash: null, stopped: data.stopped,
       seed: data.seed, now: Infinity});
+    byId('advised').checked = true;
     seed.value = data.seed;
     said.textContent = 'as in the scenario';
     document.querySelectorAll('input[data-setting]').forEach(show);

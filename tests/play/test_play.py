@@ -139,6 +139,26 @@ class Play(unittest.TestCase):
         self.assertEqual(bad, '40 of 40')
         self.assertNotIn('NaN', self.browser.run('return document.body.innerText'))
 
+    def text(self, name):
+        return self.browser.run(f'return document.getElementById("{name}").textContent')
+
+    def test_it_starts_from_the_advice_and_offers_nothing_that_lint_rejects(self):
+        sets = ('--set', 'preset=kubernetes', '--set', 'faults=[{at: 75%, kill: master}]')
+        self.page('node-loss', *sets)
+        advice = json.loads(subprocess.run(
+            [self.recoup, 'advise', 'scenarios/node-loss.yaml', *sets, '--format', 'json'],
+            capture_output=True, check=True, cwd=self.source).stdout)
+        self.assertEqual(self.text('lines').splitlines(), [x['text'] for x in advice['lines']])
+        self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
+        runs = native(['scenarios/node-loss.yaml', *sets, '--runs', '40'])['summary']
+        self.assertRegex(self.text('verdict'), f'^{runs["outcomes"]["failed"]} of 40 .*, 0 of 40')
+        self.browser.run('''const slider = [...document.querySelectorAll("label")]
+                                .find((label) => label.textContent.includes("lease-d")).control;
+                            slider.value = 4;
+                            slider.dispatchEvent(new Event("input"));''')
+        self.browser.wait('document.getElementById("lines-part").hidden')
+        self.assertIn('error K8S-RACE', self.text('findings'))
+
     def test_keys_step_through_the_decisions(self):
         self.page('defaults')
         said = []
