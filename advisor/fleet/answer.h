@@ -28,8 +28,7 @@ struct fleet_case {
     int64_t faultless_ns;
     int64_t delay_ns; // effective delay
     int64_t lost_ns;
-    int64_t repeated_ns; // lost work, but all work of a run that failed or hung
-    int64_t later_ns;    // effective delay minus that of FLEET_LINES, paired by seed
+    int64_t later_ns; // effective delay minus that of FLEET_LINES, paired by seed
     int64_t later_sd_ns;
 };
 
@@ -68,7 +67,7 @@ struct fleet_monthly {
     double crashes;
     double unfinished; // jobs that fail or hang
     double wrong_output;
-    double lost_ns, repeated_ns;
+    double lost_ns;
     double delay_ns;
 };
 

@@ -184,7 +184,6 @@ static struct fleet_case summarize(struct campaign_fleet *fleet, const struct fl
                                .faultless_ns = mean_of(fleet, runs, FLEET_FAULTLESS),
                                .delay_ns = mean_of(fleet, runs, FLEET_DELAY),
                                .lost_ns = mean_of(fleet, runs, FLEET_LOST),
-                               .repeated_ns = mean_of(fleet, runs, FLEET_REPEATED),
                                .later_ns = fleet_whole(later.mean),
                                .later_sd_ns = n > 1 ? fleet_whole(later.sd) : 0};
 }

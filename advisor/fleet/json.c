@@ -16,8 +16,7 @@ static void put_monthly(struct results_json *json, const char *key, const struct
     results_json_put_i64(json, "crashes_milli", milli(m->crashes));
     results_json_put_i64(json, "unfinished_milli", milli(m->unfinished));
     results_json_put_i64(json, "wrong_output_milli", milli(m->wrong_output));
-    results_json_put_i64(json, "lost_work_ns", fleet_whole(m->repeated_ns));
-    results_json_put_i64(json, "run_lost_work_ns", fleet_whole(m->lost_ns));
+    results_json_put_i64(json, "lost_work_ns", fleet_whole(m->lost_ns));
     results_json_put_i64(json, "delay_ns", fleet_whole(m->delay_ns));
     results_json_end_object(json);
 }

@@ -20,7 +20,6 @@ enum fleet_cost {
     FLEET_FAULTLESS,
     FLEET_DELAY,
     FLEET_LOST,
-    FLEET_REPEATED,
     FLEET_COSTS
 };
 

@@ -47,10 +47,10 @@ struct fleet_monthly fleet_monthly_of(const struct fleet_answer *a, const struct
         m.unfinished = m.crashes * one->unfinished / one->runs;
         m.wrong_output = m.crashes * one->wrong_output / one->runs;
         m.lost_ns = m.crashes * (double)one->lost_ns;
-        m.repeated_ns = m.crashes * (double)one->repeated_ns;
-        // An option may slow a job down that never crashes.
+        // An option may slow a job down that never crashes. A speed-up is not credited, because
+        // the model divides work among more subtasks without any overhead.
         m.delay_ns = m.crashes * (double)one->delay_ns +
-                     runs * (double)(one->faultless_ns - today->faultless_ns);
+                     runs * fmax(0, (double)(one->faultless_ns - today->faultless_ns));
     }
     return m;
 }
@@ -73,7 +73,6 @@ static void add_to_totals(struct fleet_answer *a, const struct fleet_job *job)
         a->total[c].unfinished += m.unfinished;
         a->total[c].wrong_output += m.wrong_output;
         a->total[c].lost_ns += m.lost_ns;
-        a->total[c].repeated_ns += m.repeated_ns;
         a->total[c].delay_ns += m.delay_ns;
     }
 }

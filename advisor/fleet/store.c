@@ -274,7 +274,7 @@ static void write_cases(struct fleet_store *store, int64_t job_id, const struct 
         results_statement_i64(&s, cases[n].unfinished);
         results_statement_i64(&s, cases[n].faultless_ns);
         results_statement_i64(&s, cases[n].delay_ns);
-        results_statement_i64(&s, cases[n].repeated_ns);
+        results_statement_i64(&s, cases[n].lost_ns);
         results_statement_i64(&s, cases[n].later_ns);
         results_statement_i64(&s, cases[n].later_sd_ns);
         results_statement_execute(&s);

@@ -74,6 +74,8 @@ static void print_totals(const struct fleet_answer *a, struct results_page *page
     for (uint32_t i = 0; i < rows; i++) {
         if (i < FLEET_WITHOUT) {
             util_table_add(&table, i == FLEET_TODAY ? "Current options" : "With the changes");
+        } else if (plan->findings[i - FLEET_WITHOUT].hazard == hazard_find("STOP")) {
+            continue; // only crashes are simulated here
         } else {
             util_table_format(&table, "  except %s",
                               plan->findings[i - FLEET_WITHOUT].hazard->name);
@@ -95,7 +97,7 @@ static void print_assumptions(const struct fleet_answer *a, struct results_page 
     results_shown(&text, a->crashes);
     results_text_add(
         &text, "'. Effective delay includes the time to rerun a failed job. The monthly total also "
-               "includes the simulated effect of the changes on runs without a crash.");
+               "includes any time that the changes add to runs without a crash.");
     results_page_line(page);
     results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
     advice_print_not_modelled(a->advice, page);

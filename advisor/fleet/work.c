@@ -147,8 +147,6 @@ static int run_once(const struct scenario *scenario, struct sim_arena *arena,
         costs[FLEET_DELAY] =
             model_effective_delay_ns(outcome, result.makespan_ns, costs[FLEET_FAULTLESS]);
         costs[FLEET_LOST] = result.lost_ns;
-        costs[FLEET_REPEATED] =
-            result.state == MODEL_JOB_FINISHED ? result.lost_ns : result.busy_ns;
     }
     model_result_release(&result);
     return error;
