@@ -13,9 +13,9 @@ cluster: {workers: 4, slots: 2}
 job:
   stages:
     - name: read
-      parallelism: 8
-      duration: {uniform: {from: 1 min, to: 10 min}}
-      source: {connector: input-format}
+      parallelism: 16
+      duration: 5 min
+      source: {connector: input-format, splits: 64}
     - {name: sum, parallelism: 4, duration: 1 min, inputs: [{from: read}]}
 faults: [{at: 70%, kill: master}]
 expect:

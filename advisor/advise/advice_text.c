@@ -47,12 +47,22 @@ void advice_print_warnings(const struct advice *advice, struct results_page *pag
 
 // --- the result ----------------------------------------------------------------------------------
 
+static void describe_no_wrong_output(const struct results_summary *before,
+                                     const struct results_summary *after, struct results_text *text)
+{
+    if (before->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0 &&
+        after->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] == 0) {
+        results_text_add(text, " and none produced wrong output");
+    }
+}
+
 static void describe_result(const struct advice_effect *crash, struct results_text *text)
 {
     char before[RESULTS_PAGE_WIDTH_MIN];
     char after[RESULTS_PAGE_WIDTH_MIN];
     if (crash->current.outcomes.bad + crash->recommended.outcomes.bad > 0) {
         results_outcomes_describe(&crash->recommended.outcomes, text);
+        describe_no_wrong_output(&crash->current, &crash->recommended, text);
         results_text_char(text, '.');
     } else if (advice_is_worthwhile(&crash->change)) {
         const struct results_difference *delay = &crash->change.costs[RESULTS_COST_EFFECTIVE_DELAY];
@@ -209,6 +219,7 @@ static void print_alternative(const struct advice *advice,
     results_text_format(&text, ". %s %s: ", alternative->fix.cost,
                         advise_failure_info(alternative->failure)->label);
     results_outcomes_describe(&alternative->summary.outcomes, &text);
+    describe_no_wrong_output(recommended, &alternative->summary, &text);
     for (size_t i = 0; i < sizeof(costs) / sizeof(costs[0]); i++) {
         if (alternative->change.costs[costs[i]].clear) {
             results_text_format(&text, ", %s %s", labels[i],

@@ -167,6 +167,14 @@ static int print_points(const struct campaign_sweep_options *options, struct sur
         results_text_format(page->text, "... and %" PRIu32 " more: SELECT * FROM v_summary\n",
                             rows - TABLE_ROWS);
     }
+    if (survey->outcomes.bad > 0) {
+        struct results_text total = {0};
+
+        results_text_add(&total, "In the whole sweep, ");
+        results_outcomes_describe(&survey->outcomes, &total);
+        results_text_char(&total, '.');
+        results_page_paragraph(page, "", 0, RESULTS_PLAIN, &total);
+    }
     results_page_wrap(page, "", 0, RESULTS_PLAIN,
                       survey->outcomes.bad > 0
                           ? "Costs are means over all runs. " RESULTS_EFFECTIVE_DELAY_NOTE

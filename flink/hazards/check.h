@@ -71,6 +71,12 @@ void hazard_raise(struct hazard_check *check, unsigned processes, const char *ke
 void hazard_cost(struct hazard_fix *fix, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
+// A fix should make at most one in this many crashes hang the job (FIRST-SECOND).
+#define HAZARD_CRASHES_PER_HANG 500
+#define HAZARD_SHORT_FLUSH_NS (100 * NS_PER_MS)
+// Adds the short flush interval to the finding's fix if the job needs it for that.
+void hazard_limit_early_hangs(struct hazard_check *check);
+
 // The entries, by subject. Each list ends with NULL.
 extern const struct hazard *const hazards_of_files[];
 extern const struct hazard *const hazards_of_availability[];

@@ -110,6 +110,19 @@ void hazard_cost(struct hazard_fix *fix, const char *format, ...)
     SIM_ALWAYS(used + (size_t)length < sizeof(fix->cost));
 }
 
+void hazard_limit_early_hangs(struct hazard_check *check)
+{
+    const struct hazard_job *job = &check->context->job;
+    if (job->is_known && job->min_duration_ns < HAZARD_CRASHES_PER_HANG * NS_PER_S &&
+        hazard_value(check, KEY_FLUSH_INTERVAL).number > HAZARD_SHORT_FLUSH_NS &&
+        !hazard_is_object_store(check)) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_FLUSH_INTERVAL,
+                   hazard_duration(HAZARD_SHORT_FLUSH_NS).text);
+        hazard_cost(&check->finding->fix,
+                    "Up to ten flushes per second keep FIRST-SECOND hangs rare.");
+    }
+}
+
 // --- overrides -----------------------------------------------------------------------------------
 
 void hazard_overrides_add(struct hazard_overrides *overrides, const char *format, ...)

@@ -262,6 +262,8 @@ static void check_age(struct model_world *w)
         return;
     }
     due_ns = due_after(own, stats.oldest_not_durable_ns, options->flush_interval_ns);
+    // A frozen master cannot keep a deadline.
+    due_ns = w->master.thaws_ns > due_ns ? w->master.thaws_ns : due_ns;
     if (w->now_ns > due_ns && own->idle_since_ns <= due_ns && !store_error_fired(w)) {
         invariants_report(w, "S9", "H14",
                           "master %u: an event accepted at %lld ns is not durable at %lld ns, and "

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: file-sink-commits-twice
 scenario: 3396096d906f879f24ea6afe7b767861

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: node-loss
 scenario: bf408b02eb5a37218a96c2258ce5d17c

@@ -122,6 +122,8 @@ bool results_what_if_judge(struct results_what_if *w)
 
 const struct results_outcome *results_what_if_best(const struct results_what_if *w)
 {
+    const struct results_outcome *best = NULL;
+
     for (uint32_t i = 0; i < w->n_changes; i++) {
         const struct results_outcome *outcome = &w->outcomes[i];
         const struct results_comparison *c = &outcome->comparison;
@@ -130,11 +132,15 @@ const struct results_outcome *results_what_if_best(const struct results_what_if 
                      results_prefer(&c->bad, &c->costs[RESULTS_COST_EFFECTIVE_DELAY]) ==
                          RESULTS_CLEARLY_BETTER;
 
-        if (helps && is_advisable(&w->changes[outcome->change])) {
-            return outcome;
+        const struct results_change *change = &w->changes[outcome->change];
+
+        // With few runs, one option can look as good as the complete fix for a known issue.
+        if (helps && is_advisable(change) &&
+            (best == NULL || (change->fixes.n_findings > 0 && c->rescued > 0))) {
+            best = outcome;
         }
     }
-    return NULL;
+    return best;
 }
 
 void results_what_if_release(struct results_what_if *w)

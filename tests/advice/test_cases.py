@@ -198,7 +198,7 @@ class Cases(unittest.TestCase):
     def test_what_if_offers_the_fixes_only_together(self):
         text = self.user.run('run', 'job.yaml', '--set', f'config-file={self.config(ON)}',
                              '--fault', '{at: 1%, kill: master}', '--what-if', '--runs', 4,
-                             codes=(0, 1)).stdout
+                             '--set', 'estimates.address-removed=100%', codes=(0, 1)).stdout
         self.user.paste(text, 'flink.yaml')
         self.user.run('lint', '--config', 'flink.yaml')
 

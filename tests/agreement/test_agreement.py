@@ -269,7 +269,7 @@ class Agreement(unittest.TestCase):
             done = subprocess.run([self.recoup, 'lint', *words], cwd=self.folder, text=True,
                                   capture_output=True)
             screen = ' '.join((done.stdout + done.stderr).split())
-            for line in one['lines']:
+            for line in (line for line in one['lines'] if line['rule'] != 'STOP'):
                 # The parallelism depends on the job, which lint --config does not know.
                 self.assertIn(line['key' if line['key'] == 'parallelism.default' else 'text'],
                               screen)

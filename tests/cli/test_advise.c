@@ -125,18 +125,18 @@ static void the_lines_save_what_it_says(void **state)
     json_t *answer = call_json(
         CALL("advise", "--config", write_manifest(path, "true"), "--job", job, "--format", "json"));
     json_t *lines = json_object_get(answer, "lines");
-    assert_in_range(json_array_size(lines), 2, 4);
+    assert_in_range(json_array_size(lines), 2, 5);
     assert_non_null(line_of(answer, LEASE));
     assert_non_null(line_of(answer, REGISTRATION));
     assert_text(json_string_value(json_object_get(line_of(answer, LEASE), "sure")), "seen");
     assert_true(of_death(answer, 0, "saved_low_ns") > 0);
     (void)snprintf(config, sizeof(config), "config-file=%s", path);
-    saved = mean_delay(job, config, lines, 0) -
-            mean_delay(job, config, lines, json_array_size(lines));
+    saved =
+        mean_delay(job, config, lines, 0) - mean_delay(job, config, lines, json_array_size(lines));
     assert_true(saved >= (double)of_death(answer, 0, "saved_low_ns"));
     assert_true(saved <= (double)of_death(answer, 0, "saved_high_ns"));
-    // A stop loses the same with and without them.
-    assert_true(json_is_false(
+    // -Xrs also saves work at a graceful shutdown.
+    assert_true(json_is_true(
         json_object_get(json_array_get(json_object_get(answer, "deaths"), 1), "clearly_better")));
     json_decref(answer);
 }
@@ -151,14 +151,14 @@ static void the_page_fits_a_screen_and_says_where_to_write(void **state)
     support_program_call(&p,
                          CALL("advise", "--config", write_manifest(path, "true"), "--job", JOB));
     assert_code(&p, 0);
-    assert_has(p.out, "With the 4 changes below");
+    assert_has(p.out, "With the 5 changes below");
     assert_has(p.out, "Add to spec.flinkConfiguration (");
     assert_has(p.out, "\n    " LEASE ": 75 s\n");
     assert_has(p.out, "\n  STOP ");
     for (const char *c = p.out; *c != '\0'; c++) {
         lines += *c == '\n' ? 1 : 0;
     }
-    assert_true(lines <= 45);
+    assert_true(lines <= 60);
     support_program_release(&p);
 }
 
@@ -251,22 +251,21 @@ static void workers_have_a_configuration_of_their_own(void **state)
     char path[512];
 
     (void)state;
-    support_write(support_file(path, "compose.yaml"),
-                  "services:\n"
-                  "  jobmanager:\n"
-                  "    image: flink:1.20\n"
-                  "    command: jobmanager\n"
-                  "    environment:\n"
-                  "      FLINK_PROPERTIES: |\n"
-                  "        high-availability.type: zookeeper\n"
-                  "        " ENABLED ": true\n"
-                  "        " REGISTRATION ": 10 s\n"
-                  "  taskmanager:\n"
-                  "    image: flink:1.20\n"
-                  "    command: taskmanager\n"
-                  "    environment:\n"
-                  "      FLINK_PROPERTIES: |\n"
-                  "        taskmanager.numberOfTaskSlots: 4\n");
+    support_write(support_file(path, "compose.yaml"), "services:\n"
+                                                      "  jobmanager:\n"
+                                                      "    image: flink:1.20\n"
+                                                      "    command: jobmanager\n"
+                                                      "    environment:\n"
+                                                      "      FLINK_PROPERTIES: |\n"
+                                                      "        high-availability.type: zookeeper\n"
+                                                      "        " ENABLED ": true\n"
+                                                      "        " REGISTRATION ": 10 s\n"
+                                                      "  taskmanager:\n"
+                                                      "    image: flink:1.20\n"
+                                                      "    command: taskmanager\n"
+                                                      "    environment:\n"
+                                                      "      FLINK_PROPERTIES: |\n"
+                                                      "        taskmanager.numberOfTaskSlots: 4\n");
     support_program_call(&p, CALL("advise", "--config", path, "--job", JOB));
     assert_code(&p, 0);
     assert_has(p.out, "\n  STORAGE-DIR ");
@@ -385,8 +384,7 @@ static void nothing_guards_a_recovery_that_is_off(void **state)
                   "version: 1\nname: short\nprofile: flink-1.20\n"
                   "job: {stages: [{name: only, parallelism: 1, duration: 20 s}]}\n"
                   "cluster: {workers: 1, slots: 1}\n");
-    json_t *answer =
-        call_json(CALL("advise", "--config", path, "--job", job, "--format", "json"));
+    json_t *answer = call_json(CALL("advise", "--config", path, "--job", job, "--format", "json"));
     assert_int_equal(json_array_size(json_object_get(answer, "lines")), 0);
     json_decref(answer);
 }
@@ -401,8 +399,7 @@ static void an_election_comes_with_what_it_needs(void **state)
     support_write(support_file(path, "config.yaml"),
                   "state.checkpoints.dir: gs://lake/checkpoints\nkubernetes.cluster-id: night\n");
     support_write(support_file(job, "night.yaml"), night);
-    json_t *answer =
-        call_json(CALL("advise", "--config", path, "--job", job, "--format", "json"));
+    json_t *answer = call_json(CALL("advise", "--config", path, "--job", job, "--format", "json"));
     assert_text(
         json_string_value(json_object_get(line_of(answer, "high-availability.type"), "value")),
         "kubernetes");
@@ -437,7 +434,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(workers_have_a_configuration_of_their_own),
     cmocka_unit_test(yarn_and_newer_versions_are_simulated_as_such),
     cmocka_unit_test(without_a_job_there_are_findings_and_no_minutes),
-        cmocka_unit_test(without_a_job_all_lines_are_told),
+    cmocka_unit_test(without_a_job_all_lines_are_told),
     cmocka_unit_test(a_scenario_is_enough),
     cmocka_unit_test(the_configuration_decides_on_its_surroundings),
     cmocka_unit_test(nothing_guards_a_recovery_that_is_off),

@@ -84,6 +84,7 @@ static const char site[] =
     "version: 1\nname: site\nprofile: flink-1.20\npreset: standalone-zookeeper\nstorage: hdfs\n"
     "config:\n  execution.batch.job-recovery.enabled: true\n"
     "  execution.batch.job-recovery.snapshot.min-pause: 1 s\n"
+    "  cluster.registration.initial-timeout: 10 s\n"
     "cluster: {workers: 5, slots: 4}\n"
     "job:\n  stages:\n"
     "    - name: scan\n      parallelism: 60\n      output: 1 mb\n"

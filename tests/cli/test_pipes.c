@@ -12,8 +12,8 @@ static void assert_ends(const char *arguments, int code, const char *out, const 
     struct support_program p;
     char command[2048];
 
-    (void)snprintf(command, sizeof(command),
-                   "cat '" TINY "' | '" RECOUP_BINARY_DIR "/recoup' %s", arguments);
+    (void)snprintf(command, sizeof(command), "cat '" TINY "' | '" RECOUP_BINARY_DIR "/recoup' %s",
+                   arguments);
     support_shell(&p, command);
     assert_code(&p, code);
     assert_has(p.out, out);
@@ -26,9 +26,9 @@ static void a_pipe_is_read_as_often_as_a_file(void **state)
     (void)state;
     assert_ends("run /dev/stdin", 0, "tiny: ", "");
     assert_ends("run /proc/self/fd/0", 0, "tiny: ", "");
-    assert_ends("run /dev/fd/0 --runs 3", 0, "3 runs of tiny", "");
+    assert_ends("run /dev/fd/0 --runs 3", 0, "0 of 3 runs", "");
     assert_ends("diff /dev/stdin '" TINY "'", 0, "equal: ", "");
-    assert_ends("advise /dev/stdin", 0, "tiny (", "");
+    assert_ends("advise /dev/stdin", 0, "tiny: ", "");
 }
 
 // A pipe with a name is read once: by the command, and not by what looks at kinds of files.
@@ -47,8 +47,8 @@ static void a_named_pipe_is_left_to_the_command(void **state)
     assert_code(&p, 0);
     assert_has(p.out, "tiny: ");
     support_program_release(&p);
-    (void)snprintf(command, sizeof(command), "timeout 20 '" RECOUP_BINARY_DIR
-                   "/recoup' run --runs 3 '%s'", path);
+    (void)snprintf(command, sizeof(command),
+                   "timeout 20 '" RECOUP_BINARY_DIR "/recoup' run --runs 3 '%s'", path);
     support_shell(&p, command);
     assert_code(&p, 2);
     assert_has(p.err, "pipe can be read once, and many runs read the scenario again");

@@ -72,8 +72,8 @@ class WrongOutput(Case):
         self.assertEqual(job(SINK, f'config.{RECOVERY}=false')['tasks_duplicated'], 4)
         self.assertEqual(job(SINK, 'faults=[{at: 70 s, kill: master}]')['outcome'], 'finished')
         self.assertEqual(job(SINK, PAUSE)['tasks_duplicated'], 1)
-        flush = 'config.job-event.store.write-buffer.flush-interval=10ms'
-        self.assertEqual(job(SINK, PAUSE, flush)['outcome'], 'finished')
+        self.assertEqual(job(SINK, PAUSE, 'faults=[{at: 2 min, kill: master}]')['outcome'],
+                         'finished')
 
     def test_a_source_duplicates_only_if_it_is_partly_recovered(self):
         self.assertEqual(job(SOURCE, f'config.{RECOVERY}=false')['outcome'], 'finished')
@@ -172,6 +172,12 @@ class FailureTypes(Case):
         options = 'config.env.java.opts.jobmanager='
         self.assertEqual(job(PLAIN, SHUTDOWN, options + '-Xss1m -Xrs'), job(PLAIN, CRASH))
         self.assertEqual(job(PLAIN, SHUTDOWN, options + '-Da=-Xrs'), job(PLAIN, SHUTDOWN))
+
+    def test_xrs_does_not_make_short_jobs_hang(self):
+        for duration in ('1s', '30s'):
+            sets = [f'job.stages.{stage}.duration={duration}' for stage in ('scan', 'join')]
+            self.assertEqual(result('advise', PLAIN, sets=sets)['deaths'][1]['with_lines']['hung'],
+                             0)
 
     def test_xrs_is_appended_without_showing_secrets(self):
         line = 'env.java.opts.jobmanager: '

@@ -456,7 +456,9 @@ class Report(unittest.TestCase):
         """Values of ten digits are for repeating a run; people write and read three."""
         with open(os.path.join(self.folder, 'night.yaml'), 'w') as stream:
             stream.write('version: 1\nname: night\nprofile: flink-1.20\npreset: yarn-zookeeper\n'
-                         'config: {execution.batch.job-recovery.enabled: true}\njob:\n  stages:\n'
+                         'config: {execution.batch.job-recovery.enabled: true,'
+                         ' cluster.registration.initial-timeout: 10 s,'
+                         ' taskmanager.registration.timeout: 1 d}\njob:\n  stages:\n'
                          '    - {name: scan, parallelism: 60, duration: 30 s,'
                          ' output: 64 mb, source: {splits: 600, batch-snapshot: true}}\n'
                          '    - {name: join, parallelism: 80, duration: 1 min,'

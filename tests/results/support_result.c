@@ -74,6 +74,7 @@ static void init_io(struct model_result *r)
     }
     r->io.requests[MODEL_STORAGE_APPEND] = 900;
     r->io.requests[MODEL_STORAGE_FLUSH] = 95;
+    r->io.server_requests = 131;
     r->io.cost_nanousd = 5125000;
     r->recording_ns = 930 * SUPPORT_S;
     r->unprotected_ns = 0;

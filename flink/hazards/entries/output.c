@@ -74,7 +74,7 @@ static const struct hazard sink_twice = {
     .remedy = "After a failover, check the output, or delete it and run the job again. With the "
               "event log on replicated HDFS, a snapshot pause of 0 s and a short flush interval "
               "narrow the window.",
-    .cost = "Every run writes a snapshot of all sources for each finished subtask.",
+    .cost = "Every finished subtask then writes a snapshot of all sources.",
     .example = "scenarios/file-sink-commits-twice.yaml",
     .example_result = "WRONG OUTPUT",
     .is_partial = true,

@@ -19,8 +19,6 @@
 #define DUPLICATES_WARNING                                                                         \
     "Do not enable it for a job with an InputFormat source, such as JDBC 3.3: a failover then "    \
     "duplicates rows (INPUT-TWICE). A FileSink can do so with or without it (SINK-TWICE)."
-// A job gets a shorter flush interval if more than one in this many crashes would hang it.
-#define CRASHES_PER_HANG 500
 
 // --- enabling recovery ---------------------------------------------------------------------------
 
@@ -65,12 +63,7 @@ static void recovery_off_fix(struct hazard_check *check)
             "This job has an adaptive join. " ADAPTIVE_JOIN_COST
             " Recoup does not simulate this cost, so measure the job before you enable recovery.";
     }
-    if (job->is_known && job->min_duration_ns < CRASHES_PER_HANG * NS_PER_S &&
-        hazard_value(check, KEY_FLUSH_INTERVAL).number > 100 * NS_PER_MS &&
-        !hazard_is_object_store(check)) {
-        hazard_set(check, HAZARD_JOBMANAGER, KEY_FLUSH_INTERVAL, "100 ms");
-        hazard_cost(fix, "Up to ten flushes per second keep FIRST-SECOND hangs rare.");
-    }
+    hazard_limit_early_hangs(check);
 }
 
 static const char *recovery_off_exemption(const struct hazard_job *job)

@@ -61,7 +61,11 @@ static bool stop_applies(struct hazard_check *check)
     hazard_describe(check, KEY_JVM_OPTIONS,
                     "A node drain or upgrade discards finished work. To keep it, append -Xrs "
                     "to " KEY_JVM_OPTIONS ".");
-    return hazard_recovers(check) && !has_xrs(check);
+    // A graceful shutdown flushes the log. Without that, a very short job would often hang.
+    const struct hazard_job *job = &check->context->job;
+    bool is_too_short = job->is_known && !hazard_is_object_store(check) &&
+                        job->max_duration_ns < HAZARD_CRASHES_PER_HANG * HAZARD_SHORT_FLUSH_NS;
+    return hazard_recovers(check) && !has_xrs(check) && !is_too_short;
 }
 
 static bool stop_explains(struct hazard_check *check, const char *number)
@@ -83,6 +87,8 @@ static void stop_fix(struct hazard_check *check)
     (void)snprintf(options, sizeof(options), "%s%s-Xrs", current.text,
                    current.text[0] != '\0' ? " " : "");
     hazard_set(check, HAZARD_JOBMANAGER, KEY_JVM_OPTIONS, options);
+    hazard_cost(&check->finding->fix, "%s", check->finding->hazard->cost);
+    hazard_limit_early_hangs(check);
 }
 
 static const struct hazard stop = {

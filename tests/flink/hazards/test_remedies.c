@@ -181,7 +181,8 @@ static void check_case(const struct simulated *row, size_t variant)
     const struct hazard_context context = hazard_context_of_scenario(&provoked);
     const struct tally before = simulate(row, &provoked);
     hazard_remedy(&context, hazard, &finding);
-    assert_int_equal(is_reported(&context, row->name), hazard->applies != NULL);
+    assert_int_equal(is_reported(&context, row->name),
+                     hazard->applies != NULL && !hazard->is_advice_only);
     for (int i = 0; i < (finding.alternative.n_options > 0 ? 2 : 1); i++) {
         struct scenario fixed;
         load(row, timeouts[variant], &context, i == 0 ? &finding.fix : &finding.alternative,
@@ -194,7 +195,7 @@ static void check_case(const struct simulated *row, size_t variant)
             fail_msg("%s, timeouts %zu, fix %d: %u runs harmed (%u violations), then %u (%u)",
                      row->name, variant, i, before.harmed, before.named, after.harmed, after.named);
         }
-        assert_false(is_reported(&fixed_context, row->name));
+        assert_true(hazard->is_partial || !is_reported(&fixed_context, row->name));
         scenario_release(&fixed);
     }
     scenario_release(&provoked);

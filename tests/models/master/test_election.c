@@ -205,6 +205,7 @@ static void a_lease_may_be_taken_again(void **state)
         struct chain chain;
 
         prepare(&t, MODEL_HA_KUBERNETES);
+        t.config.estimates.lease_reacquired_nano = 750000000;
         t.faults[0].kind = MODEL_FAULT_TERMINATE;
         t.faults[0].grace_ns = 30 * SECOND;
         chain = chain_of(&t, seed);

@@ -88,8 +88,10 @@ static void every_key_of_the_contract_is_there(void **state)
                 "expectations assumed not_modelled");
     assert_keys(result, "fingerprint_layers", "F1 F2 F3 F4 F5 F6");
     assert_keys(result, "job",
-                "state makespan_ns faultless_makespan_ns delay_ns effective_delay_ns "
+                "state outcome "
+                "makespan_ns faultless_makespan_ns delay_ns effective_delay_ns "
                 "tasks attempts tasks_rerun "
+                "tasks_duplicated "
                 "failovers outage_ns finished_forgotten busy_ns useful_ns lost_work_ns "
                 "orphaned_ns");
     assert_keys(result, "lost_work_by_cause", "running-at-crash not-recorded not-snapshotted");
@@ -99,7 +101,7 @@ static void every_key_of_the_contract_is_there(void **state)
                 "finished_forgotten");
     assert_keys(result, "failovers.0.phases",
                 "detect elect start replay wait_workers reconcile redeploy");
-    assert_keys(result, "io", "event_store replay requests cost_nanousd");
+    assert_keys(result, "io", "event_store replay requests server_requests cost_nanousd");
     assert_keys(result, "io.event_store",
                 "events bytes appends flushes syncs files snapshots snapshot_bytes");
     assert_keys(result, "io.replay", "bytes reads");
