@@ -7,6 +7,9 @@ preset: yarn-zookeeper
 config:
   execution.batch.job-recovery.enabled: true
   high-availability.zookeeper.client.session-timeout: 10 s
+  cluster.registration.initial-timeout: 10 s
+  taskmanager.registration.timeout: 1 d
+  resourcemanager.taskmanager-registration.timeout: 5 min
   restart-strategy.type: fixed-delay
   restart-strategy.fixed-delay.attempts: 100
 job:

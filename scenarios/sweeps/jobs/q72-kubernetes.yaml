@@ -13,3 +13,5 @@ faults:
   - {at: {uniform: {from: 1%, to: 99%}}, kill: master}
 expect:
   state: FINISHED
+# Leaves REG-TWICE out, so that the sweeps show the effect of their own axes.
+cluster: {asked: once}

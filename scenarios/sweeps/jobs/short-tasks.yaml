@@ -8,6 +8,9 @@ config:
   execution.batch.job-recovery.enabled: true
   execution.batch.job-recovery.snapshot.min-pause: 2 s
   high-availability.zookeeper.client.session-timeout: 10 s
+  cluster.registration.initial-timeout: 10 s
+  taskmanager.registration.timeout: 1 d
+  resourcemanager.taskmanager-registration.timeout: 5 min
   restart-strategy.type: fixed-delay
   restart-strategy.fixed-delay.attempts: 100
 job:
@@ -16,7 +19,7 @@ job:
       parallelism: 6000
       duration: {lognormal: {median: 2 s, sigma: 0.3}}
       output: 4 mb
-      source: {splits: 6000, batch-snapshot: true}
+      source: {assignment: fixed, splits: 6000, batch-snapshot: true}
     - name: count
       parallelism: 200
       duration: 4 s
