@@ -128,12 +128,15 @@ static bool can_be_simulated(const struct results_text *options)
     struct results_text text = {0};
     struct results_text errors = {0};
     struct model_result result = {.state = MODEL_JOB_FAILED};
-    struct scenario_trial trial = {.path = "archive", .text = &text};
+    struct sim_arena arena;
+    struct scenario_trial trial = {.path = "archive", .text = &text, .arena = &arena};
+    sim_arena_init(&arena, 0);
     results_text_add(&text, "version: 1\nname: probe\nprofile: flink-1.20\n"
                             "cluster: {workers: 1, slots: 1}\n"
                             "job: {stages: [{name: a, parallelism: 1, duration: 1 s}]}\nconfig:\n");
     results_text_bytes(&text, options->data, options->size);
     bool is_valid = !text.failed && scenario_trial_run(&trial, &result, NULL, &errors);
+    sim_arena_release(&arena);
     model_result_release(&result);
     results_text_release(&errors);
     results_text_release(&text);

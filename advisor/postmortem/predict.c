@@ -10,6 +10,7 @@
 #include "scenarios/loader/scenario.h"
 #include "scenarios/loader/storage_profiles.h"
 #include "scenarios/loader/trial.h"
+#include "util/memory_limit.h"
 #include "util/shown.h"
 
 #define FAULT_SIZE 80u
@@ -123,9 +124,14 @@ static void write_sets(const struct story *story, const char *scenario, struct s
 static bool run(struct model_result *result, const char *path,
                 const struct scenario_overrides *overrides, struct results_text *errors)
 {
-    struct scenario_trial trial = {.path = path, .overrides = *overrides, .replace_faults = true};
+    struct sim_arena arena;
+    struct scenario_trial trial = {
+        .path = path, .overrides = *overrides, .replace_faults = true, .arena = &arena};
 
-    return scenario_trial_run(&trial, result, NULL, errors);
+    sim_arena_init(&arena, results_memory_share(1));
+    bool succeeded = scenario_trial_run(&trial, result, NULL, errors);
+    sim_arena_release(&arena);
+    return succeeded;
 }
 
 struct trial {

@@ -3,7 +3,6 @@
 
 #include "models/run.h"
 #include "sim/error.h"
-#include "util/memory_limit.h"
 
 static bool load(const struct scenario_trial *trial, struct scenario *scenario,
                  struct results_text *errors)
@@ -26,7 +25,6 @@ bool scenario_trial_run(const struct scenario_trial *trial, struct model_result 
 {
     struct model_run_options options = {.invariants = MODEL_INVARIANTS_OFF};
     struct scenario scenario;
-    struct sim_arena arena;
     int error;
 
     if (!load(trial, &scenario, errors)) {
@@ -38,9 +36,7 @@ bool scenario_trial_run(const struct scenario_trial *trial, struct model_result 
         scenario.config.faults += scenario.config.n_faults - trial->overrides.n_faults;
         scenario.config.n_faults = trial->overrides.n_faults;
     }
-    sim_arena_init(&arena, results_memory_share(1));
-    error = model_run_pair(&scenario.config, &options, trial->arena != NULL ? trial->arena : &arena,
-                           result, faultless_ns);
+    error = model_run_pair(&scenario.config, &options, trial->arena, result, faultless_ns);
     if (error != 0) {
         struct scenario_message message = {.file = trial->path,
                                            .text = error == SIM_ENOMEM
@@ -49,7 +45,6 @@ bool scenario_trial_run(const struct scenario_trial *trial, struct model_result 
 
         results_message(errors, &message, NULL);
     }
-    sim_arena_release(&arena);
     scenario_release(&scenario);
     return error == 0;
 }

@@ -15,7 +15,7 @@ struct scenario_trial { // all pointers are borrowed
     const struct results_text *text;     // the file's content, or NULL to read `path`
     struct scenario_overrides overrides; // values, faults and seed
     bool replace_faults;                 // inject only the faults of `overrides`
-    struct sim_arena *arena;             // memory to reuse between trials, or NULL
+    struct sim_arena *arena;             // the memory of the runs, with its limit
 };
 
 // Runs the trial and its fault-free run, without checking invariants. `result` must be zeroed, and
