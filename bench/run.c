@@ -92,7 +92,10 @@ static void build(struct world *b, uint32_t subtasks, uint32_t workers)
 
 static const char nightly[] =
     "version: 1\nname: nightly\nprofile: flink-1.20\npreset: kubernetes\n"
-    "config: {execution.batch.job-recovery.enabled: true}\n"
+    "config: {execution.batch.job-recovery.enabled: true,"
+    " cluster.registration.initial-timeout: 10 s,"
+    " high-availability.kubernetes.leader-election.lease-duration: 75 s,"
+    " taskmanager.registration.timeout: 1 d}\n"
     "job: {stages: ["
     "{name: orders, parallelism: 400, duration: {lognormal: {median: 90 s, sigma: 0.5}},"
     " output: 256 mb, source: {splits: 4000, batch-snapshot: true}},"

@@ -9,7 +9,7 @@ config:
   cluster.registration.initial-timeout: 10 s
   taskmanager.registration.timeout: 1 d
   resourcemanager.taskmanager-registration.timeout: 5 min
-cluster: {workers: 4, slots: 2}
+cluster: {workers: 4, slots: 2, reconnect: 10 ms}
 job:
   stages:
     - name: read
