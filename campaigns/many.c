@@ -8,6 +8,7 @@
 
 #include "campaigns/pool/pool.h"
 #include "models/run.h"
+#include "models/strata.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "sim/error.h"
 #include "util/memory_limit.h"
@@ -71,6 +72,14 @@ bool campaign_many_init(struct campaign_many *many, uint32_t n_cases, uint64_t s
         many->seeds[r] = r == 0 ? seed : scenario_seed_common(seed, r);
     }
     return true;
+}
+
+void campaign_many_stratify(struct campaign_many *many, uint64_t seed)
+{
+    many->is_stratified = true;
+    for (uint32_t r = 0; r < many->n_seeds; r++) {
+        many->seeds[r] = model_stratified_seed(seed, r);
+    }
 }
 
 void campaign_many_release(struct campaign_many *many)
@@ -248,6 +257,9 @@ static bool parent_done(void *context, uint64_t number, const struct campaign_ou
     if (campaign_reader_u32(&reader) == ANSWER_RECORD && !reader.failed) {
         run->ended = results_record_read(&run->record, reader.bytes + reader.next,
                                          reader.size - reader.next);
+        if (e->many->is_stratified) {
+            run->record.position = model_crash_position(e->many->seeds[number % e->many->n_seeds]);
+        }
     } else {
         run->failure = campaign_reader_text(&reader);
     }

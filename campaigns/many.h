@@ -34,6 +34,7 @@ struct campaign_many {
     uint32_t n_cases;
     uint64_t *seeds;
     uint32_t n_seeds;
+    bool is_stratified;
     bool invariants_on;
     // The cases differ in when their faults strike, and in nothing else; there is one seed, and the
     // makespan without faults is known.
@@ -66,6 +67,9 @@ int campaign_many_load(struct scenario *scenario, const char *path,
 // both cases.
 bool campaign_many_init(struct campaign_many *many, uint32_t n_cases, uint64_t seed,
                         uint32_t n_seeds);
+// Replaces the seeds by model_stratified_seed(seed, r). The first fault of every case must be at a
+// uniformly distributed time. Summaries and comparisons of the records then use the strata.
+void campaign_many_stratify(struct campaign_many *many, uint64_t seed);
 void campaign_many_release(struct campaign_many *many); // accepts a zeroed one
 
 // Makes all runs of the cases from `first` on.

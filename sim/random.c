@@ -10,10 +10,15 @@
 #define SIM_DERIVE_STEP UINT64_C(0x94D049BB133111EB)
 #define SIM_DERIVE_KEY UINT64_C(0x5851F42D4C957F2D)
 
+static uint64_t derive_key(uint64_t seed, uint32_t index)
+{
+    uint64_t key = sim_random_mix(seed ^ SIM_KEY_STEP) + (index + UINT64_C(1)) * SIM_KEY_STEP;
+
+    return sim_random_mix(sim_random_mix(key) + seed);
+}
+
 int sim_random_init(struct sim_random *r, struct sim_arena *arena, uint64_t seed)
 {
-    uint64_t key = sim_random_mix(seed ^ SIM_KEY_STEP);
-
     SIM_ASSERT(r != NULL);
     r->seed = seed;
     r->keys = SIM_ARENA_NEW(arena, uint64_t, 2 * SIM_STREAM_LIMIT);
@@ -22,11 +27,18 @@ int sim_random_init(struct sim_random *r, struct sim_arena *arena, uint64_t seed
         return SIM_ENOMEM;
     }
     for (uint32_t i = 0; i < 2 * SIM_STREAM_LIMIT; i++) {
-        key += SIM_KEY_STEP;
-        r->keys[i] = sim_random_mix(sim_random_mix(key) + seed);
+        r->keys[i] = derive_key(seed, i);
     }
     SIM_ASSERT(r->keys[0] != r->keys[1]);
     return 0;
+}
+
+void sim_random_peek(uint64_t seed, uint32_t stream, uint64_t entity, uint64_t n, uint64_t *out)
+{
+    uint64_t keys[2] = {derive_key(seed, 2 * stream), derive_key(seed, 2 * stream + 1)};
+    const struct sim_random one_stream = {.seed = seed, .keys = keys};
+
+    *out = sim_random_mix(sim_random_point(&one_stream, 0, entity, n));
 }
 
 void sim_seed_derive(uint64_t seed, uint64_t n, uint64_t *out)

@@ -31,6 +31,9 @@ struct sim_random {
 // Returns 0 or SIM_ENOMEM. Any seed is fine, 0 included.
 int sim_random_init(struct sim_random *r, struct sim_arena *arena, uint64_t seed);
 
+// The draw that a run with this seed would make at an address.
+void sim_random_peek(uint64_t seed, uint32_t stream, uint64_t entity, uint64_t n, uint64_t *out);
+
 // The seed of replication n: bits 62..0 of a mix of (seed, n), so that it fits a signed column.
 void sim_seed_derive(uint64_t seed, uint64_t n, uint64_t *out);
 

@@ -33,7 +33,8 @@ static int64_t mean_of(struct campaign_fleet *fleet, const struct fleet_runs *ru
     struct results_spread spread = {0};
     (void)advise_job_check(
         &fleet->advice.job,
-        results_spread_of(costs_of(fleet, runs, cost), fleet->options.input.seeds, &spread));
+        results_spread_of(costs_of(fleet, runs, cost), NULL, fleet->options.input.seeds,
+                          &spread));
     return fleet_whole(spread.mean);
 }
 
@@ -103,7 +104,7 @@ static struct results_difference compare_cost(const struct candidates *c, enum f
     }
     (void)advise_job_check(&c->fleet->advice.job,
                            values != NULL &&
-                               results_difference_of(values, values + n, n, &difference));
+                               results_difference_of(values, values + n, NULL, n, &difference));
     free(values);
     difference.baseline_mean /= scale;
     difference.mean /= scale;
@@ -176,7 +177,8 @@ static struct fleet_case summarize(struct campaign_fleet *fleet, const struct fl
     struct results_difference later = {0};
     (void)advise_job_check(&fleet->advice.job,
                            results_difference_of(costs_of(fleet, recommended, FLEET_DELAY),
-                                                 costs_of(fleet, runs, FLEET_DELAY), n, &later));
+                                                 costs_of(fleet, runs, FLEET_DELAY), NULL, n,
+                                                 &later));
     return (struct fleet_case){.runs = n,
                                .unfinished = count_of(fleet, runs, FLEET_BAD) -
                                              count_of(fleet, runs, FLEET_WRONG),

@@ -238,7 +238,7 @@ static bool compare_paired(const int64_t *left, const int64_t *right, size_t n,
     struct results_pairs_tests tests = {0};
     struct results_difference difference;
     bool ok = results_pairs_init(&pairs, left, right, n) &&
-              results_difference_of(right, left, n, &difference);
+              results_difference_of(right, left, NULL, n, &difference);
 
     if (ok) {
         d->n = n;

@@ -52,6 +52,7 @@ struct results_record {
     const struct results_record_lost *lost; // the arrays belong to the record
     const struct model_failover *failovers;
     const struct results_record_finding *findings;
+    uint32_t position; // model_crash_position in a stratified set of runs; otherwise 0
     void *memory;
 };
 

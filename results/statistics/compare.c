@@ -26,12 +26,14 @@ void results_sample_spread(const struct results_sample *sample, struct results_s
                                       .p99 = results_sample_quantile(sample, 0.99)};
 }
 
-bool results_spread_of(const int64_t *values, size_t n, struct results_spread *spread)
+bool results_spread_of(const int64_t *values, const uint32_t *positions, size_t n,
+                       struct results_spread *spread)
 {
     struct results_sample sample;
     bool ok = results_sample_init(&sample, values, n);
 
     if (ok) {
+        sample.positions = positions;
         results_sample_spread(&sample, spread);
     }
     results_sample_release(&sample);
@@ -43,11 +45,18 @@ static bool has_cost(const struct results_record *record, uint32_t cost, int64_t
     return record != NULL && results_record_cost(record, (enum results_cost)cost, value);
 }
 
+// Runs without a position are not stratified.
+static const uint32_t *if_stratified(const uint32_t *positions)
+{
+    return positions[0] != 0 ? positions : NULL;
+}
+
 bool results_summarize(const struct results_record *const *records, size_t n,
                        struct results_summary *summary)
 {
     int64_t *values = calloc(n + 1, sizeof(*values));
-    bool ok = values != NULL;
+    uint32_t *positions = calloc(n + 1, sizeof(*positions));
+    bool ok = values != NULL && positions != NULL;
 
     memset(summary, 0, sizeof(*summary));
     for (size_t i = 0; i < n; i++) {
@@ -59,10 +68,13 @@ bool results_summarize(const struct results_record *const *records, size_t n,
         size_t known = 0;
 
         for (size_t i = 0; i < n; i++) {
-            known += has_cost(records[i], cost, &values[known]) ? 1 : 0;
+            if (has_cost(records[i], cost, &values[known])) {
+                positions[known++] = records[i]->position;
+            }
         }
-        ok = results_spread_of(values, known, &summary->costs[cost]);
+        ok = results_spread_of(values, if_stratified(positions), known, &summary->costs[cost]);
     }
+    free(positions);
     free(values);
     return ok;
 }
@@ -79,16 +91,17 @@ bool results_is_clear(double difference, struct results_interval interval, doubl
            fabs(difference) >= RESULTS_CLEAR_SHARE * fabs(baseline_mean);
 }
 
-bool results_difference_of(const int64_t *baseline, const int64_t *candidate, size_t n,
-                           struct results_difference *difference)
+bool results_difference_of(const int64_t *baseline, const int64_t *candidate,
+                           const uint32_t *positions, size_t n, struct results_difference *difference)
 {
     struct results_pairs pairs;
     struct results_spread base;
     struct results_spread change;
-    bool ok =
-        results_pairs_init(&pairs, candidate, baseline, n) && results_spread_of(baseline, n, &base);
+    bool ok = results_pairs_init(&pairs, candidate, baseline, n) &&
+              results_spread_of(baseline, NULL, n, &base);
 
     if (ok) {
+        pairs.differences.positions = positions;
         results_sample_spread(&pairs.differences, &change);
         *difference = (struct results_difference){.n = n,
                                                   .baseline_mean = base.mean,
@@ -108,31 +121,36 @@ bool results_compare(const struct results_record *const *baseline,
 {
     int64_t *before = calloc(n + 1, sizeof(*before));
     int64_t *after = calloc(n + 1, sizeof(*after));
-    bool ok = before != NULL && after != NULL;
+    uint32_t *positions = calloc(n + 1, sizeof(*positions));
+    bool ok = before != NULL && after != NULL && positions != NULL;
 
     memset(comparison, 0, sizeof(*comparison));
     for (size_t i = 0; ok && i < n; i++) {
         if (baseline[i] != NULL && candidate[i] != NULL) {
             uint32_t pair = comparison->pairs++;
 
+            positions[pair] = candidate[i]->position;
             before[pair] = results_record_outcome(baseline[i]) != MODEL_OUTCOME_FINISHED;
             after[pair] = results_record_outcome(candidate[i]) != MODEL_OUTCOME_FINISHED;
             comparison->rescued += after[pair] < before[pair] ? 1 : 0;
             comparison->broken += after[pair] > before[pair] ? 1 : 0;
         }
     }
-    ok = ok && results_difference_of(before, after, comparison->pairs, &comparison->bad);
+    ok = ok && results_difference_of(before, after, if_stratified(positions), comparison->pairs,
+                                     &comparison->bad);
     for (uint32_t cost = 0; ok && cost < RESULTS_COST_COUNT; cost++) {
         size_t known = 0;
 
         for (size_t i = 0; i < n; i++) {
             if (has_cost(baseline[i], cost, &before[known]) &&
                 has_cost(candidate[i], cost, &after[known])) {
-                known++;
+                positions[known++] = candidate[i]->position;
             }
         }
-        ok = results_difference_of(before, after, known, &comparison->costs[cost]);
+        ok = results_difference_of(before, after, if_stratified(positions), known,
+                                   &comparison->costs[cost]);
     }
+    free(positions);
     free(before);
     free(after);
     return ok;

@@ -14,8 +14,9 @@
 
 // Describes the distribution of a sample.
 void results_sample_spread(const struct results_sample *sample, struct results_spread *spread);
-// Describes the distribution of n values; n may be 0.
-bool results_spread_of(const int64_t *values, size_t n, struct results_spread *spread);
+// Describes the distribution of n values; n may be 0. `positions` is as in struct results_sample.
+bool results_spread_of(const int64_t *values, const uint32_t *positions, size_t n,
+                       struct results_spread *spread);
 // Summarizes n runs. NULL entries are skipped.
 bool results_summarize(const struct results_record *const *records, size_t n,
                        struct results_summary *summary);
@@ -38,8 +39,9 @@ struct results_difference {
 // Returns whether a difference with this 95% interval is clear.
 bool results_is_clear(double difference, struct results_interval interval, double baseline_mean);
 // Compares n pairs of values. baseline[i] and candidate[i] come from runs with the same seed.
-bool results_difference_of(const int64_t *baseline, const int64_t *candidate, size_t n,
-                           struct results_difference *difference);
+// `positions` is as in struct results_sample.
+bool results_difference_of(const int64_t *baseline, const int64_t *candidate,
+                           const uint32_t *positions, size_t n, struct results_difference *difference);
 
 struct results_comparison {
     uint32_t pairs;                // seeds for which both runs exist

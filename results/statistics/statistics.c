@@ -95,6 +95,44 @@ double results_t_half_width(double sd, size_t n, double confidence)
     return gsl_cdf_tdist_Qinv((1.0 - confidence) / 2.0, (double)(n - 1)) * sd / sqrt((double)n);
 }
 
+// The successive difference estimator (Wolter, Introduction to Variance Estimation, section 8.2).
+// The degrees of freedom follow Satterthwaite, so the interval widens if a few runs dominate.
+// Returns false when out of memory; the ordinary interval is then wider than necessary, but valid.
+static bool stratified_half_width(const struct results_sample *sample, double confidence,
+                                  double *half)
+{
+    size_t n = sample->n;
+    double *positions = calloc(2 * n, sizeof(*positions));
+    double sum = 0;
+    double sum_of_squares = 0;
+
+    if (positions == NULL) {
+        return false;
+    }
+    double *values = positions + n;
+    for (size_t i = 0; i < n; i++) {
+        positions[i] = sample->positions[i];
+        values[i] = sample->above[i];
+    }
+    gsl_sort2(positions, 1, values, 1, n);
+    for (size_t i = 1; i < n; i++) {
+        // The first and the last run have only one neighbour.
+        double weight = 1 + (i == 1 ? 0.5 : 0) + (i == n - 1 ? 0.5 : 0);
+        double term = weight * (values[i] - values[i - 1]) * (values[i] - values[i - 1]);
+
+        sum += term;
+        sum_of_squares += term * term;
+    }
+    free(positions);
+    *half = 0;
+    if (sum > 0) {
+        double freedom = fmin(2 * sum * sum / sum_of_squares, fmax(1, 2 * (double)(n - 1) / 3));
+
+        *half = gsl_cdf_tdist_Qinv((1.0 - confidence) / 2.0, freedom) * sqrt(sum / 2) / (double)n;
+    }
+    return true;
+}
+
 void results_sample_mean_interval(const struct results_sample *sample, double confidence,
                                   struct results_interval *interval)
 {
@@ -103,8 +141,11 @@ void results_sample_mean_interval(const struct results_sample *sample, double co
     results_sample_moments(sample, &moments);
     *interval = (struct results_interval){RESULTS_UNKNOWN, RESULTS_UNKNOWN};
     if (sample->n >= 2) {
-        double half = results_t_half_width(moments.sd, sample->n, confidence);
+        double half = 0;
 
+        if (sample->positions == NULL || !stratified_half_width(sample, confidence, &half)) {
+            half = results_t_half_width(moments.sd, sample->n, confidence);
+        }
         interval->low = moments.mean - half;
         interval->high = moments.mean + half;
     }

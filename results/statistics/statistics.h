@@ -27,6 +27,8 @@ struct results_sample {
     int64_t max;
     double *above;  // observation less base, in the order given
     double *sorted; // the same, ascending
+    // Of a stratified sample: model_crash_position of each observation, borrowed. Otherwise NULL.
+    const uint32_t *positions;
 };
 
 // Copies n observations. False when out of memory. To be released in both cases; n may be 0.
@@ -54,7 +56,8 @@ void results_sample_moments(const struct results_sample *sample, struct results_
 // in (0, 1).
 double results_t_half_width(double sd, size_t n, double confidence);
 // Student's t interval of the mean: mean -+ t(n - 1) sd / sqrt(n). NAN when n < 2; of no width when
-// all values are equal. confidence in (0, 1).
+// all values are equal. confidence in (0, 1). For a stratified sample, the variance is estimated
+// from the differences between runs with neighbouring crash times.
 void results_sample_mean_interval(const struct results_sample *sample, double confidence,
                                   struct results_interval *interval);
 

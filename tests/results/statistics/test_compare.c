@@ -28,7 +28,7 @@ static struct results_difference difference(int64_t from, int64_t to, size_t cha
         baseline[i] = from;
         candidate[i] = i < changed ? to : from;
     }
-    assert_true(results_difference_of(baseline, candidate, PAIRS, &result));
+    assert_true(results_difference_of(baseline, candidate, NULL, PAIRS, &result));
     return result;
 }
 
