@@ -2,12 +2,10 @@
 //
 // `recoup advise`: what the end of a JobManager costs this cluster, and which lines to change.
 #define _XOPEN_SOURCE 700
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "cli/advisor.h"
 #include "cli/drill.h"
@@ -21,7 +19,7 @@
 
 static const struct cli_option advise_options[] = {
     {"config", "FILE", CLI_TEXT, false, "Flink's configuration, in whatever file it is kept"},
-    {"job", "FILE", CLI_TEXT, false, "the job, as a scenario (the same as SCENARIO)"},
+    {"job", "FILE", CLI_TEXT, false, "the same as JOB"},
     {"jobs", "DIR", CLI_TEXT, false, "a folder of recorded jobs and scenarios, instead of one job"},
     {"crashes", "RATE", CLI_TEXT, false, "with --jobs: 'each JobManager 0.2 a month'"},
     {"period", "TIME", CLI_TEXT, false,
@@ -33,6 +31,7 @@ static const struct cli_option advise_options[] = {
     {"set", "PATH=VALUE", CLI_TEXT, true, "change one value of the job's scenario"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
      "worker processes (one per processor)"},
+    {"no-tune", NULL, CLI_FLAG, false, "only fix known issues, which takes far fewer runs"},
     {"drill", NULL, CLI_FLAG, false, "print the steps to try a crash on a staging cluster"},
     {"show", "TOPIC", CLI_CHOICE("drain"), false, "drain: how to protect a job from node drains"},
     {"format", "text|json", CLI_CHOICE("text|json"), false, "how the answer is printed (text)"},
@@ -43,9 +42,6 @@ static const struct cli_option advise_options[] = {
 struct advise_command {
     struct cli_advisor advisor;
     struct advice advice;
-    struct config_file file;
-    char *config_path; // absolute, since the scenario may lie in another folder
-    char *copy;        // of a configuration that cannot be read twice; removed at the end
 };
 
 // Prints the advice or, without one, the remedy for node drains.
@@ -72,89 +68,6 @@ static int print(const struct cli_arguments *arguments, const struct advice *adv
 
 // --- input ---------------------------------------------------------------------------------------
 
-// Each simulation reads the configuration, and a pipe gives it once: what came through one is kept.
-static bool keep_copy(struct advise_command *c)
-{
-    const char *folder = getenv("TMPDIR");
-    struct results_text path;
-    FILE *stream;
-    bool good;
-    int fd;
-
-    results_text_init(&path);
-    results_text_format(&path, "%s/recoup-config-XXXXXX",
-                        folder != NULL && folder[0] != '\0' ? folder : "/tmp");
-    c->copy = strdup(results_text_string(&path));
-    results_text_release(&path);
-    fd = c->copy != NULL ? mkstemp(c->copy) : -1;
-    stream = fd >= 0 ? fdopen(fd, "w") : NULL;
-    good = stream != NULL && fwrite(c->file.text, 1, c->file.size, stream) == c->file.size;
-    good = stream != NULL && fclose(stream) == 0 && good;
-    if (!good) {
-        cli_complain("cannot keep the configuration in a file below %s: %s; give a file instead of "
-                     "a pipe",
-                     folder != NULL && folder[0] != '\0' ? folder : "/tmp", strerror(errno));
-    }
-    return good;
-}
-
-// The path by which simulations find the configuration `name` ("" or "#NAME") again.
-static bool find_path(struct advise_command *c, const char *path, const char *name)
-{
-    struct results_text whole;
-    struct stat status;
-    bool lasts = strcmp(path, "-") != 0 && stat(path, &status) == 0 && S_ISREG(status.st_mode) &&
-                 status.st_nlink > 0; // one without a name cannot be found by it
-    char *file;
-
-    if (!lasts && !keep_copy(c)) {
-        return false;
-    }
-    file = realpath(c->copy != NULL ? c->copy : path, NULL);
-    results_text_init(&whole);
-    results_text_format(&whole, "%s%s", file != NULL ? file : "", name);
-    c->config_path = file != NULL ? strdup(results_text_string(&whole)) : NULL;
-    results_text_release(&whole);
-    free(file);
-    if (c->config_path == NULL) {
-        cli_complain("cannot find %s again: %s", path, strerror(errno));
-    }
-    return c->config_path != NULL;
-}
-
-// FILE or FILE#NAME: one configuration of the file.
-static int read_config(struct advise_command *c, struct advise_input *input)
-{
-    const char *given = cli_arguments_value(c->advisor.shared.arguments, "config");
-    const char *name = given != NULL ? strrchr(given, '#') : NULL;
-    char *path = given != NULL ? strdup(given) : NULL;
-    int error;
-
-    if (given == NULL) {
-        return CLI_DONE;
-    }
-    if (path == NULL) {
-        return CLI_OUTSIDE;
-    }
-    path[name != NULL ? (size_t)(name - given) : strlen(given)] = '\0';
-    error = cli_read_config(&c->file, path);
-    cli_complain_config(&c->file);
-    input->config =
-        error == CONFIG_OK ? config_named(&c->file, name != NULL ? name + 1 : NULL) : NULL;
-    if (error == CONFIG_OK && input->config == NULL) {
-        cli_complain("%s describes several clusters, or none of that name: --config FILE#NAME, as "
-                     "in %s#%s",
-                     path, path, c->file.configs[0].name);
-    }
-    if (input->config != NULL && !find_path(c, path, name != NULL ? name : "")) {
-        free(path);
-        return CLI_OUTSIDE;
-    }
-    input->config_path = c->config_path;
-    free(path);
-    return error == CONFIG_ENOMEM ? CLI_OUTSIDE : input->config != NULL ? CLI_DONE : CLI_USAGE;
-}
-
 // Options that mean nothing without the one that they belong to.
 static int check_fleet(const struct cli_arguments *arguments)
 {
@@ -174,7 +87,7 @@ static int check_fleet(const struct cli_arguments *arguments)
     return CLI_DONE;
 }
 
-static int read_words(const struct cli_arguments *arguments, const char **job)
+static int check_job(const struct cli_arguments *arguments, const char *job)
 {
     const char *option = cli_arguments_value(arguments, "job");
     const char *word = arguments->n_words > 0 ? arguments->words[0] : NULL;
@@ -184,14 +97,13 @@ static int read_words(const struct cli_arguments *arguments, const char **job)
         cli_complain("--job and %s are two jobs; name one", word);
         return CLI_USAGE;
     }
-    *job = option != NULL ? option : word;
-    if (*job == NULL && cli_arguments_value(arguments, "config") == NULL) {
+    if (job == NULL && cli_arguments_value(arguments, "config") == NULL) {
         cli_complain("nothing to advise on: recoup advise --config FILE --job SCENARIO, or one of "
                      "them");
         return CLI_USAGE;
     }
-    if (*job != NULL && stat(*job, &status) == 0 && S_ISDIR(status.st_mode)) {
-        cli_complain("%s is a folder: --jobs %s ranks all jobs in it", *job, *job);
+    if (job != NULL && stat(job, &status) == 0 && S_ISDIR(status.st_mode)) {
+        cli_complain("%s is a folder: --jobs %s ranks all jobs in it", job, job);
         return CLI_USAGE;
     }
     return CLI_DONE;
@@ -218,17 +130,13 @@ static int advise_all(struct advise_command *c)
     int code = check_fleet(c->advisor.shared.arguments);
 
     if (code == CLI_DONE && !fleet) {
-        code = read_words(c->advisor.shared.arguments, &input.path);
-    }
-
-    if (code == CLI_DONE) {
-        code = read_config(c, &input);
+        code = check_job(c->advisor.shared.arguments, input.path);
     }
     if (code != CLI_DONE) {
         return code;
     }
     if (cli_arguments_value(c->advisor.shared.arguments, "drill") != NULL) {
-        return cli_drill(&c->advisor, &c->file, &input);
+        return cli_drill(&c->advisor, &c->advisor.shared.overrides.job.file, &input);
     }
     return fleet ? cli_fleet(&c->advisor.shared, &input) : advise_one(c, &input);
 }
@@ -253,28 +161,23 @@ static int advise_execute(const struct cli_program *program, const struct cli_ar
         code = advise_all(c);
     }
     advice_release(&c->advice);
-    config_release(&c->file);
     cli_many_release(&c->advisor.shared);
-    if (c->copy != NULL) {
-        (void)unlink(c->copy);
-    }
-    free(c->copy);
-    free(c->config_path);
     free(c);
     return code;
 }
 
 const struct cli_command cli_advise = {
     .name = "advise",
-    .usage = "[SCENARIO] [--config FILE] [OPTION]...",
+    .usage = "[JOB] [--config FILE] [OPTION]...",
     .summary = "Recommends configuration changes for a job.",
     .about = "Simulates JobManager failures with the current configuration and with the fixes for "
-             "its known issues, and prints the options to paste. FILE can be any format that "
+             "its known issues, tunes job recovery as `recoup sweep JOB` does, and prints the "
+             "options to paste. JOB is a scenario or a recorded job. FILE can be any format that "
              "`recoup lint --config` reads. Use FILE#NAME to select one of several clusters, and - "
              "for standard input. Without FILE, the scenario's own configuration is used. Without "
              "a job, nothing is simulated.\n\n"
-             "With --jobs, it ranks all jobs in a folder by the monthly cost of crashes. Repeat "
-             "the command to resume after an interruption.\n\n",
+             "With --jobs, it ranks all jobs in a folder by the monthly cost of crashes and does "
+             "not tune. Repeat the command to resume after an interruption.\n\n",
     .options = advise_options,
     .n_options = sizeof(advise_options) / sizeof(advise_options[0]),
     .words_min = 0,
@@ -282,6 +185,7 @@ const struct cli_command cli_advise = {
     .missing = "",
     .takes_shipped = true,
     .takes_scenario = true,
+    .job = CLI_ADVISES_JOB,
     .examples = "recoup advise tpcds/q72-defaults  # which options should change?\n"
                 "recoup advise --jobs jobs --config f.yaml --crashes 'each JobManager 1 a year'  "
                 "# which jobs lose most?\n",

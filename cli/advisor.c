@@ -2,6 +2,7 @@
 #include "cli/advisor.h"
 
 #include "cli/output.h"
+#include "cli/sweeper.h"
 
 static enum advise_status execute(void *context, struct campaign_many *campaign)
 {
@@ -17,13 +18,45 @@ static enum advise_status execute(void *context, struct campaign_many *campaign)
     return c->shared.drained ? ADVISE_INTERRUPTED : ADVISE_OK;
 }
 
+static enum advise_status run_sweep(void *context, const struct scenario_sweep *sweep,
+                                    int (*finished)(void *context, const struct survey *survey),
+                                    void *finished_context)
+{
+    struct cli_advisor *c = context;
+    struct cli_sweeper sweeper;
+
+    c->code = cli_complain_sweep(sweep, sweep->n_errors > 0 ? SCENARIO_INVALID : SCENARIO_OK);
+    cli_sweeper_init(&sweeper, &c->shared, sweep);
+    sweeper.finished = finished;
+    sweeper.finished_context = finished_context;
+    if (c->code == CLI_DONE && !cli_sweeper_run(&sweeper)) {
+        c->code = cli_sweeper_fail(&sweeper);
+    } else if (sweeper.outcome.states[RESULTS_PLAN_CRASHED] > 0) {
+        c->code = CLI_OUTSIDE; // each was reported
+    }
+    c->shared.made += sweeper.outcome.ran;
+    c->shared.drained = c->shared.drained || sweeper.outcome.drained;
+    campaign_sweep_outcome_release(&sweeper.outcome);
+    if (c->code != CLI_DONE) {
+        return ADVISE_ABORTED;
+    }
+    return c->shared.drained ? ADVISE_INTERRUPTED : ADVISE_OK;
+}
+
 struct advise_input cli_advisor_input(struct cli_advisor *advisor)
 {
-    return (struct advise_input){.overrides = &advisor->shared.overrides.scenario,
+    const struct cli_job *job = &advisor->shared.overrides.job;
+    bool tunes = cli_arguments_value(advisor->shared.arguments, "no-tune") == NULL;
+
+    return (struct advise_input){.path = job->path,
+                                 .overrides = &advisor->shared.overrides.scenario,
+                                 .config = job->config,
+                                 .config_path = job->config_path,
                                  .today = cli_today(advisor->today),
                                  .seeds = advisor->shared.runs,
                                  .version = RECOUP_VERSION,
                                  .execute = execute,
+                                 .sweep = tunes ? run_sweep : NULL,
                                  .execute_context = advisor};
 }
 

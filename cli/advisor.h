@@ -16,7 +16,7 @@ struct cli_advisor {
     char today[CLI_DATE_SIZE];
 };
 
-// Returns an input without a job or configuration. It points into `advisor`, whose member `shared`
+// Returns the input of the command line. It points into `advisor`, whose member `shared`
 // must be initialized.
 struct advise_input cli_advisor_input(struct cli_advisor *advisor);
 // Reports the error of a job and returns its exit code. An interruption gives CLI_DONE.

@@ -57,6 +57,13 @@ struct cli_program {
 
 struct cli_arguments;
 
+// Whether a command takes JOB and --config FILE (cli/job.h).
+enum cli_job_use {
+    CLI_NO_JOB,
+    CLI_SIMULATES_JOB, // the configuration becomes part of the overrides
+    CLI_ADVISES_JOB    // the advisor applies the configuration itself
+};
+
 struct cli_command {
     const char *name;
     const char *usage;   // behind the name: "SCENARIO [OPTION]..."
@@ -70,6 +77,7 @@ struct cli_command {
     const char *examples; // command lines, one a line, each with what it is for behind "  # "
     bool takes_shipped;   // its words may name scenarios that are installed with the program
     bool takes_scenario;  // its word is one scenario, and a sweep is a mistake
+    enum cli_job_use job;
     int (*execute)(const struct cli_program *program, const struct cli_arguments *arguments);
 };
 

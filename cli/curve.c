@@ -13,6 +13,7 @@
 #define POINTS_MAX 1000u
 
 static const struct cli_option curve_options[] = {
+    CLI_CONFIG_OPTION,
     {"points", "N", CLI_NUMBER(1, POINTS_MAX), false,
      "how many crashes, spread over the job's time (40)"},
     {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
@@ -174,7 +175,7 @@ static int curve_execute(const struct cli_program *program, const struct cli_arg
 
 const struct cli_command cli_curve = {
     .name = "curve",
-    .usage = "SCENARIO [OPTION]...",
+    .usage = "JOB [OPTION]...",
     .summary = "Shows what the death of the master costs, by its moment.",
     .about = "The scenario's own faults are replaced: it is run once without any, and then once\n"
              "per point with a single death of the master, all with the same seed. The master is\n"
@@ -188,6 +189,7 @@ const struct cli_command cli_curve = {
     .missing = "no scenario given: recoup curve SCENARIO",
     .takes_shipped = true,
     .takes_scenario = true,
+    .job = CLI_SIMULATES_JOB,
     .examples = "recoup curve tpcds/q72-defaults --points 10  # what does the moment matter?\n",
     .execute = curve_execute,
 };

@@ -37,11 +37,17 @@ static int collect(struct diff_command *c, const struct cli_arguments *arguments
         const char *value = arguments->given[i].value;
 
         if (strcmp(name, "set-b") == 0) {
-            c->overrides[1].sets[b->n_sets++] = value;
+            hazard_overrides_add(&c->overrides[1].sets, "%s", value);
         } else if (strcmp(name, "seed-b") == 0) {
             b->seed = arguments->given[i].number;
             b->seed_given = true;
         }
+    }
+    b->sets = c->overrides[1].sets.sets;
+    b->n_sets = c->overrides[1].sets.n_sets;
+    if (c->overrides[1].sets.failed) {
+        cli_complain("out of memory");
+        code = CLI_OUTSIDE;
     }
     c->sides[0].overrides = c->overrides[0].scenario;
     c->sides[1].overrides = c->overrides[1].scenario;

@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
+#include <termios.h>
 #include <unistd.h>
 
 #include "campaigns/pool/pool.h"
@@ -26,7 +28,7 @@ int cli_many_init(struct cli_many *many, const struct cli_program *program,
                   const struct cli_arguments *arguments, uint32_t runs)
 {
     memset(many, 0, sizeof(*many));
-    if (arguments->n_words > 0 &&
+    if (arguments->n_words > 0 && arguments->command != &cli_sweep &&
         (strcmp(arguments->words[0], "-") == 0 || cli_pipes_is(arguments->words[0]))) {
         cli_complain("%s can be read once, and many runs read the scenario again: save it as a "
                      "file",
@@ -71,10 +73,28 @@ void cli_many_close_line(struct cli_many *many)
     many->line_open = false;
 }
 
+void cli_many_progress(struct cli_many *many, const char *line, int64_t now_ns)
+{
+    struct winsize size;
+    char shown[512];
+
+    if (!many->terminal) {
+        if (now_ns - many->said_ns >= PLAIN_NS) {
+            many->said_ns = now_ns;
+            cli_complain("%s", line);
+        }
+        return;
+    }
+    bool has_width = ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 1;
+
+    (void)snprintf(shown, sizeof(shown), "\r%.*s\x1b[K", (has_width ? size.ws_col : 80) - 1, line);
+    write_error(shown);
+    many->line_open = true;
+}
+
 static void tick(void *context, uint64_t ended, uint64_t wanted)
 {
     struct cli_many *many = context;
-    int64_t now = cli_clock_ns();
     char line[64];
 
     if (cli_signals_came(&many->signals)) {
@@ -83,14 +103,10 @@ static void tick(void *context, uint64_t ended, uint64_t wanted)
             cli_complain("interrupted: what runs is waited for; a second signal stops at once");
         }
         many->waiting = true;
-    } else if (many->terminal) {
-        (void)snprintf(line, sizeof(line), "\r%" PRIu64 " of %" PRIu64 " %s\x1b[K", ended,
-                       wanted, many->counted);
-        write_error(line);
-        many->line_open = true;
-    } else if (now - many->said_ns >= PLAIN_NS) {
-        many->said_ns = now;
-        cli_complain("%" PRIu64 " of %" PRIu64 " %s", ended, wanted, many->counted);
+    } else {
+        (void)snprintf(line, sizeof(line), "%" PRIu64 " of %" PRIu64 " %s", ended, wanted,
+                       many->counted);
+        cli_many_progress(many, line, cli_clock_ns());
     }
 }
 

@@ -38,6 +38,8 @@ int cli_many_load(struct cli_many *many, const char *const *sets, uint32_t n_set
 // Progress and interruption of a campaign that counts something else; the line of the progress is
 // to be closed before anything else is printed.
 struct campaign_many_events cli_many_events(struct cli_many *many, const char *counted);
+// Shows a line of progress: in place on a terminal, and every ten seconds elsewhere.
+void cli_many_progress(struct cli_many *many, const char *line, int64_t now_ns);
 void cli_many_close_line(struct cli_many *many);
 // Makes the runs of the cases from `first` on. CLI_DONE: at least one has been made, and all unless
 // `drained`.

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "advisor/advise/trial.h"
 #include "cli/output.h"
 #include "scenarios/loader/loader.h"
 #include "util/shell.h"
@@ -19,7 +20,7 @@ static int collect_one(struct cli_overrides *overrides, const char *name, const 
                          scenario_key_is_secret(value) ? "***" : value);
             return CLI_USAGE;
         }
-        overrides->sets[scenario->n_sets++] = value;
+        hazard_overrides_add(&overrides->sets, "%s", value);
     } else if (strcmp(name, "fault") == 0) {
         overrides->faults[scenario->n_faults++] = value;
     }
@@ -28,14 +29,20 @@ static int collect_one(struct cli_overrides *overrides, const char *name, const 
 
 int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_arguments *arguments)
 {
+    struct cli_job *job = &overrides->job;
     int code = CLI_DONE;
 
     memset(overrides, 0, sizeof(*overrides));
-    overrides->sets = calloc((size_t)arguments->n_given + 1, sizeof(*overrides->sets));
     overrides->faults = calloc((size_t)arguments->n_given + 1, sizeof(*overrides->faults));
-    if (overrides->sets == NULL || overrides->faults == NULL) {
+    if (overrides->faults == NULL) {
         cli_complain("out of memory");
         return CLI_OUTSIDE;
+    }
+    if (arguments->command->job != CLI_NO_JOB) {
+        code = cli_job_open(job, arguments);
+    }
+    if (code == CLI_DONE && arguments->command->job == CLI_SIMULATES_JOB && job->config != NULL) {
+        advise_config_overrides(job->config, job->config_path, &overrides->sets);
     }
     for (uint32_t i = 0; i < arguments->n_given; i++) {
         const struct cli_given *given = &arguments->given[i];
@@ -45,14 +52,21 @@ int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_argu
     }
     overrides->scenario.seed_given = cli_arguments_value(arguments, "seed") != NULL;
     overrides->scenario.seed = cli_arguments_number(arguments, "seed", 0);
-    overrides->scenario.sets = overrides->sets;
+    overrides->scenario.sets = overrides->sets.sets;
+    overrides->scenario.n_sets = overrides->sets.n_sets;
     overrides->scenario.faults = overrides->faults;
+    overrides->scenario.text = job->imported.size > 0 ? &job->imported : NULL;
+    if (overrides->sets.failed) {
+        cli_complain("out of memory");
+        return CLI_OUTSIDE;
+    }
     return code;
 }
 
 void cli_overrides_release(struct cli_overrides *overrides)
 {
-    free(overrides->sets);
+    cli_job_release(&overrides->job);
+    hazard_overrides_release(&overrides->sets);
     free(overrides->faults);
     memset(overrides, 0, sizeof(*overrides));
 }
@@ -102,7 +116,8 @@ void cli_shell_word(struct results_text *text, const char *word)
 static bool changes_result(const char *name)
 {
     return strcmp(name, "seed") == 0 || strcmp(name, "set") == 0 || strcmp(name, "fault") == 0 ||
-           strcmp(name, "invariants") == 0 || strcmp(name, "tie-seed") == 0;
+           strcmp(name, "invariants") == 0 || strcmp(name, "tie-seed") == 0 ||
+           strcmp(name, "config") == 0;
 }
 
 // Command, files, and the options that matter.

@@ -5,12 +5,13 @@
 #ifndef RECOUP_CLI_OVERRIDES_H
 #define RECOUP_CLI_OVERRIDES_H
 
-#include "cli/command.h"
-#include "scenarios/loader/scenario.h"
+#include "cli/job.h"
+#include "flink/hazards/catalogue.h"
 
-struct cli_overrides {
+struct cli_overrides { // must not be moved
     struct scenario_overrides scenario;
-    const char **sets;
+    struct cli_job job;
+    struct hazard_overrides sets;
     const char **faults;
 };
 

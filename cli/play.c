@@ -16,8 +16,10 @@
 #include "util/replace_file.h"
 
 static const struct cli_option play_options[] = {
+    CLI_CONFIG_OPTION,
     {"o", "FILE", CLI_TEXT, false, "where the page goes (the scenario's name with .html)"},
     {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
+    {"no-tune", NULL, CLI_FLAG, false, "start from the fixes alone, which takes far fewer runs"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "change one value: cluster.workers=50"},
 };
 
@@ -97,7 +99,6 @@ static int find_advice(struct cli_advisor *advisor, const struct scenario *scena
     if (scenario->config.profile == RECOUP_PROFILE_HARDENED) {
         return CLI_DONE;
     }
-    input.path = advisor->shared.arguments->words[0];
     (void)advice_find_plan(advice, &input);
     return cli_advisor_check(advisor, &advice->job);
 }
@@ -205,7 +206,7 @@ static int play_execute(const struct cli_program *program, const struct cli_argu
 
 const struct cli_command cli_play = {
     .name = "play",
-    .usage = "SCENARIO [OPTION]...",
+    .usage = "JOB [OPTION]...",
     .summary = "Writes a page that simulates the scenario, to look at and to change.",
     .about =
         "The page holds the simulator itself and works offline, on a phone, too. It shows the\n"
@@ -220,5 +221,6 @@ const struct cli_command cli_play = {
     .missing = "no scenario given: recoup play SCENARIO",
     .takes_shipped = true,
     .takes_scenario = true,
+    .job = CLI_SIMULATES_JOB,
     .execute = play_execute,
 };

@@ -154,15 +154,11 @@ static bool is_other_kind(const struct cli_arguments *arguments)
                                   ? campaign_kind_of(path)
                                   : CAMPAIGN_KIND_SCENARIO;
     const char *what =
-        kind == CAMPAIGN_KIND_OTHER && !sweep && !lint ? results_import_what(path) : NULL;
+        kind == CAMPAIGN_KIND_OTHER && !lint ? results_import_what(path) : NULL;
 
     if (kind == CAMPAIGN_KIND_SWEEP && !sweep) {
         complain_kind(path, "a sweep, many runs of one scenario", "sweep",
-                      lint ? " --dry-run checks it" : " --db FILE.db");
-        return true;
-    }
-    if (kind == CAMPAIGN_KIND_SCENARIO && sweep && path[0] != '\0') {
-        complain_kind(path, "a scenario, no sweep", "run", "");
+                      lint ? " --dry-run checks it" : "");
         return true;
     }
     const char *config = cli_arguments_value(arguments, "config");
@@ -177,6 +173,7 @@ static bool is_other_kind(const struct cli_arguments *arguments)
                                                                  : "lint --config")) {
         return true;
     }
+    what = arguments->command->job == CLI_NO_JOB ? what : NULL;
     if (what != NULL) {
         struct results_text words;
 

@@ -3,9 +3,12 @@
 // `recoup recommend`: which point of a sweep to take.
 #include <string.h>
 
+#include "cli/lint_config.h"
+#include "cli/many.h"
 #include "cli/output.h"
-#include "cli/program.h"
+#include "results/database/parts.h"
 #include "results/recommend/recommend.h"
+#include "results/recommend/tradeoff.h"
 
 static const struct cli_option recommend_options[] = {
     {"at-most", "'METRIC [mean|max|pN] VALUE'", CLI_TEXT, true,
@@ -27,7 +30,7 @@ static bool parse(const struct cli_arguments *arguments, struct recommend_questi
     bool ok = true;
 
     if (minimize == NULL) {
-        cli_complain("nothing to minimize: --minimize METRIC, such as io-event-store-bytes");
+        cli_complain("--at-most and --profile need an objective, such as --minimize lost-work");
         return false;
     }
     if (!recommend_parse_goal(minimize, &question->goal, message)) {
@@ -98,6 +101,51 @@ static int answer(const struct cli_arguments *arguments, const struct recommend_
     return code;
 }
 
+static int print_tradeoff(const struct cli_arguments *arguments, struct survey *survey)
+{
+    struct tradeoff tradeoff;
+    struct tradeoff_changes changes = {0};
+    struct results_text text = {0};
+    struct results_style style;
+    struct results_page page;
+    char today[CLI_DATE_SIZE];
+    int error = tradeoff_find(&tradeoff, survey);
+    int code = CLI_OUTSIDE;
+
+    error = error == 0 ? tradeoff_changes_init(&changes, &tradeoff, cli_today(today)) : error;
+    cli_style(&style, cli_arguments_value(arguments, "color"));
+    results_page_init(&page, &text, &style);
+    if (error != 0) {
+        results_database_fail(&survey->database, error);
+        cli_complain("%s", results_text_string(&survey->database.message));
+    } else if (cli_many_is_json(arguments)) {
+        tradeoff_json(&tradeoff, &changes, &text);
+        code = cli_output_result(&text);
+    } else {
+        tradeoff_print(&tradeoff, &changes, &page);
+        code = cli_output_page(&text);
+    }
+    results_text_release(&text);
+    tradeoff_changes_release(&changes);
+    return error == 0 && tradeoff.verdict == TRADEOFF_INCOMPLETE ? cli_worse(code, CLI_INCOMPLETE)
+                                                                 : code;
+}
+
+static int answer_without_objective(const struct cli_arguments *arguments, const char *sweep)
+{
+    struct survey survey;
+    enum survey_status status = survey_read_one(&survey, arguments->words[0], sweep);
+    int code = status == SURVEY_USAGE ? CLI_USAGE : CLI_OUTSIDE;
+
+    if (status == SURVEY_OK) {
+        code = print_tradeoff(arguments, &survey);
+    } else {
+        cli_complain("%s", results_text_string(&survey.database.message));
+    }
+    survey_release(&survey);
+    return code;
+}
+
 static int recommend_execute(const struct cli_program *program,
                              const struct cli_arguments *arguments)
 {
@@ -110,7 +158,10 @@ static int recommend_execute(const struct cli_program *program,
     results_text_init(&message);
     question.sweep = cli_arguments_value(arguments, "sweep");
     question.profile = cli_arguments_value(arguments, "profile");
-    if (parse(arguments, &question, &message)) {
+    if (cli_arguments_value(arguments, "minimize") == NULL && question.profile == NULL &&
+        cli_arguments_value(arguments, "at-most") == NULL) {
+        code = answer_without_objective(arguments, question.sweep);
+    } else if (parse(arguments, &question, &message)) {
         code = answer(arguments, &question);
     }
     results_text_release(&message);
@@ -119,18 +170,19 @@ static int recommend_execute(const struct cli_program *program,
 
 const struct cli_command cli_recommend = {
     .name = "recommend",
-    .usage = "DB --minimize METRIC|PRICE [--at-most 'METRIC [mean|max|pN] VALUE']...",
-    .summary = "Says which point of a sweep to take, and how sure that is.",
+    .usage = "DB [--minimize METRIC|PRICE [--at-most 'METRIC [mean|max|pN] VALUE']...]",
+    .summary = "Selects the best configuration from sweep results.",
     .about =
-        "Of the points in which every run finishes and all bounds are kept, the one with the\n"
-        "least of what is minimized; with its neighbours, what matters for it, and the lines for\n"
-        "Flink's config.yaml. A PRICE adds metrics up: 'io-cost-nanousd + lost-work * 0.05 usd/h\n"
-        "+ io-event-store-bytes * 0.02 usd/gb'. Exit code 1: no point keeps the bounds; the\n"
-        "nearest is named, with the cause that stands in the way. The database is only read.\n\n",
+        "Without --minimize, it compares the current setting, the one with the least lost work and "
+        "a balanced one, and prints the options to paste.\n\n"
+        "With --minimize, it selects the point with the lowest mean among those in which every "
+        "run finishes and every bound holds. A PRICE adds metrics: 'price + lost-work * 0.05 usd/h "
+        "+ bytes * 0.02 usd/gb'. The exit code is 1 if no point qualifies. The database is only "
+        "read.\n\n",
     .options = recommend_options,
     .n_options = sizeof(recommend_options) / sizeof(recommend_options[0]),
     .words_min = 1,
     .words_max = 1,
-    .missing = "no database given: recoup recommend DB --minimize METRIC",
+    .missing = "no database given: recoup recommend DB",
     .execute = recommend_execute,
 };

@@ -14,6 +14,7 @@
 #include "sim/error.h"
 
 static const struct cli_option run_options[] = {
+    CLI_CONFIG_OPTION,
     {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
     {"set", "PATH=VALUE", CLI_TEXT, true, "change one value: cluster.workers=50, faults.0.at=95s"},
     {"fault", "'{...}'", CLI_TEXT, true, "add a fault: '{at: 95 s, kill: master}'"},
@@ -247,13 +248,12 @@ static int run_execute(const struct cli_program *program, const struct cli_argum
 
 const struct cli_command cli_run = {
     .name = "run",
-    .usage = "SCENARIO [OPTION]...",
+    .usage = "JOB [OPTION]...",
     .summary = "Runs a scenario and says what the faults cost, and why.",
     .about =
-        "SCENARIO is a file, or - for standard input. It is run twice with the same seed: without\n"
-        "its faults, and with them. The result goes to standard output. Exit code 1: the job did "
-        "not end as expected; 3: an\n"
-        "invariant was broken that no active policy explains.\n\n"
+        "JOB is a scenario, - for a scenario on standard input, or a recorded job that `recoup "
+        "import` reads. It runs twice with the same seed: without its faults and with them. Exit "
+        "code 1: the job did not end as expected; 3: an invariant violation has no known cause.\n\n"
         "With --runs N it is run with N seeds, and medians and ranges are told; the worst run "
         "gives\n"
         "the exit code. --what-if makes 20 runs (or --runs N) of the scenario and of each "
@@ -265,9 +265,10 @@ const struct cli_command cli_run = {
     .missing = "no scenario given: recoup run SCENARIO",
     .takes_shipped = true,
     .takes_scenario = true,
+    .job = CLI_SIMULATES_JOB,
     .examples =
         "recoup run tpcds/q72-defaults  # what a crash half-way costs query 72 of TPC-DS\n"
-        "recoup run tpcds/q72-defaults --set config-file=flink.yaml  # the same on your cluster\n"
+        "recoup run tpcds/q72-defaults --config flink.yaml  # the same on your cluster\n"
         "recoup run tpcds/q72-defaults --runs 20  # with 20 seeds: medians and ranges\n"
         "recoup run tpcds/q72-defaults --runs 5 --what-if  # which setting would help?\n",
     .execute = run_execute,

@@ -1,105 +1,53 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `recoup sweep`: all runs of a sweep file, into a database.
+// `recoup sweep`: runs a sweep file, or the default sweep of a job, into a database.
 #define _XOPEN_SOURCE 700
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/ioctl.h>
-#include <termios.h>
-#include <unistd.h>
 
 #include "campaigns/pool/pool.h"
-#include "campaigns/sweep/sweep.h"
 #include "cli/output.h"
-#include "cli/program.h"
-#include "cli/signals.h"
+#include "cli/sweep_input.h"
+#include "cli/sweeper.h"
 #include "results/database/hash.h"
+#include "results/recommend/tradeoff.h"
+#include "util/shell.h"
 
-#define SWEEP_PLAIN_NS INT64_C(10000000000) // between lines where there is no terminal
+#define DEFAULT_DATABASES_MAX 1000u
 
 static const struct cli_option sweep_options[] = {
-    {"db", "FILE", CLI_TEXT, false, "the SQLite file that takes the results"},
+    CLI_CONFIG_OPTION,
+    {"vary", "KEY=V1,V2,...", CLI_TEXT, true,
+     "sweep this option or path instead of the default ones"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "change one value of the job: cluster.workers=50"},
+    {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
+     "runs that select a setting (40); as many again confirm it"},
+    {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1, decimal or 0x..."},
+    {"print-sweep", NULL, CLI_FLAG, false, "print the equivalent sweep file; run nothing"},
+    {"db", "FILE", CLI_TEXT, false, "SQLite file for the results (the input's name with .db)"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_WORKERS_MAX), false, "worker processes (one per processor)"},
     {"dry-run", NULL, CLI_FLAG, false, "show points, runs, time and disk; run nothing"},
-    {"where", "EXPR", CLI_TEXT, false, "only points for which it holds: 'min-pause > 30 s'"},
-    {"retry", "STATE", CLI_CHOICE("crashed|timeout|differs"), false, "run again what ended so"},
-    {"shard", "I/N", CLI_TEXT, false, "only the I-th of N parts; recoup merge puts them together"},
-    {"exit-zero", NULL, CLI_FLAG, false,
-     "exit code 0 also where runs have findings: they are results"},
+    {"where", "EXPR", CLI_TEXT, false, "run only the points that match: 'min-pause > 30 s'"},
+    {"retry", "STATE", CLI_CHOICE("crashed|timeout|differs"), false,
+     "retry runs that ended in STATE"},
+    {"shard", "I/N", CLI_TEXT, false, "run only the I-th of N parts; recoup merge combines them"},
+    {"exit-zero", NULL, CLI_FLAG, false, "exit with 0 even if runs miss their expectations"},
+    {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
+     "colours (auto; NO_COLOR counts)"},
     {"hash", "DB", CLI_TEXT, false, "print the hash of a database's content; run nothing"},
 };
 
 struct sweep_command {
     const struct cli_arguments *arguments;
+    struct cli_advisor advisor;
     struct scenario_sweep sweep;
     struct scenario_where where;
-    bool filtered;
-    struct campaign_sweep_options options;
-    struct campaign_sweep_outcome outcome;
-    struct cli_signals signals;
-    bool terminal;
-    bool line_open; // of the progress, on the terminal
-    int64_t said_ns;
+    struct cli_sweeper sweeper;
+    struct results_text default_database;
+    struct results_text screen;
 };
-
-// --- progress ------------------------------------------------------------------------------------
-
-static void write_error(const char *text, size_t size)
-{
-    // There is nobody left to tell when standard error fails.
-    (void)results_write_bytes(STDERR_FILENO, text, size);
-}
-
-static void close_line(struct sweep_command *c)
-{
-    if (c->line_open) {
-        write_error("\r\x1b[K", 4);
-    }
-    c->line_open = false;
-}
-
-static void show_progress(void *context, const char *line, int64_t now_ns)
-{
-    struct sweep_command *c = context;
-    struct winsize size;
-    int width = 80;
-    char shown[512];
-
-    if (!c->terminal) {
-        if (now_ns - c->said_ns >= SWEEP_PLAIN_NS) {
-            c->said_ns = now_ns;
-            cli_complain("%s", line);
-        }
-        return;
-    }
-    if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 1) {
-        width = size.ws_col;
-    }
-    (void)snprintf(shown, sizeof(shown), "\r%.*s\x1b[K", width - 1, line);
-    write_error(shown, strlen(shown));
-    c->line_open = true;
-}
-
-static void show_remark(void *context, const char *line)
-{
-    struct sweep_command *c = context;
-    struct results_text text;
-
-    close_line(c);
-    results_text_init(&text);
-    results_text_add(&text, line);
-    cli_complain_lines(&text);
-    results_text_release(&text);
-}
-
-static bool interrupted(void *context)
-{
-    struct sweep_command *c = context;
-
-    return cli_signals_came(&c->signals);
-}
 
 // --- what was asked for --------------------------------------------------------------------------
 
@@ -121,16 +69,17 @@ static bool parse_number(const char *text, size_t size, uint32_t least, uint32_t
 
 static int parse_shard(struct sweep_command *c, const char *text)
 {
+    struct campaign_sweep_options *options = &c->sweeper.options;
     size_t size = strcspn(text, "/");
 
     if (text[size] != '/' ||
-        !parse_number(text + size + 1, strlen(text + size + 1), 1, 1000000, &c->options.shards) ||
-        !parse_number(text, size, 0, c->options.shards, &c->options.shard)) {
+        !parse_number(text + size + 1, strlen(text + size + 1), 1, 1000000, &options->shards) ||
+        !parse_number(text, size, 0, options->shards, &options->shard)) {
         cli_complain("--shard: expected I/N with I from 1 to N, as in 1/3, found '%s'", text);
         return CLI_USAGE;
     }
     // Part 0 is part N, so that indices that begin at 0 serve as they are.
-    c->options.shard = c->options.shard == 0 ? c->options.shards : c->options.shard;
+    options->shard = options->shard == 0 ? options->shards : options->shard;
     return CLI_DONE;
 }
 
@@ -140,36 +89,14 @@ static int parse_options(struct sweep_command *c)
     const char *retry = cli_arguments_value(c->arguments, "retry");
     const struct cli_output_file file = {"db", RESULTS_OUTPUT_DATABASE};
 
-    c->options.database = cli_arguments_value(c->arguments, "db");
-    c->options.shard = c->options.shards = 1;
+    c->sweeper.options.database = cli_arguments_value(c->arguments, "db");
     if (cli_output_files(c->arguments, &file, 1) != CLI_DONE) {
         return CLI_USAGE;
     }
-    if (c->options.database == NULL && cli_arguments_value(c->arguments, "dry-run") == NULL) {
-        cli_complain("--db FILE is missing: the results need a place");
-        return CLI_USAGE;
-    }
-    c->options.workers = (uint32_t)cli_arguments_number(c->arguments, "j", 0);
     if (retry != NULL) {
-        c->options.retry = results_plan_state_find(retry);
+        c->sweeper.options.retry = results_plan_state_find(retry);
     }
     return shard != NULL ? parse_shard(c, shard) : CLI_DONE;
-}
-
-static int load(struct sweep_command *c)
-{
-    int error = scenario_sweep_load(&c->sweep, c->arguments->words[0]);
-
-    cli_complain_input(c->sweep.errors, c->sweep.n_errors, NULL);
-    if (c->sweep.errors_cut) {
-        cli_complain("more errors follow; mend these first");
-    }
-    cli_complain_input(c->sweep.warnings, c->sweep.n_warnings, "warning");
-    if (error == SCENARIO_ENOMEM) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
-    return error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
 }
 
 // A condition that fits nothing is a mistake, but scripts that split a sweep by conditions rely on
@@ -196,7 +123,7 @@ static int load_where(struct sweep_command *c)
     }
     error = scenario_where_parse(&c->where, &c->sweep, "--where", text);
     cli_complain_input(c->where.errors, c->where.n_errors, NULL);
-    c->options.where = &c->where;
+    c->sweeper.options.where = &c->where;
     if (error == SCENARIO_ENOMEM) {
         cli_complain("out of memory");
         return CLI_OUTSIDE;
@@ -231,91 +158,148 @@ static int hash(const char *path)
     return code;
 }
 
-static int print(struct results_text *text)
-{
-    int code = cli_output_page(text);
-
-    results_text_release(text);
-    return code;
-}
-
 static int look(struct sweep_command *c)
 {
-    struct results_text text;
-
-    results_text_init(&text);
-    if (!campaign_sweep_look(&c->options, &c->outcome, &text)) {
-        results_text_release(&text);
-        cli_complain("%s", results_text_string(&c->outcome.message));
-        return c->outcome.refused ? CLI_USAGE : CLI_OUTSIDE;
+    if (!campaign_sweep_look(&c->sweeper.options, &c->sweeper.outcome, &c->screen)) {
+        return cli_sweeper_fail(&c->sweeper);
     }
-    return print(&text);
+    return cli_output_page(&c->screen);
 }
 
-// The code of the runs, the worst first. `findings`: whether what runs found counts.
-static int judge(const struct campaign_sweep_outcome *outcome, bool findings)
+// The code of the runs, the worst first. A tuning sweep replaces the faults that the scenario's
+// expectations were written for.
+static int judge(const struct sweep_command *c)
 {
+    const struct campaign_sweep_outcome *outcome = &c->sweeper.outcome;
+    bool is_unmet = outcome->states[RESULTS_PLAN_FINDING] > 0 && c->sweep.replications.tuning == 0;
     int code = outcome->states[RESULTS_PLAN_DIFFERS] > 0 ? CLI_NOT_DETERMINISTIC : CLI_DONE;
 
-    if (findings) {
+    if (cli_arguments_value(c->arguments, "exit-zero") == NULL) {
         code = cli_worse(code, outcome->bugs > 0 ? CLI_BUG : CLI_DONE);
-        code = cli_worse(code, outcome->states[RESULTS_PLAN_FINDING] > 0 ? CLI_FAILED : CLI_DONE);
+        code = cli_worse(code, is_unmet ? CLI_FAILED : CLI_DONE);
     }
     code = cli_worse(code, outcome->states[RESULTS_PLAN_CRASHED] > 0 ? CLI_OUTSIDE : CLI_DONE);
     code = cli_worse(code, outcome->states[RESULTS_PLAN_TIMEOUT] > 0 ? CLI_INCOMPLETE : CLI_DONE);
     return cli_worse(code, outcome->drained ? CLI_INCOMPLETE : CLI_DONE);
 }
 
+static int describe_results(void *context, const struct survey *survey)
+{
+    struct sweep_command *c = context;
+    struct results_style style;
+    struct results_page page;
+    struct tradeoff tradeoff;
+    struct tradeoff_changes changes = {0};
+    int code = 0;
+
+    cli_style(&style, cli_arguments_value(c->arguments, "color"));
+    results_page_init(&page, &c->screen, &style);
+    if (survey->tuning == 0) {
+        campaign_sweep_print_points(&c->sweeper.options, survey, &page);
+        return code;
+    }
+    code = tradeoff_find(&tradeoff, survey);
+    code =
+        code == 0 ? tradeoff_changes_init(&changes, &tradeoff, cli_today(c->advisor.today)) : code;
+    if (code == 0) {
+        tradeoff_print(&tradeoff, &changes, &page);
+    }
+    tradeoff_changes_release(&changes);
+    return code;
+}
+
+static void describe_next_steps(struct sweep_command *c, int code)
+{
+    const char *database = c->sweeper.options.database;
+    bool tunes = c->sweep.replications.tuning > 0;
+
+    if (!tunes || code != CLI_DONE) {
+        campaign_sweep_print_states(&c->sweeper.outcome, &c->screen);
+    }
+    results_text_add(&c->screen,
+                     tunes ? "\nFor charts, run: recoup report " : "Next: recoup report ");
+    results_shell_file(&c->screen, database);
+    if (!tunes) {
+        results_text_add(&c->screen, "\n      recoup recommend ");
+        results_shell_file(&c->screen, database);
+    }
+    results_text_char(&c->screen, '\n');
+}
+
+// "job.db" for "jobs/job.yaml", then "job-2.db" and so on.
+static void name_database(struct sweep_command *c, uint32_t attempt)
+{
+    const char *path = c->arguments->words[0];
+    const char *name = strrchr(path, '/') != NULL ? strrchr(path, '/') + 1 : path;
+    size_t length = strcspn(name, ".");
+    struct campaign_sweep_options *options = &c->sweeper.options;
+    struct results_text *text = &c->default_database;
+
+    results_text_clear(text);
+    results_text_bytes(text, length > 0 ? name : "sweep", length > 0 ? length : strlen("sweep"));
+    if (options->shards > 1) {
+        results_text_format(text, "-shard-%" PRIu32, options->shard);
+    }
+    if (attempt > 1) {
+        results_text_format(text, "-%" PRIu32, attempt);
+    }
+    results_text_add(text, ".db");
+    options->database = results_text_string(text);
+}
+
+// After a change of the job or its configuration, the earlier results stay in their database.
+static bool run_with_default_database(struct sweep_command *c)
+{
+    for (uint32_t attempt = 1;; attempt++) {
+        name_database(c, attempt);
+        bool succeeded = cli_sweeper_run(&c->sweeper);
+
+        if (succeeded || !c->sweeper.outcome.refused || attempt == DEFAULT_DATABASES_MAX) {
+            return succeeded;
+        }
+    }
+}
+
 static int run(struct sweep_command *c)
 {
-    struct results_text text;
-    int code;
+    const struct campaign_sweep_outcome *outcome = &c->sweeper.outcome;
 
-    c->terminal = isatty(STDERR_FILENO) == 1;
-    c->said_ns = cli_clock_ns();
-    cli_signals_watch(&c->signals);
-    if (!campaign_sweep_run(&c->options, &c->outcome)) {
-        close_line(c);
-        cli_complain("%s", results_text_string(&c->outcome.message));
-        return c->outcome.refused ? CLI_USAGE : CLI_OUTSIDE;
+    cli_signals_watch(&c->advisor.shared.signals);
+    c->sweeper.finished = describe_results;
+    c->sweeper.finished_context = c;
+    if (!(c->sweeper.options.database != NULL ? cli_sweeper_run(&c->sweeper)
+                                              : run_with_default_database(c))) {
+        return cli_sweeper_fail(&c->sweeper);
     }
-    close_line(c);
-    code = judge(&c->outcome, cli_arguments_value(c->arguments, "exit-zero") == NULL);
-    results_text_init(&text);
-    if (!campaign_sweep_table(&c->options, &c->outcome, &text)) {
-        results_text_release(&text);
-        cli_complain("%s", results_text_string(&c->outcome.message));
-        return cli_worse(code, CLI_OUTSIDE);
-    }
-    code = cli_worse(code, print(&text));
-    if (c->outcome.drained) {
+    int code = judge(c);
+
+    describe_next_steps(c, code);
+    code = cli_worse(code, cli_output_page(&c->screen));
+    if (outcome->drained) {
         cli_complain("interrupted after %" PRIu64 " runs; %" PRIu64 " are left: run the same "
                      "command again to go on",
-                     c->outcome.ran, c->outcome.states[RESULTS_PLAN_PLANNED]);
-        return cli_signals_exit(&c->signals) == CLI_TERMINATED ? CLI_TERMINATED : code;
+                     outcome->ran, outcome->states[RESULTS_PLAN_PLANNED]);
+        return cli_signals_exit(&c->advisor.shared.signals) == CLI_TERMINATED ? CLI_TERMINATED
+                                                                              : code;
     }
     return code;
 }
 
 static int sweep_all(struct sweep_command *c)
 {
+    cli_sweeper_init(&c->sweeper, &c->advisor.shared, &c->sweep);
     int code = parse_options(c);
 
     if (code == CLI_DONE) {
-        code = load(c);
+        code = cli_sweep_load(&c->advisor, &c->sweep);
     }
-    if (code == CLI_DONE) {
-        code = load_where(c);
+    if (code != CLI_DONE || cli_arguments_value(c->arguments, "print-sweep") != NULL) {
+        return code;
     }
+    code = load_where(c);
     if (code != CLI_DONE) {
         return code;
     }
-    c->options.sweep = &c->sweep;
-    c->options.version = RECOUP_VERSION;
-    c->options.interrupted = interrupted;
-    c->options.progress = show_progress;
-    c->options.remark = show_remark;
-    c->options.context = c;
     return cli_arguments_value(c->arguments, "dry-run") != NULL ? look(c) : run(c);
 }
 
@@ -325,7 +309,6 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     struct sweep_command c;
     int code;
 
-    (void)program;
     if (hashed != NULL && (arguments->n_words > 0 || arguments->n_given > 1)) {
         cli_complain("--hash DB stands alone: recoup sweep --hash DB");
         return CLI_USAGE;
@@ -334,13 +317,19 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
         return hash(hashed);
     }
     if (arguments->n_words == 0) {
-        cli_complain("no sweep given: recoup sweep SWEEP --db FILE; see recoup sweep --help");
+        cli_complain("no job or sweep file given: recoup sweep JOB; see recoup sweep --help");
         return CLI_USAGE;
     }
     memset(&c, 0, sizeof(c));
     c.arguments = arguments;
-    code = sweep_all(&c);
-    campaign_sweep_outcome_release(&c.outcome);
+    code = cli_many_init(&c.advisor.shared, program, arguments, CLI_ADVISOR_RUNS);
+    if (code == CLI_DONE) {
+        code = sweep_all(&c);
+    }
+    campaign_sweep_outcome_release(&c.sweeper.outcome);
+    results_text_release(&c.default_database);
+    results_text_release(&c.screen);
+    cli_many_release(&c.advisor.shared);
     scenario_where_release(&c.where);
     scenario_sweep_release(&c.sweep);
     return code;
@@ -348,20 +337,25 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
 
 const struct cli_command cli_sweep = {
     .name = "sweep",
-    .usage = "SWEEP --db FILE [OPTION]...",
-    .summary = "Runs all points of a sweep file into a database.",
+    .usage = "JOB|SWEEP [OPTION]...",
+    .summary = "Tunes job recovery, or runs a sweep file, and stores the results in SQLite.",
     .about =
-        "The plan is written into the database first; what is done there is not done again, so\n"
-        "the same command goes on after an interruption. SIGINT ends it once what runs has ended,\n"
-        "a second one at once; the exit code is then 4, or that of what the runs found. One run\n"
-        "in a hundred is made twice; a difference is exit code 5. docs/sweeps.md tells more.\n\n",
+        "JOB is a scenario or a recorded job. Each run has one JobManager crash, and the crashes "
+        "are spread over the whole job. Recoup fixes known issues, varies the snapshot pause, "
+        "flush interval, buffer size and worker recovery timeout, and prints the options to "
+        "paste. The first six options apply to a JOB only.\n\n"
+        "SWEEP is a sweep file; `recoup list sweep` describes its keys.\n\n"
+        "Repeat the command to resume a sweep. The first SIGINT stops it after the current runs, "
+        "with exit code 4. One run in a hundred is repeated; a difference gives exit code 5.\n\n",
     .options = sweep_options,
     .n_options = sizeof(sweep_options) / sizeof(sweep_options[0]),
     .words_min = 0,
     .words_max = 1,
     .missing = "",
-    .examples = "recoup sweep sweeps/flush-interval --db flush.db  # how long may events wait?\n"
+    .examples = "recoup sweep tpcds/q72-defaults  # which settings balance lost work and I/O?\n"
+                "recoup sweep sweeps/flush-interval --db flush.db  # how long may events wait?\n"
                 "recoup sweep sweeps/flush-interval --dry-run  # what it would take\n",
     .takes_shipped = true,
+    .job = CLI_ADVISES_JOB,
     .execute = sweep_execute,
 };

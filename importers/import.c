@@ -100,9 +100,7 @@ static size_t without_ending(const char *name, size_t size)
     return size;
 }
 
-// The name of the scenario: that of the file without its folder and ending, as far as a name may
-// hold it.
-static void put_name(struct results_text *name, const char *path)
+void import_name(struct results_text *name, const char *path)
 {
     const char *from = strrchr(path, '/') != NULL ? strrchr(path, '/') + 1 : path;
     size_t size = strlen(from);
@@ -196,7 +194,7 @@ static void finish_job(struct importing *m, struct import_job *job, const char *
     job->splits = m->request->splits;
     good = good && import_shape_find(&shape, job, path, m->errors);
     if (good) {
-        put_name(&o.name, path);
+        import_name(&o.name, path);
         put_path(&o.path, m, results_text_string(&o.name), ".yaml");
         put_path(&o.table_path, m, results_text_string(&o.name), ".csv");
         good = write_job(m, job, &shape, &o, &report);

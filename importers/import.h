@@ -54,6 +54,11 @@ enum results_import_found results_import_job(struct results_import_job *job, con
                                              struct results_text *errors);
 void results_import_job_release(struct results_import_job *job);
 
+// If the file is a recorded job, converts it to a scenario or appends messages to `errors`. Leaves
+// both texts empty for any other file.
+void results_import_scenario(const char *path, struct results_text *scenario,
+                             struct results_text *errors);
+
 // What recorded job a file holds, "an event log of Spark"; NULL: none. For commands that were given
 // one in the place of a scenario.
 const char *results_import_what(const char *path);

@@ -89,12 +89,12 @@ static bool read_job(struct import_job *job, const char *path, json_t *document,
         break;
     }
     return complain(path, errors,
-                    "this is a part of a job; give all of its files to `recoup import`, and put "
-                    "the scenario here");
+                    "this is a part of a job; give all of its files to `recoup import`, and use "
+                    "the scenario that it writes");
 }
 
 static bool write_job(struct results_import_job *whole, struct import_job *job, const char *path,
-                      struct results_text *errors)
+                      const char *name, struct results_text *errors)
 {
     struct import_assumed assumed[IMPORT_ASSUMPTIONS] = {{.made = false}};
     struct import_simulated simulated = {.makespan_ns = 0};
@@ -104,7 +104,7 @@ static bool write_job(struct results_import_job *whole, struct import_job *job, 
     if (good) {
         // A table of exact times would have to lie beside the scenario.
         job->exact = false;
-        good = import_write_scenario(&whole->scenario, job, &shape, NAME, &simulated, assumed);
+        good = import_write_scenario(&whole->scenario, job, &shape, name, &simulated, assumed);
         whole->kind = import_kind_text(job->kind);
         whole->stages = job->n_stages;
         whole->subtasks = job->n_tasks;
@@ -119,14 +119,50 @@ static bool write_job(struct results_import_job *whole, struct import_job *job, 
     return good;
 }
 
+// Releases the document.
+static bool convert(struct results_import_job *whole, const char *path, enum import_kind kind,
+                    json_t *document, const char *name, struct results_text *errors)
+{
+    struct import_job job;
+    bool good;
+
+    import_job_init(&job, kind);
+    good = read_job(&job, path, document, errors) && write_job(whole, &job, path, name, errors);
+    if (job.failed || whole->scenario.failed) {
+        good = complain(path, errors, job.limit != NULL ? job.limit : "out of memory");
+    }
+    import_job_release(&job);
+    json_decref(document);
+    return good;
+}
+
+void results_import_scenario(const char *path, struct results_text *scenario,
+                             struct results_text *errors)
+{
+    struct results_import_job whole = {0};
+    struct results_text name = {0};
+    json_t *document;
+    enum import_kind kind = import_recognise(path, &document, NULL);
+
+    if (kind <= IMPORT_OTHER) {
+        json_decref(document);
+        return;
+    }
+    import_name(&name, path);
+    if (convert(&whole, path, kind, document, results_text_string(&name), errors)) {
+        *scenario = whole.scenario;
+    } else {
+        results_import_job_release(&whole);
+    }
+    results_text_release(&name);
+}
+
 enum results_import_found results_import_job(struct results_import_job *whole, const char *path,
                                              struct results_text *errors)
 {
     json_t *document;
     enum import_kind kind = import_recognise(path, &document, errors);
     char *tasks = kind == IMPORT_STAGES_TABLE ? find_beside(path, "stages", "tasks") : NULL;
-    struct import_job job;
-    bool good;
 
     memset(whole, 0, sizeof *whole);
     whole->start_ns = whole->end_ns = RESULTS_IMPORT_NO_TIME;
@@ -136,14 +172,8 @@ enum results_import_found results_import_job(struct results_import_job *whole, c
                : kind == IMPORT_OTHER ? RESULTS_IMPORT_OTHER
                                       : RESULTS_IMPORT_PART;
     }
-    import_job_init(&job, kind);
-    good = read_job(&job, path, document, errors) && write_job(whole, &job, path, errors);
-    if (job.failed || whole->scenario.failed) {
-        good = complain(path, errors, job.limit != NULL ? job.limit : "out of memory");
-    }
-    import_job_release(&job);
-    json_decref(document);
-    return good ? RESULTS_IMPORT_JOB : RESULTS_IMPORT_NONE;
+    return convert(whole, path, kind, document, NAME, errors) ? RESULTS_IMPORT_JOB
+                                                              : RESULTS_IMPORT_NONE;
 }
 
 void results_import_job_release(struct results_import_job *job)

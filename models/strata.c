@@ -4,6 +4,8 @@
 #include "models/world.h"
 #include "sim/random.h"
 
+#include "sim/banned.h"
+
 // Coprime to MODEL_STRATA, so that a block visits every stratum. Its multiples leave small gaps.
 #define STRATUM_STEP 11u
 // Separates these seeds from the others that are derived from the master seed.

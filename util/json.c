@@ -199,3 +199,16 @@ void results_json_put_bool(struct results_json *json, const char *key, bool valu
     results_json_key(json, key);
     results_json_bool(json, value);
 }
+
+void util_yaml_scalar(struct results_text *text, const char *value)
+{
+    static const char safe[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./-";
+    struct results_json json;
+
+    if (value[0] != '\0' && value[0] != '-' && value[strspn(value, safe)] == '\0') {
+        results_text_add(text, value);
+        return;
+    }
+    results_json_init(&json, text);
+    results_json_string(&json, value);
+}

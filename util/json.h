@@ -37,4 +37,7 @@ void results_json_put_i64(struct results_json *json, const char *key, int64_t va
 void results_json_put_u64(struct results_json *json, const char *key, uint64_t value);
 void results_json_put_bool(struct results_json *json, const char *key, bool value);
 
+// Appends a text as a YAML scalar: as it is if that is safe, and otherwise as a JSON string.
+void util_yaml_scalar(struct results_text *text, const char *value);
+
 #endif

@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "advisor/advise/tuning.h"
+
 // --- the plan ------------------------------------------------------------------------------------
 
 bool advice_is_worthwhile(const struct results_comparison *change)
@@ -69,20 +71,15 @@ static struct results_comparison compare_candidates(void *context)
                                 &c->trials[ADVICE_ALL_FIXES]);
 }
 
-// Chooses the plan. `chosen` receives its trial with crashes.
-static void choose_plan(struct advice *advice, struct advise_trial *chosen)
+static void choose_plan(struct advice *advice)
 {
     struct candidates c = {.advice = advice};
     const struct advice_judge judge = {&c, simulate_candidate, compare_candidates};
-    enum advice_candidate best = advice_choose_plan(advice, &judge);
-    if (c.trials[best].records == NULL) {
-        (void)simulate_candidate(&c, best);
-    }
-    *chosen = c.trials[best];
-    c.trials[best] = (struct advise_trial){0};
+    (void)advice_choose_plan(advice, &judge);
     for (int i = 0; i < ADVICE_CANDIDATES; i++) {
         advise_trial_release(&c.trials[i]);
     }
+    advice_tune(advice);
 }
 
 // --- what remains --------------------------------------------------------------------------------
@@ -212,18 +209,19 @@ static void find_loss(struct advice *advice, const struct advise_trial *trial)
 
 // --- the whole -----------------------------------------------------------------------------------
 
-// Leaves the trial with the plan in `recommended`. The crashes come first and decide the plan.
+// Leaves the trial with the plan in `recommended`.
 static void measure(struct advice *advice, enum advise_failure failure,
                     struct advise_trial *recommended)
 {
     struct advice_effect *effect = &advice->effects[failure];
     struct advise_trial current;
     advise_trial_run(&advice->job, &(struct advise_variant){.failure = failure}, &current);
+    if (failure == ADVISE_CRASH) {
+        choose_plan(advice); // only now, so that an interruption leaves a result
+    }
     bool is_unchanged = advice->plan.n_findings == 0;
     if (is_unchanged) {
         *recommended = current;
-    } else if (failure == ADVISE_CRASH) {
-        choose_plan(advice, recommended);
     } else {
         advise_trial_run(&advice->job,
                          &(struct advise_variant){.failure = failure, .plan = &advice->plan},
@@ -273,14 +271,9 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
 
 enum advise_status advice_find_plan(struct advice *advice, const struct advise_input *input)
 {
-    struct candidates c = {.advice = advice};
-    const struct advice_judge judge = {&c, simulate_candidate, compare_candidates};
     memset(advice, 0, sizeof(*advice));
     if (advise_job_open(&advice->job, input) == ADVISE_OK) {
-        (void)advice_choose_plan(advice, &judge);
-    }
-    for (int i = 0; i < ADVICE_CANDIDATES; i++) {
-        advise_trial_release(&c.trials[i]);
+        choose_plan(advice);
     }
     return advice->job.status;
 }

@@ -4,7 +4,8 @@
 //
 // The hazard catalogue supplies the fixes. A hazard is fixed even if no simulated run shows it,
 // because a few dozen runs miss rare failures. Only job recovery itself is optional: it is enabled
-// if the job is clearly better off with it and with the fixes that it needs.
+// if the job is clearly better off with it and with the fixes that it needs. The options of job
+// recovery are then tuned (tuning.h).
 #ifndef RECOUP_ADVISOR_ADVISE_ADVICE_H
 #define RECOUP_ADVISOR_ADVISE_ADVICE_H
 
@@ -46,6 +47,7 @@ struct advice {
     struct advice_alternative alternatives[ADVICE_ALTERNATIVES_MAX];
     uint32_t n_alternatives;
     struct advice_loss loss;
+    bool is_tuned; // the default sweep ran, whether or not it changed the plan
 };
 
 // Finds the advice. It can be printed after ADVISE_OK and ADVISE_INTERRUPTED, and must be released

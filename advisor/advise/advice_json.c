@@ -80,7 +80,8 @@ static const char *evidence_level(const struct advice *advice, const struct haza
     if (advice->job.input.path == NULL) {
         return "read";
     }
-    return hazard->is_verified ? "seen" : hazard->example != NULL ? "simulated" : "read";
+    bool is_simulated = hazard->example != NULL || hazard == hazard_find("TUNING");
+    return hazard->is_verified ? "seen" : is_simulated ? "simulated" : "read";
 }
 
 static void put_lines(struct results_json *json, const struct advice *advice)
@@ -202,6 +203,7 @@ void advice_json(const struct advice *advice, struct results_text *text)
     results_json_put_string(&json, "note", job->note[0] != '\0' ? job->note : NULL);
     results_json_put_u64(&json, "seeds", job->input.path != NULL ? job->input.seeds : 0);
     results_json_put_bool(&json, "interrupted", job->status == ADVISE_INTERRUPTED);
+    results_json_put_bool(&json, "tuned", advice->is_tuned);
     put_or_zero(&json, "undisturbed_ns",
                 advice->effects[ADVISE_CRASH].current.costs[RESULTS_COST_FAULTLESS].p50);
     put_effects(&json, advice);

@@ -71,6 +71,11 @@ static void describe_result(const struct advice_effect *crash, struct results_te
         results_text_format(text, "a crash costs %s instead of %s.",
                             mean_text(after, &crash->recommended, cost),
                             mean_text(before, &crash->current, cost));
+    } else if (crash->change.costs[RESULTS_COST_BYTES].clear &&
+               crash->change.costs[RESULTS_COST_BYTES].mean < 0) {
+        results_text_format(text, "a run writes %s instead of %s.",
+                            mean_text(after, &crash->recommended, RESULTS_COST_BYTES),
+                            mean_text(before, &crash->current, RESULTS_COST_BYTES));
     } else {
         results_text_add(text, "the job also avoids the known issues listed there.");
     }
@@ -177,6 +182,10 @@ static void print_interpretation(const struct advice *advice, struct results_pag
                          i < advice->findings.n_findings;
          i++) {
         hazard_print_estimate(&advice->job.scenario, advice->findings.findings[i].hazard, &text);
+    }
+    if (advice->is_tuned && hazard_report_find(&advice->plan, hazard_find("TUNING")) == NULL) {
+        results_text_add(&text, " Other values of the snapshot pause, flush interval, buffer size "
+                                "and recovery timeout were not clearly better.");
     }
     results_text_format(&text, " %s", advice->job.note);
     results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);

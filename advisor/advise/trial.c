@@ -8,6 +8,7 @@
 #include "flink/hazards/keys.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/storage_profiles.h"
+#include "util/json.h"
 
 const struct advise_failure_info *advise_failure_info(enum advise_failure failure)
 {
@@ -53,28 +54,57 @@ static int load(const struct advise_input *input, const struct hazard_overrides 
     return error;
 }
 
+// FLINK_OLDER if the text names no version that recovers batch jobs.
+static enum scenario_flink_version version_of(const char *text)
+{
+    enum scenario_flink_version version = scenario_flink_version_read(text);
+    bool is_later = version == FLINK_OLDER && strtol(text, NULL, 10) >= 2; // than Recoup knows
+    return is_later ? FLINK_VERSIONS - 1 : version;
+}
+
+static void follow_version(const char *stated, struct hazard_overrides *overrides)
+{
+    if (version_of(stated) != FLINK_OLDER) {
+        hazard_overrides_add(overrides, "profile=flink-%s",
+                             scenario_flink_version_text(version_of(stated)));
+    }
+    if (scenario_flink_recovers_nothing(stated)) {
+        hazard_overrides_add(overrides, "config." KEY_RECOVERY "=false");
+    }
+}
+
+void advise_config_overrides(const struct config *config, const char *path,
+                             struct hazard_overrides *overrides)
+{
+    struct results_text quoted = {0};
+    util_yaml_scalar(&quoted, path);
+    hazard_overrides_add(overrides, "config-file=%s", results_text_string(&quoted));
+    overrides->failed = overrides->failed || quoted.failed;
+    results_text_release(&quoted);
+    if (config_is_for_yarn(config)) {
+        hazard_overrides_add(overrides, "preset=yarn-zookeeper");
+    }
+    follow_version(config->version, overrides);
+}
+
 // `original` is the job's scenario as written, or zeroed if that is invalid on its own.
 static void find_base(struct advise_job *job, const struct scenario *original)
 {
     const struct config *config = job->input.config != NULL ? job->input.config : original->cluster;
     const char *stated = config != NULL ? config->version : "";
-    enum scenario_flink_version version = scenario_flink_version_read(
-        stated[0] == '\0' && original->profile != NULL ? original->profile : stated);
-    if (version == FLINK_OLDER && strtol(stated, NULL, 10) >= 2) {
-        version = FLINK_VERSIONS - 1; // a later release than Recoup knows
+    bool is_hardened = original->config.profile == RECOUP_PROFILE_HARDENED;
+    if (is_hardened) { // the advice is for Flink
+        hazard_overrides_add(&job->base, "profile=flink-1.20");
     }
-    // The advice is for Flink, so the hardened profile is never used.
-    hazard_overrides_add(
-        &job->base, "profile=flink-%s",
-        scenario_flink_version_text(version == FLINK_OLDER ? FLINK_1_20 : version));
     if (job->input.config != NULL) {
-        hazard_overrides_add(&job->base, "config-file=%s", job->input.config_path);
+        advise_config_overrides(config, job->input.config_path, &job->base);
+    } else {
+        follow_version(stated, &job->base);
     }
-    if (job->input.config != NULL && config_is_for_yarn(config)) {
-        hazard_overrides_add(&job->base, "preset=yarn-zookeeper");
+    if (is_hardened && job->input.keeps_profile) {
+        hazard_overrides_add(&job->base, "profile=hardened");
     }
     if (scenario_flink_recovers_nothing(stated)) {
-        hazard_overrides_add(&job->base, "config." KEY_RECOVERY "=false");
         (void)snprintf(job->note, sizeof(job->note), "Flink %.10s recovers no batch job.", stated);
     }
 }
@@ -111,8 +141,11 @@ bool advise_job_load(struct advise_job *job, const struct advise_variant *varian
     for (uint32_t i = 0; i < job->base.n_sets; i++) {
         hazard_overrides_add(&all, "%s", job->base.sets[i]);
     }
-    hazard_overrides_add(&all, "faults=[{name: death, at: {uniform: {from: 0%%, to: 100%%}}, %s}]",
-                         advise_failure_info(variant->failure)->fault);
+    if (!variant->keeps_faults) {
+        hazard_overrides_add(&all,
+                             "faults=[{name: death, at: {uniform: {from: 0%%, to: 100%%}}, %s}]",
+                             advise_failure_info(variant->failure)->fault);
+    }
     if (variant->failure == ADVISE_NODE_LOSS) {
         hazard_overrides_add(&all, "faults.death.workers=%u", advise_node_workers(job));
     }
@@ -182,6 +215,7 @@ void advise_trial_run(struct advise_job *job, const struct advise_variant *varia
                               campaign_many_init(campaign, 1, job->scenario.config.seed, seeds))) {
         return;
     }
+    campaign_many_stratify(campaign, job->scenario.config.seed);
     trial->n_records = seeds;
     campaign->invariants_on = variant->checks_invariants;
     campaign->version = job->input.version;

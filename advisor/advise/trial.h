@@ -8,6 +8,8 @@
 #include "campaigns/many.h"
 #include "flink/hazards/catalogue.h"
 #include "results/statistics/compare.h"
+#include "results/survey/survey.h"
+#include "scenarios/loader/sweep/sweep.h"
 
 enum advise_failure { ADVISE_CRASH, ADVISE_SHUTDOWN, ADVISE_NODE_LOSS, ADVISE_FAILURES };
 
@@ -35,10 +37,16 @@ struct advise_input { // everything is borrowed
     const char *config_path;     // how a scenario refers to it: "FILE" or "FILE#NAME"
     const char *today;           // as in struct hazard_context
     uint32_t seeds;
+    bool keeps_profile; // a hardened scenario is not replaced by Flink
     const char *version;
     // Makes all runs of a campaign.
     enum advise_status (*execute)(void *context, struct campaign_many *campaign);
-    void *execute_context;
+    // Runs a sweep in memory and passes its results to `finished`, as in campaign_sweep_options.
+    // Reports the sweep's errors if it is invalid. NULL: nothing is tuned.
+    enum advise_status (*sweep)(void *context, const struct scenario_sweep *sweep,
+                                int (*finished)(void *context, const struct survey *survey),
+                                void *finished_context);
+    void *execute_context; // of both
 };
 
 // A job with its current configuration. The first status other than ADVISE_OK is kept, and later
@@ -52,6 +60,11 @@ struct advise_job {
     enum advise_status status;
     struct scenario rejected;
 };
+
+// Appends the overrides that put a configuration into a scenario, with the profile of its Flink
+// version and the preset of its platform. `path` is as advise_input's config_path.
+void advise_config_overrides(const struct config *config, const char *path,
+                             struct hazard_overrides *overrides);
 
 // Loads the job, or only makes the context if there is none. It must be released in any case.
 enum advise_status advise_job_open(struct advise_job *job, const struct advise_input *input);
@@ -70,6 +83,7 @@ struct advise_variant {
     const struct hazard_fix *extra;   // and this one; may be NULL
     const char *set;                  // a last override; may be NULL
     bool checks_invariants;
+    bool keeps_faults; // the scenario's own, instead of `failure`
 };
 
 // Loads a variant of the job. Returns false and leaves `scenario` zeroed unless the job's status is

@@ -9,6 +9,7 @@
 #include "campaigns/scenario_files.h"
 #include "importers/import.h"
 #include "models/run.h"
+#include "models/strata.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "sim/error.h"
 #include "util/memory_limit.h"
@@ -152,7 +153,7 @@ static int run_once(const struct scenario *scenario, struct sim_arena *arena,
     return error;
 }
 
-// Uses the seeds of `recoup run --runs`. Returns false when out of memory.
+// Uses the seeds of `recoup advise`. Returns false when out of memory.
 static bool run_all(const struct campaign_fleet *fleet, struct scenario *scenario,
                     struct fleet_runs *runs)
 {
@@ -163,7 +164,7 @@ static bool run_all(const struct campaign_fleet *fleet, struct scenario *scenari
     sim_arena_init(&arena, results_memory_share(fleet->options.workers));
     for (uint32_t r = 0; r < n; r++) {
         int64_t costs[FLEET_COSTS] = {0};
-        int loaded = scenario_reseed(scenario, r == 0 ? seed : scenario_seed_common(seed, r));
+        int loaded = scenario_reseed(scenario, model_stratified_seed(seed, r));
         error = loaded == SCENARIO_OK ? run_once(scenario, &arena, costs) : SIM_ENOMEM;
         if (error != 0 || costs[FLEET_FAULTLESS] < 0) {
             (void)snprintf(runs->message, sizeof(runs->message), "%s",

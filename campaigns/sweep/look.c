@@ -269,6 +269,13 @@ static void say_replications(const struct scenario_replications *r, struct resul
 {
     char width[RESULTS_UNITS_SIZE];
 
+    if (r->tuning > 0) {
+        results_text_format(text,
+                            "%" PRIu32 " replications of each point, and up to %" PRIu32
+                            " of those that do not clearly lose\n",
+                            r->at_least, r->at_most);
+        return;
+    }
     if (!r->until) {
         results_text_format(text, "%" PRIu32 " replications of each point\n", r->at_least);
         return;
@@ -312,7 +319,8 @@ static void say_estimate(const struct sweep_campaign *campaign, const struct est
 {
     uint32_t workers = campaign->options->workers;
     double runs = (double)campaign->total;
-    double most = runs;
+    double most =
+        runs * campaign->sweep->replications.at_most / campaign->sweep->replications.at_least;
     char time[RESULTS_UNITS_SIZE];
     char size[RESULTS_UNITS_SIZE];
 
@@ -324,10 +332,6 @@ static void say_estimate(const struct sweep_campaign *campaign, const struct est
         return;
     }
     workers = workers != 0 ? workers : campaign_pool_default_workers();
-    if (campaign->sweep->replications.until) {
-        most =
-            runs * campaign->sweep->replications.at_most / campaign->sweep->replications.at_least;
-    }
     results_text_format(text, "about %s",
                         results_duration(time, (int64_t)(runs * estimate->wall_ns / workers)));
     if (most > runs) {

@@ -100,6 +100,14 @@ bool sweep_queue_samples(struct sweep_campaign *campaign);
 // sweep_stop.c: after a point's runs have all ended, whether it needs more. False after an error.
 bool sweep_stop_decide(struct sweep_campaign *campaign, uint32_t point);
 
+// Plans and queues the replications of a point below `to`. False after an error.
+bool sweep_stop_extend(struct sweep_campaign *campaign, uint32_t point, uint32_t to);
+
+// rounds.c: after the first `runs` replications of a tuning sweep, clears continues[p] for the
+// points that have lost, and plans `next` replications for the others. False after an error.
+bool sweep_rounds_advance(struct sweep_campaign *campaign, uint32_t runs, uint32_t next,
+                          bool *continues);
+
 // sweep_record.c: what runs and what has ended, into the database. False after an error.
 bool sweep_record_prepare(struct sweep_campaign *campaign);
 bool sweep_record_running(struct sweep_campaign *campaign, uint64_t item);

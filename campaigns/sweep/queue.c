@@ -146,7 +146,7 @@ static bool imagine_point(struct sweep_campaign *campaign, uint32_t index)
 
         results_plan_run_key(&campaign->plan, index, r, seed, key);
         if ((r < point->n && point->runs[r].state != RESULTS_PLAN_NOT_MINE) ||
-            !results_plan_is_mine(&campaign->plan, index, key)) {
+            !results_plan_is_mine(&campaign->plan, index, r, key)) {
             continue;
         }
         run = make_run(point, r);

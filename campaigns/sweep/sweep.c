@@ -66,13 +66,8 @@ static bool work_off(struct sweep_campaign *campaign)
     char message[512];
     enum campaign_result result;
 
-    if (campaign->exhausted > 0) {
-        sweep_remark(campaign, "%" PRIu64 " runs have been tried %u times and are left alone",
-                     campaign->exhausted, CAMPAIGN_ATTEMPTS_MAX);
-    }
     sweep_work_workers(campaign, campaign->options->workers);
     options.workers = campaign->workers;
-    campaign->started_ns = campaign->said_ns = campaign_clock_ns();
     result = campaign_pool_run(&options, &tasks, message, sizeof(message));
     if (result == CAMPAIGN_OUTSIDE) {
         campaign->outcome->failed = true;
@@ -81,10 +76,37 @@ static bool work_off(struct sweep_campaign *campaign)
         sweep_remark(campaign, "%s", message);
     }
     campaign->outcome->drained = result == CAMPAIGN_DRAINED;
+    return !campaign->outcome->failed && sweep_record_commit(campaign);
+}
+
+static bool work_off_rounds(struct sweep_campaign *campaign)
+{
+    const struct scenario_replications *r = &campaign->sweep->replications;
+    const uint32_t rounds[] = {r->at_least, r->screening, r->at_most};
+    bool *continues = malloc(((size_t)campaign->sweep->n_points + 1) * sizeof(*continues));
+
+    if (continues == NULL) {
+        return sweep_failed(campaign, SQLITE_NOMEM);
+    }
+    memset(continues, true, campaign->sweep->n_points * sizeof(*continues));
+    if (campaign->exhausted > 0) {
+        sweep_remark(campaign, "%" PRIu64 " runs have been tried %u times and are left alone",
+                     campaign->exhausted, CAMPAIGN_ATTEMPTS_MAX);
+    }
+    campaign->started_ns = campaign->said_ns = campaign_clock_ns();
+    bool ok = work_off(campaign);
+
+    for (size_t i = 1; r->tuning > 0 && i < sizeof(rounds) / sizeof(rounds[0]); i++) {
+        if (ok && !campaign->outcome->drained) {
+            ok = sweep_rounds_advance(campaign, rounds[i - 1], rounds[i], continues) &&
+                 work_off(campaign);
+        }
+    }
     if (campaign->ended > 0) {
         sweep_progress_say(campaign, campaign_clock_ns(), true);
     }
-    return !campaign->outcome->failed;
+    free(continues);
+    return ok;
 }
 
 // --- before and after ----------------------------------------------------------------------------
@@ -98,11 +120,13 @@ static bool execute(struct sweep_campaign *campaign, const char *sql)
 
 static bool open_database(struct sweep_campaign *campaign)
 {
-    if (!sweep_lock(campaign)) {
+    const char *path = campaign->options->database;
+
+    if (path != NULL && !sweep_lock(campaign)) {
         campaign->outcome->failed = true;
         return false;
     }
-    if (!results_database_open(&campaign->database, campaign->options->database,
+    if (!results_database_open(&campaign->database, path != NULL ? path : ":memory:",
                                RESULTS_DATABASE_WAIT_MS)) {
         campaign->outcome->refused = campaign->database.refused;
         (void)sweep_failed_with(campaign, results_text_string(&campaign->database.message));
@@ -199,6 +223,22 @@ static bool finish(struct sweep_campaign *campaign)
     return ok && summarize(campaign) && execute(campaign, "COMMIT") && count_bugs(campaign);
 }
 
+static bool deliver(struct sweep_campaign *campaign)
+{
+    struct survey survey;
+
+    if (campaign->options->finished == NULL) {
+        return true;
+    }
+    int code = survey_read_open(&survey, &campaign->database, campaign->plan.sweep_id);
+
+    if (code == SQLITE_OK && survey.n_runs > 0) {
+        code = campaign->options->finished(campaign->options->context, &survey);
+    }
+    survey_release(&survey);
+    return code == SQLITE_OK || sweep_failed(campaign, code);
+}
+
 static void close_all(struct sweep_campaign *campaign)
 {
     sweep_record_release(campaign);
@@ -225,7 +265,8 @@ bool campaign_sweep_run(const struct campaign_sweep_options *options,
     memset(outcome, 0, sizeof(*outcome));
     ok = open_database(&campaign) && write_plan(&campaign) && sweep_queue_load(&campaign) &&
          sweep_queue_samples(&campaign) && sweep_record_prepare(&campaign) &&
-         decide_all(&campaign) && work_off(&campaign) && finish(&campaign);
+         decide_all(&campaign) && work_off_rounds(&campaign) && finish(&campaign) &&
+         deliver(&campaign);
     close_all(&campaign);
     return ok;
 }

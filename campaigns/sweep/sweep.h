@@ -7,14 +7,15 @@
 #define RECOUP_CAMPAIGNS_SWEEP_SWEEP_H
 
 #include "results/database/plan.h"
-#include "util/text.h"
+#include "results/survey/survey.h"
+#include "util/page.h"
 
 #define CAMPAIGN_ATTEMPTS_MAX 5u // of one run, by --retry
 
 struct campaign_sweep_options {
     const struct scenario_sweep *sweep;
     const struct scenario_where *where; // only the points for which it holds; NULL: all
-    const char *database;               // path
+    const char *database;               // path; NULL: the results stay in memory
     const char *version;                // of recoup
     uint32_t workers;                   // 0: one per processor
     uint32_t shard, shards;             // 1 of 1: all
@@ -25,6 +26,9 @@ struct campaign_sweep_options {
     void (*progress)(void *context, const char *line, int64_t now_ns);
     // A remark that is to be seen: a warning, a crash. May be NULL.
     void (*remark)(void *context, const char *line);
+    // Receives the results before the database is closed, unless there is no run. Returns a SQLite
+    // code. May be NULL.
+    int (*finished)(void *context, const struct survey *survey);
     void *context;
 };
 
@@ -49,8 +53,11 @@ void campaign_sweep_outcome_release(struct campaign_sweep_outcome *outcome);
 bool campaign_sweep_look(const struct campaign_sweep_options *options,
                          struct campaign_sweep_outcome *outcome, struct results_text *text);
 
-// The points of the sweep with their key metrics, and what to do next. False with a message.
-bool campaign_sweep_table(const struct campaign_sweep_options *options,
-                          struct campaign_sweep_outcome *outcome, struct results_text *text);
+// Appends the points of a sweep with their mean costs, best first.
+void campaign_sweep_print_points(const struct campaign_sweep_options *options,
+                                 const struct survey *survey, struct results_page *page);
+// Appends the number of runs in each state.
+void campaign_sweep_print_states(const struct campaign_sweep_outcome *outcome,
+                                 struct results_text *text);
 
 #endif

@@ -34,6 +34,9 @@ static void define_replications(const struct scenario_replications *replications
 {
     results_json_object(json);
     results_json_put_u64(json, "at_least", replications->at_least);
+    if (replications->tuning > 0) {
+        results_json_put_u64(json, "tuning", replications->tuning);
+    }
     if (replications->until) {
         results_json_put_u64(json, "at_most", replications->at_most);
         results_json_put_u64(json, "batch", replications->batch);
@@ -42,6 +45,34 @@ static void define_replications(const struct scenario_replications *replications
         results_json_put_i64(json, "half_width", replications->half_width);
         results_json_put_i64(json, "confidence_nano", replications->confidence_nano);
     }
+    results_json_end_object(json);
+}
+
+static void define_strings(const char *key, const char *const *strings, uint32_t n,
+                           struct results_json *json)
+{
+    results_json_key(json, key);
+    results_json_array(json);
+    for (uint32_t i = 0; i < n; i++) {
+        results_json_string(json, strings[i]);
+    }
+    results_json_end_array(json);
+}
+
+static const char *label_of(const struct scenario_sweep *sweep, uint32_t point)
+{
+    return point != SCENARIO_SWEEP_NO_POINT ? sweep->points[point].label : NULL;
+}
+
+static void define_origin(const struct scenario_sweep *sweep, struct results_json *json)
+{
+    results_json_object(json);
+    results_json_put_string(json, "scenario", sweep->scenario);
+    define_strings("set", sweep->sets, sweep->n_sets, json);
+    define_strings("fixes", sweep->fixes, sweep->n_fixes, json);
+    results_json_put_string(json, "key", sweep->current_key);
+    results_json_put_string(json, "current", label_of(sweep, sweep->current_point));
+    results_json_put_string(json, "fixed", label_of(sweep, sweep->fixed_point));
     results_json_end_object(json);
 }
 
@@ -62,13 +93,15 @@ void results_sweep_definition(const struct scenario_sweep *sweep, struct results
     results_json_put_string(&json, "where", sweep->where_text);
     results_json_key(&json, "replications");
     define_replications(&sweep->replications, &json);
-    results_json_put_string(&json, "random_numbers", sweep->common ? "common" : "independent");
+    results_json_put_string(&json, "random_numbers", scenario_sweep_random_numbers(sweep));
     results_json_put_u64(&json, "seed", sweep->seed);
     results_json_put_bool(&json, "measure_delay", sweep->measure_delay);
     results_json_put_i64(&json, "wall_time_ns", sweep->wall_time_ns);
     if (sweep->memory_bytes > 0) {
         results_json_put_i64(&json, "memory_bytes", sweep->memory_bytes);
     }
+    results_json_key(&json, "origin");
+    define_origin(sweep, &json);
     results_json_end_object(&json);
 }
 

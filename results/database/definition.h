@@ -16,4 +16,11 @@ const char *results_axis_kind_name(enum scenario_axis_kind kind); // "ns"
 // job runs.
 bool results_axis_is_given(const char *path);
 
+// SQL over table `sweep`. Single runs have no JSON definition.
+#define RESULTS_SWEEP_DEFINITION_SQL "iif(json_valid(definition), definition, '{}')"
+#define RESULTS_SWEEP_IS_STRATIFIED_SQL                                                            \
+    RESULTS_SWEEP_DEFINITION_SQL " ->> '$.random_numbers' = 'stratified'"
+// The number of runs that select the point of a tuning sweep; NULL for any other sweep.
+#define RESULTS_SWEEP_TUNING_SQL RESULTS_SWEEP_DEFINITION_SQL " ->> '$.replications.tuning'"
+
 #endif

@@ -115,7 +115,10 @@ static int feed_runs(struct results_database *database, XXH3_state_t *state)
 bool results_content_hash(struct results_database *database, char hash[RESULTS_KEY_SIZE])
 {
     static const char *const queries[] = {
-        "SELECT sweep_key, kind, name, about, definition FROM sweep ORDER BY sweep_key",
+        // The origin has paths, which depend on where the sweep ran.
+        "SELECT sweep_key, kind, name, about, iif(instr(definition, ',\"origin\":{'),"
+        " substr(definition, 1, instr(definition, ',\"origin\":{') - 1) || '}', definition)"
+        " FROM sweep ORDER BY sweep_key",
         "SELECT point_key, sweep_key, label, profile, scenario, n FROM point"
         " JOIN sweep ON sweep.id = sweep_id ORDER BY point_key",
         "SELECT sweep_key, n, axis.name, path, axis.kind, unit FROM axis"

@@ -49,11 +49,12 @@ void results_plan_run_key(const struct results_plan *plan, uint32_t point, uint3
     results_key(parts, sizeof(parts) / sizeof(parts[0]), key);
 }
 
-bool results_plan_is_mine(const struct results_plan *plan, uint32_t point, const char *run_key)
+bool results_plan_is_mine(const struct results_plan *plan, uint32_t point, uint32_t replication,
+                          const char *run_key)
 {
     const char *key = plan->sweep->replications.until ? plan->point_keys[point] : run_key;
 
-    return plan->options.shards <= 1 ||
+    return plan->options.shards <= 1 || replication < plan->sweep->replications.screening ||
            results_key_bits(key) % plan->options.shards == plan->options.shard - 1;
 }
 
@@ -71,7 +72,7 @@ bool results_plan_keys(struct results_plan *plan, const struct scenario_sweep *s
     if (plan->point_ids == NULL || plan->point_keys == NULL) {
         return false;
     }
-    (void)snprintf(seed, sizeof(seed), "%s %" PRIu64, sweep->common ? "common" : "independent",
+    (void)snprintf(seed, sizeof(seed), "%s %" PRIu64, scenario_sweep_random_numbers(sweep),
                    sweep->seed);
     for (uint32_t i = 0; i < sweep->n_points; i++) {
         const char *const parts[] = {"sweep point", results_model_name(options->model, model),
@@ -294,7 +295,7 @@ int results_plan_add(const struct results_plan *plan, struct results_database *d
         char key[RESULTS_KEY_SIZE];
 
         results_plan_run_key(plan, point, r, seed, key);
-        if (!results_plan_is_mine(plan, point, key)) {
+        if (!results_plan_is_mine(plan, point, r, key)) {
             continue;
         }
         results_statement_text(&s, key);
@@ -325,8 +326,7 @@ static int settle_rows(struct results_plan *plan, struct results_database *datab
 
         results_statement_init(&s, database->connection, changes[i]);
         results_statement_i64(&s, plan->sweep_id);
-        results_statement_i64(&s,
-                              replications->until ? replications->at_most : replications->at_least);
+        results_statement_i64(&s, replications->at_most);
         results_statement_execute(&s);
         code = results_statement_release(&s);
     }

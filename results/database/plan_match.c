@@ -16,7 +16,7 @@
 struct held {
     int64_t sweep_id; // 0: nothing
     uint32_t model;
-    bool common;
+    char random_numbers[16];
     uint64_t seed;
     bool measure_delay;
     int64_t points; // that the sweep has not, as far as is known
@@ -27,7 +27,7 @@ static int read_held(struct results_database *database, const char *name, struct
     struct results_statement s;
 
     results_statement_init(&s, database->connection,
-                           "SELECT id, model, definition ->> '$.random_numbers' = 'common',"
+                           "SELECT id, model, definition ->> '$.random_numbers',"
                            " definition ->> '$.seed', definition ->> '$.measure_delay',"
                            " (SELECT count(*) FROM point WHERE sweep_id = sweep.id)"
                            " FROM sweep WHERE kind = 'sweep' AND name = ?");
@@ -35,7 +35,8 @@ static int read_held(struct results_database *database, const char *name, struct
     if (results_statement_row(&s)) {
         held->sweep_id = sqlite3_column_int64(s.statement, 0);
         held->model = (uint32_t)sqlite3_column_int64(s.statement, 1);
-        held->common = sqlite3_column_int(s.statement, 2) != 0;
+        (void)snprintf(held->random_numbers, sizeof(held->random_numbers), "%s",
+                       results_column_text(s.statement, 2));
         held->seed = (uint64_t)sqlite3_column_int64(s.statement, 3);
         held->measure_delay = sqlite3_column_int(s.statement, 4) != 0;
         held->points = sqlite3_column_int64(s.statement, 5);
@@ -270,10 +271,9 @@ static void refuse_points(const struct results_plan *plan, struct results_databa
     if (held->seed != sweep->seed) {
         results_text_format(message, "its seed was %" PRIu64 ", and is %" PRIu64 " now", held->seed,
                             sweep->seed);
-    } else if (held->common != sweep->common) {
+    } else if (strcmp(held->random_numbers, scenario_sweep_random_numbers(sweep)) != 0) {
         results_text_format(message, "its random numbers were %s, and are %s now",
-                            held->common ? "common" : "independent",
-                            sweep->common ? "common" : "independent");
+                            held->random_numbers, scenario_sweep_random_numbers(sweep));
     } else if (held->measure_delay != sweep->measure_delay) {
         results_text_format(message, "it %s 'measure: [delay]'",
                             held->measure_delay ? "had" : "did not have");
@@ -306,7 +306,8 @@ bool results_plan_match(struct results_plan *plan, struct results_database *data
     results_text_init(&difference);
     results_text_init(&axes);
     *code = match_keys(plan, database, &held);
-    if (*code == SQLITE_OK && held.points > 0 && held.common && plan->sweep->common &&
+    if (*code == SQLITE_OK && held.points > 0 && plan->sweep->common &&
+        strcmp(held.random_numbers, scenario_sweep_random_numbers(plan->sweep)) == 0 &&
         held.seed == plan->sweep->seed && held.measure_delay == plan->sweep->measure_delay) {
         *code = match_labels(plan, database, &held, &difference);
     }

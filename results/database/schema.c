@@ -3,6 +3,7 @@
 
 #include "models/outcome.h"
 #include "results/database/database.h"
+#include "results/database/definition.h"
 #include "results/run/columns.h"
 
 static void schema_origin(struct results_text *sql)
@@ -197,7 +198,10 @@ void results_schema_views(struct results_text *sql, const char *columns, const c
              "      avg(run.job_lost_work_ns) AS lost_work_ns,"
              "      avg(run.io_event_store_bytes) AS event_store_bytes"
              "    FROM run JOIN point ON point.id = run.point_id"
-             "    GROUP BY point.sweep_id, run.point_id HAVING min(run.job_outcome = 'finished'))"
+             "    GROUP BY point.sweep_id, run.point_id HAVING min(run.job_outcome = 'finished')"
+             // The mean of a point that a tuning sweep stopped early is too rough.
+             "      AND count(*) > (SELECT coalesce(" RESULTS_SWEEP_TUNING_SQL ", 0)"
+             "        FROM sweep WHERE sweep.id = point.sweep_id))"
              "  SELECT v_point.sweep, v_point.point, mean.point_id, mean.n, mean.lost_work_ns,"
              "    mean.event_store_bytes"
              "  FROM mean JOIN v_point ON v_point.point_id = mean.point_id"

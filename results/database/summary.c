@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/strata.h"
+#include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/database/statement.h"
 #include "results/statistics/compare.h"
@@ -17,6 +19,7 @@
 
 struct matrix_run {
     int64_t id;
+    uint32_t position; // 0 unless the sweep is stratified
     bool failed_over;
     bool censored;
 };
@@ -27,7 +30,8 @@ struct matrix {
     struct matrix_run *runs;     // ascending by id
     struct results_value *cells; // [run * n_metrics + metric]
     int64_t *picked; // one metric of some runs
-    size_t runs_capacity, cells_capacity, picked_capacity;
+    uint32_t *positions; // of those runs
+    size_t runs_capacity, cells_capacity, picked_capacity, positions_capacity;
 };
 
 static bool matrix_grow(struct matrix *m)
@@ -36,7 +40,8 @@ static bool matrix_grow(struct matrix *m)
 
     return UTIL_ARRAY_RESERVE(m->runs, m->runs_capacity, n) &&
            UTIL_ARRAY_RESERVE(m->cells, m->cells_capacity, n * m->n_metrics) &&
-           UTIL_ARRAY_RESERVE(m->picked, m->picked_capacity, n);
+           UTIL_ARRAY_RESERVE(m->picked, m->picked_capacity, n) &&
+           UTIL_ARRAY_RESERVE(m->positions, m->positions_capacity, n);
 }
 
 static void matrix_release(struct matrix *m)
@@ -44,12 +49,15 @@ static void matrix_release(struct matrix *m)
     free(m->runs);
     free(m->cells);
     free(m->picked);
+    free(m->positions);
 }
 
 // Columns come from table `run`; a metric that is none stands there as NULL.
 static void runs_query(struct results_text *sql)
 {
-    results_text_add(sql, "SELECT id, job_failovers > 0, state = 'TIMEOUT'");
+    results_text_add(sql, "SELECT id, job_failovers > 0, state = 'TIMEOUT', (SELECT seed FROM sweep"
+                          " WHERE id = (SELECT sweep_id FROM point WHERE id = ?1) AND "
+                          RESULTS_SWEEP_IS_STRATIFIED_SQL ")");
     for (uint32_t i = 0; i < scenario_metric_count(); i++) {
         const struct scenario_metric *metric = scenario_metric_at(i);
 
@@ -72,11 +80,14 @@ static bool add_run(struct matrix *m, sqlite3_stmt *row)
     }
     cells = &m->cells[m->n_runs * m->n_metrics];
     m->runs[m->n_runs].id = sqlite3_column_int64(row, 0);
+    m->runs[m->n_runs].position = sqlite3_column_type(row, 3) != SQLITE_NULL
+                                      ? model_crash_position((uint64_t)sqlite3_column_int64(row, 3))
+                                      : 0;
     m->runs[m->n_runs].failed_over = sqlite3_column_int(row, 1) != 0;
     m->runs[m->n_runs].censored = sqlite3_column_int(row, 2) != 0;
     for (uint32_t i = 0; i < m->n_metrics; i++) {
         const struct scenario_metric *metric = scenario_metric_at(i);
-        int column = 3 + (int)i;
+        int column = 4 + (int)i;
 
         // A cause that did not occur has no row: its lost work is 0.
         cells[i].null = sqlite3_column_type(row, column) == SQLITE_NULL && metric->column != NULL;
@@ -194,6 +205,7 @@ static bool insert_row(struct results_statement *s, struct matrix *m, int64_t po
         if (m->cells[cell].null || (failover && !m->runs[run].failed_over)) {
             continue;
         }
+        m->positions[n] = m->runs[run].position;
         m->picked[n++] = m->cells[cell].value;
         censored = censored || m->runs[run].censored;
         warnings &= m->runs[run].failed_over ? 0 : RESULTS_WARNING_NO_FAILURE;
@@ -205,6 +217,7 @@ static bool insert_row(struct results_statement *s, struct matrix *m, int64_t po
         results_sample_release(&sample);
         return false;
     }
+    sample.positions = m->positions[0] != 0 ? m->positions : NULL;
     warnings |= results_sample_warnings(&sample) | (censored ? RESULTS_WARNING_CENSORED : 0);
     results_statement_i64(s, point);
     results_statement_text(s, scenario_metric_at(metric)->name);

@@ -54,7 +54,7 @@ static bool select_points(struct recommendation *r)
     for (uint32_t i = 0; r->points != NULL && i < r->survey->n_points; i++) {
         const struct survey_point *source = &r->survey->points[i];
 
-        if (profile != NULL && strcmp(source->profile, profile) != 0) {
+        if (source->is_stopped || (profile != NULL && strcmp(source->profile, profile) != 0)) {
             continue;
         }
         if (source->n_runs == 0) {
@@ -176,12 +176,15 @@ static int evaluate_runs(struct recommendation *r, struct recommend_point *point
     int code = SQLITE_OK;
 
     point->runs = recommend_alloc(r, point->n_runs, sizeof(*point->runs));
-    if (values == NULL || prices == NULL || point->runs == NULL) {
+    uint32_t *positions = recommend_alloc(r, point->n_runs, sizeof(*positions));
+    if (values == NULL || prices == NULL || point->runs == NULL || positions == NULL) {
         return SQLITE_NOMEM;
     }
+    point->positions = r->survey->is_stratified ? positions : NULL;
     for (uint32_t i = 0; i < point->n_runs; i++) {
         const struct survey_run *run = &point->source->runs[i];
 
+        positions[i] = run->position;
         point->runs[i] = (struct recommend_run){.seed = seed_index(r, run->seed),
                                                 .finished = run->outcome == MODEL_OUTCOME_FINISHED,
                                                 .censored = run->outcome == MODEL_OUTCOME_HUNG,

@@ -8,6 +8,7 @@
 
 #include "flink/hazards/print.h"
 #include "results/recommend/parts.h"
+#include "scenarios/loader/flink_keys.h"
 #include "results/statistics/warnings.h"
 #include "util/json.h"
 
@@ -256,7 +257,8 @@ static void put_lines(struct writer *w)
     results_json_object(&w->json);
     for (uint32_t i = 0; i < r->n_lines; i++) {
         if (r->lines[i].because != NULL) {
-            results_json_put_string(&w->json, r->axes[r->lines[i].axis].path + strlen("config."),
+            results_json_put_string(&w->json,
+                                    scenario_flink_key_of_path(r->axes[r->lines[i].axis].path),
                                     r->lines[i].value);
         }
     }

@@ -30,6 +30,7 @@ static bool sample_point(const struct recommend_point *point, uint32_t bound,
         values[i] = value_of(&point->runs[i], bound);
     }
     ok = ok && results_sample_init(sample, values, point->n_runs);
+    sample->positions = point->positions;
     free(values);
     return ok;
 }
@@ -231,14 +232,14 @@ static size_t pair_up(const struct recommend_point *a, const struct recommend_po
     return n;
 }
 
-static bool compare_paired(const int64_t *left, const int64_t *right, size_t n,
-                           struct recommend_difference *d)
+static bool compare_paired(const int64_t *left, const int64_t *right, const uint32_t *positions,
+                           size_t n, struct recommend_difference *d)
 {
     struct results_pairs pairs;
     struct results_pairs_tests tests = {0};
     struct results_difference difference;
     bool ok = results_pairs_init(&pairs, left, right, n) &&
-              results_difference_of(right, left, NULL, n, &difference);
+              results_difference_of(right, left, positions, n, &difference);
 
     if (ok) {
         d->n = n;
@@ -295,7 +296,8 @@ bool recommend_compare(const struct recommendation *r, uint32_t point, uint32_t 
     if (ok) {
         size_t n = r->common ? pair_up(a, b, bound, left, right) : 0;
 
-        ok = n > 0 ? compare_paired(left, right, n, d) : compare_independent(a, b, bound, d);
+        ok = n > 0 ? compare_paired(left, right, n == a->n_runs ? a->positions : NULL, n, d)
+                   : compare_independent(a, b, bound, d);
     }
     d->certain = excludes_zero(&d->t) && (isnan(d->bootstrap.low) || excludes_zero(&d->bootstrap));
     free(left);

@@ -8,6 +8,7 @@
 
 #include "results/database/statement.h"
 #include "results/recommend/parts.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/options.h"
 #include "sim/assert.h"
@@ -15,14 +16,9 @@
 // The row of the option table when an axis is a key that Flink has; else NULL.
 static const struct scenario_option *flink_key(const struct recommend_axis *axis)
 {
-    static const char prefix[] = "config.";
-    const char *key = axis->path + sizeof(prefix) - 1;
+    const char *key = scenario_flink_key_of_path(axis->path);
 
-    if (strncmp(axis->path, prefix, sizeof(prefix) - 1) != 0 || strncmp(key, "recoup.", 7) == 0 ||
-        scenario_key_is_secret(key)) {
-        return NULL;
-    }
-    return scenario_options_find(SCENARIO_SECTION_CONFIG, key);
+    return key != NULL ? scenario_options_find(SCENARIO_SECTION_CONFIG, key) : NULL;
 }
 
 // A duration or size as a number; false for all else.
@@ -59,6 +55,12 @@ static void write_value(const struct scenario_option *row, const char *text, boo
     } else {
         scenario_units_size_text(number, value);
     }
+}
+
+void recommend_flink_value(const char *key, const char *text, bool is_sampled,
+                           char value[RECOMMEND_TEXT])
+{
+    write_value(scenario_options_find(SCENARIO_SECTION_CONFIG, key), text, is_sampled, value);
 }
 
 static bool equals(const struct scenario_option *row, const char *a, const char *b)
@@ -216,7 +218,7 @@ static bool is_listed(const struct recommendation *r, const char *key)
 {
     for (uint32_t i = 0; i < r->n_lines; i++) {
         if (r->lines[i].because != NULL &&
-            strcmp(r->axes[r->lines[i].axis].path + strlen("config."), key) == 0) {
+            strcmp(flink_key(&r->axes[r->lines[i].axis])->key, key) == 0) {
             return true;
         }
     }

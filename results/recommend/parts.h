@@ -29,6 +29,9 @@ bool recommend_find_neighbours(struct recommendation *r);
 bool recommend_find_effects(struct recommendation *r);
 // The lines of configuration that the best point gives, if it is of the profile flink-1.20.
 bool recommend_find_lines(struct recommendation *r);
+// Writes a stored value of a Flink option in Flink's syntax. A sampled value is rounded.
+void recommend_flink_value(const char *key, const char *text, bool is_sampled,
+                           char value[RECOMMEND_TEXT]);
 // Adds the options without which those lines would cause a known issue. Returns a SQLite code.
 int recommend_find_companions(struct recommendation *r);
 

@@ -88,6 +88,7 @@ struct recommend_point {
     const char *command;        // repeats it: "run a.yaml --set ..."; "" where it is not known
     const uint32_t *levels;     // of each axis; RECOMMEND_NONE: none
     struct recommend_run *runs; // by seed
+    const uint32_t *positions;  // of these runs, as in struct results_sample
     uint32_t n_runs;
     uint32_t n_unfinished;
     uint32_t n_failed_over;

@@ -10,6 +10,8 @@
 
 #include "results/database/definition.h"
 #include "results/recommend/parts.h"
+#include "results/recommend/tradeoff.h"
+#include "scenarios/loader/flink_keys.h"
 #include "results/run/report_parts.h"
 #include "results/statistics/warnings.h"
 #include "scenarios/loader/loader.h"
@@ -121,6 +123,9 @@ static void tell_asked(struct teller *t)
             amount(limit, bound->metric->unit, (double)bound->limit, false));
     }
     say(t, "minimize", RESULTS_PLAIN, "%s", t->q->goal.text);
+    if (t->r->survey->tuning > 0) {
+        say(t, "", RESULTS_DIM, "among the settings that the sweep did not rule out early");
+    }
 }
 
 static void tell_point(struct teller *t, uint32_t index)
@@ -519,7 +524,7 @@ static void tell_line(struct teller *t, const struct recommend_line *line)
 {
     const struct recommend_axis *axis = &t->r->axes[line->axis];
     char reference[SCENARIO_UNITS_TEXT];
-    const char *key = axis->path + strlen("config.");
+    const char *key = scenario_flink_key_of_path(axis->path);
 
     if (line->flagged != NULL) {
         say(t, "", RESULTS_YELLOW, "left out: %s = %s, because of %s", key, line->value,
@@ -565,8 +570,9 @@ void recommend_lines_text(const struct recommendation *r, struct results_text *t
             const struct recommend_axis *axis = &r->axes[line->axis];
             char reference[SCENARIO_UNITS_TEXT];
 
-            results_text_format(text, "%s: %s # less %s than %s\n", axis->path + strlen("config."),
-                                line->value, line->because, reference_text(r, line, reference));
+            results_text_format(text, "%s: %s # less %s than %s\n",
+                                scenario_flink_key_of_path(axis->path), line->value, line->because,
+                                reference_text(r, line, reference));
         }
     }
     for (uint32_t i = 0; i < r->n_companions; i++) {
@@ -608,12 +614,39 @@ static void tell_lines(struct teller *t)
     }
 }
 
+// The objective ignores the other costs, so the trade-off between them follows the answer.
+static void tell_tradeoff(struct teller *t, const struct tradeoff *tradeoff)
+{
+    if (t->r->n_points > 1 && tradeoff_is_conclusive(tradeoff)) {
+        heading(t, "Lost work and I/O (for details, omit --minimize)");
+        tradeoff_print_table(tradeoff, &t->page);
+    }
+}
+
+static void tell_failures(struct teller *t, const struct tradeoff *tradeoff)
+{
+    struct results_text text = {0};
+    struct hazard_context context = hazard_context_of_config(NULL);
+
+    tradeoff_describe_failures(tradeoff, &context, &text);
+    if (text.size > 0 || text.failed) {
+        results_page_paragraph(&t->page, "", 0, RESULTS_BOLD, &text);
+        results_page_line(&t->page);
+    }
+}
+
 void recommend_text(const struct recommendation *r, const struct results_style *style,
                     struct results_text *text)
 {
     struct teller t = {r, r->question, {0}};
+    struct tradeoff tradeoff;
 
     results_page_init(&t.page, text, style);
+    if (tradeoff_find(&tradeoff, r->survey) != 0) {
+        text->failed = true;
+        return;
+    }
+    tell_failures(&t, &tradeoff);
     tell_asked(&t);
     if (r->best != RECOMMEND_NONE) {
         tell_best(&t);
@@ -625,5 +658,6 @@ void recommend_text(const struct recommendation *r, const struct results_style *
     tell_conditions(&t);
     tell_findings(&t);
     tell_warnings(&t);
+    tell_tradeoff(&t, &tradeoff);
     tell_lines(&t);
 }

@@ -171,7 +171,7 @@ static void findings(struct results_page *page, const struct results_many *many,
     for (uint32_t i = 0; i < s->n_findings; i++) {
         const struct results_many_finding *f = &s->findings[i];
 
-        violations[i] = (struct results_violation){f->invariant, f->hazard, f->runs, f->seed};
+        violations[i] = (struct results_violation){f->invariant, f->hazard, f->runs, f->seed, 0};
     }
     results_violations_describe(&context, violations, s->n_findings, s->n, &lines);
     results_violations_print(page, "Findings", REPORT_INDENT, &lines);

@@ -13,6 +13,7 @@ struct results_violation {
     const char *hazard; // the H-number; "": no known hazard explains it
     uint32_t runs;
     uint64_t seed; // of one of those runs
+    uint32_t bad_runs; // of them; only known in a survey
 };
 
 // Appends one line per rule, with its name, frequency and remedy. `context` is NULL if the scenario

@@ -92,7 +92,8 @@ bool results_is_clear(double difference, struct results_interval interval, doubl
 }
 
 bool results_difference_of(const int64_t *baseline, const int64_t *candidate,
-                           const uint32_t *positions, size_t n, struct results_difference *difference)
+                           const uint32_t *positions, size_t n,
+                           struct results_difference *difference)
 {
     struct results_pairs pairs;
     struct results_spread base;

@@ -41,7 +41,8 @@ bool results_is_clear(double difference, struct results_interval interval, doubl
 // Compares n pairs of values. baseline[i] and candidate[i] come from runs with the same seed.
 // `positions` is as in struct results_sample.
 bool results_difference_of(const int64_t *baseline, const int64_t *candidate,
-                           const uint32_t *positions, size_t n, struct results_difference *difference);
+                           const uint32_t *positions, size_t n,
+                           struct results_difference *difference);
 
 struct results_comparison {
     uint32_t pairs;                // seeds for which both runs exist

@@ -12,6 +12,7 @@
 #include <xxhash.h>
 
 #include "results/survey/parts.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "sim/assert.h"
 #include "util/label.h"
@@ -62,6 +63,7 @@ static int load_axis_names(struct survey *survey)
         axis->id = sqlite3_column_int64(s.statement, 0);
         axis->name = survey_column(survey, &s, 1);
         axis->path = survey_column(survey, &s, 2);
+        axis->key = scenario_flink_key_of_path(axis->path);
         axis->quantity = quantity_of(results_column_text(s.statement, 3));
         axis->unit = survey_column(survey, &s, 4);
         survey->n_axes++;

@@ -7,18 +7,24 @@
 #include <string.h>
 
 #include <gsl/gsl_sort.h>
+#include <gsl/gsl_statistics.h>
 
 #include "results/statistics/compare.h"
 #include "results/survey/parts.h"
 #include "results/survey/review.h"
 #include "sim/assert.h"
 
-void survey_estimate(struct survey_estimate *estimate, double *values, uint32_t n)
+// `positions` is NULL, or has the position of each value's run. Both arrays are changed.
+static void estimate_values(struct survey_estimate *estimate, double *values, uint32_t *positions,
+                            uint32_t n)
 {
     uint32_t known = 0;
 
     *estimate = (struct survey_estimate){.low = (double)NAN, .high = (double)NAN};
     for (uint32_t i = 0; i < n; i++) {
+        if (positions != NULL) {
+            positions[known] = positions[i];
+        }
         if (isfinite(values[i])) {
             values[known++] = values[i];
         }
@@ -26,24 +32,35 @@ void survey_estimate(struct survey_estimate *estimate, double *values, uint32_t 
     if (known == 0) {
         return;
     }
-    gsl_sort(values, 1, known);
+    double min = gsl_stats_min(values, 1, known);
+    double max = gsl_stats_max(values, 1, known);
     // Averages and differences are not integers, so the sample refers to them in place.
     struct results_sample sample = {.n = known,
-                                    .min = llround(floor(values[0])),
-                                    .max = llround(ceil(values[known - 1])),
+                                    .min = llround(floor(min)),
+                                    .max = llround(ceil(max)),
                                     .above = values,
                                     .sorted = values};
+    struct results_interval interval;
     struct results_spread spread;
 
+    sample.positions = positions != NULL && positions[0] != 0 ? positions : NULL;
+    results_sample_mean_interval(&sample, RESULTS_CONFIDENCE, &interval);
+    sample.positions = NULL;
+    gsl_sort(values, 1, known);
     results_sample_spread(&sample, &spread);
     *estimate = (struct survey_estimate){.n = known,
                                          .mean = spread.mean,
-                                         .low = spread.low_95,
-                                         .high = spread.high_95,
+                                         .low = interval.low,
+                                         .high = interval.high,
                                          .p50 = spread.p50,
                                          .p95 = spread.p95,
-                                         .min = values[0],
-                                         .max = values[known - 1]};
+                                         .min = min,
+                                         .max = max};
+}
+
+void survey_estimate(struct survey_estimate *estimate, double *values, uint32_t n)
+{
+    estimate_values(estimate, values, NULL, n);
 }
 
 double survey_shown_low(const struct survey_estimate *estimate)
@@ -64,16 +81,19 @@ bool survey_estimate_runs(const struct survey_point *point, enum survey_metric m
                           unsigned filter, struct survey_estimate *estimate)
 {
     double *values = calloc((size_t)point->n_runs + 1, sizeof(*values));
+    uint32_t *positions = calloc((size_t)point->n_runs + 1, sizeof(*positions));
+    bool ok = values != NULL && positions != NULL;
 
-    if (values == NULL) {
-        return false;
-    }
-    for (uint32_t i = 0; i < point->n_runs; i++) {
+    for (uint32_t i = 0; ok && i < point->n_runs; i++) {
         values[i] = value_of(&point->runs[i], metric, filter);
+        positions[i] = point->runs[i].position;
     }
-    survey_estimate(estimate, values, point->n_runs);
+    if (ok) {
+        estimate_values(estimate, values, positions, point->n_runs);
+    }
     free(values);
-    return true;
+    free(positions);
+    return ok;
 }
 
 void survey_describe(const struct survey_point *point, struct results_text *text)
@@ -93,12 +113,14 @@ void survey_difference_runs(const struct survey_point *p, const struct survey_po
 {
     uint32_t room = p->n_runs < q->n_runs ? p->n_runs : q->n_runs;
     double *values = malloc(((size_t)room + 1) * sizeof(*values));
+    uint32_t *positions = calloc((size_t)room + 1, sizeof(*positions));
     uint32_t n = 0;
     uint32_t i = 0;
     uint32_t j = 0;
 
-    while (values != NULL && i < p->n_runs && j < q->n_runs) {
+    while (values != NULL && positions != NULL && i < p->n_runs && j < q->n_runs) {
         if (p->runs[i].seed == q->runs[j].seed) {
+            positions[n] = p->runs[i].position;
             values[n++] =
                 value_of(&p->runs[i++], metric, filter) - value_of(&q->runs[j++], metric, filter);
         } else if (p->runs[i].seed < q->runs[j].seed) {
@@ -110,9 +132,10 @@ void survey_difference_runs(const struct survey_point *p, const struct survey_po
     // Without memory there is no difference to be told, as without common seeds.
     *difference = (struct survey_estimate){.n = 0};
     if (values != NULL) {
-        survey_estimate(difference, values, n);
+        estimate_values(difference, values, positions, n);
     }
     free(values);
+    free(positions);
 }
 
 void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
@@ -319,7 +342,7 @@ static bool mark_near(struct survey *survey, enum survey_metric io)
 
 bool survey_is_sound(const struct survey_point *point)
 {
-    return point->n_runs > 0 && point->outcomes.bad == 0;
+    return point->n_runs > 0 && !point->is_stopped && point->outcomes.bad == 0;
 }
 
 // By a sweep over the points in order of the metric: the front is where lost work sinks.
@@ -392,7 +415,7 @@ static int find_best(struct survey *survey)
         for (uint32_t i = 0; i < survey->n_points; i++) {
             const struct survey_point *point = &survey->points[i];
 
-            if (point->n_runs > 0 &&
+            if (point->n_runs > 0 && !point->is_stopped &&
                 (survey->best == SURVEY_NONE || loses_less(point, &survey->points[survey->best]))) {
                 survey->best = i;
             }

@@ -11,7 +11,6 @@
 #define SURVEY_POINT_ORDER "point.sweep_id, point.n, point.id"
 
 // The loaders return SQLite codes.
-int survey_load_points(struct survey *survey);   // with their runs, estimates and violations
 int survey_load(struct survey *survey);          // everything
 int survey_load_plan(struct survey *survey);     // what was planned and left no result
 int survey_load_warnings(struct survey *survey); // of the summaries
@@ -23,8 +22,6 @@ int survey_digest(struct survey *survey);
 
 // Prepares `format` with the survey's condition on `point` in place of its %s.
 void survey_statement(struct survey *survey, struct results_statement *s, const char *format);
-// The index of a point by its id; SURVEY_NONE.
-uint32_t survey_point_index(const struct survey *survey, int64_t id);
 // A column as text that the survey owns; "" for null.
 const char *survey_column(struct survey *survey, struct results_statement *s, int column);
 

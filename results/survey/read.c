@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Reading a survey from the database: aggregates by SQL, and of each run the few columns that
-// paired differences need (88 bytes a run).
+// paired differences need (96 bytes a run).
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "models/strata.h"
+#include "results/database/definition.h"
 #include "results/survey/parts.h"
 #include "results/survey/review.h"
 #include "sim/assert.h"
@@ -171,14 +173,16 @@ static enum model_outcome outcome_named(const char *name)
     return MODEL_OUTCOME_FAILED; // a damaged row must not count as a success
 }
 
-static void read_run(struct survey_run *run, sqlite3_stmt *row)
+static void read_run(const struct survey *survey, struct survey_run *run, sqlite3_stmt *row)
 {
     run->outcome = outcome_named(results_column_text(row, 4));
     run->id = sqlite3_column_int64(row, 0);
     run->seed = sqlite3_column_int64(row, 2);
+    run->replication = (uint32_t)sqlite3_column_int64(row, 7);
+    run->position = survey->is_stratified ? model_crash_position((uint64_t)run->seed) : 0;
     run->failovers = (uint32_t)sqlite3_column_int64(row, 3);
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
-        int column = 7 + (int)m;
+        int column = 8 + (int)m;
         bool cut = m == SURVEY_MAKESPAN && run->outcome == MODEL_OUTCOME_HUNG;
 
         run->values[m] = cut || sqlite3_column_type(row, column) == SQLITE_NULL
@@ -203,7 +207,7 @@ static void count_run(struct survey *survey, struct survey_point *point, sqlite3
 static void runs_query(struct results_text *sql)
 {
     results_text_add(sql, "SELECT run.id, run.point_id, run.seed, job_failovers, job_outcome,"
-                          " expectations_met, findings_total");
+                          " expectations_met, findings_total, replication");
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         results_text_format(sql, ", %s", survey_metric_fact((enum survey_metric)m)->expression);
     }
@@ -236,14 +240,15 @@ static int load_runs(struct survey *survey)
         if (survey->points[index].n_runs == 0) {
             survey->points[index].runs = run;
         }
-        read_run(run, s.statement);
+        read_run(survey, run, s.statement);
         count_run(survey, &survey->points[index], s.statement);
     }
     return results_statement_release(&s);
 }
 
 #define VIOLATIONS_SQL                                                                             \
-    "SELECT run.point_id, invariant, hazard, count(DISTINCT run_id), min(seed) FROM finding"       \
+    "SELECT run.point_id, invariant, hazard, count(DISTINCT run_id), min(seed),"                   \
+    " count(DISTINCT iif(job_outcome = 'finished', NULL, run_id)) FROM finding"                    \
     " JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id WHERE %s"                  \
     " GROUP BY 1, 2, 3 ORDER BY 1, 4 DESC, 2, 3"
 
@@ -265,6 +270,7 @@ static int load_violations(struct survey *survey)
         all[i].hazard = survey_column(survey, &s, 2);
         all[i].runs = (uint32_t)sqlite3_column_int64(s.statement, 3);
         all[i].seed = (uint64_t)sqlite3_column_int64(s.statement, 4);
+        all[i].bad_runs = (uint32_t)sqlite3_column_int64(s.statement, 5);
         if (index != SURVEY_NONE && survey->points[index].n_violations++ == 0) {
             survey->points[index].violations = &all[i];
         }
@@ -322,7 +328,35 @@ static bool estimate_point(struct survey_point *point)
     return true;
 }
 
-int survey_load_points(struct survey *survey)
+// Finds the points that the sweep's origin names, and those that it stopped early.
+static int find_special_points(struct survey *survey)
+{
+    struct results_statement s;
+    bool has_finalists = false;
+
+    survey->current = survey->fixed = SURVEY_NONE;
+    survey_statement(survey, &s,
+                     "SELECT point.id, label = " RESULTS_SWEEP_DEFINITION_SQL
+                     " ->> '$.origin.current', label = " RESULTS_SWEEP_DEFINITION_SQL
+                     " ->> '$.origin.fixed' FROM point JOIN sweep ON sweep.id = sweep_id WHERE %s");
+    while (results_statement_row(&s)) {
+        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
+
+        if (index != SURVEY_NONE && survey->points[index].n_runs > 0) {
+            survey->current = sqlite3_column_int(s.statement, 1) != 0 ? index : survey->current;
+            survey->fixed = sqlite3_column_int(s.statement, 2) != 0 ? index : survey->fixed;
+            has_finalists = has_finalists || survey->points[index].n_runs > survey->tuning;
+        }
+    }
+    for (uint32_t i = 0; has_finalists && i < survey->n_points; i++) {
+        uint32_t runs = survey->points[i].n_runs;
+
+        survey->points[i].is_stopped = runs > 0 && runs <= survey->tuning;
+    }
+    return results_statement_release(&s);
+}
+
+static int survey_load_points(struct survey *survey)
 {
     int code = load_points(survey);
 
@@ -335,6 +369,7 @@ int survey_load_points(struct survey *survey)
     for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
         code = estimate_point(&survey->points[i]) ? SQLITE_OK : SQLITE_NOMEM;
     }
+    code = code == SQLITE_OK ? find_special_points(survey) : code;
     return code == SQLITE_OK ? load_violations(survey) : code;
 }
 

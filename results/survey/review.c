@@ -7,11 +7,9 @@
 #include "flink/hazards/print.h"
 #include "results/database/rerun.h"
 #include "results/database/statement.h"
-#include "scenarios/loader/options.h"
+#include "scenarios/loader/flink_keys.h"
 
 #define EAGER_POINTS_MAX 256u
-#define CONFIG "config."
-#define POLICY CONFIG "recoup."
 
 int survey_review_init(struct survey_review *review, const struct survey *survey,
                        const struct survey_point *point)
@@ -49,10 +47,9 @@ void survey_review_release(struct survey_review *review)
 // Returns the Flink option that an axis varies, or NULL.
 static const struct scenario_option *option_of(const char *path)
 {
-    if (strncmp(path, CONFIG, strlen(CONFIG)) != 0 || strncmp(path, POLICY, strlen(POLICY)) == 0) {
-        return NULL;
-    }
-    return scenario_options_find(SCENARIO_SECTION_CONFIG, path + strlen(CONFIG));
+    const char *key = scenario_flink_key_of_path(path);
+
+    return key != NULL ? scenario_options_find(SCENARIO_SECTION_CONFIG, key) : NULL;
 }
 
 static bool lint_with_default(const struct survey_review *review,
@@ -197,7 +194,7 @@ const struct survey_point *survey_most_affected(const struct survey *survey)
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
 
-        if (point->n_violations > 0 &&
+        if (point->n_violations > 0 && !point->is_stopped &&
             (most == NULL ||
              results_rank(results_outcomes_bad_share(&point->outcomes), point->n_findings,
                           results_outcomes_bad_share(&most->outcomes), most->n_findings) > 0)) {

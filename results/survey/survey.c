@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "results/database/choice.h"
+#include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/survey/parts.h"
 #include "sim/assert.h"
@@ -78,8 +79,9 @@ static int take_sweep(struct survey *survey, int64_t id)
     (void)snprintf(where, sizeof(where), "point.sweep_id = %" PRId64, id);
     survey->where = survey_copy(survey, where);
     results_statement_init(&s, survey->database.connection,
-                           "SELECT name, about, sweep_key, definition, kind FROM sweep"
-                           " WHERE id = ?");
+                           "SELECT name, about, sweep_key, definition, kind,"
+                           " " RESULTS_SWEEP_IS_STRATIFIED_SQL ", " RESULTS_SWEEP_TUNING_SQL
+                           " FROM sweep WHERE id = ?");
     results_statement_i64(&s, id);
     if (survey->where != NULL && results_statement_row(&s)) {
         survey->name = survey_column(survey, &s, 0);
@@ -87,6 +89,8 @@ static int take_sweep(struct survey *survey, int64_t id)
         survey->key = survey_column(survey, &s, 2);
         survey->definition = survey_column(survey, &s, 3);
         survey->is_sweep = strcmp(survey_column(survey, &s, 4), "sweep") == 0;
+        survey->is_stratified = sqlite3_column_int(s.statement, 5) != 0;
+        survey->tuning = (uint32_t)sqlite3_column_int64(s.statement, 6);
     }
     return results_statement_release(&s);
 }
@@ -137,7 +141,7 @@ static bool survey_choose(struct survey *survey, const char *sweep, bool one,
 
 // --- opening -------------------------------------------------------------------------------------
 
-enum survey_status survey_open(struct survey *survey, const char *path)
+static enum survey_status survey_open(struct survey *survey, const char *path)
 {
     enum results_reading reading;
     int code;
@@ -192,15 +196,24 @@ enum survey_status survey_read_one(struct survey *survey, const char *path, cons
     return read_all(survey, path, sweep, true);
 }
 
-int survey_read_points(struct survey *survey, int64_t sweep_id)
+int survey_read_open(struct survey *survey, const struct results_database *database,
+                     int64_t sweep_id)
 {
+    *survey = (struct survey){.is_borrowed = true,
+                              .database = {.connection = database->connection,
+                                           .path = database->path}};
+    sim_arena_init(&survey->arena, 0);
     int code = take_sweep(survey, sweep_id);
 
-    return code == SQLITE_OK ? survey_load_points(survey) : code;
+    code = code == SQLITE_OK ? survey_load(survey) : code;
+    return code == SQLITE_OK ? survey_digest(survey) : code;
 }
 
 void survey_release(struct survey *survey)
 {
+    if (survey->is_borrowed) {
+        survey->database.connection = NULL;
+    }
     results_database_close(&survey->database);
     sim_arena_release(&survey->arena);
 }

@@ -73,6 +73,8 @@ struct survey_run {
     int64_t id;
     int64_t seed;
     double values[SURVEY_METRICS]; // NAN: not computed
+    uint32_t replication;
+    uint32_t position; // model_crash_position if the sweep is stratified; otherwise 0
     uint32_t failovers;
     enum model_outcome outcome;
 };
@@ -108,6 +110,7 @@ struct survey_point {
     const struct results_violation *violations; // most frequent first
     uint32_t n_violations;
     const struct hazard *flagged;     // a rule that rejects one of its settings, or NULL
+    bool is_stopped; // by a tuning sweep, because it had clearly lost; its means are rough
     bool pending;                     // not checked yet; see survey_flag_points
     bool unchecked;                   // its scenario could not be restored to check the settings
     uint64_t total_failovers;         // in all runs
@@ -132,6 +135,7 @@ struct survey_axis {
     int64_t id;
     const char *name;
     const char *path;
+    const char *key; // the Flink option that it varies, or NULL
     const char *unit;
     enum results_quantity quantity;
     bool numeric; // every value is a number
@@ -162,6 +166,11 @@ struct survey {
     const char *key;        // of the sweep; "" for single runs
     const char *definition; // the sweep file; ""
     bool is_sweep;
+    bool is_stratified;
+    bool is_borrowed; // the database's connection belongs to someone else
+    uint32_t tuning;  // as in struct scenario_replications
+    uint32_t current; // the point with the scenario's own values; or SURVEY_NONE
+    uint32_t fixed;   // the same with the sweep's fixes; `current` if it has none
     uint32_t n_left_out; // single runs in the database that belong to no sweep
     uint32_t n_axes;
     struct survey_axis *axes;
@@ -204,11 +213,12 @@ enum survey_status {
 enum survey_status survey_read(struct survey *survey, const char *path, const char *sweep);
 // The same, but single runs must belong to one scenario.
 enum survey_status survey_read_one(struct survey *survey, const char *path, const char *sweep);
-// Opens the database without reading a sweep. To be released in all cases.
-enum survey_status survey_open(struct survey *survey, const char *path);
-// After survey_open, reads only the points, outcomes, estimates and violations of the sweep with
-// this row id. Returns a SQLite code.
-int survey_read_points(struct survey *survey, int64_t sweep_id);
+// Reads the sweep with this row id from an open database, which must outlive the survey. It may
+// have no runs. Returns a SQLite code. To be released in all cases.
+int survey_read_open(struct survey *survey, const struct results_database *database,
+                     int64_t sweep_id);
+// The index of the point with this row id, or SURVEY_NONE.
+uint32_t survey_point_index(const struct survey *survey, int64_t id);
 // Reads any metric for the runs of a point, in their order. Returns a SQLite code.
 int survey_read_metric(const struct survey *survey, const struct survey_point *point,
                        const struct scenario_metric *metric, struct results_value *values);
@@ -222,7 +232,7 @@ void survey_release(struct survey *survey); // accepts a zeroed one
 const char *survey_value(const struct survey_axis *axis, uint32_t value,
                          char buffer[RESULTS_UNITS_SIZE]);
 
-// Whether the point has runs, and all of them finished: only then it is one to choose.
+// Whether the point has runs, was not stopped early, and all its runs finished.
 bool survey_is_sound(const struct survey_point *point);
 
 // Returns whether point a ranks before point b: by bad outcomes, then unflagged before flagged,
@@ -250,6 +260,11 @@ void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
 void survey_difference_runs(const struct survey_point *p, const struct survey_point *q,
                             enum survey_metric metric, unsigned filter,
                             struct survey_estimate *difference);
+struct results_comparison;
+// Compares two points over the replications from <= r < to: bad outcomes, effective delay, lost
+// work, bytes and requests. Returns false when out of memory.
+bool survey_compare(const struct survey_point *baseline, const struct survey_point *candidate,
+                    uint32_t from, uint32_t to, struct results_comparison *comparison);
 // Returns whether point a has clearly less of the metric than point b (results_is_clear).
 bool survey_clearly_less(const struct survey *survey, uint32_t a, uint32_t b,
                          enum survey_metric metric);

@@ -348,6 +348,14 @@ const struct scenario_flink_key *scenario_flink_keys_find(const char *key)
     return NULL;
 }
 
+const char *scenario_flink_key_of_path(const char *path)
+{
+    static const char prefix[] = "config.";
+    size_t skipped = strncmp(path, prefix, strlen(prefix)) == 0 ? strlen(prefix) : 0;
+    const struct scenario_flink_key *row = scenario_flink_keys_find(path + skipped);
+    return row != NULL ? row->option.key : NULL;
+}
+
 bool scenario_flink_key_exists(const struct scenario_flink_key *key,
                                enum scenario_flink_version version)
 {

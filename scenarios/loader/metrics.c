@@ -130,6 +130,13 @@ const struct scenario_metric *scenario_metric_at(uint32_t index)
 
 static uint32_t metric_index(const char *name)
 {
+    // The short names that reports use.
+    static const char *const aliases[][2] = {{"bytes", "io-event-store-bytes"},
+                                             {"requests", "io-server-requests"},
+                                             {"price", "io-cost-nanousd"}};
+    for (size_t i = 0; i < sizeof(aliases) / sizeof(aliases[0]); i++) {
+        name = strcmp(name, aliases[i][0]) == 0 ? aliases[i][1] : name;
+    }
     for (uint32_t i = 0; i < scenario_metric_count(); i++) {
         const struct scenario_metric *metric = scenario_metric_at(i);
         if (strcmp(metric->name, name) == 0 ||

@@ -230,7 +230,9 @@ int scenario_load_source(struct scenario *scenario, const struct scenario_source
 int scenario_load(struct scenario *scenario, const char *path,
                   const struct scenario_overrides *overrides)
 {
-    return scenario_load_counted(scenario, path, NULL, 0, overrides, 0, NULL);
+    const struct results_text *text = overrides != NULL ? overrides->text : NULL;
+    return scenario_load_counted(scenario, path, text != NULL ? text->data : NULL,
+                                 text != NULL ? text->size : 0, overrides, 0, NULL);
 }
 
 int scenario_parse(struct scenario *scenario, const char *file, const char *text, size_t size,

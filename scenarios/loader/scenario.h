@@ -100,6 +100,7 @@ struct scenario_overrides {
     uint32_t n_faults;
     bool seed_given;
     uint64_t seed;
+    const struct results_text *text; // replaces the content of the file; may be NULL
 };
 
 // Loads the scenario file at `path`. Returns 0; SCENARIO_INVALID: `scenario->errors` says why (exit

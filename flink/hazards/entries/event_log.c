@@ -282,6 +282,19 @@ static const struct hazard log_growth = {
     .remedy = "Avoid a very short snapshot pause for sources with many splits.",
 };
 
+// The simulation selects the values, so the entry has no condition and no fix.
+static const struct hazard tuning = {
+    .name = "TUNING",
+    .severity = HAZARD_NOTE,
+    .title = "the job loses more work or writes more than necessary",
+    .description = "Frequent snapshots and flushes reduce the work that a crash loses, but make "
+                   "the event log larger in every run. The best values depend on the job.",
+    .evidence = "The values are selected by simulation. See SNAPSHOT-PAUSE and NOT-FLUSHED for the "
+                "runs on Flink.",
+    .remedy = "Run `recoup sweep JOB` or `recoup advise JOB`, and apply the balanced setting.",
+    .caveat = "Other jobs on the same cluster may need other values.",
+};
+
 const struct hazard *const hazards_of_event_log[] = {
     &store_hang, &no_parallelism, &flush_long, &first_second, &not_flushed, &snapshot_pause,
-    &open_file,  &write_error,    &log_damage, &log_growth,   NULL};
+    &open_file,  &write_error,    &log_damage, &log_growth,   &tuning,      NULL};

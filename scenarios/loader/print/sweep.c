@@ -47,7 +47,9 @@ static const char *value_text(struct scenario_loader *loader, const struct sweep
     case SWEEP_HALF_WIDTH:
         return "percentage, or value of the metric";
     case SWEEP_MEASURES:
-        return scenario_print(&loader->memory, "list of %s", row->choices);
+        return "list of metrics";
+    case SWEEP_SETTINGS:
+        return "map, path to value";
     }
     return "";
 }
@@ -175,9 +177,10 @@ static void type_schema(FILE *out, const struct sweep_key *row)
         fputs("]", out);
         break;
     case SWEEP_MEASURES:
-        fputs("\"type\": \"array\", \"items\": {", out);
-        scenario_print_enum(out, row->choices);
-        fputs("}", out);
+        fputs("\"type\": \"array\", \"items\": {\"type\": \"string\"}", out);
+        break;
+    case SWEEP_SETTINGS:
+        fputs("\"type\": \"object\"", out);
         break;
     case SWEEP_ANY:
         break;

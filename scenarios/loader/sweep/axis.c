@@ -10,13 +10,43 @@
 
 // --- files ---------------------------------------------------------------------------------------
 
+static void release_texts(void *texts)
+{
+    results_text_release(texts);
+    results_text_release((struct results_text *)texts + 1);
+}
+
+static const struct scenario_file *read_job(struct sweep_reader *reader, const char *path,
+                                            const struct scenario_node *node)
+{
+    struct scenario_loader *loader = &reader->loader;
+    struct results_text texts[2] = {{0}}; // the imported scenario, and errors
+    const struct scenario_file *file = NULL;
+    if (reader->importer != NULL) {
+        reader->importer(path, &texts[0], &texts[1]);
+    }
+    if (texts[0].size == 0 && texts[1].size == 0) {
+        return scenario_file_read(loader, path, node->text, SCENARIO_FILE_BYTES_MAX, node->place);
+    }
+    loader->memory.cleanup = release_texts;
+    loader->memory.cleanup_context = texts;
+    if (texts[1].size > 0) {
+        scenario_error(loader, node->place, "%.*s", (int)texts[1].size - 1, texts[1].data);
+    } else {
+        file = scenario_file_text(loader, path, scenario_folder_of(loader, path), texts[0].data,
+                                  texts[0].size);
+    }
+    loader->memory.cleanup = NULL;
+    release_texts(texts);
+    return file;
+}
+
 uint32_t sweep_read_tree(struct sweep_reader *reader, const struct scenario_node *node)
 {
     struct scenario_loader *loader = &reader->loader;
     const char *path =
         scenario_path_tidy(loader, scenario_path_join(loader, reader->file, node->text));
-    const struct scenario_file *file =
-        scenario_file_read(loader, path, node->text, SCENARIO_FILE_BYTES_MAX, node->place);
+    const struct scenario_file *file = read_job(reader, path, node);
     const struct scenario_node *root = file != NULL ? scenario_read(loader, file) : NULL;
     if (root == NULL) {
         return UINT32_MAX;
@@ -85,6 +115,32 @@ static bool name_is_word(const char *name)
     return letter && scenario_name_is_legal(name);
 }
 
+// The last two keys of a path: "heartbeat-timeout".
+static const char *longer_name(struct sweep_reader *reader, const char *path)
+{
+    char *copy = scenario_copy_text(&reader->loader.memory, path);
+    char *dot = strrchr(copy, '.');
+    if (dot != NULL) {
+        *dot = '-';
+        dot = strrchr(copy, '.');
+    }
+    return dot != NULL ? dot + 1 : copy;
+}
+
+// Lengthens the default names of paths that end in the same key.
+static void resolve_collisions(struct sweep_reader *reader, struct sweep_axis *axis)
+{
+    const char *last = strrchr(axis->path, '.');
+    for (struct sweep_axis *other = reader->axes; last != NULL && other < axis; other++) {
+        const char *other_last = strrchr(other->path, '.');
+        if (other_last != NULL && strcmp(other_last, last) == 0 &&
+            scenario_node_find(other->map, "name") == NULL) {
+            other->name = longer_name(reader, other->path);
+            axis->name = longer_name(reader, axis->path);
+        }
+    }
+}
+
 static void read_axis_name(struct sweep_reader *reader, struct sweep_axis *axis)
 {
     const struct scenario_node *given = scenario_node_find(axis->map, "name");
@@ -94,6 +150,8 @@ static void read_axis_name(struct sweep_reader *reader, struct sweep_axis *axis)
     if (given != NULL && sweep_text(reader, axis->map, "name") != NULL) {
         axis->name = given->text;
         axis->name_place = given->place;
+    } else {
+        resolve_collisions(reader, axis);
     }
     if (!name_is_word(axis->name)) {
         scenario_error(&reader->loader, axis->name_place,
@@ -142,8 +200,8 @@ static const struct scenario_node *read_value(struct sweep_reader *reader,
     return scenario_node_find(item, "value");
 }
 
-static struct sweep_value *value_add(struct sweep_reader *reader, struct sweep_axis *axis,
-                                     const struct scenario_node *node, const char *label)
+struct sweep_value *sweep_value_add(struct sweep_reader *reader, struct sweep_axis *axis,
+                                    const struct scenario_node *node, const char *label)
 {
     struct scenario_memory *memory = &reader->loader.memory;
     if (axis->n_values == axis->capacity) {
@@ -249,7 +307,7 @@ static void read_file_values(struct sweep_reader *reader, struct sweep_axis *axi
             continue;
         }
         struct sweep_value *value =
-            value_add(reader, axis, nodes[i], labels != NULL ? labels[i] : NULL);
+            sweep_value_add(reader, axis, nodes[i], labels != NULL ? labels[i] : NULL);
         value->tree = sweep_read_tree(reader, nodes[i]);
     }
 }
@@ -306,7 +364,7 @@ static void check_paths(struct sweep_reader *reader, const struct scenario_node 
         }
         for (uint32_t a = 0; a + 1 < reader->n_axes; a++) {
             const struct sweep_axis *axis = &reader->axes[a];
-            for (uint32_t c = 0; axis->n_values > 0 && !axis->files && c <= axis->n_with; c++) {
+            for (uint32_t c = 0; axis->n_values > 0 && c < sweep_axis_changes(axis); c++) {
                 const struct scenario_change *change = axis->values[0].changes[c];
                 if (strcmp(change->path, paths[i]->text) == 0) {
                     scenario_error(&reader->loader, paths[i]->place,
@@ -318,18 +376,23 @@ static void check_paths(struct sweep_reader *reader, const struct scenario_node 
     }
 }
 
+struct sweep_axis *sweep_axis_append(struct sweep_reader *reader, struct scenario_place place)
+{
+    if (reader->n_axes == SCENARIO_SWEEP_AXES_MAX) {
+        scenario_error(&reader->loader, place, "more than %u axes", SCENARIO_SWEEP_AXES_MAX);
+        return NULL;
+    }
+    return &reader->axes[reader->n_axes++];
+}
+
 static struct sweep_axis *axis_add(struct sweep_reader *reader, const struct scenario_node *map,
                                    bool sampled)
 {
-    if (reader->n_axes == SCENARIO_SWEEP_AXES_MAX) {
-        scenario_error(&reader->loader, map->place, "more than %u axes", SCENARIO_SWEEP_AXES_MAX);
-        return NULL;
-    }
     const struct scenario_node *path = read_path(reader, map, !sampled);
-    if (path == NULL) {
+    struct sweep_axis *axis = path != NULL ? sweep_axis_append(reader, map->place) : NULL;
+    if (axis == NULL) {
         return NULL;
     }
-    struct sweep_axis *axis = &reader->axes[reader->n_axes++];
     axis->map = map;
     axis->path = path->text;
     axis->path_place = path->place;
@@ -373,7 +436,7 @@ static void read_axis(struct sweep_reader *reader, const struct scenario_node *m
             row[c] = columns[c][i];
         }
         struct sweep_value *value =
-            value_add(reader, axis, row[0], labels != NULL ? labels[i] : NULL);
+            sweep_value_add(reader, axis, row[0], labels != NULL ? labels[i] : NULL);
         value_changes(reader, value, paths, row, axis->n_with + 1);
     }
 }
@@ -426,7 +489,7 @@ static void fill_samples(struct sweep_reader *reader, uint32_t first, uint32_t r
         for (uint32_t i = 0; i < rows; i++) {
             struct sweep_quantity at = {from.unit, values[i]};
             const struct scenario_node *node = sweep_quantity_node(reader, axis->map, at);
-            value_changes(reader, value_add(reader, axis, node, NULL), &path, &node, 1);
+            value_changes(reader, sweep_value_add(reader, axis, node, NULL), &path, &node, 1);
         }
     }
 }
@@ -619,9 +682,8 @@ void sweep_type_axes(struct sweep_reader *reader)
 
 // --- single points -------------------------------------------------------------------------------
 
-// The index of a value that a point names; it is added where the axis has none such.
-static uint32_t point_value(struct sweep_reader *reader, struct sweep_axis *axis,
-                            const struct scenario_node *node)
+uint32_t sweep_value_find(struct sweep_reader *reader, struct sweep_axis *axis,
+                          const struct scenario_node *node)
 {
     const char *label;
     const struct scenario_node *given = read_value(reader, node, &label);
@@ -648,7 +710,7 @@ static uint32_t point_value(struct sweep_reader *reader, struct sweep_axis *axis
         read_file_values(reader, axis, &given, &label, 1);
     } else {
         const struct scenario_node *path = scenario_node_find(axis->map, "path");
-        value_changes(reader, value_add(reader, axis, given, label), &path, &given, 1);
+        value_changes(reader, sweep_value_add(reader, axis, given, label), &path, &given, 1);
     }
     if (axis->n_values == index || reader->n_trees == 0) {
         axis->n_values = index; // there is no scenario to type it by: reported
@@ -699,14 +761,14 @@ static void read_point(struct sweep_reader *reader, const struct scenario_node *
     for (uint32_t a = 0; a < 2 * reader->n_axes; a++) {
         struct sweep_axis *axis = &reader->axes[a % reader->n_axes];
         const struct scenario_node *value = scenario_node_find(map, axis->name);
-        if (axis->files != (a < reader->n_axes)) {
+        if (axis->fixes || axis->files != (a < reader->n_axes)) {
             continue;
         }
         if (value == NULL) {
             scenario_error(loader, map->place, "this point says nothing of the axis '%s'",
                            axis->name);
         } else {
-            point->values[a % reader->n_axes] = point_value(reader, axis, value);
+            point->values[a % reader->n_axes] = sweep_value_find(reader, axis, value);
         }
     }
 }

@@ -8,7 +8,9 @@
 
 #include "scenarios/loader/sweep/parts.h"
 
-#define CHANGES_MAX (2u + SCENARIO_SWEEP_AXES_MAX * (SCENARIO_SWEEP_WITH_MAX + 1u))
+#define CHANGES_MAX                                                                                \
+    (SWEEP_LIMITS_MAX + 2 * SCENARIO_SWEEP_SETTINGS_MAX +                                          \
+     SCENARIO_SWEEP_AXES_MAX * (SCENARIO_SWEEP_WITH_MAX + 1u))
 #define BAD_POINTS_MAX 64u // then no more are looked at
 #define RUNS_MAX UINT64_C(10000000)
 
@@ -25,13 +27,44 @@ static struct scenario_source source_of(const struct sweep_reader *reader, uint3
                                     .changes_file = reader->file};
 }
 
+// Appends the changes that precede those of the axes. Returns their number.
+static uint32_t shared_changes(const struct sweep_reader *reader, bool with_fixes,
+                               const struct scenario_change **changes)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < reader->settings.count; i++) {
+        changes[n++] = reader->settings.changes[i];
+    }
+    for (uint32_t i = 0; with_fixes && i < reader->fixes.count; i++) {
+        changes[n++] = reader->fixes.changes[i];
+    }
+    return n;
+}
+
 int sweep_load_change(const struct sweep_reader *reader, uint32_t tree,
                       const struct scenario_change *change, struct scenario *scenario)
 {
+    const struct scenario_change *changes[CHANGES_MAX];
     struct scenario_source source = source_of(reader, tree);
-    source.changes = &change;
-    source.n_changes = 1;
+    source.changes = changes;
+    source.n_changes = shared_changes(reader, true, changes);
+    changes[source.n_changes++] = change;
     return scenario_load_source(scenario, &source);
+}
+
+int sweep_load_current(const struct sweep_reader *reader, bool with_fixes,
+                       struct scenario *scenario)
+{
+    const struct scenario_change *changes[CHANGES_MAX];
+    struct scenario_source source = source_of(reader, 0);
+    source.changes = changes;
+    source.n_changes = shared_changes(reader, with_fixes, changes);
+    return scenario_load_source(scenario, &source);
+}
+
+static bool has_fixes(const struct sweep_reader *reader, const uint32_t *values)
+{
+    return reader->fixes.count > 0 && values[reader->n_axes - 1] == 0; // their axis is the last
 }
 
 static uint32_t tree_of(const struct sweep_reader *reader, const uint32_t *values)
@@ -49,13 +82,11 @@ int sweep_load_values(const struct sweep_reader *reader, const uint32_t *values,
 {
     const struct scenario_change *changes[CHANGES_MAX];
     struct scenario_source source = source_of(reader, tree_of(reader, values));
-    for (uint32_t i = 0; i < reader->n_limits; i++) {
-        changes[source.n_changes++] = reader->limits[i];
-    }
+    source.n_changes = shared_changes(reader, has_fixes(reader, values), changes);
     for (uint32_t a = 0; a < reader->n_axes; a++) {
         const struct sweep_axis *axis = &reader->axes[a];
         const struct sweep_value *value = &axis->values[values[a]];
-        for (uint32_t i = 0; !axis->files && i <= axis->n_with; i++) {
+        for (uint32_t i = 0; i < sweep_axis_changes(axis); i++) {
             changes[source.n_changes++] = value->changes[i];
         }
     }
@@ -107,17 +138,20 @@ static const char *label_of(struct sweep_reader *reader, const uint32_t *values)
 
 static void fill_sets(struct sweep_reader *reader, struct scenario_point *point)
 {
-    uint32_t count = reader->n_limits;
+    uint32_t count = reader->settings.count + reader->fixes.count;
     for (uint32_t a = 0; a < reader->n_axes; a++) {
         count += reader->axes[a].n_with + 1;
     }
     const char **sets = scenario_allocate_array(&reader->loader.memory, count, sizeof(*sets));
-    for (uint32_t i = 0; i < reader->n_limits; i++) {
-        sets[point->n_sets++] = reader->limit_sets[i];
+    for (uint32_t i = 0; i < reader->settings.count; i++) {
+        sets[point->n_sets++] = reader->settings.sets[i];
+    }
+    for (uint32_t i = 0; has_fixes(reader, point->values) && i < reader->fixes.count; i++) {
+        sets[point->n_sets++] = reader->fixes.sets[i];
     }
     for (uint32_t a = 0; a < reader->n_axes; a++) {
         const struct sweep_axis *axis = &reader->axes[a];
-        for (uint32_t i = 0; !axis->files && i <= axis->n_with; i++) {
+        for (uint32_t i = 0; i < sweep_axis_changes(axis); i++) {
             sets[point->n_sets++] = axis->values[point->values[a]].sets[i];
         }
     }
@@ -341,6 +375,21 @@ static void find_equal(struct combinations *c)
     }
 }
 
+// The fixes may change nothing that is simulated, or only what an axis changes too.
+static void add_unfixed(struct combinations *c)
+{
+    uint32_t last = c->n_points;
+    if (!combination_add(c, c->reader->unfixed, true) || c->n_points == last) {
+        return;
+    }
+    resolve(c, &c->points[last]);
+    for (uint32_t i = 0; i < last; i++) {
+        if (strcmp(c->points[i].content, c->points[last].content) == 0) {
+            c->n_points = last;
+        }
+    }
+}
+
 // --- what comes out ------------------------------------------------------------------------------
 
 static enum scenario_axis_kind kind_of(enum sweep_unit unit)
@@ -421,9 +470,15 @@ void sweep_expand(struct sweep_reader *reader)
     if (loader->errors_total == 0) {
         find_equal(&c);
     }
+    if (loader->errors_total == 0 && reader->unfixed != NULL) {
+        add_unfixed(&c);
+    }
     publish_axes(reader);
     reader->sweep->points = c.points;
     reader->sweep->n_points = c.n_points;
     reader->sweep->excluded = c.excluded;
     reader->sweep->n_excluded = c.n_excluded;
+    if (loader->errors_total == 0) {
+        sweep_find_current(reader);
+    }
 }

@@ -26,7 +26,15 @@ static const struct sweep_key rows[] = {
     SCALAR(SWEEP_ROOT, "about", SCENARIO_TEXT, NULL, 0, 0, false, NULL,
            "One sentence: which question this sweep answers."),
     SCALAR(SWEEP_ROOT, "scenario", SCENARIO_TEXT, NULL, 0, 0, false, NULL,
-           "The scenario file, seen from the sweep file; left out where an axis names the files."),
+           "A scenario or a recorded job, relative to the sweep file. Omit it if an axis names the "
+           "files."),
+    OTHER(SWEEP_ROOT, "set", SWEEP_SETTINGS, NONE, false,
+          "Changes to the scenario at every point, as with --set."),
+    SCALAR(SWEEP_ROOT, "tune", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
+           "Adds the current value to each axis, stops points that have clearly lost, and repeats "
+           "the others with as many new seeds to confirm the choice."),
+    OTHER(SWEEP_ROOT, "fixes", SWEEP_SETTINGS, NONE, false,
+          "With `tune`: further changes at every point. One extra point runs without them."),
     OTHER(SWEEP_ROOT, "axes", SWEEP_LIST, SWEEP_AXIS, false,
           "What varies; the points are all combinations, the last axis varying fastest."),
     OTHER(SWEEP_ROOT, "points", SWEEP_POINTS, NONE, false,
@@ -38,14 +46,15 @@ static const struct sweep_key rows[] = {
           "A condition; combinations for which it is false are left out."),
     OTHER(SWEEP_ROOT, "replications", SWEEP_REPEATS, SWEEP_REPLICATIONS, false,
           "Runs per point, each with a seed of its own; 1 without it."),
-    SCALAR(SWEEP_ROOT, "random-numbers", SCENARIO_CHOICE, "common|independent", 0, 0, false,
-           "common",
-           "Whether replication r has the same seed at every point, so that points differ by their "
-           "settings only, or one of its own."),
+    SCALAR(SWEEP_ROOT, "random-numbers", SCENARIO_CHOICE, "common|independent|stratified", 0, 0,
+           false, "common",
+           "common: replication r has the same seed at every point. independent: every run has its "
+           "own. stratified: common seeds that spread the time of the first fault evenly."),
     SCALAR(SWEEP_ROOT, "seed", SCENARIO_COUNT64, NULL, 0, INT64_MAX, false, "1",
            "The master seed, from which those of all replications come."),
-    {SWEEP_ROOT, "measure", SWEEP_MEASURES, SCENARIO_CHOICE, "delay", 0, 0, NONE, false, NULL,
-     "Metrics that need extra runs: delay runs each replication without faults, too."},
+    OTHER(SWEEP_ROOT, "measure", SWEEP_MEASURES, NONE, false,
+          "Metrics to measure. A delay needs a second run without faults; all other metrics are "
+          "always measured."),
     OTHER(SWEEP_ROOT, "limits", SWEEP_MAP, SWEEP_LIMITS, false, "Limits of one run."),
 
     SCALAR(SWEEP_AXIS, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL,

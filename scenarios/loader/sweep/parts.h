@@ -43,12 +43,13 @@ enum sweep_key_kind {
     SWEEP_LIST,       // of maps of section `child`
     SWEEP_VALUES,     // a list of any values, or of maps of section SWEEP_VALUE
     SWEEP_POINTS,     // a list of maps, axis to value
+    SWEEP_SETTINGS,   // a map, path to value
     SWEEP_ANY,        // any value
     SWEEP_QUANTITY,   // a number with its unit
     SWEEP_CONDITION,  // `where`
     SWEEP_REPEATS,    // a number, or a map of section `child`
     SWEEP_HALF_WIDTH, // a share, or a number with the metric's unit
-    SWEEP_MEASURES    // a list of `choices`
+    SWEEP_MEASURES    // a list of metrics
 };
 
 struct sweep_key {
@@ -106,12 +107,27 @@ struct sweep_axis {
     const char *path;
     struct scenario_place path_place;
     bool files; // `path: scenario`
+    bool fixes; // its first value applies the sweep's `fixes`
     bool sampled;
     enum sweep_unit unit;
     uint32_t n_with;
     struct sweep_value *values;
     uint32_t n_values, capacity;
     uint32_t n_listed; // those of the axis itself; the others are of single points
+};
+
+// The number of paths that a value of the axis changes.
+static inline uint32_t sweep_axis_changes(const struct sweep_axis *axis)
+{
+    return axis->files || axis->fixes ? 0 : axis->n_with + 1;
+}
+
+#define SWEEP_LIMITS_MAX 2u // that are paths of the scenario
+
+struct sweep_settings { // changes that several points share
+    const struct scenario_change *changes[SCENARIO_SWEEP_SETTINGS_MAX + SWEEP_LIMITS_MAX];
+    const char *sets[SCENARIO_SWEEP_SETTINGS_MAX + SWEEP_LIMITS_MAX]; // as --set wants them
+    uint32_t count;
 };
 
 struct sweep_tree { // a scenario file that has been read
@@ -139,9 +155,10 @@ struct sweep_reader {
     uint32_t n_samples; // of `sobol`
     struct sweep_explicit *explicits;
     uint32_t n_explicits;
-    const struct scenario_change *limits[2];
-    const char *limit_sets[2];
-    uint32_t n_limits;
+    struct sweep_settings settings; // `set` and `limits`
+    struct sweep_settings fixes;
+    uint32_t *unfixed; // the values of the point without fixes; NULL: there is none
+    scenario_importer *importer;
     const struct sweep_where_program *where;
 };
 
@@ -169,6 +186,27 @@ void sweep_read_points(struct sweep_reader *reader, const struct scenario_node *
 uint32_t sweep_read_tree(struct sweep_reader *reader, const struct scenario_node *node);
 // Types every value and gives each axis its unit.
 void sweep_type_axes(struct sweep_reader *reader);
+
+// Appends an axis without values; NULL after an error.
+struct sweep_axis *sweep_axis_append(struct sweep_reader *reader, struct scenario_place place);
+// Appends a value without changes.
+struct sweep_value *sweep_value_add(struct sweep_reader *reader, struct sweep_axis *axis,
+                                    const struct scenario_node *node, const char *label);
+// The index of a value of the axis, which is added if it is new.
+uint32_t sweep_value_find(struct sweep_reader *reader, struct sweep_axis *axis,
+                          const struct scenario_node *node);
+
+// --- shared settings and the current values (current.c) ------------------------------------------
+
+// Adds the change of one path; `node` is a member of a map.
+void sweep_settings_add(struct sweep_reader *reader, struct sweep_settings *settings,
+                        const char *path, const struct scenario_node *node);
+// Reads `set` and `fixes`.
+void sweep_read_settings(struct sweep_reader *reader);
+// For `tune`: adds the scenario's own value to each axis, and the axis and the point of `fixes`.
+void sweep_add_current(struct sweep_reader *reader);
+// Sets the sweep's current_key, current_point and fixed_point, once its points are resolved.
+void sweep_find_current(struct sweep_reader *reader);
 
 // A number with its unit; TEXT when it is none.
 struct sweep_quantity sweep_quantity_parse(const char *text);
@@ -201,6 +239,9 @@ void sweep_expand(struct sweep_reader *reader);
 // The scenario of the values with these indices; `n_values` 0: with none of them changed.
 int sweep_load_values(const struct sweep_reader *reader, const uint32_t *values,
                       const uint64_t *seed, struct scenario *scenario);
+// The first scenario with the shared settings, and optionally the fixes, but no value of an axis.
+int sweep_load_current(const struct sweep_reader *reader, bool with_fixes,
+                       struct scenario *scenario);
 // scenario_release, for memory's cleanup.
 void sweep_release_scenario(void *scenario);
 // A scenario in which one change has been made.

@@ -7,6 +7,9 @@
 #include "scenarios/loader/sweep/parts.h"
 
 #define REPLICATIONS_DEFAULT 1u
+#define TUNING_DEFAULT 40u
+#define FIRST_ROUND 8u   // runs of every point with `tune`
+#define SECOND_ROUND 20u // of those that remain
 #define AT_LEAST_DEFAULT 30u
 #define CONFIDENCE_DEFAULT INT64_C(950000000)
 
@@ -205,14 +208,21 @@ static void read_half_width(struct sweep_reader *reader, const struct scenario_n
     }
 }
 
+static bool needs_fault_free_run(const struct scenario_metric *metric)
+{
+    return metric != NULL &&
+           (strcmp(metric->name, "delay") == 0 || strcmp(metric->name, "effective-delay") == 0 ||
+            strcmp(metric->name, "faultless-makespan") == 0);
+}
+
 static const struct scenario_metric *read_metric(struct sweep_reader *reader,
-                                                 const struct scenario_node *map)
+                                                 const struct scenario_node *node)
 {
     struct scenario_loader *loader = &reader->loader;
     struct scenario_nearest nearest;
-    const char *name = sweep_text(reader, map, "metric");
-    const struct scenario_metric *metric = name != NULL ? scenario_metric_find(name) : NULL;
-    if (name == NULL || metric != NULL) {
+    const char *name = node->text;
+    const struct scenario_metric *metric = scenario_metric_find(name);
+    if (metric != NULL) {
         return metric;
     }
     scenario_nearest_init(&nearest, name);
@@ -221,8 +231,8 @@ static const struct scenario_metric *read_metric(struct sweep_reader *reader,
     }
     const char *hint = nearest.best != NULL ? scenario_nearest_text(loader, &nearest)
                                             : "; 'recoup list metrics' prints them";
-    scenario_error(loader, scenario_node_find(map, "metric")->place, "unknown metric '%s'%s",
-                   scenario_quote(loader, name), hint);
+    scenario_error(loader, node->place, "unknown metric '%s'%s", scenario_quote(loader, name),
+                   hint);
     return NULL;
 }
 
@@ -232,16 +242,15 @@ static void read_until(struct sweep_reader *reader, const struct scenario_node *
     if (!sweep_check_keys(reader, SWEEP_UNTIL, map)) {
         return;
     }
-    r->metric = read_metric(reader, map);
+    if (sweep_text(reader, map, "metric") != NULL) {
+        r->metric = read_metric(reader, scenario_node_find(map, "metric"));
+    }
     const struct scenario_node *width = scenario_node_find(map, "half-width");
     if (width != NULL) {
         read_half_width(reader, width);
     }
     (void)sweep_scalar(reader, SWEEP_UNTIL, map, "confidence", &r->confidence_nano);
-    bool extra = r->metric != NULL && (strcmp(r->metric->name, "delay") == 0 ||
-                                       strcmp(r->metric->name, "effective-delay") == 0 ||
-                                       strcmp(r->metric->name, "faultless-makespan") == 0);
-    if (extra && !reader->sweep->measure_delay) {
+    if (needs_fault_free_run(r->metric) && !reader->sweep->measure_delay) {
         scenario_error(&reader->loader, scenario_node_find(map, "metric")->place,
                        "%s needs a second run without faults; add 'measure: [delay]'",
                        r->metric->name);
@@ -279,9 +288,17 @@ static void read_replications(struct sweep_reader *reader)
 {
     struct scenario_replications *r = &reader->sweep->replications;
     const struct scenario_node *node = scenario_node_find(reader->root, "replications");
-    int64_t count = REPLICATIONS_DEFAULT;
+    int64_t tunes = 0;
+    (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "tune", &tunes);
+    int64_t count = tunes != 0 ? TUNING_DEFAULT : REPLICATIONS_DEFAULT;
     const char *canonical;
     r->confidence_nano = CONFIDENCE_DEFAULT;
+    if (tunes != 0 &&
+        (!reader->sweep->common || (node != NULL && node->kind == SCENARIO_NODE_MAP))) {
+        scenario_error(&reader->loader, scenario_node_find(reader->root, "tune")->key_place,
+                       "'tune' needs a plain number of replications, and random-numbers that are "
+                       "common or stratified");
+    }
     if (node != NULL && node->kind == SCENARIO_NODE_MAP) {
         read_sequential(reader, node);
         return;
@@ -295,6 +312,13 @@ static void read_replications(struct sweep_reader *reader)
         (void)scenario_bind_scalar(&reader->loader, &option, node, &count, &canonical);
     }
     r->at_least = r->at_most = r->batch = (uint32_t)count;
+    if (tunes != 0) {
+        r->tuning = (uint32_t)count;
+        r->at_least = r->tuning < FIRST_ROUND ? r->tuning : FIRST_ROUND;
+        r->screening = r->tuning < SECOND_ROUND ? r->tuning : SECOND_ROUND;
+        r->at_most = 2 * r->tuning;
+        reader->sweep->measure_delay = true;
+    }
 }
 
 static void read_measure(struct sweep_reader *reader)
@@ -308,12 +332,9 @@ static void read_measure(struct sweep_reader *reader)
         return;
     }
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
-        if (strcmp(item->text, "delay") != 0) {
-            scenario_error(&reader->loader, item->place,
-                           "'%s' is nothing that needs extra runs; expected delay",
-                           scenario_quote(&reader->loader, item->text));
+        if (needs_fault_free_run(read_metric(reader, item))) {
+            reader->sweep->measure_delay = true;
         }
-        reader->sweep->measure_delay = true;
     }
 }
 
@@ -323,18 +344,10 @@ static void read_measure(struct sweep_reader *reader)
 static void limit_add(struct sweep_reader *reader, const struct scenario_node *map, const char *key,
                       const char *path)
 {
-    struct scenario_memory *memory = &reader->loader.memory;
-    const struct scenario_node *node = scenario_node_find(map, key);
     int64_t value;
-    if (!sweep_scalar(reader, SWEEP_LIMITS, map, key, &value)) {
-        return;
+    if (sweep_scalar(reader, SWEEP_LIMITS, map, key, &value)) {
+        sweep_settings_add(reader, &reader->settings, path, scenario_node_find(map, key));
     }
-    struct scenario_change *change = scenario_allocate(memory, sizeof(*change));
-    *change = (struct scenario_change){path, node->key_place, node};
-    reader->limits[reader->n_limits] = change;
-    reader->limit_sets[reader->n_limits] =
-        scenario_print(memory, "%s=%s", path, scenario_node_text(&reader->loader, node));
-    reader->n_limits++;
 }
 
 static void read_limits(struct sweep_reader *reader)
@@ -352,12 +365,14 @@ static void read_limits(struct sweep_reader *reader)
 static void read_random(struct sweep_reader *reader)
 {
     int64_t version;
-    int64_t independent = 0;
+    enum { COMMON, INDEPENDENT, STRATIFIED };
+    int64_t kind = COMMON;
     int64_t seed = 1;
     (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "version", &version);
-    (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "random-numbers", &independent);
+    (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "random-numbers", &kind);
     (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "seed", &seed);
-    reader->sweep->common = independent == 0;
+    reader->sweep->common = kind != INDEPENDENT;
+    reader->sweep->stratified = kind == STRATIFIED;
     reader->sweep->seed = (uint64_t)seed;
 }
 
@@ -399,6 +414,7 @@ void sweep_read(struct sweep_reader *reader)
     read_random(reader);
     read_measure(reader);
     read_replications(reader);
+    sweep_read_settings(reader);
     read_limits(reader);
     read_scenario(reader);
     const struct scenario_node *axes = list_of(reader, "axes");
@@ -412,6 +428,9 @@ void sweep_read(struct sweep_reader *reader)
     }
     if (reader->loader.errors_total != 0) {
         return;
+    }
+    if (sweep->replications.tuning > 0) {
+        sweep_add_current(reader);
     }
     if (points != NULL) {
         sweep_read_points(reader, points);

@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "models/strata.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "sim/fingerprint.h"
 
@@ -96,6 +97,14 @@ uint64_t scenario_seed_independent(uint64_t master, const char *point_key, uint3
 uint64_t scenario_replication_seed(const struct scenario_sweep *sweep,
                                    const struct scenario_point *point, uint32_t replication)
 {
+    if (sweep->stratified) {
+        return model_stratified_seed(sweep->seed, replication);
+    }
     return sweep->common ? scenario_seed_common(sweep->seed, replication)
                          : scenario_seed_independent(sweep->seed, point->key, replication);
+}
+
+const char *scenario_sweep_random_numbers(const struct scenario_sweep *sweep)
+{
+    return sweep->stratified ? "stratified" : sweep->common ? "common" : "independent";
 }

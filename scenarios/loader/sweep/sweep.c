@@ -53,8 +53,8 @@ static int out_of_memory(struct scenario_sweep *sweep)
     return SCENARIO_ENOMEM;
 }
 
-int sweep_load_counted(struct scenario_sweep *sweep, const char *path, const char *text,
-                       size_t size, uint64_t fail_at, uint64_t *allocations)
+static int load_sweep(struct scenario_sweep *sweep, const char *path, const char *text, size_t size,
+                      scenario_importer *importer, uint64_t fail_at, uint64_t *allocations)
 {
     memset(sweep, 0, sizeof(*sweep));
     struct sweep_reader *reader = calloc(1, sizeof(*reader));
@@ -65,6 +65,7 @@ int sweep_load_counted(struct scenario_sweep *sweep, const char *path, const cha
     reader->loader.memory.fail_at = fail_at;
     reader->loader.scenario = &reader->self;
     reader->sweep = sweep;
+    reader->importer = importer;
     sweep->memory = reader;
     if (setjmp(reader->loader.memory.out) != 0) {
         return out_of_memory(sweep);
@@ -77,6 +78,19 @@ int sweep_load_counted(struct scenario_sweep *sweep, const char *path, const cha
         *allocations = reader->loader.memory.allocations;
     }
     return reader->loader.errors_total == 0 ? SCENARIO_OK : SCENARIO_INVALID;
+}
+
+int sweep_load_counted(struct scenario_sweep *sweep, const char *path, const char *text,
+                       size_t size, uint64_t fail_at, uint64_t *allocations)
+{
+    return load_sweep(sweep, path, text, size, NULL, fail_at, allocations);
+}
+
+int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
+                          const struct results_text *text, scenario_importer *importer)
+{
+    return load_sweep(sweep, file, text != NULL ? text->data : NULL, text != NULL ? text->size : 0,
+                      importer, 0, NULL);
 }
 
 int scenario_sweep_load(struct scenario_sweep *sweep, const char *path)

@@ -20,6 +20,9 @@
 #define SCENARIO_SWEEP_PRODUCT_MAX 200000u // combinations, before `where`
 #define SCENARIO_SWEEP_POINTS_MAX 20000u   // after it
 #define SCENARIO_SWEEP_REPLICATIONS_MAX 1000000u
+#define SCENARIO_SWEEP_SETTINGS_MAX 256u // paths under `set`, and under `fixes`
+#define SCENARIO_SWEEP_NO_POINT UINT32_MAX
+#define SCENARIO_SWEEP_FIXES_AXIS "fixes" // name and path of the axis that `fixes` adds
 #define SCENARIO_SWEEP_KEY_SIZE 33u // 32 hexadecimal digits and a zero
 
 enum scenario_axis_kind {
@@ -60,7 +63,11 @@ struct scenario_point {
 };
 
 struct scenario_replications {
-    bool until; // false: `at_least` runs per point, neither more nor fewer
+    bool until; // without it and without `tuning`, every point has `at_least` runs
+    // With `tune`: the number of runs that select a point, and as many again confirm it. Otherwise
+    // 0. Points that have clearly lost stop after `at_least` or `screening` runs.
+    uint32_t tuning;
+    uint32_t screening;
     uint32_t at_least;
     uint32_t at_most;
     uint32_t batch; // `until`: the interval is looked at after at_least runs, then every batch
@@ -85,7 +92,16 @@ struct scenario_sweep {
     uint32_t n_excluded;
     struct scenario_replications replications;
     bool common;          // random numbers: false is `independent`
+    bool stratified;      // they are common, and chosen by model_stratified_seed
     uint64_t seed;        // the master seed
+    const char *const *sets; // of `set` and `limits`, as for --set
+    uint32_t n_sets;
+    const char *const *fixes; // of `fixes`, likewise
+    uint32_t n_fixes;
+    // The key of the scenario with `sets` alone, or "" if that is not valid.
+    char current_key[SCENARIO_SWEEP_KEY_SIZE];
+    uint32_t current_point; // has that key; or SCENARIO_SWEEP_NO_POINT
+    uint32_t fixed_point;   // the same with `fixes`
     bool measure_delay;   // each run needs its twin without faults
     int64_t wall_time_ns; // limit of one run; 0: none. (Those of virtual time and events are
                           // part of each point: stop-at and events-max.)
@@ -105,6 +121,13 @@ int scenario_sweep_load(struct scenario_sweep *sweep, const char *path);
 // The same from text in memory; `file` is the name used in messages and the folder of paths.
 int scenario_sweep_parse(struct scenario_sweep *sweep, const char *file, const char *text,
                          size_t size);
+// Converts the file at `path` to a scenario if it is a recorded job. Leaves both texts empty for
+// any other file.
+typedef void scenario_importer(const char *path, struct results_text *scenario,
+                               struct results_text *errors);
+// Loads a sweep whose scenario files may be recorded jobs. Without `text`, it reads the file.
+int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
+                          const struct results_text *text, scenario_importer *importer);
 void scenario_sweep_release(struct scenario_sweep *sweep); // accepts a zeroed sweep
 
 // --- runs ----------------------------------------------------------------------------------------
@@ -121,6 +144,8 @@ int scenario_point_load(const struct scenario_sweep *sweep, const struct scenari
 // inserted without changing any other run.
 uint64_t scenario_replication_seed(const struct scenario_sweep *sweep,
                                    const struct scenario_point *point, uint32_t replication);
+// "common", "independent" or "stratified".
+const char *scenario_sweep_random_numbers(const struct scenario_sweep *sweep);
 // H(master, r) and H(master, key, r): XXH3-64 of "recoup replication", the master seed, the key
 // (32 digits) if there is one, and r, integers as 8 bytes little-endian, masked to 63 bits.
 uint64_t scenario_seed_common(uint64_t master, uint32_t replication);

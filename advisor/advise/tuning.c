@@ -1,0 +1,276 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "advisor/advise/tuning.h"
+
+#include <inttypes.h>
+#include <sqlite3.h>
+#include <string.h>
+
+#include "flink/hazards/check.h"
+#include "importers/import.h"
+#include "results/recommend/tradeoff.h"
+#include "scenarios/loader/crash.h"
+
+#define PAUSES_MAX 8u // besides 0 s and the current value
+
+static struct hazard_context context_with_plan(const struct advice *advice)
+{
+    struct hazard_context context = advice->job.context;
+    context.applied = &advice->plan;
+    return context;
+}
+
+// --- settings ------------------------------------------------------------------------------------
+
+static size_t path_length(const char *set)
+{
+    return strcspn(set, "=");
+}
+
+// Writes overrides as a map. A later override of the same path replaces an earlier one.
+static void write_map(const char *key, const struct hazard_overrides *list,
+                      struct results_text *text)
+{
+    for (uint32_t i = 0, written = 0; i < list->n_sets; i++) {
+        const char *set = list->sets[i];
+        size_t length = path_length(set);
+        struct results_text path = {0};
+        results_text_bytes(&path, set, length);
+        bool is_omitted = scenario_path_is_secret(results_text_string(&path));
+        for (uint32_t k = i + 1; k < list->n_sets; k++) {
+            is_omitted = is_omitted || strncmp(list->sets[k], set, length + 1) == 0;
+        }
+        if (!is_omitted) {
+            if (written++ == 0) {
+                results_text_format(text, "%s:\n", key);
+            }
+            results_text_add(text, "  ");
+            util_yaml_scalar(text, results_text_string(&path));
+            results_text_format(text, ": %s\n", set + length + 1);
+        }
+        text->failed = text->failed || path.failed;
+        results_text_release(&path);
+    }
+    text->failed = text->failed || list->failed;
+}
+
+static void write_settings(struct advise_job *job, struct results_text *text)
+{
+    const struct scenario_overrides *given = job->input.overrides;
+    struct hazard_overrides settings = {0};
+    struct results_text faults = {0};
+    struct scenario scenario;
+    for (uint32_t i = 0; i < given->n_sets; i++) {
+        hazard_overrides_add(&settings, "%s", given->sets[i]);
+    }
+    for (uint32_t i = 0; i < job->base.n_sets; i++) {
+        hazard_overrides_add(&settings, "%s", job->base.sets[i]);
+    }
+    if (advise_job_load(job, &(struct advise_variant){.keeps_faults = true}, &scenario)) {
+        scenario_crash_faults(&scenario, &faults);
+        hazard_overrides_add(&settings, "faults=%s", results_text_string(&faults));
+        settings.failed = settings.failed || faults.failed;
+        write_map("set", &settings, text);
+    }
+    scenario_release(&scenario);
+    results_text_release(&faults);
+    hazard_overrides_release(&settings);
+}
+
+static void write_fixes(const struct advice *advice, struct results_text *text)
+{
+    struct hazard_overrides fixes = {0};
+    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
+        hazard_overrides_add_fix(&fixes, &advice->job.context, &advice->plan.findings[i].fix);
+    }
+    write_map("fixes", &fixes, text);
+    hazard_overrides_release(&fixes);
+}
+
+// --- axes ----------------------------------------------------------------------------------------
+
+// Whether lint would reject this value although it accepts the one of the plan.
+static bool is_rejected(struct advice *advice, const char *key, const char *value)
+{
+    const struct hazard_context context = context_with_plan(advice);
+    struct hazard_finding change = {0};
+    struct hazard_report before;
+    struct hazard_report after = {0};
+    bool is_new = false;
+    hazard_fix_set(&context, &change.fix, HAZARD_JOBMANAGER, key, value);
+    if (advise_job_check(&advice->job, hazard_lint(&context, &before) &&
+                                           hazard_report_add(&advice->plan, &change))) {
+        (void)advise_job_check(&advice->job, hazard_lint(&context, &after));
+        advice->plan.n_findings--;
+    }
+    for (uint32_t i = 0; i < after.n_findings; i++) {
+        is_new = is_new || results_rule_is_new(&after.findings[i], &before);
+    }
+    hazard_report_release(&before);
+    hazard_report_release(&after);
+    return is_new;
+}
+
+// `values` ends with NULL. The sweep adds the current value itself.
+static void write_axis(struct advice *advice, const char *name, const char *key,
+                       const char *const *values, struct results_text *text)
+{
+    uint32_t n = 0;
+    // A template sets it, so there is no line to change.
+    bool is_template = scenario_flink_is_later(advice->job.context.config, key);
+    for (; !is_template && *values != NULL; values++) {
+        if (is_rejected(advice, key, *values)) {
+            continue;
+        }
+        if (n++ == 0) {
+            results_text_format(text, "  - name: %s\n    path: config.%s\n    values: [", name,
+                                key);
+        }
+        results_text_format(text, "%s%s", n > 1 ? ", " : "", *values);
+    }
+    results_text_add(text, n > 0 ? "]\n" : "");
+}
+
+// The duration of the subtask that a crash typically interrupts: the mean, weighted by work.
+static double typical_subtask_ns(const struct model_config *config)
+{
+    double work = 0;
+    double weighted = 0;
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        const struct model_stage *stage = &config->stages[i];
+        double mean_ns = (double)sim_law_mean_approximate(&stage->duration);
+        double subtasks = stage->parallelism != 0            ? stage->parallelism
+                          : stage->recorded_parallelism != 0 ? stage->recorded_parallelism
+                                                             : config->auto_parallelism.max;
+        work += subtasks * mean_ns;
+        weighted += subtasks * mean_ns * mean_ns;
+    }
+    return work > 0 ? weighted / work : 0;
+}
+
+// A pause adds about half its length to the loss of each slot, so the interesting values are small
+// multiples and fractions of a subtask's duration. Longer ones only matter for the bytes.
+static void write_pauses(struct advice *advice, struct results_text *text)
+{
+    static const int64_t ladder_ms[] = {100,    200,     500,     1000,    2000,    5000,   10000,
+                                        20000,  30000,   60000,   120000,  180000,  300000, 600000,
+                                        900000, 1800000, 3600000, 7200000, 14400000};
+    enum { STEPS = sizeof(ladder_ms) / sizeof(ladder_ms[0]) };
+    struct hazard_duration texts[PAUSES_MAX];
+    const char *values[PAUSES_MAX + 2] = {"0 s"};
+    double shortest_ns = typical_subtask_ns(&advice->job.scenario.config) / 25;
+    uint32_t step = 0;
+    while (step + PAUSES_MAX < STEPS && (double)(ladder_ms[step] * NS_PER_MS) < shortest_ns) {
+        step++;
+    }
+    for (uint32_t i = 0; i < PAUSES_MAX; i++) {
+        int64_t pause_ns = ladder_ms[step + i] * NS_PER_MS;
+        if (i > 0 && pause_ns > advice->job.context.job.max_duration_ns) {
+            break;
+        }
+        texts[i] = hazard_duration(pause_ns);
+        values[i + 1] = texts[i].text;
+    }
+    write_axis(advice, "min-pause", KEY_MIN_PAUSE, values, text);
+}
+
+static void write_default_axes(struct advice *advice, struct results_text *text)
+{
+    static const char *const intervals[] = {"100 ms", "1 s", NULL};
+    static const char *const sizes[] = {"64 kb", "1 mb", NULL};
+    static const char *const timeouts[] = {"30 s", "2 min", NULL};
+    write_pauses(advice, text);
+    write_axis(advice, "flush-interval", KEY_FLUSH_INTERVAL, intervals, text);
+    write_axis(advice, "buffer-size", KEY_BUFFER_SIZE, sizes, text);
+    write_axis(advice, "recovery-timeout", KEY_WORKER_WAIT, timeouts, text);
+}
+
+static void write_given_axis(const char *vary, struct results_text *text)
+{
+    static const char *const short_names[][2] = {{"min-pause", KEY_MIN_PAUSE},
+                                                 {"flush-interval", KEY_FLUSH_INTERVAL},
+                                                 {"buffer-size", KEY_BUFFER_SIZE},
+                                                 {"recovery-timeout", KEY_WORKER_WAIT}};
+    size_t length = path_length(vary);
+    struct results_text path = {0};
+    results_text_bytes(&path, vary, length);
+    results_text_add(text, "  - ");
+    for (size_t i = 0; i < sizeof(short_names) / sizeof(short_names[0]); i++) {
+        const char *key = scenario_flink_key_of_path(results_text_string(&path));
+        if (strcmp(key != NULL ? key : results_text_string(&path), short_names[i][key != NULL]) ==
+            0) {
+            results_text_format(text, "name: %s\n    ", short_names[i][0]);
+            results_text_clear(&path);
+            results_text_format(&path, "config.%s", short_names[i][1]);
+        }
+    }
+    results_text_add(text, "path: ");
+    util_yaml_scalar(text, results_text_string(&path));
+    results_text_format(text, "\n    values: [%s]\n", vary + length + 1);
+    text->failed = text->failed || path.failed;
+    results_text_release(&path);
+}
+
+void advice_write_sweep(struct advice *advice, const char *path, const char *const *vary,
+                        uint32_t n_vary, struct results_text *text)
+{
+    struct advise_job *job = &advice->job;
+    struct results_text axes = {0};
+    results_text_format(
+        text,
+        "version: 1\nname: %s\n"
+        "about: Which settings balance lost work and I/O after a JobManager crash?\n"
+        "scenario: ",
+        job->scenario.name[0] != '\0' ? job->scenario.name : "job");
+    util_yaml_scalar(text, path);
+    results_text_char(text, '\n');
+    write_settings(job, text);
+    results_text_add(text, "tune: true\n");
+    write_fixes(advice, text);
+    for (uint32_t i = 0; i < n_vary; i++) {
+        write_given_axis(vary[i], &axes);
+    }
+    if (n_vary == 0) {
+        write_default_axes(advice, &axes);
+    }
+    results_text_format(
+        text, "%s%sreplications: %" PRIu32 "\nrandom-numbers: stratified\nseed: %" PRIu64 "\n",
+        axes.size > 0 ? "axes:\n" : "", results_text_string(&axes), job->input.seeds,
+        job->scenario.config.seed);
+    (void)advise_job_check(job, !text->failed && !axes.failed);
+    results_text_release(&axes);
+}
+
+// --- tuning for `advise` -------------------------------------------------------------------------
+
+static int adopt_balanced(void *context, const struct survey *survey)
+{
+    struct advice *advice = context;
+    struct tradeoff tradeoff;
+    int code = tradeoff_find(&tradeoff, survey);
+    advice->is_tuned = code == SQLITE_OK && tradeoff_is_conclusive(&tradeoff);
+    return code == SQLITE_OK ? tradeoff_add_options(&tradeoff, &advice->job.context, &advice->plan)
+                             : code;
+}
+
+void advice_tune(struct advice *advice)
+{
+    struct advise_job *job = &advice->job;
+    const struct hazard_context context = context_with_plan(advice);
+    struct scenario_sweep sweep = {0};
+    struct results_text text = {0};
+    if (job->input.sweep == NULL || job->status != ADVISE_OK ||
+        !hazard_recovers(&(struct hazard_check){.context = &context})) {
+        return;
+    }
+    advice_write_sweep(advice, job->input.path, NULL, 0, &text);
+    if (job->status == ADVISE_OK) {
+        int error =
+            scenario_sweep_import(&sweep, ADVICE_SWEEP_NAME, &text, results_import_scenario);
+        if (advise_job_check(job, error != SCENARIO_ENOMEM)) {
+            job->status =
+                job->input.sweep(job->input.execute_context, &sweep, adopt_balanced, advice);
+        }
+    }
+    scenario_sweep_release(&sweep);
+    results_text_release(&text);
+}

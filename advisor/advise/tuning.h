@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The default sweep of a job: `recoup sweep JOB` runs it, and `recoup advise` takes its result.
+#ifndef RECOUP_ADVISOR_ADVISE_TUNING_H
+#define RECOUP_ADVISOR_ADVISE_TUNING_H
+
+#include "advisor/advise/advice.h"
+
+#define ADVICE_SWEEP_NAME "<default sweep>" // of its file, in messages
+
+// Appends the sweep file for the job and the plan of the advice. `vary` has "KEY=V1,V2" for each
+// axis; without any, the axes are the four options of job recovery. `path` is how the file refers
+// to the job. Errors go to the status of the advice's job.
+void advice_write_sweep(struct advice *advice, const char *path, const char *const *vary,
+                        uint32_t n_vary, struct results_text *text);
+// Runs the default sweep and adds the balanced setting to the plan. Does nothing if the input has
+// no `sweep` function or if the plan leaves the job without recovery.
+void advice_tune(struct advice *advice);
+
+#endif

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
+#include "cli/job.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "campaigns/scenario_files.h"
+#include "cli/lint_config.h"
+#include "cli/output.h"
+#include "importers/import.h"
+
+// A file without a name, such as the one that replaces a shell's pipe, cannot be found again.
+static bool can_be_reopened(const char *path)
+{
+    struct stat status;
+    return strcmp(path, "-") != 0 && stat(path, &status) == 0 && S_ISREG(status.st_mode) &&
+           status.st_nlink > 0;
+}
+
+// Each simulation reads the configuration, but a pipe can be read only once.
+static bool keep_copy(struct cli_job *job)
+{
+    const char *variable = getenv("TMPDIR");
+    const char *folder = variable != NULL && variable[0] != '\0' ? variable : "/tmp";
+    struct results_text path = {0};
+    results_text_format(&path, "%s/recoup-config-XXXXXX", folder);
+    job->copy = strdup(results_text_string(&path));
+    results_text_release(&path);
+    int fd = job->copy != NULL ? mkstemp(job->copy) : -1;
+    int error = fd >= 0 ? results_write_bytes(fd, job->file.text, job->file.size) : errno;
+    if (fd >= 0 && close(fd) != 0 && error == 0) {
+        error = errno;
+    }
+    if (error != 0) {
+        cli_complain("cannot keep the configuration in a file below %s: %s; give a file instead of "
+                     "a pipe",
+                     folder, strerror(error));
+    }
+    return error == 0;
+}
+
+// A scenario resolves paths from its own folder. `name` is "" or "#NAME".
+static bool find_path(struct cli_job *job, const char *path, const char *name)
+{
+    if (!can_be_reopened(path) && !keep_copy(job)) {
+        return false;
+    }
+    bool is_in_working_directory = job->path != NULL && strchr(job->path, '/') == NULL;
+    char *file = job->copy == NULL && is_in_working_directory
+                     ? strdup(path)
+                     : realpath(job->copy != NULL ? job->copy : path, NULL);
+    struct results_text whole = {0};
+    if (file != NULL) {
+        results_text_format(&whole, "%s%s", file, name);
+        job->config_path = whole.failed ? NULL : strdup(results_text_string(&whole));
+    }
+    if (job->config_path == NULL) {
+        cli_complain("cannot find %s again: %s", path, strerror(errno));
+    }
+    results_text_release(&whole);
+    free(file);
+    return job->config_path != NULL;
+}
+
+// `given` is FILE or FILE#NAME.
+static int read_config(struct cli_job *job, const char *given)
+{
+    const char *name = strrchr(given, '#');
+    char *path = strndup(given, name != NULL ? (size_t)(name - given) : strlen(given));
+    int error = path != NULL ? cli_read_config(&job->file, path) : CONFIG_ENOMEM;
+    int code = error == CONFIG_ENOMEM ? CLI_OUTSIDE : CLI_USAGE;
+    cli_complain_config(&job->file);
+    if (error == CONFIG_OK) {
+        job->config = config_named(&job->file, name != NULL ? name + 1 : NULL);
+    }
+    if (job->config != NULL) {
+        code = find_path(job, path, name != NULL ? name : "") ? CLI_DONE : CLI_OUTSIDE;
+    } else if (error == CONFIG_OK) {
+        cli_complain("%s describes several clusters, or none of that name: --config FILE#NAME, as "
+                     "in %s#%s",
+                     path, path, job->file.configs[0].name);
+    }
+    free(path);
+    return code;
+}
+
+static int import(struct cli_job *job)
+{
+    struct results_text errors = {0};
+    struct stat status;
+    if (stat(job->path, &status) == 0 && S_ISREG(status.st_mode) &&
+        campaign_kind_of(job->path) == CAMPAIGN_KIND_OTHER) {
+        results_import_scenario(job->path, &job->imported, &errors);
+    }
+    int code = errors.failed ? CLI_OUTSIDE : errors.size > 0 ? CLI_USAGE : CLI_DONE;
+    cli_complain_lines(&errors);
+    results_text_release(&errors);
+    return code;
+}
+
+int cli_job_open(struct cli_job *job, const struct cli_arguments *arguments)
+{
+    const char *config = cli_arguments_value(arguments, "config");
+    *job = (struct cli_job){.path = arguments->n_words > 0 ? arguments->words[0]
+                                                           : cli_arguments_value(arguments, "job")};
+    int code = job->path != NULL ? import(job) : CLI_DONE;
+    return code == CLI_DONE && config != NULL ? read_config(job, config) : code;
+}
+
+void cli_job_release(struct cli_job *job)
+{
+    results_text_release(&job->imported);
+    config_release(&job->file);
+    if (job->copy != NULL) {
+        (void)unlink(job->copy);
+    }
+    free(job->copy);
+    free(job->config_path);
+    *job = (struct cli_job){0};
+}

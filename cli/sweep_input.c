@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
+#include "cli/sweep_input.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "advisor/advise/tuning.h"
+#include "campaigns/scenario_files.h"
+#include "cli/output.h"
+#include "cli/pipes.h"
+#include "cli/sweeper.h"
+#include "importers/import.h"
+
+static int load(struct scenario_sweep *sweep, const char *path, const struct results_text *text)
+{
+    int code = cli_complain_sweep(
+        sweep, scenario_sweep_import(sweep, path, text, results_import_scenario));
+    cli_complain_input(sweep->warnings, sweep->n_warnings, "warning");
+    return code;
+}
+
+static int load_file(const struct cli_arguments *arguments, struct scenario_sweep *sweep)
+{
+    static const char *const options[] = {"config", "vary", "set", "runs", "seed", "print-sweep"};
+    for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
+        if (cli_arguments_value(arguments, options[i]) != NULL) {
+            cli_complain("--%s needs a scenario or a recorded job, and %s is neither; a sweep file "
+                         "has its own keys (recoup list sweep)",
+                         options[i], arguments->words[0]);
+            return CLI_USAGE;
+        }
+    }
+    return load(sweep, arguments->words[0], NULL);
+}
+
+static int collect_axes(const struct cli_arguments *arguments, struct hazard_overrides *vary)
+{
+    for (uint32_t i = 0; i < arguments->n_given; i++) {
+        const struct cli_given *given = &arguments->given[i];
+        const char *equals = strchr(given->value, '=');
+        if (strcmp(arguments->command->options[given->option].name, "vary") != 0) {
+            continue;
+        }
+        if (scenario_key_is_secret(given->value) && scenario_path_is_secret(given->value)) {
+            cli_complain("--vary: this option holds a secret and does not affect results");
+            return CLI_USAGE;
+        }
+        if (equals == NULL || equals == given->value || equals[1] == '\0' ||
+            strchr(given->value, '\n') != NULL) {
+            cli_complain("--vary: expected KEY=V1,V2,... such as min-pause=10s,1min, found '%s'",
+                         given->value);
+            return CLI_USAGE;
+        }
+        hazard_overrides_add(vary, "%s", given->value);
+    }
+    return CLI_DONE;
+}
+
+static int write_default_sweep(struct cli_advisor *advisor, bool is_printed,
+                               struct results_text *text)
+{
+    struct advise_input input = cli_advisor_input(advisor);
+    struct hazard_overrides vary = {0};
+    struct advice advice = {0};
+    // The printed file may be saved in any folder.
+    char *absolute = is_printed ? realpath(input.path, NULL) : NULL;
+    int code = collect_axes(advisor->shared.arguments, &vary);
+    input.sweep = NULL;
+    input.keeps_profile = true;
+    if (code == CLI_DONE && advice_find_plan(&advice, &input) == ADVISE_OK &&
+        advise_job_check(&advice.job, !vary.failed)) {
+        advice_write_sweep(&advice, absolute != NULL ? absolute : input.path, vary.sets,
+                           vary.n_sets, text);
+    }
+    code = code == CLI_DONE ? cli_advisor_check(advisor, &advice.job) : code;
+    if (advice.job.note[0] != '\0') {
+        cli_complain("%s", advice.job.note);
+    }
+    free(absolute);
+    advice_release(&advice);
+    hazard_overrides_release(&vary);
+    return code;
+}
+
+int cli_sweep_load(struct cli_advisor *advisor, struct scenario_sweep *sweep)
+{
+    const struct cli_arguments *arguments = advisor->shared.arguments;
+    const struct cli_job *job = &advisor->shared.overrides.job;
+    bool is_printed = cli_arguments_value(arguments, "print-sweep") != NULL;
+    struct results_text text = {0};
+    if (job->imported.size == 0 &&
+        (cli_pipes_is(job->path) || campaign_kind_of(job->path) != CAMPAIGN_KIND_SCENARIO)) {
+        return load_file(arguments, sweep);
+    }
+    int code = write_default_sweep(advisor, is_printed, &text);
+    code = code == CLI_DONE ? load(sweep, ADVICE_SWEEP_NAME, &text) : code;
+    code = code == CLI_DONE && is_printed ? cli_output_result(&text) : code;
+    results_text_release(&text);
+    return code;
+}

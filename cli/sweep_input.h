@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The argument of `recoup sweep`: a sweep file, or a job that gets the default sweep.
+#ifndef RECOUP_CLI_SWEEP_INPUT_H
+#define RECOUP_CLI_SWEEP_INPUT_H
+
+#include "cli/advisor.h"
+
+// Loads the sweep, and prints its file for --print-sweep. Returns an exit code, after a message if
+// that is not CLI_DONE. `sweep` must be zeroed, and released afterwards.
+int cli_sweep_load(struct cli_advisor *advisor, struct scenario_sweep *sweep);
+
+#endif

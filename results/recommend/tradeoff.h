@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The trade-off between lost work and I/O in a sweep: the current setting, the one with the least
+// lost work, and the balanced one. `sweep`, `recommend`, `report` and `advise` all take it from
+// here.
+//
+// The balanced setting writes the fewest bytes among those that have no more bad outcomes than the
+// least-lost-work setting and lose at most 15% more work. Bytes within 10% count as equal, and less
+// lost work then wins. The current values stay if they qualify, and so does every option whose
+// change has no clear effect. Values that lint flags are never selected.
+#ifndef RECOUP_RESULTS_RECOMMEND_TRADEOFF_H
+#define RECOUP_RESULTS_RECOMMEND_TRADEOFF_H
+
+#include "results/statistics/compare.h"
+#include "results/survey/review.h"
+
+#define TRADEOFF_LOST_WORK_MARGIN 0.15
+#define TRADEOFF_BYTES_MARGIN 0.10
+
+enum tradeoff_verdict {
+    TRADEOFF_KEEP,        // the balanced setting is the survey's `fixed` point
+    TRADEOFF_CONFIRMED,   // it is clearly better with seeds that did not select it
+    TRADEOFF_UNCONFIRMED, // the sweep has no such seeds, or no current point
+    TRADEOFF_REFUTED,     // the selected point was not confirmed, so `balanced` is the fixed point
+    // In the following cases, no change is recommended.
+    TRADEOFF_INCOMPLETE, // runs are missing
+    TRADEOFF_NO_FAILOVER,
+    TRADEOFF_ALL_FLAGGED
+};
+
+struct tradeoff {
+    const struct survey *survey; // borrowed; `current` and `fixed` are its members
+    uint32_t least, balanced;    // indices of points
+    enum tradeoff_verdict verdict;
+    // From the fixed point to the selected one, with the new seeds if there are any. `pairs` is 0
+    // if nothing was compared.
+    struct results_comparison change;
+    // By axis: no value clearly changes bad outcomes, lost work, delay or bytes.
+    bool has_no_effect[SURVEY_AXES_MAX];
+};
+
+// Selects the settings of a survey that has runs. Returns a SQLite code.
+int tradeoff_find(struct tradeoff *tradeoff, const struct survey *survey);
+// Whether the verdict allows a recommendation.
+bool tradeoff_is_conclusive(const struct tradeoff *tradeoff);
+// Whether the balanced setting needs the user to change the value of this axis.
+bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis);
+// Whether an axis describes the circumstances, such as the faults, and is not the user's choice.
+// Settings are compared at one of its values.
+bool tradeoff_is_given(const struct survey_axis *axis);
+
+// For a tuning sweep: clears continues[i] for each point that cannot become the least-lost-work or
+// the balanced setting, judging by the first `runs` replications. Returns a SQLite code.
+int tradeoff_screen(const struct survey *survey, uint32_t runs, bool *continues);
+
+// --- the options to paste (tradeoff_changes.c) ---------------------------------------------------
+
+// Adds the changed Flink options to a plan, under the rule TUNING, and removes the plan's own
+// values for them. Returns a SQLite code.
+int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_context *context,
+                         struct hazard_report *plan);
+
+struct tradeoff_changes {        // must not be moved
+    struct scenario original;    // from the user's files, if these have not changed since the sweep
+    struct survey_review stored; // otherwise from the database
+    struct hazard_context context;
+    struct hazard_report plan; // the sweep's fixes, then the tuned options
+};
+
+// Finds the options to paste. `today` is as in struct hazard_context. Returns a SQLite code. To be
+// released in all cases.
+int tradeoff_changes_init(struct tradeoff_changes *changes, const struct tradeoff *tradeoff,
+                          const char *today);
+// Frees the changes. Accepts zeroed ones.
+void tradeoff_changes_release(struct tradeoff_changes *changes);
+
+// --- output (tradeoff_text.c, tradeoff_json.c) ---------------------------------------------------
+
+#define TRADEOFF_COLUMNS_MAX 4u
+
+struct tradeoff_column {
+    const char *name;  // in JSON
+    const char *label; // in text
+    const struct survey_point *point;
+};
+
+// Lists the settings to show, in order. Returns their number.
+uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
+                          struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX]);
+// Appends sentences on the bad outcomes of the current and the balanced setting, if there are any.
+// `context` identifies their rules where the database lacks a part of the scenario.
+void tradeoff_describe_failures(const struct tradeoff *tradeoff,
+                                const struct hazard_context *context, struct results_text *text);
+// Appends sentences on the gain and the cost of the balanced setting, and on its confirmation.
+void tradeoff_describe_result(const struct tradeoff *tradeoff, struct results_text *text);
+// Appends sentences on options without an effect, on flagged values and on the method.
+void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_text *text);
+// Appends the table of the settings and their costs.
+void tradeoff_print_table(const struct tradeoff *tradeoff, struct results_page *page);
+// Appends the whole screen.
+void tradeoff_print(const struct tradeoff *tradeoff, const struct tradeoff_changes *changes,
+                    struct results_page *page);
+// Appends the same as one JSON object; see docs/recommend.md.
+void tradeoff_json(const struct tradeoff *tradeoff, const struct tradeoff_changes *changes,
+                   struct results_text *text);
+
+#endif

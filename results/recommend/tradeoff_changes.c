@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Turns the balanced setting and the fixes of its sweep into options, placed in the user's files.
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "flink/hazards/check.h"
+#include "importers/import.h"
+#include "results/database/definition.h"
+#include "results/database/statement.h"
+#include "results/recommend/parts.h"
+#include "results/recommend/tradeoff.h"
+
+#define PLACES_MAX 6u // that hazard_fix_set adds for one option
+
+static bool starts_with(const char *text, const char *prefix)
+{
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+static unsigned processes_of(const char *key)
+{
+    if (strcmp(key, KEY_MIN_PAUSE) == 0 || strcmp(key, KEY_WORKER_WAIT) == 0 ||
+        starts_with(key, "job-event.")) {
+        return HAZARD_JOBMANAGER;
+    }
+    bool is_for_planner =
+        strcmp(key, KEY_DEFAULT_PARALLELISM) == 0 || starts_with(key, "execution.batch.adaptive.");
+    return is_for_planner ? HAZARD_CLIENT : HAZARD_CLUSTER;
+}
+
+static void remove_option(struct hazard_report *plan, const char *key)
+{
+    uint32_t findings = 0;
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        struct hazard_fix *fix = &plan->findings[i].fix;
+        uint32_t options = 0;
+        for (uint32_t k = 0; k < fix->n_options; k++) {
+            if (strcmp(fix->options[k].key, key) != 0) {
+                fix->options[options++] = fix->options[k];
+            }
+        }
+        fix->n_options = options;
+        if (options > 0) {
+            plan->findings[findings++] = plan->findings[i];
+        }
+    }
+    plan->n_findings = findings;
+}
+
+static const struct hazard_option *find_option(const struct hazard_report *plan, const char *key)
+{
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        for (uint32_t k = 0; k < plan->findings[i].fix.n_options; k++) {
+            if (strcmp(plan->findings[i].fix.options[k].key, key) == 0) {
+                return &plan->findings[i].fix.options[k];
+            }
+        }
+    }
+    return NULL;
+}
+
+// Adds an option to the plan's last finding if that has this rule, and otherwise to a new one.
+static bool add_option(const struct hazard_context *context, struct hazard_report *plan,
+                       const struct hazard *rule, const struct hazard_option *option,
+                       const char *cost)
+{
+    struct hazard_finding added = {.hazard = rule, .severity = rule->severity};
+    struct hazard_finding *last =
+        plan->n_findings > 0 ? &plan->findings[plan->n_findings - 1] : NULL;
+    bool extends = last != NULL && last->hazard == rule &&
+                   last->fix.n_options + PLACES_MAX <= HAZARD_OPTIONS_MAX;
+    struct hazard_fix *fix = extends ? &last->fix : &added.fix;
+    hazard_fix_set(context, fix, option->processes, option->key, option->value);
+    (void)snprintf(fix->cost, sizeof(fix->cost), "%s", cost);
+    return extends || fix->n_options == 0 || hazard_report_add(plan, &added);
+}
+
+// Adds the options without which the changed values would cause a known issue.
+static int add_companions(const struct tradeoff *t, const struct hazard_context *context,
+                          struct hazard_report *plan)
+{
+    const struct survey *survey = t->survey;
+    struct hazard_report needed = {0};
+    struct survey_review review;
+    int code = survey_review_init(&review, survey, &survey->points[t->balanced]);
+    for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
+        const struct hazard *flagged = NULL;
+        if (tradeoff_changes_axis(t, a)) {
+            code = survey_review_value(&review, survey->axes[a].path, &flagged, &needed);
+        }
+    }
+    for (uint32_t i = 0; code == SQLITE_OK && i < needed.n_findings; i++) {
+        const struct hazard_finding *finding = &needed.findings[i];
+        for (uint32_t k = 0; code == SQLITE_OK && k < finding->fix.n_options; k++) {
+            const struct hazard_option *option = &finding->fix.options[k];
+            if (find_option(plan, option->key) == NULL &&
+                !add_option(context, plan, finding->hazard, option, finding->fix.cost)) {
+                code = SQLITE_NOMEM;
+            }
+        }
+    }
+    hazard_report_release(&needed);
+    survey_review_release(&review);
+    return code;
+}
+
+int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_context *context,
+                         struct hazard_report *plan)
+{
+    const struct survey *survey = tradeoff->survey;
+    const struct survey_point *balanced = &survey->points[tradeoff->balanced];
+    struct results_text cost = {0};
+    bool ok = true;
+    tradeoff_describe_result(tradeoff, &cost);
+    for (uint32_t a = 0; ok && a < survey->n_axes; a++) {
+        const struct survey_axis *axis = &survey->axes[a];
+        if (axis->key == NULL || !tradeoff_changes_axis(tradeoff, a)) {
+            continue;
+        }
+        struct hazard_option option = {.key = axis->key, .processes = processes_of(axis->key)};
+        remove_option(plan, axis->key);
+        recommend_flink_value(axis->key, balanced->settings[a].text,
+                              axis->n_values > SURVEY_GROUPS_MAX, option.value);
+        if (survey->current == SURVEY_NONE ||
+            survey->points[survey->current].values[a] != balanced->values[a]) {
+            ok = add_option(context, plan, hazard_find("TUNING"), &option,
+                            results_text_string(&cost));
+        }
+    }
+    ok = ok && !cost.failed;
+    results_text_release(&cost);
+    return ok ? add_companions(tradeoff, context, plan) : SQLITE_NOMEM;
+}
+
+// --- the origin of the sweep ---------------------------------------------------------------------
+
+// Reads a member of the sweep's origin: a list of texts, or one text.
+static int read_origin(const struct survey *survey, const char *path, struct hazard_overrides *list)
+{
+    struct results_statement s;
+    results_statement_init(&s, survey->database.connection,
+                           "SELECT value FROM sweep, json_each(" RESULTS_SWEEP_DEFINITION_SQL
+                           ", ?) WHERE sweep_key = ?");
+    results_statement_text(&s, path);
+    results_statement_text(&s, survey->key);
+    while (results_statement_row(&s)) {
+        hazard_overrides_add(list, "%s", results_column_text(s.statement, 0));
+    }
+    s.code = list->failed ? SQLITE_NOMEM : s.code;
+    return results_statement_release(&s);
+}
+
+// Reading a pipe or a terminal again could block.
+static bool is_regular_file(const char *path)
+{
+    struct stat status;
+    return stat(path, &status) == 0 && S_ISREG(status.st_mode);
+}
+
+// Leaves `scenario` zeroed unless the files still describe the job that was swept.
+static int load_original(const struct survey *survey, struct scenario *scenario)
+{
+    struct hazard_overrides names = {0}; // the scenario's path and key
+    struct hazard_overrides sets = {0};
+    struct results_text imported = {0};
+    struct results_text errors = {0};
+    char key[SCENARIO_SWEEP_KEY_SIZE] = "";
+    int code = read_origin(survey, "$.origin.scenario", &names);
+    code = code == SQLITE_OK ? read_origin(survey, "$.origin.key", &names) : code;
+    code = code == SQLITE_OK ? read_origin(survey, "$.origin.set", &sets) : code;
+    if (code == SQLITE_OK && names.n_sets == 2 && is_regular_file(names.sets[0])) {
+        results_import_scenario(names.sets[0], &imported, &errors);
+        const struct scenario_overrides overrides = {
+            .sets = sets.sets, .n_sets = sets.n_sets, .text = imported.size > 0 ? &imported : NULL};
+        int status = scenario_load(scenario, names.sets[0], &overrides);
+        code = status == SCENARIO_ENOMEM ? SQLITE_NOMEM : code;
+        if (status == SCENARIO_OK) {
+            scenario_point_key(scenario->canonical, key);
+        }
+        if (status != SCENARIO_OK || strcmp(key, names.sets[1]) != 0) {
+            scenario_release(scenario);
+        }
+    }
+    hazard_overrides_release(&names);
+    hazard_overrides_release(&sets);
+    results_text_release(&imported);
+    results_text_release(&errors);
+    return code;
+}
+
+// The simulated values take precedence over those that the catalogue computes now.
+static bool adopt_fix(const struct hazard_context *context, struct hazard_report *plan,
+                      const char *set)
+{
+    char path[HAZARD_VALUE_SIZE];
+    size_t length = strcspn(set, "=");
+    (void)snprintf(path, sizeof(path), "%.*s", (int)length, set);
+    struct hazard_option option = {.key = scenario_flink_key_of_path(path)};
+    if (option.key == NULL || set[length] == '\0') {
+        return true;
+    }
+    const struct hazard_option *planned = find_option(plan, option.key);
+    (void)snprintf(option.value, sizeof(option.value), "%s", set + length + 1);
+    int64_t number = scenario_flink_value_parse(option.key, option.value).number;
+    if (planned != NULL &&
+        scenario_flink_value_parse(option.key, planned->value).number == number) {
+        return true;
+    }
+    option.processes = planned != NULL ? planned->processes : processes_of(option.key);
+    remove_option(plan, option.key);
+    return add_option(context, plan, hazard_find("TUNING"), &option, "It is a fix of the sweep.");
+}
+
+static int plan_fixes(const struct survey *survey, struct tradeoff_changes *changes)
+{
+    struct hazard_overrides fixes = {0};
+    const struct hazard *skipped = hazard_find("RECOVERY-OFF");
+    int code = read_origin(survey, "$.origin.fixes", &fixes);
+    bool ok = true;
+    for (uint32_t i = 0; i < fixes.n_sets; i++) {
+        skipped = strstr(fixes.sets[i], KEY_RECOVERY "=true") != NULL ? NULL : skipped;
+    }
+    if (fixes.n_sets > 0 && changes->context.scenario != NULL) {
+        ok = hazard_plan(&changes->context, skipped, &changes->plan);
+    }
+    for (uint32_t i = 0; ok && i < fixes.n_sets; i++) {
+        ok = adopt_fix(&changes->context, &changes->plan, fixes.sets[i]);
+    }
+    hazard_overrides_release(&fixes);
+    return ok ? code : SQLITE_NOMEM;
+}
+
+// The lines of a scenario that was restored from the database mean nothing to the user.
+static void forget_places(struct hazard_report *plan)
+{
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        for (uint32_t k = 0; k < plan->findings[i].fix.n_options; k++) {
+            plan->findings[i].fix.options[k].block = NULL;
+            plan->findings[i].fix.options[k].replaces = NULL;
+        }
+    }
+}
+
+int tradeoff_changes_init(struct tradeoff_changes *changes, const struct tradeoff *tradeoff,
+                          const char *today)
+{
+    const struct survey *survey = tradeoff->survey;
+    *changes = (struct tradeoff_changes){.context = hazard_context_of_config(NULL)};
+    int code = load_original(survey, &changes->original);
+    bool has_files = changes->original.canonical != NULL;
+    if (has_files) {
+        changes->context = hazard_context_of_scenario(&changes->original);
+    } else if (code == SQLITE_OK && survey->current != SURVEY_NONE) {
+        code = survey_review_init(&changes->stored, survey, &survey->points[survey->current]);
+        changes->context = changes->stored.restored ? changes->stored.context : changes->context;
+    }
+    changes->context.today = today;
+    if (code == SQLITE_OK && tradeoff_is_conclusive(tradeoff)) {
+        code = plan_fixes(survey, changes);
+    }
+    if (code == SQLITE_OK) {
+        code = tradeoff_add_options(tradeoff, &changes->context, &changes->plan);
+    }
+    if (!has_files) {
+        forget_places(&changes->plan);
+    }
+    return code;
+}
+
+void tradeoff_changes_release(struct tradeoff_changes *changes)
+{
+    hazard_report_release(&changes->plan);
+    survey_review_release(&changes->stored);
+    scenario_release(&changes->original);
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The trade-off as JSON. docs/recommend.md describes the fields.
+#include "flink/hazards/print.h"
+#include "results/recommend/tradeoff.h"
+
+static void put_number(struct results_json *json, const char *key, double value)
+{
+    results_json_key(json, key);
+    if (isfinite(value)) {
+        results_json_i64(json, llround(value));
+    } else {
+        results_json_null(json);
+    }
+}
+
+static void put_setting(struct results_json *json, const struct survey *survey,
+                        const struct tradeoff_column *column)
+{
+    static const char *const names[SURVEY_METRICS] = {[SURVEY_LOST_WORK] = "lost_work_ns",
+                                                      [SURVEY_DELAY] = "effective_delay_ns",
+                                                      [SURVEY_BYTES] = "io_event_store_bytes",
+                                                      [SURVEY_REQUESTS] = "io_server_requests"};
+    const struct survey_point *point = column->point;
+    results_json_key(json, column->name);
+    results_json_object(json);
+    results_json_put_string(json, "point", point->stored_label);
+    results_json_key(json, "values");
+    results_json_object(json);
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        results_json_put_string(json, survey->axes[a].name, point->settings[a].text);
+    }
+    results_json_end_object(json);
+    results_json_put_u64(json, "runs", point->n_runs);
+    results_outcomes_json(&point->outcomes, json);
+    for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
+        if (names[m] != NULL) {
+            put_number(json, names[m], point->all[m].n > 0 ? point->all[m].mean : RESULTS_UNKNOWN);
+        }
+    }
+    results_json_end_object(json);
+}
+
+static void put_lines(struct results_json *json, const struct tradeoff_changes *changes)
+{
+    results_json_key(json, "lines");
+    results_json_array(json);
+    for (uint32_t i = 0; i < changes->plan.n_findings; i++) {
+        const struct hazard_finding *finding = &changes->plan.findings[i];
+        for (uint32_t k = 0; k < finding->fix.n_options; k++) {
+            results_json_object(json);
+            hazard_option_json(&changes->context, &finding->fix.options[k], json);
+            results_json_put_string(json, "rule", finding->hazard->name);
+            results_json_put_string(json, "cost", finding->fix.cost);
+            results_json_end_object(json);
+        }
+    }
+    results_json_end_array(json);
+}
+
+void tradeoff_json(const struct tradeoff *tradeoff, const struct tradeoff_changes *changes,
+                   struct results_text *text)
+{
+    static const char *const verdicts[] = {[TRADEOFF_KEEP] = "keep",
+                                           [TRADEOFF_CONFIRMED] = "confirmed",
+                                           [TRADEOFF_UNCONFIRMED] = "unconfirmed",
+                                           [TRADEOFF_REFUTED] = "refuted",
+                                           [TRADEOFF_INCOMPLETE] = "incomplete",
+                                           [TRADEOFF_NO_FAILOVER] = "no-failover",
+                                           [TRADEOFF_ALL_FLAGGED] = "all-flagged"};
+    const struct survey *survey = tradeoff->survey;
+    struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
+    struct results_json json;
+    results_json_init(&json, text);
+    results_json_object(&json);
+    results_json_put_u64(&json, "schema", 1);
+    results_json_put_string(&json, "sweep", survey->name);
+    results_json_put_string(&json, "verdict", verdicts[tradeoff->verdict]);
+    for (uint32_t c = 0, n = tradeoff_columns(tradeoff, columns); c < n; c++) {
+        put_setting(&json, survey, &columns[c]);
+    }
+    results_json_key(&json, "no_effect");
+    results_json_array(&json);
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        if (tradeoff->has_no_effect[a] && !tradeoff_is_given(&survey->axes[a])) {
+            results_json_string(&json, survey->axes[a].name);
+        }
+    }
+    results_json_end_array(&json);
+    put_lines(&json, changes);
+    results_json_end_object(&json);
+    results_text_char(text, '\n');
+}
