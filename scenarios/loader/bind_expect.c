@@ -68,6 +68,43 @@ static void bind_findings(struct scenario_loader *loader, const struct scenario_
     scenario_record(loader, "expect.findings", text.text, list);
 }
 
+static bool allow(struct scenario *scenario, const char *name)
+{
+    for (int state = MODEL_JOB_FINISHED; state <= MODEL_JOB_TIMEOUT; state++) {
+        if (strcmp(name, model_job_state_name((enum model_job_state)state)) == 0) {
+            scenario->allowed_states |= UINT32_C(1) << state;
+            return true;
+        }
+    }
+    if (strcmp(name, "known-issues") != 0) {
+        return false;
+    }
+    scenario->allows_known_issues = true;
+    return true;
+}
+
+static void bind_allow(struct scenario_loader *loader, const struct scenario_node *list)
+{
+    if (list->kind != SCENARIO_NODE_LIST) {
+        scenario_error(loader, list->place, "allow must be a list such as [FAILED], found %s",
+                       scenario_node_kind_text(list));
+        return;
+    }
+    struct scenario_buffer text = {0};
+    scenario_buffer_append(&loader->memory, &text, "[", 1);
+    for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
+        if (item->kind != SCENARIO_NODE_SCALAR || !allow(loader->scenario, item->text)) {
+            scenario_error(loader, item->place,
+                           "allow takes FINISHED, FAILED, SUSPENDED, TIMEOUT and known-issues");
+            continue;
+        }
+        scenario_buffer_print(&loader->memory, &text, "%s%s", item == list->first ? "" : ", ",
+                              item->text);
+    }
+    scenario_buffer_append(&loader->memory, &text, "]", 1);
+    scenario_record(loader, "expect.allow", text.text, list);
+}
+
 // --- bounds --------------------------------------------------------------------------------------
 
 static bool bound_value(struct scenario_loader *loader, const struct scenario_metric *metric,
@@ -134,6 +171,7 @@ static void bind_metric(struct scenario_loader *loader, const struct scenario_no
         scenario_nearest_init(&nearest, node->key);
         scenario_nearest_offer(&nearest, "state");
         scenario_nearest_offer(&nearest, "findings");
+        scenario_nearest_offer(&nearest, "allow");
         for (uint32_t i = 0; i < scenario_metric_count(); i++) {
             scenario_nearest_offer(&nearest, scenario_metric_at(i)->name);
         }
@@ -177,6 +215,8 @@ void scenario_bind_expect(struct scenario_loader *loader, const struct scenario_
             bind_state(loader, node);
         } else if (strcmp(node->key, "findings") == 0) {
             bind_findings(loader, node);
+        } else if (strcmp(node->key, "allow") == 0) {
+            bind_allow(loader, node);
         } else {
             bind_metric(loader, node, list, &n);
         }

@@ -95,6 +95,9 @@ static void judge_state(const struct scenario *scenario, const struct model_resu
         scenario->expects_state ? scenario->expected_state : MODEL_JOB_FINISHED;
     out->kind = SCENARIO_OUTCOME_STATE;
     out->metric = "state";
+    if ((scenario->allowed_states >> result->state & 1) != 0) {
+        wanted = result->state;
+    }
     out->ok = result->state == wanted;
     out->computed = true;
     (void)snprintf(out->text, sizeof(out->text), "state is %s, expected %s",
@@ -193,8 +196,8 @@ static bool is_unexpected(const struct scenario *scenario, const struct model_re
     const char *invariant = result->findings[at].invariant;
     bool explained;
     (void)findings_of(result, invariant, &explained);
-    return (scenario->expects || !explained) && is_first(result, at) &&
-           !is_expected(scenario, invariant);
+    bool strict = scenario->expects && !scenario->allows_known_issues;
+    return (strict || !explained) && is_first(result, at) && !is_expected(scenario, invariant);
 }
 
 int scenario_evaluate(const struct scenario *scenario, const struct model_result *result,

@@ -419,6 +419,10 @@ static const struct scenario_option rows[] = {
      "FINISHED", 0, NONE, NONE, "The job's final state.", NULL},
     {SCENARIO_SECTION_EXPECT, "findings", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
      "Invariants that must be broken; one that is not fails the expectation.", NULL},
+    {SCENARIO_SECTION_EXPECT, "allow", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
+     "Results that may also occur: final states, and `known-issues` for invariant violations that "
+     "a known issue explains. Use it where the result depends on the seed.",
+     NULL},
 
     {SCENARIO_SECTION_BOUND, "at-least", SCENARIO_SPECIAL, "a value of the metric", 0, 0, NULL, 0,
      NONE, NONE, "The least value that is accepted.", NULL},

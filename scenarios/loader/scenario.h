@@ -72,6 +72,8 @@ struct scenario {
     bool expects;          // `expect` is given
     bool expects_state;    // `expect.state` given: else the job must finish
     enum model_job_state expected_state;
+    uint32_t allowed_states;  // `expect.allow`: bit 1 << state for each further state that passes
+    bool allows_known_issues; // `expect.allow`: findings that a hazard explains pass
     const struct scenario_expectation *expectations;
     uint32_t n_expectations;
     const char *const *expected_findings;  // invariant ids

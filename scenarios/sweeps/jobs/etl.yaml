@@ -45,3 +45,4 @@ faults:
   - {at: {uniform: {from: 1%, to: 99%}}, kill: master}
 expect:
   state: FINISHED
+  allow: [known-issues]

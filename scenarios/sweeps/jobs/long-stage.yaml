@@ -21,3 +21,7 @@ preset: standalone-zookeeper
 storage: hdfs
 faults:
   - {name: crash, at: {uniform: {from: 5%, to: 95%}}, kill: master}
+expect:
+  state: FINISHED
+  # The job has no restart strategy, and a long flush interval can hang it.
+  allow: [FAILED, TIMEOUT, known-issues]

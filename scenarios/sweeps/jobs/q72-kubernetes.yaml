@@ -13,5 +13,6 @@ faults:
   - {at: {uniform: {from: 1%, to: 99%}}, kill: master}
 expect:
   state: FINISHED
+  allow: [known-issues]
 # Leaves REG-TWICE out, so that the sweeps show the effect of their own axes.
 cluster: {asked: once}

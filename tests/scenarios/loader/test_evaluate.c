@@ -202,12 +202,54 @@ static void Findings(void **state)
     scenario_release(&s);
 }
 
+static bool passes(const struct scenario *s, const struct model_result *r)
+{
+    struct scenario_verdict v;
+    assert_int_equal(scenario_evaluate(s, r, 0, &v), SCENARIO_OK);
+    bool ok = v.ok;
+    scenario_verdict_release(&v);
+    return ok;
+}
+
+static void AllowedResults(void **state)
+{
+    static const char job[] = "version: 1\nname: a\ncluster: {workers: 1, slots: 1}\n"
+                              "job: {stages: [{name: a, parallelism: 1, duration: 1 s}]}\n";
+    static const char *const allows[] = {"[FAILED]", "[FAILED, known-issues]", "[OK]", "FAILED"};
+    struct model_lost lost[2 * MODEL_CAUSE_COUNT];
+    struct model_result r;
+    (void)state;
+    for (size_t i = 0; i < 4; i++) {
+        struct model_finding finding = {.invariant = "W1", .hazard = "H36"};
+        struct scenario s;
+        char text[256];
+        int size = snprintf(text, sizeof(text), "%sexpect: {allow: %s}\n", job, allows[i]);
+        assert_int_equal(scenario_parse(&s, "a.yaml", text, (size_t)size, NULL),
+                         i < 2 ? SCENARIO_OK : SCENARIO_INVALID);
+        if (i < 2) {
+            result_init(&r, lost);
+            assert_true(passes(&s, &r));
+            r.state = MODEL_JOB_TIMEOUT;
+            assert_false(passes(&s, &r));
+            r.state = MODEL_JOB_FAILED;
+            assert_true(passes(&s, &r));
+            r.findings = &finding;
+            r.n_findings = 1;
+            assert_true(passes(&s, &r) == (i == 1));
+            finding.hazard = NULL; // a bug is never allowed
+            assert_false(passes(&s, &r));
+        }
+        scenario_release(&s);
+    }
+}
+
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test(MetricsReadTheResult), cmocka_unit_test(EveryMetricHasAValue),
         cmocka_unit_test(DefaultExpectation),   cmocka_unit_test(Bounds),
         cmocka_unit_test(AmountsAreRounded),      cmocka_unit_test(Findings),
+        cmocka_unit_test(AllowedResults),
     };
     return check_main(argc, argv, "scenarios_evaluate", tests);
 }
