@@ -15,3 +15,8 @@ add_test(NAME docs.picture COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/s
     --recoup $<TARGET_FILE:recoup> --check)
 add_test(NAME docs.queries COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/queries.py
     $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+# It makes about a thousand runs, which only an optimized build can afford.
+if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT RECOUP_SANITIZE)
+    add_test(NAME docs.sweeps COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/sweeps.py
+        --recoup $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+endif()
