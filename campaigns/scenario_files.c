@@ -424,8 +424,7 @@ static void drop_twins(struct campaign_files *files)
     files->count = kept;
 }
 
-static bool find(struct campaign_files *files, const char *const *paths, uint32_t n_paths,
-                 bool trust_named)
+bool campaign_files_find(struct campaign_files *files, const char *const *paths, uint32_t n_paths)
 {
     bool ok = true;
 
@@ -440,32 +439,12 @@ static bool find(struct campaign_files *files, const char *const *paths, uint32_
         } else {
             char *path = print_path(paths[i], "", "");
 
-            ok = path != NULL ? consider(files, path, trust_named)
+            ok = path != NULL ? consider(files, path, true)
                               : fail(files, paths[i], "out of memory");
         }
     }
     drop_twins(files);
-    return ok;
-}
-
-bool campaign_files_find(struct campaign_files *files, const char *const *paths, uint32_t n_paths)
-{
-    bool ok = find(files, paths, n_paths, true);
-
     mark_serving(files);
-    return ok;
-}
-
-bool campaign_files_sift(struct campaign_files *files, const char *const *paths, uint32_t n_paths)
-{
-    bool ok = find(files, paths, n_paths, false);
-
-    for (uint32_t i = 0; i < files->count; i++) {
-        struct campaign_file *file = &files->list[i];
-
-        file->serves = !file->has_about && file->base == NULL && file->readable;
-        files->n_serving += file->serves ? 1 : 0;
-    }
     return ok;
 }
 

@@ -1,27 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `recoup lint`: the resolved scenario, each value with its origin and source; warnings and advice.
+// `recoup lint`: checks Flink configurations, scenarios and sweeps.
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "campaigns/scenario_files.h"
 #include "cli/lint_config.h"
+#include "cli/lint_files.h"
 #include "cli/output.h"
 #include "cli/overrides.h"
 #include "cli/program.h"
 #include "results/run/lint.h"
+#include "scenarios/loader/sweep/sweep.h"
 #include "util/shown.h"
 
 static const struct cli_option lint_options[] = {
-    {"config", "FILE", CLI_TEXT, true, "Flink's configuration, in any wrapper: what can go wrong"},
-    {"seed", "N", CLI_SEED, false, "as of recoup run"},
-    {"set", "PATH=VALUE", CLI_TEXT, true, "as of recoup run"},
-    {"fault", "'{...}'", CLI_TEXT, true, "as of recoup run"},
+    {"config", "FILE", CLI_TEXT, true, "treat this and all other files as Flink configurations"},
+    {"seed", "N", CLI_SEED, false, "random seed of a scenario"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "override a value of a scenario"},
+    {"fault", "'{...}'", CLI_TEXT, true, "add a fault to a scenario"},
     {"format", "text|json|sarif|github", CLI_CHOICE("text|json|sarif|github"), false,
-     "how it is printed (text); sarif and github go with --config"},
-    {"given", NULL, CLI_FLAG, false, "only what was written: given, config, base, command line"},
-    {"assumed", NULL, CLI_FLAG, false, "only what is assumed (with --given: those, too)"},
-    {"quiet", NULL, CLI_FLAG, false, "messages alone; files that are no scenarios are left out"},
+     "output format (text); sarif and github are for Flink configurations"},
+    {"given", NULL, CLI_FLAG, false, "print only the values that you set"},
+    {"assumed", NULL, CLI_FLAG, false, "print only assumed values; can be combined with --given"},
+    {"quiet", NULL, CLI_FLAG, false, "print no values, skip unrelated files and accept folders"},
 };
 
 static int print(const struct scenario *scenario, const struct cli_arguments *arguments, bool json)
@@ -48,7 +51,7 @@ static void complain(const struct scenario *scenario)
 {
     cli_complain_input(scenario->errors, scenario->n_errors, NULL);
     if (scenario->errors_cut) {
-        cli_complain("more errors follow; mend these first");
+        cli_complain("there are more errors; fix these first");
     }
     cli_complain_input(scenario->warnings, scenario->n_warnings, "warning");
 }
@@ -100,30 +103,87 @@ static int lint_file(const struct cli_arguments *arguments,
     return code;
 }
 
-// Any list of files and folders, as a hook passes it.
+static int lint_sweep(const char *path)
+{
+    struct scenario_sweep sweep;
+    int error = scenario_sweep_load(&sweep, path);
+
+    cli_complain_input(sweep.errors, sweep.n_errors, NULL);
+    if (sweep.errors_cut) {
+        cli_complain("there are more errors; fix these first");
+    }
+    cli_complain_input(sweep.warnings, sweep.n_warnings, "warning");
+    scenario_sweep_release(&sweep);
+    if (error == SCENARIO_ENOMEM) {
+        cli_complain("out of memory");
+        return CLI_OUTSIDE;
+    }
+    return error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
+}
+
+// A base may be incomplete, so an invalid one is checked through a scenario that extends it.
+static int lint_scenario_or_base(const struct cli_arguments *arguments,
+                                 const struct scenario_overrides *overrides, const char *path)
+{
+    struct scenario scenario;
+    bool is_invalid = scenario_load(&scenario, path, overrides) == SCENARIO_INVALID;
+
+    scenario_release(&scenario);
+    char *user = is_invalid ? cli_lint_find_user(path, arguments->words, arguments->n_words) : NULL;
+    int code = lint_file(arguments, overrides, user != NULL ? user : path, false);
+
+    free(user);
+    return code;
+}
+
+// The scenarios at or below a path.
 static int lint_quietly(const struct cli_arguments *arguments,
-                        const struct scenario_overrides *overrides)
+                        const struct scenario_overrides *overrides, const char *path)
 {
     struct campaign_files files;
-    int code = CLI_DONE;
+    bool found = campaign_files_find(&files, &path, 1);
+    int code = found ? CLI_DONE : CLI_USAGE;
 
-    if (!campaign_files_sift(&files, arguments->words, arguments->n_words)) {
+    if (!found) {
         cli_complain("%s", files.message);
-        campaign_files_release(&files);
-        return CLI_USAGE;
     }
-    for (uint32_t i = 0; i < files.count; i++) {
-        if (!files.list[i].serves) {
-            code = cli_worse(code, lint_file(arguments, overrides, files.list[i].path, false));
-        }
-    }
-    if (files.n_serving + files.n_other > 0) {
-        cli_complain(
-            "left out, since they are no scenarios: %u; since they have no 'about' and only "
-            "serve as a base: %u",
-            (unsigned)files.n_other, (unsigned)files.n_serving);
+    for (uint32_t i = 0; found && i < files.count; i++) {
+        code = cli_worse(code, lint_scenario_or_base(arguments, overrides, files.list[i].path));
     }
     campaign_files_release(&files);
+    return code;
+}
+
+// Lints all files except Flink configurations, which share one report.
+static int lint_others(const struct cli_arguments *arguments, const enum cli_lint_type *types)
+{
+    bool quiet = cli_arguments_value(arguments, "quiet") != NULL;
+    struct cli_overrides overrides;
+    uint32_t skipped = 0;
+    int code = cli_overrides_collect(&overrides, arguments);
+    uint32_t count = code == CLI_DONE ? arguments->n_words : 0;
+
+    for (uint32_t i = 0; i < count; i++) {
+        const char *path = arguments->words[i];
+
+        if (types[i] == CLI_LINT_CONFIG) {
+            continue;
+        }
+        if (types[i] == CLI_LINT_SWEEP) {
+            code = cli_worse(code, lint_sweep(path));
+        } else if (!quiet) {
+            code = cli_worse(code, lint_file(arguments, &overrides.scenario, path, count == 1));
+        } else if (types[i] == CLI_LINT_SCENARIO) {
+            code = cli_worse(code, lint_quietly(arguments, &overrides.scenario, path));
+        } else {
+            skipped++;
+        }
+    }
+    if (skipped > 0) {
+        cli_complain("skipped files that are not Flink configurations, scenarios or sweeps: %u",
+                     (unsigned)skipped);
+    }
+    cli_overrides_release(&overrides);
     return code;
 }
 
@@ -137,58 +197,88 @@ static bool is_given(const struct cli_arguments *arguments, const char *name)
     return false;
 }
 
-static int lint_execute(const struct cli_program *program, const struct cli_arguments *arguments)
+// Complains about options that do not fit the files.
+static bool options_fit(const struct cli_arguments *arguments, enum cli_lint_type first,
+                        uint32_t n_configs)
 {
-    bool quiet = cli_arguments_value(arguments, "quiet") != NULL;
     const char *format = cli_arguments_value(arguments, "format");
-    bool values = cli_arguments_value(arguments, "format") != NULL ||
-                  cli_arguments_value(arguments, "given") != NULL ||
-                  cli_arguments_value(arguments, "assumed") != NULL;
-    struct cli_overrides overrides;
+    bool only_configs = n_configs == arguments->n_words;
+    bool one_scenario = arguments->n_words == 1 && !is_given(arguments, "quiet") &&
+                        first != CLI_LINT_CONFIG && first != CLI_LINT_SWEEP;
 
-    (void)program;
-    if (is_given(arguments, "config")) {
-        return cli_lint_config(arguments);
+    if (only_configs && (is_given(arguments, "set") || is_given(arguments, "fault"))) {
+        cli_complain("--set and --fault apply to scenarios, not to Flink configurations");
+    } else if (!one_scenario && (is_given(arguments, "given") || is_given(arguments, "assumed"))) {
+        cli_complain("--given and --assumed require exactly one scenario, without --quiet");
+    } else if (format == NULL || only_configs) {
+        return true;
+    } else if (strcmp(format, "text") != 0 && strcmp(format, "json") != 0) {
+        cli_complain("--format %s requires that all files are Flink configurations", format);
+    } else if (!one_scenario) {
+        cli_complain("--format requires Flink configurations, or one scenario without --quiet");
+    } else {
+        return true;
     }
-    if (arguments->n_words == 0) {
-        cli_complain("nothing given: recoup lint SCENARIO, or recoup lint --config FILE");
-        return CLI_USAGE;
-    }
-    if (format != NULL && strcmp(format, "text") != 0 && strcmp(format, "json") != 0) {
-        cli_complain("--format %s goes with --config", format);
-        return CLI_USAGE;
-    }
-    int code = cli_overrides_collect(&overrides, arguments);
-    if (code == CLI_DONE && (quiet || arguments->n_words > 1) && values) {
-        cli_complain("--format, --given and --assumed are for the values of one scenario; name "
-                     "one, without --quiet");
-        code = CLI_USAGE;
-    }
-    if (code == CLI_DONE && quiet) {
-        code = lint_quietly(arguments, &overrides.scenario);
-    } else if (code == CLI_DONE) {
-        for (uint32_t i = 0; i < arguments->n_words; i++) {
-            code = cli_worse(code, lint_file(arguments, &overrides.scenario, arguments->words[i],
-                                             arguments->n_words == 1));
+    return false;
+}
+
+static int lint_by_type(const struct cli_arguments *arguments, enum cli_lint_type *types,
+                        const char **configs)
+{
+    uint32_t n_configs = 0;
+
+    for (uint32_t i = 0; i < arguments->n_words; i++) {
+        types[i] = cli_lint_type_of(arguments->words[i]);
+        if (types[i] == CLI_LINT_CONFIG) {
+            configs[n_configs++] = arguments->words[i];
         }
     }
-    cli_overrides_release(&overrides);
+    if (!options_fit(arguments, types[0], n_configs)) {
+        return CLI_USAGE;
+    }
+    int code = lint_others(arguments, types);
+
+    return n_configs > 0 ? cli_worse(code, cli_lint_config(arguments, configs, n_configs)) : code;
+}
+
+static int lint_execute(const struct cli_program *program, const struct cli_arguments *arguments)
+{
+    (void)program;
+    if (is_given(arguments, "config")) {
+        return cli_lint_config(arguments, arguments->words, arguments->n_words);
+    }
+    if (arguments->n_words == 0) {
+        cli_complain("no file given: recoup lint FILE...");
+        return CLI_USAGE;
+    }
+    enum cli_lint_type *types = calloc(arguments->n_words, sizeof(*types));
+    const char **configs = calloc(arguments->n_words, sizeof(*configs));
+    int code = CLI_OUTSIDE;
+
+    if (types != NULL && configs != NULL) {
+        code = lint_by_type(arguments, types, configs);
+    } else {
+        cli_complain("out of memory");
+    }
+    free(types);
+    free(configs);
     return code;
 }
 
 const struct cli_command cli_lint = {
     .name = "lint",
-    .usage = "SCENARIO... | --config FILE... [OPTION]...",
-    .summary = "Checks Flink's configuration, or a scenario and every value in it.",
+    .usage = "FILE... [OPTION]...",
+    .summary = "Checks Flink configurations, scenarios and sweeps for problems.",
     .about =
-        "With --config, lint reports the known issues of a Flink configuration, with a fix and "
-        "its cost. It reads config.yaml, flink-conf.yaml, Kubernetes manifests, Helm values, "
-        "Compose files, -D arguments and the response of /jobmanager/config. The exit code is 1 "
-        "if it finds an error. `recoup help rules` lists the rules.\n\n"
-        "For a scenario, lint prints each value with its origin, and then the known issues that "
-        "affect the job. These do not change the exit code, which is 2 for an invalid scenario. "
-        "For several scenarios it prints no values. With --quiet it also accepts folders; see "
-        "`recoup check --help`.\n\n",
+        "The type of each file is detected from its content.\n\n"
+        "For a Flink configuration, lint reports the known issues, each with a fix and its cost. "
+        "It reads config.yaml, flink-conf.yaml, Kubernetes manifests, Helm values, Compose files, "
+        "-D arguments and the response of /jobmanager/config. Use `--config -` for standard "
+        "input. `recoup help rules` lists the rules.\n\n"
+        "For a single scenario, lint prints each value with its origin. It also reports the known "
+        "issues that affect a scenario, but these do not change the exit code.\n\n"
+        "The exit code is 1 if a Flink configuration has an error, otherwise 2 if a file is "
+        "invalid.\n\n",
     .options = lint_options,
     .n_options = sizeof(lint_options) / sizeof(lint_options[0]),
     .words_min = 0,

@@ -179,7 +179,8 @@ static void checkup_release(struct checkup *checkup)
     free(checkup->cases);
 }
 
-int cli_lint_config(const struct cli_arguments *arguments)
+int cli_lint_config(const struct cli_arguments *arguments, const char *const *paths,
+                    uint32_t n_paths)
 {
     const char *format = cli_arguments_value(arguments, "format");
     struct checkup checkup;
@@ -194,11 +195,11 @@ int cli_lint_config(const struct cli_arguments *arguments)
             examine(&checkup, given->value);
         }
     }
-    for (uint32_t i = 0; i < arguments->n_words; i++) {
-        examine(&checkup, arguments->words[i]);
+    for (uint32_t i = 0; i < n_paths; i++) {
+        examine(&checkup, paths[i]);
     }
     if (checkup.n_foreign != 0) {
-        cli_complain("left out, since they hold no configuration of Flink: %u",
+        cli_complain("skipped files without Flink options: %u",
                      (unsigned)checkup.n_foreign);
     }
     int code = cli_worse(checkup.code, print(&checkup, format != NULL ? format : "text"));

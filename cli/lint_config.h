@@ -7,8 +7,9 @@
 #include "cli/command.h"
 #include "scenarios/config/config.h"
 
-// Examines every FILE of --config and every word. Returns the exit code.
-int cli_lint_config(const struct cli_arguments *arguments);
+// Examines every FILE of --config and each of `paths`. Returns the exit code.
+int cli_lint_config(const struct cli_arguments *arguments, const char *const *paths,
+                    uint32_t n_paths);
 
 // config_read, for which "-" is standard input.
 int cli_read_config(struct config_file *file, const char *path);

@@ -92,6 +92,13 @@ static int unknown_command(const char *name)
     struct cli_nearest nearest;
     bool option = name[0] == '-';
 
+    if (strcmp(name, "init") == 0) {
+        cli_complain("there is no init command. To get started:\n"
+                     "  recoup import ARCHIVE -o job.yaml  # create a scenario from a past job\n"
+                     "  recoup list scenarios              # or choose a bundled example\n"
+                     "  recoup sweep job.yaml              # tune it; no sweep file is needed");
+        return CLI_USAGE;
+    }
     cli_nearest_init(&nearest, name);
     if (option) {
         cli_nearest_offer(&nearest, "--help");
@@ -149,16 +156,14 @@ static bool is_other_kind(const struct cli_arguments *arguments)
         return false; // to look into it would take it from the command
     }
     bool sweep = arguments->command == &cli_sweep;
-    bool lint = arguments->command == &cli_lint && arguments->n_words == 1;
-    enum campaign_kind kind = arguments->command->takes_scenario || sweep || lint
+    enum campaign_kind kind = arguments->command->takes_scenario || sweep
                                   ? campaign_kind_of(path)
                                   : CAMPAIGN_KIND_SCENARIO;
     const char *what =
-        kind == CAMPAIGN_KIND_OTHER && !lint ? results_import_what(path) : NULL;
+        kind == CAMPAIGN_KIND_OTHER ? results_import_what(path) : NULL;
 
     if (kind == CAMPAIGN_KIND_SWEEP && !sweep) {
-        complain_kind(path, "a sweep, many runs of one scenario", "sweep",
-                      lint ? " --dry-run checks it" : "");
+        complain_kind(path, "a sweep, many runs of one scenario", "sweep", "");
         return true;
     }
     const char *config = cli_arguments_value(arguments, "config");
@@ -168,7 +173,6 @@ static bool is_other_kind(const struct cli_arguments *arguments)
         return true;
     }
     if (kind == CAMPAIGN_KIND_OTHER && !sweep && what == NULL && path[0] != '\0' &&
-        !(lint && config != NULL) &&
         is_configuration(path, arguments->command == &cli_advise ? "advise --config"
                                                                  : "lint --config")) {
         return true;

@@ -100,9 +100,6 @@ static void a_named_file_is_taken_at_its_word(void **state)
     assert_true(campaign_files_find(&files, paths, 4));
     assert_paths(&files, "/site.yaml /b/c/text.txt /b/c/alone.yaml /b/one.yaml /b/two.yml ");
     campaign_files_release(&files);
-    assert_true(campaign_files_sift(&files, paths, 4));
-    assert_paths(&files, "/b/one.yaml /b/two.yml ");
-    campaign_files_release(&files);
 }
 
 static void a_sweep_keeps_its_jobs_below(void **state)

@@ -91,8 +91,9 @@ static void what_was_meant(void **state)
     assert_usage(CALL("run", "-", "--runs", "2"), "save it as a file");
     assert_usage(CALL("run", RECOUP_SOURCE_DIR "/scenarios/sweeps/flush-interval.yaml"),
                  "is a sweep, many runs of one scenario: recoup sweep ");
-    assert_usage(CALL("lint", RECOUP_SOURCE_DIR "/scenarios/sweeps/flush-interval.yaml"),
-                 " --dry-run checks it");
+    assert_usage(CALL("init"), "\n  recoup import ");
+    assert_usage(CALL("init"), "\n  recoup list scenarios ");
+    assert_usage(CALL("init"), "\n  recoup sweep job.yaml ");
     assert_usage(CALL("sweep", TINY, "--db", path), "is a scenario, no sweep: recoup run ");
     support_write(
         support_file(path, "job.json"),
