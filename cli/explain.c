@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `recoup explain`: why something was found, or lost.
+// `recoup explain`: why a job failed or lost work.
 #define _XOPEN_SOURCE 700
 #include <string.h>
 #include <unistd.h>
@@ -16,14 +16,16 @@
 #include "util/replace_file.h"
 
 static const struct cli_option explain_options[] = {
-    {"finding", "N", CLI_NUMBER(1, INT64_MAX), false, "the N-th finding of the run"},
     {"lost", "STAGE[SUBTASK]", CLI_TEXT, false,
-     "lost work of a subtask, or the stage's largest loss"},
-    {"event", "N", CLI_NUMBER(1, INT64_MAX), false, "the N-th event of the run"},
-    {"trace", "FILE", CLI_TEXT, false, "also write the chain for ui.perfetto.dev"},
-    {"seed", "N", CLI_SEED, false, "as of recoup run"},
-    {"set", "PATH=VALUE", CLI_TEXT, true, "as of recoup run"},
-    {"fault", "'{...}'", CLI_TEXT, true, "as of recoup run"},
+     "explain the largest loss of this subtask or stage"},
+    {"finding", "N", CLI_NUMBER(1, INT64_MAX), false,
+     "explain invariant violation N, as listed by --verbose"},
+    {"event", "N", CLI_NUMBER(1, INT64_MAX), false, "show the events that led to event N"},
+    {"verbose", NULL, CLI_FLAG, false, "also print raw simulation events"},
+    {"trace", "FILE", CLI_TEXT, false, "write the chain of events for ui.perfetto.dev"},
+    {"seed", "N", CLI_SEED, false, "random seed"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "override a value of the scenario"},
+    {"fault", "'{...}'", CLI_TEXT, true, "add a fault"},
 };
 
 struct explain_command {
@@ -93,7 +95,7 @@ static int read_lost(struct explain_command *c, const char *text)
         }
         if (stage->parallelism != 0 && c->explain.subtask != UINT32_MAX &&
             c->explain.subtask >= stage->parallelism) {
-            cli_complain("--lost: stage %s has the subtasks 0 to %u", stage->name,
+            cli_complain("--lost: stage %s has subtasks 0 to %u", stage->name,
                          (unsigned)stage->parallelism - 1);
             return CLI_USAGE;
         }
@@ -111,16 +113,18 @@ static int read_options(struct explain_command *c)
     static const struct cli_output_file trace = {"trace", RESULTS_OUTPUT_TRACE};
 
     if (given > 1) {
-        cli_complain("--finding, --lost and --event each name one thing to explain; choose one");
+        cli_complain("--finding, --lost and --event cannot be combined; choose one");
         return CLI_USAGE;
     }
     if (given == 0 && cli_arguments_value(c->arguments, "trace") != NULL) {
-        cli_complain("--trace: say what to explain, with --finding, --lost or --event");
+        cli_complain("--trace requires --finding, --lost or --event");
         return CLI_USAGE;
     }
     if (cli_output_files(c->arguments, &trace, 1) != CLI_DONE) {
         return CLI_USAGE;
     }
+    c->explain.verbose = cli_arguments_value(c->arguments, "verbose") != NULL;
+    c->explain.wants_trace = cli_arguments_value(c->arguments, "trace") != NULL;
     if (finding != NULL) {
         c->explain.what = CAMPAIGN_EXPLAIN_FINDING;
         c->explain.number = cli_arguments_number(c->arguments, "finding", 0);
@@ -154,12 +158,15 @@ static int write_trace(struct explain_command *c)
 
 static int print(struct explain_command *c)
 {
+    const struct results_style style = {.width = cli_width(RESULTS_PAGE_WIDTH_MAX)};
     struct results_text text;
+    struct results_page page;
     int code;
 
     results_text_init(&text);
-    campaign_explain_text(&c->explain, &text);
-    code = cli_output_lines(&text);
+    results_page_init(&page, &text, &style);
+    campaign_explain_print(&c->explain, &page);
+    code = cli_output_page(&text);
     results_text_release(&text);
     return cli_worse(code, write_trace(c));
 }
@@ -184,7 +191,7 @@ static int run(struct explain_command *c)
         code = CLI_FAILED;
         break;
     case CAMPAIGN_EXPLAIN_RUN:
-        cli_complain("the run has no result: %s", sim_strerror(error));
+        cli_complain("the simulation failed: %s", sim_strerror(error));
         code = error == SIM_EINTERRUPTED ? CLI_DONE : CLI_OUTSIDE;
         break;
     }
@@ -218,12 +225,11 @@ static int explain_execute(const struct cli_program *program, const struct cli_a
 const struct cli_command cli_explain = {
     .name = "explain",
     .usage = "SCENARIO [--finding N | --lost STAGE[SUBTASK] | --event N] [OPTION]...",
-    .summary = "Follows a finding or lost work back to its causes.",
-    .about =
-        "Prints the event in which it was decided, the event that scheduled that one, and so on\n"
-        "back to the start, with the faults that struck on the way. Without a choice it lists "
-        "what\n"
-        "was found and lost. Exit code 1: there is no such finding, loss or event.\n\n",
+    .summary = "Shows why a simulated job failed or lost work.",
+    .about = "Simulates the scenario once and prints the job's outcome and a timeline of faults, "
+             "failovers and lost work. Each known issue appears with its rule name and its fix. "
+             "The exit code does not depend on the job's outcome. It is 1 if the selected loss, "
+             "violation or event does not exist.\n\n",
     .options = explain_options,
     .n_options = sizeof(explain_options) / sizeof(explain_options[0]),
     .words_min = 1,
@@ -231,6 +237,6 @@ const struct cli_command cli_explain = {
     .missing = "no scenario given: recoup explain SCENARIO",
     .takes_shipped = true,
     .takes_scenario = true,
-    .examples = "recoup explain tpcds/q72-defaults  # what struck, and what was lost to it\n",
+    .examples = "recoup explain tpcds/q72-defaults  # the timeline of a crash\n",
     .execute = explain_execute,
 };

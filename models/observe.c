@@ -206,6 +206,8 @@ void observe_loss(struct model_world *w, uint32_t attempt, enum model_cause caus
                               .time_ns = w->now_ns,
                               .subject = subject_of_attempt(w, attempt),
                               .cause = cause,
+                              .attempt = attempt,
+                              .start_ns = a->start_ns,
                               .ns = a->end_ns - a->start_ns,
                               .regained = regained};
 
@@ -213,6 +215,18 @@ void observe_loss(struct model_world *w, uint32_t attempt, enum model_cause caus
     SIM_ASSERT(cause < MODEL_CAUSE_COUNT);
     if (observer->lost != NULL)
         observer->lost(observer->context, &loss);
+}
+
+void observe_drop(struct model_world *w, uint32_t attempt, enum model_drop_reason reason)
+{
+    const struct model_observer *observer = w->observer;
+    struct model_drop drop = {
+        .number = w->events, .time_ns = w->now_ns, .attempt = attempt, .reason = reason};
+
+    SIM_ASSERT(observer != NULL);
+    SIM_ASSERT(reason < MODEL_DROP_REASONS);
+    if (observer->dropped != NULL)
+        observer->dropped(observer->context, &drop);
 }
 
 void observe_strike(struct model_world *w, uint32_t fault, uint32_t worker)

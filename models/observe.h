@@ -50,8 +50,29 @@ struct model_loss {
     int64_t time_ns;
     struct model_subject subject;
     enum model_cause cause;
+    uint32_t attempt; // its index among all attempts of the run
+    int64_t start_ns;
     int64_t ns; // of slot time
     bool regained;
+};
+
+// Why a worker no longer has a partition.
+enum model_drop_reason {
+    MODEL_DROP_ORDERED,    // a master released it
+    MODEL_DROP_KILLED,     // the worker's process ended
+    MODEL_DROP_DISCONNECT, // the connection to the master ended in a way that keeps nothing
+    MODEL_DROP_NEW_LEADER, // the worker found a new master before it missed the old one
+    MODEL_DROP_TIMER,      // the registration timeout expired although the worker had reconnected
+    MODEL_DROP_EXPIRED,    // it expired while the worker had no master
+    MODEL_DROP_REASONS
+};
+
+// The deletion of an attempt's partition. The work counts as lost only when a master needs it.
+struct model_drop {
+    uint64_t number; // of the event during which it was deleted
+    int64_t time_ns;
+    uint32_t attempt; // as in model_loss
+    enum model_drop_reason reason;
 };
 
 // A fault that struck.
@@ -68,6 +89,7 @@ struct model_observer {
     void (*step)(void *context, const struct model_step *step);
     void (*lost)(void *context, const struct model_loss *loss);       // may be NULL
     void (*struck)(void *context, const struct model_strike *strike); // may be NULL
+    void (*dropped)(void *context, const struct model_drop *drop);    // may be NULL
     // The run goes on behind so many events: what was seen of these stands, what was seen of later
     // ones does not. 0: it begins. With this the time before the first fault is simulated once, as
     // for a run that nobody watches (models/prefix.h): the run without faults is watched until its
@@ -98,6 +120,7 @@ void observe_dispatch(struct model_world *w, const struct sim_event *event);
 void observe_draw(struct model_world *w, uint32_t stream, uint64_t entity, uint64_t n,
                   int64_t value);
 void observe_loss(struct model_world *w, uint32_t attempt, enum model_cause cause, bool regained);
+void observe_drop(struct model_world *w, uint32_t attempt, enum model_drop_reason reason);
 void observe_strike(struct model_world *w, uint32_t fault, uint32_t worker);
 
 #endif

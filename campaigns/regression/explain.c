@@ -7,6 +7,7 @@
 
 #include "campaigns/regression/event_words.h"
 #include "sim/error.h"
+#include "util/array.h"
 
 // --- the run: what happened, what was lost, and what struck --------------------------------------
 
@@ -17,71 +18,84 @@ static void run_begin(void *context, uint64_t events)
 
     results_journal_begin(&e->journal, events);
     if (events == 0) {
-        e->n_losses = 0;
-        e->losses_total = 0;
+        e->n_attempts = 0;
         e->n_strikes = 0;
-        e->strikes_total = 0;
     }
+}
+
+// The journal and a second run are needed only for raw events.
+static bool follows_chain(const struct campaign_explain *e)
+{
+    return e->what == CAMPAIGN_EXPLAIN_EVENT ||
+           (e->what != CAMPAIGN_EXPLAIN_LIST && (e->verbose || e->wants_trace));
 }
 
 static void run_step(void *context, const struct model_step *step)
 {
     struct campaign_explain *e = context;
 
-    // A list follows nothing.
-    if (e->what != CAMPAIGN_EXPLAIN_LIST) {
+    if (follows_chain(e)) {
         results_journal_step(&e->journal, step);
     }
 }
 
-static bool same_attempt(const struct model_subject *a, const struct model_subject *b)
+// NULL: out of memory.
+static struct campaign_attempt *attempt_at(struct campaign_explain *e, uint32_t index)
 {
-    return a->stage == b->stage && a->subtask == b->subtask && a->attempt == b->attempt;
-}
-
-// An attempt that is held again was not lost after all.
-static void take_back(struct campaign_explain *e, const struct model_loss *loss)
-{
-    for (uint32_t i = e->n_losses; i > 0; i--) {
-        if (same_attempt(&e->losses[i - 1].subject, &loss->subject)) {
-            memmove(&e->losses[i - 1], &e->losses[i],
-                    (size_t)(e->n_losses - i) * sizeof(*e->losses));
-            e->n_losses--;
-            e->losses_total--;
-            return;
-        }
+    if (!UTIL_ARRAY_RESERVE(e->attempts, e->attempts_capacity, (uint64_t)index + 1)) {
+        e->out_of_memory = true;
+        return NULL;
     }
+    while (e->n_attempts <= index) {
+        e->attempts[e->n_attempts++] = (struct campaign_attempt){.is_lost = false};
+    }
+    return &e->attempts[index];
 }
 
 static void run_lost(void *context, const struct model_loss *loss)
 {
-    struct campaign_explain *e = context;
+    struct campaign_attempt *attempt = attempt_at(context, loss->attempt);
 
-    if (loss->regained) {
-        take_back(e, loss);
-        return;
+    if (attempt != NULL) {
+        attempt->loss = *loss;
+        attempt->is_lost = !loss->regained;
     }
-    e->losses_total++;
-    // Of the subtask asked for, every loss is kept.
-    if (e->n_losses == CAMPAIGN_EXPLAIN_LOSSES_MAX &&
-        (e->what != CAMPAIGN_EXPLAIN_LOST || loss->subject.stage != e->stage ||
-         (e->subtask != UINT32_MAX && loss->subject.subtask != e->subtask))) {
-        return;
+}
+
+static void run_dropped(void *context, const struct model_drop *drop)
+{
+    struct campaign_attempt *attempt = attempt_at(context, drop->attempt);
+
+    if (attempt != NULL) {
+        attempt->drop = *drop;
+        attempt->is_dropped = true;
     }
-    if (e->n_losses == CAMPAIGN_EXPLAIN_LOSSES_MAX) {
-        e->n_losses--;
-    }
-    e->losses[e->n_losses++] = *loss;
 }
 
 static void run_struck(void *context, const struct model_strike *strike)
 {
     struct campaign_explain *e = context;
 
-    e->strikes_total++;
-    if (e->n_strikes < CAMPAIGN_EXPLAIN_STRIKES_MAX) {
-        e->strikes[e->n_strikes++] = *strike;
+    if (!UTIL_ARRAY_RESERVE(e->strikes, e->strikes_capacity, (uint64_t)e->n_strikes + 1)) {
+        e->out_of_memory = true;
+        return;
     }
+    e->strikes[e->n_strikes++] = *strike;
+}
+
+bool campaign_attempt_was_dropped(const struct campaign_attempt *attempt)
+{
+    const struct model_loss *loss = &attempt->loss;
+    bool is_ordered = attempt->drop.reason == MODEL_DROP_ORDERED;
+
+    // A master also releases partitions that were consumed, and those of subtasks that it resets.
+    if (!attempt->is_dropped || attempt->drop.number > loss->number ||
+        (is_ordered && attempt->drop.number == loss->number)) {
+        return false;
+    }
+    return loss->cause == MODEL_CAUSE_PARTITION_RELEASED ||
+           loss->cause == MODEL_CAUSE_PARTITION_LOST ||
+           (loss->cause == MODEL_CAUSE_JOB_FAILED && !is_ordered);
 }
 
 static struct model_run_options options_of(struct campaign_explain *e)
@@ -93,15 +107,17 @@ static struct model_run_options options_of(struct campaign_explain *e)
 
 static int watch_run(struct campaign_explain *e)
 {
-    struct model_observer observer = {
-        .context = e, .step = run_step, .lost = run_lost, .struck = run_struck, .begin = run_begin};
+    struct model_observer observer = {.context = e,
+                                      .step = run_step,
+                                      .lost = run_lost,
+                                      .struck = run_struck,
+                                      .dropped = run_dropped,
+                                      .begin = run_begin};
     struct model_run_options options = options_of(e);
 
-    e->losses = calloc(CAMPAIGN_EXPLAIN_LOSSES_MAX, sizeof(*e->losses));
-    e->strikes = calloc(CAMPAIGN_EXPLAIN_STRIKES_MAX, sizeof(*e->strikes));
     e->links = calloc(CAMPAIGN_EXPLAIN_CHAIN_MAX, sizeof(*e->links));
     e->life = calloc(CAMPAIGN_EXPLAIN_LIFE_MAX, sizeof(*e->life));
-    if (e->losses == NULL || e->strikes == NULL || e->links == NULL || e->life == NULL) {
+    if (e->links == NULL || e->life == NULL) {
         return SIM_ENOMEM;
     }
     e->faultless_ns = -1;
@@ -116,17 +132,17 @@ static int watch_run(struct campaign_explain *e)
 // --- choosing ------------------------------------------------------------------------------------
 
 // The largest loss that fits; of equal ones the first.
-static const struct model_loss *choose_loss(const struct campaign_explain *e)
+static const struct campaign_attempt *choose_loss(const struct campaign_explain *e)
 {
-    const struct model_loss *found = NULL;
+    const struct campaign_attempt *found = NULL;
 
-    for (uint32_t i = 0; i < e->n_losses; i++) {
-        const struct model_loss *loss = &e->losses[i];
+    for (uint32_t i = 0; i < e->n_attempts; i++) {
+        const struct model_loss *loss = &e->attempts[i].loss;
 
-        if (loss->subject.stage == e->stage &&
+        if (e->attempts[i].is_lost && loss->subject.stage == e->stage &&
             (e->subtask == UINT32_MAX || loss->subject.subtask == e->subtask) &&
-            (found == NULL || loss->ns > found->ns)) {
-            found = loss;
+            (found == NULL || loss->ns > found->loss.ns)) {
+            found = &e->attempts[i];
         }
     }
     return found;
@@ -136,15 +152,17 @@ static bool choose_lost(struct campaign_explain *e, uint64_t *number, struct res
 {
     const char *stage = e->scenario->config.stages[e->stage].name;
 
-    e->loss = choose_loss(e);
-    if (e->loss == NULL && e->subtask == UINT32_MAX) {
+    e->lost = choose_loss(e);
+    if (e->lost == NULL && e->subtask == UINT32_MAX) {
         results_text_format(message, "no work of stage %s was lost", stage);
-    } else if (e->loss == NULL) {
+    } else if (e->lost == NULL) {
         results_text_format(message, "no work of %s[%" PRIu32 "] was lost", stage, e->subtask);
     } else {
-        *number = e->loss->number;
+        // The chain starts where the work was discarded, not where a master noticed it.
+        *number =
+            campaign_attempt_was_dropped(e->lost) ? e->lost->drop.number : e->lost->loss.number;
     }
-    return e->loss != NULL;
+    return e->lost != NULL;
 }
 
 // The number of the event to follow; false: there is none.
@@ -158,7 +176,7 @@ static bool choose(struct campaign_explain *e, uint64_t *number, struct results_
     case CAMPAIGN_EXPLAIN_FINDING:
         if (e->number == 0 || e->number > e->result.n_findings) {
             results_text_format(message,
-                                "there is no finding %" PRIu64 "; the run has %" PRIu32 " of them",
+                                "there is no finding %" PRIu64 "; the run has %" PRIu32,
                                 e->number, e->result.n_findings);
             return false;
         }
@@ -166,7 +184,6 @@ static bool choose(struct campaign_explain *e, uint64_t *number, struct results_
         *number = e->finding->event;
         if (e->finding->without_faults) {
             e->n_strikes = 0; // they struck the other run
-            e->strikes_total = 0;
         }
         return true;
     case CAMPAIGN_EXPLAIN_EVENT:
@@ -186,7 +203,7 @@ static bool choose(struct campaign_explain *e, uint64_t *number, struct results_
 static void see_life(void *context, uint64_t number, const struct results_journal_event *seen)
 {
     struct campaign_explain *e = context;
-    const struct model_subject *wanted = &e->loss->subject;
+    const struct model_subject *wanted = &e->lost->loss.subject;
     struct results_trail_event *event;
 
     if (seen->subject.stage != wanted->stage || seen->subject.subtask != wanted->subtask) {
@@ -221,7 +238,7 @@ static int follow(struct campaign_explain *e, uint64_t number)
         options.prefix = NULL;
         results_journal_begin(&e->journal, 0);
     }
-    if (e->loss != NULL) {
+    if (e->lost != NULL) {
         causes.see = see_life;
         causes.context = e;
     }
@@ -238,7 +255,7 @@ enum campaign_explain_status campaign_explain_run(struct campaign_explain *expla
     uint64_t number = 0;
 
     *error = watch_run(explain);
-    if (*error == 0 && explain->journal.failed) {
+    if (*error == 0 && (explain->journal.failed || explain->out_of_memory)) {
         *error = SIM_ENOMEM;
     }
     if (*error != 0) {
@@ -247,6 +264,9 @@ enum campaign_explain_status campaign_explain_run(struct campaign_explain *expla
     if (!choose(explain, &number, message)) {
         return explain->what == CAMPAIGN_EXPLAIN_LIST ? CAMPAIGN_EXPLAIN_OK
                                                       : CAMPAIGN_EXPLAIN_ABSENT;
+    }
+    if (!follows_chain(explain)) {
+        return CAMPAIGN_EXPLAIN_OK;
     }
     // What is settled at a run's end belongs to its last event.
     *error = follow(explain, number == 0 ? 1 : number);
@@ -257,11 +277,11 @@ void campaign_explain_release(struct campaign_explain *explain)
 {
     model_result_release(&explain->result);
     results_journal_release(&explain->journal);
-    free(explain->losses);
+    free(explain->attempts);
     free(explain->strikes);
     free(explain->links);
     free(explain->life);
-    explain->losses = NULL;
+    explain->attempts = NULL;
     explain->strikes = NULL;
     explain->links = NULL;
     explain->life = NULL;

@@ -1,19 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `recoup explain`: the chain of causes of a finding, of lost work or of an event, backwards to the
-// set-up, with the faults on it.
+// `recoup explain`: records the faults, deleted partitions and lost work of a run, and follows one
+// event back through the events that scheduled it.
 #ifndef RECOUP_CAMPAIGNS_REGRESSION_EXPLAIN_H
 #define RECOUP_CAMPAIGNS_REGRESSION_EXPLAIN_H
 
 #include "campaigns/regression/causes.h"
+#include "util/page.h"
 
-#define CAMPAIGN_EXPLAIN_CHAIN_MAX 1024u   // links
-#define CAMPAIGN_EXPLAIN_LOSSES_MAX 65536u // kept; more are counted
-#define CAMPAIGN_EXPLAIN_STRIKES_MAX 4096u
-#define CAMPAIGN_EXPLAIN_LIFE_MAX 256u // events of one subtask
+#define CAMPAIGN_EXPLAIN_CHAIN_MAX 1024u // links
+#define CAMPAIGN_EXPLAIN_LIFE_MAX 256u   // events of one subtask
+
+// What became of one attempt.
+struct campaign_attempt {
+    struct model_loss loss; // valid if is_lost
+    struct model_drop drop; // valid if is_dropped
+    bool is_lost, is_dropped;
+};
 
 enum campaign_explain_what {
-    CAMPAIGN_EXPLAIN_LIST,    // nothing is named: what there is
+    CAMPAIGN_EXPLAIN_LIST,    // the whole run
     CAMPAIGN_EXPLAIN_FINDING, // `number`, from 1
     CAMPAIGN_EXPLAIN_LOST,    // `stage`, and `subtask` or the largest loss of the stage
     CAMPAIGN_EXPLAIN_EVENT    // `number`, from 1
@@ -28,19 +34,20 @@ struct campaign_explain {
     uint64_t number;
     uint32_t stage;
     uint32_t subtask;               // UINT32_MAX: not named
+    bool verbose;                   // print raw events too
+    bool wants_trace;               // campaign_explain_trace will be called
     struct results_journal journal; // of the run, and the world that was saved in it
     struct model_prefix prefix;
     // What was found out.
     struct model_result result;
     int64_t faultless_ns;
-    struct model_loss *losses;
-    uint32_t n_losses;
-    uint64_t losses_total;
+    struct campaign_attempt *attempts; // by their index in the run
+    uint32_t n_attempts, attempts_capacity;
     struct model_strike *strikes;
-    uint32_t n_strikes;
-    uint64_t strikes_total;
+    uint32_t n_strikes, strikes_capacity;
+    bool out_of_memory;
     const struct model_finding *finding; // FINDING
-    const struct model_loss *loss;       // LOST
+    const struct campaign_attempt *lost; // LOST
     struct results_trail_event *links;   // the chain
     uint32_t n_links;
     bool complete;
@@ -61,8 +68,12 @@ enum campaign_explain_status campaign_explain_run(struct campaign_explain *expla
                                                   struct results_text *message);
 void campaign_explain_release(struct campaign_explain *explain);
 
-// What was found out as text, and as a trace for ui.perfetto.dev.
-void campaign_explain_text(const struct campaign_explain *explain, struct results_text *text);
+// Whether a lost attempt's work was gone with its partition before the loss was accounted for.
+bool campaign_attempt_was_dropped(const struct campaign_attempt *attempt);
+
+// Prints the timeline and, if `verbose`, raw events. For EVENT it prints only raw events.
+void campaign_explain_print(const struct campaign_explain *explain, struct results_page *page);
+// Appends the chain of events as a trace for ui.perfetto.dev.
 void campaign_explain_trace(const struct campaign_explain *explain, struct results_text *text);
 
 #endif

@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A chain of causes for people, and for Perfetto: there each link is a span from the event that
-// scheduled it to the event itself, and arrows lead along the chain.
+// Raw events as text and as a Perfetto trace. In the trace, each link of the chain is a span from
+// the event that scheduled it to the event itself, and arrows connect the spans.
 #include <inttypes.h>
 #include <string.h>
 
 #include "campaigns/regression/event_words.h"
-#include "campaigns/regression/explain.h"
+#include "campaigns/regression/explain_timeline.h"
 #include "flink/hazards/catalogue.h"
-#include "results/run/report.h"
 #include "results/run/run.h"
 #include "util/json.h"
 #include "util/units.h"
-
-#define LIST_MAX 20u // losses and findings that a list shows
 
 // Stages' names in the form that events are told with.
 struct stage_names {
@@ -36,13 +33,13 @@ static void put_strike(const struct campaign_explain *e, const struct model_stri
 {
     const struct model_fault *fault = &e->scenario->config.faults[strike->fault];
 
-    results_text_format(text, "the fault '%s' (%s", fault->name,
+    results_text_format(text, "fault '%s' (%s", fault->name,
                         results_fault_kind_name(fault));
     if (strike->worker != UINT32_MAX) {
-        results_text_format(text, " worker %" PRIu32, strike->worker);
+        results_text_format(text, " TaskManager %" PRIu32, strike->worker);
     } else {
         results_text_add(text,
-                         fault->kind == MODEL_FAULT_STORE_ERROR ? " of the store" : " master");
+                         fault->kind == MODEL_FAULT_STORE_ERROR ? " of the store" : " JobManager");
     }
     results_text_char(text, ')');
 }
@@ -66,9 +63,9 @@ static void tell_chain(const struct campaign_explain *e, const struct stage_name
         results_text_char(text, '\n');
         for (uint32_t k = 0; k < e->n_strikes; k++) {
             if (e->strikes[k].number == e->links[i].number) {
-                results_text_add(text, "     here ");
+                results_text_add(text, "     this event injects ");
                 put_strike(e, &e->strikes[k], text);
-                results_text_add(text, " strikes\n");
+                results_text_add(text, "\n");
             }
         }
     }
@@ -90,19 +87,19 @@ static void tell_last_strike(const struct campaign_explain *e, struct results_te
         }
     }
     if (last == NULL) {
-        results_text_add(text, "no fault had struck before\n");
+        results_text_add(text, "No fault was injected before this event.\n");
         return;
     }
-    results_text_add(text, "no fault is on the chain; the last one before it was ");
+    results_text_add(text, "The chain contains no fault. The last one before it was ");
     put_strike(e, last, text);
-    results_text_format(text, ", in event %" PRIu64 " at %s\n", last->number,
+    results_text_format(text, ", in event %" PRIu64 " at %s.\n", last->number,
                         results_instant(instant, last->time_ns));
 }
 
 static void tell_life(const struct campaign_explain *e, const struct stage_names *names,
                       struct results_text *text)
 {
-    results_text_add(text, "what happened to this subtask until then:\n");
+    results_text_add(text, "\nEvents of this subtask until then:\n");
     if (e->life_total > e->n_life) {
         results_text_format(text, "  ... %" PRIu64 " earlier events\n", e->life_total - e->n_life);
     }
@@ -132,57 +129,68 @@ static void put_finding(const struct scenario *scenario, const struct model_find
     char instant[RESULTS_INSTANT_SIZE];
 
     results_text_format(text, "%s (%s) at %s, event %" PRIu64 ": %s", finding->invariant,
-                        hazard != NULL ? hazard->name : "explained by no active policy",
+                        hazard != NULL ? hazard->name : "a bug in Recoup",
                         results_instant(instant, finding->at_ns), finding->event, finding->message);
 }
 
 static void tell_list(const struct campaign_explain *e, const struct stage_names *names,
                       struct results_text *text)
 {
-    results_text_format(text, "%" PRIu32 " findings", e->result.n_findings);
-    results_text_add(text, e->result.n_findings > 0 ? "; explain one with --finding N:\n" : "\n");
-    for (uint32_t i = 0; i < e->result.n_findings && i < LIST_MAX; i++) {
+    const char *heading = "\nLost attempts (select one with --lost 'STAGE[SUBTASK]'):\n";
+
+    if (e->result.n_findings > 0) {
+        results_text_add(text, "\nInvariant violations (select one with --finding N):\n");
+    }
+    for (uint32_t i = 0; i < e->result.n_findings; i++) {
         results_text_format(text, "  %" PRIu32 "  ", i + 1);
         put_finding(e->scenario, &e->result.findings[i], text);
         results_text_char(text, '\n');
     }
-    if (e->result.n_findings > LIST_MAX) {
-        results_text_format(text, "  ... %" PRIu32 " more\n", e->result.n_findings - LIST_MAX);
+    if (e->result.findings_total > e->result.n_findings) {
+        results_text_format(text, "  ... %" PRIu64 " more were only counted\n",
+                            e->result.findings_total - e->result.n_findings);
     }
-    results_text_format(text, "%" PRIu64 " attempts lost", e->losses_total);
-    results_text_add(text,
-                     e->losses_total > 0 ? "; explain one with --lost 'STAGE[SUBTASK]':\n" : "\n");
-    for (uint32_t i = 0; i < e->n_losses && i < LIST_MAX; i++) {
-        results_text_add(text, "  ");
-        put_loss(&e->losses[i], names, text);
-        results_text_char(text, '\n');
-    }
-    if (e->losses_total > LIST_MAX) {
-        results_text_format(text, "  ... %" PRIu64 " more\n", e->losses_total - LIST_MAX);
+    for (uint32_t i = 0; i < e->n_attempts; i++) {
+        if (e->attempts[i].is_lost) {
+            results_text_format(text, "%s  ", heading);
+            put_loss(&e->attempts[i].loss, names, text);
+            results_text_char(text, '\n');
+            heading = "";
+        }
     }
 }
 
-void campaign_explain_text(const struct campaign_explain *explain, struct results_text *text)
+static void tell_events(const struct campaign_explain *e, struct results_text *text)
 {
     struct stage_names names;
 
-    name_stages(explain->scenario, &names);
-    if (explain->what == CAMPAIGN_EXPLAIN_LIST) {
-        tell_list(explain, &names, text);
+    name_stages(e->scenario, &names);
+    if (e->what == CAMPAIGN_EXPLAIN_LIST) {
+        tell_list(e, &names, text);
         return;
     }
-    if (explain->finding != NULL) {
-        put_finding(explain->scenario, explain->finding, text);
-        results_text_add(text, "\nfound during:\n");
-    } else if (explain->loss != NULL) {
-        put_loss(explain->loss, &names, text);
-        results_text_format(text, ": %s\ndecided during:\n",
-                            results_cause_meaning(explain->loss->cause));
+    results_text_add(text, e->lost != NULL      ? "\nThe event that discarded the work"
+                           : e->finding != NULL ? "\nThe event that violated the invariant"
+                                                : "The event");
+    results_text_add(text, ", and the events that scheduled it:\n");
+    tell_chain(e, &names, text);
+    tell_last_strike(e, text);
+    if (e->lost != NULL) {
+        tell_life(e, &names, text);
     }
-    tell_chain(explain, &names, text);
-    tell_last_strike(explain, text);
-    if (explain->loss != NULL) {
-        tell_life(explain, &names, text);
+}
+
+void campaign_explain_print(const struct campaign_explain *explain, struct results_page *page)
+{
+    if (explain->what != CAMPAIGN_EXPLAIN_EVENT) {
+        struct campaign_timeline timeline;
+
+        campaign_timeline_build(&timeline, explain);
+        campaign_timeline_print(&timeline, page);
+        campaign_timeline_release(&timeline);
+    }
+    if (explain->verbose || explain->what == CAMPAIGN_EXPLAIN_EVENT) {
+        tell_events(explain, page->text);
     }
 }
 

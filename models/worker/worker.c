@@ -129,13 +129,16 @@ void worker_hold(struct model_world *w, uint32_t attempt)
 }
 
 // A held partition is gone, for ever.
-static void drop(struct model_world *w, uint32_t attempt, enum model_partition_state to)
+static void drop(struct model_world *w, uint32_t attempt, enum model_drop_reason reason)
 {
     struct model_attempt *a = world_attempt(w, attempt);
 
     SIM_ASSERT(a->partition == MODEL_PARTITION_HELD);
-    SIM_ASSERT(to == MODEL_PARTITION_RELEASED || to == MODEL_PARTITION_LOST);
-    a->partition = (uint8_t)to;
+    SIM_ASSERT(reason < MODEL_DROP_REASONS);
+    a->partition = reason == MODEL_DROP_KILLED ? MODEL_PARTITION_LOST : MODEL_PARTITION_RELEASED;
+    if (w->observer != NULL) {
+        observe_drop(w, attempt, reason);
+    }
     schedule_partition_gone(w, attempt);
 }
 
@@ -145,12 +148,12 @@ void worker_release(struct model_world *w, uint32_t attempt)
     // A worker that is gone cannot drop anything, nor one that the master only thinks is there.
     if (world_attempt(w, attempt)->partition == MODEL_PARTITION_HELD) {
         SIM_ASSERT(worker_of(w, world_attempt(w, attempt)->worker)->alive);
-        drop(w, attempt, MODEL_PARTITION_RELEASED);
+        drop(w, attempt, MODEL_DROP_ORDERED);
     }
 }
 
 // `hazard`: why outputs go that the master may count on; NULL: the worker is dead or on its own.
-static void drop_all(struct model_world *w, uint32_t worker, enum model_partition_state to,
+static void drop_all(struct model_world *w, uint32_t worker, enum model_drop_reason reason,
                      const char *hazard)
 {
     struct model_worker *self = worker_of(w, worker);
@@ -164,7 +167,7 @@ static void drop_all(struct model_world *w, uint32_t worker, enum model_partitio
     }
     for (uint32_t i = 0; i < n; i++) {
         SIM_ASSERT(world_attempt(w, w->workers.report_attempts[i])->worker == worker);
-        drop(w, w->workers.report_attempts[i], to);
+        drop(w, w->workers.report_attempts[i], reason);
     }
     held_clear(w, self);
     SIM_ASSERT(self->listed == 0);
@@ -190,7 +193,7 @@ void worker_cancel(struct model_world *w, uint32_t attempt)
     }
     a->state = MODEL_ATTEMPT_ENDED;
     if (a->partition == MODEL_PARTITION_HELD) {
-        drop(w, attempt, MODEL_PARTITION_RELEASED);
+        drop(w, attempt, MODEL_DROP_ORDERED);
     }
     worker_vacate(w, attempt);
     worker_task_ended(w, a->worker);
@@ -206,7 +209,7 @@ void worker_displaced(struct model_world *w, uint32_t attempt)
     if (a->state == MODEL_ATTEMPT_ORPHANED) {
         end_orphan(w, attempt);
     } else if (a->partition == MODEL_PARTITION_HELD) {
-        drop(w, attempt, MODEL_PARTITION_RELEASED); // it came to its end first
+        drop(w, attempt, MODEL_DROP_ORDERED); // it came to its end first
     }
     SIM_ASSERT(a->state == MODEL_ATTEMPT_ENDED);
     if (w->master.running && !w->ended) {
@@ -277,7 +280,7 @@ void worker_kill(struct model_world *w, uint32_t worker, bool graceful)
             kill_attempt(w, attempt);
         }
     }
-    drop_all(w, worker, MODEL_PARTITION_LOST, NULL);
+    drop_all(w, worker, MODEL_DROP_KILLED, NULL);
     worker_death_unnoticed(w, worker, graceful);
     self->alive = false;
     self->connected = false;
@@ -335,7 +338,7 @@ void worker_disconnect(struct model_world *w, uint32_t worker, bool keep_partiti
     self->connection++;
     self->disconnected_ns = w->now_ns;
     if (!keep_partitions) {
-        drop_all(w, worker, MODEL_PARTITION_RELEASED, NULL);
+        drop_all(w, worker, MODEL_DROP_DISCONNECT, NULL);
         return;
     }
     self->in_cleanup = true;
@@ -353,7 +356,7 @@ void worker_drop(struct model_world *w, uint32_t worker)
     SIM_ASSERT(self->dropping);
     self->dropping = false;
     self->in_cleanup = false;
-    drop_all(w, worker, MODEL_PARTITION_RELEASED, "H35");
+    drop_all(w, worker, MODEL_DROP_NEW_LEADER, "H35");
 }
 
 // --- the retention timer ------------------------------------------------------------------------
@@ -400,7 +403,7 @@ void worker_task_ended(struct model_world *w, uint32_t worker)
     }
     self->clearing = false;
     self->early_ns = w->now_ns;
-    drop_all(w, worker, MODEL_PARTITION_RELEASED, "H36");
+    drop_all(w, worker, MODEL_DROP_TIMER, "H36");
     close_outputs(w, worker);
 }
 
@@ -424,7 +427,7 @@ void worker_retention_expired(struct model_world *w, uint32_t worker, uint64_t l
     int64_t alone_ns = self->connected ? 0 : w->now_ns - self->disconnected_ns;
     if (!self->connected && alone_ns >= w->config->timeouts.worker_registration_timeout_ns) {
         self->expired_ns = w->now_ns;
-        drop_all(w, worker, MODEL_PARTITION_RELEASED, NULL);
+        drop_all(w, worker, MODEL_DROP_EXPIRED, NULL);
         return;
     }
     self->clearing = true;

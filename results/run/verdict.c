@@ -92,23 +92,35 @@ static void say_kept(const struct results_run *run, struct results_text *text)
     }
 }
 
-// A job fails for one of three reasons: its master dies without leader election, or for the last
-// time that YARN allows, or the restart strategy gives up on a failure.
+enum results_failure results_failure_of(const struct model_config *config,
+                                        const struct model_result *result)
+{
+    bool with_master = result->n_failovers > 0 &&
+                       result->failovers[result->n_failovers - 1].at_ns == result->makespan_ns;
+
+    if (config->ha.kind == MODEL_HA_NONE && result->n_failovers > 0) {
+        return RESULTS_FAILURE_NO_HA;
+    }
+    if (config->master.attempts > 0 && with_master) {
+        return RESULTS_FAILURE_YARN;
+    }
+    return config->restart.kind == MODEL_RESTART_NONE ? RESULTS_FAILURE_NO_RESTART
+                                                      : RESULTS_FAILURE_RESTARTS_USED;
+}
+
 static void say_failed(const struct results_run *run, const char *time, struct results_text *text)
 {
     const struct model_config *config = &run->scenario->config;
-    const struct model_result *r = run->result;
-    bool with_master =
-        r->n_failovers > 0 && r->failovers[r->n_failovers - 1].at_ns == r->makespan_ns;
+    enum results_failure failure = results_failure_of(config, run->result);
 
     results_text_format(text, "the job FAILS after %s", time);
-    if (config->ha.kind == MODEL_HA_NONE && run->result->n_failovers > 0) {
+    if (failure == RESULTS_FAILURE_NO_HA) {
         results_text_format(text, ", with its %s, since ha is none",
                             results_master(config->profile));
-    } else if (config->master.attempts > 0 && with_master) {
+    } else if (failure == RESULTS_FAILURE_YARN) {
         results_text_format(text, ", since YARN starts no further %s (yarn.application-attempts)",
                             results_master(config->profile));
-    } else if (config->restart.kind == MODEL_RESTART_NONE) {
+    } else if (failure == RESULTS_FAILURE_NO_RESTART) {
         results_text_add(text, ", since restart-strategy.type is none");
     } else {
         results_text_add(text, ", since the restart strategy allows no more restarts");

@@ -34,3 +34,9 @@ add_test(NAME cli.one_screen COMMAND Python3::Interpreter
 # The commands of `recoup advise --drill`, pasted into shells with mock tools.
 add_test(NAME cli.drill COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_drill.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+
+# The timeline of `recoup explain`, and the file types of `recoup lint`.
+add_test(NAME cli.explain COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_explain.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+add_test(NAME cli.lint_files COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_lint_files.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})

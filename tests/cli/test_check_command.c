@@ -531,13 +531,13 @@ static void lost_work_is_explained(void **state)
 
     (void)state;
     run(&p, RECOUP "explain recoup/crash.yaml", 0);
-    assert_says(&p, p.out, "attempts lost; explain one with --lost 'STAGE[SUBTASK]':");
+    assert_says(&p, p.out, "The JobManager is killed.");
     support_program_release(&p);
-    run(&p, RECOUP "explain recoup/crash.yaml --lost scan --trace why.json", 0);
-    assert_says(&p, p.out, "slot-seconds lost at ");
-    assert_says(&p, p.out, "here the fault 'first' (kill master) strikes");
+    run(&p, RECOUP "explain recoup/crash.yaml --lost scan --verbose --trace why.json", 0);
+    assert_says(&p, p.out, " slot-seconds: ");
+    assert_says(&p, p.out, "this event injects fault 'first' (kill JobManager)");
     assert_says(&p, p.out, "<- the set-up at time 0");
-    assert_says(&p, p.out, "what happened to this subtask until then:");
+    assert_says(&p, p.out, "Events of this subtask until then:");
     support_program_release(&p);
     trace = content("why.json");
     root = json_loads(trace, 0, NULL);
@@ -567,9 +567,7 @@ static void a_hook_lints_any_list_of_files(void **state)
     (void)state;
     run(&p, RECOUP "lint --quiet site.yaml recoup/crash.yaml recoup/deep/manifest.yaml", 0);
     assert_text(p.out, "");
-    assert_says(&p, p.err,
-                "left out, since they are no scenarios: 1; since they have no 'about' and "
-                "only serve as a base: 1");
+    assert_says(&p, p.err, "not Flink configurations, scenarios or sweeps: 1");
     support_program_release(&p);
     run(&p, RECOUP "lint recoup/crash.yaml recoup/calm.yml", 0);
     assert_text(p.out, "");
@@ -626,8 +624,8 @@ static void a_bug_has_an_exit_code_of_its_own(void **state)
     assert_says(&p, p.out, ", a bug: a planted gap of 7 ns in the ledger, 0 attempts");
     assert_says(&p, p.out, "1 passed, 1 failed\n");
     support_program_release(&p);
-    run(&p, FINDING "explain recoup/crash.yaml --finding 1", 0);
-    assert_says(&p, p.out, "T8 (explained by no active policy) at ");
+    run(&p, FINDING "explain recoup/crash.yaml --finding 1 --verbose", 0);
+    assert_says(&p, p.out, "Invariant T8 is violated, which is a bug in Recoup");
     assert_says(&p, p.out, "<- the set-up at time 0");
     support_program_release(&p);
     run(&p, FINDING "bless recoup --why x", 1);
@@ -654,10 +652,10 @@ static void a_bug_without_faults_is_reported(void **state)
     run(&p, FINDING "run twin/twin.yaml --invariants off", 0);
     assert_null(strstr(p.out, "planted"));
     support_program_release(&p);
-    run(&p, FINDING "explain twin/twin.yaml --finding 1", 0);
-    assert_says(&p, p.out, "T8 (explained by no active policy) at ");
-    assert_says(&p, p.out, "in the run without faults: a planted gap");
-    assert_says(&p, p.out, "<- the set-up at time 0\nno fault had struck before\n");
+    run(&p, FINDING "explain twin/twin.yaml --finding 1 --verbose", 0);
+    assert_says(&p, p.out, "Invariant T8 is violated, which is a bug in Recoup");
+    assert_says(&p, p.out, "in the run without faults: a");
+    assert_says(&p, p.out, "<- the set-up at time 0\nNo fault was injected before this event.\n");
     support_program_release(&p);
 }
 

@@ -1,0 +1,348 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The sentences of the timeline.
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "campaigns/regression/explain_timeline.h"
+#include "flink/hazards/keys.h"
+#include "flink/hazards/print.h"
+#include "results/run/loss_causes.h"
+#include "results/run/run.h"
+#include "sim/time_units.h"
+#include "util/units.h"
+
+#define LINES_MAX 20u // without --verbose; the middle of a longer timeline is omitted
+#define CLOCK_SIZE 40u
+#define KEY_REGISTRATION "taskmanager.registration.timeout"
+
+// "16:11" or "1:02:03"; "0:12.5" in a short job, where whole seconds would hide the order.
+static const char *clock_text(char text[CLOCK_SIZE], int64_t ns, int64_t duration_ns)
+{
+    int64_t s = (ns + (duration_ns >= 600 * NS_PER_S ? NS_PER_S / 2 : 0)) / NS_PER_S;
+
+    if (duration_ns >= 3600 * NS_PER_S) {
+        (void)snprintf(text, CLOCK_SIZE, "%" PRId64 ":%02d:%02d", s / 3600, (int)(s / 60 % 60),
+                       (int)(s % 60));
+    } else if (duration_ns >= 600 * NS_PER_S) {
+        (void)snprintf(text, CLOCK_SIZE, "%02" PRId64 ":%02d", s / 60, (int)(s % 60));
+    } else {
+        (void)snprintf(text, CLOCK_SIZE, "%" PRId64 ":%02d.%d", s / 60, (int)(s % 60),
+                       (int)(ns % NS_PER_S / (NS_PER_S / 10)));
+    }
+    return text;
+}
+
+static void put_count(struct results_text *text, uint64_t count, const char *noun)
+{
+    results_text_format(text, "%" PRIu64 " %s%s", count, noun, count == 1 ? "" : "s");
+}
+
+// Appends "KEY (VALUE)" with the scenario's value.
+static void put_option(const struct campaign_explain *e, const char *key, struct results_text *text)
+{
+    results_text_add(text, key);
+    for (uint32_t i = 0; i < e->scenario->n_values; i++) {
+        const struct scenario_value *value = &e->scenario->values[i];
+
+        if (strncmp(value->path, "config.", 7) == 0 && strcmp(value->path + 7, key) == 0) {
+            results_text_format(text, " (%s)", value->value);
+            return;
+        }
+    }
+}
+
+static void put_subtask(const struct campaign_explain *e, struct results_text *text)
+{
+    const struct model_subject *subject = &e->lost->loss.subject;
+
+    results_text_format(text, "%s[%" PRIu32 "]", e->scenario->config.stages[subject->stage].name,
+                        subject->subtask);
+}
+
+static void put_fault(const struct campaign_explain *e, const struct campaign_entry *entry,
+                      struct results_text *text)
+{
+    static const char *const verbs[] = {[MODEL_FAULT_KILL] = "is killed",
+                                        [MODEL_FAULT_TERMINATE] = "begins a graceful shutdown",
+                                        [MODEL_FAULT_PARTITION] = "is cut off from the cluster",
+                                        [MODEL_FAULT_FREEZE] = "freezes",
+                                        [MODEL_FAULT_UNREACHABLE] = "cannot reach the HA service"};
+    const struct model_strike *strike = &e->strikes[entry->index];
+    enum model_fault_kind kind = e->scenario->config.faults[strike->fault].kind;
+
+    if (kind == MODEL_FAULT_STORE_ERROR) {
+        results_text_add(text, "An operation of the job event store fails");
+    } else if (kind == MODEL_FAULT_RESTART) {
+        results_text_add(text, "ZooKeeper restarts");
+    } else if (strike->worker == UINT32_MAX) {
+        results_text_format(text, "The JobManager %s", verbs[kind]);
+    } else if (entry->count == 1) {
+        results_text_format(text, "TaskManager %" PRIu32 " %s", strike->worker, verbs[kind]);
+    } else {
+        results_text_format(text, "Each of %" PRIu64 " TaskManagers %s", entry->count, verbs[kind]);
+    }
+}
+
+static void put_drop(const struct campaign_explain *e, const struct campaign_entry *entry,
+                     struct results_text *text)
+{
+    static const char *const reasons[MODEL_DROP_REASONS] = {
+        [MODEL_DROP_ORDERED] = " at the request of a JobManager",
+        [MODEL_DROP_KILLED] = " because of a TaskManager failure",
+        [MODEL_DROP_DISCONNECT] = " on disconnecting from the JobManager",
+        [MODEL_DROP_NEW_LEADER] = " because a new leader appeared before the old one timed out",
+        [MODEL_DROP_TIMER] = " expired, although the job had a new JobManager",
+        [MODEL_DROP_EXPIRED] = " expired without a new JobManager"};
+    bool is_killed = entry->index == MODEL_DROP_KILLED;
+
+    if (entry->is_chosen) {
+        results_text_format(text, "TaskManager %" PRIu32 " %s the partition of ",
+                            e->lost->loss.subject.worker, is_killed ? "loses" : "releases");
+        put_subtask(e, text);
+    } else if (entry->index == MODEL_DROP_ORDERED) {
+        // Only those that the JobManager missed were counted, which can be far fewer.
+        results_text_add(text, "TaskManagers release partitions that are still needed,");
+    } else {
+        results_text_add(text, is_killed ? "The job loses " : "TaskManagers start to release ");
+        put_count(text, entry->count, "partition");
+    }
+    if (entry->index == MODEL_DROP_TIMER || entry->index == MODEL_DROP_EXPIRED) {
+        results_text_add(text, " because ");
+        put_option(e, KEY_REGISTRATION, text);
+    }
+    results_text_add(text, reasons[entry->index]);
+}
+
+static void put_loss(const struct campaign_explain *e, const struct campaign_entry *entry,
+                     struct results_text *text)
+{
+    static const char *const options[][2] = {{"SNAPSHOT-PAUSE", KEY_MIN_PAUSE},
+                                             {"NOT-FLUSHED", KEY_FLUSH_INTERVAL},
+                                             {"WAIT-SHORT", KEY_WORKER_WAIT}};
+    char time[RESULTS_UNITS_SIZE];
+
+    if (entry->is_chosen) {
+        put_subtask(e, text);
+    } else {
+        put_count(text, entry->count, "attempt");
+    }
+    results_text_format(text, " %s %s: %s", entry->count == 1 ? "loses" : "lose",
+                        results_slot_time(time, entry->lost_ns),
+                        results_loss_phrase((enum model_cause)entry->index));
+    for (size_t i = 0; entry->rule != NULL && i < sizeof(options) / sizeof(options[0]); i++) {
+        if (strcmp(entry->rule->name, options[i][0]) == 0) {
+            results_text_add(text, "; see ");
+            put_option(e, options[i][1], text);
+        }
+    }
+}
+
+static void put_finding(const struct campaign_explain *e, const struct campaign_entry *entry,
+                        struct results_text *text)
+{
+    const struct model_finding *finding = &e->result.findings[entry->index];
+
+    if (entry->rule == NULL) {
+        results_text_format(text, "Invariant %s is violated, which is a bug in Recoup: %s",
+                            finding->invariant, finding->message);
+    } else if (entry->is_chosen) {
+        results_text_format(text, "Invariant %s is violated: %s", finding->invariant,
+                            finding->message);
+    } else {
+        results_text_format(text, "A known issue is detected: %s", entry->rule->title);
+    }
+}
+
+static void put_failover(const struct model_failover *failover, struct results_text *text)
+{
+    char time[RESULTS_UNITS_SIZE];
+
+    results_text_format(text, "After an outage of %s, ",
+                        results_duration(time, failover->outage_ns));
+    if (failover->finished_recovered == 0) {
+        results_text_add(text, "the job restarts from the beginning");
+        return;
+    }
+    results_text_format(text, "the job resumes with %" PRIu64 " of ", failover->finished_recovered);
+    put_count(text, failover->finished_recovered + failover->finished_forgotten,
+              "finished subtask");
+}
+
+static void put_end(const struct campaign_explain *e, struct results_text *text)
+{
+    const struct model_result *result = &e->result;
+
+    if (result->state == MODEL_JOB_FINISHED) {
+        results_text_add(text, "The job finishes");
+    } else if (result->state == MODEL_JOB_FAILED) {
+        static const char *const reasons[] = {
+            [RESULTS_FAILURE_NO_HA] = "high availability is disabled",
+            [RESULTS_FAILURE_YARN] = "yarn.application-attempts allows no further JobManager",
+            [RESULTS_FAILURE_NO_RESTART] = "restart-strategy.type is none",
+            [RESULTS_FAILURE_RESTARTS_USED] = "the restart strategy allows no more restarts"};
+
+        results_text_format(text, "The job fails because %s",
+                            reasons[results_failure_of(&e->scenario->config, result)]);
+    } else if (result->state == MODEL_JOB_SUSPENDED) {
+        results_text_add(text, "The job stays suspended because no JobManager takes over");
+    } else {
+        results_text_format(text, "The simulation reaches its %s limit; the job has not finished",
+                            result->limited ? "event" : "time");
+    }
+}
+
+static void put_entry(const struct campaign_explain *e, const struct campaign_entry *entry,
+                      struct results_text *text)
+{
+    switch (entry->kind) {
+    case CAMPAIGN_ENTRY_STARTED:
+        put_subtask(e, text);
+        results_text_format(text, " starts attempt %" PRIu32 " on TaskManager %" PRIu32,
+                            e->lost->loss.subject.attempt, e->lost->loss.subject.worker);
+        break;
+    case CAMPAIGN_ENTRY_FINISHED:
+        put_subtask(e, text);
+        results_text_add(text, " finishes");
+        break;
+    case CAMPAIGN_ENTRY_FAULT:
+        put_fault(e, entry, text);
+        break;
+    case CAMPAIGN_ENTRY_DROP:
+        put_drop(e, entry, text);
+        break;
+    case CAMPAIGN_ENTRY_FINDING:
+        put_finding(e, entry, text);
+        break;
+    case CAMPAIGN_ENTRY_FAILOVER:
+        put_failover(&e->result.failovers[entry->index], text);
+        break;
+    case CAMPAIGN_ENTRY_LOSS:
+        put_loss(e, entry, text);
+        break;
+    case CAMPAIGN_ENTRY_END:
+        put_end(e, text);
+        break;
+    }
+    if (entry->rule != NULL) {
+        results_text_format(text, " (%s)", entry->rule->name);
+    }
+    results_text_char(text, '.');
+}
+
+static void print_outcome(const struct campaign_explain *e, struct results_page *page)
+{
+    const struct model_result *result = &e->result;
+    int64_t delay_ns = result->makespan_ns - e->faultless_ns;
+    struct results_text text = {0};
+    char time[RESULTS_UNITS_SIZE];
+
+    results_text_format(&text, "%s %s after %s", e->scenario->name,
+                        result->state == MODEL_JOB_FINISHED    ? "finished"
+                        : result->state == MODEL_JOB_FAILED    ? "failed"
+                        : result->state == MODEL_JOB_SUSPENDED ? "was suspended"
+                                                               : "had not finished",
+                        results_duration(time, result->makespan_ns));
+    if (result->state == MODEL_JOB_FINISHED && e->faultless_ns >= 0 && delay_ns != 0) {
+        results_text_format(&text, ", %s %s than without faults,",
+                            results_duration(time, delay_ns < 0 ? -delay_ns : delay_ns),
+                            delay_ns < 0 ? "earlier" : "later");
+    }
+    results_text_format(&text, " and lost %s.",
+                        result->lost_ns > 0 ? results_slot_time(time, result->lost_ns) : "no work");
+    if (result->tasks_duplicated > 0) {
+        results_text_add(&text, " The output is wrong: it has duplicate rows from ");
+        put_count(&text, result->tasks_duplicated, "subtask");
+        results_text_char(&text, '.');
+    }
+    results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
+    results_page_line(page);
+}
+
+static void print_entries(const struct campaign_timeline *t, struct results_page *page)
+{
+    const struct campaign_explain *e = t->explain;
+    int64_t duration_ns = e->result.makespan_ns;
+    char clock[CLOCK_SIZE];
+    uint32_t indent = (uint32_t)strlen(clock_text(clock, duration_ns, duration_ns)) + 2;
+    uint32_t omitted = 0;
+
+    for (uint32_t i = 0; i < t->count; i++) {
+        const struct campaign_entry *entry = &t->entries[i];
+        struct results_text text = {0};
+
+        if (!e->verbose && !entry->is_chosen && i >= LINES_MAX / 2 &&
+            i + LINES_MAX / 2 < t->count) {
+            omitted++;
+            continue;
+        }
+        if (omitted > 0) {
+            results_text_format(page->text, "%-*s%" PRIu32 " more; --verbose shows all.\n",
+                                (int)indent, "...", omitted);
+            omitted = 0;
+        }
+        put_entry(e, entry, &text);
+        results_page_paragraph(page, clock_text(clock, entry->time_ns, duration_ns), indent,
+                               RESULTS_PLAIN, &text);
+    }
+}
+
+static bool is_first_of_rule(const struct campaign_timeline *t, uint32_t index)
+{
+    for (uint32_t i = 0; i < index; i++) {
+        if (t->entries[i].rule == t->entries[index].rule) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// Prints the fixes of one severity and returns the first rule, or NULL if there is none.
+static const struct hazard *print_fixes_of(const struct campaign_timeline *t,
+                                           enum hazard_severity severity, bool is_first,
+                                           struct results_page *page)
+{
+    const struct hazard *first = NULL;
+
+    for (uint32_t i = 0; i < t->count; i++) {
+        const struct hazard *rule = t->entries[i].rule;
+        struct results_text text = {0};
+        struct hazard_finding finding;
+
+        if (rule == NULL || rule->severity != severity || !is_first_of_rule(t, i)) {
+            continue;
+        }
+        if (first == NULL && is_first) {
+            results_page_line(page);
+        }
+        first = first != NULL ? first : rule;
+        hazard_remedy(&t->context, rule, &finding);
+        hazard_print_remedy(&finding, &text);
+        results_page_paragraph(page, rule->name, HAZARD_LABEL_COLUMNS, RESULTS_PLAIN, &text);
+    }
+    return first;
+}
+
+static void print_fixes(const struct campaign_timeline *t, struct results_page *page)
+{
+    const struct hazard *worst = NULL;
+
+    for (int severity = HAZARD_ERROR; severity <= HAZARD_NOTE; severity++) {
+        const struct hazard *first =
+            print_fixes_of(t, (enum hazard_severity)severity, worst == NULL, page);
+
+        worst = worst != NULL ? worst : first;
+    }
+    if (worst != NULL) {
+        results_text_format(page->text, "\nTo read about a rule: recoup help %s\n", worst->name);
+    }
+}
+
+void campaign_timeline_print(const struct campaign_timeline *timeline, struct results_page *page)
+{
+    print_outcome(timeline->explain, page);
+    print_entries(timeline, page);
+    print_fixes(timeline, page);
+    page->text->failed = page->text->failed || timeline->failed;
+}

@@ -1,0 +1,387 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "campaigns/regression/explain_timeline.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "results/run/loss_causes.h"
+#include "results/run/run.h"
+#include "util/array.h"
+#include "util/sort.h"
+
+// Like events between two faults.
+struct group {
+    int64_t first_ns;
+    int64_t lost_ns;
+    uint64_t count;
+    bool is_needed; // of drops: the JobManager missed at least one of the partitions
+};
+
+struct period {
+    struct group drops[MODEL_DROP_REASONS];
+    struct group losses[MODEL_CAUSE_COUNT];
+};
+
+static void add(struct campaign_timeline *t, struct campaign_entry entry)
+{
+    if (!UTIL_ARRAY_RESERVE(t->entries, t->capacity, (uint64_t)t->count + 1)) {
+        t->failed = true;
+        return;
+    }
+    t->entries[t->count++] = entry;
+}
+
+// The number of faults that had been injected up to an event.
+static uint32_t period_of(const struct campaign_explain *e, uint64_t number)
+{
+    uint32_t low = 0;
+    uint32_t high = e->n_strikes;
+
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+
+        if (e->strikes[middle].number <= number) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+static const struct model_finding *finding_at(const struct campaign_explain *e,
+                                              const char *invariant, int64_t time_ns)
+{
+    for (uint32_t i = 0; i < e->result.n_findings; i++) {
+        const struct model_finding *finding = &e->result.findings[i];
+
+        if (finding->at_ns == time_ns && strcmp(finding->invariant, invariant) == 0) {
+            return finding;
+        }
+    }
+    return NULL;
+}
+
+// The graceful shutdown or freeze of a JobManager that made the TaskManagers disconnect.
+static const struct hazard *disconnect_rule(const struct campaign_timeline *t, uint32_t period)
+{
+    const struct model_config *config = &t->explain->scenario->config;
+
+    if (!config->options.recovery_enabled) {
+        return results_loss_rule(&t->context, &t->lint, MODEL_CAUSE_RECOVERY_DISABLED);
+    }
+    if (!config->worker_policy.recovery_enabled) {
+        return hazard_find("WORKERS-OFF");
+    }
+    for (uint32_t i = period; i > 0; i--) {
+        const struct model_fault *fault = &config->faults[t->explain->strikes[i - 1].fault];
+
+        if (fault->process == MODEL_PROCESS_MASTER && fault->kind == MODEL_FAULT_TERMINATE) {
+            return hazard_find("STOP");
+        }
+        if (fault->process == MODEL_PROCESS_MASTER && fault->kind == MODEL_FAULT_FREEZE) {
+            return hazard_find("MASTER-WAKES");
+        }
+    }
+    return hazard_find("LEADER-FIRST");
+}
+
+static const struct hazard *drop_rule(const struct campaign_timeline *t,
+                                      enum model_drop_reason reason, uint32_t period,
+                                      int64_t time_ns)
+{
+    switch (reason) {
+    case MODEL_DROP_KILLED:
+        return hazard_find("WORKER-LOST");
+    case MODEL_DROP_DISCONNECT:
+        return disconnect_rule(t, period);
+    case MODEL_DROP_NEW_LEADER:
+        return hazard_identify(&t->context, "H35");
+    case MODEL_DROP_TIMER:
+    case MODEL_DROP_EXPIRED:
+        return hazard_find("WORKER-TIMER");
+    case MODEL_DROP_ORDERED:
+    case MODEL_DROP_REASONS:
+        break;
+    }
+    // A JobManager that releases a partition that is still needed violates an invariant.
+    const struct model_finding *finding = finding_at(t->explain, "W3", time_ns);
+
+    return finding != NULL ? hazard_identify(&t->context, finding->hazard) : NULL;
+}
+
+static struct campaign_entry drop_entry(const struct campaign_timeline *t, uint32_t reason,
+                                        uint32_t period, const struct group *group)
+{
+    return (struct campaign_entry){
+        .kind = CAMPAIGN_ENTRY_DROP,
+        .time_ns = group->first_ns,
+        .index = reason,
+        .count = group->count,
+        .rule = drop_rule(t, (enum model_drop_reason)reason, period, group->first_ns)};
+}
+
+static struct campaign_entry loss_entry(const struct campaign_timeline *t, uint32_t cause,
+                                        const struct group *group)
+{
+    return (struct campaign_entry){
+        .kind = CAMPAIGN_ENTRY_LOSS,
+        .time_ns = group->first_ns,
+        .index = cause,
+        .count = group->count,
+        .lost_ns = group->lost_ns,
+        .rule = results_loss_rule(&t->context, &t->lint, (enum model_cause)cause)};
+}
+
+static void join(struct group *group, int64_t time_ns, int64_t lost_ns)
+{
+    if (group->count++ == 0 || time_ns < group->first_ns) {
+        group->first_ns = time_ns;
+    }
+    group->lost_ns += lost_ns;
+}
+
+static void group_attempts(const struct campaign_explain *e, struct period *periods)
+{
+    for (uint32_t i = 0; i < e->n_attempts; i++) {
+        const struct campaign_attempt *a = &e->attempts[i];
+
+        if (!a->is_lost) {
+            continue;
+        }
+        join(&periods[period_of(e, a->loss.number)].losses[a->loss.cause], a->loss.time_ns,
+             a->loss.ns);
+        if (campaign_attempt_was_dropped(a)) {
+            struct group *drops = &periods[period_of(e, a->drop.number)].drops[a->drop.reason];
+
+            join(drops, a->drop.time_ns, 0);
+            drops->is_needed = drops->is_needed || a->loss.cause != MODEL_CAUSE_JOB_FAILED;
+        }
+    }
+}
+
+// Whether a TaskManager released partitions at this time that the JobManager counted on.
+static bool violates_retention(const struct campaign_explain *e, int64_t time_ns)
+{
+    return finding_at(e, "W1", time_ns) != NULL;
+}
+
+// Whether the chosen attempt's own entry says the same.
+static bool repeats_chosen(const struct campaign_explain *e, uint32_t reason, uint32_t period)
+{
+    return e->lost != NULL && campaign_attempt_was_dropped(e->lost) &&
+           e->lost->drop.reason == reason && period_of(e, e->lost->drop.number) == period;
+}
+
+static void add_lost_work(struct campaign_timeline *t)
+{
+    const struct campaign_explain *e = t->explain;
+    struct period *periods = calloc((size_t)e->n_strikes + 1, sizeof(*periods));
+
+    if (periods == NULL) {
+        t->failed = true;
+        return;
+    }
+    group_attempts(e, periods);
+    for (uint32_t p = 0; p <= e->n_strikes; p++) {
+        for (uint32_t reason = 0; reason < MODEL_DROP_REASONS; reason++) {
+            const struct group *drops = &periods[p].drops[reason];
+
+            if (drops->count > 0 && !repeats_chosen(e, reason, p) &&
+                (drops->is_needed || violates_retention(e, drops->first_ns))) {
+                add(t, drop_entry(t, reason, p, drops));
+            }
+        }
+        // The end of the job has its own entry.
+        for (uint32_t cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
+            if (periods[p].losses[cause].count > 0 && cause != MODEL_CAUSE_JOB_FAILED) {
+                add(t, loss_entry(t, cause, &periods[p].losses[cause]));
+            }
+        }
+    }
+    free(periods);
+}
+
+static void add_chosen_attempt(struct campaign_timeline *t, const struct campaign_attempt *a)
+{
+    const struct model_loss *loss = &a->loss;
+    const struct group one = {.first_ns = loss->time_ns, .lost_ns = loss->ns, .count = 1};
+    uint32_t first = t->count;
+
+    add(t, (struct campaign_entry){.kind = CAMPAIGN_ENTRY_STARTED, .time_ns = loss->start_ns});
+    // The other causes also apply to attempts that did not finish; a partition proves they did.
+    if (a->is_dropped ||
+        (loss->cause > MODEL_CAUSE_RUNNING_AT_CRASH &&
+         loss->cause != MODEL_CAUSE_DOWNSTREAM_OF_RESET && loss->cause != MODEL_CAUSE_JOB_FAILED)) {
+        add(t, (struct campaign_entry){.kind = CAMPAIGN_ENTRY_FINISHED,
+                                       .time_ns = loss->start_ns + loss->ns});
+    }
+    if (campaign_attempt_was_dropped(a)) {
+        const struct group dropped = {.first_ns = a->drop.time_ns, .count = 1};
+
+        add(t, drop_entry(t, a->drop.reason, period_of(t->explain, a->drop.number), &dropped));
+    }
+    add(t, loss_entry(t, loss->cause, &one));
+    for (uint32_t i = first; i < t->count; i++) {
+        t->entries[i].is_chosen = true;
+    }
+}
+
+static bool is_same_fault(const struct model_strike *a, const struct model_strike *b)
+{
+    return a->fault == b->fault && a->time_ns == b->time_ns &&
+           (a->worker == UINT32_MAX) == (b->worker == UINT32_MAX);
+}
+
+static void add_faults(struct campaign_timeline *t)
+{
+    const struct campaign_explain *e = t->explain;
+
+    for (uint32_t i = 0, next = 0; i < e->n_strikes; i = next) {
+        while (next < e->n_strikes && is_same_fault(&e->strikes[i], &e->strikes[next])) {
+            next++;
+        }
+        add(t, (struct campaign_entry){.kind = CAMPAIGN_ENTRY_FAULT,
+                                       .time_ns = e->strikes[i].time_ns,
+                                       .index = i,
+                                       .count = next - i});
+    }
+    for (uint32_t i = 0; i < e->result.n_failovers; i++) {
+        const struct model_failover *failover = &e->result.failovers[i];
+
+        // An outage that lasts until the run ends led to no recovery.
+        if (failover->result != MODEL_FAILOVER_FAILED &&
+            (e->result.state == MODEL_JOB_FINISHED ||
+             failover->at_ns + failover->outage_ns < e->result.makespan_ns)) {
+            add(t, (struct campaign_entry){.kind = CAMPAIGN_ENTRY_FAILOVER,
+                                           .time_ns = failover->at_ns + failover->outage_ns,
+                                           .index = i});
+        }
+    }
+}
+
+static bool is_covered(const struct campaign_timeline *t, const struct model_finding *finding,
+                       const struct hazard *rule)
+{
+    for (uint32_t i = 0; i < t->count; i++) {
+        const struct campaign_entry *entry = &t->entries[i];
+
+        // Of the rules that share a number, a drop names the one that applied.
+        if (entry->rule != NULL &&
+            (entry->rule == rule ||
+             (entry->kind == CAMPAIGN_ENTRY_DROP &&
+              hazard_numbers_include(entry->rule->numbers, finding->hazard)))) {
+            return true;
+        }
+        if (rule == NULL && entry->kind == CAMPAIGN_ENTRY_FINDING && entry->rule == NULL &&
+            strcmp(t->explain->result.findings[entry->index].invariant, finding->invariant) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Each rule appears once, because one mechanism usually violates an invariant many times.
+static void add_findings(struct campaign_timeline *t)
+{
+    const struct campaign_explain *e = t->explain;
+
+    for (uint32_t i = 0; i < e->result.n_findings; i++) {
+        const struct model_finding *finding = &e->result.findings[i];
+        const struct hazard *rule = hazard_identify(&t->context, finding->hazard);
+
+        if (finding == e->finding || (e->finding == NULL && !is_covered(t, finding, rule))) {
+            add(t, (struct campaign_entry){.kind = CAMPAIGN_ENTRY_FINDING,
+                                           .time_ns = finding->at_ns,
+                                           .index = i,
+                                           .is_chosen = finding == e->finding,
+                                           .rule = rule});
+        }
+    }
+}
+
+static void add_end(struct campaign_timeline *t)
+{
+    static const char *const rules[] = {[RESULTS_FAILURE_NO_HA] = "NO-HA",
+                                        [RESULTS_FAILURE_YARN] = "YARN-ONCE",
+                                        [RESULTS_FAILURE_NO_RESTART] = "NO-RESTART",
+                                        [RESULTS_FAILURE_RESTARTS_USED] = NULL};
+    const struct model_result *result = &t->explain->result;
+    const char *rule = result->state == MODEL_JOB_SUSPENDED ? "NO-SUCCESSOR" : NULL;
+
+    if (result->state == MODEL_JOB_FAILED) {
+        rule = rules[results_failure_of(&t->explain->scenario->config, result)];
+    }
+    add(t, (struct campaign_entry){.kind = CAMPAIGN_ENTRY_END,
+                                   .time_ns = result->makespan_ns,
+                                   .rule = rule != NULL ? hazard_find(rule) : NULL});
+}
+
+static bool entry_before(const void *left, const void *right, const void *context)
+{
+    const struct campaign_entry *a = left;
+    const struct campaign_entry *b = right;
+
+    (void)context;
+    return a->time_ns != b->time_ns ? a->time_ns < b->time_ns : a->kind < b->kind;
+}
+
+// These losses follow from those of other attempts, which therefore belong to the explanation.
+static bool is_consequence(enum model_cause cause)
+{
+    return cause == MODEL_CAUSE_JOB_FAILED || cause == MODEL_CAUSE_DOWNSTREAM_OF_RESET ||
+           cause == MODEL_CAUSE_TASK_FAILURE;
+}
+
+// Removes what happened after the chosen loss or finding, except the end of the job.
+static void cut_after(struct campaign_timeline *t, int64_t time_ns)
+{
+    uint32_t kept = 0;
+
+    for (uint32_t i = 0; i < t->count; i++) {
+        if (t->entries[i].time_ns <= time_ns || t->entries[i].kind == CAMPAIGN_ENTRY_END) {
+            t->entries[kept++] = t->entries[i];
+        }
+    }
+    t->count = kept;
+}
+
+void campaign_timeline_build(struct campaign_timeline *timeline,
+                             const struct campaign_explain *explain)
+{
+    const struct campaign_attempt *chosen = explain->lost;
+
+    *timeline = (struct campaign_timeline){
+        .explain = explain, .context = hazard_context_of_scenario(explain->scenario)};
+    timeline->failed = !hazard_lint(&timeline->context, &timeline->lint);
+    if (explain->finding != NULL && explain->finding->without_faults) {
+        add_findings(timeline); // all other records belong to the run with faults
+        return;
+    }
+    add_faults(timeline);
+    if (chosen != NULL) {
+        add_chosen_attempt(timeline, chosen);
+    }
+    if (chosen == NULL || is_consequence(chosen->loss.cause)) {
+        add_lost_work(timeline);
+    }
+    // Where no rule accounts for a loss yet, an invariant violation may.
+    if (chosen == NULL || is_consequence(chosen->loss.cause) ||
+        chosen->loss.cause == MODEL_CAUSE_RECOVERY_FAILED ||
+        (chosen->loss.cause == MODEL_CAUSE_PARTITION_RELEASED &&
+         (!campaign_attempt_was_dropped(chosen) || chosen->drop.reason == MODEL_DROP_ORDERED))) {
+        add_findings(timeline);
+    }
+    add_end(timeline);
+    util_sort(timeline->entries, timeline->count, sizeof(*timeline->entries), entry_before, NULL);
+    if (chosen != NULL || explain->finding != NULL) {
+        cut_after(timeline, chosen != NULL ? chosen->loss.time_ns : explain->finding->at_ns);
+    }
+}
+
+void campaign_timeline_release(struct campaign_timeline *timeline)
+{
+    hazard_report_release(&timeline->lint);
+    free(timeline->entries);
+    memset(timeline, 0, sizeof(*timeline));
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/run/loss_causes.h"
+
+#include "sim/assert.h"
+
+static const struct {
+    const char *phrase;
+    const char *rule;
+} causes[MODEL_CAUSE_COUNT] = {
+    [MODEL_CAUSE_SPECULATION] = {"cancelled because another attempt finished first", NULL},
+    [MODEL_CAUSE_TASK_FAILURE] = {"ended by a task failure", NULL},
+    [MODEL_CAUSE_WORKER_FAILURE] = {"running on a TaskManager that failed", NULL},
+    [MODEL_CAUSE_RUNNING_AT_CRASH] = {"still running when the JobManager failed", NULL},
+    [MODEL_CAUSE_RECOVERY_DISABLED] = {"finished, but job recovery is not active", NULL},
+    [MODEL_CAUSE_RECOVERY_FAILED] = {"finished, but the recovery failed", NULL},
+    [MODEL_CAUSE_RECORDING_STOPPED] = {"finished after event logging had stopped", "WRITE-ERROR"},
+    [MODEL_CAUSE_NOT_RECORDED] = {"finished, but not yet persisted in the event log",
+                                  "NOT-FLUSHED"},
+    [MODEL_CAUSE_LOG_DAMAGED] = {"recorded in an unreadable part of the event log", "LOG-DAMAGE"},
+    [MODEL_CAUSE_NOT_SNAPSHOTTED] = {"finished after the last snapshot", "SNAPSHOT-PAUSE"},
+    [MODEL_CAUSE_COORDINATOR_UNSUPPORTED] = {"in a stage whose coordinator cannot be restored",
+                                             "SOURCE-RESTART"},
+    [MODEL_CAUSE_WORKER_LATE] = {"finished, but the TaskManager reported the partition too late",
+                                 "WAIT-SHORT"},
+    [MODEL_CAUSE_PARTITION_RELEASED] = {"finished, but the partition was released", NULL},
+    [MODEL_CAUSE_PARTITION_LOST] = {"finished, but the partition was lost with its TaskManager",
+                                    "WORKER-LOST"},
+    [MODEL_CAUSE_DOWNSTREAM_OF_RESET] = {"reset because an upstream subtask was reset", NULL},
+    [MODEL_CAUSE_JOB_FAILED] = {"discarded because the job did not finish", NULL},
+};
+
+const char *results_loss_phrase(enum model_cause cause)
+{
+    SIM_ALWAYS(cause < MODEL_CAUSE_COUNT);
+    return causes[cause].phrase;
+}
+
+// Several options deactivate recovery; lint knows which one is set.
+static const struct hazard *deactivating_rule(const struct hazard_report *lint)
+{
+    static const char *const names[] = {"RECOVERY-OFF", "SCHEDULER", "SHUFFLE", "REMOTE-SHUFFLE",
+                                        "NO-HA"};
+
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+        if (hazard_report_find(lint, hazard_find(names[i])) != NULL) {
+            return hazard_find(names[i]);
+        }
+    }
+    return NULL;
+}
+
+const struct hazard *results_loss_rule(const struct hazard_context *context,
+                                       const struct hazard_report *lint, enum model_cause cause)
+{
+    SIM_ALWAYS(cause < MODEL_CAUSE_COUNT);
+    if (cause == MODEL_CAUSE_RECOVERY_DISABLED) {
+        return deactivating_rule(lint);
+    }
+    if (cause == MODEL_CAUSE_NOT_RECORDED &&
+        context->scenario->config.storage.durable_at == RECOUP_DURABLE_AT_CLOSE) {
+        return hazard_find("OPEN-FILE");
+    }
+    return causes[cause].rule != NULL ? hazard_find(causes[cause].rule) : NULL;
+}

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The causes of lost work in Flink's terms, and the known issue behind each.
+#ifndef RECOUP_RESULTS_RUN_LOSS_CAUSES_H
+#define RECOUP_RESULTS_RUN_LOSS_CAUSES_H
+
+#include "flink/hazards/catalogue.h"
+#include "models/result.h"
+
+// Returns a phrase that fits one attempt or many, such as "finished after the last snapshot".
+const char *results_loss_phrase(enum model_cause cause);
+// Returns the rule behind a cause, or NULL if the cause alone identifies none. The context has a
+// scenario, and `lint` is its report from hazard_lint.
+const struct hazard *results_loss_rule(const struct hazard_context *context,
+                                       const struct hazard_report *lint, enum model_cause cause);
+
+#endif
