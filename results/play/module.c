@@ -7,7 +7,7 @@
 
 #include "flink/hazards/print.h"
 #include "models/run.h"
-#include "results/run/report.h"
+#include "results/run/loss_causes.h"
 #include "results/run/result_json.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "sim/arena.h"
@@ -116,7 +116,7 @@ static void put_lanes(struct results_text *out, struct gathering *g)
     for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
         results_json_array(&json);
         results_json_string(&json, model_cause_name((enum model_cause)c));
-        results_json_string(&json, results_cause_meaning((enum model_cause)c));
+        results_json_string(&json, results_loss_phrase((enum model_cause)c));
         results_json_end_array(&json);
     }
     results_json_end_array(&json);
@@ -197,7 +197,7 @@ static void run(const struct scenario *scenario, bool lanes, struct results_text
     sim_arena_init(&arena, ARENA_BYTES);
     if (model_run_pair(&scenario->config, &options, &arena, &result, &faultless_ns) != 0) {
         results_text_add(out,
-                         "{\"errors\":[\"The job is too large for a page; use recoup run.\"]}");
+                         "{\"errors\":[\"The job is too large for a browser. Use recoup run.\"]}");
     } else {
         struct results_run run = {.scenario = scenario,
                                   .result = &result,

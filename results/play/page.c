@@ -115,7 +115,7 @@ static bool put_data(const struct results_play_page *page, struct results_text *
     bool done;
 
     if (!results_play_files_find(&files, page->scenario)) {
-        results_text_add(why, "the scenario is read from too many files for a page");
+        results_text_add(why, "the scenario uses too many files to embed in a page");
         return false;
     }
     results_json_init(&json, text);

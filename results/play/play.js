@@ -76,26 +76,35 @@ function duration(ns) {
   const minutes = Math.round(seconds / 60);
   return `${Math.floor(minutes / 60)} h` + (minutes % 60 ? ` ${minutes % 60} min` : '');
 }
-const slots = (ns) => duration(ns) + ' of slot time';
+function slots(ns) {
+  const [size, unit] = ns >= 3600e9 ? [3600e9, 'hours'] : ns >= 60e9 ? [60e9, 'minutes'] : [1e9, 'seconds'];
+  return `${Number((ns / size).toPrecision(3))} slot-${unit}`;
+}
 function bytes(value) {
   let unit = 0;
   while (value >= 1024 && unit < 4) { value /= 1024; unit++; }
   return `${value < 10 && unit ? value.toFixed(2) : value < 100 && unit ? value.toFixed(1)
     : Math.round(value)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][unit]}`;
 }
-const PHASES = {detect: 'The loss of the JobManager is being noticed',
-  elect: 'A new JobManager is being elected', start: 'The new JobManager starts and loads the job',
-  replay: 'It reads the event log', wait_workers: 'It waits for the TaskManagers to report their outputs',
-  reconcile: 'It decides what still counts', redeploy: 'It deploys what has to run again'};
+// The label in the timeline and the sentence of each phase of a failover.
+const PHASES = {detect: ['detection', 'The cluster detects the loss of the JobManager'],
+  elect: ['election', 'A new JobManager is elected'],
+  start: ['startup', 'The new JobManager starts and loads the job'],
+  replay: ['replay', 'The JobManager replays the event log'],
+  wait_workers: ['waiting', 'The JobManager waits for the TaskManagers to report their partitions'],
+  reconcile: ['reconciliation', 'The JobManager decides which subtasks are recovered'],
+  redeploy: ['deployment', 'The JobManager deploys the remaining subtasks']};
+const OUTCOMES = {finished: 'finishes', failed: 'fails', hung: 'hangs',
+  'wrong-output': 'finishes with wrong output'};
 
-// What happened, in order: the moments at which the buttons stop.
+// The events at which the buttons stop, in order.
 function decisions(run) {
-  const list = run.strikes.map(([name, at]) => ({at, text: `Fault ${name} strikes.`}));
+  const list = run.strikes.map(([name, at]) => ({at, text: `Fault "${name}" is injected.`}));
   for (const [phase, at, length] of run.phases) {
-    list.push({at, text: `${PHASES[phase] || phase}: ${duration(length)}.`});
+    list.push({at, text: `${PHASES[phase][1]} (${duration(length)}).`});
   }
   const job = run.result.job;
-  list.push({at: job.makespan_ns, text: `The job ends: ${job.state}.`});
+  list.push({at: job.makespan_ns, text: `The job ${OUTCOMES[job.outcome]}.`});
   return list.sort((a, b) => a.at - b.at);
 }
 
@@ -103,7 +112,7 @@ function shell(word) {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replace(/'/g, `'\\''`)}'`;
 }
 
-// --- lanes -------------------------------------------------------------------------------------
+// --- timeline ----------------------------------------------------------------------------------
 
 const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
@@ -120,76 +129,159 @@ function hatch(context) {
   return context.createPattern(tile, 'repeat');
 }
 
-const HEAD = 24, LOG = 30;
+const STAGE_ROWS = 3, ROW = 15, GUTTER = 76;
 
-function draw(canvas, run, end, now) {
-  const scale = window.devicePixelRatio || 1;
-  const width = canvas.clientWidth, height = canvas.clientHeight;
-  const c = canvas.getContext('2d');
-  canvas.width = width * scale;
-  canvas.height = height * scale;
-  c.scale(scale, scale);
-  const x = (ns) => ns / end * width;
-  const rows = run.workers * run.slots, tall = (height - HEAD - LOG) / rows;
-  // Each kind by itself, what was lost last, so that it is seen however thin the rows are.
+// The tracks of a canvas from top to bottom, in CSS pixels, and its time scale.
+function layout(canvas, end) {
+  const width = canvas.clientWidth, height = canvas.clientHeight, plot = width - GUTTER - 1;
+  const master = 22, stages = master + ROW + 4, slots = stages + STAGE_ROWS * ROW + 4;
+  const log = height - 22;
+  return {width, height, plot, end, master, stages, slots, log, slotsHeight: log - 4 - slots,
+    x: (ns) => GUTTER + ns / end * plot};
+}
+
+// One bar per stage and failover. The longest bars get a row first; if more stages overlap than
+// there are rows, the others share the last row, and pointing at it names them all.
+function stageBars(run) {
+  const bars = new Map(), rows = Array.from({length: STAGE_ROWS}, () => []);
+  for (let i = 0; i < run.attempts.length; i += 8) {
+    const [, , stage, , , , from, length] = run.attempts.slice(i, i + 8);
+    const key = `${stage} ${run.result.failovers.findIndex((f) => f.at_ns > from)}`;
+    const bar = bars.get(key) || {name: run.stages[stage], from, to: from};
+    bars.set(key, {...bar, from: Math.min(bar.from, from), to: Math.max(bar.to, from + length)});
+  }
+  const sorted = [...bars.values()].sort((a, b) => (b.to - b.from) - (a.to - a.from));
+  for (const bar of sorted) {
+    const free = rows.findIndex((row) => row.every((b) => b.to <= bar.from || bar.to <= b.from));
+    bar.row = free < 0 ? STAGE_ROWS - 1 : free;
+    if (free >= 0) rows[free].push(bar);
+  }
+  return sorted.reverse(); // so that the long ones are drawn on top
+}
+
+// Draws a bar with as much of its label as fits.
+function drawBar(c, fill, label, left, right, top) {
+  c.fillStyle = colour(fill);
+  c.fillRect(left, top, Math.max(right - left - 1, 1), ROW - 1);
+  const room = right - left - 6;
+  let letters = [...label], text = label;
+  while (letters.length > 3 && c.measureText(text).width > room) {
+    letters = letters.slice(0, -1);
+    text = letters.join('') + '\u2026';
+  }
+  c.fillStyle = colour('--ink');
+  if (c.measureText(text).width <= room) c.fillText(text, left + 3, top + 11);
+}
+
+// Round times that are at least 64 pixels apart, each with its label.
+function ticks(view) {
+  const units = [['ms', 1e6, [1, 2, 5, 10, 20, 50, 100, 200, 500]], ['s', 1e9, [1, 2, 5, 10, 20, 30]],
+    ['min', 60e9, [1, 2, 5, 10, 20, 30]], ['h', 3600e9, [1, 2, 6, 12]]];
+  const least = view.end * 64 / view.plot;
+  const steps = units.flatMap(([unit, ns, counts]) => counts.map((count) => [unit, ns, count]));
+  const [unit, ns, count] = steps.find(([, ns, count]) => ns * count >= least) ||
+    ['d', 86400e9, Math.ceil(least / 86400e9)];
+  return Array.from({length: Math.floor(view.end / (ns * count)) + 1},
+                    (_, i) => [i * count * ns, `${i * count} ${unit}`]);
+}
+
+function drawAxes(c, run, view) {
+  for (const [at, text] of ticks(view)) {
+    c.fillStyle = colour('--grid');
+    c.fillRect(view.x(at), 4, 1, view.height);
+    c.fillStyle = colour('--soft');
+    if (view.x(at) + 4 + c.measureText(text).width <= view.width) c.fillText(text, view.x(at) + 4, 13);
+  }
+  c.fillStyle = colour('--grid');
+  for (const top of [view.master, view.stages, view.slots, view.log]) {
+    c.fillRect(0, top - 3, view.width, 1);
+  }
+  c.fillStyle = colour('--soft');
+  for (const [text, top] of [['Time', 2], ['JobManager', view.master], ['Stages', view.stages],
+    ['Task slots', view.slots], [`(${run.workers * run.slots})`, view.slots + 14],
+    ['Event log', view.log + 4]]) c.fillText(text, 0, top + 11);
+}
+
+function drawMaster(c, run, view, now) {
+  const bar = (fill, label, from, length) => from <= now &&
+    drawBar(c, fill, label, view.x(from), view.x(Math.min(from + length, now)), view.master);
+  for (let i = 0; i < run.masters.length; i += 3) {
+    // A JobManager starts during the failover, whose phases would cover its label.
+    const to = run.masters[i + 1] + run.masters[i + 2];
+    const from = run.phases.reduce(
+      (at, [, start, length]) => start <= at && at < start + length ? start + length : at,
+      run.masters[i + 1]);
+    if (from < to) bar('--grid', 'running', from, to - from);
+  }
+  for (const [phase, from, length] of run.phases) bar('--down', PHASES[phase][0], from, length);
+}
+
+function drawSlots(c, run, view, now) {
+  const tall = view.slotsHeight / (run.workers * run.slots);
+  // Lost work is drawn last, so that it stays visible however thin the rows are.
   const fills = [colour('--kept'), colour('--rerun'), hatch(c)];
   for (let kind = 0; kind < 3; kind++) {
     c.fillStyle = fills[kind];
     for (let i = 0; i < run.attempts.length; i += 8) {
       const [worker, slot, , , number, lost, from, length] = run.attempts.slice(i, i + 8);
       if ((lost ? 2 : number > 0 ? 1 : 0) !== kind || from > now) continue;
-      const to = Math.min(from + length, now);
-      c.fillRect(x(from), HEAD + (worker * run.slots + slot) * tall,
-                 Math.max(x(to) - x(from) - (x(length) > 3 ? .6 : 0), .7),
-                 Math.max(tall - (tall > 3 ? 1 : 0), .7));
+      const wide = view.x(Math.min(from + length, now)) - view.x(from);
+      c.fillRect(view.x(from), view.slots + (worker * run.slots + slot) * tall,
+                 Math.max(wide - (wide > 3 ? .6 : 0), .7), Math.max(tall - (tall > 3 ? 1 : 0), .7));
     }
-  }
-  c.fillStyle = colour('--down');
-  for (const [, from, length] of run.phases) {
-    if (from <= now) c.fillRect(x(from), 0, x(Math.min(from + length, now)) - x(from), 16);
-  }
-  c.fillStyle = colour('--axis');
-  for (let i = 0; i < run.masters.length; i += 3) {
-    const from = run.masters[i + 1], to = Math.min(from + run.masters[i + 2], now);
-    if (from <= now) c.fillRect(x(from), 17, x(to) - x(from), 3);
-  }
-  c.fillStyle = colour('--ink');
-  c.font = '11px system-ui, sans-serif';
-  for (const [phase, from, length] of run.phases) {
-    const text = phase.replace('_', ' ');
-    if (from <= now && c.measureText(text).width + 6 < x(length)) c.fillText(text, x(from) + 3, 12);
-  }
-  drawLog(c, run, x, height, now);
-  c.strokeStyle = colour('--ink');
-  c.lineWidth = 1;
-  for (const at of [run.result.job.makespan_ns, now]) {
-    c.beginPath(); c.moveTo(x(at) - .5, 0); c.lineTo(x(at) - .5, height); c.stroke();
   }
 }
 
-function drawLog(c, run, x, height, now) {
+function drawLog(c, run, view, now) {
   const most = run.buffer.reduce((most, value, i) => i % 2 ? Math.max(most, value) : most, 1);
+  const y = (size) => view.height - 1 - size / most * (view.height - 1 - view.log);
   c.strokeStyle = colour('--c0');
   c.beginPath();
-  c.moveTo(0, height - 1);
+  c.moveTo(view.x(0), y(0));
   for (let i = 0; i < run.buffer.length && run.buffer[i] <= now; i += 2) {
-    const before = i ? run.buffer[i - 1] : 0;
-    c.lineTo(x(run.buffer[i]), height - 1 - before / most * (LOG - 6));
-    c.lineTo(x(run.buffer[i]), height - 1 - run.buffer[i + 1] / most * (LOG - 6));
+    c.lineTo(view.x(run.buffer[i]), y(i ? run.buffer[i - 1] : 0));
+    c.lineTo(view.x(run.buffer[i]), y(run.buffer[i + 1]));
   }
   c.stroke();
 }
 
-function attemptAt(canvas, run, end, event) {
-  const box = canvas.getBoundingClientRect();
-  const at = (event.clientX - box.left) / box.width * end;
-  const row = Math.floor((event.clientY - box.top - HEAD) /
-                         ((box.height - HEAD - LOG) / (run.workers * run.slots)));
+function draw(canvas, run, end, now) {
+  const scale = window.devicePixelRatio || 1, view = layout(canvas, end);
+  const c = canvas.getContext('2d');
+  canvas.width = view.width * scale;
+  canvas.height = view.height * scale;
+  c.scale(scale, scale);
+  c.font = '11px system-ui, sans-serif';
+  drawAxes(c, run, view);
+  drawMaster(c, run, view, now);
+  for (const bar of run.bars.filter((bar) => bar.from <= now)) {
+    drawBar(c, '--h2', bar.name, view.x(bar.from), view.x(Math.min(bar.to, now)),
+            view.stages + bar.row * ROW);
+  }
+  drawSlots(c, run, view, now);
+  drawLog(c, run, view, now);
+  c.fillStyle = colour('--ink');
+  c.fillRect(view.x(Math.min(run.result.job.makespan_ns, now)), view.master - 3, 1, view.height);
+}
+
+// Describes what is under the pointer; '' if there is nothing.
+function describe(canvas, run, end, event) {
+  const box = canvas.getBoundingClientRect(), view = layout(canvas, end);
+  const at = (event.clientX - box.left - GUTTER) / view.plot * end, y = event.clientY - box.top;
+  if (y < view.stages) {
+    const phase = run.phases.find(([, from, length]) => from <= at && at < from + length);
+    return phase ? `${PHASES[phase[0]][1]} (${duration(phase[2])}).` : '';
+  }
+  if (y < view.slots) {
+    const names = run.bars.filter((bar) => bar.from <= at && at < bar.to).map((bar) => bar.name);
+    return names.length ? `Stages at ${duration(Math.round(at))}: ${names.join(', ')}.` : '';
+  }
+  const row = Math.floor((y - view.slots) / view.slotsHeight * run.workers * run.slots);
   for (let i = 0; i < run.attempts.length; i += 8) {
     const [worker, slot, stage, subtask, number, lost, from, length] = run.attempts.slice(i, i + 8);
     if (worker * run.slots + slot === row && from <= at && at < from + length) {
-      return `${run.stages[stage]} ${subtask}, attempt ${number + 1}, TaskManager ${worker}: ` +
-        `${duration(length)}, ` + (lost ? `lost: ${run.causes[lost - 1][1]}.` : 'which counts.');
+      return `${run.stages[stage]}[${subtask}], attempt ${number}, ran for ${duration(length)} on ` +
+        `TaskManager ${worker}.` + (lost ? ` Lost: ${run.causes[lost - 1][1]}.` : '');
     }
   }
   return '';
@@ -220,7 +312,6 @@ function changes() {
 }
 const listItems = (id, texts) => byId(id).replaceChildren(
   ...texts.map((textContent) => Object.assign(document.createElement('li'), {textContent})));
-const ending = (job) => job.state + (job.outcome === 'wrong-output' ? ' with wrong output' : '');
 const rejections = () => state.runs.changed.findings.filter((f) => f.severity === 'error');
 const setsOf = (own, seed = state.seed) => [...data.sets, ...crashSets(), ...own, `seed=${seed}`];
 
@@ -237,15 +328,15 @@ function paint() {
 // A job that fails early is not sooner done.
 const finished = (r, ns) => r.job.outcome === 'finished' && ns !== null ? ns : Infinity;
 const ROWS = [
-  ['the job ends', (r) => `${ending(r.job)} after ${duration(r.job.makespan_ns)}`,
+  ['Job duration', (r) => `${duration(r.job.makespan_ns)} (${r.job.outcome.replace('-', ' ')})`,
     (r) => finished(r, r.job.makespan_ns)],
-  ['effective delay',
+  ['Effective delay',
     (r) => r.job.effective_delay_ns === null ? '-' : duration(r.job.effective_delay_ns),
     (r) => finished(r, r.job.effective_delay_ns)],
-  ['without a JobManager', (r) => duration(r.job.outage_ns), (r) => r.job.outage_ns],
-  ['lost work', (r) => slots(r.job.lost_work_ns), (r) => r.job.lost_work_ns],
-  ['finished subtasks forgotten', (r) => String(r.job.finished_forgotten), (r) => r.job.finished_forgotten],
-  ['event log', (r) => `${bytes(r.io.event_store.bytes)} in ${r.io.event_store.files} ` +
+  ['JobManager outage', (r) => duration(r.job.outage_ns), (r) => r.job.outage_ns],
+  ['Lost work', (r) => slots(r.job.lost_work_ns), (r) => r.job.lost_work_ns],
+  ['Subtasks not recovered', (r) => String(r.job.finished_forgotten), (r) => r.job.finished_forgotten],
+  ['Event log', (r) => `${bytes(r.io.event_store.bytes)} in ${r.io.event_store.files} ` +
     (r.io.event_store.files === 1 ? 'file' : 'files'),
     (r) => r.io.event_store.bytes]];
 
@@ -271,30 +362,27 @@ function numbers() {
     (changed === today ? '.' : `, and with the changes ${changed.result.fingerprint}.`);
 }
 
+function outcome(job) {
+  const delay = job.delay_ns || 0;
+  if (job.outcome === 'hung') return OUTCOMES.hung;
+  if (job.outcome !== 'finished') return `${OUTCOMES[job.outcome]} after ${duration(job.makespan_ns)}`;
+  return delay === 0 ? 'finishes on time'
+    : `finishes ${duration(Math.abs(delay))} ${delay < 0 ? 'early' : 'late'}`;
+}
+
 function verdict() {
-  const a = state.runs.today.result.job, b = state.runs.changed.result.job;
-  const how = a.outcome === 'finished' ? `ends ${duration(a.delay_ns || 0)} late`
-    : `ends as ${ending(a)}`;
+  const a = outcome(state.runs.today.result.job), b = outcome(state.runs.changed.result.job);
+  byId('today-title').textContent = `Current settings: ${a}`;
+  byId('changed-title').textContent = changes().length ? `With the changes: ${b}`
+    : 'With the changes: none selected';
   if (state.crash === null && data.calm) {
-    byId('verdict').textContent = 'Nothing strikes in this scenario. Choose the moment at which ' +
-      'its JobManager ends, to see what that costs.';
+    byId('verdict').textContent = 'This scenario has no faults. Move the failure time slider to ' +
+      'simulate a JobManager failure.';
     return;
   }
-  const when = state.crash === null ? 'as in the scenario' : `at ${state.crash} % of the job`;
-  // The scenario's own faults may leave the JobManager alone.
-  const spared = state.crash === null && state.runs.today.result.failovers.length === 0;
-  let text = spared ? `With the faults of this scenario the job ${how}. `
-    : `If its JobManager ${state.stopped ? 'is stopped' : 'dies'} ${when}, the job ${how}. `;
-  if (changes().length === 0) {
-    text += 'Move a slider to see what a setting changes.';
-  } else if (ending(a) !== ending(b)) {
-    text += `With ${changes().length === 1 ? 'the changed line' : 'the changed lines'} it ends as ${ending(b)}.`;
-  } else if (a.state !== 'FINISHED' || a.makespan_ns === b.makespan_ns) {
-    text += 'The changes make no difference.';
-  } else {
-    const less = a.makespan_ns - b.makespan_ns;
-    text += `With the changes it ends ${duration(Math.abs(less))} ${less < 0 ? 'later' : 'sooner'} than that.`;
-  }
+  let text = `In the run shown, the job ${a}. ` + (changes().length === 0
+    ? 'Move a slider to compare other settings.'
+    : `With the changes, it ${a === b ? 'also ' : ''}${b}.`);
   if (rejections().length > 0) {
     text += ` recoup lint rejects these options (${rejections().map((f) => f.rule).join(', ')}).`;
   }
@@ -317,7 +405,7 @@ async function seeds(turn) {
   const list = state.runs.today.seeds, many = list.length, found = {today: [], changed: []};
   const row = byId('numbers').tBodies[0].insertRow(0), single = byId('verdict').textContent;
   row.append(Object.assign(document.createElement('th'),
-    {scope: 'row', textContent: 'failed, hung or wrong output'}));
+    {scope: 'row', textContent: 'Failed, hung or wrong output'}));
   const cells = {today: row.insertCell(), changed: row.insertCell()};
   const bad = (name) =>
     `${found[name].filter((job) => job.outcome !== 'finished').length} of ${found[name].length}`;
@@ -334,12 +422,13 @@ async function seeds(turn) {
       found[name].push(run.result.job);
     }
     for (const name in cells) cells[name].textContent = bad(name);
-    byId('seeds').textContent = `${seed} of ${many} seeds, mean per run. As it is: ${say('today')}.` +
+    byId('seeds').textContent = `The first row covers ${seed} of ${many} seeds; the other rows ` +
+      `describe the run shown. Means over these seeds: ${say('today')}.` +
       (changes().length ? ` With the changes: ${say('changed')}.` : '');
   }
   if (turn !== state.turn) return;
   byId('verdict').textContent = `${bad('today')} runs failed, hung or had wrong output` +
-    (changes().length ? `; with the changes, ${bad('changed')}` : '') + `. The run below: ${single}`;
+    (changes().length ? `; with the changes, ${bad('changed')}` : '') + `. ${single}`;
 }
 
 async function simulate() {
@@ -353,6 +442,7 @@ async function simulate() {
     return;
   }
   state.runs = {today, changed};
+  for (const run of [today, changed]) run.bars = stageBars(run);
   paint();
   numbers();
   verdict();
@@ -408,30 +498,30 @@ function controls() {
     };
     show(input);
   });
-  const [moment, said] = control('moment of the end of the JobManager', () => range(0, 100, 50));
+  const [moment, said] = control('JobManager failure time', () => range(0, 100, 50));
   moment.id = 'crash';
   moment.parentNode.querySelector('label').htmlFor = 'crash';
   said.textContent = 'as in the scenario';
   moment.oninput = () => {
     state.crash = Number(moment.value);
-    said.textContent = `at ${state.crash} % of the job`;
+    said.textContent = `at ${state.crash}% of the job`;
     moment.setAttribute('aria-valuetext', said.textContent);
     simulate();
   };
-  const [kind] = control('how it ends', () => {
+  const [kind] = control('Failure type', () => {
     const select = document.createElement('select');
-    select.add(new Option('process crash', 'killed'));
-    select.add(new Option('graceful shutdown', 'stopped'));
+    select.add(new Option('Process crash', 'killed'));
+    select.add(new Option('Graceful shutdown', 'stopped'));
     select.value = data.stopped ? 'stopped' : 'killed';
     return select;
   });
   kind.onchange = () => {
     state.stopped = kind.value === 'stopped';
     state.crash = Number(moment.value);
-    said.textContent = `at ${state.crash} % of the job`;
+    said.textContent = `at ${state.crash}% of the job`;
     simulate();
   };
-  const [seed] = control('seed of all chance', () => Object.assign(document.createElement('input'),
+  const [seed] = control('Random seed', () => Object.assign(document.createElement('input'),
     {type: 'number', min: 0, max: 1e15, step: 1, value: data.seed}));
   seed.onchange = () => { state.seed = Math.max(0, Math.floor(Number(seed.value) || 0)); simulate(); };
   byId('reset').onclick = () => {
@@ -439,6 +529,8 @@ function controls() {
       seed: data.seed, now: Infinity});
     byId('advised').checked = true;
     seed.value = data.seed;
+    moment.value = 50;
+    kind.value = data.stopped ? 'stopped' : 'killed';
     said.textContent = 'as in the scenario';
     document.querySelectorAll('input[data-setting]').forEach(show);
     simulate();
@@ -484,7 +576,7 @@ function moving() {
       step(e.key === 'ArrowRight' ? 1 : -1);
     };
     canvas.onpointermove = (e) => {
-      const text = state.runs[name] && attemptAt(canvas, state.runs[name], end(), e);
+      const text = state.runs[name] && describe(canvas, state.runs[name], end(), e);
       if (text) byId('moment').textContent = text;
     };
   }

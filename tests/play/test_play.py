@@ -11,6 +11,7 @@ import argparse
 import glob
 import json
 import os
+import re
 import shlex
 import subprocess
 import sys
@@ -41,6 +42,13 @@ spec:
     restart-strategy.type: fixed-delay
 '''
 SHOWN = 'document.getElementById("fingerprints").textContent'
+# Repaints the page and returns every text that is drawn.
+LABELS = '''const labels = [], prototype = CanvasRenderingContext2D.prototype;
+const fillText = prototype.fillText;
+prototype.fillText = (text) => labels.push(text);
+window.onresize();
+prototype.fillText = fillText;
+return labels;'''
 
 
 def native(words):
@@ -116,7 +124,7 @@ class Play(unittest.TestCase):
 
     def test_it_asks_nobody_and_names_everything(self):
         self.page('defaults')
-        self.browser.wait('parseInt(document.getElementById("seeds").textContent) >= 3')
+        self.browser.wait('/covers ([3-9]|..) of/.test(document.getElementById("seeds").innerText)')
         self.assertEqual(self.browser.requests(), [])
         self.assertEqual(self.browser.errors(), [])
         unnamed = self.browser.run('''return [...document.querySelectorAll("input, select")]
@@ -133,7 +141,7 @@ class Play(unittest.TestCase):
         self.assertIn(native(['scenarios/defaults.yaml', *own])['fingerprint'],
                       self.page('defaults', *own))
         said = self.browser.run('return document.getElementById("verdict").textContent')
-        self.assertIn('With the faults of this scenario the job ends as FAILED.', said)
+        self.assertIn('In the run shown, the job fails after', said)
         self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
         bad = self.browser.run('return document.querySelector("#numbers td").textContent')
         self.assertEqual(bad, '40 of 40')
@@ -166,8 +174,27 @@ class Play(unittest.TestCase):
             self.browser.run('''document.getElementById("today").dispatchEvent(
                                 new KeyboardEvent("keydown", {key: "ArrowRight"}))''')
             said.append(self.browser.run('return document.getElementById("moment").textContent'))
-        self.assertIn('strikes', said[0])
+        self.assertIn('is injected', said[0])
         self.assertEqual(len(set(said)), 3, said)
+
+    def test_the_timeline_is_labelled_and_next_to_the_sliders(self):
+        self.page('defaults')
+        for width in (390, 1280):
+            self.browser.resize(width, 800)
+            labels = self.browser.run(LABELS)
+            for label in ('Time', 'JobManager', 'Stages', 'Task slots', 'Event log', 'scan'):
+                self.assertIn(label, labels)
+            self.assertGreater(len({x for x in labels if re.fullmatch(r'\d+ (s|min)', x)}), 1)
+            timeline, sliders = self.browser.run(
+                'return ["changed", "settings"].map((id) => '
+                'document.getElementById(id).getBoundingClientRect().toJSON())')
+            self.assertLessEqual(sliders['right'], width)
+            self.assertLess(timeline['bottom'], 800)
+            if width == 390:
+                self.assertGreater(sliders['top'], timeline['bottom'])
+            else:
+                self.assertGreater(sliders['left'], timeline['right'])
+                self.assertLess(sliders['bottom'], 800)
 
     def test_text_of_users_stays_text(self):
         path = os.path.join(self.folder.name, 'odd.yaml')

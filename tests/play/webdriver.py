@@ -60,6 +60,11 @@ class Browser:
     def open(self, path):
         self.call('/url', {'url': 'file://' + os.path.abspath(path)})
 
+    def resize(self, width, height):
+        """Sets the size of the viewport, which may be narrower than a window can be."""
+        self.call('/goog/cdp/execute', {'cmd': 'Emulation.setDeviceMetricsOverride', 'params': {
+            'width': width, 'height': height, 'deviceScaleFactor': 1, 'mobile': False}})
+
     def run(self, script, *arguments):
         """What the body of a function returns in the page."""
         return self.call('/execute/sync', {'script': script, 'args': list(arguments)})
