@@ -7,6 +7,11 @@ inputs:
   paths:
     description: Scenarios, or folders with scenarios, separated by blanks.
     required: true
+  runs:
+    description: >-
+      Requires statistical baselines (`recoup bless PATH --runs 200`) and repeats this many of their
+      runs. If empty, each scenario is checked against the baseline that it has.
+    default: ''
   options:
     description: Options of `recoup check`, separated by blanks.
     default: ''
@@ -19,9 +24,10 @@ runs:
     - shell: sh
       env:
         PATHS: ${{ inputs.paths }}
+        RUNS: ${{ inputs.runs }}
         OPTIONS: ${{ inputs.options }}
         JUNIT: ${{ inputs.junit }}
-      run: '"$GITHUB_ACTION_PATH/scripts/ci-check" --junit "$JUNIT" $OPTIONS $PATHS'
+      run: '"$GITHUB_ACTION_PATH/scripts/ci-check" --junit "$JUNIT" ${RUNS:+--runs "$RUNS"} $OPTIONS $PATHS'
     - if: always()
       uses: actions/upload-artifact@v4
       with:

@@ -15,6 +15,8 @@ endforeach()
 if(RECOUP_TESTS)
     add_test(NAME bench.report_quick COMMAND ${Python3_EXECUTABLE}
         ${CMAKE_CURRENT_SOURCE_DIR}/report.py --recoup $<TARGET_FILE:recoup> --quick)
+    add_test(NAME bench.check_quick COMMAND ${Python3_EXECUTABLE}
+        ${CMAKE_CURRENT_SOURCE_DIR}/check.py --recoup $<TARGET_FILE:recoup> --quick)
     add_test(NAME bench.footprint_quick COMMAND ${Python3_EXECUTABLE}
         ${CMAKE_CURRENT_SOURCE_DIR}/footprint.py --recoup $<TARGET_FILE:recoup> --quick)
 endif()

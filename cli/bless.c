@@ -6,8 +6,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "campaigns/pool/pool.h"
 #include "campaigns/regression/baseline_text.h"
 #include "campaigns/regression/bless.h"
+#include "cli/many.h"
 #include "cli/output.h"
 #include "cli/program.h"
 #include "cli/signals.h"
@@ -16,6 +18,10 @@
 
 static const struct cli_option bless_options[] = {
     {"why", "TEXT", CLI_TEXT, false, "the reason, one line; it is kept in the baseline"},
+    {"runs", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
+     "record a statistical baseline of N crashes; use 200"},
+    {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
+     "processes for those runs (one per processor)"},
     {"order-only", NULL, CLI_FLAG, false, "refuse where more than the order of events changed"},
     {"dry-run", NULL, CLI_FLAG, false, "show what would change, and write nothing"},
     {"name", "GLOB", CLI_TEXT, false, "only scenarios whose name or path matches"},
@@ -26,7 +32,8 @@ static const struct cli_option bless_options[] = {
 
 struct bless_command {
     const struct cli_arguments *arguments;
-    struct cli_signals signals;
+    struct cli_many progress; // of a statistical baseline; it also watches the signals
+    struct campaign_many_events events;
     struct campaign_check check;
     struct campaign_bless bless;
     uint64_t seeds[SCENARIO_BASELINE_RUNS_MAX];
@@ -69,6 +76,16 @@ static int read_options(struct bless_command *c)
     c->bless.unique = (uint64_t)getpid();
     c->bless.arena = &c->arena;
     c->bless.check = &c->check;
+    c->bless.runs = (uint32_t)cli_arguments_number(c->arguments, "runs", 0);
+    c->bless.workers =
+        (uint32_t)cli_arguments_number(c->arguments, "j", campaign_pool_default_workers());
+    c->progress.terminal = isatty(STDERR_FILENO) == 1;
+    c->events = cli_many_events(&c->progress, "runs");
+    c->bless.events = &c->events;
+    if (c->bless.runs > 0 && cli_arguments_value(c->arguments, "seed") != NULL) {
+        cli_complain("--runs derives its seeds from the scenario's seed; omit --seed");
+        return CLI_USAGE;
+    }
     if (c->bless.why == NULL && !c->bless.dry_run) {
         cli_complain("no reason given: recoup bless PATH --why TEXT says why the change is right");
         return CLI_USAGE;
@@ -113,7 +130,7 @@ static void count(struct bless_command *c, enum campaign_bless_status status)
 
 static int bless_item(struct bless_command *c, struct campaign_check_item *item)
 {
-    static const char *const words[] = {"unchanged", "accepted", "REFUSED", "FAILED"};
+    static const char *const words[] = {"unchanged", "accepted", "REFUSED", "FAILED", "stopped"};
     enum campaign_bless_status status = CAMPAIGN_BLESS_REFUSED;
     struct results_text text;
     struct results_text line;
@@ -135,6 +152,7 @@ static int bless_item(struct bless_command *c, struct campaign_check_item *item)
         results_text_add(&text, " cannot be read; mend or remove it\n");
     } else {
         status = campaign_bless_one(&c->bless, item, &text);
+        cli_many_close_line(&c->progress);
     }
     campaign_check_unload(item);
     count(c, status);
@@ -160,7 +178,7 @@ static int bless_all(struct bless_command *c)
             code = bless_item(c, &c->check.items[i]);
         }
         // Each baseline is whole, so that ending between two of them leaves nothing half done.
-        code = cli_worse(code, cli_signals_exit(&c->signals));
+        code = cli_worse(code, cli_signals_exit(&c->progress.signals));
     }
     results_text_init(&total);
     results_text_format(&total, "%" PRIu32 " %s, %" PRIu32 " unchanged, %" PRIu32 " refused",
@@ -190,7 +208,7 @@ static int bless_execute(const struct cli_program *program, const struct cli_arg
     if (code == CLI_DONE) {
         code = prepare(&c, program);
         if (code == CLI_DONE) {
-            cli_signals_watch(&c.signals);
+            cli_signals_watch(&c.progress.signals);
             code = bless_all(&c);
         }
         campaign_check_release(&c.check);
@@ -204,11 +222,12 @@ const struct cli_command cli_bless = {
     .usage = "PATH... --why TEXT [OPTION]...",
     .summary = "Accepts what scenarios do now as their baselines.",
     .about =
-        "Shows first what changed: which layers of the fingerprint, from which events on, which\n"
-        "metrics. A scenario that fails its own expectations is refused. Reasons, tolerances and\n"
-        "gates in a baseline are kept, and so are comments at its front. Exit code 1: something "
-        "was\n"
-        "refused.\n\n",
+        "With --runs N, the baseline is statistical. It records N JobManager crashes spread over\n"
+        "the job, also if some of them fail it, and keeps N when it is updated. Use this form to\n"
+        "guard a Flink configuration. Otherwise the baseline records single runs exactly, and a\n"
+        "scenario that fails its expectations is refused.\n"
+        "Changes are shown first. Reasons, tolerances and leading comments are kept.\n"
+        "Exit code 1: a scenario was refused.\n\n",
     .options = bless_options,
     .n_options = sizeof(bless_options) / sizeof(bless_options[0]),
     .words_min = 1,

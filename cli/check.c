@@ -25,6 +25,8 @@ static const struct cli_option check_options[] = {
     {"changed-since", "DIR", CLI_TEXT, false,
      "only what differs from the baselines in this folder"},
     {"baselines", "DIR", CLI_TEXT, false, "the folder of the baselines"},
+    {"runs", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
+     "require statistical baselines and repeat N of their runs"},
     {"strict", NULL, CLI_FLAG, false, "every difference fails, and so does a missing baseline"},
     {"format", "text|json", CLI_CHOICE("text|json"), false, "how the results are printed (text)"},
     {"tap", NULL, CLI_FLAG, false, "print the results in the Test Anything Protocol"},
@@ -71,6 +73,11 @@ static void tick(void *context, uint32_t ended, uint32_t selected)
     (void)results_text_write(&line, STDERR_FILENO);
     results_text_release(&line);
     c->drawn = true;
+}
+
+static void tick_runs(void *context, uint64_t ended, uint64_t wanted)
+{
+    tick(context, (uint32_t)ended, (uint32_t)wanted);
 }
 
 static void fill_case(struct check_command *c, uint32_t index)
@@ -180,9 +187,9 @@ static void tell_what_does_not_count(const struct check_command *c)
                     ? 1
                     : 0;
     }
-    if (bare > 0 && !c->check.options.strict) {
+    if (bare > 0 && !c->check.options.strict && c->check.options.runs == 0) {
         cli_complain("%u without a baseline, judged by expectations alone; recoup bless PATH "
-                     "--why TEXT makes one",
+                     "--runs 200 --why TEXT makes one",
                      (unsigned)bare);
     }
 }
@@ -198,6 +205,7 @@ static int prepare(struct check_command *c, const struct cli_program *program)
         .changed_since = cli_arguments_value(c->arguments, "changed-since"),
         .baselines = cli_arguments_value(c->arguments, "baselines"),
         .strict = cli_arguments_value(c->arguments, "strict") != NULL,
+        .runs = (uint32_t)cli_arguments_number(c->arguments, "runs", 0),
     };
     uint32_t selected = 0;
 
@@ -305,7 +313,7 @@ static int report(struct check_command *c)
 
 static int run(struct check_command *c)
 {
-    struct campaign_check_events events = {c, ended, tick, drain};
+    struct campaign_check_events events = {c, ended, tick, drain, tick_runs};
     uint32_t result;
 
     print_lines(c); // what is skipped at the front
@@ -353,15 +361,14 @@ const struct cli_command cli_check = {
     .usage = "PATH... [OPTION]...",
     .summary = "Runs every scenario below the paths against its baseline.",
     .about =
-        "A file below a folder is a scenario when lines of it begin with 'version:' and with\n"
-        "'job:' or 'base:'; a base without 'about', and a sweep's job below it, only serve\n"
-        "others. Baselines are NAME.yaml in the nearest folder 'baselines' or\n"
-        "'results/baselines' upwards; `recoup bless` makes them. Another fingerprint fails while\n"
-        "scenario, seed and version are the same; when one of these changed, a metric that got\n"
-        "worse beyond its tolerance fails. What passes is only counted; --tap lists it. Exit code\n"
-        "1: a scenario failed; 3: an invariant was broken that no active policy explains; 4: "
-        "ended\n"
-        "early by SIGINT.\n\n",
+        "A file below a folder is a scenario if it has lines that begin with 'version:' and with\n"
+        "'job:' or 'base:'. Baselines are NAME.yaml in the nearest folder 'baselines' or\n"
+        "'results/baselines' upwards; `recoup bless` records them.\n"
+        "A statistical baseline fails on a clear regression in failed runs, delay, lost work or\n"
+        "I/O, or if recovery is disabled. A baseline of single seeds fails if a metric exceeds\n"
+        "its tolerance, or if the run changed although the scenario and the model did not.\n"
+        "Exit code 1: a scenario failed; 3: an invariant was violated that no active policy\n"
+        "explains; 4: interrupted by SIGINT.\n\n",
     .options = check_options,
     .n_options = sizeof(check_options) / sizeof(check_options[0]),
     .words_min = 1,

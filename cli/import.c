@@ -13,6 +13,7 @@
 
 static const struct cli_option import_options[] = {
     {"o", "DIR", CLI_TEXT, false, "the folder that takes the scenarios (the working directory)"},
+    {"config", "FILE", CLI_TEXT, false, "the Flink configuration that the scenarios follow"},
     {"exact", NULL, CLI_FLAG, false,
      "write all subtask times to a CSV file next to the scenario"},
     {"splits", "N", CLI_NUMBER(1, SPLITS_MAX), false,
@@ -36,11 +37,13 @@ static int import_execute(const struct cli_program *program, const struct cli_ar
     bool named = arguments->n_words > 1 && is_kind(arguments->words[0]);
     const char *folder = cli_arguments_value(arguments, "o");
     bool exact = cli_arguments_value(arguments, "exact") != NULL;
+    const char *config = cli_arguments_value(arguments, "config");
     uint64_t splits = cli_arguments_number(arguments, "splits", 0);
     struct results_import_request request = {.files = arguments->words + (named ? 1 : 0),
                                              .n_files = arguments->n_words - (named ? 1 : 0),
                                              .kind = named ? arguments->words[0] : NULL,
                                              .folder = folder != NULL ? folder : ".",
+                                             .config = config,
                                              .exact = exact,
                                              .splits = (uint32_t)splits,
                                              .unique = (uint64_t)getpid()};
@@ -64,7 +67,7 @@ static int import_execute(const struct cli_program *program, const struct cli_ar
 
 const struct cli_command cli_import = {
     .name = "import",
-    .usage = "[KIND] FILE... [-o DIR]",
+    .usage = "[KIND] FILE... [--config FILE] [-o DIR]",
     .summary = "Writes scenarios of jobs that ran on Flink or Spark.",
     .about =
         "What a file is, its content says; KIND (flink, spark, wfcommons, csv) refuses others:\n"
@@ -78,7 +81,9 @@ const struct cli_command cli_import = {
         "the file does not tell is marked '# assumed'. Without --splits, event log bytes are a\n"
         "lower bound. An archive's Flink version and recovery options are kept; SQL, host names,\n"
         "paths and secrets are not. FILE may be an archive directory of Flink 2.3. Nothing is\n"
-        "overwritten. Exit code 2: a file is no recorded job; the others are imported.\n\n",
+        "overwritten. Exit code 2: a file is no recorded job; the others are imported.\n"
+        "With --config, the scenario refers to that file instead of the archive's options, so\n"
+        "`recoup check` notices changes to it.\n\n",
     .options = import_options,
     .n_options = sizeof(import_options) / sizeof(import_options[0]),
     .words_min = 1,

@@ -154,7 +154,8 @@ static bool crash(struct weighing *w, const char **sets, uint32_t n_sets,
         "{at: 10%, kill: master}", "{at: 30%, kill: master}", "{at: 50%, kill: master}",
         "{at: 70%, kill: master}", "{at: 90%, kill: master}"};
 
-    if (w->job->flink.options.size > 0 && !w->job->flink.is_rejected) { // it may be off there
+    if (w->job->config_file != NULL ||
+        (w->job->flink.options.size > 0 && !w->job->flink.is_rejected)) { // it may be off there
         sets[n_sets++] = "config.execution.batch.job-recovery.enabled=true";
     }
     sets[n_sets++] = "storage=hdfs";

@@ -11,6 +11,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "importers/config_path.h"
 #include "importers/read.h"
 #include "importers/report.h"
 #include "importers/write.h"
@@ -29,6 +30,7 @@ struct importing {
     struct results_text *page, *errors;
     struct part *parts;
     uint32_t n_parts;
+    struct results_text config_file; // as the scenarios name it
     bool is_brief; // one line per job
     enum results_imported outcome;
 };
@@ -192,6 +194,7 @@ static void finish_job(struct importing *m, struct import_job *job, const char *
 
     job->exact = job->exact || m->request->exact;
     job->splits = m->request->splits;
+    job->config_file = m->config_file.size > 0 ? results_text_string(&m->config_file) : NULL;
     good = good && import_shape_find(&shape, job, path, m->errors);
     if (good) {
         import_name(&o.name, path);
@@ -421,6 +424,22 @@ static void take_path(struct importing *m, const char *path)
     globfree(&found);
 }
 
+// Finds the path by which the scenarios refer to --config. False after a message.
+static bool locate_config(struct importing *m)
+{
+    const char *config = m->request->config;
+
+    if (config == NULL) {
+        return true;
+    }
+    if (!import_config_is_valid(config, m->errors) ||
+        (make_folder(m) &&
+         !import_config_path(config, m->request->folder, &m->config_file, m->errors))) {
+        worsen(m, RESULTS_IMPORT_INVALID);
+    }
+    return m->outcome == RESULTS_IMPORTED;
+}
+
 enum results_imported results_import(const struct results_import_request *request,
                                      struct results_text *page, struct results_text *errors)
 {
@@ -432,7 +451,8 @@ enum results_imported results_import(const struct results_import_request *reques
         results_text_add(errors, "out of memory\n");
         return RESULTS_IMPORT_UNWRITTEN;
     }
-    for (uint32_t i = 0; i < request->n_files; i++) {
+    bool is_ready = locate_config(&m);
+    for (uint32_t i = 0; is_ready && i < request->n_files; i++) {
         take_path(&m, request->files[i]);
     }
     import_parts(&m);
@@ -440,5 +460,6 @@ enum results_imported results_import(const struct results_import_request *reques
         json_decref(m.parts[i].document);
     }
     free(m.parts);
+    results_text_release(&m.config_file);
     return m.outcome;
 }

@@ -63,7 +63,9 @@ static void put_setup(struct results_text *page, const struct import_job *job)
     const struct import_flink *flink = &job->flink;
     const char *profile = import_flink_profile(flink);
 
-    if (flink->is_rejected) {
+    if (job->config_file != NULL) {
+        results_text_add(page, "Config    the scenario reads its Flink options from --config\n");
+    } else if (flink->is_rejected) {
         results_text_add(page, "Note      the archive's configuration was not used, because it "
                                "cannot be simulated;\n          uncomment it in the scenario and "
                                "run recoup lint for the reason\n");
@@ -74,7 +76,7 @@ static void put_setup(struct results_text *page, const struct import_job *job)
         results_text_format(page, "Note      Flink %s is not modelled; the scenario uses %s\n",
                             flink->version, profile);
     }
-    if (flink->omitted_options > 0) {
+    if (flink->omitted_options > 0 && job->config_file == NULL) {
         results_text_add(page, "Note      options with unsupported values were omitted; see the "
                                "scenario\n");
     }
@@ -179,7 +181,9 @@ void import_report(struct results_text *page, const struct import_report *r, boo
     put_setup(page, r->job);
     put_notes(page, r);
     put_assumed(page, r);
-    results_text_add(page, "Next      recoup advise --config YOUR-FLINK.yaml --job ");
+    results_text_add(page, r->job->config_file != NULL
+                               ? "Next      recoup advise "
+                               : "Next      recoup advise --config YOUR-FLINK.yaml --job ");
     results_shell_file(page, r->path);
     results_text_char(page, '\n');
 }

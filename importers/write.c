@@ -234,6 +234,15 @@ static void put_config(struct writer *w)
     const struct import_flink *flink = &w->job->flink;
 
     results_text_format(w->text, "profile: flink-%s\n", import_flink_profile(flink));
+    if (w->job->config_file != NULL) {
+        results_text_add(w->text, "config-file: '");
+        for (const char *at = w->job->config_file; *at != '\0'; at++) {
+            results_text_add(w->text, *at == '\'' ? "'" : "");
+            results_text_char(w->text, *at);
+        }
+        results_text_add(w->text, "'\n");
+        return;
+    }
     if (flink->options.size > 0 && !flink->is_rejected) {
         results_text_add(w->text, "config:  # from the archive\n");
         results_text_bytes(w->text, flink->options.data, flink->options.size);

@@ -175,24 +175,31 @@ static void put_name(struct results_text *text, const char *name)
     }
 }
 
-void results_baseline_text(const struct results_baseline_new *baseline, struct results_text *text)
+static void put_header(struct results_text *text, const struct results_baseline_new *baseline,
+                       int format, const char *name, const char *digest, const char *recoup)
 {
-    const struct results_trail *first = &baseline->trails[0];
     const struct scenario_baseline *old = baseline->old;
 
-    SIM_ALWAYS(baseline->n_trails > 0);
-    results_text_format(text, "%sversion: %d\nbaseline: ", baseline->head,
-                        SCENARIO_BASELINE_VERSION);
-    put_name(text, first->name);
-    results_text_format(text, "\nscenario: %s\nrecoup: ", first->digest);
-    put_quoted(text, first->version);
+    results_text_format(text, "%sversion: %d\nbaseline: ", baseline->head, format);
+    put_name(text, name);
+    results_text_format(text, "\nscenario: %s\nrecoup: ", digest);
+    put_quoted(text, recoup);
     results_text_format(text, "\nmodel: %d\nreasons:\n", MODEL_VERSION);
     // The oldest goes when there is no more room.
     for (uint32_t i = old != NULL && old->n_reasons == SCENARIO_BASELINE_REASONS_MAX ? 1 : 0;
          old != NULL && i < old->n_reasons; i++) {
         put_reason(text, old->reasons[i].recoup, old->reasons[i].why);
     }
-    put_reason(text, first->version, baseline->why);
+    put_reason(text, recoup, baseline->why);
+}
+
+void results_baseline_text(const struct results_baseline_new *baseline, struct results_text *text)
+{
+    const struct results_trail *first = &baseline->trails[0];
+
+    SIM_ALWAYS(baseline->n_trails > 0);
+    put_header(text, baseline, SCENARIO_BASELINE_VERSION, first->name, first->digest,
+               first->version);
     results_text_add(text, "runs:\n");
     for (uint32_t i = 0; i < baseline->n_trails; i++) {
         put_run(text, &baseline->trails[i]);
@@ -200,5 +207,46 @@ void results_baseline_text(const struct results_baseline_new *baseline, struct r
     results_text_add(text, "metrics:\n");
     for (uint32_t i = 0; i < scenario_metric_count(); i++) {
         put_metric(text, baseline, i);
+    }
+}
+
+static void put_tolerances(struct results_text *text, const struct scenario_baseline *old)
+{
+    results_text_add(text, "tolerances:  # of the means; recoup bless keeps your edits\n");
+    for (uint32_t i = 0; i < SCENARIO_TOLERANCE_COUNT; i++) {
+        int64_t default_nano = (i == SCENARIO_TOLERANCE_TRADE ? 100 : 10) * NANO_PERCENT;
+
+        results_text_format(text, "  %s: ", scenario_tolerance_name(i));
+        put_tolerance(text,
+                      old != NULL && old->n_crashes > 0 ? old->tolerances_nano[i] : default_nano);
+        results_text_char(text, '\n');
+    }
+}
+
+void results_baseline_sample_text(const struct results_baseline_new *baseline,
+                                  const struct campaign_sample *sample, struct results_text *text)
+{
+    put_header(text, baseline, SCENARIO_BASELINE_VERSION_STATISTICAL, sample->scenario->name,
+               sample->digest, RECOUP_VERSION);
+    put_tolerances(text, baseline->old);
+    results_text_format(text, "expectations-met: %s\nsettings:\n",
+                        sample->expectations_met ? "true" : "false");
+    for (uint32_t i = 0; i < sample->settings.count; i++) {
+        results_text_format(text, "  %s: ", sample->settings.list[i].path);
+        put_quoted(text, sample->settings.list[i].value);
+        results_text_char(text, '\n');
+    }
+    results_text_add(text, "# seed, outcome, effective delay (ns), lost work (ns), bytes, "
+                           "requests, subtasks recovered\ncrashes:\n");
+    for (uint32_t i = 0; i < sample->n_crashes; i++) {
+        const struct scenario_baseline_crash *crash = &sample->crashes[i];
+
+        results_text_format(
+            text, "  - [%" PRIu64 ", %s", crash->seed,
+            model_outcome_name((enum model_outcome)crash->values[SCENARIO_MEASURE_OUTCOME]));
+        for (uint32_t k = SCENARIO_MEASURE_DELAY; k < SCENARIO_MEASURE_COUNT; k++) {
+            results_text_format(text, ", %" PRId64, crash->values[k]);
+        }
+        results_text_add(text, "]\n");
     }
 }

@@ -4,6 +4,7 @@
 #ifndef RECOUP_CAMPAIGNS_REGRESSION_BASELINE_TEXT_H
 #define RECOUP_CAMPAIGNS_REGRESSION_BASELINE_TEXT_H
 
+#include "campaigns/regression/sample.h"
 #include "campaigns/regression/trail.h"
 #include "scenarios/loader/baseline.h"
 #include "util/text.h"
@@ -25,6 +26,10 @@ struct results_baseline_new {
 // The file's text. Metrics without a policy get the direction of the metric's definition and a
 // tolerance of 1 %; those that say what a crash costs are gated.
 void results_baseline_text(const struct results_baseline_new *baseline, struct results_text *text);
+
+// The text of a statistical baseline of `sample`. `baseline->trails` is unused.
+void results_baseline_sample_text(const struct results_baseline_new *baseline,
+                                  const struct campaign_sample *sample, struct results_text *text);
 
 // Whether a reason can be kept: one line of text that says something. Else `*problem` says what is
 // wrong.

@@ -11,6 +11,7 @@
 
 #include "campaigns/regression/baseline_text.h"
 #include "campaigns/regression/event_words.h"
+#include "campaigns/regression/paired.h"
 #include "util/replace_file.h"
 #include "util/shown.h"
 
@@ -24,6 +25,7 @@ struct blessing {
     uint32_t n_trails;
     uint32_t layers; // that changed in any run
     bool changed;
+    bool runs_changed; // of a statistical baseline
 };
 
 static bool refuse(struct blessing *b, const char *why)
@@ -32,7 +34,7 @@ static bool refuse(struct blessing *b, const char *why)
     return false;
 }
 
-static void tell_warnings(struct blessing *b, const char *lines)
+static void tell_lines(struct blessing *b, const char *lines)
 {
     while (*lines != '\0') {
         size_t size = strcspn(lines, "\n");
@@ -59,7 +61,7 @@ static bool run_all(struct blessing *b, const uint64_t *seeds, uint32_t n,
                                   &details, &warnings);
         b->n_trails++;
         if (code == CAMPAIGN_CODE_DONE && i == 0) {
-            tell_warnings(b, results_text_string(&warnings));
+            tell_lines(b, results_text_string(&warnings));
         }
         results_text_release(&warnings);
         if (code != CAMPAIGN_CODE_DONE) {
@@ -69,8 +71,8 @@ static bool run_all(struct blessing *b, const uint64_t *seeds, uint32_t n,
                                 results_text_string(&details));
             *status = result ? CAMPAIGN_BLESS_REFUSED : CAMPAIGN_BLESS_FAILED;
             results_text_release(&details);
-            return refuse(b, "only what meets its expectations can be accepted; mend the scenario, "
-                             "or what it expects, first");
+            return refuse(b, "only what meets its expectations can be accepted; fix the scenario, "
+                             "or record a statistical baseline with --runs 200");
         }
         results_text_release(&details);
     }
@@ -163,7 +165,9 @@ static int make_folder(const char *path)
     return error;
 }
 
-static enum campaign_bless_status write_baseline(struct blessing *b)
+// Writes a statistical baseline of `sample` or, if that is NULL, a baseline of the trails.
+static enum campaign_bless_status write_baseline(struct blessing *b,
+                                                 const struct campaign_sample *sample)
 {
     const char *path = b->item->baseline_path;
     struct results_baseline_new new = {
@@ -180,7 +184,11 @@ static enum campaign_bless_status write_baseline(struct blessing *b)
     results_text_init(&text);
     read_head(path, &head);
     new.head = results_text_string(&head);
-    results_baseline_text(&new, &text);
+    if (sample != NULL) {
+        results_baseline_sample_text(&new, sample, &text);
+    } else {
+        results_baseline_text(&new, &text);
+    }
     if (error == 0) {
         error = results_replace_file(path, &text, b->bless->unique);
     }
@@ -221,7 +229,89 @@ static enum campaign_bless_status bless_runs(struct blessing *b)
         (void)refuse(b, "more than the order of events changed, and --order-only accepts no more");
         return CAMPAIGN_BLESS_REFUSED;
     }
-    return b->bless->dry_run ? CAMPAIGN_BLESS_WRITTEN : write_baseline(b);
+    return b->bless->dry_run ? CAMPAIGN_BLESS_WRITTEN : write_baseline(b, NULL);
+}
+
+// --- statistical baselines -----------------------------------------------------------------------
+
+// Describes the sample against the old baseline and sets `changed`. False when out of memory.
+static bool compare_sample(struct blessing *b, const struct campaign_sample *sample,
+                           struct results_text *lines)
+{
+    const struct scenario_baseline *old = &b->item->baseline;
+    struct campaign_paired paired = {0};
+
+    if (old->n_crashes > 0 && !campaign_paired_compare(&paired, old, sample)) {
+        return false;
+    }
+    b->changed = paired.n_pairs != sample->n_crashes || paired.n_pairs != old->n_crashes ||
+                 paired.n_changed > 0 || paired.scenario_changed || paired.model_changed ||
+                 old->expectations_met != sample->expectations_met;
+    b->runs_changed = paired.n_changed > 0 || paired.n_pairs == 0;
+    if (paired.n_pairs > 0) {
+        campaign_paired_text(&paired, lines);
+    }
+    if (b->item->has_baseline && old->n_crashes == 0) {
+        results_text_add(lines, "replaces a baseline of single seeds, and its tolerances\n");
+    }
+    return (paired.n_pairs == sample->n_crashes && paired.n_pairs == old->n_crashes) ||
+           campaign_sample_describe(sample, lines);
+}
+
+static enum campaign_bless_status accept_sample(struct blessing *b, struct campaign_sample *sample)
+{
+    struct results_text lines = {0};
+    bool ok;
+
+    sample->expectations_met = campaign_check_expectations(b->item, &lines);
+    results_text_clear(&lines);
+    ok = compare_sample(b, sample, &lines);
+    if (!sample->expectations_met) {
+        results_text_add(&lines, CAMPAIGN_SAMPLE_EXPECT_WARNING);
+    }
+    if (b->changed && sample->n_crashes < CAMPAIGN_SAMPLE_RUNS_ADVISED) {
+        results_text_format(&lines,
+                            "warning: %" PRIu32 " runs can miss rare failures; use --runs %u\n",
+                            sample->n_crashes, CAMPAIGN_SAMPLE_RUNS_ADVISED);
+    }
+    tell_lines(b, ok && !lines.failed ? results_text_string(&lines) : "out of memory");
+    ok = ok && !lines.failed;
+    results_text_release(&lines);
+    if (!ok || !b->changed) {
+        return ok ? CAMPAIGN_BLESS_UNCHANGED : CAMPAIGN_BLESS_FAILED;
+    }
+    if (b->bless->order_only && b->runs_changed) {
+        (void)refuse(b, "--order-only accepts no change in the results");
+        return CAMPAIGN_BLESS_REFUSED;
+    }
+    return b->bless->dry_run ? CAMPAIGN_BLESS_WRITTEN : write_baseline(b, sample);
+}
+
+static enum campaign_bless_status bless_statistical(struct blessing *b)
+{
+    const struct campaign_sample_request request = {
+        .program = b->bless->check->options.program,
+        .runs = b->bless->runs > 0 ? b->bless->runs : b->item->baseline.n_crashes,
+        .workers = b->bless->workers,
+        .events = b->bless->events};
+    struct results_text problems = {0};
+    struct campaign_sample sample;
+    enum campaign_bless_status status;
+    uint32_t code;
+
+    if (b->bless->seeds != NULL) {
+        (void)refuse(b, "the baseline is statistical; delete it to record single seeds instead");
+        return CAMPAIGN_BLESS_REFUSED;
+    }
+    code = campaign_sample_run(&sample, b->item, &request, &problems);
+    tell_lines(b, results_text_string(&problems));
+    status = code == CAMPAIGN_CODE_DONE         ? accept_sample(b, &sample)
+             : code == CAMPAIGN_CODE_INCOMPLETE ? CAMPAIGN_BLESS_INTERRUPTED
+             : code == CAMPAIGN_CODE_OUTSIDE    ? CAMPAIGN_BLESS_FAILED
+                                                : CAMPAIGN_BLESS_REFUSED;
+    campaign_sample_release(&sample);
+    results_text_release(&problems);
+    return status;
 }
 
 enum campaign_bless_status campaign_bless_one(const struct campaign_bless *bless,
@@ -238,7 +328,7 @@ enum campaign_bless_status campaign_bless_one(const struct campaign_bless *bless
     b->bless = bless;
     b->item = item;
     b->text = text;
-    status = bless_runs(b);
+    status = bless->runs > 0 || item->baseline.n_crashes > 0 ? bless_statistical(b) : bless_runs(b);
     for (uint32_t i = 0; i < b->n_trails; i++) {
         results_trail_release(&b->trails[i]);
     }

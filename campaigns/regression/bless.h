@@ -11,7 +11,8 @@ enum campaign_bless_status {
     CAMPAIGN_BLESS_UNCHANGED, // the baseline says so already; nothing is written
     CAMPAIGN_BLESS_WRITTEN,
     CAMPAIGN_BLESS_REFUSED, // it fails its expectations, or changed more than allowed
-    CAMPAIGN_BLESS_FAILED   // the run or the file failed
+    CAMPAIGN_BLESS_FAILED,  // the run or the file failed
+    CAMPAIGN_BLESS_INTERRUPTED
 };
 
 struct campaign_bless {
@@ -23,6 +24,9 @@ struct campaign_bless {
     uint32_t n_seeds;      // at most SCENARIO_BASELINE_RUNS_MAX
     uint64_t unique;       // a process id, for temporary names
     struct sim_arena *arena;
+    uint32_t runs;    // of a statistical baseline; 0: the baseline keeps its kind and size
+    uint32_t workers; // that share those runs
+    const struct campaign_many_events *events;
 };
 
 // Runs the scenario and, unless something speaks against it, replaces its baseline. Appends what

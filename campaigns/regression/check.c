@@ -47,7 +47,8 @@ static bool is_unchanged(const struct campaign_check_item *item, const char *fol
     char *path = baseline_file(folder, item->scenario.name);
     bool same = path != NULL && scenario_baseline_load(&baseline, path) == SCENARIO_OK &&
                 strcmp(baseline.scenario, item->key) == 0 &&
-                scenario_baseline_run(&baseline, item->scenario.config.seed) < baseline.n_runs;
+                (baseline.n_crashes > 0 ||
+                 scenario_baseline_run(&baseline, item->scenario.config.seed) < baseline.n_runs);
 
     if (path != NULL) {
         scenario_baseline_release(&baseline);
@@ -130,6 +131,8 @@ static bool look_at_item(struct campaign_check *check, struct campaign_check_ite
     if (item->name != NULL && !is_selected(check, item)) {
         item->report.status = CAMPAIGN_CHECK_SKIPPED;
     }
+    item->is_statistical = item->has_baseline && item->baseline.n_crashes > 0 &&
+                           item->baseline.n_crashes >= check->options.runs;
     campaign_check_unload(item);
     return item->name != NULL;
 }
@@ -269,7 +272,9 @@ static bool parent_next(void *context, uint64_t *number)
     struct execution *e = context;
 
     while (e->next < e->check->count) {
-        if (e->check->items[e->next].report.status == CAMPAIGN_CHECK_OPEN) {
+        const struct campaign_check_item *item = &e->check->items[e->next];
+
+        if (item->report.status == CAMPAIGN_CHECK_OPEN && !item->is_statistical) {
             *number = e->next++;
             return true;
         }
@@ -359,6 +364,31 @@ static bool parent_drain(void *context)
     return e->events->drain != NULL && e->events->drain(e->events->context);
 }
 
+// One item at a time, because each has enough runs for all workers.
+static void execute_statistical(struct execution *e, uint32_t workers)
+{
+    const struct campaign_many_events events = {e->events->context, e->events->drain,
+                                                e->events->tick_runs};
+
+    for (uint32_t i = 0; i < e->check->count && !parent_drain(e); i++) {
+        struct campaign_check_item *item = &e->check->items[i];
+        int64_t start_ns = campaign_clock_ns();
+
+        if (item->report.status != CAMPAIGN_CHECK_OPEN || !item->is_statistical) {
+            continue;
+        }
+        campaign_check_statistical(e->check, item, workers, &events);
+        item->wall_ns = campaign_clock_ns() - start_ns;
+        if (item->report.status == CAMPAIGN_CHECK_OPEN) {
+            return;
+        }
+        e->ended++;
+        if (e->events->ended != NULL) {
+            e->events->ended(e->events->context, item);
+        }
+    }
+}
+
 uint32_t campaign_check_execute(struct campaign_check *check, uint32_t workers,
                                 const struct campaign_check_events *events)
 {
@@ -380,8 +410,8 @@ uint32_t campaign_check_execute(struct campaign_check *check, uint32_t workers,
     e.memory_bytes = results_memory_share(options.workers);
     switch (campaign_pool_run(&options, &tasks, check->message, sizeof(check->message))) {
     case CAMPAIGN_COMPLETE:
-        return CAMPAIGN_CODE_DONE;
     case CAMPAIGN_DRAINED:
+        execute_statistical(&e, workers);
         return e.ended == e.selected ? CAMPAIGN_CODE_DONE : CAMPAIGN_CODE_INCOMPLETE;
     case CAMPAIGN_STOPPED:
     case CAMPAIGN_OUTSIDE:

@@ -5,6 +5,7 @@
 #ifndef RECOUP_CAMPAIGNS_REGRESSION_CHECK_H
 #define RECOUP_CAMPAIGNS_REGRESSION_CHECK_H
 
+#include "campaigns/many.h"
 #include "campaigns/regression/baseline_check.h"
 #include "campaigns/scenario_files.h"
 #include "scenarios/loader/baseline.h"
@@ -45,6 +46,7 @@ struct campaign_check_item {
     bool loaded; // `scenario` is valid; else its errors say why it is not
     struct scenario_baseline baseline;
     bool has_baseline;
+    bool is_statistical;                // its baseline is, and has enough runs
     char key[SCENARIO_BASELINE_DIGEST]; // of the resolved scenario
     struct campaign_check_report report;
     int64_t wall_ns;
@@ -59,6 +61,7 @@ struct campaign_check_options {
     const char *changed_since; // folder of baselines: only what differs from it; NULL: all
     const char *baselines;     // folder of the baselines; NULL: by the rule
     bool strict;
+    uint32_t runs; // that every scenario repeats from a statistical baseline; 0: all that it has
 };
 
 struct campaign_check {
@@ -83,12 +86,19 @@ void campaign_check_unload(struct campaign_check_item *item);
 void campaign_check_one(const struct campaign_check *check, struct campaign_check_item *item,
                         struct sim_arena *arena);
 
+// Does the same for an item that is statistical. Its runs are shared among `workers` processes.
+// The item stays open if `events` interrupts them.
+void campaign_check_statistical(const struct campaign_check *check,
+                                struct campaign_check_item *item, uint32_t workers,
+                                const struct campaign_many_events *events);
+
 // What the caller is told while the campaign runs.
 struct campaign_check_events {
     void *context;
     void (*ended)(void *context, struct campaign_check_item *item); // in the order of ending
     void (*tick)(void *context, uint32_t ended, uint32_t selected);
     bool (*drain)(void *context);
+    void (*tick_runs)(void *context, uint64_t ended, uint64_t wanted); // of a statistical item
 };
 
 // Runs all that is selected in `workers` processes. Returns CAMPAIGN_CODE_DONE, _INCOMPLETE after a
@@ -108,5 +118,8 @@ uint32_t campaign_check_seeds(const struct campaign_check_item *item,
 uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
                             struct sim_arena *arena, struct results_trail *trail,
                             struct results_text *details, struct results_text *warnings);
+// Returns whether the scenario's own run meets its `expect`, and otherwise adds the reasons to
+// `details`. Without `expect` nothing runs, and the result is true.
+bool campaign_check_expectations(struct campaign_check_item *item, struct results_text *details);
 
 #endif

@@ -6,10 +6,12 @@
 #include <string.h>
 
 #include "campaigns/regression/check.h"
+#include "campaigns/regression/paired.h"
 #include "campaigns/regression/record.h"
 #include "results/run/run.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/error.h"
+#include "util/memory_limit.h"
 #include "util/shell.h"
 #include "util/shown.h"
 
@@ -124,6 +126,44 @@ uint32_t campaign_check_run(struct campaign_check_item *item, uint64_t seed,
     return code;
 }
 
+bool campaign_check_expectations(struct campaign_check_item *item, struct results_text *details)
+{
+    struct results_trail trail = {0};
+    struct results_text warnings = {0};
+    struct sim_arena arena;
+    uint32_t code;
+
+    if (!item->scenario.expects) {
+        return true;
+    }
+    sim_arena_init(&arena, results_memory_share(1));
+    code = campaign_check_run(item, item->scenario.config.seed, &arena, &trail, details, &warnings);
+    sim_arena_release(&arena);
+    results_trail_release(&trail);
+    results_text_release(&warnings);
+    return code == CAMPAIGN_CODE_DONE;
+}
+
+// Appends a line with the command that accepts the item, with `runs` crashes unless that is 0.
+static void tell_bless(const struct campaign_check *check, struct campaign_check_item *item,
+                       const char *label, uint32_t runs)
+{
+    struct results_text *details = &item->report.details;
+
+    results_text_add(details, label);
+    results_shell_word(details, check->options.program);
+    results_text_add(details, " bless ");
+    results_shell_file(details, item->file->path);
+    if (check->options.baselines != NULL) {
+        results_text_add(details, " --baselines ");
+        results_shell_file(details, check->options.baselines);
+    }
+    if (runs > 0) {
+        results_text_format(details, " --runs %" PRIu32, runs);
+    }
+    results_text_add(details, " --why TEXT\n");
+}
+
 // --- against the baseline ------------------------------------------------------------------------
 
 static void run_json(const struct results_trail *trail, uint32_t code,
@@ -174,11 +214,12 @@ static uint32_t check_seed(const struct campaign_check *check, struct campaign_c
         results_text_format(details, " --seed %" PRIu64 "\n", seed);
     }
     if (compare && (compared.fails || (compared.seed_known && !compared.equal))) {
-        results_text_add(details, compared.fails ? "accept: " : "passes; keep with: ");
-        results_shell_word(details, check->options.program);
-        results_text_add(details, " bless ");
-        results_shell_file(details, item->file->path);
-        results_text_add(details, " --why TEXT\n");
+        tell_bless(check, item, compared.fails ? "accept: " : "passes; keep with: ", 0);
+    }
+    if (compare && code == CAMPAIGN_CODE_DONE && compared.scenario_changed && !compared.equal &&
+        item->baseline.n_runs == 1) {
+        results_text_add(details, "One seed cannot show that the change is safe.\n");
+        tell_bless(check, item, "cover more crashes: ", CAMPAIGN_SAMPLE_RUNS_ADVISED);
     }
     run_json(&trail, code, compare ? &compared : NULL, json);
     results_trail_release(&trail);
@@ -221,29 +262,150 @@ static uint32_t check_runs(const struct campaign_check *check, struct campaign_c
     return code;
 }
 
+// --runs asks for more than the baseline has.
+static uint32_t tell_too_few(const struct campaign_check *check, struct campaign_check_item *item)
+{
+    struct results_text *details = &item->report.details;
+
+    if (!item->has_baseline && item->baseline.holder.n_errors > 0) {
+        return tell_messages(&item->baseline.holder, details);
+    }
+    results_text_format(details, "--runs %" PRIu32 " needs a statistical baseline",
+                        check->options.runs);
+    if (item->baseline.n_crashes > 0) {
+        results_text_format(details, " of that size, but it has %" PRIu32 " runs",
+                            item->baseline.n_crashes);
+    }
+    results_text_char(details, '\n');
+    tell_bless(check, item, "record one before you change the configuration: ",
+               check->options.runs);
+    return CAMPAIGN_CODE_FAILED;
+}
+
+// Loads the item and opens its JSON object.
+static void begin_report(const struct campaign_check *check, struct campaign_check_item *item,
+                         struct results_json *json)
+{
+    item->report.details.failed = !campaign_check_load(check, item); // the caller tells
+    results_json_init(json, &item->report.json);
+    results_json_object(json);
+    results_json_put_string(json, "path", item->file->path);
+    results_json_put_string(json, "name", item->scenario.name);
+    results_json_put_string(json, "baseline", item->has_baseline ? item->baseline_path : NULL);
+    results_json_key(json, "runs");
+    results_json_array(json);
+}
+
+static void end_report(struct campaign_check_item *item, struct results_json *json)
+{
+    struct campaign_check_report *report = &item->report;
+
+    report->status =
+        report->code == CAMPAIGN_CODE_DONE ? CAMPAIGN_CHECK_PASSED : CAMPAIGN_CHECK_FAILED;
+    results_json_put_string(json, "status",
+                            report->status == CAMPAIGN_CHECK_PASSED ? "passed" : "failed");
+    results_json_put_u64(json, "code", report->code);
+    results_json_put_string(json, "details", results_text_string(&report->details));
+    results_json_end_object(json);
+    campaign_check_unload(item);
+}
+
 void campaign_check_one(const struct campaign_check *check, struct campaign_check_item *item,
                         struct sim_arena *arena)
 {
-    struct campaign_check_report *report = &item->report;
     struct results_json json;
 
-    report->details.failed = !campaign_check_load(check, item); // the caller tells
-    results_json_init(&json, &report->json);
-    results_json_object(&json);
-    results_json_put_string(&json, "path", item->file->path);
-    results_json_put_string(&json, "name", item->scenario.name);
-    results_json_put_string(&json, "baseline", item->has_baseline ? item->baseline_path : NULL);
-    results_json_key(&json, "runs");
-    results_json_array(&json);
-    report->code = item->loaded ? check_runs(check, item, arena, &json)
-                                : tell_messages(&item->scenario, &report->details);
+    begin_report(check, item, &json);
+    item->report.code = !item->loaded ? tell_messages(&item->scenario, &item->report.details)
+                        : check->options.runs > 0 ? tell_too_few(check, item)
+                                                  : check_runs(check, item, arena, &json);
     results_json_end_array(&json);
-    report->status =
-        report->code == CAMPAIGN_CODE_DONE ? CAMPAIGN_CHECK_PASSED : CAMPAIGN_CHECK_FAILED;
-    results_json_put_string(&json, "status",
-                            report->status == CAMPAIGN_CHECK_PASSED ? "passed" : "failed");
-    results_json_put_u64(&json, "code", report->code);
-    results_json_put_string(&json, "details", results_text_string(&report->details));
-    results_json_end_object(&json);
-    campaign_check_unload(item);
+    end_report(item, &json);
+}
+
+// --- against a statistical baseline --------------------------------------------------------------
+
+static uint32_t judge_sample(const struct campaign_check *check, struct campaign_check_item *item,
+                             const struct campaign_paired *paired)
+{
+    struct results_text *details = &item->report.details;
+    struct results_text unmet = {0};
+    bool is_met = campaign_check_expectations(item, &unmet);
+    bool breaks_expect = !is_met && item->baseline.expectations_met;
+    bool differs = paired->n_changed > 0 || paired->scenario_changed;
+    bool fails = paired->verdict == CAMPAIGN_VERDICT_REGRESSION;
+
+    // The first line is the headline in CI systems.
+    if (!fails && !breaks_expect && differs && check->options.strict) {
+        results_text_add(details, "the scenario or its runs changed, which fails with --strict\n");
+        fails = true;
+    }
+    if (breaks_expect && !fails) {
+        results_text_add(details, results_text_string(&unmet));
+    }
+    campaign_paired_text(paired, details);
+    if (breaks_expect && fails) {
+        results_text_add(details, results_text_string(&unmet));
+    }
+    if (paired->verdict == CAMPAIGN_VERDICT_REGRESSION) {
+        campaign_sample_repeat(paired->sample, check->options.program, paired->worst_run, details);
+    }
+    fails = fails || breaks_expect;
+    if (fails || paired->n_changed > 0) {
+        tell_bless(check, item, fails ? "accept: " : "update the baseline: ", 0);
+    }
+    campaign_paired_warnings(paired, details);
+    if (!is_met && !breaks_expect) {
+        results_text_add(details, CAMPAIGN_SAMPLE_EXPECT_WARNING);
+    }
+    results_text_release(&unmet);
+    return fails ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE;
+}
+
+static uint32_t check_sample(const struct campaign_check *check, struct campaign_check_item *item,
+                             struct campaign_sample_request *request, struct results_json *json)
+{
+    struct campaign_sample sample;
+    struct campaign_paired paired;
+    uint32_t code;
+
+    request->runs = check->options.runs > 0 ? check->options.runs : item->baseline.n_crashes;
+    if (!item->loaded || !item->has_baseline || item->baseline.n_crashes == 0 ||
+        item->baseline.n_crashes < request->runs) {
+        results_text_add(&item->report.details,
+                         "the scenario or its baseline changed during the check; run it again\n");
+        return CAMPAIGN_CODE_OUTSIDE;
+    }
+    request->repeated = item->baseline.crashes;
+    code = campaign_sample_run(&sample, item, request, &item->report.details);
+    if (code == CAMPAIGN_CODE_DONE && !campaign_paired_compare(&paired, &item->baseline, &sample)) {
+        results_text_add(&item->report.details, "out of memory\n");
+        code = CAMPAIGN_CODE_OUTSIDE;
+    }
+    if (code == CAMPAIGN_CODE_DONE) {
+        code = judge_sample(check, item, &paired);
+        results_json_key(json, "comparison");
+        campaign_paired_json(&paired, json);
+    }
+    campaign_sample_release(&sample);
+    return code;
+}
+
+void campaign_check_statistical(const struct campaign_check *check,
+                                struct campaign_check_item *item, uint32_t workers,
+                                const struct campaign_many_events *events)
+{
+    struct campaign_sample_request request = {
+        .program = check->options.program, .workers = workers, .events = events};
+    struct results_json json;
+
+    begin_report(check, item, &json);
+    results_json_end_array(&json);
+    item->report.code = check_sample(check, item, &request, &json);
+    end_report(item, &json);
+    if (item->report.code == CAMPAIGN_CODE_INCOMPLETE) {
+        item->report.status = CAMPAIGN_CHECK_OPEN;
+        results_text_clear(&item->report.details);
+        results_text_clear(&item->report.json);
+    }
 }

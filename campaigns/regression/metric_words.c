@@ -49,7 +49,6 @@ int results_metric_direction(const char *better, int64_t before, int64_t after)
 void results_metric_change(const struct scenario_metric *metric, int64_t before, int64_t after,
                            struct results_text *text)
 {
-    static const char *const words[] = {"better", "changed", "worse"};
     char a[RESULTS_METRIC_SIZE];
     char b[RESULTS_METRIC_SIZE];
     char d[RESULTS_METRIC_SIZE];
@@ -71,6 +70,8 @@ void results_metric_change(const struct scenario_metric *metric, int64_t before,
         results_text_format(text, " (%s%s)", up ? "+" : "-",
                             results_percent(share, distance, (uint64_t)before));
     }
-    results_text_format(text, ", %s",
-                        words[1 + results_metric_direction(metric->better, before, after)]);
+    // One seed cannot show an improvement: the same change may make other runs fail.
+    results_text_add(text, results_metric_direction(metric->better, before, after) > 0
+                               ? ", worse"
+                               : ", changed");
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/outcome.h"
 #include "scenarios/loader/loader.h"
 
 #define RUN_KEYS 7u
@@ -349,6 +350,109 @@ static void read_metrics(struct reader *r, const struct scenario_node *root)
     }
 }
 
+// --- statistical baselines -----------------------------------------------------------------------
+
+static const char *const tolerance_names[SCENARIO_TOLERANCE_COUNT] = {
+    "failed-runs", "effective-delay", "lost-work", "bytes", "requests", "io-for-less-lost-work"};
+
+const char *scenario_tolerance_name(uint32_t tolerance)
+{
+    return tolerance_names[tolerance];
+}
+
+static void read_tolerances(struct reader *r, const struct scenario_node *map)
+{
+    if (!check_keys(r, map, "tolerances", tolerance_names, SCENARIO_TOLERANCE_COUNT,
+                    SCENARIO_TOLERANCE_COUNT)) {
+        return;
+    }
+    for (uint32_t i = 0; i < SCENARIO_TOLERANCE_COUNT; i++) {
+        int64_t *nano = &r->baseline->tolerances_nano[i];
+        if (scenario_units_share(scalar(r, map, tolerance_names[i]), nano) != SCENARIO_UNITS_OK ||
+            *nano < 0) {
+            scenario_error(r->loader, scenario_node_find(map, tolerance_names[i])->place,
+                           "%s must be a percentage such as '10%%'", tolerance_names[i]);
+        }
+    }
+}
+
+static void read_settings(struct reader *r, const struct scenario_node *map)
+{
+    if (map->kind != SCENARIO_NODE_MAP) {
+        scenario_error(r->loader, map->place, "settings must be a map, found %s",
+                       scenario_node_kind_text(map));
+        return;
+    }
+    struct scenario_baseline_setting *settings =
+        scenario_allocate_array(&r->loader->memory, map->count + 1, sizeof(*settings));
+    r->baseline->settings = settings;
+    for (const struct scenario_node *node = map->first; node != NULL; node = node->next) {
+        settings[r->baseline->n_settings++] =
+            (struct scenario_baseline_setting){node->key, scalar(r, map, node->key)};
+    }
+}
+
+static int64_t read_outcome(struct reader *r, const struct scenario_node *node)
+{
+    for (int i = 0; node->kind == SCENARIO_NODE_SCALAR && i < MODEL_OUTCOME_COUNT; i++) {
+        if (strcmp(model_outcome_name((enum model_outcome)i), node->text) == 0) {
+            return i;
+        }
+    }
+    scenario_error(r->loader, node->place,
+                   "the outcome must be finished, failed, hung or wrong-output");
+    return 0;
+}
+
+static void read_crash(struct reader *r, const struct scenario_node *row,
+                       struct scenario_baseline_crash *crash)
+{
+    if (row->kind != SCENARIO_NODE_LIST || row->count != 1 + SCENARIO_MEASURE_COUNT) {
+        scenario_error(r->loader, row->place,
+                       "a crash must be a list of a seed, an outcome and %d integers; restore the "
+                       "file from version control",
+                       SCENARIO_MEASURE_COUNT - 1);
+        return;
+    }
+    const struct scenario_node *node = row->first;
+    crash->seed = (uint64_t)integer(r, node, 0);
+    for (uint32_t i = 0; i < SCENARIO_MEASURE_COUNT; i++) {
+        node = node->next;
+        crash->values[i] = i == SCENARIO_MEASURE_OUTCOME ? read_outcome(r, node)
+                           : i == SCENARIO_MEASURE_DELAY ? integer(r, node, -INT64_MAX)
+                                                         : integer(r, node, 0);
+    }
+}
+
+static void read_statistics(struct reader *r, const struct scenario_node *root)
+{
+    int met = scenario_choice_index("false|true", scalar(r, root, "expectations-met"), false);
+    if (met < 0) {
+        scenario_error(r->loader, scenario_node_find(root, "expectations-met")->place,
+                       "expectations-met must be true or false");
+    }
+    r->baseline->expectations_met = met == 1;
+    read_tolerances(r, scenario_node_find(root, "tolerances"));
+    read_settings(r, scenario_node_find(root, "settings"));
+    const struct scenario_node *list = list_of(r, root, "crashes", SCENARIO_BASELINE_CRASHES_MAX);
+    if (list == NULL) {
+        return;
+    }
+    if (list->count < SCENARIO_BASELINE_CRASHES_MIN) {
+        scenario_error(r->loader, list->place, "crashes must hold at least %u runs",
+                       SCENARIO_BASELINE_CRASHES_MIN);
+        return;
+    }
+    struct scenario_baseline_crash *crashes =
+        scenario_allocate_array(&r->loader->memory, list->count, sizeof(*crashes));
+    r->baseline->crashes = crashes;
+    for (const struct scenario_node *row = list->first; row != NULL; row = row->next) {
+        read_crash(r, row, &crashes[r->baseline->n_crashes++]);
+    }
+}
+
+// --- all versions --------------------------------------------------------------------------------
+
 static uint32_t read_model(struct reader *r, const struct scenario_node *root)
 {
     const struct scenario_node *node = scenario_node_find(root, "model");
@@ -364,17 +468,22 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
 {
     static const char *const keys[] = {"version", "baseline", "scenario", "recoup",
                                        "reasons", "runs",     "metrics",  "model"};
+    static const char *const statistical_keys[] = {
+        "version", "baseline",         "scenario",   "recoup",   "reasons",
+        "model",   "expectations-met", "tolerances", "settings", "crashes"};
     struct scenario_baseline *baseline = r->baseline;
     const struct scenario_node *version = scenario_node_find(root, "version");
     int64_t format = version != NULL ? integer(r, version, 1) : 1;
-    uint32_t n_keys = format == 1 ? 7 : 8;
-    if (format > SCENARIO_BASELINE_VERSION) {
+    bool is_statistical = format == SCENARIO_BASELINE_VERSION_STATISTICAL;
+    uint32_t n_keys = is_statistical ? 10 : format == 1 ? 7 : 8;
+    if (format > SCENARIO_BASELINE_VERSION_STATISTICAL) {
         scenario_error(r->loader, version->place,
                        "version must be 1 to %d; a newer recoup may have written this",
-                       SCENARIO_BASELINE_VERSION);
+                       SCENARIO_BASELINE_VERSION_STATISTICAL);
         return;
     }
-    if (!check_keys(r, root, "a baseline", keys, n_keys, n_keys)) {
+    if (!check_keys(r, root, "a baseline", is_statistical ? statistical_keys : keys, n_keys,
+                    n_keys)) {
         return;
     }
     baseline->model = format == 1 ? 1 : read_model(r, root);
@@ -382,6 +491,10 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
     baseline->recoup = scalar(r, root, "recoup");
     digest(r, root, "scenario", baseline->scenario);
     read_reasons(r, root);
+    if (is_statistical) {
+        read_statistics(r, root);
+        return;
+    }
     read_runs(r, root);
     read_metrics(r, root);
 }

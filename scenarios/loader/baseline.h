@@ -21,12 +21,23 @@
 //         points: [16 hex digits, ...]     # rolling hashes: 8 of F1 and F2, 8 of F3 and F4
 //     metrics:                             # one value a run, in integers of the metric's unit
 //       makespan: {values: [180406452504], better: lower, tolerance: 0%, gate: true}
+//
+// Version 3 is a statistical baseline. In place of `runs` and `metrics` it has:
+//
+//     expectations-met: true               # by the scenario's own run
+//     tolerances: {failed-runs: 10%, ...}
+//     settings: {config.heartbeat.timeout: 20 s, job: digest, ...}
+//     crashes:                             # seed, outcome and the other measures of each run
+//       - [4711, finished, 491000000000, 29340000000000, 5127000, 690, 412]
 #ifndef RECOUP_SCENARIOS_LOADER_BASELINE_H
 #define RECOUP_SCENARIOS_LOADER_BASELINE_H
 
 #include "scenarios/loader/metrics.h"
 
-#define SCENARIO_BASELINE_VERSION 2 // that is written; all from 1 on are read
+#define SCENARIO_BASELINE_VERSION 2 // that is written for single seeds
+#define SCENARIO_BASELINE_VERSION_STATISTICAL 3 // the newest; all from 1 on are read
+#define SCENARIO_BASELINE_CRASHES_MIN 2u
+#define SCENARIO_BASELINE_CRASHES_MAX 5000u // so that the file stays below the loader's limit
 #define SCENARIO_BASELINE_RUNS_MAX 64u
 #define SCENARIO_BASELINE_REASONS_MAX 1000u
 #define SCENARIO_BASELINE_POINTS_MAX 32u
@@ -63,6 +74,32 @@ struct scenario_baseline_metric {
     const int64_t *values;  // by run
 };
 
+// What a statistical baseline records of each run, in the order of its columns.
+enum scenario_measure {
+    SCENARIO_MEASURE_OUTCOME, // enum model_outcome
+    SCENARIO_MEASURE_DELAY,   // effective delay, ns
+    SCENARIO_MEASURE_LOST_WORK,
+    SCENARIO_MEASURE_BYTES,
+    SCENARIO_MEASURE_REQUESTS,
+    SCENARIO_MEASURE_RECOVERED, // subtasks; the only measure without a tolerance
+    SCENARIO_MEASURE_COUNT
+};
+
+// A tolerance has the index of its measure. The last one replaces those of bytes and requests when
+// a change reduces lost work.
+#define SCENARIO_TOLERANCE_TRADE 5u
+#define SCENARIO_TOLERANCE_COUNT 6u
+
+struct scenario_baseline_crash {
+    uint64_t seed;
+    int64_t values[SCENARIO_MEASURE_COUNT];
+};
+
+struct scenario_baseline_setting {
+    const char *path;
+    const char *value;
+};
+
 struct scenario_baseline {
     const char *path;
     const char *name;
@@ -75,6 +112,12 @@ struct scenario_baseline {
     uint32_t n_runs;
     const struct scenario_baseline_metric *metrics;
     uint32_t n_metrics;
+    const struct scenario_baseline_crash *crashes;
+    uint32_t n_crashes; // 0: the baseline is not statistical, and the members below are unused
+    const struct scenario_baseline_setting *settings;
+    uint32_t n_settings;
+    int64_t tolerances_nano[SCENARIO_TOLERANCE_COUNT];
+    bool expectations_met;
     struct scenario holder; // its errors are the messages of a file that is wrong
 };
 
@@ -91,5 +134,7 @@ const struct scenario_baseline_metric *
 scenario_baseline_metric(const struct scenario_baseline *baseline, const char *name);
 // The index of the run with this seed; n_runs if there is none.
 uint32_t scenario_baseline_run(const struct scenario_baseline *baseline, uint64_t seed);
+// The key of a tolerance in a statistical baseline, such as "lost-work".
+const char *scenario_tolerance_name(uint32_t tolerance);
 
 #endif

@@ -40,3 +40,6 @@ add_test(NAME cli.explain COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_explain.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
 add_test(NAME cli.lint_files COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_lint_files.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+# Statistical baselines, from the import of a job to a failed check.
+add_test(NAME cli.statistical COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_statistical.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})

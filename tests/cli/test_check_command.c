@@ -437,7 +437,8 @@ static void a_costlier_crash_fails_a_cheaper_one_passes(void **state)
     run_drop(RECOUP "bless recoup --why 'To see the way back.'", 0);
     run_drop("sed -i 's/min-pause: 20 s/min-pause: 1 s/' site.yaml", 0);
     run(&p, RECOUP "check recoup/crash.yaml --strict", 1);
-    assert_says(&p, p.out, ", better\n");
+    assert_says(&p, p.out, ", changed\n");
+    assert_has_not(p.out, "better");
     support_program_release(&p);
 }
 

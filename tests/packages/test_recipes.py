@@ -30,6 +30,8 @@ class Job:
         prefix = folder / 'prefix'
         run(['cmake', '--install', build.folder, '--prefix', prefix, '--component', 'program'])
         shutil.copytree(build.source / 'scenarios' / 'ideal', self.folder / 'cluster')
+        run([prefix / 'bin' / 'recoup', 'bless', self.folder / 'cluster', '--runs', '200',
+             '--why', 'First baseline.'])
         # Installing packages is the one thing that a test leaves out.
         (prefix / 'bin' / 'apt-get').write_text('#!/bin/sh\n')
         (prefix / 'bin' / 'apt-get').chmod(0o755)
@@ -47,6 +49,9 @@ def github(job, _):
     said = job.shell(command, GITHUB_ACTION_PATH=str(job.build.source), PATHS='cluster',
                      OPTIONS='-j 1', JUNIT='recoup-junit.xml', GITHUB_STEP_SUMMARY='summary.md')
     expect('7 passed, 0 failed' in said, said)
+    said = job.shell(command + ' || true', GITHUB_ACTION_PATH=str(job.build.source),
+                     PATHS='cluster', RUNS='201', OPTIONS='', JUNIT='recoup-junit.xml')
+    expect('0 passed, 7 failed' in said, said)
     expect('7 passed' in (job.folder / 'summary.md').read_text(), 'the summary lacks the result')
 
 

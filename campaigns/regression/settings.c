@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "campaigns/regression/settings.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "results/database/identity.h"
+#include "util/shown.h"
+
+#define CONFIG_PREFIX "config."
+#define DIGEST_PREFIX "digest "
+#define CHANGES_SHOWN 10u
+
+static bool starts_with(const char *text, const char *prefix)
+{
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+static bool is_set(const struct scenario_value *value)
+{
+    return value->origin != SCENARIO_DEFAULT && value->origin != SCENARIO_PRESET;
+}
+
+static void put_digest(char out[CAMPAIGN_SETTING_SIZE], const char *text)
+{
+    char key[RESULTS_KEY_SIZE];
+
+    results_key(&text, 1, key);
+    (void)snprintf(out, CAMPAIGN_SETTING_SIZE, DIGEST_PREFIX "%.16s", key);
+}
+
+static void put_value(char out[CAMPAIGN_SETTING_SIZE], const char *value)
+{
+    // Any later part of a URL may hold a token, and only the scheme affects a simulation.
+    const char *scheme_end = strstr(value, ":/");
+    size_t size = scheme_end != NULL ? (size_t)(scheme_end - value) : strlen(value);
+    bool is_plain = size + sizeof("://...") <= CAMPAIGN_SETTING_SIZE;
+
+    for (size_t i = 0; is_plain && i < size; i++) {
+        is_plain = value[i] >= ' ' && value[i] <= '~';
+    }
+    if (is_plain) {
+        (void)snprintf(out, CAMPAIGN_SETTING_SIZE, "%.*s%s", (int)size, value,
+                       scheme_end != NULL ? "://..." : "");
+    } else {
+        put_digest(out, value);
+    }
+}
+
+static const struct campaign_setting *find_setting(const struct campaign_settings *settings,
+                                                   const char *path)
+{
+    for (uint32_t i = 0; i < settings->count; i++) {
+        if (strcmp(settings->list[i].path, path) == 0) {
+            return &settings->list[i];
+        }
+    }
+    return NULL;
+}
+
+static void add_value(struct campaign_settings *settings, const struct scenario_value *value)
+{
+    if (is_set(value) && !scenario_path_is_secret(value->path) &&
+        find_setting(settings, value->path) == NULL) {
+        settings->list[settings->count].path = value->path;
+        put_value(settings->list[settings->count++].value, value->value);
+    }
+}
+
+// Whether a value describes the simulated cluster and does not merely follow from a Flink option.
+static bool is_environment(const struct scenario_value *value)
+{
+    static const char *const others[] = {CONFIG_PREFIX, "job.",    "faults.", "expect.",
+                                         "name",        "version", "about",   "seed"};
+
+    for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++) {
+        if (starts_with(value->path, others[i])) {
+            return false;
+        }
+    }
+    return value->origin != SCENARIO_CONFIG;
+}
+
+static bool add_section(struct campaign_settings *settings, const char *section)
+{
+    struct campaign_setting *setting = &settings->list[settings->count++];
+    struct results_text text = {0};
+
+    for (uint32_t i = 0; i < settings->scenario->n_values; i++) {
+        const struct scenario_value *value = &settings->scenario->values[i];
+
+        if (is_set(value) && starts_with(value->path, section)) {
+            results_text_format(&text, "%s = %s\n", value->path, value->value);
+        }
+    }
+    bool ok = !text.failed;
+    setting->path = section;
+    put_digest(setting->value, results_text_string(&text));
+    results_text_release(&text);
+    return ok;
+}
+
+bool campaign_settings_collect(struct campaign_settings *settings, const struct scenario *scenario)
+{
+    *settings = (struct campaign_settings){
+        .scenario = scenario,
+        .list = calloc((size_t)scenario->n_values + 2, sizeof(*settings->list))};
+    if (settings->list == NULL) {
+        return false;
+    }
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        if (starts_with(scenario->values[i].path, CONFIG_PREFIX)) {
+            add_value(settings, &scenario->values[i]);
+        }
+    }
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        if (is_environment(&scenario->values[i])) {
+            add_value(settings, &scenario->values[i]);
+        }
+    }
+    return add_section(settings, "job") && add_section(settings, "faults");
+}
+
+void campaign_settings_release(struct campaign_settings *settings)
+{
+    free(settings->list);
+    *settings = (struct campaign_settings){0};
+}
+
+// --- differences ---------------------------------------------------------------------------------
+
+struct change {
+    const char *key;                      // a Flink option has no prefix
+    const char *before;                   // NULL: it was added
+    const char *after;                    // NULL: it was removed
+    char fallback[CAMPAIGN_SETTING_SIZE]; // the default that replaces a removed value, or ""
+};
+
+static const char *key_of(const char *path)
+{
+    return starts_with(path, CONFIG_PREFIX) ? path + strlen(CONFIG_PREFIX) : path;
+}
+
+static bool is_removed(const struct campaign_settings *settings,
+                       const struct scenario_baseline_setting *old, struct change *change)
+{
+    if (find_setting(settings, old->path) != NULL) {
+        return false;
+    }
+    *change = (struct change){.key = key_of(old->path), .before = old->value};
+    for (uint32_t i = 0; i < settings->scenario->n_values; i++) {
+        if (strcmp(settings->scenario->values[i].path, old->path) == 0) {
+            put_value(change->fallback, settings->scenario->values[i].value);
+        }
+    }
+    return strcmp(change->fallback, old->value) != 0;
+}
+
+static bool is_added_or_changed(const struct scenario_baseline *baseline,
+                                const struct campaign_setting *setting, struct change *change)
+{
+    *change = (struct change){.key = key_of(setting->path), .after = setting->value};
+    for (uint32_t i = 0; i < baseline->n_settings; i++) {
+        if (strcmp(baseline->settings[i].path, setting->path) == 0) {
+            change->before = baseline->settings[i].value;
+        }
+    }
+    return change->before == NULL || strcmp(change->before, change->after) != 0;
+}
+
+// Gets the next difference, removals first. `cursor` starts at 0. Returns false at the end.
+static bool next_change(const struct campaign_settings *settings,
+                        const struct scenario_baseline *baseline, uint32_t *cursor,
+                        struct change *change)
+{
+    while (*cursor < baseline->n_settings + settings->count) {
+        uint32_t i = (*cursor)++;
+
+        if (i < baseline->n_settings
+                ? is_removed(settings, &baseline->settings[i], change)
+                : is_added_or_changed(baseline, &settings->list[i - baseline->n_settings],
+                                      change)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void put_change(const struct change *change, struct results_text *text)
+{
+    results_text_add(text, change->after == NULL    ? "removed: "
+                           : change->before == NULL ? "added: "
+                                                    : "changed: ");
+    results_shown(text, change->key);
+    if (change->after != NULL && !starts_with(change->after, DIGEST_PREFIX)) {
+        results_text_add(text, ": ");
+        results_shown(text, change->after);
+    }
+    if (change->before != NULL && !starts_with(change->before, DIGEST_PREFIX)) {
+        results_text_add(text, " (was ");
+        results_shown(text, change->before);
+        results_text_add(text, change->fallback[0] != '\0' ? ", default " : "");
+        results_shown(text, change->fallback);
+        results_text_char(text, ')');
+    }
+    results_text_char(text, '\n');
+}
+
+void campaign_settings_text(const struct campaign_settings *settings,
+                            const struct scenario_baseline *baseline, struct results_text *text)
+{
+    struct change change;
+    uint32_t count = 0;
+
+    for (uint32_t cursor = 0; next_change(settings, baseline, &cursor, &change);) {
+        if (count++ < CHANGES_SHOWN) {
+            put_change(&change, text);
+        }
+    }
+    if (count > CHANGES_SHOWN) {
+        results_text_format(text, "and %" PRIu32 " more; check --format json lists all changes\n",
+                            count - CHANGES_SHOWN);
+    }
+}
+
+void campaign_settings_json(const struct campaign_settings *settings,
+                            const struct scenario_baseline *baseline, struct results_json *json)
+{
+    struct change change;
+
+    results_json_array(json);
+    for (uint32_t cursor = 0; next_change(settings, baseline, &cursor, &change);) {
+        results_json_object(json);
+        results_json_put_string(json, "key", change.key);
+        results_json_put_string(json, "before", change.before);
+        results_json_put_string(json, "after", change.after);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}

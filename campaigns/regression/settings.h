@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The settings that a statistical baseline records, so that a check can name what changed.
+#ifndef RECOUP_CAMPAIGNS_REGRESSION_SETTINGS_H
+#define RECOUP_CAMPAIGNS_REGRESSION_SETTINGS_H
+
+#include "scenarios/loader/baseline.h"
+#include "util/json.h"
+
+#define CAMPAIGN_SETTING_SIZE 80u
+
+struct campaign_setting {
+    const char *path; // borrowed from the scenario
+    char value[CAMPAIGN_SETTING_SIZE];
+};
+
+struct campaign_settings {
+    const struct scenario *scenario; // borrowed
+    struct campaign_setting *list;   // Flink's options first
+    uint32_t count;
+};
+
+// Collects the simulated values that the user has set. Secrets are omitted, and a URL is reduced to
+// its scheme. The job, the faults and long values are reduced to digests. Returns false when out of
+// memory. The settings must be released in both cases.
+bool campaign_settings_collect(struct campaign_settings *settings, const struct scenario *scenario);
+// Frees the list. Accepts zeroed settings.
+void campaign_settings_release(struct campaign_settings *settings);
+
+// Appends a line for each of the first differences from the baseline, and counts the others.
+void campaign_settings_text(const struct campaign_settings *settings,
+                            const struct scenario_baseline *baseline, struct results_text *text);
+// Writes an array of all differences.
+void campaign_settings_json(const struct campaign_settings *settings,
+                            const struct scenario_baseline *baseline, struct results_json *json);
+
+#endif

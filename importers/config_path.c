@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
+#include "importers/config_path.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "importers/read.h"
+#include "scenarios/loader/scenario.h"
+
+static bool reject(const char *config, const char *reason, struct results_text *errors)
+{
+    import_complain(errors, &(struct import_place){config, 0, 0}, "%s", reason);
+    return false;
+}
+
+// Loads a minimal scenario with the configuration.
+static bool loads(const char *config, struct results_text *errors)
+{
+    struct results_text text = {0};
+    struct scenario scenario = {0};
+
+    results_text_add(&text, "config-file: '");
+    for (const char *at = config; *at != '\0'; at++) {
+        results_text_add(&text, *at == '\'' ? "'" : "");
+        results_text_char(&text, *at);
+    }
+    results_text_add(&text, "'\nversion: 1\nname: probe\nprofile: flink-1.20\n"
+                            "cluster: {workers: 1, slots: 1}\n"
+                            "job: {stages: [{name: a, parallelism: 1, duration: 1 s}]}\n");
+    int status = text.failed ? SCENARIO_ENOMEM
+                             : scenario_parse(&scenario, "--config", text.data, text.size,
+                                              &(struct scenario_overrides){0});
+    for (uint32_t i = 0; i < scenario.n_errors; i++) {
+        if (strcmp(scenario.errors[i].file, "--config") == 0) {
+            (void)reject("--config", scenario.errors[i].text, errors);
+        } else {
+            results_message(errors, &scenario.errors[i], NULL);
+        }
+    }
+    scenario_release(&scenario);
+    results_text_release(&text);
+    return status == SCENARIO_ENOMEM ? reject(config, "out of memory", errors)
+                                     : status == SCENARIO_OK;
+}
+
+bool import_config_is_valid(const char *config, struct results_text *errors)
+{
+    struct stat status;
+
+    for (const char *at = config; *at != '\0'; at++) {
+        if ((unsigned char)*at < ' ') {
+            return reject(config, "the path has a control character; rename the file", errors);
+        }
+    }
+    if (strcmp(config, "-") == 0 || (stat(config, &status) == 0 && !S_ISREG(status.st_mode))) {
+        return reject(config, "--config needs a regular file, because every run reads it again",
+                      errors);
+    }
+    return loads(config, errors);
+}
+
+// Appends the way from one directory to another, with a final slash unless it is empty.
+static void put_relative(const char *from, const char *to, struct results_text *path)
+{
+    for (;;) {
+        from += strspn(from, "/");
+        to += strspn(to, "/");
+        size_t size = strcspn(from, "/");
+        if (size == 0 || size != strcspn(to, "/") || strncmp(from, to, size) != 0) {
+            break;
+        }
+        from += size;
+        to += size;
+    }
+    for (; *from != '\0'; from += strspn(from, "/")) {
+        results_text_add(path, "../");
+        from += strcspn(from, "/");
+    }
+    results_text_format(path, "%s%s", to, *to != '\0' ? "/" : "");
+}
+
+bool import_config_path(const char *config, const char *folder, struct results_text *path,
+                        struct results_text *errors)
+{
+    // Only the directory is resolved: a link to the file may later point to another version.
+    const char *slash = strrchr(config, '/');
+    const char *name = slash != NULL ? slash + 1 : config;
+    char *directory = slash != NULL ? strndup(config, (size_t)(name - config)) : strdup(".");
+    char *to = directory != NULL ? realpath(directory, NULL) : NULL;
+    char *from = to != NULL ? realpath(folder, NULL) : NULL;
+    bool ok = from != NULL || reject(to != NULL ? folder : config, strerror(errno), errors);
+
+    if (from != NULL) {
+        put_relative(from, to, path);
+        results_text_add(path, name);
+    }
+    free(from);
+    free(to);
+    free(directory);
+    return ok && (!path->failed || reject(config, "out of memory", errors));
+}
