@@ -13,7 +13,7 @@
 #include "util/shown.h"
 
 #define INSTANTS 5u
-#define CRASH_SETS 5u
+#define CRASH_SETS 6u
 
 struct weighing {
     const struct import_job *job;
@@ -157,6 +157,9 @@ static bool crash(struct weighing *w, const char **sets, uint32_t n_sets,
     if (w->job->config_file != NULL ||
         (w->job->flink.options.size > 0 && !w->job->flink.is_rejected)) { // it may be off there
         sets[n_sets++] = "config.execution.batch.job-recovery.enabled=true";
+    }
+    if (w->job->config_file != NULL) {
+        sets[n_sets++] = "config.high-availability.storageDir=hdfs:///ha";
     }
     sets[n_sets++] = "storage=hdfs";
     sets[n_sets++] = "ha={detect: 10 s}";

@@ -277,8 +277,8 @@ static uint32_t tell_too_few(const struct campaign_check *check, struct campaign
                             item->baseline.n_crashes);
     }
     results_text_char(details, '\n');
-    tell_bless(check, item, "record one before you change the configuration: ",
-               check->options.runs);
+    tell_bless(check, item,
+               "record one before you change the configuration: ", check->options.runs);
     return CAMPAIGN_CODE_FAILED;
 }
 

@@ -209,7 +209,25 @@ static uint32_t count_caused(const struct campaign_paired *paired,
     return hazard->severity == HAZARD_ERROR || is_typical ? in_broken : 0;
 }
 
-static void find_causes(struct campaign_paired *paired)
+// Not every failure violates an invariant. The linter's errors are then the best hint.
+static bool suggest_causes(struct campaign_paired *paired, const struct hazard_context *context)
+{
+    struct hazard_report report = {0};
+    bool ok = hazard_lint(context, &report);
+
+    for (uint32_t h = 0; ok && h < hazard_count() && paired->n_causes < CAMPAIGN_CAUSES_MAX; h++) {
+        const struct hazard_finding *finding = hazard_report_find(&report, hazard_at(h));
+
+        if (finding != NULL && finding->severity == HAZARD_ERROR &&
+            hazard_finding_is_open(finding)) {
+            paired->causes[paired->n_causes++] = (struct campaign_cause){finding->hazard, 0};
+        }
+    }
+    hazard_report_release(&report);
+    return ok;
+}
+
+static bool find_causes(struct campaign_paired *paired)
 {
     const struct hazard_context context = hazard_context_of_scenario(paired->sample->scenario);
 
@@ -226,6 +244,7 @@ static void find_causes(struct campaign_paired *paired)
             }
         }
     }
+    return paired->n_causes > 0 || suggest_causes(paired, &context);
 }
 
 bool campaign_paired_compare(struct campaign_paired *paired,
@@ -245,8 +264,6 @@ bool campaign_paired_compare(struct campaign_paired *paired,
     if (paired->n_changed > 0) {
         judge(paired);
     }
-    if (paired->ratings[SCENARIO_MEASURE_OUTCOME] >= CAMPAIGN_RATING_UNCERTAIN) {
-        find_causes(paired);
-    }
-    return true;
+    return paired->ratings[SCENARIO_MEASURE_OUTCOME] < CAMPAIGN_RATING_UNCERTAIN ||
+           find_causes(paired);
 }

@@ -29,7 +29,7 @@ enum campaign_rating {
 
 struct campaign_cause {
     const struct hazard *hazard;
-    uint32_t runs; // new failures in which it occurred
+    uint32_t runs; // new failures in which it occurred; 0: only the linter suggests it
 };
 
 struct campaign_paired {

@@ -123,10 +123,13 @@ static void put_causes(const struct campaign_paired *paired, struct results_text
     if (paired->n_causes == 0) {
         return;
     }
-    results_text_add(text, "new failures show: ");
+    bool is_observed = paired->causes[0].runs > 0;
+    results_text_add(text, is_observed ? "new failures show: " : "possible cause: ");
     for (uint32_t i = 0; i < paired->n_causes; i++) {
-        results_text_format(text, "%s%s in %" PRIu32, i > 0 ? ", " : "",
-                            paired->causes[i].hazard->name, paired->causes[i].runs);
+        results_text_format(text, "%s%s", i > 0 ? ", " : "", paired->causes[i].hazard->name);
+        if (is_observed) {
+            results_text_format(text, " in %" PRIu32, paired->causes[i].runs);
+        }
     }
     results_text_format(text, " (recoup help %s)\n", paired->causes[0].hazard->name);
 }

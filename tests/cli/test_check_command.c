@@ -129,7 +129,7 @@ static void scenarios_are_found_among_other_files(void **state)
     assert_text(p.out, "2 passed, 0 failed\n");
     assert_text(p.err, "recoup: 1 file only serves others, as a base or as the job of a sweep\n"
                        "recoup: 2 without a baseline, judged by expectations alone; recoup bless "
-                       "PATH --why TEXT makes one\n");
+                       "PATH --runs 200 --why TEXT makes one\n");
     support_program_release(&p);
     run(&p, RECOUP "check recoup -j 1 --strict", 1);
     assert_says(&p, p.out, "no baseline: recoup/baselines/crash.yaml is not there");

@@ -87,7 +87,7 @@ class Statistical(unittest.TestCase):
     def test_the_documented_recipe_catches_harmful_changes(self):
         runs = re.search(r'bless \S+ --runs (\d+)', (SOURCE / 'docs/ci.md').read_text()).group(1)
         self.bless(FIXED, runs)
-        for change, cause in [({LEASE: None, INITIAL: None, TIMEOUT: None}, 'WORKER-TIMER'),
+        for change, cause in [({LEASE: None, INITIAL: None, TIMEOUT: None}, 'K8S-RACE'),
                               ({TIMEOUT: None}, 'WORKER-TIMER'),
                               ({LEASE: None}, 'K8S-RACE'),
                               ({INITIAL: None}, 'REG-TWICE'),
@@ -206,10 +206,11 @@ class Statistical(unittest.TestCase):
         self.assertIn("it's.yaml:7:", self.recoup('import', archive, '--config', "it's.yaml",
                                                   code=2))
         self.assertFalse((self.folder / 'nightly-etl.yaml').exists())
-        self.configure(FIXED, "it's.yaml")
+        self.configure({**FIXED, STORAGE: 's3://bucket/ha'}, "it's.yaml")
         self.recoup('import', archive, '--config', str(self.folder / "it's.yaml"), '-o', 'ci')
         self.assertIn("config-file: '../it''s.yaml'\n",
                       (self.folder / 'ci/nightly-etl.yaml').read_text())
+        self.configure(FIXED, "it's.yaml")
         self.recoup('bless', 'ci', '--runs', '40', '--why', 'test')
         self.configure({**FIXED, TIMEOUT: None}, "it's.yaml")
         self.assertIn('removed: ' + TIMEOUT, self.recoup('check', 'ci', code=1))
