@@ -133,7 +133,8 @@ void campaign_sample_release(struct campaign_sample *sample)
 
 bool campaign_sample_describe(const struct campaign_sample *sample, struct results_text *text)
 {
-    const struct results_record **records = calloc(sample->n_crashes, sizeof(*records));
+    const struct results_record **records =
+        calloc(sample->n_crashes, sizeof(const struct results_record *));
     struct results_summary summary;
 
     for (uint32_t i = 0; records != NULL && i < sample->n_crashes; i++) {

@@ -113,6 +113,13 @@ class Statistical(unittest.TestCase):
         self.assertIn('--strict', self.check(FIXED, 1, '--strict'))
         self.assertIn('disables job recovery', self.check({**DEFAULTS, ENABLED: 'false'}, 1))
 
+    def test_the_advised_options_pass(self):
+        self.bless(DEFAULTS)
+        advice = self.recoup('advise', 'ci/job.yaml', code=None)
+        options = dict(re.findall(r'(?m)^ *([a-z-]+\.[\w.-]+): (.+)$', advice.split('Reasons')[0]))
+        self.assertIn(LEASE, options)
+        self.assertIn('failed runs fell', self.check({**DEFAULTS, **options}, 0))
+
     def test_tuning_and_enabling_recovery_pass(self):
         self.bless({**FIXED, ENABLED: 'false'})
         self.assertRegex(self.check(FIXED, 0), r'event log written .* price')
