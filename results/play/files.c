@@ -160,7 +160,8 @@ static bool put_config(struct results_json *json, const char *path, const struct
 }
 
 bool results_play_files_put(struct results_json *json, const struct results_play_files *files,
-                            const struct scenario *scenario, struct results_text *why)
+                            const struct scenario *scenario, const struct results_text *imported,
+                            struct results_text *why)
 {
     struct results_text content;
     bool done = true;
@@ -177,6 +178,9 @@ bool results_play_files_put(struct results_json *json, const struct results_play
         results_text_clear(&content);
         if (i == files->config) {
             done = put_config(json, path, scenario);
+        } else if (i == 0 && imported != NULL) {
+            results_text_bytes(&content, imported->data, imported->size);
+            results_json_put_string(json, path, results_text_string(&content));
         } else if (read_file(files->paths[i], &content)) {
             results_json_put_string(json, path, results_text_string(&content));
         } else {

@@ -24,8 +24,9 @@ bool results_play_files_find(struct results_play_files *files, const struct scen
 
 // Puts the member "files": the text of each by its path. Secrets are overwritten, and of Flink's
 // configuration only what the scenario takes from it is there. False, with one line in `why`, when
-// a file cannot be read.
+// a file cannot be read. `imported` is the scenario of a recorded job, or NULL.
 bool results_play_files_put(struct results_json *json, const struct results_play_files *files,
-                            const struct scenario *scenario, struct results_text *why);
+                            const struct scenario *scenario, const struct results_text *imported,
+                            struct results_text *why);
 
 #endif

@@ -128,7 +128,8 @@ static bool put_data(const struct results_play_page *page, struct results_text *
     results_json_put_i64(&json, "grace_ns", death.grace_ns);
     put_settings(&json, page);
     put_overrides(&json, page->scenario, page->overrides);
-    done = put_advice(&json, page) && results_play_files_put(&json, &files, page->scenario, why);
+    done = put_advice(&json, page) &&
+           results_play_files_put(&json, &files, page->scenario, page->overrides->text, why);
     results_json_end_object(&json);
     return done && !text->failed;
 }
