@@ -35,14 +35,14 @@ cluster: {workers: %(workers)d, slots: 4}
 """
 
 
-def time_check(command: list[str], workers: int) -> dict[str, float]:
+def time_command(command: list[str], workers: int) -> dict[str, float]:
     """Memory is an upper bound: that of the largest process, times the number of processes."""
     started = time.monotonic()
     process = subprocess.Popen(command, stdout=subprocess.DEVNULL)
     _, status, usage = os.wait4(process.pid, 0)
     process.returncode = os.waitstatus_to_exitcode(status)
     if process.returncode != 0:
-        raise SystemExit(f'recoup check: exit code {process.returncode}')
+        raise SystemExit(f'recoup {command[1]}: exit code {process.returncode}')
     return {'wall_s': round(time.monotonic() - started, 3),
             'cpu_s': round(usage.ru_utime + usage.ru_stime, 3),
             'memory_mb': round(usage.ru_maxrss * 1024 * (workers + 1) / 1e6)}
@@ -58,7 +58,7 @@ def measure(recoup: str, subtasks: int, runs: int, workers: int) -> dict[str, fl
                    '-j', str(workers)]
         subprocess.run([recoup, 'bless', *options, '--why', 'benchmark'], check=True,
                        stdout=subprocess.DEVNULL)
-        checks = [time_check([recoup, 'check', *options], workers) for _ in range(3)]
+        checks = [time_command([recoup, 'check', *options], workers) for _ in range(3)]
     return {'subtasks': subtasks, 'runs': runs, **min(checks, key=lambda one: one['wall_s'])}
 
 

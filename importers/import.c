@@ -179,9 +179,7 @@ static bool write_job(struct importing *m, const struct import_job *job,
     if (!import_write_scenario(&o->text, job, shape, name, &report->simulated, report->assumed)) {
         return false;
     }
-    // What the scenario asks about. The trial was without it.
-    results_text_add(&o->text, "faults:\n  - {at: 70%, kill: jobmanager}  "
-                               "# terminate: jobmanager is a drain or an upgrade\n");
+    results_text_add(&o->text, IMPORT_FAULTS); // the trial was without them
     return !o->text.failed && write_file(m, path, &o->text);
 }
 

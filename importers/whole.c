@@ -150,6 +150,8 @@ void results_import_scenario(const char *path, struct results_text *scenario,
     }
     import_name(&name, path);
     if (convert(&whole, path, kind, document, results_text_string(&name), errors)) {
+        results_text_add(&whole.scenario, IMPORT_FAULTS);
+        errors->failed = errors->failed || whole.scenario.failed || name.failed;
         *scenario = whole.scenario;
     } else {
         results_import_job_release(&whole);

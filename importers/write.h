@@ -21,6 +21,10 @@ bool import_write_scenario(struct results_text *text, const struct import_job *j
 void import_write_table(struct results_text *text, const struct import_job *job,
                         const struct import_shape *shape);
 
+// The end of an imported scenario.
+#define IMPORT_FAULTS                                                                              \
+    "faults:\n  - {at: 70%, kill: jobmanager}  # terminate: jobmanager is a drain or an upgrade\n"
+
 // Appends the name of a job's scenario: that of its file without folder and ending, as far as a
 // name may hold it.
 void import_name(struct results_text *name, const char *path);

@@ -92,8 +92,9 @@ static void find_base(struct advise_job *job, const struct scenario *original)
 {
     const struct config *config = job->input.config != NULL ? job->input.config : original->cluster;
     const char *stated = config != NULL ? config->version : "";
-    bool is_hardened = original->config.profile == RECOUP_PROFILE_HARDENED;
-    if (is_hardened) { // the advice is for Flink
+    bool is_hardened =
+        original->profile_given && original->config.profile == RECOUP_PROFILE_HARDENED;
+    if (is_hardened || !original->profile_given) { // the advice is for Flink
         hazard_overrides_add(&job->base, "profile=flink-1.20");
     }
     if (job->input.config != NULL) {

@@ -35,7 +35,7 @@ static void add_mean(const struct survey_estimate *estimate, enum results_cost c
 static void add_row(const struct survey *survey, const struct survey_point *point,
                     struct util_table *table)
 {
-    char value[RESULTS_UNITS_SIZE];
+    char value[RESULTS_PAGE_WIDTH_MIN];
 
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         util_table_add(table, point->values[a] != SURVEY_NONE
@@ -44,7 +44,9 @@ static void add_row(const struct survey *survey, const struct survey_point *poin
     }
     util_table_format(table, "%" PRIu32 " of %" PRIu32, point->outcomes.bad, point->n_runs);
     add_mean(&point->all[SURVEY_DELAY], RESULTS_COST_EFFECTIVE_DELAY, table);
-    add_mean(&point->all[SURVEY_LOST_WORK], RESULTS_COST_LOST_WORK, table);
+    util_table_add(table, results_slot_time_like(
+                              value, llround(point->all[SURVEY_LOST_WORK].mean),
+                              llround(survey->points[survey->best].all[SURVEY_LOST_WORK].mean)));
     add_mean(&point->all[SURVEY_BYTES], RESULTS_COST_BYTES, table);
 }
 

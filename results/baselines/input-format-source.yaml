@@ -1,40 +1,41 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: input-format-source
-scenario: 6965881fb4d77db43943b4d8a0b5a65a
+scenario: 1c191952867d6a09305a75ee7d152108
 recoup: '0.2.0'
 model: 3
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Two waves of equal subtasks.'}
+  - {recoup: '0.2.0', why: 'A fixed reconnect time removes a registration race.'}
 runs:
   - seed: 1
     state: FINISHED
     events: 142
-    fingerprint: dc4abdc13cb94d64c7d094884195f2a1
+    fingerprint: 264f5af10b4c2722d083c55658eaf066
     layers:
-      F1: d153cec906582f58472b57f0c7857151
-      F2: 1de1cc8fe7bc8041dce9bb74bc42e650
+      F1: baec0e229a3ad495fa01f1ca474e6508
+      F2: d9701ec0ce68a7e77f359f9a405bf885
       F3: 2cb2d733a6a9a226e4ab87c229b21c31
       F4: d268fe19f93f122135b5e1e2f5a47e28
       F5: 93b14be9b2f334bd442673b8e485c7bc
-      F6: 7cf481d218d900aaa6cec9d6dcf1e104
+      F6: 75f6fac2ea3c27e7cbabb6fd4eae948a
     spacing: 16
     points: [
-      a8e54edc05b89cc8, 4a09d0e605b89cc8, 963ce5ac916c2332, 2e2c76900d581337,
-      c12424030d581337, 6d89d8c964a8b9c5, f4a7be561b50e751, 58c2f0358a09b62b]
+      a8e54edc05b89cc8, 4a09d0e605b89cc8, 963ce5ac916c2332, 592cbde40d581337,
+      0357974a0d581337, 7ff035f264a8b9c5, c0641b711b50e751, 536309328a09b62b]
 metrics:
   events: {values: [142], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [1162622028352], better: lower, tolerance: 1%, gate: true}
+  makespan: {values: [1162628252352], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [660754423204], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [501867605148], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [501867605148], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [501873829148], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [501873829148], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [20], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [35], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [7], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [1], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [39342432110], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [39348656110], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [7], better: lower, tolerance: 1%, gate: true}
   busy: {values: [8436197384304], better: lower, tolerance: 1%, gate: false}
   useful: {values: [5040000000000], better: neither, tolerance: 1%, gate: false}
@@ -62,7 +63,7 @@ metrics:
   io-server-requests: {values: [14], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [1123276673038], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [15643880], better: lower, tolerance: 1%, gate: true}
+  protection-unprotected: {values: [21867880], better: lower, tolerance: 1%, gate: true}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -18,6 +18,7 @@ static void begin_sentence(struct results_text *text)
 // Whether the fixes change any result, and so deserve a column.
 static bool fixes_matter(const struct survey *survey)
 {
+    static const enum survey_metric shown[] = {SURVEY_LOST_WORK, SURVEY_DELAY, SURVEY_BYTES};
     if (survey->fixed == SURVEY_NONE || survey->fixed == survey->current) {
         return false;
     }
@@ -27,8 +28,9 @@ static bool fixes_matter(const struct survey *survey)
     const struct survey_point *current = &survey->points[survey->current];
     const struct survey_point *fixed = &survey->points[survey->fixed];
     bool differs = current->outcomes.bad != fixed->outcomes.bad;
-    for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
-        differs = differs || fabs(current->all[metric].mean - fixed->all[metric].mean) >= 1;
+    for (size_t i = 0; i < sizeof(shown) / sizeof(shown[0]); i++) {
+        double mean = current->all[shown[i]].mean;
+        differs = differs || fabs(fixed->all[shown[i]].mean - mean) > 0.01 * fabs(mean);
     }
     return differs;
 }
@@ -125,10 +127,11 @@ static void describe_change(const struct results_difference *d, const char *less
         return;
     }
     double percent = (d->mean < 0 ? -100 : 100) / d->baseline_mean;
+    double high = fmax(d->interval.low * percent, d->interval.high * percent);
     results_text_format(text, "%.0f%% %s %s (95%% CI %.0f%% to %.0f%%)", d->mean * percent,
                         d->mean < 0 ? less : "more", what,
                         fmin(d->interval.low * percent, d->interval.high * percent),
-                        fmax(d->interval.low * percent, d->interval.high * percent));
+                        d->mean < 0 ? fmin(high, 100) : high);
 }
 
 static void describe_gain(const struct tradeoff *t, struct results_text *text)
@@ -138,11 +141,12 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
         results_text_add(text, "The sweep does not include the current values.");
         return;
     }
-    results_text_add(text, "With the balanced setting, a run loses ");
+    results_text_format(text, "Compared with the %s, the balanced setting loses ",
+                        fixes_matter(t->survey) ? "fixes alone" : "current values");
     describe_change(&change->costs[RESULTS_COST_LOST_WORK], "less", "work", text);
     results_text_add(text, " and writes ");
     describe_change(&change->costs[RESULTS_COST_BYTES], "fewer", "bytes", text);
-    results_text_add(text, fixes_matter(t->survey) ? " than with the fixes alone." : ".");
+    results_text_char(text, '.');
     if (change->rescued > change->broken) {
         results_text_format(text, " It prevents %" PRIu32 " bad outcome%s in %" PRIu32 " runs.",
                             change->rescued - change->broken,
@@ -272,7 +276,9 @@ static void add_costs(const struct tradeoff_column *columns, uint32_t n, struct 
                 {"Bytes written", SURVEY_BYTES, RESULTS_COST_BYTES},
                 {"Requests", SURVEY_REQUESTS, RESULTS_COST_REQUESTS}};
     uint32_t wrong = 0;
+    double least_ns = (double)INFINITY;
     for (uint32_t c = 0; c < n; c++) {
+        least_ns = fmin(least_ns, columns[c].point->all[SURVEY_LOST_WORK].mean);
         wrong += columns[c].point->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT];
     }
     util_table_add(table, wrong > 0 ? "Failed, hung, wrong" : "Failed or hung");
@@ -285,7 +291,9 @@ static void add_costs(const struct tradeoff_column *columns, uint32_t n, struct 
         for (uint32_t c = 0; c < n; c++) {
             const struct survey_estimate *estimate = &columns[c].point->all[rows[r].metric];
             char value[RESULTS_PAGE_WIDTH_MIN] = "-";
-            if (estimate->n > 0) {
+            if (rows[r].metric == SURVEY_LOST_WORK) {
+                (void)results_slot_time_like(value, llround(estimate->mean), llround(least_ns));
+            } else if (estimate->n > 0) {
                 (void)results_cost_format(value, rows[r].cost, llround(estimate->mean));
             }
             util_table_add(table, value);

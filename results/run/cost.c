@@ -32,6 +32,19 @@ const char *results_cost_name(enum results_cost cost)
     return costs[cost].name;
 }
 
+const char *results_slot_time_like(char buffer[RESULTS_PAGE_WIDTH_MIN], int64_t ns, int64_t unit_ns)
+{
+    // It would round to 0 in hours.
+    bool is_tiny = unit_ns != 0 && unit_ns > -NS_PER_HOUR / 100 && unit_ns < NS_PER_HOUR / 100;
+    double amount =
+        (ns < 0 ? -(double)ns : (double)ns) / (double)(is_tiny ? NS_PER_S : NS_PER_HOUR);
+    int decimals = ns == 0 || amount >= 100 ? 0 : amount >= 10 ? 1 : amount >= 1 ? 2 : 3;
+
+    (void)snprintf(buffer, RESULTS_PAGE_WIDTH_MIN, "%s%.*f slot-%c", ns < 0 ? "-" : "", decimals,
+                   amount, is_tiny ? 's' : 'h');
+    return buffer;
+}
+
 const char *results_cost_format(char buffer[RESULTS_PAGE_WIDTH_MIN], enum results_cost cost,
                                 int64_t value)
 {
@@ -42,13 +55,7 @@ const char *results_cost_format(char buffer[RESULTS_PAGE_WIDTH_MIN], enum result
         return results_duration(buffer, value);
     }
     if (costs[cost].kind == SLOT_TIME) {
-        bool is_tiny = size > 0 && size < NS_PER_HOUR / 100; // it would round to 0 in hours
-        double amount = (double)size / (double)(is_tiny ? NS_PER_S : NS_PER_HOUR);
-        int decimals = size == 0 || amount >= 100 ? 0 : amount >= 10 ? 1 : amount >= 1 ? 2 : 3;
-
-        (void)snprintf(buffer, RESULTS_PAGE_WIDTH_MIN, "%s%.*f slot-%c", value < 0 ? "-" : "",
-                       decimals, amount, is_tiny ? 's' : 'h');
-        return buffer;
+        return results_slot_time_like(buffer, value, value);
     }
     if (value < 0) {
         *at++ = '-';

@@ -43,6 +43,9 @@ const char *results_cost_name(enum results_cost cost);
 // Formats a value, which may be negative, with its unit. Returns `buffer`.
 const char *results_cost_format(char buffer[RESULTS_PAGE_WIDTH_MIN], enum results_cost cost,
                                 int64_t value);
+// Formats slot time in the unit that suits `unit_ns`, such as the smallest value of a column.
+const char *results_slot_time_like(char buffer[RESULTS_PAGE_WIDTH_MIN], int64_t ns,
+                                   int64_t unit_ns);
 
 // Returns the outcome of a recorded run.
 enum model_outcome results_record_outcome(const struct results_record *record);

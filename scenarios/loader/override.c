@@ -168,6 +168,19 @@ static void put_value(const struct path *path, uint32_t i, struct scenario_node 
     scenario_node_put(map, value);
 }
 
+// Whoever passes Flink's configuration to a scenario without a profile asks about Flink.
+static void assume_flink(struct scenario_loader *loader, struct scenario_place place)
+{
+    if (scenario_node_find(loader->root, "profile") == NULL) {
+        struct scenario_node *profile =
+            scenario_node_new(loader, SCENARIO_NODE_SCALAR, SCENARIO_OVERRIDE, place);
+        profile->key = "profile";
+        profile->key_place = place;
+        profile->text = "flink-1.20";
+        scenario_node_put(loader->root, profile);
+    }
+}
+
 static void path_apply(const struct path *path, struct scenario_node *value)
 {
     struct scenario_node *at = path->loader->root;
@@ -185,6 +198,7 @@ static void path_apply(const struct path *path, struct scenario_node *value)
             if (i == 0 && strcmp(value->key, "config-file") == 0 &&
                 value->kind == SCENARIO_NODE_SCALAR) {
                 scenario_config_file_apply(path->loader, value, SCENARIO_CONFIG);
+                assume_flink(path->loader, value->place);
             }
             return;
         }

@@ -3,6 +3,8 @@
 """Pastes the advice for random configurations and jobs, and checks that it worked.
 
     RECOUP=PROGRAM paste_property.py CASES [FIRST_SEED]
+
+Tuning takes most of the time, so campaigns of up to 100 cases tune only one case in eight.
 """
 import json
 import math
@@ -74,12 +76,13 @@ def bad_runs(user, name):
     return [run['state'] for run in result['runs'] if run['state'] != 'FINISHED']
 
 
-def check(seed, user):
+def check(seed, user, tunes):
     draw = random.Random(seed)
     form = formats.ALL[seed % len(formats.ALL)]
     name = user.write(*form(draw_options(draw), draw.choice(['1.20', '2.1'])))
     job, adaptive = draw_job(draw)
-    advise = ('advise', user.write('job.yaml', job), '--config', name, '-j', 1)
+    advise = ('advise', user.write('job.yaml', job), '--config', name, '-j', 1,
+              *(() if tunes else ('--no-tune',)))
     before = bad_runs(user, name)
     screen = user.run(*advise).stdout
     user.paste(screen, name)
@@ -103,7 +106,7 @@ def main():
     for seed in range(first, first + cases):
         with tempfile.TemporaryDirectory() as folder:
             try:
-                check(seed, User(folder))
+                check(seed, User(folder), cases > 100 or seed % 8 == 7)
             except AssertionError as error:
                 failures += 1
                 print(f'seed {seed} ({formats.ALL[seed % len(formats.ALL)].__name__}): {error}')

@@ -51,10 +51,10 @@ class Cases(unittest.TestCase):
         return self.user.write(*form(options, version))
 
     def advice(self, name, *more):
-        return self.user.json('advise', 'job.yaml', '--config', name, *more)
+        return self.user.json('advise', 'job.yaml', '--config', name, '--no-tune', *more)
 
     def screen(self, name, *more):
-        return self.user.run('advise', 'job.yaml', '--config', name, *more).stdout
+        return self.user.run('advise', 'job.yaml', '--config', name, '--no-tune', *more).stdout
 
     def help(self, topic):
         return unwrapped(self.user.run('help', topic).stdout)

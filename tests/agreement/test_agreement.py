@@ -250,7 +250,7 @@ class Agreement(unittest.TestCase):
                 f'execution.batch.job-recovery.enabled: {enabled}\n'
                 'high-availability.type: kubernetes\nhigh-availability.storageDir: s3://b/ha\n')
             advise = ('advise', '--config', 'flink.yaml', '--runs', str(RUNS))
-            one = self.json(*advise, 'jobs/job.yaml')
+            one = self.json(*advise, 'jobs/job.yaml', '--no-tune')
             fleet = self.json(*advise, '--jobs', 'jobs', '--crashes', 'each JobManager 1 a day')
             self.assertEqual(*([line['text'] for line in x['lines']] for x in (one, fleet)))
             self.assertEqual(one['suppressions'], fleet['suppressions'])
@@ -259,12 +259,16 @@ class Agreement(unittest.TestCase):
                 for key, value in fleet['jobs'][0]['crash_' + case].items():
                     self.assertEqual(value, {**crash, **crash['means']}[key], key)
         job = ('job.yaml', '--set', 'config-file=flink.yaml')
-        runs = self.json('run', *job, '--runs', str(RUNS), '--set', 'faults=[{name: death, '
-                         'at: {uniform: {from: 0%, to: 100%}}, kill: master}]')['summary']
+        self.call('sweep', *job, '--runs', str(RUNS), '--vary', 'min-pause=0s', '--db', 'tuned.db')
+        with contextlib.closing(sqlite3.connect(self.folder / 'tuned.db')) as connection:
+            runs = connection.execute(
+                "SELECT sum(job_outcome = 'finished'), avg(effective_delay_ns), "
+                "avg(job_lost_work_ns) FROM v_run WHERE fixes = 'none' AND replication < ?",
+                (RUNS,)).fetchone()
         today = one['deaths'][0]['today']
-        self.assertEqual(today['outcomes'], runs['outcomes'])
-        for key in ('effective_delay_ns', 'lost_work_ns'):
-            self.assertAlmostEqual(today['means'][key], runs['metrics'][key]['mean'], delta=1)
+        self.assertEqual(today['outcomes']['finished'], runs[0])
+        for key, mean in zip(('effective_delay_ns', 'lost_work_ns'), runs[1:]):
+            self.assertAlmostEqual(today['means'][key], mean, delta=1)
         for words in (job, ('--config', 'flink.yaml')):
             done = subprocess.run([self.recoup, 'lint', *words], cwd=self.folder, text=True,
                                   capture_output=True)

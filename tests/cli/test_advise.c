@@ -122,8 +122,8 @@ static void the_lines_save_what_it_says(void **state)
 
     (void)state;
     support_write(support_file(job, "night.yaml"), night);
-    json_t *answer = call_json(
-        CALL("advise", "--config", write_manifest(path, "true"), "--job", job, "--format", "json"));
+    json_t *answer = call_json(CALL("advise", "--no-tune", "--config", write_manifest(path, "true"),
+                                    "--job", job, "--format", "json"));
     json_t *lines = json_object_get(answer, "lines");
     assert_in_range(json_array_size(lines), 2, 5);
     assert_non_null(line_of(answer, LEASE));
@@ -148,8 +148,8 @@ static void the_page_fits_a_screen_and_says_where_to_write(void **state)
     uint32_t lines = 0;
 
     (void)state;
-    support_program_call(&p,
-                         CALL("advise", "--config", write_manifest(path, "true"), "--job", JOB));
+    support_program_call(
+        &p, CALL("advise", "--no-tune", "--config", write_manifest(path, "true"), "--job", JOB));
     assert_code(&p, 0);
     assert_has(p.out, "With the 5 changes below");
     assert_has(p.out, "Add to spec.flinkConfiguration (");
@@ -166,8 +166,9 @@ static void the_page_fits_a_screen_and_says_where_to_write(void **state)
 static void recovery_is_switched_on_with_all_that_it_needs(void **state)
 {
     char path[512];
-    json_t *answer = call_json(CALL("advise", "--config", write_manifest(path, "false"), "--job",
-                                    JOB, "--format", "json"));
+    json_t *answer =
+        call_json(CALL("advise", "--no-tune", "--config", write_manifest(path, "false"), "--job",
+                       JOB, "--format", "json"));
     json_t *line = line_of(answer, ENABLED);
 
     (void)state;
@@ -187,7 +188,7 @@ static void lines_come_in_the_wrapper_of_the_configuration(void **state)
     support_write(support_file(path, "options.txt"),
                   "-Dhigh-availability.type=kubernetes -Dhigh-availability.storageDir=hdfs:///ha "
                   "-D" ENABLED "=true\n");
-    answer = call_json(CALL("advise", JOB, "--config", path, "--format", "json"));
+    answer = call_json(CALL("advise", "--no-tune", JOB, "--config", path, "--format", "json"));
     assert_text(json_string_value(json_object_get(line_of(answer, REGISTRATION), "text")),
                 "-D" REGISTRATION "=10s");
     json_decref(answer);
@@ -205,7 +206,7 @@ static void a_line_that_replaces_another_names_it(void **state)
                   "high-availability:\n  type: zookeeper\n  storageDir: hdfs:///ha\n"
                   "  zookeeper.quorum: zk:2181\n"
                   "cluster:\n  registration:\n    initial-timeout: 1 s\n" ENABLED ": true\n");
-    answer = call_json(CALL("advise", JOB, "--config", path, "--format", "json"));
+    answer = call_json(CALL("advise", "--no-tune", JOB, "--config", path, "--format", "json"));
     line = line_of(answer, REGISTRATION);
     assert_text(json_string_value(json_object_get(line, "text")), "initial-timeout: 10 s");
     assert_i64(json_integer_value(json_object_get(line, "replaces")), 7);
@@ -233,11 +234,11 @@ static void a_log_that_shows_late_is_named(void **state)
                        "cluster: {workers: 10, slots: 8}\n",
                        places[i]);
         support_write(support_file(path, "long.yaml"), text);
-        support_program_call(&p, CALL("advise", path));
+        support_program_call(&p, CALL("advise", "--no-tune", path));
         assert_code(&p, 0);
         assert_true((strstr(p.out, "Keep the event log on HDFS") != NULL) == (i == 0));
         support_program_release(&p);
-        json_t *answer = call_json(CALL("advise", path, "--format", "json"));
+        json_t *answer = call_json(CALL("advise", "--no-tune", path, "--format", "json"));
         json_t *left = json_object_get(answer, "left");
         assert_true(json_is_true(json_object_get(left, "log_closes")) == (i == 0));
         json_decref(answer);
@@ -266,7 +267,7 @@ static void workers_have_a_configuration_of_their_own(void **state)
                                                       "    environment:\n"
                                                       "      FLINK_PROPERTIES: |\n"
                                                       "        taskmanager.numberOfTaskSlots: 4\n");
-    support_program_call(&p, CALL("advise", "--config", path, "--job", JOB));
+    support_program_call(&p, CALL("advise", "--no-tune", "--config", path, "--job", JOB));
     assert_code(&p, 0);
     assert_has(p.out, "\n  STORAGE-DIR ");
     const char *workers = strstr(p.out, "Add to services.taskmanager.");
@@ -286,7 +287,7 @@ static void yarn_and_newer_versions_are_simulated_as_such(void **state)
     support_write(support_file(path, "flink-conf.yaml"),
                   "yarn.application-attempts: 1\nhigh-availability.type: zookeeper\n"
                   "high-availability.storageDir: hdfs:///ha\n" ENABLED ": true\n");
-    support_program_call(&p, CALL("advise", "--config", path, "--job", JOB));
+    support_program_call(&p, CALL("advise", "--no-tune", "--config", path, "--job", JOB));
     assert_code(&p, 0);
     assert_has(p.out, "40 of 40 runs failed");
     assert_has(p.out, "flink-conf.yaml:1 with:\n\nyarn.application-attempts: 10\n");
@@ -298,7 +299,7 @@ static void yarn_and_newer_versions_are_simulated_as_such(void **state)
                   "    high-availability.storageDir: hdfs:///ha\n"
                   "    " ENABLED ": true\n"
                   "    execution.batch-shuffle-mode: ALL_EXCHANGES_HYBRID_FULL\n");
-    support_program_call(&p, CALL("advise", "--config", path, "--job", JOB));
+    support_program_call(&p, CALL("advise", "--no-tune", "--config", path, "--job", JOB));
     assert_code(&p, 0);
     assert_has(p.out, "execution.batch-shuffle-mode: ALL_EXCHANGES_BLOCKING");
     support_program_release(&p);
@@ -348,7 +349,7 @@ static void a_scenario_is_enough(void **state)
     struct support_program p;
 
     (void)state;
-    support_program_call(&p, CALL("advise", JOB));
+    support_program_call(&p, CALL("advise", "--no-tune", JOB));
     assert_code(&p, 0);
     assert_has(p.out, "Add to config (");
     assert_has(p.out, LEASE ": 75 s\n");
@@ -362,7 +363,7 @@ static void the_configuration_decides_on_its_surroundings(void **state)
     char path[512];
 
     (void)state;
-    support_program_call(&p, CALL("advise", SUPPORT_SCENARIOS "tiny.yaml", "--config",
+    support_program_call(&p, CALL("advise", "--no-tune", SUPPORT_SCENARIOS "tiny.yaml", "--config",
                                   write_manifest(path, "true")));
     assert_code(&p, 0);
     assert_has(p.out, "specifies ideal.");
@@ -384,7 +385,8 @@ static void nothing_guards_a_recovery_that_is_off(void **state)
                   "version: 1\nname: short\nprofile: flink-1.20\n"
                   "job: {stages: [{name: only, parallelism: 1, duration: 20 s}]}\n"
                   "cluster: {workers: 1, slots: 1}\n");
-    json_t *answer = call_json(CALL("advise", "--config", path, "--job", job, "--format", "json"));
+    json_t *answer =
+        call_json(CALL("advise", "--no-tune", "--config", path, "--job", job, "--format", "json"));
     assert_int_equal(json_array_size(json_object_get(answer, "lines")), 0);
     json_decref(answer);
 }
@@ -399,7 +401,8 @@ static void an_election_comes_with_what_it_needs(void **state)
     support_write(support_file(path, "config.yaml"),
                   "state.checkpoints.dir: gs://lake/checkpoints\nkubernetes.cluster-id: night\n");
     support_write(support_file(job, "night.yaml"), night);
-    json_t *answer = call_json(CALL("advise", "--config", path, "--job", job, "--format", "json"));
+    json_t *answer =
+        call_json(CALL("advise", "--no-tune", "--config", path, "--job", job, "--format", "json"));
     assert_text(
         json_string_value(json_object_get(line_of(answer, "high-availability.type"), "value")),
         "kubernetes");
@@ -416,7 +419,7 @@ static void what_cannot_be_advised_on(void **state)
 
     (void)state;
     assert_usage(CALL("advise"), "nothing to advise on");
-    assert_usage(CALL("advise", JOB, "--job", JOB), "two jobs; name one");
+    assert_usage(CALL("advise", "--no-tune", JOB, "--job", JOB), "two jobs; name one");
     assert_usage(CALL("advise", "."), "is a folder: --jobs . ranks all jobs in it");
     assert_usage(CALL("advise", SUPPORT_SCENARIOS "broken.yaml"), "unknown key 'paralelism'");
     assert_usage(CALL("advise", "--config", "no-such.yaml"), "no-such.yaml");

@@ -94,7 +94,6 @@ static void what_was_meant(void **state)
     assert_usage(CALL("init"), "\n  recoup import ");
     assert_usage(CALL("init"), "\n  recoup list scenarios ");
     assert_usage(CALL("init"), "\n  recoup sweep job.yaml ");
-    assert_usage(CALL("sweep", TINY, "--db", path), "is a scenario, no sweep: recoup run ");
     support_write(
         support_file(path, "job.json"),
         "{\"jid\": \"0a1b\", \"name\": \"nightly\", \"state\": \"FINISHED\", \"vertices\": []}");

@@ -103,9 +103,9 @@ static void wrong_questions_are_exit_code_2(void **state)
     assert_code(&p, 2);
     assert_has(p.err, "no database given");
     support_program_release(&p);
-    support_program_call(&p, CALL("recommend", path));
+    support_program_call(&p, CALL("recommend", path, "--at-most", "delay 1 min"));
     assert_code(&p, 2);
-    assert_has(p.err, "nothing to minimize: --minimize METRIC");
+    assert_has(p.err, "need an objective, such as --minimize");
     support_program_release(&p);
     support_program_call(
         &p, CALL("recommend", path, "--minimize", "lost-wrok", "--at-most", "delay p95 5"));
@@ -141,7 +141,7 @@ static void help(void **state)
     (void)state;
     support_program_call(&p, CALL("recommend", "--help"));
     assert_code(&p, 0);
-    assert_has(p.out, "Usage: recoup recommend DB --minimize");
+    assert_has(p.out, "Usage: recoup recommend DB [--minimize");
     assert_has(p.out, "--at-most");
     assert_has(p.out, "Exit code 1");
     support_program_release(&p);

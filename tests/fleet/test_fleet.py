@@ -125,10 +125,13 @@ class Fleet(unittest.TestCase):
 
     def test_recovery_is_enabled_only_if_it_is_clearly_better(self):
         self.write('flink.yaml', CONFIG % 'false')
-        self.assertEqual(self.answer()['lines'], [])
+        shutil.rmtree(self.path('jobs'))
+        os.mkdir(self.path('jobs'))
+        self.write('jobs/one-wave.yaml', SCENARIO)
+        self.assertEqual(self.answer('--period', '1 day')['lines'], [])
         self.write('jobs/long.yaml', SCENARIO.replace('parallelism: 8, duration: 1 min',
                                                       'parallelism: 160, duration: 20 min'))
-        answer = self.answer()
+        answer = self.answer('--period', '1 day')
         self.assertIn('execution.batch.job-recovery.enabled', [x['key'] for x in answer['lines']])
         self.assertLess(answer['month_with_lines']['lost_work_ns'],
                         answer['month_today']['lost_work_ns'] / 2)

@@ -99,7 +99,9 @@ class WrongOutput(Case):
                          [(RECOVERY, 'false')])
         self.assertEqual(advice['deaths'][0]['with_lines']['outcomes']['wrong-output'], 0)
         self.assertEqual(result('advise', SOURCE, sets=[f'config.{RECOVERY}=false'])['lines'], [])
-        self.assertIn('Make duplicate rows rarer', prose('advise', SINK))
+        self.assertIn('Make duplicate rows rarer', prose('advise', SINK, '--no-tune'))
+        crash = result('advise', SINK)['deaths'][0]
+        self.assertLess(crash['with_lines']['wrong_output'], crash['today']['wrong_output'] / 4)
 
     def test_lint_warns_where_it_recommends_recovery(self):
         config = self.write('config.yaml', CLUSTER.replace('true', 'false'))

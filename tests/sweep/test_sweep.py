@@ -196,10 +196,10 @@ class Runs(SweepCase):
     # A table full of zeros would look like good news.
     def test_a_sweep_in_which_no_master_dies_says_so(self):
         self.write('tiny.yaml', SCENARIO[:SCENARIO.index('faults:')])
-        self.sweep(words=['No master died: these runs say nothing about recovery.'])
+        self.sweep(words=['No JobManager failed'])
 
     def test_all_runs_stand_in_the_database(self):
-        done = self.sweep(words=['flush-interval=100ms', '24 as expected', 'recoup report a.db'])
+        done = self.sweep(words=['100 ms   ', '24 as expected', 'recoup report a.db'])
         self.assertEqual(done.stderr, '')
         self.assertNotIn('No master died', done.stdout)
         self.assertEqual(self.states(), {'done': 24})
@@ -403,8 +403,8 @@ class Asking(SweepCase):
 
     def test_wrong_usage(self):
         for arguments, words in (
-                (['sweep'], 'no sweep given'), (['sweep', 'small.yaml'], '--db FILE is missing'),
                 (['sweep', 'small.yaml', '--db', ''], 'name of the file is empty'),
+                (['sweep'], 'no job or sweep file given'),
                 (['sweep', 'small.yaml', '--db', 'small.yaml'], 'a scenario or a sweep'),
                 (['merge', 'tiny.yaml', 'small.yaml'], 'a scenario or a sweep'),
                 (['sweep', 'small.yaml', '--db', 'x.db', '-j', '0'], '-j: expected a number'),

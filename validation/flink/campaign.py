@@ -19,6 +19,7 @@ from jobs import JOBS
 from plan import resolved, stage_names
 from services import Services
 
+SPDX = '# SPDX-License-Identifier: GPL-3.0-or-later\n'
 RECOVERY = 'execution.batch.job-recovery'
 ELECTION = 'high-availability.kubernetes.leader-election'
 # Timeouts are shortened to fit jobs of 12 s, and keep the order of Flink's defaults:
@@ -123,8 +124,10 @@ class Campaign:
         for job, program in JOBS.items():
             install.call(str(recoup), 'import', self.work / f'{job}.json', '--splits',
                          program.splits, '-o', folder)
+            scenario = folder / f'{job}.yaml'
+            scenario.write_text(SPDX + scenario.read_text(encoding='utf-8'), encoding='utf-8')
             baselines[job] = read_records(self.work / f'{job}.jsonl')[0]
-            stages[job] = stage_names(resolved(recoup, folder / f'{job}.yaml')[0])
+            stages[job] = stage_names(resolved(recoup, scenario)[0])
             append(folder / 'fault-free.jsonl', baselines[job])
         generator = random.Random(seed)
         for number in range(runs):

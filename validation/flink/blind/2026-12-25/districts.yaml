@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
 # Written by recoup import from an archive of Flink's history server.
 # Recorded: 8.9 s. Simulated without faults: 8.52 s.
 version: 1

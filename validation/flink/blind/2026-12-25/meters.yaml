@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
 # Written by recoup import from an archive of Flink's history server.
 # Recorded: 12.2 s. Simulated without faults: 11.6 s.
 version: 1

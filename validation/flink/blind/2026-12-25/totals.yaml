@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
 # Written by recoup import from an archive of Flink's history server.
 # Recorded: 11.9 s. Simulated without faults: 11.3 s.
 version: 1

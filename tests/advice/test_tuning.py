@@ -1,0 +1,237 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The default sweep, its screen, and the tuning of `advise`."""
+import contextlib
+import pathlib
+import re
+import shlex
+import shutil
+import sqlite3
+import tempfile
+import unittest
+
+from user import User
+
+EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'examples'
+PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
+FLUSH = 'job-event.store.write-buffer.flush-interval'
+CLUSTER = '''apiVersion: flink.apache.org/v1beta1
+kind: FlinkDeployment
+metadata: {name: orders}
+spec:
+  flinkVersion: v1_20
+  flinkConfiguration:
+    high-availability.type: kubernetes
+    high-availability.storageDir: hdfs:///flink/ha
+    execution.batch.job-recovery.enabled: "true"
+'''
+FIXED = CLUSTER + '''    high-availability.kubernetes.leader-election.lease-duration: 75 s
+    cluster.registration.initial-timeout: 10 s
+    taskmanager.registration.timeout: 1 d
+    resourcemanager.taskmanager-registration.timeout: 5 min
+    env.java.opts.jobmanager: -Xrs
+'''
+JOB = '''version: 1
+name: job
+profile: flink-1.20
+config-file: flink.yaml
+job:
+  stages:
+    - {name: scan, parallelism: 8, duration: 1 min, output: 1 mb,
+       source: {connector: filesystem, splits: 400}}
+    - {name: join, parallelism: 48, duration: {lognormal: {median: 2 min, sigma: 0.3}},
+       inputs: [{from: scan}]}
+cluster: {workers: 2, slots: 4}
+faults: [{at: {uniform: {from: 5%, to: 95%}}, kill: jobmanager}]
+'''
+SWEEP = f'''version: 1
+name: by-hand
+scenario: job.yaml
+axes:
+  - {{path: {PAUSE}, values: [0 s, 20 s, 3 min, 10 min]}}
+  - {{path: execution.batch.job-recovery.previous-worker.recovery.timeout, values: [30 s, 2 min]}}
+  - {{path: heartbeat.timeout, values: [50 s]}}
+replications: 20
+measure: [lost-work, delay]
+'''
+FEW = ('--vary', 'min-pause=0s,20s,10min')
+
+
+def prose(text):
+    return ' '.join(text.split())
+
+
+def options(result):
+    return {line['key']: line['value'] for line in result['lines']}
+
+
+class Tuning(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.user = User(folder.name)
+        self.user.write('flink.yaml', FIXED)
+        self.user.write('job.yaml', JOB)
+
+    def sql(self, database, query):
+        with contextlib.closing(sqlite3.connect(self.user.folder / database)) as connection:
+            return connection.execute(query).fetchall()
+
+    def sweep(self, *arguments):
+        """The screen and the JSON of a new sweep."""
+        (self.user.folder / 'new.db').unlink(missing_ok=True)
+        screen = self.user.run('sweep', 'job.yaml', '--db', 'new.db', *arguments).stdout
+        return screen, self.user.json('recommend', 'new.db')
+
+    def test_from_failures_to_a_setting_that_stays(self):
+        user = self.user
+        user.write('flink.yaml', CLUSTER)
+        screen = user.run('sweep', 'job.yaml').stdout
+        self.assertRegex(prose(screen), r'^With the current settings, \d+ of 80 runs failed.*K8S-RACE')
+        self.assertIn('confirmed with 40 new seeds', prose(screen))
+        self.assertRegex(prose(screen), 'No clear effect [^.]*buffer-size, recovery-timeout')
+        self.assertTrue(screen.startswith(user.run('recommend', 'job.db').stdout))
+        result = user.json('recommend', 'job.db')
+        self.assertEqual(options(result), options(user.json('advise', 'job.yaml')))
+        fixed, least, balanced = (result[name] for name in ('fixed', 'least_lost_work', 'balanced'))
+        self.assertLess(balanced['lost_work_ns'], 0.8 * fixed['lost_work_ns'])
+        self.assertLess(balanced['lost_work_ns'], 1.2 * least['lost_work_ns'])
+        self.assertLess(balanced['io_event_store_bytes'], least['io_event_store_bytes'])
+        self.assertEqual([key for key, value in balanced['values'].items()
+                          if value != fixed['values'][key]], ['min-pause'])
+        ((mean, runs),) = self.sql('job.db', 'SELECT mean, n FROM v_summary WHERE metric = '
+                                   f"'lost-work' AND point = '{balanced['point']}'")
+        self.assertEqual((round(mean / balanced['lost_work_ns'], 6), runs), (1, 80))
+        ((runs, points),) = self.sql('job.db', 'SELECT count(*), count(DISTINCT point_id) FROM run')
+        self.assertLess(runs, points * 80 / 3)
+        self.assertEqual(self.sql('job.db', 'SELECT DISTINCT n FROM v_pareto'), [(80,)])
+
+        user.paste(screen, 'flink.yaml')
+        user.run('lint', '--config', 'flink.yaml')
+        # The files have changed, so the places are unknown, but the options remain.
+        self.assertEqual(options(user.json('recommend', 'job.db')), options(result))
+        again = user.run('sweep', 'job.yaml').stdout
+        self.assertIn('The current values are balanced', again)
+        self.assertIn('job-2.db', again)
+
+    def test_shards_workers_and_the_printed_file_give_one_content(self):
+        user = self.user
+        user.write('flink.yaml', CLUSTER)
+        user.run('sweep', 'job.yaml', *FEW, '--db', 'whole.db', '-j', 1)
+        for shard in (1, 2):
+            screen = user.run('sweep', 'job.yaml', *FEW, '--shard', f'{shard}/2').stdout
+            self.assertIn('incomplete', screen)
+            self.assertNotIn('Add to', screen)
+        user.run('recommend', 'job-shard-1.db', codes=(4,))
+        user.run('merge', 'merged.db', 'job-shard-1.db', 'job-shard-2.db')
+        (user.folder / 'other').mkdir()
+        user.write('other/file.yaml', user.run('sweep', 'job.yaml', *FEW, '--print-sweep').stdout)
+        user.run('sweep', 'other/file.yaml')
+        shutil.copy(user.folder / 'whole.db', user.folder / 'resumed.db')
+        with contextlib.closing(sqlite3.connect(user.folder / 'resumed.db')) as connection:
+            late = '(SELECT id FROM run WHERE replication >= 10)'
+            connection.executescript(''.join(
+                f'DELETE FROM {table} WHERE run_id IN {late};'
+                for table in ('lost_work', 'failover', 'finding', 'execution')) + '''
+                DELETE FROM run WHERE replication >= 10; DELETE FROM plan WHERE replication >= 20;
+                UPDATE plan SET state = 'planned' WHERE replication >= 10''')
+        user.run('sweep', 'job.yaml', *FEW, '--db', 'resumed.db')
+        hashes = {user.run('sweep', '--hash', f'{name}.db').stdout
+                  for name in ('whole', 'merged', 'file', 'resumed')}
+        self.assertEqual(len(hashes), 1)
+        self.assertEqual(user.run('recommend', 'merged.db').stdout,
+                         user.run('recommend', 'whole.db').stdout)
+
+    def test_a_stored_run_can_be_repeated(self):
+        self.sweep(*FEW, '--runs', 4)
+        ((command, seed, fingerprint),) = self.sql(
+            'new.db', 'SELECT command, seed, fingerprint FROM run JOIN point ON point.id = point_id'
+            ' ORDER BY run_key LIMIT 1')
+        self.assertEqual(self.user.json(*shlex.split(command), '--seed', seed)['fingerprint'],
+                         fingerprint)
+
+    def test_a_wasteful_pause_is_lengthened(self):
+        self.user.write('flink.yaml', f'{FIXED}    {PAUSE}: 0 s\n')
+        screen, result = self.sweep(*FEW)
+        self.assertEqual(options(result), {PAUSE: '20 s'})
+        self.assertIn('fewer bytes', prose(screen))
+        self.assertIn('Replace the option at flink.yaml:15', screen)
+
+    def test_flagged_values_are_never_chosen(self):
+        self.user.write('flink.yaml', f'{FIXED}    {FLUSH}: 10 min\n')
+        screen, result = self.sweep('--vary', f'{FLUSH}=5s,30s')
+        self.assertIn('hung (FLUSH-LONG)', prose(screen))
+        self.assertEqual(result['current']['values']['flush-interval'], '10 min')
+        self.assertEqual(options(result), {FLUSH: '1 s'})
+
+    def test_other_faults_stay_and_expectations_do_not_count(self):
+        self.user.write('job.yaml', JOB.split('faults:')[0] + '''faults:
+  - {at: 10 s, terminate: jobmanager}
+  - {name: disk, when: {stage: join, finished: 50%}, kill: worker}
+config: {restart-strategy.type: exponential-delay}
+expect: {lost-work: {at-most: 1 s}}
+''')
+        self.sweep(*FEW, '--runs', 8)
+        (scenario,) = self.sql('new.db', 'SELECT scenario FROM point LIMIT 1')[0]
+        self.assertIn('faults.disk.when.finished = 50%', scenario)
+        self.assertNotIn('terminate', scenario)
+
+    def test_a_sweep_file(self):
+        user = self.user
+        table = user.run('sweep', user.write('sweep.yaml', SWEEP)).stdout.splitlines()
+        self.assertRegex(table[0], 'min- +recovery- +heartbeat- +failed')
+        self.assertRegex(table[2], '^0 s .* 0 of 20 .* slot-')
+        result = user.json('recommend', 'sweep.db')
+        self.assertEqual((result['verdict'], result['current']['values']['min-pause']),
+                         ('unconfirmed', '3 min'))
+        self.assertEqual(options(result), {PAUSE: '20 s'})
+        least = user.run('recommend', 'sweep.db', '--minimize', 'lost-work').stdout
+        self.assertIn(f'{PAUSE}: 0 s', least)
+        self.assertRegex(least, 'Current +Least lost work +Balanced')
+        self.assertIn('min-pause=10min', user.run('recommend', 'sweep.db', '--minimize', 'bytes').stdout)
+
+        user.write('flink.yaml', CLUSTER)
+        user.run('sweep', 'sweep.yaml', '--db', 'failing.db', codes=(1,))
+        for objective, codes in (((), (0,)), (('--minimize', 'lost-work'), (1,))):
+            screen = prose(user.run('recommend', 'failing.db', *objective, codes=codes).stdout)
+            self.assertRegex(screen, r'^With the current settings, \d+ of 20 runs failed \(.*K8S-RACE'
+                             '.* Run `recoup advise` first')
+
+    def test_a_recorded_job_and_a_configuration_in_every_command(self):
+        user = self.user
+        job = (shutil.copy(EXAMPLES / 'nightly-etl.json', user.folder), '--config', 'flink.yaml')
+        user.run('import', job[0], '-o', 'jobs')
+        self.assertEqual(user.json('run', *job)['fingerprint'],
+                         user.json('run', 'jobs/nightly-etl.yaml', *job[1:])['fingerprint'])
+        self.assertNotEqual(user.json('run', *job)['fingerprint'],
+                            user.json('run', job[0])['fingerprint'])
+        self.assertIn('--config flink.yaml', prose(user.run('curve', *job, '--points', 2).stdout))
+        self.assertIn('nightly-etl:', user.run('advise', *job, '--runs', 2, '--no-tune').stdout)
+        self.assertIn('Balanced', user.run('sweep', *job, *FEW, '--runs', 2).stdout)
+        self.assertTrue((user.folder / 'nightly-etl.db').exists())
+
+    def test_invalid_input(self):
+        user = self.user
+        user.write('sweep.yaml', SWEEP)
+        for arguments, message in (
+                (('job.yaml', '--vary', 'min-pause'), 'expected KEY=V1,V2'),
+                (('job.yaml', '--vary', 'min-pause=soon'), 'soon'),
+                (('job.yaml', '--vary', 'cluster.wrkers=1,2'), "did you mean 'workers'"),
+                (('job.yaml', '--vary', 'config.s3.secret-key=hunter2,b'), 'holds a secret'),
+                (('job.yaml', '--config', 'none.yaml'), 'none.yaml'),
+                (('sweep.yaml', '--vary', 'min-pause=1s'), 'needs a scenario'),
+                ((user.write('a.yaml', SWEEP + 'fixes: {storage: s3}\n'),), "a.yaml:10:1: 'fixes'"),
+                ((user.write('b.yaml', SWEEP + 'set: [a]\n'),), 'b.yaml:10:6: set must be a map'),
+                ((user.write('c.yaml', SWEEP + 'tune: true\nrandom-numbers: independent\n'),),
+                 "c.yaml:10:1: 'tune' needs")):
+            errors = user.run('sweep', *arguments, codes=(2,)).stderr
+            self.assertIn(message, errors)
+            self.assertNotIn('hunter2', errors)
+        self.assertEqual(list(user.folder.glob('*.db')), [])
+        printed = user.run('sweep', 'job.yaml', '--set', 'config.s3.secret-key=hunter2',
+                           '--print-sweep').stdout
+        self.assertFalse(re.search('hunter2', printed))
+
+
+if __name__ == '__main__':
+    unittest.main()

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Stratified crash times, and the coverage of their confidence intervals in simulated jobs.
+// An argument sets the number of trials: campaigns_test_strata 1000
+#include "check.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "campaigns/many.h"
+#include "models/strata.h"
+#include "results/statistics/compare.h"
+
+#define TRIALS_DEFAULT 60u
+#define JOB                                                                                        \
+    "version: 1\nname: job\nprofile: flink-1.20\nstorage: hdfs\nha: {detect: 10 s}\n"              \
+    "config: {execution.batch.job-recovery.enabled: true,\n"                                       \
+    "  cluster.registration.initial-timeout: 10 s, taskmanager.registration.timeout: 1 d}\n"       \
+    "cluster: {workers: 2, slots: 2}\njob:\n  stages:\n"                                           \
+    "  - {name: a, parallelism: 16, duration: {lognormal: {median: 1 min, sigma: 0.3}}}\n"         \
+    "  - {name: b, parallelism: 16, duration: {lognormal: {median: 2 min, sigma: 0.3}},\n"         \
+    "     inputs: [{from: a}]}\n"                                                                  \
+    "faults: [{at: {uniform: {from: 0%, to: 100%}}, kill: master}]\n"
+
+static void simulate(struct campaign_many *many, uint32_t cases, uint32_t runs)
+{
+    static const char *const sets[] = {"execution.batch.job-recovery.snapshot.min-pause=3min",
+                                       "execution.batch.job-recovery.snapshot.min-pause=20s"};
+    const struct campaign_many_events events = {0};
+    assert_true(campaign_many_init(many, cases, 5, runs));
+    campaign_many_stratify(many, 5);
+    many->version = "test";
+    for (uint32_t i = 0; i < cases; i++) {
+        const struct scenario_overrides overrides = {.sets = &sets[i], .n_sets = 1};
+        assert_int_equal(
+            scenario_parse(&many->cases[i].scenario, "job.yaml", JOB, strlen(JOB), &overrides),
+            SCENARIO_OK);
+    }
+    assert_int_equal(campaign_many_execute(many, 0, 2, &events), CAMPAIGN_MANY_COMPLETE);
+}
+
+static void each_block_has_one_crash_in_each_stratum(void **state)
+{
+    struct campaign_many many;
+    uint32_t crashes[2][MODEL_STRATA] = {{0}};
+    (void)state;
+    simulate(&many, 1, 2 * MODEL_STRATA);
+    for (uint32_t r = 0; r < many.n_seeds; r++) {
+        const struct results_record *record = &many.runs[r].record;
+        int64_t duration_ns = 0;
+        assert_true(results_record_cost(record, RESULTS_COST_FAULTLESS, &duration_ns));
+        assert_int_equal(record->facts.n_failovers, 1);
+        crashes[r / MODEL_STRATA][record->failovers[0].at_ns * MODEL_STRATA / duration_ns]++;
+    }
+    for (uint32_t i = 0; i < 2 * MODEL_STRATA; i++) {
+        assert_int_equal(crashes[i / MODEL_STRATA][i % MODEL_STRATA], 1);
+    }
+    campaign_many_release(&many);
+}
+
+static void a_single_replication_is_uniform(void **state)
+{
+    uint32_t early = 0;
+    (void)state;
+    for (uint64_t seed = 0; seed < 4000; seed++) {
+        early += model_crash_position(model_stratified_seed(seed, 0)) < UINT32_MAX / 4 ? 1 : 0;
+    }
+    assert_in_range(early, 900, 1100);
+}
+
+static uint32_t covers(double low, double high, double truth)
+{
+    return low <= truth && truth <= high ? 1 : 0;
+}
+
+// The mean over all trials stands for the true mean.
+static void intervals_cover_the_mean(void **state)
+{
+    static const enum results_cost costs[] = {RESULTS_COST_LOST_WORK, RESULTS_COST_EFFECTIVE_DELAY};
+    uint32_t trials = *(const uint32_t *)*state;
+    size_t n = (size_t)trials * MODEL_STRATA;
+    const struct results_record **records = calloc(2 * n, sizeof(const struct results_record *));
+    struct campaign_many many;
+    struct results_comparison truth;
+    assert_non_null(records);
+    simulate(&many, 2, (uint32_t)n);
+    for (size_t i = 0; i < 2 * n; i++) {
+        records[i] = &many.runs[i].record;
+    }
+    assert_true(results_compare(records, records + n, n, &truth));
+    for (size_t c = 0; c < sizeof(costs) / sizeof(costs[0]); c++) {
+        const struct results_difference *whole = &truth.costs[costs[c]];
+        uint32_t means = 0;
+        uint32_t differences = 0;
+        double narrowing = 0;
+        for (size_t at = 0; at < n; at += MODEL_STRATA) {
+            struct results_summary summary;
+            struct results_comparison change;
+            assert_true(results_summarize(records + at, MODEL_STRATA, &summary));
+            assert_true(results_compare(records + at, records + n + at, MODEL_STRATA, &change));
+            const struct results_spread *one = &summary.costs[costs[c]];
+            const struct results_interval *paired = &change.costs[costs[c]].interval;
+            means += covers(one->low_95, one->high_95, whole->baseline_mean);
+            differences += covers(paired->low, paired->high, whole->mean);
+            narrowing += (one->high_95 - one->mean) /
+                         results_t_half_width(one->sd, MODEL_STRATA, RESULTS_CONFIDENCE) / trials;
+        }
+        printf("%s: %u of %u means and %u differences covered; width %.2f of Student's\n",
+               results_cost_label(costs[c]), means, trials, differences, narrowing);
+        // Few trials leave room for sampling error.
+        uint32_t wanted = trials * (trials >= 1000 ? 93 : 88) / 100;
+        assert_true(means >= wanted && differences >= wanted);
+        assert_true(costs[c] != RESULTS_COST_LOST_WORK || narrowing < 0.95);
+    }
+    free((void *)records);
+    campaign_many_release(&many);
+}
+
+int main(int argc, char **argv)
+{
+    uint32_t trials = argc > 1 ? (uint32_t)strtoul(argv[1], NULL, 10) : TRIALS_DEFAULT;
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_block_has_one_crash_in_each_stratum),
+        cmocka_unit_test(a_single_replication_is_uniform),
+        cmocka_unit_test_prestate(intervals_cover_the_mean, &trials),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
