@@ -12,6 +12,7 @@
 struct score { // means over the selecting runs
     double bad, lost_ns, bytes;
     bool is_candidate;
+    bool is_passed_over; // was selected, but its gain is not clear
 };
 
 struct selection {
@@ -20,6 +21,7 @@ struct selection {
     struct score *scores;
     const struct survey_point *fixed;  // may be NULL
     const struct survey_point *anchor; // has the values of the given axes
+    uint32_t choice;                   // the balanced point before any change was undone
     bool failed;                       // out of memory
 };
 
@@ -67,7 +69,7 @@ static struct score score_of(const struct survey_point *point, uint32_t runs)
             n++;
         }
     }
-    return n > 0 ? (struct score){sum.bad / n, sum.lost_ns / n, sum.bytes / n, true} : sum;
+    return n > 0 ? (struct score){sum.bad / n, sum.lost_ns / n, sum.bytes / n, true, false} : sum;
 }
 
 // Scores all points. A candidate has runs and is comparable with the current setting.
@@ -220,12 +222,12 @@ static uint32_t find_balanced(const struct selection *s, uint32_t least)
     double fewest_bytes = s->scores[least].bytes;
     uint32_t balanced = SURVEY_NONE;
     for (uint32_t i = 0; i < s->survey->n_points; i++) {
-        if (is_near_least(s, i, least)) {
+        if (is_near_least(s, i, least) && !s->scores[i].is_passed_over) {
             fewest_bytes = fmin(fewest_bytes, s->scores[i].bytes);
         }
     }
     for (uint32_t i = 0; i < s->survey->n_points; i++) {
-        if (!is_near_least(s, i, least) ||
+        if (!is_near_least(s, i, least) || s->scores[i].is_passed_over ||
             s->scores[i].bytes > (1 + TRADEOFF_BYTES_MARGIN) * fewest_bytes) {
             continue;
         }
@@ -282,7 +284,8 @@ static int select_points(struct selection *s, struct tradeoff *t)
             t->verdict = TRADEOFF_ALL_FLAGGED;
             return SQLITE_OK;
         }
-        t->balanced = simplify(s, find_balanced(s, t->least));
+        s->choice = find_balanced(s, t->least);
+        t->balanced = simplify(s, s->choice);
         const struct survey_point *unchecked =
             &survey->points[survey->points[t->least].pending ? t->least : t->balanced];
         if (!unchecked->pending) {
@@ -366,6 +369,34 @@ static bool is_complete(const struct survey *survey)
     return true;
 }
 
+// A choice whose gain is not clear gives way to a simpler setting. If that one loses too much work,
+// the next choice is tried, and in the end the setting with the least lost work.
+static int select_and_confirm(struct selection *s, struct tradeoff *t)
+{
+    for (;;) {
+        int code = select_points(s, t);
+        if (code != SQLITE_OK) {
+            return code;
+        }
+        if (!is_complete(s->survey)) {
+            t->verdict = TRADEOFF_INCOMPLETE;
+        } else if (s->survey->n_failover_runs == 0) {
+            t->verdict = TRADEOFF_NO_FAILOVER;
+        }
+        if (!tradeoff_is_conclusive(t)) {
+            return SQLITE_OK;
+        }
+        if (!confirm(t)) {
+            return SQLITE_NOMEM;
+        }
+        if (s->choice == t->least || is_near_least(s, t->balanced, t->least)) {
+            return find_effects(t) ? SQLITE_OK : SQLITE_NOMEM;
+        }
+        s->scores[s->choice].is_passed_over = true;
+        *t = (struct tradeoff){.survey = s->survey};
+    }
+}
+
 int tradeoff_find(struct tradeoff *tradeoff, const struct survey *survey)
 {
     struct selection s;
@@ -376,20 +407,9 @@ int tradeoff_find(struct tradeoff *tradeoff, const struct survey *survey)
     for (uint32_t i = 0; i < survey->n_points; i++) {
         s.scores[i].is_candidate = s.scores[i].is_candidate && !survey->points[i].is_stopped;
     }
-    int code = select_points(&s, tradeoff);
+    int code = select_and_confirm(&s, tradeoff);
     free(s.scores);
-    if (code != SQLITE_OK || s.failed) {
-        return code != SQLITE_OK ? code : SQLITE_NOMEM;
-    }
-    if (!is_complete(survey)) {
-        tradeoff->verdict = TRADEOFF_INCOMPLETE;
-    } else if (survey->n_failover_runs == 0) {
-        tradeoff->verdict = TRADEOFF_NO_FAILOVER;
-    }
-    if (!tradeoff_is_conclusive(tradeoff)) {
-        return SQLITE_OK;
-    }
-    return confirm(tradeoff) && find_effects(tradeoff) ? SQLITE_OK : SQLITE_NOMEM;
+    return code == SQLITE_OK && s.failed ? SQLITE_NOMEM : code;
 }
 
 bool tradeoff_is_conclusive(const struct tradeoff *tradeoff)

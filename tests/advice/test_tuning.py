@@ -44,6 +44,20 @@ job:
 cluster: {workers: 2, slots: 4}
 faults: [{at: {uniform: {from: 5%, to: 95%}}, kill: jobmanager}]
 '''
+ONE_WAVE = '''version: 1
+name: one-wave
+profile: flink-1.20
+storage: hdfs
+config: {execution.batch.job-recovery.enabled: true}
+cluster: {workers: 16, slots: 4}
+job:
+  stages:
+    - {name: s0, parallelism: 64, output: 16 mb,
+       source: {connector: filesystem, splits: 64},
+       duration: {lognormal: {median: 10 min, sigma: 0.5}}}
+    - {name: s1, parallelism: 64, output: 16 mb, inputs: [{from: s0}],
+       duration: {lognormal: {median: 10 min, sigma: 0.5}}}
+'''
 SWEEP = f'''version: 1
 name: by-hand
 scenario: job.yaml
@@ -176,6 +190,13 @@ expect: {lost-work: {at-most: 1 s}}
         self.assertIn('faults.disk.when.finished = 50%', scenario)
         self.assertNotIn('terminate', scenario)
 
+    def test_a_choice_without_a_clear_gain_gives_way_to_the_next(self):
+        # A pause of 2 min is within 15% of the least lost work, but hardly better than 3 min.
+        self.user.write('wave.yaml', ONE_WAVE)
+        self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=0s,30s,1min,2min')
+        result = self.user.json('recommend', 'wave.db')
+        self.assertEqual((result['verdict'], options(result)[PAUSE]), ('confirmed', '1 min'))
+
     def test_a_sweep_file(self):
         user = self.user
         table = user.run('sweep', user.write('sweep.yaml', SWEEP)).stdout.splitlines()
@@ -188,7 +209,9 @@ expect: {lost-work: {at-most: 1 s}}
         least = user.run('recommend', 'sweep.db', '--minimize', 'lost-work').stdout
         self.assertIn(f'{PAUSE}: 0 s', least)
         self.assertRegex(least, 'Current +Least lost work +Balanced')
-        self.assertIn('min-pause=10min', user.run('recommend', 'sweep.db', '--minimize', 'bytes').stdout)
+        fewest = user.run('recommend', 'sweep.db', '--minimize', 'io-event-store-bytes').stdout
+        # A longer pause writes more here, because the subtasks that run again are logged again.
+        self.assertRegex(fewest, r'Take\s+min-pause=20s')
 
         user.write('flink.yaml', CLUSTER)
         user.run('sweep', 'sweep.yaml', '--db', 'failing.db', codes=(1,))

@@ -143,7 +143,7 @@ static void help(void **state)
     assert_code(&p, 0);
     assert_has(p.out, "Usage: recoup recommend DB [--minimize");
     assert_has(p.out, "--at-most");
-    assert_has(p.out, "Exit code 1");
+    assert_has(p.out, "The exit code is 1");
     support_program_release(&p);
     support_program_call(&p, CALL("--help"));
     assert_has(p.out, "recommend");
