@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/lint_config.h"
 #include "cli/output.h"
 #include "cli/program.h"
 #include "cli/signals.h"
@@ -15,10 +16,11 @@
 #include "util/replace_file.h"
 
 static const struct cli_option report_options[] = {
-    {"o", "FILE", CLI_TEXT, false, "where the report goes (DB with .html; - for the terminal)"},
+    {"o", "FILE", CLI_TEXT, false, "output file, or - for standard output (DB with .html)"},
     {"format", "html|md|svg|csv|json", CLI_CHOICE("html|md|svg|csv|json"), false,
      "page, table for a pull request, figure, or data (html)"},
-    {"figure", "NAME", CLI_CHOICE(OVERVIEW_FIGURE_CHOICES), false, "svg: which one (pareto)"},
+    {"figure", "NAME", CLI_CHOICE(OVERVIEW_FIGURE_CHOICES), false,
+     "write this chart as SVG (pareto)"},
     {"axis", "NAME", CLI_TEXT, false, "svg: of axis and heat (the axis that moves most)"},
     {"metric", "NAME", CLI_CHOICE(OVERVIEW_METRIC_CHOICES), false,
      "svg: of axis, heat and curve (lost-work)"},
@@ -31,6 +33,8 @@ struct report_command {
     const char *format;
     struct results_text path; // of the report; "-": standard output
     struct survey survey;
+    struct overview overview;
+    char today[CLI_DATE_SIZE];
     struct results_text report;
 };
 
@@ -89,7 +93,8 @@ static int check(struct report_command *c)
     const char *output = cli_arguments_value(c->arguments, "o");
     const char *format = cli_arguments_value(c->arguments, "format");
 
-    c->format = format != NULL ? format : "html";
+    c->format = cli_arguments_value(c->arguments, "figure") != NULL ? "svg" : "html";
+    c->format = format != NULL ? format : c->format;
     for (size_t i = 0; i < sizeof(of_svg) / sizeof(of_svg[0]); i++) {
         if (cli_arguments_value(c->arguments, of_svg[i]) != NULL && strcmp(c->format, "svg") != 0) {
             cli_complain("--%s goes with --format svg", of_svg[i]);
@@ -177,7 +182,7 @@ static int make_figure(struct report_command *c)
     if (choose_axis(c, &choice) != CLI_DONE) {
         return CLI_USAGE;
     }
-    if (!overview_svg(&c->survey, &choice, &c->report, &why)) {
+    if (!overview_svg(&c->overview, &choice, &c->report, &why)) {
         cli_complain("%s: there is no figure '%s': %s", c->arguments->words[0],
                      overview_figure_name(choice.figure), why);
         return CLI_USAGE;
@@ -197,24 +202,25 @@ static int make(struct report_command *c)
 {
     int code = 0;
 
-    if (strcmp(c->format, "svg") == 0) {
-        return make_figure(c);
-    }
-    if (strcmp(c->format, "html") == 0) {
-        overview_html(&c->survey, base_name(c->program->name), &c->report);
-    } else if (strcmp(c->format, "md") == 0) {
-        overview_markdown(&c->survey, base_name(c->program->name), &c->report);
-    } else if (strcmp(c->format, "csv") == 0) {
+    if (strcmp(c->format, "csv") == 0) {
         code = overview_csv(&c->survey, &c->report);
-    } else {
+    } else if (strcmp(c->format, "json") == 0) {
         code = overview_json(&c->survey, &c->report);
+    } else {
+        code = overview_init(&c->overview, &c->survey, base_name(c->program->name),
+                             cli_today(c->today));
     }
     if (code != 0) {
         results_database_fail(&c->survey.database, code);
         cli_complain_lines(&c->survey.database.message);
         return CLI_OUTSIDE;
     }
-    return CLI_DONE;
+    if (strcmp(c->format, "html") == 0) {
+        overview_html(&c->overview, &c->report);
+    } else if (strcmp(c->format, "md") == 0) {
+        overview_markdown(&c->overview, &c->report);
+    }
+    return strcmp(c->format, "svg") == 0 ? make_figure(c) : CLI_DONE;
 }
 
 static int deliver(struct report_command *c)
@@ -260,6 +266,7 @@ static int report_execute(const struct cli_program *program, const struct cli_ar
         if (code == CLI_DONE) {
             code = deliver(&c);
         }
+        overview_release(&c.overview);
         survey_release(&c.survey);
     }
     results_text_release(&c.report);
@@ -272,10 +279,10 @@ const struct cli_command cli_report = {
     .usage = "DB [OPTION]...",
     .summary = "Shows what the runs of a database say, as one page that opens offline.",
     .about =
-        "DB is what recoup sweep or recoup run --db wrote; it is only read. A page is written\n"
-        "beside it; the other formats go to standard output unless -o names a file. The\n"
-        "same database gives the same bytes.\n\n"
-        "Figures: pareto, requests and price (the front by bytes, requests and price),\n"
+        "DB is a database from recoup sweep or recoup run --db. The page shows the current and\n"
+        "the recommended settings, and is written next to DB. Other formats go to standard\n"
+        "output unless you specify -o.\n\n"
+        "Figures: pareto, requests and price (lost work against bytes, requests and price),\n"
         "difference, axis, heat, causes, outage, curve, timeline. Metrics: lost-work, delay,\n"
         "makespan, outage, bytes, requests, price.\n\n",
     .options = report_options,
@@ -284,6 +291,7 @@ const struct cli_command cli_report = {
     .words_max = 1,
     .missing = "no database given: recoup report DB",
     .examples = "recoup report flush.db -o flush.html  # its answer as a page\n"
-                "recoup report flush.db --format md  # for a pull request\n",
+                "recoup report flush.db --format md  # for a pull request\n"
+                "recoup report flush.db --figure pareto -o chart.svg  # the trade-off chart\n",
     .execute = report_execute,
 };

@@ -8,17 +8,18 @@
 
 #include "results/figures/figures.h"
 
+#define SERIES_MAX 4u // more lines are hard to tell apart
+
 struct curve {
     struct drawing *drawing;
+    const struct figure_focus *focus;
     const struct survey *survey;
     uint32_t axis;
     uint32_t series;
     enum survey_metric metric;
-    bool relative;
     uint32_t n_series;
     struct survey_estimate *estimates; // [series * n_values + value]
     uint32_t *selected;
-    uint32_t *base; // of the first value, for differences
     struct results_scale y;
     struct results_scale x; // for an axis with many values
     double left;
@@ -36,64 +37,42 @@ enum survey_metric figure_time_metric(const struct survey *survey)
     return SURVEY_MAKESPAN;
 }
 
-static bool has_value(const struct survey *survey, const struct survey_point *point, uint32_t axis,
-                      uint32_t value)
+double figure_axis_range(const struct figure_focus *focus, uint32_t axis, enum survey_metric metric,
+                         double *low, double *high)
 {
-    return axis == SURVEY_NONE || (point->values[axis] != SURVEY_NONE &&
-                                   survey->axes[axis].group_of[point->values[axis]] == value);
-}
+    uint32_t *points = malloc(((size_t)focus->survey->n_points + 1) * sizeof(*points));
 
-uint32_t figure_select(const struct survey *survey, uint32_t axis, uint32_t value, uint32_t other,
-                       uint32_t other_value, uint32_t *points)
-{
-    uint32_t n = 0;
+    *low = (double)INFINITY;
+    *high = -(double)INFINITY;
+    for (uint32_t v = 0; points != NULL && v < focus->survey->axes[axis].n_groups; v++) {
+        struct survey_estimate e;
 
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        const struct survey_point *point = &survey->points[i];
-
-        if (point->n_runs > 0 && has_value(survey, point, axis, value) &&
-            has_value(survey, point, other, other_value)) {
-            points[n++] = i;
+        figure_average(focus, &(struct figure_cell){axis, v, SURVEY_NONE, 0}, metric, points, &e);
+        if (e.n > 0) {
+            *low = fmin(*low, e.mean);
+            *high = fmax(*high, e.mean);
         }
     }
-    return n;
+    free(points);
+    return *high >= *low ? *high - *low : 0;
 }
 
-// How far the means of an axis' values lie apart.
-static double axis_range(const struct survey *survey, uint32_t axis, enum survey_metric metric,
-                         uint32_t *points)
-{
-    double low = (double)INFINITY;
-    double high = -(double)INFINITY;
-
-    for (uint32_t v = 0; v < survey->axes[axis].n_groups; v++) {
-        double sum = 0;
-        uint32_t n = figure_select(survey, axis, v, SURVEY_NONE, 0, points);
-
-        for (uint32_t i = 0; i < n; i++) {
-            sum += survey->points[points[i]].all[metric].mean;
-        }
-        if (n > 0) {
-            low = fmin(low, sum / n);
-            high = fmax(high, sum / n);
-        }
-    }
-    return high >= low ? high - low : 0;
-}
-
-void figure_axes(const struct survey *survey, enum survey_metric metric, uint32_t *first,
+void figure_axes(const struct figure_focus *focus, enum survey_metric metric, uint32_t *first,
                  uint32_t *second)
 {
-    uint32_t *points = malloc(((size_t)survey->n_points + 1) * sizeof(*points));
+    const struct survey *survey = focus->survey;
+    double low;
+    double high;
     double most = -1;
     double next = -1;
 
     *first = SURVEY_NONE;
     *second = SURVEY_NONE;
-    for (uint32_t a = 0; points != NULL && a < survey->n_axes; a++) {
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
         uint32_t n = survey->axes[a].n_groups;
-        double range =
-            n > 1 && n <= 2 * FIGURE_VALUES_MAX ? axis_range(survey, a, metric, points) : -1;
+        double range = n > 1 && n <= 2 * FIGURE_VALUES_MAX
+                           ? figure_axis_range(focus, a, metric, &low, &high)
+                           : -1;
 
         if (range > most) {
             next = most;
@@ -105,37 +84,27 @@ void figure_axes(const struct survey *survey, enum survey_metric metric, uint32_
             *second = a;
         }
     }
-    free(points);
 }
 
-uint32_t figure_series(const struct survey *survey, uint32_t axis)
+uint32_t figure_series(const struct figure_focus *focus, uint32_t axis)
 {
     uint32_t best = SURVEY_NONE;
-    uint32_t fewest = DRAWING_SERIES + 1;
+    double most = -1;
 
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        uint32_t n = survey->axes[a].n_groups;
+    for (uint32_t a = 0; a < focus->survey->n_axes; a++) {
+        uint32_t n = focus->survey->axes[a].n_groups;
+        double low;
+        double high;
+        double range = a != axis && focus->is_shown[a] && n > 1 && n <= SERIES_MAX
+                           ? figure_axis_range(focus, a, SURVEY_LOST_WORK, &low, &high)
+                           : -1;
 
-        if (a != axis && n > 1 && n < fewest) {
+        if (range > most) {
             best = a;
-            fewest = n;
+            most = range;
         }
     }
     return best;
-}
-
-static void estimate_one(struct curve *c, uint32_t series, uint32_t value,
-                         struct survey_estimate *estimate)
-{
-    uint32_t n = figure_select(c->survey, c->axis, value, c->series, series, c->selected);
-
-    if (c->relative) {
-        uint32_t n_base = figure_select(c->survey, c->axis, 0, c->series, series, c->base);
-
-        survey_average_difference(c->survey, c->selected, n, c->base, n_base, c->metric, estimate);
-    } else {
-        survey_average(c->survey, c->selected, n, c->metric, estimate);
-    }
 }
 
 static bool estimate_all(struct curve *c)
@@ -147,16 +116,16 @@ static bool estimate_all(struct curve *c)
     c->n_series = c->series == SURVEY_NONE ? 1 : c->survey->axes[c->series].n_groups;
     c->estimates = calloc((size_t)c->n_series * axis->n_groups + 1, sizeof(*c->estimates));
     c->selected = malloc(((size_t)c->survey->n_points + 1) * sizeof(*c->selected));
-    c->base = malloc(((size_t)c->survey->n_points + 1) * sizeof(*c->base));
-    if (c->estimates == NULL || c->selected == NULL || c->base == NULL) {
+    if (c->estimates == NULL || c->selected == NULL) {
         return false;
     }
     for (uint32_t i = 0; i < c->n_series * axis->n_groups; i++) {
         struct survey_estimate *e = &c->estimates[i];
+        struct figure_cell cell = {c->axis, i % axis->n_groups, c->series, i / axis->n_groups};
 
-        estimate_one(c, i / axis->n_groups, i % axis->n_groups, e);
+        figure_average(c->focus, &cell, c->metric, c->selected, e);
         if (e->n > 0) {
-            bool below = c->relative || e->mean < 0;
+            bool below = e->mean < 0;
 
             high = fmax(high, isfinite(e->high) ? e->high : e->mean);
             low = fmin(low, isfinite(e->low) && below ? e->low : e->mean);
@@ -245,7 +214,7 @@ static void explain(const struct curve *c, uint32_t series, uint32_t value,
     }
     results_text_format(title, ": %s", results_quantity(mean, quantity, e->mean));
     if (isfinite(e->low)) {
-        results_text_format(title, " (95 %%: %s to %s)",
+        results_text_format(title, " (95%% CI %s to %s)",
                             results_quantity(low, quantity, survey_shown_low(e)),
                             results_quantity(high, quantity, e->high));
     }
@@ -345,36 +314,21 @@ static void draw_legend(const struct curve *c)
     results_text_release(&word);
 }
 
-static void title_of(const struct curve *c, char *title, size_t size)
-{
-    const struct survey_metric_fact *fact = survey_metric_fact(c->metric);
-
-    if (c->relative) {
-        (void)snprintf(title, size, "%s beyond that at %.40s", fact->title,
-                       c->survey->axes[c->axis].group_texts[0]);
-    } else {
-        (void)snprintf(title, size, "%s", fact->axis);
-    }
-}
-
 static void draw(struct curve *c)
 {
     const struct survey_metric_fact *fact = survey_metric_fact(c->metric);
-    double height = (c->drawing->width > 500 ? 300 : 260) + legend_height(c);
+    double height = (c->drawing->width > 500 ? 300 : 230) + legend_height(c);
     char label[200];
-    char title[96];
 
     c->left = 74;
     c->top = 36 + legend_height(c);
     c->bottom = height - 46;
     results_scale_span(&c->y, c->bottom, c->top);
-    (void)snprintf(label, sizeof(label), "%s %s against %.60s, with 95 %% intervals",
-                   c->relative ? "Difference of" : "Mean", fact->title,
+    (void)snprintf(label, sizeof(label), "Mean %s against %.60s", fact->title,
                    c->survey->axes[c->axis].name);
     drawing_begin(c->drawing, height, label);
     draw_legend(c);
-    title_of(c, title, sizeof(title));
-    drawing_axis_y(c->drawing, &c->y, c->left, c->drawing->width - 18, title);
+    drawing_axis_y(c->drawing, &c->y, c->left, c->drawing->width - 18, fact->axis);
     draw_values(c);
     for (uint32_t s = 0; s < c->n_series; s++) {
         draw_series(c, s);
@@ -382,15 +336,16 @@ static void draw(struct curve *c)
     drawing_end(c->drawing);
 }
 
-bool figure_axis(struct drawing *drawing, const struct survey *survey, uint32_t axis,
-                 uint32_t series, enum survey_metric metric, bool relative)
+bool figure_axis(struct drawing *drawing, const struct figure_focus *focus, uint32_t axis,
+                 uint32_t series, enum survey_metric metric)
 {
+    const struct survey *survey = focus->survey;
     struct curve c = {.drawing = drawing,
                       .survey = survey,
                       .axis = axis,
                       .series = series,
                       .metric = metric,
-                      .relative = relative};
+                      .focus = focus};
     bool drawn = survey->axes[axis].n_groups > 0 && estimate_all(&c);
 
     if (drawn) {
@@ -398,6 +353,5 @@ bool figure_axis(struct drawing *drawing, const struct survey *survey, uint32_t 
     }
     free(c.estimates);
     free(c.selected);
-    free(c.base);
     return drawn;
 }

@@ -62,7 +62,7 @@ static bool choose(struct bars *b)
 
     b->shown = with_runs;
     for (uint32_t i = 0; totals != NULL && order != NULL && with_runs != NULL && i < n; i++) {
-        if (b->survey->points[i].all[SURVEY_LOST_WORK].n > 0) {
+        if (b->survey->points[i].all[SURVEY_LOST_WORK].n > 0 && !b->survey->points[i].is_stopped) {
             totals[b->n_all] = total(b, &b->survey->points[i]);
             with_runs[b->n_all++] = i;
         }
@@ -137,41 +137,35 @@ static void draw_legend(const struct bars *b)
 
 static void draw_rows(const struct bars *b, double top, double row, double bar)
 {
-    bool narrow = b->drawing->width < 500;
-
     for (uint32_t i = 0; i < b->n_shown; i++) {
         const struct survey_point *point = &b->survey->points[b->shown[i]];
         double y = top + i * row;
         struct results_text label;
 
         results_text_init(&label);
-        results_text_format(&label, "%s %s", point->short_name, point->brief);
-        // On a phone the name stands above its bar, else beside it.
-        drawing_text_cut(b->drawing, "tick", narrow ? 0 : b->left - 8, narrow ? y + 10 : y + 13,
-                         narrow ? DRAWING_START : DRAWING_END, results_text_string(&label),
-                         (uint32_t)((narrow ? b->drawing->width : b->left - 8) / 6.2));
-        draw_bar(b, point, narrow ? y + 14 : y + 2, bar);
+        results_text_format(&label, "%s %s", point->short_name, point->label);
+        drawing_text_cut(b->drawing, "tick", 0, y + 10, DRAWING_START, results_text_string(&label),
+                         (uint32_t)(b->drawing->width / 6.2));
+        draw_bar(b, point, y + 14, bar);
         results_text_release(&label);
     }
 }
 
 static void draw(struct bars *b)
 {
-    bool narrow = b->drawing->width < 500;
-    double row = narrow ? 32 : 22;
+    double row = 32;
     double top = 14 + drawing_legend_height(b->drawing->width, b->names, b->n_parts);
     double bottom = top + b->n_shown * row;
     char note[128];
 
-    b->left = narrow ? 2 : 236;
+    b->left = 2;
     results_scale_span(&b->x, b->left, b->drawing->width - 30);
     drawing_begin(b->drawing, bottom + 46 + (b->n_shown < b->n_all ? 18 : 0), b->about);
     draw_legend(b);
     drawing_axis_x(b->drawing, &b->x, top, bottom, b->title);
-    draw_rows(b, top, row, narrow ? 14 : 17);
+    draw_rows(b, top, row, 14);
     if (b->n_shown < b->n_all) {
-        (void)snprintf(note, sizeof(note),
-                       "%u of %u points: the %u least, then the %u most; all are in the table",
+        (void)snprintf(note, sizeof(note), "%u of %u settings: the %u lowest and %u highest",
                        b->n_shown, b->n_all, b->n_shown / 2, b->n_shown / 2);
         drawing_text(b->drawing, "note", 0, bottom + 54, DRAWING_START, note);
     }
@@ -201,7 +195,7 @@ bool figure_causes(struct drawing *drawing, const struct survey *survey)
     struct bars b = {.drawing = drawing,
                      .survey = survey,
                      .title = "mean lost work per run (slot time)",
-                     .about = "Mean lost work per run by cause, a bar per point",
+                     .about = "Mean lost work per run by cause, one bar per setting",
                      .n_parts = survey->n_causes,
                      .values = causes_of};
 
@@ -218,7 +212,7 @@ bool figure_outage(struct drawing *drawing, const struct survey *survey)
     struct bars b = {.drawing = drawing,
                      .survey = survey,
                      .title = "mean outage per failover",
-                     .about = "Mean outage per failover by phase, a bar per point",
+                     .about = "Mean outage per failover by phase, one bar per setting",
                      .n_parts = MODEL_PHASE_COUNT,
                      .values = phases_of};
 

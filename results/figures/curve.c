@@ -15,6 +15,7 @@
 
 struct crash_curve {
     struct drawing *drawing;
+    const struct figure_focus *focus;
     const struct survey *survey;
     enum survey_metric metric;
     uint32_t n_series;
@@ -48,18 +49,19 @@ static uint32_t crashes_of(const struct survey *survey, uint32_t point)
     return n;
 }
 
-// The best and the worst point where both were hit often enough, else all crashes together.
+// The two compared settings if both have enough crashes, else all crashes together.
 static void choose(struct crash_curve *c)
 {
     const struct survey *survey = c->survey;
 
     c->n_series = 1;
-    c->series[0] = SURVEY_NONE;
-    if (survey->best != survey->worst && crashes_of(survey, survey->best) >= SERIES_CRASHES &&
-        crashes_of(survey, survey->worst) >= SERIES_CRASHES) {
+    c->series[0] = survey->tuning > 0 ? c->focus->center : SURVEY_NONE;
+    if (c->focus->center != c->focus->contrast &&
+        crashes_of(survey, c->focus->center) >= SERIES_CRASHES &&
+        crashes_of(survey, c->focus->contrast) >= SERIES_CRASHES) {
         c->n_series = 2;
-        c->series[0] = survey->best;
-        c->series[1] = survey->worst;
+        c->series[0] = c->focus->center;
+        c->series[1] = c->focus->contrast;
     }
 }
 
@@ -165,10 +167,9 @@ static void draw_legend(const struct crash_curve *c)
         results_text_init(&word);
         if (point == SURVEY_NONE) {
             results_text_add(&word,
-                             c->survey->n_points > 1 ? "all points" : c->survey->points[0].label);
+                             c->survey->n_points > 1 ? "all settings" : c->survey->points[0].label);
         } else {
-            results_text_format(&word, "%s %s", s == 0 ? "best" : "worst",
-                                c->survey->points[point].short_name);
+            figure_name_point(c->focus, point, &word);
         }
         drawing_legend_add(c->drawing, &legend, s, NULL, results_text_string(&word));
         results_text_release(&word);
@@ -187,9 +188,11 @@ static bool at_one_moment(const struct survey *survey)
     return furthest < 1;
 }
 
-bool figure_curve(struct drawing *drawing, const struct survey *survey, enum survey_metric metric)
+bool figure_curve(struct drawing *drawing, const struct figure_focus *focus,
+                  enum survey_metric metric)
 {
-    struct crash_curve c = {.drawing = drawing, .survey = survey, .metric = metric};
+    const struct survey *survey = focus->survey;
+    struct crash_curve c = {.drawing = drawing, .focus = focus, .survey = survey, .metric = metric};
     double height = drawing->width > 500 ? 320 : 280;
     char label[160];
     uint32_t n;
@@ -203,11 +206,11 @@ bool figure_curve(struct drawing *drawing, const struct survey *survey, enum sur
     }
     results_scale_span(&c.x, 74, drawing->width - 18);
     results_scale_span(&c.y, height - 46, 54);
-    (void)snprintf(label, sizeof(label), "%s against the moment of the crash, %u crashes",
+    (void)snprintf(label, sizeof(label), "%s against the time of the crash, %u crashes",
                    metric == SURVEY_DELAY ? "Effective delay" : "Lost work", n);
     drawing_begin(drawing, height, label);
     draw_legend(&c);
-    drawing_axis_x(drawing, &c.x, 54, height - 46, "moment of the master's death");
+    drawing_axis_x(drawing, &c.x, 54, height - 46, "time of the JobManager failure");
     drawing_axis_y(drawing, &c.y, 74, drawing->width - 18, survey_metric_fact(metric)->axis);
     for (uint32_t s = 0; s < c.n_series && n <= DOTS_MAX; s++) {
         draw_dots(&c, s);

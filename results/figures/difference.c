@@ -10,6 +10,7 @@
 struct differences {
     struct drawing *drawing;
     const struct survey *survey;
+    uint32_t least;
     uint32_t n;
     uint32_t *points; // least difference first
     struct survey_estimate *estimates;
@@ -35,8 +36,8 @@ static bool collect(struct differences *d)
     for (uint32_t i = 0; known && i < n; i++) {
         struct survey_estimate e;
 
-        survey_difference(d->survey, i, d->survey->best, SURVEY_LOST_WORK, &e);
-        if (i != d->survey->best && e.n > 1) {
+        survey_difference(d->survey, i, d->least, SURVEY_LOST_WORK, &e);
+        if (i != d->least && e.n > 1 && !d->survey->points[i].is_stopped) {
             points[d->n_all] = i;
             means[d->n_all] = e.mean;
             found[d->n_all++] = e;
@@ -76,22 +77,20 @@ static void draw_row(const struct differences *d, uint32_t i, double y)
 {
     const struct survey_point *point = &d->survey->points[d->points[i]];
     const struct survey_estimate *e = &d->estimates[i];
-    bool narrow = d->drawing->width < 500;
-    bool sure = survey_clearly_less(d->survey, d->survey->best, d->points[i], SURVEY_LOST_WORK);
+    bool sure = survey_clearly_less(d->survey, d->least, d->points[i], SURVEY_LOST_WORK);
     double low = results_scale_place(&d->x, e->low);
     double high = results_scale_place(&d->x, e->high);
-    double middle = narrow ? y + 22 : y + 9;
+    double middle = y + 22;
     char words[3][RESULTS_UNITS_SIZE];
     struct results_text label;
 
     results_text_init(&label);
-    results_text_format(&label, "%s %s", point->short_name, point->brief);
-    drawing_text_cut(d->drawing, "tick", narrow ? d->left + 6 : d->left - 8,
-                     narrow ? y + 11 : y + 13, narrow ? DRAWING_START : DRAWING_END,
+    results_text_format(&label, "%s %s", point->short_name, point->label);
+    drawing_text_cut(d->drawing, "tick", d->left + 6, y + 11, DRAWING_START,
                      results_text_string(&label),
-                     (uint32_t)((narrow ? d->drawing->width : d->left - 8) / 6.2));
+                     (uint32_t)((d->drawing->width - d->left - 6) / 6.2));
     drawing_line(d->drawing, sure ? "s0 error" : "s1 error", low, middle, high, middle);
-    results_text_format(&label, ": %s (95 %%: %s to %s)",
+    results_text_format(&label, ": %s (95%% CI %s to %s)",
                         results_quantity(words[0], RESULTS_QUANTITY_DURATION, e->mean),
                         results_quantity(words[1], RESULTS_QUANTITY_DURATION, e->low),
                         results_quantity(words[2], RESULTS_QUANTITY_DURATION, e->high));
@@ -102,41 +101,40 @@ static void draw_row(const struct differences *d, uint32_t i, double y)
 
 static void draw(struct differences *d)
 {
-    bool narrow = d->drawing->width < 500;
-    double row = narrow ? 32 : 20;
+    double row = 32;
     double top = 34;
     double bottom = top + d->n * row;
     double zero;
     struct drawing_legend legend;
     char text[128];
 
-    d->left = narrow ? 8 : 236;
+    d->left = 8;
     results_scale_span(&d->x, d->left, d->drawing->width - 30);
     zero = results_scale_place(&d->x, 0);
-    (void)snprintf(text, sizeof(text), "Lost work beyond that of the best point, #%u, run by run",
-                   d->survey->best + 1);
+    (void)snprintf(text, sizeof(text), "Paired difference in lost work from setting #%u",
+                   d->least + 1);
     drawing_begin(d->drawing, bottom + 46 + (d->n < d->n_all ? 18 : 0), text);
     drawing_legend_begin(&legend, 0, 12);
     drawing_legend_add(d->drawing, &legend, 0, NULL, "clearly more");
     drawing_legend_add(d->drawing, &legend, 3, "s1 hollow", "not clearly more");
-    (void)snprintf(text, sizeof(text), "lost work beyond that of #%u", d->survey->best + 1);
+    (void)snprintf(text, sizeof(text), "extra lost work compared with #%u", d->least + 1);
     drawing_axis_x(d->drawing, &d->x, top, bottom, text);
     drawing_line(d->drawing, "axis", zero, top - 6, zero, bottom);
     for (uint32_t i = 0; i < d->n; i++) {
         draw_row(d, i, top + i * row);
     }
     if (d->n < d->n_all) {
-        (void)snprintf(text, sizeof(text), "%u of %u points, from the closest to the farthest",
-                       d->n, d->n_all);
+        (void)snprintf(text, sizeof(text), "%u of %u settings, evenly spaced by rank", d->n,
+                       d->n_all);
         drawing_text(d->drawing, "note", 0, bottom + 54, DRAWING_START, text);
     }
     drawing_end(d->drawing);
 }
 
-bool figure_difference(struct drawing *drawing, const struct survey *survey)
+bool figure_difference(struct drawing *drawing, const struct figure_focus *focus)
 {
-    struct differences d = {.drawing = drawing, .survey = survey};
-    bool drawn = survey->best != SURVEY_NONE && collect(&d);
+    struct differences d = {.drawing = drawing, .survey = focus->survey, .least = focus->least};
+    bool drawn = collect(&d);
 
     if (drawn) {
         measure(&d);

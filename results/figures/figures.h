@@ -11,17 +11,57 @@
 #define FIGURE_BARS_MAX 40u   // points of a figure of bars; more are cut, and the figure says so
 #define FIGURE_VALUES_MAX 12u // of an axis that is drawn by its values; more: by its numbers
 
-// Lost work against what it costs: the front, what is within noise of it, and the rest.
-bool figure_pareto(struct drawing *drawing, const struct survey *survey, enum survey_metric io);
-// A metric against the values of an axis, averaged over the other axes; a line per value of
-// `series` (an axis, or SURVEY_NONE). With `relative` the difference to the first value of the
-// axis, run by run.
-bool figure_axis(struct drawing *drawing, const struct survey *survey, uint32_t axis,
-                 uint32_t series, enum survey_metric metric, bool relative);
-// Lost work of every point less that of the best, run by run, with intervals.
-bool figure_difference(struct drawing *drawing, const struct survey *survey);
-// A metric over two axes, averaged over the others.
-bool figure_heat(struct drawing *drawing, const struct survey *survey, uint32_t across,
+#define FIGURE_MARKS_MAX 4u
+
+struct figure_focus { // what the figures emphasize; points are indices
+    const struct survey *survey;
+    struct {
+        const char *label; // "Current"
+        uint32_t point;
+    } marks[FIGURE_MARKS_MAX];
+    uint32_t n_marks;
+    uint32_t least;                 // the setting with the least lost work
+    uint32_t center;                // the recommended setting
+    uint32_t contrast;              // the setting to compare it with; may be the same
+    bool is_shown[SURVEY_AXES_MAX]; // by axis: it is varied and may have an effect
+};
+
+struct figure_cell { // a group of values on each of two axes; `other` may be SURVEY_NONE
+    uint32_t axis, group, other, other_group;
+};
+
+struct figure_scatter {
+    const double *x, *y; // coordinates by point; NAN if the point is not drawn
+    double left, right, top, bottom;
+};
+
+// Returns the mean of a point. For a point that was stopped early, it is estimated from the paired
+// difference to the most similar complete point, and has no interval.
+struct survey_estimate figure_estimate(const struct survey *survey,
+                                       const struct survey_point *point, enum survey_metric metric);
+// Averages the points of a cell. In a tuning sweep, the other axes have their recommended values.
+// `points` is scratch space for the indices of all points.
+void figure_average(const struct figure_focus *focus, const struct figure_cell *cell,
+                    enum survey_metric metric, uint32_t *points, struct survey_estimate *estimate);
+// Appends the labels of a point's marks, or its number if it has none.
+void figure_name_point(const struct figure_focus *focus, uint32_t point, struct results_text *text);
+// Returns whether a point has a mark.
+bool figure_is_marked(const struct figure_focus *focus, uint32_t point);
+// Circles and labels the marked points of a scatter plot.
+void figure_callouts(struct drawing *drawing, const struct figure_focus *focus,
+                     const struct figure_scatter *plot);
+
+// Lost work against I/O, with the Pareto front and the marked settings.
+bool figure_pareto(struct drawing *drawing, const struct figure_focus *focus,
+                   enum survey_metric io);
+// A metric against the values of an axis, with one line per value of `series` (an axis, or
+// SURVEY_NONE).
+bool figure_axis(struct drawing *drawing, const struct figure_focus *focus, uint32_t axis,
+                 uint32_t series, enum survey_metric metric);
+// The paired difference in lost work between each point and `least`, with intervals.
+bool figure_difference(struct drawing *drawing, const struct figure_focus *focus);
+// A metric over two axes.
+bool figure_heat(struct drawing *drawing, const struct figure_focus *focus, uint32_t across,
                  uint32_t down, enum survey_metric metric);
 // Mean lost work per run by cause, and mean outage per failover by phase, a bar per point.
 bool figure_causes(struct drawing *drawing, const struct survey *survey);
@@ -30,17 +70,17 @@ bool figure_outage(struct drawing *drawing, const struct survey *survey);
 bool figure_spread(struct drawing *drawing, const struct survey *survey, enum survey_metric metric);
 bool figure_is_spread(const struct survey_point *point);
 // Lost work or delay against the moment of the crash.
-bool figure_curve(struct drawing *drawing, const struct survey *survey, enum survey_metric metric);
+bool figure_curve(struct drawing *drawing, const struct figure_focus *focus,
+                  enum survey_metric metric);
 
+// Gets the smallest and the largest mean among the values of an axis. Returns their difference.
+double figure_axis_range(const struct figure_focus *focus, uint32_t axis, enum survey_metric metric,
+                         double *low, double *high);
 // The two axes that move the mean of a metric most (the second may be SURVEY_NONE).
-void figure_axes(const struct survey *survey, enum survey_metric metric, uint32_t *first,
+void figure_axes(const struct figure_focus *focus, enum survey_metric metric, uint32_t *first,
                  uint32_t *second);
-// The axis whose values are told apart by lines in figure_axis, SURVEY_NONE when there is none.
-uint32_t figure_series(const struct survey *survey, uint32_t axis);
-// The points that have values of these groups (SURVEY_NONE: any) on two axes; returns how many.
-// `points` has room for all.
-uint32_t figure_select(const struct survey *survey, uint32_t axis, uint32_t value, uint32_t other,
-                       uint32_t other_value, uint32_t *points);
+// The other axis with the largest effect on lost work, if it has few values; or SURVEY_NONE.
+uint32_t figure_series(const struct figure_focus *focus, uint32_t axis);
 // "job delay, where it was computed, else makespan".
 enum survey_metric figure_time_metric(const struct survey *survey);
 

@@ -10,7 +10,7 @@
 
 struct heat {
     struct drawing *drawing;
-    const struct survey *survey;
+    const struct figure_focus *focus;
     const struct survey_axis *across;
     const struct survey_axis *down;
     enum survey_metric metric;
@@ -25,17 +25,16 @@ struct heat {
 
 static bool fill(struct heat *h, uint32_t across, uint32_t down)
 {
-    uint32_t *points = malloc(((size_t)h->survey->n_points + 1) * sizeof(*points));
+    uint32_t *points = malloc(((size_t)h->focus->survey->n_points + 1) * sizeof(*points));
     uint32_t n_cells = h->across->n_groups * h->down->n_groups;
 
     h->cells = calloc((size_t)n_cells + 1, sizeof(*h->cells));
     h->low = (double)INFINITY;
     h->high = -(double)INFINITY;
     for (uint32_t i = 0; points != NULL && h->cells != NULL && i < n_cells; i++) {
-        uint32_t n = figure_select(h->survey, across, i % h->across->n_groups, down,
-                                   i / h->across->n_groups, points);
+        struct figure_cell cell = {across, i % h->across->n_groups, down, i / h->across->n_groups};
 
-        survey_average(h->survey, points, n, h->metric, &h->cells[i]);
+        figure_average(h->focus, &cell, h->metric, points, &h->cells[i]);
         if (h->cells[i].n > 0) {
             h->best = h->cells[i].mean < h->low ? i : h->best;
             h->low = fmin(h->low, h->cells[i].mean);
@@ -164,10 +163,11 @@ static void draw(struct heat *h)
     drawing_end(h->drawing);
 }
 
-bool figure_heat(struct drawing *drawing, const struct survey *survey, uint32_t across,
+bool figure_heat(struct drawing *drawing, const struct figure_focus *focus, uint32_t across,
                  uint32_t down, enum survey_metric metric)
 {
-    struct heat h = {.drawing = drawing, .survey = survey, .metric = metric};
+    const struct survey *survey = focus->survey;
+    struct heat h = {.drawing = drawing, .focus = focus, .metric = metric};
     bool drawn;
 
     if (across == SURVEY_NONE || down == SURVEY_NONE) {

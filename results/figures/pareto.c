@@ -1,274 +1,254 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The trade-off chart: lost work against I/O, with the Pareto front and the marked settings.
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "results/figures/figures.h"
 
-#define LABELS_MAX 12u // of points of the front that are named in the drawing
-#define MARKERS_MAX                                                                                \
-    300u // points with an interval and a title each; of more only the front has them
+#define MARKERS_MAX 300u    // with more points, only the front and the marks have tooltips
+#define LOG_RATIO_MIN 2.5   // of the largest to the smallest value, for a logarithmic axis
+#define LOG_RATIO_MAX 300.0 // up to which that axis has several ticks per decade
 
-enum rank { RANK_HANGS, RANK_REST, RANK_NEAR, RANK_FRONT, RANKS };
-
-struct pareto {
-    struct drawing *drawing;
-    const struct survey *survey;
-    enum survey_metric io;
-    struct results_scale x;
-    struct results_scale y;
-    uint32_t n_front;
-    uint32_t n_near;
-    uint32_t n_rest;
-    uint32_t n_hanging; // with runs that did not finish: no choice, whatever the others cost
-    uint32_t n_labels;
-    double label_x[LABELS_MAX]; // where labels stand
-    double label_y[LABELS_MAX];
-};
-
-static enum rank rank_of(const struct pareto *p, const struct survey_point *point)
-{
-    return !survey_is_sound(point) ? RANK_HANGS
-           : point->front[p->io]   ? RANK_FRONT
-           : point->near[p->io]    ? RANK_NEAR
-                                   : RANK_REST;
-}
-
-static bool is_known(const struct pareto *p, const struct survey_point *point)
-{
-    return point->all[p->io].n > 0 && point->all[SURVEY_LOST_WORK].n > 0;
-}
-
-static double end_of(double interval, double mean)
-{
-    return isfinite(interval) ? interval : mean;
-}
-
-static void measure(struct pareto *p, double height, double left, double top)
-{
-    double low_x = (double)INFINITY;
-    double high_x = -(double)INFINITY;
-    double high_y = 0;
-    double least_x = (double)INFINITY;
-    uint32_t counts[RANKS] = {0};
-
-    for (uint32_t i = 0; i < p->survey->n_points; i++) {
-        const struct survey_point *point = &p->survey->points[i];
-        const struct survey_estimate *io = &point->all[p->io];
-        const struct survey_estimate *lost = &point->all[SURVEY_LOST_WORK];
-
-        if (!is_known(p, point)) {
-            continue;
-        }
-        low_x = fmin(low_x, fmin(io->mean, end_of(survey_shown_low(io), io->mean)));
-        high_x = fmax(high_x, end_of(io->high, io->mean));
-        high_y = fmax(high_y, end_of(lost->high, lost->mean));
-        least_x = fmin(least_x, io->mean);
-        counts[rank_of(p, point)]++;
-    }
-    p->n_front = counts[RANK_FRONT];
-    p->n_near = counts[RANK_NEAR];
-    p->n_rest = counts[RANK_REST];
-    p->n_hanging = counts[RANK_HANGS];
-    // An interval that reaches below zero is no reason to leave the logarithmic scale.
-    low_x = low_x <= 0 && least_x > 0 ? least_x : low_x;
-    results_scale_init(&p->x, survey_metric_fact(p->io)->quantity, low_x, high_x, true,
-                       p->drawing->width > 500 ? 7 : 4);
-    results_scale_init(&p->y, RESULTS_QUANTITY_DURATION, 0, high_y, false, 6);
-    results_scale_span(&p->x, left, p->drawing->width - 18);
-    results_scale_span(&p->y, height - 46, top);
-}
-
-static void explain(const struct pareto *p, const struct survey_point *point,
-                    struct results_text *title)
-{
-    const struct survey_metric_fact *fact = survey_metric_fact(p->io);
-    char lost[RESULTS_UNITS_SIZE];
-    char io[RESULTS_UNITS_SIZE];
-
-    results_text_format(
-        title, "%s %s: lost work %s, %s %s, %u runs%s", point->short_name, point->label,
-        results_slot_time(lost, llround(point->all[SURVEY_LOST_WORK].mean)), fact->title,
-        results_quantity(io, fact->quantity, point->all[p->io].mean), point->n_runs,
-        !survey_is_sound(point) ? "; the job does not always finish"
-        : point->front[p->io]   ? "; on the front"
-        : point->near[p->io]    ? "; within noise of the front"
-                                : "");
-}
-
-static void draw_intervals(const struct pareto *p, const struct survey_point *point, double x,
-                           double y)
-{
-    const struct survey_estimate *lost = &point->all[SURVEY_LOST_WORK];
-    const struct survey_estimate *io = &point->all[p->io];
-    const char *class = point->front[p->io] ? "s0 error" : "error plain";
-    double left = results_scale_place(&p->x, end_of(survey_shown_low(io), io->mean));
-    double right = results_scale_place(&p->x, end_of(io->high, io->mean));
-
-    drawing_interval(p->drawing, class, x,
-                     results_scale_place(&p->y, end_of(survey_shown_low(lost), lost->mean)),
-                     results_scale_place(&p->y, end_of(lost->high, lost->mean)));
-    if (right - left > 1) {
-        drawing_line(p->drawing, class, left, y, right, y);
-    }
-}
-
-// Beside the point, above or below; nowhere if other labels leave no room. The table has them all.
-static void draw_label(struct pareto *p, const char *name, double x, double y)
-{
-    static const double offsets[][2] = {{8, -7}, {8, 15}, {-26, -7}, {-26, 15}};
-
-    for (size_t i = 0; i < sizeof(offsets) / sizeof(offsets[0]); i++) {
-        double at_x = x + offsets[i][0];
-        double at_y = y + offsets[i][1];
-        bool free = p->n_labels < LABELS_MAX && at_y > p->y.to && at_y < p->y.from;
-
-        for (uint32_t l = 0; free && l < p->n_labels; l++) {
-            free = fabs(p->label_x[l] - at_x) > 26 || fabs(p->label_y[l] - at_y) > 12;
-        }
-        if (free) {
-            p->label_x[p->n_labels] = at_x;
-            p->label_y[p->n_labels++] = at_y;
-            drawing_text(p->drawing, "", at_x, at_y, DRAWING_START, name);
-            return;
-        }
-    }
-}
+enum kind { KIND_STOPPED, KIND_OTHER, KIND_FAILS, KIND_FRONT, KINDS }; // in drawing order
 
 static const struct {
     uint32_t series;
     const char *class;
-    const char *dots; // where there are too many
-} markers[RANKS] = {{1, "lost mark", "dots hang"},
-                    {0, "dim", "dots"},
-                    {3, "s1 hollow", "dots near"},
-                    {0, "s0 mark", "dots"}};
+    const char *dots; // the class where there are too many points
+    const char *name;
+} kinds[KINDS] = {{3, "dim", "dots", "stopped early (estimate)"},
+                  {0, "dim", "dots", "other settings"},
+                  {1, "lost mark", "dots hang", "some runs fail"},
+                  {0, "s0 mark", "dots", "Pareto front"}};
 
-static void draw_point(struct pareto *p, const struct survey_point *point)
+struct pareto {
+    struct drawing *drawing;
+    const struct figure_focus *focus;
+    const struct survey *survey;
+    enum survey_metric io;
+    struct results_scale x, y;
+    double *cost, *lost_ns;  // by point; NAN if unknown
+    double *at_x, *at_y;     // their coordinates
+    double *path_x, *path_y; // scratch space for twice as many
+    uint32_t counts[KINDS];
+};
+
+static enum kind kind_of(const struct pareto *p, const struct survey_point *point)
 {
-    enum rank rank = rank_of(p, point);
-    double x = results_scale_place(&p->x, point->all[p->io].mean);
-    double y = results_scale_place(&p->y, point->all[SURVEY_LOST_WORK].mean);
-    struct results_text title;
+    return point->outcomes.bad > 0 ? KIND_FAILS
+           : point->is_stopped     ? KIND_STOPPED
+           : point->front[p->io]   ? KIND_FRONT
+                                   : KIND_OTHER;
+}
 
-    results_text_init(&title);
-    explain(p, point, &title);
-    draw_intervals(p, point, x, y);
-    drawing_marker(p->drawing, markers[rank].series, markers[rank].class, x, y,
-                   point->front[p->io] ? 10 : 8, results_text_string(&title));
-    if (point->front[p->io] && p->n_front <= LABELS_MAX) {
-        draw_label(p, point->short_name, x, y);
+// Makes a logarithmic scale if the values are far apart. results_scale_init needs a wider range.
+static bool scale_logarithmic(struct results_scale *scale, enum results_quantity quantity,
+                              double low, double high)
+{
+    static const double steps[] = {1, 2, 5, 10, 20, 50, 100, 200, 500};
+    static const double time_steps[] = {1, 2, 5, 10, 20};
+    bool is_time = quantity == RESULTS_QUANTITY_DURATION;
+    size_t n_steps =
+        is_time ? sizeof(time_steps) / sizeof(*time_steps) : sizeof(steps) / sizeof(*steps);
+    double unit = is_time ? 1e9 : 1;
+    if (low < unit || high < LOG_RATIO_MIN * low || high > LOG_RATIO_MAX * low) {
+        return false;
     }
+    *scale = (struct results_scale){
+        .quantity = quantity, .low = low / 1.3, .high = high * 1.3, .logarithmic = true};
+    for (uint32_t power = 0; power < 7; power++) {
+        for (size_t i = 0; i < n_steps; i++) {
+            double tick = unit * (is_time ? time_steps[i] : steps[i]);
+            if (tick >= scale->low && tick <= scale->high &&
+                scale->n_ticks < RESULTS_SCALE_TICKS_MAX) {
+                scale->ticks[scale->n_ticks++] = tick;
+            }
+        }
+        unit *= is_time ? (power < 2 ? 60 : 50) : quantity == RESULTS_QUANTITY_SIZE ? 1024 : 1000;
+    }
+    return true;
+}
+
+// Returns false if no point has both values.
+static bool measure(struct pareto *p)
+{
+    double low = (double)INFINITY;
+    double high = 0;
+    double bottom = (double)INFINITY;
+    double top = 0;
+    for (uint32_t i = 0; i < p->survey->n_points; i++) {
+        const struct survey_point *point = &p->survey->points[i];
+        struct survey_estimate io = figure_estimate(p->survey, point, p->io);
+        struct survey_estimate lost = figure_estimate(p->survey, point, SURVEY_LOST_WORK);
+        p->cost[i] = p->lost_ns[i] = (double)NAN;
+        if (io.n > 0 && lost.n > 0) {
+            p->cost[i] = io.mean;
+            p->lost_ns[i] = lost.mean;
+            low = fmin(low, io.mean);
+            high = fmax(high, io.mean);
+            top = fmax(top, figure_is_marked(p->focus, i) ? fmax(lost.high, lost.mean) : lost.mean);
+            bottom = fmin(bottom, lost.mean);
+            p->counts[kind_of(p, point)]++;
+        }
+    }
+    enum results_quantity quantity = survey_metric_fact(p->io)->quantity;
+    if (!scale_logarithmic(&p->x, quantity, low, high)) {
+        results_scale_init(&p->x, quantity, low * 0.97, high * 1.03, true,
+                           p->drawing->width > 500 ? 7 : 4);
+    }
+    if (top < 2 * LOG_RATIO_MIN * bottom ||
+        !scale_logarithmic(&p->y, RESULTS_QUANTITY_DURATION, bottom / 1.2, top)) {
+        results_scale_init(&p->y, RESULTS_QUANTITY_DURATION, 0, top, false, 6);
+    }
+    return isfinite(low);
+}
+
+static void draw_point(const struct pareto *p, uint32_t index)
+{
+    const struct survey_point *point = &p->survey->points[index];
+    const struct survey_metric_fact *fact = survey_metric_fact(p->io);
+    const struct survey_estimate *all = &point->all[SURVEY_LOST_WORK];
+    enum kind kind = kind_of(p, point);
+    struct results_text title = {0};
+    char lost[RESULTS_UNITS_SIZE];
+    char io[RESULTS_UNITS_SIZE];
+    results_text_format(&title, "%s %s: %slost work %s, %s %s; ", point->short_name, point->label,
+                        point->is_stopped ? "estimated " : "",
+                        results_slot_time(lost, llround(p->lost_ns[index])), fact->title,
+                        results_quantity(io, fact->quantity, p->cost[index]));
+    results_outcomes_describe(&point->outcomes, &title);
+    if (figure_is_marked(p->focus, index) && isfinite(all->low)) {
+        drawing_interval(p->drawing, "error plain", p->at_x[index],
+                         results_scale_place(&p->y, survey_shown_low(all)),
+                         results_scale_place(&p->y, all->high));
+    }
+    drawing_marker(p->drawing, kinds[kind].series, kinds[kind].class, p->at_x[index],
+                   p->at_y[index], kind == KIND_STOPPED ? 6 : 9, results_text_string(&title));
     results_text_release(&title);
 }
 
-static void draw_rank(struct pareto *p, enum rank rank)
+static void draw_kind(const struct pareto *p, enum kind kind)
 {
-    const struct survey *survey = p->survey;
-    bool single = survey->n_points <= MARKERS_MAX || rank == RANK_FRONT;
-    double *x = malloc(((size_t)survey->n_points + 1) * sizeof(*x));
-    double *y = malloc(((size_t)survey->n_points + 1) * sizeof(*y));
     uint32_t n = 0;
-
-    for (uint32_t i = 0; x != NULL && y != NULL && i < survey->n_points; i++) {
-        const struct survey_point *point = &survey->points[i];
-
-        if (!is_known(p, point) || rank_of(p, point) != rank) {
+    for (uint32_t i = 0; i < p->survey->n_points; i++) {
+        if (!isfinite(p->cost[i]) || kind_of(p, &p->survey->points[i]) != kind) {
             continue;
         }
-        if (single) {
-            draw_point(p, point);
+        if (p->survey->n_points <= MARKERS_MAX || kind == KIND_FRONT ||
+            figure_is_marked(p->focus, i)) {
+            draw_point(p, i);
         } else {
-            x[n] = results_scale_place(&p->x, point->all[p->io].mean);
-            y[n++] = results_scale_place(&p->y, point->all[SURVEY_LOST_WORK].mean);
+            p->path_x[n] = p->at_x[i];
+            p->path_y[n++] = p->at_y[i];
         }
     }
-    if (!single) {
-        drawing_dots(p->drawing, markers[rank].dots, x, y, n);
-    }
-    free(x);
-    free(y);
+    drawing_dots(p->drawing, kinds[kind].dots, p->path_x, p->path_y, n);
 }
 
-// The front as steps: what can be had for at most that much.
+// Draws the front as steps: the least lost work for at most that much I/O.
 static void draw_front(const struct pareto *p)
 {
-    double *x = malloc((2 * (size_t)p->n_front + 2) * sizeof(*x));
-    double *y = malloc((2 * (size_t)p->n_front + 2) * sizeof(*y));
     double passed = -1;
     uint32_t n = 0;
-
-    while (x != NULL && y != NULL && n < 2 * p->n_front) {
-        const struct survey_point *next = NULL;
-
+    for (;;) {
+        uint32_t next = SURVEY_NONE;
         for (uint32_t i = 0; i < p->survey->n_points; i++) {
-            const struct survey_point *point = &p->survey->points[i];
-
-            if (point->front[p->io] && point->all[p->io].mean > passed &&
-                (next == NULL || point->all[p->io].mean < next->all[p->io].mean)) {
-                next = point;
+            if (p->survey->points[i].front[p->io] && p->cost[i] > passed &&
+                (next == SURVEY_NONE || p->cost[i] < p->cost[next])) {
+                next = i;
             }
         }
-        if (next == NULL) {
+        if (next == SURVEY_NONE) {
             break;
         }
-        passed = next->all[p->io].mean;
-        x[n] = results_scale_place(&p->x, passed);
-        y[n] = n > 0 ? y[n - 1] : p->y.to;
-        x[n + 1] = x[n];
-        y[n + 1] = results_scale_place(&p->y, next->all[SURVEY_LOST_WORK].mean);
+        passed = p->cost[next];
+        p->path_x[n] = p->path_x[n + 1] = p->at_x[next];
+        p->path_y[n] = n > 0 ? p->path_y[n - 1] : p->at_y[next];
+        p->path_y[n + 1] = p->at_y[next];
         n += 2;
     }
-    if (n > 1) {
-        x[n] = p->x.to;
-        y[n] = y[n - 1];
-        drawing_path(p->drawing, "front", x + 1, y + 1, n);
-    }
-    free(x);
-    free(y);
+    drawing_path(p->drawing, "front", p->path_x, p->path_y, n);
 }
 
-static void draw_legend(const struct pareto *p, double y)
+static void draw_legend(const struct pareto *p)
 {
     struct drawing_legend legend;
-
-    drawing_legend_begin(&legend, 0, y);
-    drawing_legend_add(p->drawing, &legend, 0, NULL, "front");
-    if (p->n_near > 0) {
-        drawing_legend_add(p->drawing, &legend, 3, "s1 hollow", "within noise of it");
-    }
-    if (p->n_rest > 0) {
-        drawing_legend_add(p->drawing, &legend, 0, "dim", "surely worse");
-    }
-    if (p->n_hanging > 0) {
-        drawing_legend_add(p->drawing, &legend, 2, "lost mark", "does not always finish");
+    drawing_legend_begin(&legend, 0, 12);
+    for (uint32_t k = KINDS; k-- > 0;) {
+        if (p->counts[k] > 0) {
+            drawing_legend_add(p->drawing, &legend, kinds[k].series,
+                               k == KIND_FRONT ? NULL : kinds[k].class, kinds[k].name);
+        }
     }
 }
 
-bool figure_pareto(struct drawing *drawing, const struct survey *survey, enum survey_metric io)
+static void draw(struct pareto *p)
 {
-    struct pareto p = {.drawing = drawing, .survey = survey, .io = io};
-    const struct survey_metric_fact *fact = survey_metric_fact(io);
-    double height = drawing->width > 500 ? 400 : 340;
+    struct drawing *drawing = p->drawing;
+    const char *title = survey_metric_fact(p->io)->title;
+    const char *names[KINDS];
+    uint32_t n_names = 0;
     char label[160];
+    for (uint32_t k = KINDS; k-- > 0;) {
+        names[n_names] = kinds[k].name;
+        n_names += p->counts[k] > 0 ? 1 : 0;
+    }
+    struct figure_scatter plot = {.x = p->at_x,
+                                  .y = p->at_y,
+                                  .left = 74,
+                                  .right = drawing->width - 10,
+                                  .top =
+                                      32 + drawing_legend_height(drawing->width, names, n_names)};
+    plot.bottom = plot.top + (drawing->width > 500 ? 310 : 260);
+    results_scale_span(&p->x, plot.left, plot.right);
+    results_scale_span(&p->y, plot.bottom, plot.top);
+    for (uint32_t i = 0; i < p->survey->n_points; i++) {
+        bool is_known = isfinite(p->cost[i]);
+        p->at_x[i] = is_known ? results_scale_place(&p->x, p->cost[i]) : (double)NAN;
+        p->at_y[i] = is_known ? results_scale_place(&p->y, p->lost_ns[i]) : (double)NAN;
+    }
+    (void)snprintf(label, sizeof(label), "Mean lost work against %s, one marker per setting",
+                   title);
+    drawing_begin(drawing, plot.bottom + 44, label);
+    draw_legend(p);
+    (void)snprintf(label, sizeof(label), "%s per run%s", title,
+                   p->x.logarithmic ? " (log scale)" : "");
+    drawing_axis_x(drawing, &p->x, plot.top, plot.bottom, label);
+    drawing_axis_y(drawing, &p->y, plot.left, plot.right,
+                   p->y.logarithmic ? "lost work per run (slot time, log scale)"
+                                    : "lost work per run (slot time)");
+    draw_front(p);
+    for (enum kind kind = 0; kind < KINDS; kind++) {
+        draw_kind(p, kind);
+    }
+    figure_callouts(drawing, p->focus, &plot);
+    drawing_end(drawing);
+}
 
-    measure(&p, height, 74, 56);
-    if (p.n_front == 0) {
+bool figure_pareto(struct drawing *drawing, const struct figure_focus *focus, enum survey_metric io)
+{
+    size_t n = (size_t)focus->survey->n_points + 1;
+    double *memory = calloc(8 * n, sizeof(*memory));
+    if (memory == NULL) {
+        drawing->text->failed = true;
         return false;
     }
-    (void)snprintf(label, sizeof(label),
-                   "Lost work against %s: %u points on the front, %u within noise of it, %u "
-                   "surely worse. The table of points has the numbers.",
-                   fact->title, p.n_front, p.n_near, p.n_rest);
-    drawing_begin(drawing, height, label);
-    draw_legend(&p, 12);
-    drawing_axis_x(drawing, &p.x, 56, height - 46, fact->axis);
-    drawing_axis_y(drawing, &p.y, 74, drawing->width - 18,
-                   survey_metric_fact(SURVEY_LOST_WORK)->axis);
-    draw_front(&p);
-    for (int rank = 0; rank < RANKS; rank++) {
-        draw_rank(&p, (enum rank)rank);
+    struct pareto p = {.drawing = drawing,
+                       .focus = focus,
+                       .survey = focus->survey,
+                       .io = io,
+                       .cost = memory,
+                       .lost_ns = memory + n,
+                       .at_x = memory + 2 * n,
+                       .at_y = memory + 3 * n,
+                       .path_x = memory + 4 * n,
+                       .path_y = memory + 6 * n};
+    bool has_points = measure(&p);
+    if (has_points) {
+        draw(&p);
     }
-    drawing_end(drawing);
-    return true;
+    free(memory);
+    return has_points;
 }

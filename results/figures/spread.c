@@ -25,7 +25,8 @@ struct spread {
 
 bool figure_is_spread(const struct survey_point *point)
 {
-    return (point->warnings & WARNED) != 0 && point->all[SURVEY_LOST_WORK].n > 1;
+    return !point->is_stopped && (point->warnings & WARNED) != 0 &&
+           point->all[SURVEY_LOST_WORK].n > 1;
 }
 
 // The known values of the runs, ascending.
@@ -99,9 +100,8 @@ static void draw_legend(const struct spread *s)
     struct drawing_legend legend;
 
     drawing_legend_begin(&legend, 0, 12);
-    drawing_legend_add(s->drawing, &legend, 0, "s0 box",
-                       "middle half of the runs, with the median");
-    drawing_legend_add(s->drawing, &legend, 0, NULL, "beyond nine of ten");
+    drawing_legend_add(s->drawing, &legend, 0, "s0 box", "quartiles and median");
+    drawing_legend_add(s->drawing, &legend, 0, NULL, "outside p5 to p95");
     drawing_legend_add(s->drawing, &legend, 3, "s1 hollow", "mean");
 }
 
@@ -109,15 +109,14 @@ static void draw(struct spread *s, const uint32_t *points, uint32_t n)
 {
     const struct survey_metric_fact *fact = survey_metric_fact(s->metric);
     bool narrow = s->drawing->width < 500;
-    double row = narrow ? ROW + 14 : ROW;
+    double row = ROW + 14;
     double top = narrow ? 66 : 44;
     double bottom = top + n * row;
     char about[160];
 
-    s->left = narrow ? 2 : 236;
+    s->left = 2;
     results_scale_span(&s->x, s->left, s->drawing->width - 30);
-    (void)snprintf(about, sizeof(about),
-                   "How %s differs between the runs of a point, a row per point", fact->title);
+    (void)snprintf(about, sizeof(about), "Distribution of %s, one row per setting", fact->title);
     drawing_begin(s->drawing, bottom + 46, about);
     draw_legend(s);
     drawing_axis_x(s->drawing, &s->x, top, bottom, fact->axis);
@@ -127,10 +126,9 @@ static void draw(struct spread *s, const uint32_t *points, uint32_t n)
         struct results_text label;
 
         results_text_init(&label);
-        results_text_format(&label, "%s %s", point->short_name, point->brief);
-        drawing_text_cut(s->drawing, "tick", narrow ? 0 : s->left - 8, narrow ? y - 12 : y + 4,
-                         narrow ? DRAWING_START : DRAWING_END, results_text_string(&label),
-                         (uint32_t)((narrow ? s->drawing->width : s->left - 8) / 6.2));
+        results_text_format(&label, "%s %s", point->short_name, point->label);
+        drawing_text_cut(s->drawing, "tick", 0, y - 12, DRAWING_START, results_text_string(&label),
+                         (uint32_t)(s->drawing->width / 6.2));
         results_text_release(&label);
         draw_point(s, point, y);
     }

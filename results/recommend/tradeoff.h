@@ -13,6 +13,7 @@
 
 #include "results/statistics/compare.h"
 #include "results/survey/review.h"
+#include "util/table.h"
 
 #define TRADEOFF_LOST_WORK_MARGIN 0.15
 #define TRADEOFF_BYTES_MARGIN 0.10
@@ -95,6 +96,8 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff,
 void tradeoff_describe_result(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends sentences on options without an effect, on flagged values and on the method.
 void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_text *text);
+// Initializes a table and fills it with the settings and their costs.
+void tradeoff_fill_table(const struct tradeoff *tradeoff, struct util_table *table);
 // Appends the table of the settings and their costs.
 void tradeoff_print_table(const struct tradeoff *tradeoff, struct results_page *page);
 // Appends the whole screen.

@@ -301,31 +301,37 @@ static void add_costs(const struct tradeoff_column *columns, uint32_t n, struct 
     }
 }
 
-void tradeoff_print_table(const struct tradeoff *tradeoff, struct results_page *page)
+void tradeoff_fill_table(const struct tradeoff *tradeoff, struct util_table *table)
 {
-    static const char alignment[] = "lrrrr";
+    static const char *const alignments[] = {"l", "lr", "lrr", "lrrr", "lrrrr"};
     const struct survey *survey = tradeoff->survey;
     struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
     uint32_t n = tradeoff_columns(tradeoff, columns);
-    char used[sizeof(alignment)] = "";
-    struct util_table table;
-    memcpy(used, alignment, n + 1);
-    util_table_init(&table, used);
-    util_table_add(&table, "");
+    util_table_init(table, alignments[n]);
+    util_table_add(table, "");
     for (uint32_t c = 0; c < n; c++) {
-        util_table_add(&table, columns[c].label);
+        util_table_add(table, columns[c].label);
     }
-    add_costs(columns, n, &table);
+    add_costs(columns, n, table);
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         const struct survey_axis *axis = &survey->axes[a];
         for (uint32_t c = 0; !is_fixes_axis(axis) && c <= n; c++) {
             uint32_t index = c > 0 ? columns[c - 1].point->values[a] : SURVEY_NONE;
             char value[RESULTS_UNITS_SIZE];
-            util_table_add(&table, c == 0                 ? axis->name
-                                   : index != SURVEY_NONE ? survey_value(axis, index, value)
-                                                          : "-");
+            util_table_add(table, c == 0                 ? axis->name
+                                  : index != SURVEY_NONE ? survey_value(axis, index, value)
+                                                         : "-");
         }
     }
+}
+
+void tradeoff_print_table(const struct tradeoff *tradeoff, struct results_page *page)
+{
+    const struct survey *survey = tradeoff->survey;
+    struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
+    uint32_t n = tradeoff_columns(tradeoff, columns);
+    struct util_table table;
+    tradeoff_fill_table(tradeoff, &table);
     util_table_finish(&table, 0, page->text);
     for (uint32_t c = 0; survey->n_axes == 0 && survey->n_points > 1 && c < n; c++) {
         results_text_format(page->text, "%s: ", columns[c].label);

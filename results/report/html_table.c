@@ -8,14 +8,16 @@
 
 #include "results/report/parts.h"
 
-static const enum survey_metric columns[] = {SURVEY_DELAY,  SURVEY_LOST_WORK, SURVEY_MAKESPAN,
-                                             SURVEY_OUTAGE, SURVEY_BYTES,     SURVEY_REQUESTS,
-                                             SURVEY_COST};
+static const enum survey_metric columns[] = {SURVEY_DELAY, SURVEY_MAKESPAN, SURVEY_LOST_WORK,
+                                             SURVEY_BYTES, SURVEY_REQUESTS, SURVEY_COST};
 #define COMMANDS_MAX 500u // points that all have their command, and columns for runs that were hit
 #define COLUMNS (sizeof(columns) / sizeof(columns[0]))
 
 static bool is_shown(const struct survey *survey, enum survey_metric metric)
 {
+    if (metric == SURVEY_MAKESPAN) {
+        return figure_time_metric(survey) == metric;
+    }
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_estimate *e = &survey->points[i].all[metric];
 
@@ -26,7 +28,7 @@ static bool is_shown(const struct survey *survey, enum survey_metric metric)
     return false;
 }
 
-bool overview_has_hits(const struct survey *survey)
+static bool has_hits(const struct survey *survey)
 {
     return survey->n_failover_runs != survey->n_runs && survey->n_points <= COMMANDS_MAX;
 }
@@ -43,30 +45,26 @@ static void head(const struct survey *survey, const bool *shown, struct results_
     results_text_add(text, "<thead><tr>\n");
     header(text, " aria-sort=\"ascending\"", "#");
     if (survey->outcomes.bad > 0) {
-        header(text, "", "bad outcomes");
+        header(text, "", "failed or hung");
     }
     if (survey->n_axes == 0) {
-        header(text, "", "point");
+        header(text, "", "setting");
     }
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         header(text, "", survey->axes[a].name);
     }
     header(text, " class=\"number\"", "runs");
-    header(text, " class=\"number\"", "hit by a failover");
     for (size_t i = 0; i < COLUMNS; i++) {
         if (shown[columns[i]]) {
             header(text, " class=\"number\"", survey_metric_fact(columns[i])->title);
         }
     }
-    header(text, " class=\"number\"", "lost work p95");
-    if (overview_has_hits(survey)) {
-        header(text, " class=\"number\"", "lost work, if hit");
-        if (shown[SURVEY_DELAY]) {
-            header(text, " class=\"number\"", "effective delay, if hit");
-        }
+    if (has_hits(survey)) {
+        header(text, " class=\"number\"", "runs with a failover");
+        header(text, " class=\"number\"", "their lost work");
     }
-    header(text, " class=\"number\"", "findings, failures");
-    results_text_add(text, "<th scope=\"col\">repeat</th>\n</tr></thead>\n");
+    header(text, " class=\"number\"", "issues");
+    results_text_add(text, "<th scope=\"col\">reproduce</th>\n</tr></thead>\n");
 }
 
 static void number_cell(struct results_text *text, double key, const char *words)
@@ -77,7 +75,7 @@ static void number_cell(struct results_text *text, double key, const char *words
 }
 
 static void estimate_cell(struct results_text *text, const struct survey_estimate *e,
-                          enum results_quantity quantity)
+                          enum results_quantity quantity, bool is_estimated)
 {
     char mean[RESULTS_UNITS_SIZE];
     char low[RESULTS_UNITS_SIZE];
@@ -87,7 +85,7 @@ static void estimate_cell(struct results_text *text, const struct survey_estimat
         results_text_add(text, "<td data-sort=\"-1\">\xe2\x80\x93</td>");
         return;
     }
-    results_text_format(text, "<td data-sort=\"%.7g\">", e->mean);
+    results_text_format(text, "<td data-sort=\"%.7g\">%s", e->mean, is_estimated ? "~" : "");
     results_markup(text, results_quantity(mean, quantity, e->mean));
     (void)results_quantity(low, quantity, survey_shown_low(e));
     (void)results_quantity(high, quantity, e->high);
@@ -122,7 +120,7 @@ static void end_cell(const struct survey_point *point, struct results_text *text
                         point->outcomes.bad > 0 ? " trouble" : "",
                         results_outcomes_bad_share(&point->outcomes));
     if (point->outcomes.bad > 0) {
-        results_outcomes_describe(&point->outcomes, text);
+        results_text_format(text, "%u of %u", point->outcomes.bad, point->n_runs);
     } else {
         results_text_add(text, point->n_runs > 0 ? "none" : "\xe2\x80\x93");
     }
@@ -150,7 +148,7 @@ static void trouble_cell(const struct survey_point *point, struct results_text *
         results_text_format(&words, "%u with bugs ", point->n_bugs);
     }
     if (point->n_findings > 0) {
-        results_text_format(&words, "%u with findings ", point->n_findings);
+        results_text_format(&words, "%u with violations ", point->n_findings);
     }
     results_text_format(text, "<td%s data-sort=\"%u\">", words.size > 0 ? " class=\"trouble\"" : "",
                         point->n_findings + broken + point->n_bugs);
@@ -161,78 +159,83 @@ static void trouble_cell(const struct survey_point *point, struct results_text *
 
 // A page of thousands of commands would be twice as large: there the front has them, and the query
 // below the table gives all.
-static void command_cell(const struct survey *survey, uint32_t index, const char *program,
-                         struct results_text *text)
+static void command_cell(const struct overview *overview, uint32_t index, struct results_text *text)
 {
+    const struct survey *survey = overview->survey;
     const struct survey_point *point = &survey->points[index];
     struct results_text command;
 
-    if (survey->n_points > COMMANDS_MAX && !point->front[survey->cost] && index != survey->best) {
+    if (survey->n_points > COMMANDS_MAX && !point->front[SURVEY_BYTES] &&
+        !figure_is_marked(&overview->focus, index)) {
         results_text_add(text, "<td></td></tr>\n");
         return;
     }
     results_text_init(&command);
-    overview_command(survey, point, program, &command);
+    overview_command(survey, point, overview->program, &command);
     results_text_add(text, "<td><details><summary>command</summary><code>");
     results_markup(text, results_text_string(&command));
     results_text_add(text, "</code></details></td></tr>\n");
     results_text_release(&command);
 }
 
-static void row(const struct survey *survey, uint32_t index, const bool *shown, const char *program,
+static void row(const struct overview *overview, uint32_t index, const bool *shown,
                 struct results_text *text)
 {
+    const struct survey *survey = overview->survey;
     const struct survey_point *point = &survey->points[index];
     char words[RESULTS_UNITS_SIZE];
-    double p95;
 
-    results_text_format(text, "<tr%s><th scope=\"row\" data-sort=\"%u\">%s%s</th>",
-                        index == survey->best ? " class=\"best\"" : "", index + 1,
+    results_text_format(text, "<tr%s><th scope=\"row\" data-sort=\"%u\">%s%s",
+                        index == overview->focus.center ? " class=\"best\"" : "", index + 1,
                         point->short_name,
-                        point->front[survey->cost]  ? " <span class=\"tag\">front</span>"
-                        : point->near[survey->cost] ? " <span class=\"tag near\">near</span>"
+                        point->front[SURVEY_BYTES]  ? " <span class=\"tag\">front</span>"
+                        : point->near[SURVEY_BYTES] ? " <span class=\"tag near\">near</span>"
                                                     : "");
+    if (figure_is_marked(&overview->focus, index)) {
+        results_text_add(text, "<small>");
+        figure_name_point(&overview->focus, index, text);
+        results_text_add(text, "</small>");
+    }
+    results_text_add(text, point->is_stopped ? "<small>stopped early</small></th>" : "</th>");
     if (survey->outcomes.bad > 0) {
         end_cell(point, text);
     }
     axis_cells(survey, point, text);
     number_cell(text, point->n_runs, results_count(words, point->n_runs));
-    number_cell(text, point->n_failover, results_count(words, point->n_failover));
     for (size_t i = 0; i < COLUMNS; i++) {
         if (shown[columns[i]]) {
-            estimate_cell(text, &point->all[columns[i]], survey_metric_fact(columns[i])->quantity);
+            struct survey_estimate e = figure_estimate(survey, point, columns[i]);
+
+            estimate_cell(text, &e, survey_metric_fact(columns[i])->quantity, point->is_stopped);
         }
     }
-    p95 = point->all[SURVEY_LOST_WORK].n > 0 ? point->all[SURVEY_LOST_WORK].p95 : (double)NAN;
-    number_cell(text, p95,
-                isfinite(p95) ? results_quantity(words, RESULTS_QUANTITY_DURATION, p95)
-                              : "\xe2\x80\x93");
-    if (overview_has_hits(survey)) {
-        estimate_cell(text, &point->hit[SURVEY_LOST_WORK], RESULTS_QUANTITY_DURATION);
-        if (shown[SURVEY_DELAY]) {
-            estimate_cell(text, &point->hit[SURVEY_DELAY], RESULTS_QUANTITY_DURATION);
-        }
+    if (has_hits(survey)) {
+        number_cell(text, point->n_failover, results_count(words, point->n_failover));
+        estimate_cell(
+            text, point->is_stopped ? &(struct survey_estimate){0} : &point->hit[SURVEY_LOST_WORK],
+            RESULTS_QUANTITY_DURATION, false);
     }
     trouble_cell(point, text);
-    command_cell(survey, index, program, text);
+    command_cell(overview, index, text);
 }
 
-void overview_html_table(const struct survey *survey, const char *program,
-                         struct results_text *text)
+void overview_html_table(const struct overview *overview, struct results_text *text)
 {
+    const struct survey *survey = overview->survey;
     bool shown[SURVEY_METRICS];
 
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         shown[m] = is_shown(survey, (enum survey_metric)m);
     }
-    results_text_add(text, "<div class=\"scroll\" role=\"region\" aria-label=\"Table of points\" "
-                           "tabindex=\"0\"><table class=\"sortable\">\n"
-                           "<caption><span>Means per run with 95&nbsp;% intervals below; "
-                           "a button in the head sorts.</span></caption>\n");
+    results_text_add(
+        text, "<div class=\"scroll\" role=\"region\" aria-label=\"All settings\" "
+              "tabindex=\"0\"><table class=\"sortable\">\n"
+              "<caption><span>Means per run with 95% confidence intervals. \"front\" marks the "
+              "Pareto front, and \"near\" a setting that is not clearly worse.</span></caption>\n");
     head(survey, shown, text);
     results_text_add(text, "<tbody>\n");
     for (uint32_t i = 0; i < survey->n_points; i++) {
-        row(survey, i, shown, program, text);
+        row(overview, i, shown, text);
     }
     results_text_add(text, "</tbody></table></div>\n");
 }

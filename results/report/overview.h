@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The report about many runs (`recoup report`): one survey as a page, as Markdown for a pull
-// request, as a single figure, or as data. The same survey gives the same bytes. (The page of one
-// run for a terminal is results/run/report.h.)
+// request, as a single figure, or as data. (The page of one run
+// for a terminal is results/run/report.h.)
 #ifndef RECOUP_RESULTS_REPORT_OVERVIEW_H
 #define RECOUP_RESULTS_REPORT_OVERVIEW_H
 
 #include "results/figures/figures.h"
-#include "results/survey/survey.h"
+#include "results/recommend/tradeoff.h"
 #include "util/text.h"
 
 enum overview_figure {
@@ -29,10 +29,25 @@ enum overview_figure {
     "pareto|requests|price|difference|axis|heat|causes|outage|curve|timeline"
 const char *overview_figure_name(enum overview_figure figure);
 
-// One self-contained page. `program` is how the program is called in the commands that it shows.
-void overview_html(const struct survey *survey, const char *program, struct results_text *text);
-// For a pull request: verdict, warnings, a table.
-void overview_markdown(const struct survey *survey, const char *program, struct results_text *text);
+struct overview { // must not be moved
+    const struct survey *survey;
+    const char *program; // its name in the commands that are shown
+    struct tradeoff tradeoff;
+    struct tradeoff_changes changes;
+    struct figure_focus focus;
+};
+
+// Selects the settings to show. The arguments are borrowed; `today` is as in struct hazard_context.
+// Returns a SQLite code. To be released in all cases.
+int overview_init(struct overview *overview, const struct survey *survey, const char *program,
+                  const char *today);
+// Frees an overview. Accepts a zeroed one.
+void overview_release(struct overview *overview);
+
+// Appends one self-contained page.
+void overview_html(const struct overview *overview, struct results_text *text);
+// Appends Markdown for a pull request.
+void overview_markdown(const struct overview *overview, struct results_text *text);
 // Which figure, where there is a choice.
 struct overview_choice {
     enum overview_figure figure;
@@ -45,7 +60,7 @@ struct overview_choice {
 
 // One figure as a file of its own. False when the survey has nothing to show in it; `why` says
 // what is missing.
-bool overview_svg(const struct survey *survey, const struct overview_choice *choice,
+bool overview_svg(const struct overview *overview, const struct overview_choice *choice,
                   struct results_text *text, const char **why);
 // Every run of the survey with its axes: a header and a line each, in the order of points, seeds
 // and keys. Times in s, sizes in bytes, prices in USD. Returns a SQLite code.

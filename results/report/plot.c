@@ -89,7 +89,8 @@ static void end_series(struct results_json *json)
 void overview_plot_pareto(const struct survey *survey, enum survey_metric io,
                           struct results_text *text)
 {
-    static const char *const labels[] = {"front", "within noise of it", "surely worse"};
+    static const char *const labels[] = {"Pareto front", "other settings", "some runs fail",
+                                         "stopped early (estimate)"};
     const struct survey_metric_fact *fact = survey_metric_fact(io);
     struct results_text data;
     struct results_json json;
@@ -102,11 +103,14 @@ void overview_plot_pareto(const struct survey *survey, enum survey_metric io,
               false);
     results_json_key(&json, "series");
     results_json_array(&json);
-    for (uint32_t kind = 0; kind < 3; kind++) {
+    for (uint32_t kind = 0; kind < 4; kind++) {
         begin_series(&json, labels[kind]);
         for (uint32_t i = 0; i < survey->n_points; i++) {
             const struct survey_point *point = &survey->points[i];
-            uint32_t of = point->front[io] ? 0 : point->near[io] ? 1 : 2;
+            uint32_t of = point->front[io]          ? 0
+                          : point->outcomes.bad > 0 ? 2
+                          : point->is_stopped       ? 3
+                                                    : 1;
             struct results_text label;
 
             if (of != kind || point->n_runs == 0) {
@@ -114,7 +118,8 @@ void overview_plot_pareto(const struct survey *survey, enum survey_metric io,
             }
             results_text_init(&label);
             results_text_format(&label, "%s %s", point->short_name, point->label);
-            put_place(&json, point->all[io].mean, &point->all[SURVEY_LOST_WORK],
+            struct survey_estimate lost = figure_estimate(survey, point, SURVEY_LOST_WORK);
+            put_place(&json, figure_estimate(survey, point, io).mean, &lost,
                       results_text_string(&label));
             results_text_release(&label);
         }
@@ -136,10 +141,11 @@ static void put_axis_values(struct results_json *json, const struct survey_axis 
     results_json_end_array(json);
 }
 
-static void put_axis_series(struct results_json *json, const struct survey *survey, uint32_t axis,
-                            uint32_t other, uint32_t value, enum survey_metric metric,
-                            bool relative, uint32_t *points)
+static void put_axis_series(struct results_json *json, const struct figure_focus *focus,
+                            uint32_t axis, uint32_t other, uint32_t value,
+                            enum survey_metric metric, uint32_t *points)
 {
+    const struct survey *survey = focus->survey;
     struct results_text label;
 
     results_text_init(&label);
@@ -152,17 +158,8 @@ static void put_axis_series(struct results_json *json, const struct survey *surv
     begin_series(json, results_text_string(&label));
     for (uint32_t v = 0; v < survey->axes[axis].n_groups; v++) {
         struct survey_estimate e;
-        uint32_t n = figure_select(survey, axis, v, other, value, points);
 
-        if (relative) {
-            uint32_t *base = points + survey->n_points;
-
-            survey_average_difference(survey, points, n, base,
-                                      figure_select(survey, axis, 0, other, value, base), metric,
-                                      &e);
-        } else {
-            survey_average(survey, points, n, metric, &e);
-        }
+        figure_average(focus, &(struct figure_cell){axis, v, other, value}, metric, points, &e);
         if (e.n > 0) {
             put_place(json, v, &e, survey->axes[axis].group_texts[v]);
         }
@@ -171,11 +168,12 @@ static void put_axis_series(struct results_json *json, const struct survey *surv
     results_text_release(&label);
 }
 
-void overview_plot_axis(const struct survey *survey, uint32_t axis, uint32_t series,
-                        enum survey_metric metric, bool relative, struct results_text *text)
+void overview_plot_axis(const struct figure_focus *focus, uint32_t axis, uint32_t series,
+                        enum survey_metric metric, struct results_text *text)
 {
+    const struct survey *survey = focus->survey;
     const struct survey_metric_fact *fact = survey_metric_fact(metric);
-    uint32_t *points = malloc(2 * ((size_t)survey->n_points + 1) * sizeof(*points));
+    uint32_t *points = malloc(((size_t)survey->n_points + 1) * sizeof(*points));
     uint32_t n = series == SURVEY_NONE ? 1 : survey->axes[series].n_groups;
     struct results_text data;
     struct results_json json;
@@ -185,13 +183,12 @@ void overview_plot_axis(const struct survey *survey, uint32_t axis, uint32_t ser
     results_json_init(&json, &data);
     begin(&json, "axis", survey->axes[axis].numeric);
     put_scale(&json, "x", survey->axes[axis].name, RESULTS_QUANTITY_PLAIN, false);
-    put_scale(&json, "y", relative ? "difference to the first value" : fact->axis, fact->quantity,
-              false);
+    put_scale(&json, "y", fact->axis, fact->quantity, false);
     put_axis_values(&json, &survey->axes[axis]);
     results_json_key(&json, "series");
     results_json_array(&json);
     for (uint32_t s = 0; points != NULL && s < n; s++) {
-        put_axis_series(&json, survey, axis, series, s, metric, relative, points);
+        put_axis_series(&json, focus, axis, series, s, metric, points);
     }
     results_json_end_array(&json);
     results_json_end_object(&json);
@@ -213,7 +210,7 @@ void overview_plot_curve(const struct survey *survey, enum survey_metric metric,
     results_text_init(&data);
     results_json_init(&json, &data);
     begin(&json, "curve", false);
-    put_scale(&json, "x", "moment of the master's death", RESULTS_QUANTITY_DURATION, false);
+    put_scale(&json, "x", "time of the JobManager failure", RESULTS_QUANTITY_DURATION, false);
     put_scale(&json, "y", survey_metric_fact(metric)->axis, RESULTS_QUANTITY_DURATION, false);
     results_json_key(&json, "series");
     results_json_array(&json);

@@ -35,8 +35,8 @@ static const struct survey_run *run_of(const struct survey_point *point, int64_t
 }
 
 // The run in the middle, by lost work, of those with a failover that both points have: of those
-// that lose more at the worst point, where there are any. Tells how many there are.
-static const struct survey_run *typical(struct timeline *timeline, const struct survey_point *worst,
+// that lose more at the worst point, where there are any.
+static const struct survey_run *typical(const struct survey_point *worst,
                                         const struct survey_point *best)
 {
     size_t room = (size_t)worst->n_runs + 1;
@@ -61,9 +61,7 @@ static const struct survey_run *typical(struct timeline *timeline, const struct 
             which[same * room + n[same]++] = i;
         }
     }
-    timeline->n_differ = n[0];
-    timeline->n_common = n[0] + n[1];
-    if (timeline->n_common > 0) {
+    if (n[0] + n[1] > 0) {
         uint32_t same = n[0] > 0 ? 0 : 1;
 
         gsl_sort_index(order, &lost[same * room], 1, n[same]);
@@ -138,7 +136,7 @@ static bool make_lane(const struct survey *survey, const struct survey_run *run,
     if (!results_statement_row(&s)) {
         results_text_add(why, "The run is not in the database any more.");
     } else if (sqlite3_column_int64(s.statement, 2) > EVENTS_MAX) {
-        results_text_add(why, "The run is too long to be made again for a drawing.");
+        results_text_add(why, "The run is too long to simulate again for this chart.");
     } else {
         made = results_rerun(results_column_text(s.statement, 0), (uint64_t)run->seed,
                              results_column_text(s.statement, 1), &observer, &result, why);
@@ -152,24 +150,25 @@ static bool make_lane(const struct survey *survey, const struct survey_run *run,
     return made;
 }
 
-bool timeline_make(struct timeline *timeline, const struct survey *survey, struct results_text *why)
+bool timeline_make(struct timeline *timeline, const struct figure_focus *focus,
+                   struct results_text *why)
 {
-    const struct survey_point *worst = &survey->points[survey->worst];
-    const struct survey_point *best = &survey->points[survey->best];
+    const struct survey *survey = focus->survey;
+    const struct survey_point *worst = &survey->points[focus->contrast];
+    const struct survey_point *best = &survey->points[focus->center];
     const struct survey_run *run;
 
     memset(timeline, 0, sizeof(*timeline));
-    run = typical(timeline, worst, best);
-    timeline->lanes[0].point = survey->worst;
-    timeline->lanes[1].point = survey->best;
+    run = typical(worst, best);
+    timeline->lanes[0].point = focus->contrast;
+    timeline->lanes[1].point = focus->center;
     if (run == NULL) {
         results_text_add(why, worst->n_failover > 0
-                                  ? "The best and the worst point have no seed in common."
-                                  : "No run of the worst point had a failover, so there is nothing "
-                                    "to compare.");
+                                  ? "The compared settings have no seed in common."
+                                  : "No run of the compared setting had a failover.");
         return false;
     }
-    timeline->n_lanes = survey->worst != survey->best ? 2 : 1;
+    timeline->n_lanes = focus->contrast != focus->center ? 2 : 1;
     timeline->end_ns = llround(run->values[SURVEY_MAKESPAN]);
     for (uint32_t i = 1; i < timeline->n_lanes; i++) {
         int64_t other = llround(run_of(best, run->seed)->values[SURVEY_MAKESPAN]);
@@ -190,7 +189,7 @@ bool timeline_make(struct timeline *timeline, const struct survey *survey, struc
 // --- drawing -------------------------------------------------------------------------------------
 
 static const char *const work_classes[TIMELINE_WORK] = {"kept", "rerun", "lost"};
-static const char *const work_names[TIMELINE_WORK] = {"kept", "done again", "lost"};
+static const char *const work_names[TIMELINE_WORK] = {"kept", "rerun", "lost"};
 
 // One kind of work as an area upon those below it.
 static void draw_area(struct drawing *drawing, const struct timeline_lane *lane,
@@ -238,12 +237,11 @@ static void draw_outages(struct drawing *drawing, const struct timeline_lane *la
     }
 }
 
-static void draw_lane(const struct timeline *timeline, const struct survey *survey, uint32_t index,
-                      struct drawing *drawing, const struct results_scale *x, double top,
-                      double bottom)
+static void draw_lane(const struct timeline *timeline, const struct figure_focus *focus,
+                      uint32_t index, struct drawing *drawing, const struct results_scale *x,
+                      double top, double bottom)
 {
     const struct timeline_lane *lane = &timeline->lanes[index];
-    const struct survey_point *point = &survey->points[lane->point];
     struct results_scale y;
     double end = results_scale_place(x, (double)lane->makespan_ns);
     double most = 0;
@@ -257,11 +255,8 @@ static void draw_lane(const struct timeline *timeline, const struct survey *surv
     results_scale_init(&y, RESULTS_QUANTITY_COUNT, 0, most, false, 3);
     results_scale_span(&y, bottom, top);
     results_text_init(&title);
-    results_text_format(&title, "%s%s: %s lost, ends after %s",
-                        timeline->n_lanes == 1 ? ""
-                        : index == 0           ? "worst, "
-                                               : "best, ",
-                        point->short_name, results_slot_time(lost, lane->lost_ns),
+    figure_name_point(focus, lane->point, &title);
+    results_text_format(&title, ": %s lost, ends after %s", results_slot_time(lost, lane->lost_ns),
                         results_duration(ends, lane->makespan_ns));
     drawing_text_cut(drawing, "", 0, top - 26, DRAWING_START, results_text_string(&title),
                      (uint32_t)(drawing->width / DRAWING_CHARACTER));
@@ -285,7 +280,7 @@ static void draw_legend(struct drawing *drawing)
     drawing_legend_add(drawing, &legend, 0, "down", "outage");
 }
 
-void timeline_draw(const struct timeline *timeline, const struct survey *survey,
+void timeline_draw(const struct timeline *timeline, const struct figure_focus *focus,
                    struct drawing *drawing)
 {
     double lane = drawing->width > 500 ? 130 : 110;
@@ -296,9 +291,8 @@ void timeline_draw(const struct timeline *timeline, const struct survey *survey,
     char label[200];
 
     (void)snprintf(label, sizeof(label),
-                   "Slots in use over time with seed %" PRIu64 ": work kept, done again and lost%s",
-                   timeline->lanes[0].seed,
-                   timeline->n_lanes > 1 ? ", at the worst point above and the best below" : "");
+                   "Slots in use over time with seed %" PRIu64 ": work kept, rerun and lost%s",
+                   timeline->lanes[0].seed, timeline->n_lanes > 1 ? ", for two settings" : "");
     results_scale_init(&x, RESULTS_QUANTITY_DURATION, 0, (double)timeline->end_ns, false,
                        drawing->width > 500 ? 8 : 4);
     // The bins end with the longer run, not with the last tick.
@@ -312,8 +306,8 @@ void timeline_draw(const struct timeline *timeline, const struct survey *survey,
     for (uint32_t i = 0; i < timeline->n_lanes; i++) {
         double from = top + i * (lane + gap);
 
-        draw_lane(timeline, survey, i, drawing, &x, from, from + lane);
+        draw_lane(timeline, focus, i, drawing, &x, from, from + lane);
     }
-    drawing_axis_x(drawing, &x, bottom, bottom, "virtual time since the job started");
+    drawing_axis_x(drawing, &x, bottom, bottom, "time since the job started");
     drawing_end(drawing);
 }

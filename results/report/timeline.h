@@ -5,8 +5,7 @@
 #ifndef RECOUP_RESULTS_REPORT_TIMELINE_H
 #define RECOUP_RESULTS_REPORT_TIMELINE_H
 
-#include "results/figures/drawing.h"
-#include "results/survey/survey.h"
+#include "results/figures/figures.h"
 
 #define TIMELINE_BINS 240u
 
@@ -32,17 +31,15 @@ struct timeline_lane {
 
 struct timeline {
     uint32_t n_lanes;
-    struct timeline_lane lanes[2]; // the worst point, then the best; or the only one
+    struct timeline_lane lanes[2]; // the focus's contrast, then its center; or the only point
     int64_t end_ns;                // of the longer one
-    uint32_t n_common;             // runs with a failover that both points have
-    uint32_t n_differ;             // those of them that lose more at the worst point
 };
 
 // Simulates the runs. False where there is nothing to draw; `why` says in a sentence what is
 // missing.
-bool timeline_make(struct timeline *timeline, const struct survey *survey,
+bool timeline_make(struct timeline *timeline, const struct figure_focus *focus,
                    struct results_text *why);
-void timeline_draw(const struct timeline *timeline, const struct survey *survey,
+void timeline_draw(const struct timeline *timeline, const struct figure_focus *focus,
                    struct drawing *drawing);
 
 #endif

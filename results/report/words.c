@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The report in words: verdict, warnings, commands, queries.
+// The report in words: warnings, commands, queries.
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
@@ -25,205 +25,14 @@ const char *overview_figure_name(enum overview_figure figure)
     return names[figure];
 }
 
-void overview_estimate(const struct survey_estimate *estimate, enum results_quantity quantity,
-                       struct results_text *text)
-{
-    char mean[RESULTS_UNITS_SIZE];
-    char low[RESULTS_UNITS_SIZE];
-    char high[RESULTS_UNITS_SIZE];
-
-    if (estimate->n == 0) {
-        results_text_add(text, "unknown");
-        return;
-    }
-    results_text_add(text, results_quantity(mean, quantity, estimate->mean));
-    (void)results_quantity(low, quantity, survey_shown_low(estimate));
-    (void)results_quantity(high, quantity, estimate->high);
-    if (isfinite(estimate->low) && strcmp(low, high) != 0) {
-        results_text_format(text, " (95 %%: %s to %s)", low, high);
-    }
-}
-
-// --- verdict -------------------------------------------------------------------------------------
-
-// Slot time with its sign.
-static const char *slot_time(char buffer[RESULTS_UNITS_SIZE], double ns)
-{
-    char positive[RESULTS_UNITS_SIZE];
-
-    (void)results_slot_time(positive, llround(fabs(ns)));
-    (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%s%.30s", ns < 0 ? "-" : "", positive);
-    return buffer;
-}
-
-static void lost_words(const struct survey_point *point, struct results_text *text)
-{
-    const struct survey_estimate *lost = &point->all[SURVEY_LOST_WORK];
-    char mean[RESULTS_UNITS_SIZE];
-    char low[RESULTS_UNITS_SIZE];
-    char high[RESULTS_UNITS_SIZE];
-
-    results_text_add(text, slot_time(mean, lost->mean));
-    (void)slot_time(low, survey_shown_low(lost));
-    (void)slot_time(high, lost->high);
-    if (isfinite(lost->low) && strcmp(low, high) != 0) {
-        results_text_format(text, " per run (95 %% interval %s to %s)", low, high);
-    }
-}
-
-static void one_point(const struct survey *survey, struct results_text *text)
-{
-    const struct survey_point *point = &survey->points[survey->best];
-
-    survey_describe(point, text);
-    results_text_format(text, " A failover occurred in %u of %u runs.", point->n_failover,
-                        point->n_runs);
-}
-
-static void compare_ends(const struct survey *survey, struct results_text *text)
-{
-    const struct survey_point *worst = &survey->points[survey->worst];
-    struct survey_estimate difference;
-    char amount[RESULTS_UNITS_SIZE];
-    char low[RESULTS_UNITS_SIZE];
-    char high[RESULTS_UNITS_SIZE];
-
-    survey_difference(survey, survey->worst, survey->best, SURVEY_LOST_WORK, &difference);
-    results_text_format(text, "Most is lost with %s %s: ", worst->short_name, worst->label);
-    lost_words(worst, text);
-    if (difference.n > 1 && difference.high - difference.low <= 0 && fabs(difference.mean) < 0.5) {
-        results_text_add(text, ", run by run as much as there.");
-    } else if (difference.n > 1) {
-        results_text_format(
-            text,
-            "; run by run over %" PRIu64 " common seeds it is %s more "
-            "(%s to %s)%s.",
-            difference.n, slot_time(amount, difference.mean), slot_time(low, difference.low),
-            slot_time(high, difference.high),
-            survey_clearly_less(survey, survey->best, survey->worst, SURVEY_LOST_WORK)
-                ? ""
-                : ", which is not a clear difference");
-    } else {
-        results_text_add(text, ".");
-    }
-}
-
-static bool is_line_start(const struct results_text *text)
-{
-    return text->size == 0 || text->data[text->size - 1] == '\n';
-}
-
-// "The fewest requests", by the cost that differs most.
-static const char *least_of(enum survey_metric cost)
-{
-    return cost == SURVEY_BYTES      ? "The fewest bytes"
-           : cost == SURVEY_REQUESTS ? "The fewest requests"
-                                     : "The lowest price";
-}
-
-static void cheapest(const struct survey *survey, struct results_text *text)
-{
-    const struct survey_point *best = &survey->points[survey->best];
-    const struct survey_metric_fact *fact = survey_metric_fact(survey->cost);
-    const struct survey_point *least = NULL;
-    uint32_t n_front = 0;
-    uint32_t n_near = 0;
-    char lowest[RESULTS_UNITS_SIZE];
-    char most[RESULTS_UNITS_SIZE];
-
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        const struct survey_point *point = &survey->points[i];
-
-        n_front += point->front[survey->cost] ? 1 : 0;
-        n_near += point->near[survey->cost] ? 1 : 0;
-        if (point->front[survey->cost] &&
-            (least == NULL || point->all[survey->cost].mean < least->all[survey->cost].mean)) {
-            least = point;
-        }
-    }
-    if (least == NULL) {
-        return; // the first sentence has said why
-    }
-    text->failed = text->failed || survey_flag_point(survey, least) != SQLITE_OK;
-    if (least->flagged == NULL && least->all[survey->cost].mean < best->all[survey->cost].mean) {
-        results_text_format(text, "%s%s, %s against %s, %s %s %s, which loses ",
-                            is_line_start(text) ? "" : " ", least_of(survey->cost),
-                            results_quantity(lowest, fact->quantity, least->all[survey->cost].mean),
-                            results_quantity(most, fact->quantity, best->all[survey->cost].mean),
-                            survey->cost == SURVEY_COST ? "has" : "need", least->short_name,
-                            least->label);
-        lost_words(least, text);
-        results_text_add(text, ".");
-    }
-    results_text_format(text, "%sOf %u points %u %s on the front of lost work against %s",
-                        is_line_start(text) ? "" : " ", survey->n_points, n_front,
-                        n_front == 1 ? "is" : "are", fact->title);
-    if (n_near > 0) {
-        results_text_format(text, ", and %u more cannot be told from it", n_near);
-    }
-    results_text_add(text, ".");
-}
-
-static void headline(const struct survey *survey, struct results_text *text)
-{
-    const struct survey_point *best = &survey->points[survey->best];
-
-    if (survey->outcomes.bad > 0) {
-        results_outcomes_describe(&survey->outcomes, text);
-        results_text_format(
-            text,
-            ", at %u of %u points. Points are ranked by that share first, then by lost work.\n",
-            survey->n_bad_points, survey->n_points);
-    } else if (survey->points[survey->worst].all[SURVEY_LOST_WORK].mean <= 0) {
-        results_text_format(text, "No work is lost at any of %u points. ", survey->n_points);
-    } else if (survey->best != survey->worst &&
-               !survey_clearly_less(survey, survey->best, survey->worst, SURVEY_LOST_WORK)) {
-        results_text_add(text, "The difference in lost work is not clear. ");
-    }
-    results_text_format(text, "The best point is %s %s: ", best->short_name, best->label);
-    survey_describe(best, text);
-    if (best->flagged != NULL) {
-        results_text_format(text, " It is not recommended because of %s.", best->flagged->name);
-    }
-    results_text_char(text, '\n');
-}
-
-void overview_verdict(const struct survey *survey, struct results_text *text)
-{
-    SIM_ASSERT(survey->best != SURVEY_NONE);
-    if (survey->n_points == 1) {
-        one_point(survey, text);
-        return;
-    }
-    headline(survey, text);
-    if (survey->worst != survey->best &&
-        survey->points[survey->worst].all[SURVEY_LOST_WORK].mean > 0) {
-        compare_ends(survey, text);
-    }
-    cheapest(survey, text);
-}
-
 // --- warnings ------------------------------------------------------------------------------------
 
 static void warn_plan(const struct survey *survey, struct results_text *text)
 {
     for (uint32_t b = 0; b < SURVEY_BROKEN; b++) {
         if (survey->n_broken[b] > 0) {
-            results_text_format(text, "%" PRIu64 " planned runs left no result: %s.\n",
+            results_text_format(text, "%" PRIu64 " planned runs have no result: %s.\n",
                                 survey->n_broken[b], survey_broken_name((enum survey_broken)b));
-        }
-    }
-}
-
-// The best point of such an axis is that of the mildest failure.
-static void warn_failures(const struct survey *survey, struct results_text *text)
-{
-    for (uint32_t i = 0; i < survey->n_axes; i++) {
-        if (results_axis_is_given(survey->axes[i].path)) {
-            results_text_format(text,
-                                "%s is given, and no setting to be chosen: compare points "
-                                "in which it is the same.\n",
-                                survey->axes[i].name);
         }
     }
 }
@@ -238,7 +47,7 @@ static void warn_violations(const struct survey *survey, const struct survey_poi
         size_t size = strcspn(line, "\n") + 1;
 
         if (survey->n_points > 1) {
-            results_text_format(text, "Point %td: ", point - survey->points + 1);
+            results_text_format(text, "Setting #%td: ", point - survey->points + 1);
         }
         results_text_bytes(text, line, size);
         line += size;
@@ -247,12 +56,14 @@ static void warn_violations(const struct survey *survey, const struct survey_poi
     results_text_release(&lines);
 }
 
-static void warn_rules(const struct survey *survey, struct results_text *text)
+static void warn_rules(const struct survey *survey, const struct survey_point *best,
+                       struct results_text *text)
 {
-    const struct survey_point *best = &survey->points[survey->best];
     const struct survey_point *affected = survey_most_affected(survey);
 
-    survey_describe_flags(survey, best, text);
+    if (survey->n_points == 1) { // otherwise the notes of the trade-off have them
+        survey_describe_flags(survey, best, text);
+    }
     warn_violations(survey, best, text);
     if (affected != NULL && affected != best &&
         (affected->outcomes.bad > 0 || best->n_violations == 0)) {
@@ -260,69 +71,75 @@ static void warn_rules(const struct survey *survey, struct results_text *text)
     }
 }
 
-static void warn_states(const struct survey *survey, struct results_text *text)
+static void warn_samples(const struct survey *survey, struct results_text *text)
 {
+    static const struct {
+        unsigned warning;
+        const char *problem, *advice;
+    } warnings[] = {
+        {RESULTS_WARNING_FEW_RUNS, "There are fewer than 10 runs", "Add runs."},
+        {RESULTS_WARNING_SKEWED, "The results are skewed",
+         "The confidence intervals may be too narrow. Add runs."},
+        {RESULTS_WARNING_HEAVY_TAIL, "Outliers dominate the mean", "Use the percentiles instead."},
+        {RESULTS_WARNING_NO_FAILURE, "No JobManager failed", "These runs do not test recovery."}};
+
+    for (size_t w = 0; w < sizeof(warnings) / sizeof(warnings[0]); w++) {
+        uint32_t n = 0;
+
+        for (uint32_t i = 0; i < survey->n_points; i++) {
+            const struct survey_point *point = &survey->points[i];
+
+            n += !point->is_stopped && (point->warnings & warnings[w].warning) != 0 ? 1 : 0;
+        }
+        if (n > 0) {
+            results_text_add(text, warnings[w].problem);
+            if (survey->n_points > 1) {
+                results_text_format(text, " in %u of %u settings", n, survey->n_points);
+            }
+            results_text_format(text, ". %s\n", warnings[w].advice);
+        }
+    }
+    if (survey->n_points > 1 && !survey->common_seeds && survey->tuning == 0) {
+        results_text_add(text,
+                         "The settings have different seeds, so comparisons are less precise.\n");
+    }
+}
+
+void overview_alerts(const struct overview *overview, struct results_text *text)
+{
+    const struct survey *survey = overview->survey;
+    const struct hazard_report *plan = &overview->changes.plan;
+
+    warn_plan(survey, text);
     if (survey->n_bugs > 0) {
         results_text_format(text,
-                            "%" PRIu64 " runs broke an invariant that no active policy "
-                            "explains: that is a bug, and their numbers may be wrong.\n",
+                            "%" PRIu64 " runs violated an invariant without a known cause. This is "
+                            "a bug in Recoup, and their results may be wrong.\n",
                             survey->n_bugs);
     }
-    if (survey->n_findings > 0) {
-        results_text_format(text,
-                            "%" PRIu64 " findings (broken invariants) were recorded%s; the table "
-                            "marks their points.\n",
-                            survey->n_findings,
-                            survey->n_bugs == 0 ? ", all of hazards that active policies permit"
-                                                : "");
+    if (strchr(survey->versions, ',') != NULL) {
+        results_text_format(text, "The runs come from several versions of Recoup (%s).\n",
+                            survey->versions);
     }
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        if (plan->findings[i].warning != NULL) {
+            results_text_format(text, "%s\n", plan->findings[i].warning);
+        }
+    }
+}
+
+void overview_diagnostics(const struct overview *overview, struct results_text *text)
+{
+    const struct survey *survey = overview->survey;
+
+    warn_rules(survey, &survey->points[overview->focus.center], text);
     if (survey->outcomes.bad > 0) {
         results_text_add(text,
                          "Means include failed and hung runs. " RESULTS_EFFECTIVE_DELAY_NOTE "\n");
     }
-    warn_failures(survey, text);
-}
-
-// Bounds of percentiles are no part of the page, and TIMEOUT has its own line.
-static bool is_minor(uint32_t warning)
-{
-    return warning == RESULTS_WARNING_ID_FEW_FOR_P95 || warning == RESULTS_WARNING_ID_FEW_FOR_P99 ||
-           warning == RESULTS_WARNING_ID_CENSORED;
-}
-
-static void warn_samples(const struct survey *survey, struct results_text *text)
-{
-    for (uint32_t w = 0; w < RESULTS_WARNING_COUNT; w++) {
-        uint32_t n = 0;
-
-        for (uint32_t i = 0; i < survey->n_points; i++) {
-            n += survey->points[i].warnings >> w & 1;
-        }
-        if (n > 0 && !is_minor(w)) {
-            results_text_format(text, "At %u of %u points %s.\n", n, survey->n_points,
-                                results_warning_sentence((enum results_warning_id)w));
-        }
-    }
-    if (survey->n_points > 1 && !survey->common_seeds) {
-        results_text_add(text, "The points do not all have the same seeds: differences between "
-                               "them are wider than they need be.\n");
-    }
-}
-
-void overview_warnings(const struct survey *survey, struct results_text *text)
-{
-    warn_rules(survey, text);
-    warn_plan(survey, text);
-    warn_states(survey, text);
     warn_samples(survey, text);
-    if (strchr(survey->versions, ',') != NULL) {
-        results_text_format(text, "The runs come from several versions of the model (%s).\n",
-                            survey->versions);
-    }
     if (survey->n_left_out > 0) {
-        results_text_format(text,
-                            "The database holds single runs of %u scenario%s besides, which "
-                            "are no part of this.\n",
+        results_text_format(text, "This report omits the single runs of %u scenario%s.\n",
                             survey->n_left_out, survey->n_left_out == 1 ? "" : "s");
     }
 }
@@ -483,14 +300,15 @@ static void query_front(const struct survey *survey, struct results_text *text)
                         "WITH mean AS (SELECT point_id, avg(job_lost_work_ns) AS lost_work_ns,\n"
                         "    avg(%s) AS cost\n"
                         "  FROM run JOIN point ON point.id = point_id WHERE ",
-                        survey_metric_fact(survey->cost)->expression);
-    append_query(survey, "",
-                 "\n  GROUP BY point_id HAVING min(job_outcome = 'finished'))\n"
-                 "SELECT * FROM mean AS a WHERE NOT EXISTS (SELECT 1 FROM mean AS b\n"
-                 "    WHERE b.lost_work_ns <= a.lost_work_ns AND b.cost <= a.cost\n"
-                 "      AND (b.lost_work_ns < a.lost_work_ns OR b.cost < a.cost))\n"
-                 "  ORDER BY cost",
-                 text);
+                        survey_metric_fact(SURVEY_BYTES)->expression);
+    results_text_format(
+        text,
+        "%s\n  GROUP BY point_id HAVING min(job_outcome = 'finished') AND count(*) > %u)\n"
+        "SELECT * FROM mean AS a WHERE NOT EXISTS (SELECT 1 FROM mean AS b\n"
+        "    WHERE b.lost_work_ns <= a.lost_work_ns AND b.cost <= a.cost\n"
+        "      AND (b.lost_work_ns < a.lost_work_ns OR b.cost < a.cost))\n"
+        "  ORDER BY cost;",
+        survey->where, survey->tuning);
 }
 
 void overview_query(const struct survey *survey, enum overview_figure figure,

@@ -312,8 +312,10 @@ static bool is_near(const struct survey *survey, uint32_t point, const uint32_t 
 {
     for (uint32_t i = 0; i < n_front; i++) {
         if (dominates(&survey->points[front[i]], &survey->points[point], io) &&
-            surely_no_more(survey, front[i], point, SURVEY_LOST_WORK) &&
-            surely_no_more(survey, front[i], point, io)) {
+            (survey_clearly_less(survey, front[i], point, SURVEY_LOST_WORK) ||
+             survey_clearly_less(survey, front[i], point, io) ||
+             (surely_no_more(survey, front[i], point, SURVEY_LOST_WORK) &&
+              surely_no_more(survey, front[i], point, io)))) {
             return false;
         }
     }
@@ -446,8 +448,9 @@ static void count_points(struct survey *survey)
         survey->common_seeds = survey->common_seeds && same_seeds(first, point);
         survey->n_failover_runs += point->n_failover;
         survey->n_bad_points += point->outcomes.bad > 0 ? 1 : 0;
-        if (survey->worst == SURVEY_NONE ||
-            lost > survey->points[survey->worst].all[SURVEY_LOST_WORK].mean) {
+        if (!point->is_stopped &&
+            (survey->worst == SURVEY_NONE ||
+             lost > survey->points[survey->worst].all[SURVEY_LOST_WORK].mean)) {
             survey->worst = i;
         }
     }

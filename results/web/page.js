@@ -52,11 +52,11 @@
     if (rows.length < 12) { return; }
     tools.className = "tools";
     search.type = "search";
-    search.placeholder = "Find points: 30 s, hdfs";
-    search.setAttribute("aria-label", "Find points by their values");
-    choice.setAttribute("aria-label", "Which points");
-    [["", "all points"], [".tag:not(.near)", "on the front"], [".tag", "on the front or near it"],
-      [".trouble", "with trouble"]].forEach(function (entry) {
+    search.placeholder = "Filter: 30 s, hdfs";
+    search.setAttribute("aria-label", "Filter settings by value");
+    choice.setAttribute("aria-label", "Settings to show");
+    [["", "all settings"], [".tag:not(.near)", "on the Pareto front"], [".tag", "on or near the front"],
+      [".trouble", "with issues"]].forEach(function (entry) {
       choice.add(new Option(entry[1], entry[0]));
     });
     count.setAttribute("aria-live", "polite");
@@ -79,7 +79,7 @@
         found += fits ? 1 : 0;
         row.hidden = !fits || (!all && found > shown);
       });
-      count.textContent = found + " of " + rows.length + " points";
+      count.textContent = found + " of " + rows.length + " settings";
       more.hidden = found <= shown;
       more.textContent = all ? "Show " + shown : "Show all " + found;
     }
@@ -97,7 +97,7 @@
   Array.prototype.forEach.call(document.querySelectorAll("table.sortable"), findable);
   if (typeof uPlot !== "function") { return; }
 
-  var hint = "Drag to zoom, double-click to see all; a word of the legend hides its series.";
+  var hint = "Drag to zoom. Double-click to reset. Click the legend to hide a series.";
 
   function digits(value) { return String(Number(value.toPrecision(3))); }
 
@@ -203,7 +203,7 @@
     }).filter(Boolean).join("; ");
     function range(p) {
       return p[2] === null ? ""
-        : " (95 %: " + words(data.y.unit, p[2]) + " to " + words(data.y.unit, p[3]) + ")";
+        : " (95% CI " + words(data.y.unit, p[2]) + " to " + words(data.y.unit, p[3]) + ")";
     }
   }
 
@@ -235,7 +235,7 @@
   function build(holder, data, note) {
     var aligned = align(data);
     var logarithmic = data.x.log && aligned.xs.length > 0 && aligned.xs[0] > 0 &&
-      aligned.xs[aligned.xs.length - 1] >= 30 * aligned.xs[0];
+      aligned.xs[aligned.xs.length - 1] >= 4 * aligned.xs[0];
     var font = "12px " + getComputedStyle(document.body).fontFamily;
     var axis = {
       stroke: color("--soft"), grid: { stroke: color("--grid"), width: 1 },
@@ -318,7 +318,7 @@
       note.hidden = false;
       note.textContent = hint;
       plot = build(holder, JSON.parse(source.textContent), note);
-      button.textContent = "Back to the drawing";
+      button.textContent = "Back";
       button.setAttribute("aria-pressed", "true");
     }
 

@@ -175,17 +175,23 @@ static void read_report(const char *path, const char *sweep)
 
     results_text_init(&text);
     if (survey_read(&survey, path, sweep) == SURVEY_OK) {
-        overview_html(&survey, "recoup", &text);
-        overview_markdown(&survey, "recoup", &text);
+        struct overview overview;
+        bool has_answer = overview_init(&overview, &survey, "recoup", "2026-01-01") == 0;
+
+        if (has_answer) {
+            overview_html(&overview, &text);
+            overview_markdown(&overview, &text);
+        }
         (void)overview_csv(&survey, &text);
         (void)overview_json(&survey, &text);
-        for (int figure = 0; figure < OVERVIEW_FIGURES; figure++) {
+        for (int figure = 0; has_answer && figure < OVERVIEW_FIGURES; figure++) {
             struct overview_choice choice = {(enum overview_figure)figure, SURVEY_LOST_WORK,
                                              SURVEY_NONE};
             const char *why = "";
 
-            (void)overview_svg(&survey, &choice, &text, &why);
+            (void)overview_svg(&overview, &choice, &text, &why);
         }
+        overview_release(&overview);
     } else {
         REQUIRE(survey.database.message.size > 0);
     }

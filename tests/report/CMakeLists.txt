@@ -7,6 +7,9 @@ add_test(NAME report.command COMMAND ${Python3_EXECUTABLE}
 add_test(NAME report.page COMMAND ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/test_page.py --recoup $<TARGET_FILE:recoup>
     --source ${PROJECT_SOURCE_DIR})
+add_test(NAME report.image COMMAND ${Python3_EXECUTABLE}
+    ${CMAKE_CURRENT_SOURCE_DIR}/test_image.py --recoup $<TARGET_FILE:recoup>
+    --source ${PROJECT_SOURCE_DIR})
 set_tests_properties(report.page PROPERTIES SKIP_RETURN_CODE 77)
 # The sweeps that ship are as their files say: every point resolves.
 file(GLOB sweeps CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/sweeps/*.yaml)

@@ -34,6 +34,12 @@ window.addEventListener("load", function () {
     });
   };
   window.onerror = function (message) { seen.errors.push(String(message)); };
+  seen.answer = [".verdict", ".comparison", "#changes pre", "#answer figure"].map(function (name) {
+    return document.querySelector(name).getBoundingClientRect().bottom;
+  });
+  seen.open = $("details[open]").length;
+  $("details.fold").forEach(function (fold) { fold.open = true; });
+  seen.table = [document.querySelector("#points .scroll").scrollWidth, window.innerWidth];
   var heads = $("table.sortable thead th");
   var lost = heads.findIndex(function (th) { return th.textContent.trim() === "lost work"; });
   var button = heads[lost].querySelector("button");
@@ -52,10 +58,6 @@ window.addEventListener("load", function () {
   search.value = "";
   search.dispatchEvent(new Event("input"));
   seen.all = $("table.sortable tbody tr").filter(function (row) { return !row.hidden; }).length;
-  seen.panels = $(".panel").map(function (p) { return p.offsetHeight > 0; });
-  $(".tabs input")[1].click();
-  seen.panels_after = $(".panel").map(function (p) { return p.offsetHeight > 0; });
-  $(".tabs input")[0].click();
   seen.explore = $("button.explore").length;
   $("button.explore").slice(0, 6).forEach(function (b) { b.click(); });
   seen.canvases = $(".uplot canvas").filter(function (c) { return c.width > 0; }).length;
@@ -187,7 +189,7 @@ class Page(unittest.TestCase):
             stream.write(text)
         return path
 
-    def browse(self, path, *arguments, width=1200, height=1000):
+    def browse(self, path, *arguments, width=1280, height=1000):
         command = [self.chromium, '--headless=new', '--no-sandbox', '--disable-gpu',
                    '--disable-dev-shm-usage',
                    '--hide-scrollbars', '--allow-file-access-from-files',
@@ -211,7 +213,7 @@ class Page(unittest.TestCase):
     def check(self, seen):
         self.assertEqual(seen['errors'], [])
         self.assertEqual(seen['requests'], 0, 'the page asks nobody for anything')
-        self.assertEqual(seen['unnamed'], 0)
+        self.assertEqual((seen['unnamed'], seen['open']), (0, 0))
         self.assertEqual(seen['small'], 0, 'figures are not shrunk until nobody can read them')
         self.assertEqual(seen['cut'], [], 'no word of a figure stands beyond its edge')
         self.assertLessEqual(seen['width'][0], seen['width'][1], 'nothing scrolls sideways')
@@ -228,13 +230,13 @@ class Page(unittest.TestCase):
         self.assertGreater(len(set(seen['ascending'][1])), 20)
         self.assertEqual((len(seen['found']), seen['all']), (4, 24))
         self.assertTrue(all('s3' in row and '30 s' in row for row in seen['found']))
-        self.assertEqual(seen['panels'].index(True), 0)
-        self.assertEqual(seen['panels_after'].index(True), 1)
+        self.assertLess(max(seen['answer']), 720, 'the answer is on the first screen')
+        self.assertLessEqual(*seen['table'], 'the table is not cut off')
         self.assertGreater(seen['focusable'], 30)
         if 'class="plot"' not in self.text:
             self.assertEqual(seen['explore'], 0, 'built without uPlot')
         else:
-            self.assertGreater(seen['explore'], 10)
+            self.assertGreater(seen['explore'], 3)
             self.assertEqual(seen['canvases'], seen['pressed'])
             self.assertGreater(seen['canvases'], 0)
             self.assertEqual(seen['canvases_after'], 0)
@@ -243,6 +245,7 @@ class Page(unittest.TestCase):
         seen = self.probe(self.phone(self.probed), height=6000)
         self.check(seen)
         self.assertEqual(seen['width'][1], 390)
+        self.assertLess(max(seen['answer'][:3]), 720, 'only the chart needs scrolling')
         self.assertTrue(seen['narrow'] and not seen['wide'])
         self.assertLess(seen['caption'], 390, 'the words above a wide table are read at once')
 

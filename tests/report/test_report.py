@@ -143,7 +143,7 @@ class Report(unittest.TestCase):
 
     def test_one_run(self):
         page, _ = self.page(self.copy('single.db'))
-        self.assertIn('Single runs have no axes', page.text())
+        self.assertIn('Mean per run', page.text())
         self.assertIn('fewer than 10 runs', page.text())
         self.assertIn('--seed 1', page.text())
 
@@ -188,11 +188,11 @@ class Report(unittest.TestCase):
             with self.subTest(points=points):
                 path = self.grown('size%d.db' % points, points, seeds, axes)
                 page, text = self.page(path)
-                self.assertEqual(text.count('<tr') - 1, points)
+                self.assertEqual(text[text.index('<tbody>'):].count('<tr'), points)
                 if points > 40:
-                    self.assertIn('40 of %d points' % points, page.text())
-                heat = 'Two settings together' in page.text()
-                self.assertEqual(heat, len(axes) > 1)
+                    self.assertIn('40 of %d settings' % points, page.text())
+                self.assertEqual('two options with the largest effect' in page.text(),
+                                 len(axes) > 1)
 
     def test_same_database_same_bytes(self):
         path = self.grown('bytes.db', 12, 5, ('min-pause', 'flush-interval'))
@@ -222,7 +222,7 @@ class Report(unittest.TestCase):
     def test_queries_work_in_plain_sqlite(self):
         path = self.grown('query.db', 12, 3, ('min-pause', 'flush-interval'))
         _, text = self.page(path)
-        queries = re.findall(r'Query behind it</summary><pre tabindex="0">([^<]*)</pre>', text)
+        queries = re.findall(r'SQL: [a-z ]+</summary><pre tabindex="0">([^<]*)</pre>', text)
         self.assertGreaterEqual(len(queries), 7)
         connection = sqlite3.connect(path)
         for query in queries:
@@ -265,31 +265,69 @@ class Report(unittest.TestCase):
         connection.close()
         page, _ = self.page(path)
         for words in ('1 of 24 runs failed and 1 hung', 'Means include failed and hung runs',
-                      '1 runs broke an invariant', '2 planned runs left no result: crashed',
+                      '1 runs violated an invariant', '2 planned runs have no result: crashed',
                       'not run yet', 'gave another result', '2 crashed',
-                      '1 with bugs 1 with findings'):
+                      '1 with bugs 1 with violations'):
             self.assertIn(words, page.text())
         self.change(path, "UPDATE run SET state = 'FAILED' WHERE id IN (2, 3)")
-        self.assertIn('2 of 12 runs failed and 1 hung', self.page(path)[0].text())
+        self.assertIn('>3 of 12<', self.page(path)[1])
 
-    def test_without_common_seeds_intervals_tell_what_may_be_chance(self):
-        path = self.grown('independent.db', 2, 12, ('min-pause',))
-        self.change(path, 'UPDATE run SET seed = seed + 100 * point_id,'
-                          ' job_lost_work_ns = 1000000000 * seed + point_id')
-        self.assertIn('lost work is not clear', self.page(path)[0].text())
-        self.change(path, 'UPDATE run SET job_lost_work_ns = job_lost_work_ns + 100000000000'
-                          ' WHERE point_id = 1')
-        self.assertNotIn('lost work is not clear', self.page(path)[0].text())
+    def test_a_clearly_worse_point_is_not_near_the_front(self):
+        path = self.grown('near.db', 3, 12, ('min-pause',))
+        # All write about as much. The second loses about as much as the first, the third far more.
+        self.change(path, 'UPDATE run SET io_event_store_bytes = 100000 + (point_id < 3) *'
+                          ' (seed % 2 * 1001 - 500), job_lost_work_ns = 1000000000 * (100 + seed +'
+                          ' (point_id = 2) * (seed % 2 * 21 - 10) + (point_id = 1) * 500)')
+        points = json.loads(self.call('report', path, '--format', 'json').stdout)['points']
+        self.assertEqual([(p['front'], p['near_front']) for p in points],
+                         [(True, False), (False, True), (False, False)])
 
-    def test_the_best_is_not_the_worst_too(self):
-        path = self.grown('both.db', 2, 12, ('min-pause',))
-        self.change(path, "UPDATE run SET state = 'FAILED' WHERE id = 1")
-        page, _ = self.page(path)
-        self.assertIn('The best point is #2 min-pause=30 s: 0 of 12 runs failed or hung',
-                      page.text())
-        self.assertNotIn('Most is lost', page.text())
-        self.change(path, 'DELETE FROM run WHERE point_id = 2')  # the other was not run yet
-        self.assertNotIn('lost work is not clear', self.page(path)[0].text())
+    def test_options_without_an_effect_get_no_chart_and_no_series(self):
+        path = self.grown('effect.db', 12, 5, ('min-pause', 'flush-interval'))
+        self.change(path, 'UPDATE run SET job_delay_ns = 0, io_event_store_bytes = 1000,'
+                          ' job_lost_work_ns = 1000000000 * (seed + 10 * ((12 - point_id) % 3))')
+        page, text = self.page(path)
+        self.assertRegex(page.text(), r'No clear effect on [a-z, ]+: flush-interval\.')
+        self.assertEqual(re.findall(r'<h3>(\S+)', text), ['min-pause'])
+        self.assertNotIn('flush-interval =', text)
+
+    def test_a_tuning_sweep(self):
+        with open(os.path.join(self.folder, 'tuned.yaml'), 'w') as stream:
+            stream.write('version: 1\nname: tuned\nprofile: flink-1.20\npreset: kubernetes\n'
+                         'config: {execution.batch.job-recovery.enabled: true}\njob:\n  stages:\n'
+                         '    - {name: scan, parallelism: 24, output: 16 mb,'
+                         ' duration: {uniform: {from: 1 min, to: 3 min}}}\n'
+                         '    - {name: join, parallelism: 24, inputs: [{from: scan}],'
+                         ' duration: {uniform: {from: 1 min, to: 3 min}}}\n'
+                         'cluster: {workers: 2, slots: 2}\n')
+        path = os.path.join(self.folder, 'tuned.db')
+        self.assertEqual(self.call('sweep', 'tuned.yaml', '--db', path).returncode, 0)
+        page, text = self.page(path)
+        words = ' '.join(page.text().split())
+        self.assertRegex(words, r'Recoup report With the current settings, \d+ of \d+ runs failed')
+        self.assert_agrees_with_recommend(path)
+        chart = self.call('report', path, '--figure', 'pareto').stdout.decode()
+        labels = ' '.join(re.findall(r'class="callout[^>]*>([^<]*)', chart))
+        for label in 'Current', 'Least lost work', 'Balanced', 'min-pause=3 min':
+            self.assertIn(label, labels)
+        # Where an option changes nothing, a stopped point must coincide with the complete one.
+        lost = {}
+        for pause, estimated, value in re.findall(
+                r'min-pause=([^,]*), flush-interval=1 s, [^<]*recovery-timeout=30 s, fixes=applied:'
+                r' (estimated )?lost work ([^,]*)', chart):
+            lost.setdefault(pause, {})[bool(estimated)] = value
+        self.assertEqual(lost['3 min'][True], lost['3 min'][False])
+        self.assertNotRegex(text, r'class="tag[^/]*/span><small>stopped early')
+        self.assertNotIn('<h3>fixes', text)
+
+    def assert_agrees_with_recommend(self, path):
+        """Every line of the terminal's answer is in the page and in the Markdown."""
+        lines = self.call('recommend', path).stdout.decode().splitlines()
+        self.assertGreater(len(lines), 10)
+        markdown = self.call('report', path, '--format', 'md').stdout.decode()
+        for report in self.page(path)[0].text(), html.unescape(markdown):
+            for line in lines:
+                self.assertIn(re.sub(r'\W', '', line), re.sub(r'\W', '', report))
 
     def test_little_io_of_jobs_that_never_end_is_no_bargain(self):
         path = self.grown('unfinished.db', 2, 12, ('min-pause',))
@@ -300,12 +338,12 @@ class Report(unittest.TestCase):
         connection.commit()
         connection.close()
         page, source = self.page(path)
-        self.assertIn('12 of 24 runs hung, at 1 of 2 points', page.text())
-        self.assertIn('12 of 12 runs hung', page.text())
+        self.assertIn('12 of 24 runs hung, in 1 of 2 settings', page.text())
+        self.assertIn('12 of 12 runs hung', source)
         rows = re.findall(r'<tr.*?</tr>', source[source.index('<tbody>'):], re.S)
         self.assertNotIn('class="tag', rows[0])
         self.assertIn('>front<', rows[1])
-        self.assertIn('as at #2', page.text())
+        self.assertIn('Balanced', rows[1])
         self.assertIn('config.yaml', page.text())
 
     def test_the_front_is_of_jobs_that_finish(self):
@@ -325,22 +363,15 @@ class Report(unittest.TestCase):
                 rows = connection.execute(html.unescape(query)).fetchall()
                 self.assertEqual({row[0] for row in rows}, front)
             else:
-                self.assertIn('there is no front', page.text())
-                self.assertNotIn('I/O measured by', text)
-                self.refuse(2, 'there is no front', path, '--format', 'svg')
+                self.assertNotIn('>Pareto front<', text)
+                self.assertIn('>some runs fail<', text)
         connection.close()
         self.assertEqual(front, set())
 
     def test_lines_to_paste_are_those_of_recommend(self):
         path = self.grown('paste.db', 12, 30, ('min-pause', 'flush-interval'))
-        told = self.call('recommend', path, '--minimize', 'lost-work').stdout.decode()
-        wanted = [line for line in told.splitlines() if ' # less lost-work than ' in line]
-        _, text = self.page(path)
-        block = re.search(r'class="take">.*?<pre[^>]*>([^<]*)</pre>', text, re.S).group(1)
-        self.assertEqual(html.unescape(block).splitlines(), wanted)
-        self.assertIn('job-recovery.snapshot.min-pause: 0 s', block)
-        self.change(path, "UPDATE point SET profile = 'hardened'")
-        self.assertNotIn('class="take"', self.page(path)[1])
+        self.assert_agrees_with_recommend(path)
+        self.assertIn('job-recovery.snapshot.min-pause: 0 s', self.page(path)[0].text())
 
     # --- other formats --------------------------------------------------------------------------
 
@@ -350,8 +381,10 @@ class Report(unittest.TestCase):
         text = result.stdout.decode()
         self.assertEqual(result.returncode, 0)
         self.assertTrue(text.startswith('### grown\n'))
-        self.assertEqual(text.count('\n| '), 13)
-        self.assertIn('**The best point is', text)
+        self.assertEqual(len(re.findall(r'\n\| \d', text)), 12)
+        for _ in range(2):  # a report replaces a report
+            result = self.call('report', path, '--format', 'md', '-o', 'r.md')
+            self.assertEqual(result.returncode, 0, result.stderr)
 
     def test_figures(self):
         path = self.grown('svg.db', 12, 5, ('min-pause', 'flush-interval'))
@@ -422,8 +455,7 @@ class Report(unittest.TestCase):
         path = os.path.join(self.folder, 'real.db')
         self.assertIn(self.call('sweep', 'sweep.yaml', '--db', path).returncode, (0, 1))
         page, text = self.page(path)
-        self.assertIn('It was simulated again', page.text())
-        self.assertIn('crash is given, and no setting to be chosen', page.text())
+        self.assertIn('simulated again with seed', page.text())
         self.assertIn('class="lost"', text)
         self.assertIn('--set', page.text())
         self.assertIn('min-pause=2.5 s', page.text())
@@ -590,7 +622,8 @@ class Report(unittest.TestCase):
         self.refuse(2, 'which would be lost', path, '-o', other)
         self.assertEqual(content(other), b'<html>mine</html>')
         self.refuse(2, 'is a folder', path, '-o', self.folder)
-        self.refuse(2, '--figure goes with --format svg', path, '--figure', 'heat')
+        self.refuse(2, '--figure goes with --format svg', path, '--figure', 'heat',
+                    '--format', 'md')
         self.refuse(7, 'cannot be written', path, '-o', os.path.join(self.folder, 'no/x'))
         self.assertEqual(self.call('report', path).returncode, 0)
         self.assertEqual(self.call('report', path).returncode, 0, 'a report replaces a report')

@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The opening of the report in HTML and Markdown. Its selections, sentences and numbers are those
+// of results/recommend/tradeoff.h; this file only adds markup.
+#include <sqlite3.h>
+#include <string.h>
+
+#include "flink/hazards/print.h"
+#include "results/report/parts.h"
+#include "scenarios/loader/sweep/sweep.h"
+
+int overview_init(struct overview *overview, const struct survey *survey, const char *program,
+                  const char *today)
+{
+    struct tradeoff *tradeoff = &overview->tradeoff;
+    struct figure_focus *focus = &overview->focus;
+    struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
+    _Static_assert(TRADEOFF_COLUMNS_MAX <= FIGURE_MARKS_MAX, "every column can be marked");
+    *overview = (struct overview){.survey = survey, .program = program};
+    int code = tradeoff_find(tradeoff, survey);
+    if (code != SQLITE_OK) {
+        return code;
+    }
+    *focus = (struct figure_focus){.survey = survey,
+                                   .least = tradeoff->least,
+                                   .center = tradeoff->balanced,
+                                   .contrast = survey->current};
+    if (focus->contrast == SURVEY_NONE || focus->contrast == focus->center) {
+        focus->contrast = survey->worst;
+    }
+    uint32_t n = survey->n_points > 1 ? tradeoff_columns(tradeoff, columns) : 0;
+    for (uint32_t c = 0; c < n; c++) {
+        focus->marks[focus->n_marks].label = columns[c].label;
+        focus->marks[focus->n_marks++].point = (uint32_t)(columns[c].point - survey->points);
+    }
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        focus->is_shown[a] = survey->axes[a].n_values > 1 && !tradeoff->has_no_effect[a] &&
+                             strcmp(survey->axes[a].path, SCENARIO_SWEEP_FIXES_AXIS) != 0;
+    }
+    return tradeoff_changes_init(&overview->changes, tradeoff, today);
+}
+
+void overview_release(struct overview *overview)
+{
+    tradeoff_changes_release(&overview->changes);
+}
+
+// --- markup --------------------------------------------------------------------------------------
+
+static void add_escaped(enum overview_markup markup, const char *from, size_t size,
+                        struct results_text *text)
+{
+    struct results_text copy = {0};
+    results_text_bytes(&copy, from, size);
+    (markup == OVERVIEW_HTML ? results_markup
+                             : results_markup_markdown)(text, results_text_string(&copy));
+    text->failed = text->failed || copy.failed;
+    results_text_release(&copy);
+}
+
+// Escapes a sentence. Only a quoted subcommand becomes code, because the rest may be a user's text.
+static void add_sentence(enum overview_markup markup, const char *line, size_t size,
+                         struct results_text *text)
+{
+    const char *end = line + size;
+    for (const char *at = line; at < end; at++) {
+        size_t n = *at == '`' ? strspn(at + 1, "abcdefghijklmnopqrstuvwxyz ") : 0;
+        if (n > 0 && at[n + 1] == '`' && strncmp(at, "`recoup ", 8) == 0) {
+            add_escaped(markup, line, (size_t)(at - line), text);
+            results_text_format(text, markup == OVERVIEW_HTML ? "<code>%.*s</code>" : "`%.*s`",
+                                (int)n, at + 1);
+            at += n + 1;
+            line = at + 1;
+        }
+    }
+    add_escaped(markup, line, (size_t)(end - line), text);
+}
+
+void overview_lines(enum overview_markup markup, const char *before, const char *after,
+                    struct results_text *lines, struct results_text *text)
+{
+    for (const char *line = results_text_string(lines); *line != '\0';) {
+        size_t size = strcspn(line, "\n");
+        results_text_add(text, before);
+        add_sentence(markup, line, size, text);
+        results_text_add(text, after);
+        line += size + (line[size] == '\n' ? 1 : 0);
+    }
+    text->failed = text->failed || lines->failed;
+    results_text_release(lines);
+    results_text_init(lines);
+}
+
+void overview_code(enum overview_markup markup, const char *code, size_t size,
+                   struct results_text *text)
+{
+    const char *end = code + size;
+    size_t fence = 3; // longer than any run of backticks in the code
+    for (size_t i = 0, run = 0; i < size; i++) {
+        run = code[i] == '`' ? run + 1 : 0;
+        fence = run >= fence ? run + 1 : fence;
+    }
+    results_text_repeat(text, "`", markup == OVERVIEW_HTML ? 0 : fence);
+    results_text_add(text, markup == OVERVIEW_HTML ? "<pre tabindex=\"0\">" : "\n");
+    while (code < end) {
+        const char *stop = memchr(code, '\n', (size_t)(end - code));
+        size_t length = (size_t)((stop != NULL ? stop : end) - code);
+        if (markup == OVERVIEW_HTML) {
+            add_escaped(markup, code, length, text);
+        } else {
+            results_text_bytes(text, code, length);
+        }
+        results_text_char(text, '\n');
+        code += length + (stop != NULL ? 1 : 0);
+    }
+    results_text_repeat(text, "`", markup == OVERVIEW_HTML ? 0 : fence);
+    results_text_add(text, markup == OVERVIEW_HTML ? "</pre>\n" : "\n\n");
+}
+
+// --- the answer ----------------------------------------------------------------------------------
+
+void overview_headline(const struct overview *overview, enum overview_markup markup,
+                       struct results_text *text)
+{
+    const struct survey *survey = overview->survey;
+    bool html = markup == OVERVIEW_HTML;
+    struct results_text lines = {0};
+    if (survey->n_points > 1) {
+        tradeoff_describe_failures(&overview->tradeoff, &overview->changes.context, &lines);
+        if (lines.size == 0 && survey->outcomes.bad > 0) {
+            results_outcomes_describe(&survey->outcomes, &lines);
+            results_text_format(&lines, ", in %u of %u settings.", survey->n_bad_points,
+                                survey->n_points);
+        }
+        overview_lines(markup, html ? "<p class=\"verdict failures\">" : "**",
+                       html ? "</p>\n" : "**\n\n", &lines, text);
+        tradeoff_describe_result(&overview->tradeoff, &lines);
+    } else {
+        survey_describe(&survey->points[0], &lines);
+        results_text_format(&lines, " A failover occurred in %u of %u runs.",
+                            survey->points[0].n_failover, survey->points[0].n_runs);
+    }
+    overview_lines(markup, html ? "<p class=\"verdict\">" : "**", html ? "</p>\n" : "**\n\n",
+                   &lines, text);
+    overview_alerts(overview, &lines);
+    overview_lines(markup, html ? "<p class=\"alert\">" : "> ", html ? "</p>\n" : "\n\n", &lines,
+                   text);
+}
+
+static void add_cell(enum overview_markup markup, uint32_t row, uint32_t column, const char *cell,
+                     struct results_text *text)
+{
+    if (markup == OVERVIEW_HTML) {
+        results_text_add(text, column == 0 ? "<tr>" : "");
+        results_text_add(text, row == 0      ? "<th scope=\"col\">"
+                               : column == 0 ? "<th scope=\"row\">"
+                                             : "<td>");
+        results_markup(text, cell);
+        results_text_add(text, row == 0 || column == 0 ? "</th>" : "</td>");
+    } else {
+        results_text_add(text, column == 0 ? "| " : " ");
+        results_markup_markdown(text, cell);
+        results_text_add(text, " |");
+    }
+}
+
+void overview_comparison(const struct overview *overview, enum overview_markup markup,
+                         struct results_text *text)
+{
+    const struct figure_focus *focus = &overview->focus;
+    bool html = markup == OVERVIEW_HTML;
+    struct results_text lines = {0};
+    struct util_table table;
+    tradeoff_fill_table(&overview->tradeoff, &table);
+    uint32_t n = (uint32_t)strlen(table.alignment);
+    results_text_add(text, html ? "<div class=\"scroll\"><table class=\"comparison\">\n" : "");
+    for (size_t at = 0, i = 0; !table.cells.failed && at < table.cells.size; i++) {
+        add_cell(markup, (uint32_t)(i / n), (uint32_t)(i % n), table.cells.data + at, text);
+        at += strlen(table.cells.data + at) + 1;
+        if ((i + 1) % n == 0) {
+            results_text_add(text, html ? "</tr>\n" : "\n");
+        }
+        if (!html && i + 1 == n) {
+            results_text_add(text, "|---|");
+            results_text_repeat(text, "--:|", n - 1);
+            results_text_char(text, '\n');
+        }
+    }
+    results_text_add(text, html ? "</table></div>\n" : "\n");
+    text->failed = text->failed || table.cells.failed;
+    results_text_release(&table.cells);
+    for (uint32_t m = 0; overview->survey->n_axes == 0 && m < focus->n_marks; m++) {
+        results_text_format(&lines, "%s: %s\n", focus->marks[m].label,
+                            overview->survey->points[focus->marks[m].point].label);
+    }
+    overview_lines(markup, html ? "<p class=\"aside\">" : "", html ? "</p>\n" : "\n\n", &lines,
+                   text);
+}
+
+// The terminal's text consists of paragraphs: an instruction that ends in a colon and then its
+// code, a remark, or a heading followed directly by explanations.
+void overview_changes(const struct overview *overview, enum overview_markup markup,
+                      struct results_text *text)
+{
+    const struct results_style style = {.utf8 = true, .width = 80};
+    bool html = markup == OVERVIEW_HTML;
+    bool is_code = false;
+    struct results_text printed = {0};
+    struct results_page page;
+    results_page_init(&page, &printed, &style);
+    hazard_print_changes(&overview->changes.context, &overview->changes.plan, &page);
+    for (const char *at = results_text_string(&printed); *(at += strspn(at, "\n")) != '\0';) {
+        const char *gap = strstr(at, "\n\n");
+        size_t size = gap != NULL ? (size_t)(gap - at) : strlen(at);
+        size_t first = strcspn(at, "\n");
+        if (is_code) {
+            overview_code(markup, at, size, text);
+        } else if (first + 1 < size) {
+            results_text_add(text, "<details><summary>");
+            add_escaped(OVERVIEW_HTML, at, first - (at[first - 1] == ':' ? 1 : 0), text);
+            results_text_add(text, "</summary>\n\n");
+            overview_code(markup, at + first + 1, size - first - 1, text);
+            results_text_add(text, "</details>\n\n");
+        } else {
+            results_text_add(text, html ? "<p>" : "");
+            add_escaped(markup, at, first, text);
+            results_text_add(text, html ? "</p>\n" : "\n\n");
+        }
+        is_code = !is_code && first == size && at[size - 1] == ':';
+        at += size;
+    }
+    text->failed = text->failed || printed.failed;
+    results_text_release(&printed);
+}
