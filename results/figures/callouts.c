@@ -90,6 +90,9 @@ static double cost_of(const struct figure_focus *focus, const struct figure_scat
         hypot(x - clamp(x, box.x, box.x + box.width), y - clamp(y, box.y, box.y + box.height)) +
         0.1 * hypot(x - box.x - box.width / 2, y - box.y - box.height / 2);
     double covered = 0;
+    // The point's interval and the Pareto front run through it vertically and horizontally.
+    cost += x > box.x - 4 && x < box.x + box.width + 4 ? 15 : 0;
+    cost += y > box.y - 2 && y < box.y + box.height + 2 ? 25 : 0;
     for (uint32_t i = 0; i < n; i++) {
         cost += overlap(box, placed[i].box, 6) ? 10000 : 0;
     }

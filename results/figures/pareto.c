@@ -8,7 +8,7 @@
 #include "results/figures/figures.h"
 
 #define MARKERS_MAX 300u    // with more points, only the front and the marks have tooltips
-#define LOG_RATIO_MIN 2.5   // of the largest to the smallest value, for a logarithmic axis
+#define LOG_RATIO_MIN 2.0   // of the largest to the smallest value, for a logarithmic axis
 #define LOG_RATIO_MAX 300.0 // up to which that axis has several ticks per decade
 
 enum kind { KIND_STOPPED, KIND_OTHER, KIND_FAILS, KIND_FRONT, KINDS }; // in drawing order
@@ -89,7 +89,8 @@ static bool measure(struct pareto *p)
             low = fmin(low, io.mean);
             high = fmax(high, io.mean);
             top = fmax(top, figure_is_marked(p->focus, i) ? fmax(lost.high, lost.mean) : lost.mean);
-            bottom = fmin(bottom, lost.mean);
+            bottom =
+                fmin(bottom, figure_is_marked(p->focus, i) ? fmin(lost.low, lost.mean) : lost.mean);
             p->counts[kind_of(p, point)]++;
         }
     }
@@ -98,7 +99,7 @@ static bool measure(struct pareto *p)
         results_scale_init(&p->x, quantity, low * 0.97, high * 1.03, true,
                            p->drawing->width > 500 ? 7 : 4);
     }
-    if (top < 2 * LOG_RATIO_MIN * bottom ||
+    if (top < 3 * LOG_RATIO_MIN * bottom ||
         !scale_logarithmic(&p->y, RESULTS_QUANTITY_DURATION, bottom / 1.2, top)) {
         results_scale_init(&p->y, RESULTS_QUANTITY_DURATION, 0, top, false, 6);
     }

@@ -232,6 +232,14 @@ static bool figure(struct html *page, const struct request *request, const char 
 
 // --- the answer and the options ------------------------------------------------------------------
 
+static void notes(struct html *page)
+{
+    struct results_text lines = {0};
+
+    tradeoff_describe_notes(&page->overview->tradeoff, &lines);
+    overview_lines(OVERVIEW_HTML, "<p>", "</p>\n", &lines, page->text);
+}
+
 static void answer(struct html *page)
 {
     struct request chart = {
@@ -241,10 +249,12 @@ static void answer(struct html *page)
     overview_comparison(page->overview, OVERVIEW_HTML, page->text);
     add(page, "<div id=\"changes\">\n");
     overview_changes(page->overview, OVERVIEW_HTML, page->text);
+    if (page->overview->changes.plan.n_findings ==
+        0) { // they explain why there is nothing to paste
+        notes(page);
+    }
     add(page, "</div>\n</div>\n");
-    (void)figure(page, &chart,
-                 "Lower left is better. Bars are 95% confidence intervals. The balanced setting "
-                 "writes little and loses almost the least work.");
+    (void)figure(page, &chart, "Lower left is better. Bars are 95% confidence intervals.");
     add(page, "</section>\n");
 }
 
@@ -275,7 +285,6 @@ static void effects(struct html *page)
 {
     const struct figure_focus *focus = &page->overview->focus;
     const struct survey *survey = page->survey;
-    struct results_text notes = {0};
     double ranges[SURVEY_AXES_MAX]; // negative if the axis is not, or already, shown
     double low;
     double high;
@@ -286,10 +295,11 @@ static void effects(struct html *page)
             focus->is_shown[a] ? figure_axis_range(focus, a, SURVEY_LOST_WORK, &low, &high) : -1;
         n += focus->is_shown[a] ? 1 : 0;
     }
-    add(page, survey->n_axes > 0 ? "<section id=\"effects\">\n<h2>Effect of each option</h2>\n"
-                                 : "<section id=\"effects\">\n");
-    tradeoff_describe_notes(&page->overview->tradeoff, &notes);
-    overview_lines(OVERVIEW_HTML, "<p>", "</p>\n", &notes, page->text);
+    add(page, n > 0 ? "<section id=\"effects\">\n<h2>Effect of each option</h2>\n"
+                    : "<section id=\"effects\">\n");
+    if (page->overview->changes.plan.n_findings > 0) {
+        notes(page);
+    }
     if (n > 0 && survey->n_axes > 1) {
         add(page,
             survey->tuning > 0

@@ -230,7 +230,8 @@ void overview_html_table(const struct overview *overview, struct results_text *t
     results_text_add(
         text, "<div class=\"scroll\" role=\"region\" aria-label=\"All settings\" "
               "tabindex=\"0\"><table class=\"sortable\">\n"
-              "<caption><span>Means per run with 95% confidence intervals. \"front\" marks the "
+              "<caption><span>Lost work is slot time. Values are means per run with 95% confidence "
+              "intervals. \"front\" marks the "
               "Pareto front, and \"near\" a setting that is not clearly worse.</span></caption>\n");
     head(survey, shown, text);
     results_text_add(text, "<tbody>\n");

@@ -12,12 +12,12 @@
 
 #define ROWS_MAX 20u // of the table; the report says how many are left out
 
-static void cell(struct results_text *text, const struct survey_estimate *e,
-                 enum results_quantity quantity)
+static void cell(struct results_text *text, const struct survey_estimate *e, enum results_cost cost)
 {
-    char mean[RESULTS_UNITS_SIZE];
+    char mean[RESULTS_PAGE_WIDTH_MIN];
 
-    results_text_format(text, " %s |", e->n > 0 ? results_quantity(mean, quantity, e->mean) : "-");
+    results_text_format(text, " %s |",
+                        e->n > 0 ? results_cost_format(mean, cost, llround(e->mean)) : "-");
 }
 
 static void row(const struct survey *survey, uint32_t index, enum survey_metric time,
@@ -29,11 +29,11 @@ static void row(const struct survey *survey, uint32_t index, enum survey_metric 
     results_markup_markdown(text, point->label);
     results_text_format(text, " | %u | %u | %u |", point->n_runs, point->outcomes.bad,
                         point->n_failover);
-    cell(text, &point->all[time], RESULTS_QUANTITY_DURATION);
-    cell(text, &point->all[SURVEY_LOST_WORK], RESULTS_QUANTITY_DURATION);
-    cell(text, &point->hit[SURVEY_LOST_WORK], RESULTS_QUANTITY_DURATION);
-    cell(text, &point->all[SURVEY_BYTES], RESULTS_QUANTITY_SIZE);
-    cell(text, &point->all[SURVEY_REQUESTS], RESULTS_QUANTITY_COUNT);
+    cell(text, &point->all[time], RESULTS_COST_EFFECTIVE_DELAY);
+    cell(text, &point->all[SURVEY_LOST_WORK], RESULTS_COST_LOST_WORK);
+    cell(text, &point->hit[SURVEY_LOST_WORK], RESULTS_COST_LOST_WORK);
+    cell(text, &point->all[SURVEY_BYTES], RESULTS_COST_BYTES);
+    cell(text, &point->all[SURVEY_REQUESTS], RESULTS_COST_REQUESTS);
     results_text_format(text, " %s |\n",
                         point->front[SURVEY_BYTES]  ? "front"
                         : point->near[SURVEY_BYTES] ? "near"
@@ -47,12 +47,11 @@ static void table(const struct overview *overview, struct results_text *text)
     enum survey_metric time = figure_time_metric(survey);
     uint32_t shown = 0;
 
-    results_text_format(
-        text,
-        "| # | point | runs | failed or hung | with a failover | %s | lost work "
-        "(slot time) | lost work with a failover | bytes | requests | Pareto front |\n"
-        "|---|---|---|---|---|---|---|---|---|---|---|\n",
-        survey_metric_fact(time)->title);
+    results_text_format(text,
+                        "| # | point | runs | failed or hung | with a failover | %s | lost work "
+                        "| lost work with a failover | bytes | requests | Pareto front |\n"
+                        "|---|---|---|---|---|---|---|---|---|---|---|\n",
+                        survey_metric_fact(time)->title);
     // If there are too many, the marked settings come first, then the front.
     for (uint32_t pass = 0; pass < 3; pass++) {
         for (uint32_t i = 0; i < survey->n_points && shown < ROWS_MAX; i++) {

@@ -133,6 +133,11 @@ void overview_diagnostics(const struct overview *overview, struct results_text *
     const struct survey *survey = overview->survey;
 
     warn_rules(survey, &survey->points[overview->focus.center], text);
+    if (survey->outcomes.bad > 0 && survey->n_points > 1) {
+        results_text_add(text, "Over all settings, ");
+        results_outcomes_describe(&survey->outcomes, text);
+        results_text_add(text, ".\n");
+    }
     if (survey->outcomes.bad > 0) {
         results_text_add(text,
                          "Means include failed and hung runs. " RESULTS_EFFECTIVE_DELAY_NOTE "\n");

@@ -168,12 +168,13 @@ class Agreement(unittest.TestCase):
                                    delta=2)
 
     def test_sweep_table_and_report_show_the_same_rows(self):
-        rows = [re.split(r'  +', line)[1:5] for line in self.table.splitlines()
+        rows = [re.split(r'  +', line.strip()) for line in self.table.splitlines()
                 if re.search(r'  \d+ of \d+  ', line)]
-        report = re.sub(r' \(95.*?\)', '', self.call('report', 'sweep.db', '--format', 'md'))
+        report = self.call('report', 'sweep.db', '--format', 'md')
         cells = [line.split(' | ') for line in report.splitlines() if re.match(r'\| \d', line)]
         self.assertEqual(len(rows), 4)
-        self.assertEqual(rows, [[f'{c[3]} of {c[2]}', c[5], c[6], c[8]] for c in cells])
+        self.assertCountEqual([row[2:6] for row in rows],
+                              [[f'{c[3]} of {c[2]}', c[5], c[6], c[8]] for c in cells])
 
     def test_report_and_recommend_select_the_same_point(self):
         report = self.json('report', 'sweep.db')

@@ -8,6 +8,7 @@ import sys
 import tempfile
 
 PAUSES = 'execution.batch.job-recovery.snapshot.min-pause=0s,10s,30s,1min,3min,10min'
+HDFS = 'config.high-availability.storageDir=hdfs:///flink/ha'
 
 parser = argparse.ArgumentParser()
 parser.add_argument('--recoup', required=True, type=pathlib.Path)
@@ -17,7 +18,7 @@ options = parser.parse_args()
 docs = options.source.resolve() / 'docs'
 image = docs / 'images' / 'report-tradeoff.svg'
 with tempfile.TemporaryDirectory() as folder:
-    for arguments in (['sweep', docs / 'examples' / 'my-job.yaml', '--vary', PAUSES,
+    for arguments in (['sweep', docs / 'examples' / 'my-job.yaml', '--vary', PAUSES, '--set', HDFS,
                        '--db', 'my-job.db'], ['report', 'my-job.db', '--figure', 'pareto']):
         output = subprocess.run([options.recoup.resolve(), *arguments], cwd=folder, check=True,
                                 stdout=subprocess.PIPE).stdout

@@ -294,8 +294,10 @@ class Report(unittest.TestCase):
     def test_a_tuning_sweep(self):
         with open(os.path.join(self.folder, 'tuned.yaml'), 'w') as stream:
             stream.write('version: 1\nname: tuned\nprofile: flink-1.20\npreset: kubernetes\n'
-                         'config: {execution.batch.job-recovery.enabled: true}\njob:\n  stages:\n'
+                         'config: {execution.batch.job-recovery.enabled: true,'
+                         ' high-availability.storageDir: "hdfs:///ha"}\njob:\n  stages:\n'
                          '    - {name: scan, parallelism: 24, output: 16 mb,'
+                         ' source: {connector: filesystem},'
                          ' duration: {uniform: {from: 1 min, to: 3 min}}}\n'
                          '    - {name: join, parallelism: 24, inputs: [{from: scan}],'
                          ' duration: {uniform: {from: 1 min, to: 3 min}}}\n'
@@ -512,7 +514,7 @@ class Report(unittest.TestCase):
         self.assertNotRegex(table, r'\d{4,}m?s')
         page, text = self.page(path)
         self.assertNotIn('<small>-', text)  # no interval of a time below 0
-        self.assertTrue(re.search(r'snapshot\.min-pause: \d{1,5} m?s', page.text()))
+        self.assertRegex(page.text(), r'snapshot\.min-pause: "\d{1,5} m?s')
         lines = self.call('recommend', path, '--minimize', 'lost-work').stdout.decode()
         self.assertRegex(lines, r'(?m)^execution\.batch\.job-recovery\.snapshot\.min-pause:'
                                 r' \d{1,5} m?s # less lost-work than \d{1,5} m?s$')
