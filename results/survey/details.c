@@ -293,14 +293,12 @@ static int load_axis(struct survey *survey, uint32_t index, uint32_t *const *poi
     return code;
 }
 
-// What tells a point from the others: the axes that have several values, with and without names.
+// What tells a point from the others: the axes that have several values.
 static int label_point(struct survey *survey, struct survey_point *point)
 {
     struct results_text label;
-    struct results_text brief;
 
     results_text_init(&label);
-    results_text_init(&brief);
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         const struct survey_axis *axis = &survey->axes[a];
 
@@ -309,17 +307,13 @@ static int label_point(struct survey *survey, struct survey_point *point)
             const char *text = survey_value(axis, point->values[a], words);
 
             results_text_format(&label, "%s%s=%s", label.size > 0 ? ", " : "", axis->name, text);
-            results_text_format(&brief, "%s%s", brief.size > 0 ? ", " : "", text);
         }
     }
-    point->brief = point->label;
     if (label.size > 0) {
         point->label = survey_copy(survey, results_text_string(&label));
-        point->brief = survey_copy(survey, results_text_string(&brief));
     }
     results_text_release(&label);
-    results_text_release(&brief);
-    return point->label != NULL && point->brief != NULL ? SQLITE_OK : SQLITE_NOMEM;
+    return point->label != NULL ? SQLITE_OK : SQLITE_NOMEM;
 }
 
 static int label_points(struct survey *survey)

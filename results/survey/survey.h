@@ -92,15 +92,14 @@ struct survey_setting { // a point's value on an axis, as stored
 
 struct survey_point {
     int64_t id;
-    const char *label;      // "min-pause=30 s, storage=s3"; never empty
+    const char *label;        // "min-pause=30 s, storage=s3"; never empty
     const char *stored_label; // as in table `point`; may be empty
-    const char *short_name; // the number: "#12"
-    const char *brief;      // where room is short: "30 s, s3", or the label
+    const char *short_name;   // the number: "#12"
     const char *profile;
-    const char *scenario;          // the name
-    const uint32_t *values;        // per axis an index into its values; SURVEY_NONE: none
+    const char *scenario;            // the name
+    const uint32_t *values;          // per axis an index into its values; SURVEY_NONE: none
     struct survey_setting *settings; // per axis
-    const struct survey_run *runs; // by seed
+    const struct survey_run *runs;   // by seed
     uint32_t n_runs;
     uint32_t n_failover; // runs with a failover
     uint32_t n_findings; // runs with findings
@@ -109,11 +108,11 @@ struct survey_point {
     struct results_outcomes outcomes;
     const struct results_violation *violations; // most frequent first
     uint32_t n_violations;
-    const struct hazard *flagged;     // a rule that rejects one of its settings, or NULL
-    bool is_stopped; // by a tuning sweep, because it had clearly lost; its means are rough
-    bool pending;                     // not checked yet; see survey_flag_points
-    bool unchecked;                   // its scenario could not be restored to check the settings
-    uint64_t total_failovers;         // in all runs
+    const struct hazard *flagged; // a rule that rejects one of its settings, or NULL
+    bool is_stopped;          // by a tuning sweep, because it had clearly lost; its means are rough
+    bool pending;             // not checked yet; see survey_flag_points
+    bool unchecked;           // its scenario could not be restored to check the settings
+    uint64_t total_failovers; // in all runs
     uint32_t n_broken[SURVEY_BROKEN]; // planned runs without a result
     const char *command; // that makes its runs, without the seed; "" where it is not known
     unsigned warnings;   // of its summaries: a set of enum results_warning
@@ -167,10 +166,10 @@ struct survey {
     const char *definition; // the sweep file; ""
     bool is_sweep;
     bool is_stratified;
-    bool is_borrowed; // the database's connection belongs to someone else
-    uint32_t tuning;  // as in struct scenario_replications
-    uint32_t current; // the point with the scenario's own values; or SURVEY_NONE
-    uint32_t fixed;   // the same with the sweep's fixes; `current` if it has none
+    bool is_borrowed;    // the database's connection belongs to someone else
+    uint32_t tuning;     // as in struct scenario_replications
+    uint32_t current;    // the point with the scenario's own values; or SURVEY_NONE
+    uint32_t fixed;      // the same with the sweep's fixes; `current` if it has none
     uint32_t n_left_out; // single runs in the database that belong to no sweep
     uint32_t n_axes;
     struct survey_axis *axes;
