@@ -307,15 +307,27 @@ static bool surely_no_more(const struct survey *survey, uint32_t a, uint32_t b,
     return survey->points[a].all[metric].high <= survey->points[b].all[metric].low;
 }
 
+// Whether `a` has clearly less of one metric than `b`, and at most negligibly more of the other.
+static bool beats(const struct survey *survey, uint32_t a, uint32_t b, enum survey_metric metric,
+                  enum survey_metric other)
+{
+    const struct survey_point *p = &survey->points[a];
+    const struct survey_point *q = &survey->points[b];
+
+    return p->all[metric].mean < q->all[metric].mean &&
+           p->all[other].mean <= (1 + RESULTS_CLEAR_SHARE) * q->all[other].mean &&
+           survey_clearly_less(survey, a, b, metric);
+}
+
 static bool is_near(const struct survey *survey, uint32_t point, const uint32_t *front,
                     uint32_t n_front, enum survey_metric io)
 {
     for (uint32_t i = 0; i < n_front; i++) {
-        if (dominates(&survey->points[front[i]], &survey->points[point], io) &&
-            (survey_clearly_less(survey, front[i], point, SURVEY_LOST_WORK) ||
-             survey_clearly_less(survey, front[i], point, io) ||
-             (surely_no_more(survey, front[i], point, SURVEY_LOST_WORK) &&
-              surely_no_more(survey, front[i], point, io)))) {
+        if (beats(survey, front[i], point, SURVEY_LOST_WORK, io) ||
+            beats(survey, front[i], point, io, SURVEY_LOST_WORK) ||
+            (dominates(&survey->points[front[i]], &survey->points[point], io) &&
+             surely_no_more(survey, front[i], point, SURVEY_LOST_WORK) &&
+             surely_no_more(survey, front[i], point, io))) {
             return false;
         }
     }
