@@ -210,8 +210,6 @@ void recommendation_release(struct recommendation *r); // accepts a zeroed one
 
 void recommend_text(const struct recommendation *r, const struct results_style *style,
                     struct results_text *text);
-// The lines to paste into Flink's configuration; nothing where none is better for certain.
-void recommend_lines_text(const struct recommendation *r, struct results_text *text);
 void recommend_json(const struct recommendation *r, struct results_text *text);
 // Explains a cause of lost work and names the command that shows its remedies. Returns `text`.
 const char *recommend_remedy(char text[HAZARD_TEXT_SIZE], enum model_cause cause);

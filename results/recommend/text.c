@@ -562,7 +562,7 @@ static void tell_needs(struct teller *t)
     }
 }
 
-void recommend_lines_text(const struct recommendation *r, struct results_text *text)
+static void recommend_lines_text(const struct recommendation *r, struct results_text *text)
 {
     for (uint32_t i = 0; i < r->n_lines; i++) {
         if (r->lines[i].because != NULL) {

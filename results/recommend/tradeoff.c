@@ -389,7 +389,9 @@ static int select_and_confirm(struct selection *s, struct tradeoff *t)
         if (!confirm(t)) {
             return SQLITE_NOMEM;
         }
-        if (s->choice == t->least || is_near_least(s, t->balanced, t->least)) {
+        bool qualifies = is_near_least(s, t->balanced, t->least);
+        if (qualifies || s->choice == t->least) {
+            t->verdict = !qualifies && t->verdict == TRADEOFF_KEEP ? TRADEOFF_UNCLEAR : t->verdict;
             return find_effects(t) ? SQLITE_OK : SQLITE_NOMEM;
         }
         s->scores[s->choice].is_passed_over = true;

@@ -20,6 +20,7 @@
 
 enum tradeoff_verdict {
     TRADEOFF_KEEP,        // the balanced setting is the survey's `fixed` point
+    TRADEOFF_UNCLEAR,     // the fixed point stays only because no other is clearly better
     TRADEOFF_CONFIRMED,   // it is clearly better with seeds that did not select it
     TRADEOFF_UNCONFIRMED, // the sweep has no such seeds, or no current point
     TRADEOFF_REFUTED,     // the selected point was not confirmed, so `balanced` is the fixed point

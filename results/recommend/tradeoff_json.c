@@ -62,6 +62,7 @@ void tradeoff_json(const struct tradeoff *tradeoff, const struct tradeoff_change
                    struct results_text *text)
 {
     static const char *const verdicts[] = {[TRADEOFF_KEEP] = "keep",
+                                           [TRADEOFF_UNCLEAR] = "unclear",
                                            [TRADEOFF_CONFIRMED] = "confirmed",
                                            [TRADEOFF_UNCONFIRMED] = "unconfirmed",
                                            [TRADEOFF_REFUTED] = "refuted",

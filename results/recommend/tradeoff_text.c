@@ -107,7 +107,9 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff,
     }
     if (balanced != current) {
         begin_sentence(text);
-        results_text_add(text, "Even with the balanced setting, ");
+        results_text_add(text, current != NULL && current->outcomes.bad > 0
+                                   ? "Even with the balanced setting, "
+                                   : "With the balanced setting, ");
         describe_point(survey, balanced, context, text);
         results_text_char(text, '.');
     }
@@ -147,6 +149,12 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
     results_text_add(text, " and writes ");
     describe_change(&change->costs[RESULTS_COST_BYTES], "fewer", "bytes", text);
     results_text_char(text, '.');
+    const struct results_difference *delay = &change->costs[RESULTS_COST_EFFECTIVE_DELAY];
+    if (delay->clear && delay->mean > 0) {
+        results_text_add(text, " It causes ");
+        describe_change(delay, "less", "delay", text);
+        results_text_char(text, '.');
+    }
     if (change->rescued > change->broken) {
         results_text_format(text, " It prevents %" PRIu32 " bad outcome%s in %" PRIu32 " runs.",
                             change->rescued - change->broken,
@@ -162,6 +170,10 @@ void tradeoff_describe_result(const struct tradeoff *tradeoff, struct results_te
         results_text_add(text, fixes_matter(tradeoff->survey)
                                    ? "No further tuning is recommended."
                                    : "The current values are balanced. No tuning is recommended.");
+        break;
+    case TRADEOFF_UNCLEAR:
+        results_text_add(text, "Another setting seems to lose less work, but the difference is not "
+                               "clear. Repeat the sweep with more runs.");
         break;
     case TRADEOFF_CONFIRMED:
         describe_gain(tradeoff, text);

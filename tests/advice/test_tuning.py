@@ -101,7 +101,8 @@ class Tuning(unittest.TestCase):
         user = self.user
         user.write('flink.yaml', CLUSTER)
         screen = user.run('sweep', 'job.yaml').stdout
-        self.assertRegex(prose(screen), r'^With the current settings, \d+ of 80 runs failed.*K8S-RACE')
+        self.assertRegex(prose(screen),
+                         r'^With the current settings, \d+ of 80 runs failed.*K8S-RACE')
         self.assertIn('confirmed with 40 new seeds', prose(screen))
         self.assertRegex(prose(screen), 'No clear effect [^.]*buffer-size, recovery-timeout')
         self.assertTrue(screen.startswith(user.run('recommend', 'job.db').stdout))
@@ -196,6 +197,8 @@ expect: {lost-work: {at-most: 1 s}}
         self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=0s,30s,1min,2min')
         result = self.user.json('recommend', 'wave.db')
         self.assertEqual((result['verdict'], options(result)[PAUSE]), ('confirmed', '1 min'))
+        few = self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=0s', '--runs', 5).stdout
+        self.assertIn('the difference is not clear. Repeat the sweep with more runs.', prose(few))
 
     def test_a_sweep_file(self):
         user = self.user
@@ -217,8 +220,8 @@ expect: {lost-work: {at-most: 1 s}}
         user.run('sweep', 'sweep.yaml', '--db', 'failing.db', codes=(1,))
         for objective, codes in (((), (0,)), (('--minimize', 'lost-work'), (1,))):
             screen = prose(user.run('recommend', 'failing.db', *objective, codes=codes).stdout)
-            self.assertRegex(screen, r'^With the current settings, \d+ of 20 runs failed \(.*K8S-RACE'
-                             '.* Run `recoup advise` first')
+            self.assertRegex(screen, r'^With the current settings, \d+ of 20 runs failed '
+                             r'\(.*K8S-RACE.* Run `recoup advise` first')
 
     def test_a_recorded_job_and_a_configuration_in_every_command(self):
         user = self.user
