@@ -43,7 +43,21 @@ static bool keep_copy(struct cli_job *job)
     return error == 0;
 }
 
-// A scenario resolves paths from its own folder. `name` is "" or "#NAME".
+// A scenario resolves paths from its own folder. Returns the length of that folder's prefix in the
+// absolute `path`, or 0 if the file is not below it.
+static size_t folder_prefix(const char *scenario, const char *path)
+{
+    const char *slash = scenario != NULL ? strrchr(scenario, '/') : NULL;
+    char *given = slash != NULL ? strndup(scenario, (size_t)(slash - scenario) + 1) : NULL;
+    char *folder = given != NULL ? realpath(given, NULL) : NULL;
+    size_t size = folder != NULL ? strlen(folder) : 0;
+    bool is_below = size > 1 && strncmp(path, folder, size) == 0 && path[size] == '/';
+    free(given);
+    free(folder);
+    return is_below ? size + 1 : 0;
+}
+
+// `name` is "" or "#NAME".
 static bool find_path(struct cli_job *job, const char *path, const char *name)
 {
     if (!can_be_reopened(path) && !keep_copy(job)) {
@@ -55,7 +69,8 @@ static bool find_path(struct cli_job *job, const char *path, const char *name)
                      : realpath(job->copy != NULL ? job->copy : path, NULL);
     struct results_text whole = {0};
     if (file != NULL) {
-        results_text_format(&whole, "%s%s", file, name);
+        results_text_format(&whole, "%s%s",
+                            file + (job->copy == NULL ? folder_prefix(job->path, file) : 0), name);
         job->config_path = whole.failed ? NULL : strdup(results_text_string(&whole));
     }
     if (job->config_path == NULL) {

@@ -244,12 +244,18 @@ static bool is_clear_gain(const struct results_difference *difference)
     return difference->clear && difference->mean < 0;
 }
 
+// Fewer bytes count only beyond the margin of equality, and if lost work stays within its margin.
 static bool is_improvement(const struct results_comparison *change)
 {
-    return change->rescued != change->broken
-               ? change->rescued > change->broken
-               : is_clear_gain(&change->costs[RESULTS_COST_LOST_WORK]) ||
-                     is_clear_gain(&change->costs[RESULTS_COST_BYTES]);
+    const struct results_difference *lost = &change->costs[RESULTS_COST_LOST_WORK];
+    const struct results_difference *bytes = &change->costs[RESULTS_COST_BYTES];
+    if (change->rescued != change->broken) {
+        return change->rescued > change->broken;
+    }
+    return is_clear_gain(lost) ||
+           (is_clear_gain(bytes) && lost->mean <= TRADEOFF_LOST_WORK_MARGIN * lost->baseline_mean &&
+            bytes->baseline_mean >
+                (1 + TRADEOFF_BYTES_MARGIN) * (bytes->baseline_mean + bytes->mean));
 }
 
 // Undoes as many changes as possible without a clear loss.
@@ -369,8 +375,8 @@ static bool is_complete(const struct survey *survey)
     return true;
 }
 
-// A choice whose gain is not clear gives way to a simpler setting. If that one loses too much work,
-// the next choice is tried, and in the end the setting with the least lost work.
+// A choice whose gain is not clear gives way to a simpler setting. If that one is outside the
+// margins, the next choice is tried, and in the end the setting with the least lost work.
 static int select_and_confirm(struct selection *s, struct tradeoff *t)
 {
     for (;;) {
@@ -389,9 +395,10 @@ static int select_and_confirm(struct selection *s, struct tradeoff *t)
         if (!confirm(t)) {
             return SQLITE_NOMEM;
         }
-        bool qualifies = is_near_least(s, t->balanced, t->least);
-        if (qualifies || s->choice == t->least) {
-            t->verdict = !qualifies && t->verdict == TRADEOFF_KEEP ? TRADEOFF_UNCLEAR : t->verdict;
+        bool is_near = is_near_least(s, t->balanced, t->least);
+        double bytes_max = (1 + TRADEOFF_BYTES_MARGIN) * s->scores[s->choice].bytes;
+        if ((is_near && s->scores[t->balanced].bytes <= bytes_max) || s->choice == t->least) {
+            t->verdict = !is_near && t->verdict == TRADEOFF_KEEP ? TRADEOFF_UNCLEAR : t->verdict;
             return find_effects(t) ? SQLITE_OK : SQLITE_NOMEM;
         }
         s->scores[s->choice].is_passed_over = true;

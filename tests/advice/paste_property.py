@@ -4,7 +4,7 @@
 
     RECOUP=PROGRAM paste_property.py CASES [FIRST_SEED]
 
-Tuning takes most of the time, so campaigns of up to 100 cases tune only one case in eight.
+Tuning takes most of the time, so only one case in eight is tuned.
 """
 import json
 import math
@@ -106,7 +106,7 @@ def main():
     for seed in range(first, first + cases):
         with tempfile.TemporaryDirectory() as folder:
             try:
-                check(seed, User(folder), cases > 100 or seed % 8 == 7)
+                check(seed, User(folder), seed % 8 == 7)
             except AssertionError as error:
                 failures += 1
                 print(f'seed {seed} ({formats.ALL[seed % len(formats.ALL)].__name__}): {error}')

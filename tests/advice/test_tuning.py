@@ -167,8 +167,9 @@ class Tuning(unittest.TestCase):
 
     def test_a_wasteful_pause_is_lengthened(self):
         self.user.write('flink.yaml', f'{FIXED}    {PAUSE}: 0 s\n')
-        screen, result = self.sweep(*FEW)
-        self.assertEqual(options(result), {PAUSE: '20 s'})
+        screen, result = self.sweep('--vary', 'min-pause=10s,20s,10min')
+        # With the confirming seeds, 20 s loses more than 15% more work than 0 s.
+        self.assertEqual(options(result), {PAUSE: '10 s'})
         self.assertIn('fewer bytes', prose(screen))
         self.assertIn('Replace the option at flink.yaml:15', screen)
 
