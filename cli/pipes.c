@@ -11,8 +11,7 @@
 #include <unistd.h>
 
 #include "cli/output.h"
-
-#define BYTES_MAX (UINT64_C(1) << 30) // of a pipe: an archive of a large job, unpacked, and no more
+#include "util/input/limits.h"
 
 // The number of the file descriptor that a path names; -1: none.
 static int descriptor_of(const char *path)
@@ -66,7 +65,7 @@ static bool copy(int from, FILE *to)
             return false;
         }
         size += (uint64_t)got;
-        if (size > BYTES_MAX) {
+        if (size > LIMIT_MIB(LIMIT_PIPE_MIB)) {
             errno = EFBIG;
             return false;
         }

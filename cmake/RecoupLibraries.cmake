@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # The third-party libraries of the program, as the targets recoup_sqlite_gsl, recoup_jansson,
-# recoup_zstd and recoup_zlib.
+# recoup_codecs and recoup_zlib.
 #
 # Most commands need none of them, but every start would load them as shared libraries: about 1 ms
 # of the 3 ms that a trivial run may take. Static archives are therefore preferred. zlib is the
@@ -10,6 +10,8 @@ pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3>=3.37) # tables are ST
 pkg_check_modules(GSL REQUIRED IMPORTED_TARGET gsl)
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson)
 pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
+pkg_check_modules(LZ4 REQUIRED IMPORTED_TARGET liblz4)
+pkg_check_modules(SNAPPY REQUIRED IMPORTED_TARGET snappy)
 pkg_check_modules(ZLIB REQUIRED IMPORTED_TARGET zlib)
 
 # recoup_prefer_archives(TARGET PACKAGES NAMES): the archives libNAME.a if all exist, otherwise the
@@ -22,7 +24,8 @@ function(recoup_prefer_archives target packages names)
         target_include_directories(${target} INTERFACE ${${package}_INCLUDE_DIRS})
     endforeach()
     foreach(name ${names})
-        find_library(RECOUP_ARCHIVE_${name} lib${name}.a HINTS ${folders})
+        find_library(RECOUP_ARCHIVE_${name} lib${name}.a
+            HINTS ${folders} ${CMAKE_C_IMPLICIT_LINK_DIRECTORIES})
         mark_as_advanced(RECOUP_ARCHIVE_${name})
         if(NOT RECOUP_ARCHIVE_${name} OR NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
             target_link_libraries(${target} INTERFACE ${shared})
@@ -35,5 +38,5 @@ endfunction()
 
 recoup_prefer_archives(recoup_sqlite_gsl "SQLITE;GSL" "sqlite3;gsl;gslcblas")
 recoup_prefer_archives(recoup_jansson JANSSON jansson)
-recoup_prefer_archives(recoup_zstd ZSTD zstd)
+recoup_prefer_archives(recoup_codecs "ZSTD;LZ4;SNAPPY" "zstd;lz4;snappy;stdc++")
 add_library(recoup_zlib ALIAS PkgConfig::ZLIB)

@@ -1,3 +1,3 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 recoup_folder(importers)
-target_link_libraries(importers PUBLIC scenarios PRIVATE recoup_jansson recoup_zstd recoup_zlib)
+target_link_libraries(importers PUBLIC scenarios PRIVATE recoup_jansson)

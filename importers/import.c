@@ -51,16 +51,16 @@ static void complain(struct importing *m, const char *path, const char *text)
 // What stands in the file already is this text.
 static bool holds(const char *path, const struct results_text *text)
 {
-    struct import_input input;
+    struct util_input input;
     size_t size = 0;
-    bool same = import_input_open(&input, path) && input.zstd == NULL && input.gzip == NULL;
+    bool same = util_input_open(&input, path) && input.codec == NULL;
 
     if (same) {
-        const char *there = import_input_peek(&input, text->size + 1, &size);
+        const char *there = util_input_peek(&input, text->size + 1, &size);
 
         same = size == text->size && memcmp(there, text->data, size) == 0;
     }
-    import_input_close(&input);
+    util_input_close(&input);
     return same;
 }
 

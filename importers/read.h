@@ -4,7 +4,7 @@
 #ifndef RECOUP_IMPORTERS_READ_H
 #define RECOUP_IMPORTERS_READ_H
 
-#include "importers/input.h"
+#include "util/input/input.h"
 #include "importers/job.h"
 #include "util/text.h"
 

@@ -30,16 +30,16 @@ const char *import_kind_text(enum import_kind kind)
 }
 
 // The line of the file, if it is short; it stays valid until the input is closed.
-static const char *line_of(struct import_input *input, const struct import_place *place)
+static const char *line_of(struct util_input *input, const struct import_place *place)
 {
     char *line = NULL;
     size_t size = 0;
 
-    if (place->line == 0 || !import_input_open(input, place->path)) {
+    if (place->line == 0 || !util_input_open(input, place->path)) {
         return NULL;
     }
     while (input->line < place->line) {
-        if (!import_input_line(input, &line, &size)) {
+        if (!util_input_line(input, &line, &size)) {
             return NULL;
         }
     }
@@ -52,7 +52,7 @@ void import_complain(struct results_text *errors, const struct import_place *pla
     struct scenario_message message = {.file = place->path,
                                        .line = (uint32_t)place->line,
                                        .column = (uint32_t)place->column};
-    struct import_input input = {.fd = -1};
+    struct util_input input = {.fd = -1};
     struct results_text text;
     va_list arguments;
 
@@ -66,16 +66,16 @@ void import_complain(struct results_text *errors, const struct import_place *pla
     message.text = results_text_string(&text);
     message.source = line_of(&input, place);
     results_message(errors, &message, NULL);
-    import_input_close(&input);
+    util_input_close(&input);
     results_text_release(&text);
 }
 
 static size_t give_json(void *into, size_t size, void *input)
 {
-    return import_input_read(input, into, size);
+    return util_input_read(input, into, size);
 }
 
-static json_t *read_json(struct import_input *input, const char *path, struct results_text *errors)
+static json_t *read_json(struct util_input *input, const char *path, struct results_text *errors)
 {
     json_error_t error;
     json_t *json = json_load_callback(give_json, input, 0, &error);
@@ -184,13 +184,13 @@ static const char *say_other(const char *head, size_t size)
                : "no recorded job that recoup knows; `recoup import --help` lists them";
 }
 
-static enum import_kind recognise(struct import_input *input, const char *path, json_t **json,
+static enum import_kind recognise(struct util_input *input, const char *path, json_t **json,
                                   struct results_text *errors)
 {
     char head[HEAD_BYTES + 1];
     size_t size = 0;
-    const char *start = import_input_peek(input, HEAD_BYTES, &size);
-    const char *foreign = import_input_foreign(start, size);
+    const char *start = util_input_peek(input, HEAD_BYTES, &size);
+    const char *foreign = util_input_foreign(start, size);
     enum import_kind kind;
     char first;
 
@@ -222,16 +222,16 @@ static enum import_kind recognise(struct import_input *input, const char *path, 
 
 enum import_kind import_recognise(const char *path, json_t **json, struct results_text *errors)
 {
-    struct import_input input;
+    struct util_input input;
     enum import_kind kind = IMPORT_UNKNOWN;
 
     *json = NULL;
-    if (import_input_open(&input, path)) {
+    if (util_input_open(&input, path)) {
         kind = recognise(&input, path, json, errors);
     } else {
         import_complain(errors, &(struct import_place){path, 0, 0}, "%s", input.problem);
     }
-    import_input_close(&input);
+    util_input_close(&input);
     if (kind <= IMPORT_OTHER) {
         json_decref(*json);
         *json = NULL;

@@ -179,13 +179,13 @@ static const struct handler *handler_of(const char *line)
 }
 
 // False after a message.
-static bool read_lines(struct spark *s, struct import_input *input, const char *path,
+static bool read_lines(struct spark *s, struct util_input *input, const char *path,
                        struct results_text *errors)
 {
     char *line;
     size_t size;
 
-    while (!s->job->failed && import_input_line(input, &line, &size)) {
+    while (!s->job->failed && util_input_line(input, &line, &size)) {
         const struct handler *handler = handler_of(line);
         json_error_t error;
         json_t *event = handler == NULL ? NULL : json_loadb(line, size, 0, &error);
@@ -214,14 +214,15 @@ static bool read_lines(struct spark *s, struct import_input *input, const char *
 bool import_read_spark(struct import_job *job, const char *path, struct results_text *errors)
 {
     struct spark s = {job, json_object(), json_object(), json_object(), json_object()};
-    struct import_input input;
+    struct util_input input;
     bool good = s.rdds != NULL && s.ran != NULL && s.parents != NULL && s.open != NULL;
 
     job->failed = job->failed || !good;
     job->edges_known = true;
     job->splits_known = true;
     job->driven = true;
-    if (import_input_open(&input, path)) {
+    if (util_input_open(&input, path)) {
+        input.has_long_lines = true;
         good = good && read_lines(&s, &input, path, errors);
     } else {
         import_complain(errors, &(struct import_place){path, 0, 0}, "%s", input.problem);
@@ -231,7 +232,7 @@ bool import_read_spark(struct import_job *job, const char *path, struct results_
         read_edges(&s);
         job->unfinished = json_object_size(s.open) > 0;
     }
-    import_input_close(&input);
+    util_input_close(&input);
     json_decref(s.rdds);
     json_decref(s.ran);
     json_decref(s.parents);

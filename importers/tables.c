@@ -16,7 +16,7 @@
 
 struct table {
     const char *path;
-    struct import_input input;
+    struct util_input input;
     const char *const *columns; // that are read
     uint32_t n_columns;
     uint32_t places[16];        // of each in a row; UINT32_MAX: the table has none
@@ -73,7 +73,7 @@ static bool read_head(struct table *t)
     char *line;
     size_t size;
 
-    if (!import_input_line(&t->input, &line, &size)) {
+    if (!util_input_line(&t->input, &line, &size)) {
         import_complain(t->errors, &(struct import_place){t->path, 0, 0}, "%s",
                         t->input.problem != NULL ? t->input.problem : "the table is empty");
         return false;
@@ -97,7 +97,7 @@ static bool read_row(struct table *t, bool *good)
     uint32_t n;
 
     do {
-        if (!import_input_line(&t->input, &line, &size)) {
+        if (!util_input_line(&t->input, &line, &size)) {
             if (t->input.problem != NULL) {
                 import_complain(t->errors, &(struct import_place){t->path, 0, 0}, "%s",
                                 t->input.problem);
@@ -216,7 +216,7 @@ static bool read_tasks(struct import_job *job, const char *path, struct results_
     static const uint32_t needed[] = {STAGE, INDEX, LAUNCH, FINISH};
     struct table t = {.path = path, .columns = columns, .n_columns = TASK_COLUMNS,
                       .errors = errors};
-    bool good = import_input_open(&t.input, path);
+    bool good = util_input_open(&t.input, path);
 
     if (!good) {
         import_complain(errors, &(struct import_place){path, 0, 0}, "%s", t.input.problem);
@@ -226,7 +226,7 @@ static bool read_tasks(struct import_job *job, const char *path, struct results_
         good = read_task(job, &t);
     }
     job->splits_known = t.places[INPUT] != UINT32_MAX;
-    import_input_close(&t.input);
+    util_input_close(&t.input);
     return good;
 }
 
@@ -293,7 +293,7 @@ static bool read_stages(struct import_job *job, const char *path, struct results
     static const uint32_t needed[] = {ID, PARENTS};
     struct table t = {.path = path, .columns = columns, .n_columns = STAGE_COLUMNS,
                       .errors = errors};
-    bool good = import_input_open(&t.input, path);
+    bool good = util_input_open(&t.input, path);
 
     if (!good) {
         import_complain(errors, &(struct import_place){path, 0, 0}, "%s", t.input.problem);
@@ -302,7 +302,7 @@ static bool read_stages(struct import_job *job, const char *path, struct results
     while (good && read_row(&t, &good)) {
         good = read_stage(job, &t);
     }
-    import_input_close(&t.input);
+    util_input_close(&t.input);
     return good;
 }
 

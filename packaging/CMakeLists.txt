@@ -28,7 +28,8 @@ install(FILES ${PROJECT_SOURCE_DIR}/LICENSES/Apache-2.0.txt
     ${PROJECT_SOURCE_DIR}/LICENSES/GPL-3.0-or-later.txt
     DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/recoup COMPONENT program)
 # Those of the libraries that are linked into the program, where the system has them.
-foreach(library libc6 libgsl libjansson libsqlite3 libxxhash libyaml libzstd zlib1g)
+foreach(library libc6 libgsl libjansson liblz4 libsnappy libsqlite3 libstdc++-12 libxxhash
+        libyaml libzstd zlib1g)
     install(FILES /usr/share/doc/${library}-dev/copyright RENAME ${library}.txt
         DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/recoup COMPONENT program OPTIONAL)
 endforeach()

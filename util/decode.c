@@ -52,67 +52,83 @@ static size_t utf8_write(uint32_t code, char out[4])
     return n;
 }
 
-enum encoding { UTF8, UTF16_LITTLE, UTF16_BIG };
-
-// What the first bytes say; *skip receives the size of a byte-order mark.
-static enum encoding encoding_of(const unsigned char *p, size_t size, size_t *skip)
+// Returns the size of the byte-order mark.
+static size_t detect_encoding(struct util_decoder *decoder, const unsigned char *p, size_t size)
 {
-    *skip = size >= 2 && ((p[0] == 0xff && p[1] == 0xfe) || (p[0] == 0xfe && p[1] == 0xff)) ? 2 : 0;
-    if (*skip != 0) {
-        return p[0] == 0xff ? UTF16_LITTLE : UTF16_BIG;
+    decoder->encoding = UTIL_UTF8;
+    if (size >= 2 && ((p[0] == 0xff && p[1] == 0xfe) || (p[0] == 0xfe && p[1] == 0xff))) {
+        decoder->encoding = p[0] == 0xff ? UTIL_UTF16_LITTLE : UTIL_UTF16_BIG;
+        return 2;
     }
-    *skip = size >= 3 && memcmp(p, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
-    bool even = *skip == 0 && size >= 4 && size % 2 == 0;
+    if (size >= 3 && memcmp(p, "\xef\xbb\xbf", 3) == 0) {
+        return 3;
+    }
+    bool even = size >= 4 && size % 2 == 0;
     if (even && p[0] != 0 && p[1] == 0 && p[2] != 0 && p[3] == 0) {
-        return UTF16_LITTLE;
+        decoder->encoding = UTIL_UTF16_LITTLE;
+    } else if (even && p[0] == 0 && p[1] != 0 && p[2] == 0 && p[3] != 0) {
+        decoder->encoding = UTIL_UTF16_BIG;
     }
-    return even && p[0] == 0 && p[1] != 0 && p[2] == 0 && p[3] != 0 ? UTF16_BIG : UTF8;
+    return 0;
 }
 
-static uint32_t unit_at(const unsigned char *p, enum encoding encoding)
+static size_t decode_utf16(struct util_decoder *d, const unsigned char *p, size_t size, char *out)
 {
-    return encoding == UTF16_LITTLE ? (uint32_t)(p[0] | p[1] << 8) : (uint32_t)(p[0] << 8 | p[1]);
+    size_t at = 0;
+    for (size_t i = 0; i < size; i++) {
+        d->has_byte = !d->has_byte;
+        if (d->has_byte) {
+            d->byte = p[i];
+            continue;
+        }
+        uint32_t code = d->encoding == UTIL_UTF16_LITTLE ? (uint32_t)(d->byte | p[i] << 8)
+                                                         : (uint32_t)(d->byte << 8 | p[i]);
+        if (d->high_surrogate != 0 && code >= 0xdc00 && code < 0xe000) {
+            code = 0x10000 + ((d->high_surrogate - 0xd800) << 10) + (code - 0xdc00);
+        } else if (d->high_surrogate != 0) {
+            at += utf8_write(d->high_surrogate, out + at);
+        }
+        d->high_surrogate = code >= 0xd800 && code < 0xdc00 ? code : 0;
+        at += d->high_surrogate == 0 ? utf8_write(code, out + at) : 0;
+    }
+    return at;
 }
 
-// Old programs for the Mac end lines with a carriage return alone. Where a text has no other line
-// end, that is what they are.
-static const char *with_line_feeds(char *text, size_t size)
+size_t util_decode(struct util_decoder *decoder, const char *bytes, size_t size, char *out)
 {
-    if (memchr(text, '\n', size) != NULL) {
-        return text;
+    const unsigned char *p = (const unsigned char *)bytes;
+    bool is_first = decoder->encoding == UTIL_ENCODING_UNKNOWN;
+    if (size == 0) {
+        return 0;
     }
-    for (char *p = memchr(text, '\r', size); p != NULL;
-         p = memchr(p, '\r', size - (size_t)(p - text))) {
-        *p = '\n';
+    size_t skip = is_first ? detect_encoding(decoder, p, size) : 0;
+    size -= skip;
+    if (decoder->encoding == UTIL_UTF8) {
+        memcpy(out, p + skip, size);
+    } else {
+        size = decode_utf16(decoder, p + skip, size, out);
     }
-    return text;
+    // Old programs for the Mac end lines with a carriage return alone.
+    if (is_first) {
+        decoder->returns_end_lines = memchr(out, '\n', size) == NULL && size > 0 &&
+                                     memchr(out, '\r', size - 1) != NULL;
+    }
+    for (size_t i = 0; decoder->returns_end_lines && i < size; i++) {
+        out[i] = out[i] == '\r' ? '\n' : out[i];
+    }
+    return size;
 }
 
 const char *scenario_decode(struct scenario_memory *memory, const char *bytes, size_t size,
                             size_t *text_size)
 {
-    const unsigned char *p = (const unsigned char *)bytes;
-    size_t skip = 0;
-    enum encoding encoding = encoding_of(p, size, &skip);
-    if (encoding == UTF8) {
-        *text_size = size - skip;
-        return with_line_feeds(scenario_copy(memory, size > skip ? bytes + skip : "", size - skip),
-                               size - skip);
+    struct util_decoder decoder = {0};
+    char *text = scenario_allocate(memory, UTIL_DECODED_MAX(size) + 1);
+    *text_size = util_decode(&decoder, bytes, size, text);
+    if (decoder.high_surrogate != 0) {
+        *text_size += utf8_write(decoder.high_surrogate, text + *text_size);
     }
-    // A unit of two bytes takes at most three in UTF-8.
-    char *text = scenario_allocate(memory, size / 2 * 3 + 4);
-    size_t at = 0;
-    for (size_t i = skip; i + 1 < size; i += 2) {
-        uint32_t code = unit_at(p + i, encoding);
-        uint32_t low = i + 3 < size ? unit_at(p + i + 2, encoding) : 0;
-        if (code >= 0xd800 && code < 0xdc00 && low >= 0xdc00 && low < 0xe000) {
-            code = 0x10000 + ((code - 0xd800) << 10) + (low - 0xdc00);
-            i += 2;
-        }
-        at += utf8_write(code, text + at);
-    }
-    *text_size = at;
-    return with_line_feeds(text, at);
+    return text;
 }
 
 bool scenario_strange_blank(const char *text, size_t size, uint32_t *line, uint32_t *column)

@@ -17,6 +17,22 @@ size_t scenario_utf8_read(const unsigned char *p, size_t size, uint32_t *out);
 // The size of the first character of a zero-terminated string; 0 if it is not UTF-8.
 size_t util_utf8_size(const unsigned char *string);
 
+enum util_encoding { UTIL_ENCODING_UNKNOWN, UTIL_UTF8, UTIL_UTF16_LITTLE, UTIL_UTF16_BIG };
+
+struct util_decoder { // starts zeroed
+    enum util_encoding encoding;
+    bool returns_end_lines;
+    bool has_byte; // `byte` is the first half of a UTF-16 code unit
+    unsigned char byte;
+    uint32_t high_surrogate;
+};
+
+#define UTIL_DECODED_MAX(size) ((size) / 2 * 3 + 8)
+
+// Converts the next chunk of a file into `out`, which has room for UTIL_DECODED_MAX(size) bytes,
+// and returns the size of the result. The first chunk decides the encoding and the line ends.
+size_t util_decode(struct util_decoder *decoder, const char *bytes, size_t size, char *out);
+
 // The text of `size` bytes as UTF-8 without a byte-order mark, zero-terminated. Half a surrogate
 // pair becomes bytes that are no UTF-8, so that whoever checks the text finds it.
 const char *scenario_decode(struct scenario_memory *memory, const char *bytes, size_t size,

@@ -11,7 +11,7 @@
 // What people have instead of a log, by its bytes.
 static const char *refused(const char *head, size_t size)
 {
-    static const struct import_format formats[] = {
+    static const struct util_input_format formats[] = {
         {"\xac\xed\0\5", 8, 4,
          "it is of Flink's event log: recoup store verify reads its folder"},
         {"\xac\xed\0\5", 12, 4,
@@ -20,9 +20,9 @@ static const char *refused(const char *head, size_t size)
                              "jq -c '.hits.hits[]'"},
     };
     const char *found =
-        import_input_match(formats, sizeof formats / sizeof formats[0], head, size);
+        util_input_match(formats, sizeof formats / sizeof formats[0], head, size);
 
-    return found != NULL ? found : import_input_foreign(head, size);
+    return found != NULL ? found : util_input_foreign(head, size);
 }
 
 // JSON in which an entry is not a line.
@@ -52,12 +52,12 @@ bool log_lines_open(struct log_lines *lines, const char *path)
 
     memset(lines, 0, sizeof *lines);
     results_text_init(&lines->unwrapped);
-    if (!import_input_open(&lines->input, path)) {
+    if (!util_input_open(&lines->input, path)) {
         lines->problem = lines->input.problem;
-        lines->foreign = lines->input.folder;
+        lines->foreign = lines->input.error == UTIL_INPUT_FOLDER;
         return false;
     }
-    head = import_input_peek(&lines->input, IMPORT_INPUT_HEAD, &size);
+    head = util_input_peek(&lines->input, UTIL_INPUT_HEAD, &size);
     lines->problem = refused(head, size);
     lines->problem = lines->problem != NULL ? lines->problem : refused_json(head, size);
     lines->foreign = lines->problem != NULL;
@@ -66,7 +66,7 @@ bool log_lines_open(struct log_lines *lines, const char *path)
 
 void log_lines_close(struct log_lines *lines)
 {
-    import_input_close(&lines->input);
+    util_input_close(&lines->input);
     results_text_release(&lines->unwrapped);
 }
 
@@ -172,7 +172,7 @@ bool log_lines_next(struct log_lines *lines, struct log_line *line)
     if (lines->at < lines->unwrapped.size) {
         line->text = lines->unwrapped.data + lines->at;
     } else {
-        if (!import_input_line(&lines->input, &line->text, &line->size)) {
+        if (!util_input_line(&lines->input, &line->text, &line->size)) {
             lines->problem = lines->input.problem;
             return false;
         }

@@ -24,10 +24,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "util/input/limits.h"
+
 #include "util/region.h"
 
 #define CONFIG_SETTINGS_MAX 4096u // of one file; more is an error
-#define CONFIG_FILE_BYTES_MAX (UINT32_C(4) << 20)
+#define CONFIG_FILE_BYTES_MAX LIMIT_MIB(LIMIT_CONFIG_MIB)
 
 // What a piece of configuration stands in.
 enum config_wrapper {

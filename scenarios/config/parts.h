@@ -10,7 +10,7 @@
 
 #include "scenarios/config/config.h"
 
-#define CONFIG_DEPTH_MAX 64u      // of nested maps and lists
+#define CONFIG_DEPTH_MAX ((unsigned)LIMIT_CONFIG_DEPTH) // of nested maps and lists
 #define CONFIG_VISITS_MAX 200000u // nodes looked at in one file: aliases may multiply them
 #define CONFIG_CLUSTERS_MAX 256u
 

@@ -8,6 +8,7 @@
 
 #include "scenarios/config/parts.h"
 #include "util/decode.h"
+#include "util/input/input.h"
 
 #define WHERE                                                                                      \
     "Flink's configuration stands in conf/config.yaml, under spec.flinkConfiguration of a "        \
@@ -320,7 +321,7 @@ int config_parse_into(struct config_file *file, struct scenario_memory *memory, 
     file->path = scenario_copy_text(memory, path);
     file->text = scenario_decode(memory, text, size, &file->size);
     if (size > CONFIG_FILE_BYTES_MAX) {
-        config_complain(reader, true, 0, 0, "larger than %u MiB, the limit of a configuration",
+        config_complain(reader, true, 0, 0, "larger than %zu MiB, the limit of a configuration",
                         CONFIG_FILE_BYTES_MAX >> 20);
         return CONFIG_INVALID;
     }
@@ -349,46 +350,24 @@ int config_parse_into(struct config_file *file, struct scenario_memory *memory, 
     return reader->n_errors == 0 ? CONFIG_OK : CONFIG_INVALID;
 }
 
-static void close_file(void *context)
-{
-    (void)fclose(context);
-}
-
-// The bytes of a file, at most one more than the limit; NULL with errno where it cannot be read.
-static const char *read_bytes(struct scenario_memory *memory, const char *path, size_t *size)
-{
-    char chunk[16384];
-    struct scenario_buffer buffer = {0};
-    FILE *stream = fopen(path, "rb");
-    if (stream == NULL) {
-        return NULL;
-    }
-    memory->cleanup = close_file;
-    memory->cleanup_context = stream;
-    size_t got = 1;
-    while (got > 0 && buffer.size <= CONFIG_FILE_BYTES_MAX) {
-        got = fread(chunk, 1, sizeof(chunk), stream);
-        scenario_buffer_append(memory, &buffer, chunk, got);
-    }
-    int error = ferror(stream) != 0 ? errno : 0;
-    memory->cleanup = NULL;
-    (void)fclose(stream);
-    errno = error;
-    *size = buffer.size;
-    return error != 0 ? NULL : buffer.text != NULL ? buffer.text : "";
-}
-
 static int read_into(struct config_file *file, struct scenario_memory *memory, const char *path,
                      const char *text, size_t size)
 {
-    text = text != NULL ? text : read_bytes(memory, path, &size);
+    struct util_input_status status = {UTIL_INPUT_OK, NULL};
+    if (text == NULL) {
+        text = util_input_load(memory, path, CONFIG_FILE_BYTES_MAX, &size, &status);
+    }
     if (text != NULL) {
         return config_parse_into(file, memory, path, text, size);
     }
     struct config_reader reader = {.memory = memory, .file = file};
     file->path = scenario_copy_text(memory, path);
     file->text = "";
-    config_complain(&reader, true, 0, 0, "cannot read it: %s", strerror(errno));
+    if (status.error == UTIL_INPUT_TOO_LARGE) {
+        config_complain(&reader, true, 0, 0, "it is larger than %d MiB", LIMIT_CONFIG_MIB);
+    } else {
+        config_complain(&reader, true, 0, 0, "cannot read it: %s", status.problem);
+    }
     return CONFIG_INVALID;
 }
 

@@ -2,76 +2,31 @@
 //
 // Input files: reading with a limit, the index of lines, and a look at every byte before any parser
 // sees it (the YAML library reports bad bytes without a place).
-#include <errno.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "scenarios/loader/loader.h"
-
-#define CHUNK 16384u
-
-static void close_file(void *context)
-{
-    (void)fclose(context);
-}
-
-// The whole of `stream`, at most limit + 1 bytes. False when reading failed.
-static bool read_all(struct scenario_loader *loader, FILE *stream, size_t limit,
-                     struct scenario_buffer *buffer)
-{
-    char chunk[CHUNK];
-    while (buffer->size <= limit) {
-        size_t got = fread(chunk, 1, sizeof(chunk), stream);
-        scenario_buffer_append(&loader->memory, buffer, chunk, got);
-        if (got < sizeof(chunk)) {
-            return ferror(stream) == 0;
-        }
-    }
-    return true;
-}
-
-static void too_large(struct scenario_loader *loader, const char *written, size_t limit,
-                      struct scenario_place place)
-{
-    scenario_error(loader, place, "'%s' is larger than %zu MiB, the limit of such a file",
-                   scenario_quote(loader, written), limit >> 20);
-}
+#include "util/input/input.h"
 
 struct scenario_file *scenario_file_read(struct scenario_loader *loader, const char *path,
                                          const char *written, size_t limit,
                                          struct scenario_place place)
 {
-    struct scenario_buffer buffer = {0};
-    struct stat known;
-    errno = 0;
-    if (stat(path, &known) == 0 && S_ISREG(known.st_mode) && (uint64_t)known.st_size > limit) {
-        too_large(loader, written, limit, place);
+    struct util_input_status status;
+    size_t size;
+    const char *text = util_input_load(&loader->memory, path, limit, &size, &status);
+    if (status.error == UTIL_INPUT_TOO_LARGE) {
+        scenario_error(loader, place, "'%s' is larger than %zu MiB, the limit of such a file",
+                       scenario_quote(loader, written), limit >> 20);
         return NULL;
     }
-    FILE *stream = fopen(path, "rb");
-    if (stream == NULL) {
+    if (text == NULL) {
         scenario_error(loader, place, "cannot read '%s': %s", scenario_quote(loader, written),
-                       strerror(errno));
-        return NULL;
-    }
-    loader->memory.cleanup = close_file;
-    loader->memory.cleanup_context = stream;
-    bool done = read_all(loader, stream, limit, &buffer);
-    int error = errno;
-    loader->memory.cleanup = NULL;
-    (void)fclose(stream);
-    if (!done) {
-        scenario_error(loader, place, "cannot read '%s': %s", scenario_quote(loader, written),
-                       strerror(error));
-        return NULL;
-    }
-    if (buffer.size > limit) {
-        too_large(loader, written, limit, place);
+                       status.problem);
         return NULL;
     }
     return scenario_file_text(loader, scenario_copy_text(&loader->memory, path),
-                              scenario_folder_of(loader, path), buffer.text, buffer.size);
+                              scenario_folder_of(loader, path), text, size);
 }
 
 static void index_lines(struct scenario_loader *loader, struct scenario_file *file)

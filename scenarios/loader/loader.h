@@ -20,10 +20,11 @@
 #include "scenarios/loader/scenario.h"
 #include "util/decode.h"
 #include "util/region.h"
+#include "util/input/limits.h"
 
-#define SCENARIO_FILE_BYTES_MAX (UINT32_C(1) << 20)
-#define SCENARIO_TRACE_BYTES_MAX (UINT32_C(64) << 20)
-#define SCENARIO_DEPTH_MAX 32u
+#define SCENARIO_FILE_BYTES_MAX LIMIT_MIB(LIMIT_SCENARIO_MIB)
+#define SCENARIO_TRACE_BYTES_MAX LIMIT_MIB(LIMIT_TRACE_MIB)
+#define SCENARIO_DEPTH_MAX ((unsigned)LIMIT_SCENARIO_DEPTH)
 #define SCENARIO_MAP_KEYS_MAX 1024u    // duplicates are found by comparing all pairs
 #define SCENARIO_NAME_BYTES_MAX 63u
 

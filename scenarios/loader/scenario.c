@@ -123,7 +123,7 @@ static void load(struct scenario_loader *loader, const char *path, const char *t
         file = scenario_file_read(loader, path, path, SCENARIO_FILE_BYTES_MAX, scenario_no_place());
     } else if (size > SCENARIO_FILE_BYTES_MAX) {
         scenario_error(loader, scenario_no_place(),
-                       "'%s' is larger than %u MiB, the limit of such a file",
+                       "'%s' is larger than %zu MiB, the limit of such a file",
                        scenario_quote(loader, path), SCENARIO_FILE_BYTES_MAX >> 20);
         return;
     } else {

@@ -1,23 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "scenarios/loader/table.h"
 
-#include <ctype.h>
 #include <string.h>
+
+#include "util/input/csv.h"
 
 #define TITLE_LINES_MAX 20u // above the header
 #define ROW_LINES_MAX 100u  // of a cell in quotes
 
 // --- cells ---------------------------------------------------------------------------------------
-
-struct row {
-    const char *text;
-    size_t size;
-    size_t at;
-    char separator;
-    bool open_quote; // the cell last read has a quote that does not end
-    bool end;
-    size_t from; // of the cell last read
-};
 
 static size_t line_end(const struct scenario_file *file, uint32_t line)
 {
@@ -29,9 +20,8 @@ uint32_t scenario_table_lines(const struct scenario_file *file, uint32_t line)
     bool quoted = false;
     for (uint32_t n = 1; n <= ROW_LINES_MAX && line + n - 1 <= file->n_lines; n++) {
         size_t end = line_end(file, line + n - 1);
-        for (size_t i = file->lines[line + n - 2]; i < end; i++) {
-            quoted = quoted != (file->text[i] == '"');
-        }
+        size_t start = file->lines[line + n - 2];
+        quoted = util_csv_ends_in_quotes(file->text + start, end - start, quoted);
         if (!quoted) {
             return n;
         }
@@ -39,110 +29,33 @@ uint32_t scenario_table_lines(const struct scenario_file *file, uint32_t line)
     return 1; // the quote does not end, which its row will say
 }
 
-static struct row row_at(const struct scenario_file *file, uint32_t line, char separator)
+static struct util_csv_row row_at(const struct scenario_file *file, uint32_t line, char separator)
 {
     size_t from = file->lines[line - 1];
     size_t to = line_end(file, line + scenario_table_lines(file, line) - 1);
     while (to > from && file->text[to - 1] == '\r') {
         to--;
     }
-    return (struct row){.text = file->text + from, .size = to - from, .separator = separator};
+    return (struct util_csv_row){
+        .text = file->text + from, .size = to - from, .separator = separator};
 }
 
-// The bytes of a blank at `text`: the usual one, a tab, or a no-break space; 0 for none.
-static size_t blank_size(const char *text, size_t size)
+static bool cell_next(struct util_csv_row *row, struct scenario_cell *cell)
 {
-    if (size >= 1 && (text[0] == ' ' || text[0] == '\t')) {
-        return 1;
-    }
-    if (size >= 2 && memcmp(text, "\xc2\xa0", 2) == 0) {
-        return 2;
-    }
-    return size >= 3 && memcmp(text, "\xe2\x80\xaf", 3) == 0 ? 3 : 0;
-}
-
-static void trim(char *text)
-{
-    size_t size = strlen(text);
-    size_t from = 0;
-    for (size_t n = 1; n != 0 && from < size; from += n) {
-        n = blank_size(text + from, size - from);
-    }
-    for (bool more = true; more && size > from;) {
-        more = false;
-        for (size_t n = 1; n <= 3 && n <= size - from && !more; n++) {
-            more = blank_size(text + size - n, n) == n;
-            size -= more ? n : 0;
-        }
-    }
-    memmove(text, text + from, size - from);
-    text[size - from] = '\0';
-}
-
-// Reads the next cell; quotes as in RFC 4180. False at the row's end.
-static bool cell_next(struct row *row, struct scenario_cell *cell)
-{
-    bool quoted = false;
-    size_t size = 0;
-    if (row->end) {
-        return false;
-    }
-    row->from = row->at;
-    cell->cut = false;
-    for (; row->at < row->size; row->at++) {
-        char c = row->text[row->at];
-        if (c == '"' && quoted && row->at + 1 < row->size && row->text[row->at + 1] == '"') {
-            row->at++;
-        } else if (c == '"') {
-            quoted = !quoted;
-            continue;
-        } else if (c == row->separator && c != '\0' && !quoted) {
-            break;
-        }
-        cell->cut = cell->cut || size + 1 >= SCENARIO_CELL_BYTES;
-        cell->text[size] = c;
-        size += size + 1 < SCENARIO_CELL_BYTES ? 1 : 0;
-    }
-    cell->text[size] = '\0';
-    trim(cell->text);
-    row->open_quote = quoted;
-    row->end = row->at >= row->size;
-    row->at++;
-    return true;
+    return util_csv_next(row, cell->text, sizeof(cell->text), &cell->cut);
 }
 
 // --- the header ----------------------------------------------------------------------------------
 
 static uint32_t cells_in(const struct scenario_file *file, uint32_t line, char separator)
 {
-    struct row row = row_at(file, line, separator);
+    struct util_csv_row row = row_at(file, line, separator);
     struct scenario_cell cell;
     uint32_t n = 0;
-    while (n < SCENARIO_COLUMNS_MAX && cell_next(&row, &cell)) {
+    while (n < LIMIT_COLUMNS && cell_next(&row, &cell)) {
         n++;
     }
     return n;
-}
-
-// The next letter of a name; what separates words or encloses them does not count.
-static int next_letter(const char **at)
-{
-    *at += strspn(*at, " _-()[]");
-    return **at != '\0' ? tolower((unsigned char)*(*at)++) : '\0';
-}
-
-// Whether two names differ in case and separators at most: "Run (ms)" and "run_ms".
-static bool same_name(const char *a, const char *b)
-{
-    for (;;) {
-        int letter = next_letter(&a);
-        if (letter != next_letter(&b)) {
-            return false;
-        }
-        if (letter == '\0') {
-            return true;
-        }
-    }
 }
 
 // Looks for `name` among the cells of a line, as it is written or else nearly so. Returns how often
@@ -152,10 +65,10 @@ static uint32_t name_count(struct scenario_table *table, uint32_t line, char sep
 {
     uint32_t count = 0;
     for (int nearly = 0; nearly < 2 && count == 0; nearly++) {
-        struct row row = row_at(table->file, line, separator);
+        struct util_csv_row row = row_at(table->file, line, separator);
         struct scenario_cell cell;
-        for (uint32_t i = 0; i < SCENARIO_COLUMNS_MAX && cell_next(&row, &cell); i++) {
-            if (nearly == 0 ? strcmp(cell.text, name) == 0 : same_name(cell.text, name)) {
+        for (uint32_t i = 0; i < LIMIT_COLUMNS && cell_next(&row, &cell); i++) {
+            if (nearly == 0 ? strcmp(cell.text, name) == 0 : util_csv_same_name(cell.text, name)) {
                 table->column = count == 0 ? i : table->column;
                 count++;
             }
@@ -167,7 +80,7 @@ static uint32_t name_count(struct scenario_table *table, uint32_t line, char sep
 static void no_column(struct scenario_loader *loader, const struct scenario_file *file,
                       const struct scenario_node *node, const char *path, const char *name)
 {
-    static const char separators[] = ",;\t|";
+    static const char separators[] = UTIL_CSV_SEPARATORS;
     struct scenario_nearest nearest;
     struct scenario_cell cell;
     char best = ',';
@@ -179,7 +92,7 @@ static void no_column(struct scenario_loader *loader, const struct scenario_file
             most = n;
         }
     }
-    struct row row = row_at(file, 1, best);
+    struct util_csv_row row = row_at(file, 1, best);
     scenario_nearest_init(&nearest, name);
     for (uint32_t i = 0; i < 64 && cell_next(&row, &cell); i++) {
         scenario_nearest_offer(&nearest, scenario_copy_text(&loader->memory, cell.text));
@@ -191,7 +104,7 @@ static void no_column(struct scenario_loader *loader, const struct scenario_file
 static bool find_header(struct scenario_loader *loader, struct scenario_table *table,
                         const struct scenario_node *node, const char *path, const char *name)
 {
-    static const char separators[] = ",;\t|";
+    static const char separators[] = UTIL_CSV_SEPARATORS;
     const struct scenario_file *file = table->file;
     for (uint32_t line = 1; line <= file->n_lines && line <= TITLE_LINES_MAX; line++) {
         for (const char *s = separators; *s != '\0'; s++) {
@@ -219,69 +132,17 @@ static bool find_header(struct scenario_loader *loader, struct scenario_table *t
 
 // --- numbers -------------------------------------------------------------------------------------
 
-// What a number shows about its decimal mark: '.' or ',', or '\0' where it may be either, or none.
-static int decimal_shown(const char *text)
-{
-    const char *end = text + strspn(text, "0123456789.,");
-    const char *point = NULL;
-    const char *comma = NULL;
-    uint32_t points = 0;
-    uint32_t commas = 0;
-    for (const char *p = text; p < end; p++) {
-        point = *p == '.' ? p : point;
-        comma = *p == ',' ? p : comma;
-        points += *p == '.' ? 1 : 0;
-        commas += *p == ',' ? 1 : 0;
-    }
-    if (points != 0 && commas != 0) {
-        return point > comma ? '.' : ',';
-    }
-    if (points + commas != 1) {
-        return points > 1 ? ',' : commas > 1 ? '.' : '\0'; // many are thousands
-    }
-    const char *mark = point != NULL ? point : comma;
-    bool thousands = tolower((unsigned char)*end) != 'e' && end - mark == 4 && mark - text >= 1 &&
-                     mark - text <= 3 && text[0] != '0';
-    return thousands ? '\0' : *mark;
-}
-
-// Whether a number has one mark that may be of thousands or of decimals. Between commas, a point
-// without quotes around it can only be the latter.
-static bool is_ambiguous(const struct scenario_table *table, const char *text)
-{
-    char mark = text[strspn(text, "0123456789")];
-    bool english = table->separator == ',' || table->separator == '\0';
-    return table->decimal == '\0' && decimal_shown(text) == '\0' &&
-           (mark == ',' || (mark == '.' && !english));
-}
-
 bool scenario_table_number(struct scenario_loader *loader, const struct scenario_table *table,
                            struct scenario_cell *cell)
 {
-    if (is_ambiguous(table, cell->text)) {
+    if (util_csv_is_ambiguous(cell->text, table->separator, table->decimal)) {
         scenario_error(loader, cell->place,
                        "'%s' may be a fraction or thousands, and no other row tells; write it "
                        "without its mark, or with another digit (12.3450)",
                        scenario_quote(loader, cell->text));
         return false;
     }
-    int decimal = table->decimal != '\0' ? table->decimal : '.';
-    int thousands = decimal == '.' ? ',' : '.';
-    size_t to = 0;
-    bool number = true;
-    for (size_t i = 0; cell->text[i] != '\0'; i++) {
-        char c = cell->text[i];
-        size_t blank = blank_size(cell->text + i, strlen(cell->text + i));
-        bool digit_next = isdigit((unsigned char)cell->text[i + (blank != 0 ? blank : 1)]) != 0;
-        // "12 500" and "12'500" are written so in many countries.
-        if (number && i > 0 && digit_next && (blank != 0 || c == '\'' || c == thousands)) {
-            i += blank > 1 ? blank - 1 : 0;
-            continue;
-        }
-        number = number && (isdigit((unsigned char)c) != 0 || c == decimal);
-        cell->text[to++] = (char)(number && c == decimal ? '.' : c);
-    }
-    cell->text[to] = '\0';
+    util_csv_normalize_number(cell->text, table->decimal);
     return true;
 }
 
@@ -319,14 +180,14 @@ static bool survey(struct scenario_loader *loader, struct scenario_table *table)
         scenario_allocate_array(&loader->memory, table->n_columns + 1, sizeof(*table->filled));
     for (uint32_t line = table->header + 1; line <= table->file->n_lines;
          line += scenario_table_lines(table->file, line)) {
-        struct row row = row_at(table->file, line, table->separator);
+        struct util_csv_row row = row_at(table->file, line, table->separator);
         struct scenario_cell cell;
         bool empty = true;
         for (uint32_t i = 0; i < table->n_columns && cell_next(&row, &cell); i++) {
             bool filled = cell.text[0] != '\0';
             table->filled[i] += filled ? 1 : 0;
             empty = empty && !filled;
-            int decimal = i == table->column ? decimal_shown(cell.text) : '\0';
+            int decimal = i == table->column ? util_csv_decimal_mark(cell.text) : '\0';
             if (decimal != '\0' && shown != '\0' && decimal != shown) {
                 scenario_error(loader, (struct scenario_place){table->file, line, 1},
                                "'%s' has its decimals behind a '%c', rows above behind a '%c'",
@@ -355,7 +216,7 @@ enum scenario_row scenario_table_row(struct scenario_loader *loader,
                                      const struct scenario_table *table, uint32_t line,
                                      struct scenario_cell *cell)
 {
-    struct row row = row_at(table->file, line, table->separator);
+    struct util_csv_row row = row_at(table->file, line, table->separator);
     struct scenario_cell other;
     struct scenario_place place = {table->file, line, 1};
     bool found = false;

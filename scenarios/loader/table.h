@@ -9,7 +9,6 @@
 #include "scenarios/loader/loader.h"
 
 #define SCENARIO_CELL_BYTES 128u
-#define SCENARIO_COLUMNS_MAX 10000u
 
 // One column of a table.
 struct scenario_table {

@@ -49,6 +49,7 @@ ROOMS = {
     'models/worker': {'models'},
     'models/storage': {'models'},
     'models/checks': {'models'},
+    'util/input': {'util'},
     'scenarios/config': set(),
     'scenarios/loader': {'scenarios/config'},
     'scenarios/loader/sweep': {'scenarios/loader'},

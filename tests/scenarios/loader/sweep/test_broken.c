@@ -45,13 +45,13 @@ static void UnreadableSweepsAreMessages(void **state)
     scenario_sweep_release(&sweep);
     assert_i64(scenario_sweep_load(&sweep, TESTS_FOLDER), SCENARIO_INVALID);
     scenario_sweep_release(&sweep);
-    size_t size = (1u << 20) + 1;
+    size_t size = (16u << 20) + 1;
     char *text = malloc(size);
     assert_non_null(text);
     memset(text, ' ', size);
     assert_i64(scenario_sweep_parse(&sweep, "large.yaml", text, size), SCENARIO_INVALID);
     assert_text(sweep.errors[0].text,
-                "'large.yaml' is larger than 1 MiB, the limit of such a file");
+                "'large.yaml' is larger than 16 MiB, the limit of such a file");
     scenario_sweep_release(&sweep);
     free(text);
 }
