@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #define _XOPEN_SOURCE 700
 #include "campaigns/scenario_files.h"
+#include "scenarios/loader/outline.h"
 #include "util/array.h"
 #include "util/sort.h"
 
@@ -9,9 +10,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 
-#define PEEK_BYTES_MAX ((size_t)1 << 20) // as large as a scenario may be
 #define LEVELS_MAX 16u
 
 static char *print_path(const char *folder, const char *between, const char *name)
@@ -33,142 +34,39 @@ static bool fail(struct campaign_files *files, const char *path, const char *why
 
 // --- one file ------------------------------------------------------------------------------------
 
-// The first PEEK_BYTES_MAX bytes, terminated; NULL when it cannot be read.
-static char *peek(const char *path)
-{
-    FILE *stream = fopen(path, "rb");
-    char *text = NULL;
-    size_t size = 0;
-    size_t capacity = 0;
-
-    if (stream == NULL) {
-        return NULL;
-    }
-    do {
-        if (!UTIL_ARRAY_RESERVE(text, capacity, size + 65536 + 1)) {
-            break;
-        }
-        size += fread(text + size, 1, 65536, stream);
-    } while (feof(stream) == 0 && ferror(stream) == 0 && size < PEEK_BYTES_MAX);
-    if (ferror(stream) != 0) {
-        free(text);
-        text = NULL;
-    }
-    (void)fclose(stream);
-    if (text != NULL) {
-        text[size] = '\0';
-    }
-    return text;
-}
-
-static bool begins_with_key(const char *line, const char *key)
-{
-    size_t size = strlen(key);
-
-    return strncmp(line, key, size) == 0 && line[size] == ':' &&
-           (line[size + 1] == ' ' || line[size + 1] == '\n' || line[size + 1] == '\r' ||
-            line[size + 1] == '\0');
-}
-
-struct peeked_path {
-    const char *text; // in the file; NULL: none
-    size_t size;
-};
-
-struct peeked {
-    bool readable, version, job, about, axes;
-    struct peeked_path base;     // of another scenario
-    struct peeked_path scenario; // of a sweep
-};
-
-// The value of a line `base: VALUE # comment`, without quotes around it.
-static struct peeked_path peek_path(const char *value)
-{
-    size_t size = 0;
-
-    value += strspn(value, " ");
-    if (*value == '\'' || *value == '"') {
-        size = strcspn(value + 1, value[0] == '"' ? "\"\n" : "'\n");
-        value++;
-    } else {
-        while (value[size] != '\0' && value[size] != '\n' && value[size] != '\r' &&
-               !(value[size] == ' ' && value[size + 1] == '#')) {
-            size++;
-        }
-        while (size > 0 && value[size - 1] == ' ') {
-            size--;
-        }
-    }
-    return (struct peeked_path){value, size};
-}
-
-static struct peeked look_at(const char *text)
-{
-    struct peeked p = {.readable = true};
-
-    if (strncmp(text, "\xef\xbb\xbf", 3) == 0) {
-        text += 3;
-    }
-    while (*text != '\0') {
-        p.version = p.version || begins_with_key(text, "version");
-        p.job = p.job || begins_with_key(text, "job");
-        p.about = p.about || begins_with_key(text, "about");
-        if (begins_with_key(text, "base")) {
-            p.base = peek_path(text + strlen("base:"));
-        } else if (begins_with_key(text, "scenario")) {
-            p.scenario = peek_path(text + strlen("scenario:"));
-        }
-        p.axes = p.axes || begins_with_key(text, "axes");
-        text += strcspn(text, "\n");
-        text += *text == '\n' ? 1 : 0;
-    }
-    return p;
-}
-
-static bool is_scenario(const struct peeked *p)
-{
-    return p->version && (p->job || p->base.text != NULL);
-}
-
 enum campaign_kind campaign_kind_of(const char *path)
 {
     struct stat status;
-    struct peeked p = {.readable = false};
-    char *text;
+    struct scenario_outline outline;
 
     // A pipe is read once, by whoever wants what is in it.
     if (stat(path, &status) != 0 || !S_ISREG(status.st_mode)) {
         return CAMPAIGN_KIND_OTHER;
     }
-    text = peek(path);
-    if (text != NULL) {
-        p = look_at(text);
-    }
-    free(text);
-    return is_scenario(&p)       ? CAMPAIGN_KIND_SCENARIO
-           : p.version && p.axes ? CAMPAIGN_KIND_SWEEP
-                                 : CAMPAIGN_KIND_OTHER;
+    scenario_outline_read(&outline, path);
+    enum scenario_file_kind kind = outline.kind;
+    scenario_outline_release(&outline);
+    return kind == SCENARIO_FILE_SCENARIO ? CAMPAIGN_KIND_SCENARIO
+           : kind == SCENARIO_FILE_SWEEP  ? CAMPAIGN_KIND_SWEEP
+                                          : CAMPAIGN_KIND_OTHER;
 }
 
 // The path that a file names, seen from where that file is; NULL: none (or no memory).
-static char *named_path(const char *path, struct peeked_path named)
+static char *named_path(const char *path, const char *named)
 {
     const char *slash = strrchr(path, '/');
-    size_t folder = slash != NULL && named.text != NULL && named.text[0] != '/'
-                        ? (size_t)(slash - path) + 1
-                        : 0;
-    char *joined = named.text != NULL ? malloc(folder + named.size + 1) : NULL;
+    char *folder = named == NULL                     ? NULL
+                   : slash != NULL && named[0] != '/' ? strndup(path, (size_t)(slash - path) + 1)
+                                                      : strdup("");
+    char *joined = folder != NULL ? print_path(folder, "", named) : NULL;
 
-    if (joined != NULL) {
-        memcpy(joined, path, folder);
-        memcpy(joined + folder, named.text, named.size);
-        joined[folder + named.size] = '\0';
-    }
+    free(folder);
     return joined;
 }
 
 // Takes over `path`.
-static bool add(struct campaign_files *files, char *path, bool named, const struct peeked *p)
+static bool add(struct campaign_files *files, char *path, bool named,
+                const struct scenario_outline *p)
 {
     struct campaign_file *file;
 
@@ -181,16 +79,15 @@ static bool add(struct campaign_files *files, char *path, bool named, const stru
     }
     file = &files->list[files->count++];
     *file = (struct campaign_file){
-        .path = path, .named = named, .has_about = p->about, .readable = p->readable};
+        .path = path, .named = named, .has_about = p->has_about, .readable = p->is_readable};
     file->base = named_path(path, p->base);
     return true;
 }
 
 // The scenario of a sweep, if it lies in a folder below the sweep's own. NULL: it does not.
-static char *job_of_sweep(const char *path, struct peeked_path named)
+static char *job_of_sweep(const char *path, const char *named)
 {
-    bool below = named.text != NULL && named.text[0] != '/' && named.text[0] != '.' &&
-                 memchr(named.text, '/', named.size) != NULL;
+    bool below = named != NULL && named[0] != '/' && named[0] != '.' && strchr(named, '/') != NULL;
 
     return below ? named_path(path, named) : NULL;
 }
@@ -206,25 +103,23 @@ static bool add_job(struct campaign_files *files, char *job)
 
 static bool consider(struct campaign_files *files, char *path, bool named)
 {
-    char *text = peek(path);
-    struct peeked p = {.readable = text != NULL};
+    struct scenario_outline outline;
     bool ok = true;
 
-    if (text != NULL) {
-        p = look_at(text);
-    }
+    scenario_outline_read(&outline, path);
     // What cannot be read may be a scenario: loading it will say why it fails.
-    if (named || text == NULL || is_scenario(&p)) {
-        ok = add(files, path, named, &p);
+    if (named || !outline.is_readable || outline.kind == SCENARIO_FILE_SCENARIO) {
+        ok = add(files, path, named, &outline);
     } else {
-        char *job = p.version && p.axes ? job_of_sweep(path, p.scenario) : NULL;
+        char *job =
+            outline.kind == SCENARIO_FILE_SWEEP ? job_of_sweep(path, outline.scenario) : NULL;
 
         ok = job == NULL || add_job(files, job);
         free(ok ? NULL : job);
         files->n_other++;
         free(path);
     }
-    free(text);
+    scenario_outline_release(&outline);
     return ok;
 }
 
@@ -286,11 +181,23 @@ static bool read_folder(struct campaign_files *files, const char *path, struct n
     return true;
 }
 
-static bool is_yaml(const char *name)
+static bool may_be_scenario(const char *name)
 {
-    const char *dot = strrchr(name, '.');
+    static const char *const endings[] = {".yaml", ".yml", ".json"};
+    static const char *const codecs[] = {"", ".gz", ".zst", ".lz4"};
 
-    return dot != NULL && (strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0);
+    for (const char *dot = strchr(name, '.'); dot != NULL; dot = strchr(dot + 1, '.')) {
+        for (size_t i = 0; i < sizeof(endings) / sizeof(endings[0]); i++) {
+            size_t size = strlen(endings[i]);
+
+            for (size_t k = 0; k < sizeof(codecs) / sizeof(codecs[0]); k++) {
+                if (strncasecmp(dot, endings[i], size) == 0 && strcmp(dot + size, codecs[k]) == 0) {
+                    return true;
+                }
+            }
+        }
+    }
+    return false;
 }
 
 struct level {
@@ -334,7 +241,7 @@ static bool visit(struct campaign_files *files, struct level *levels, uint32_t *
         }
         return level_open(files, &levels[(*depth)++], path);
     }
-    if (is_yaml(name) && stat(path, &status) == 0 && !S_ISDIR(status.st_mode)) {
+    if (may_be_scenario(name) && (stat(path, &status) != 0 || S_ISREG(status.st_mode))) {
         return consider(files, path, false);
     }
     free(path);

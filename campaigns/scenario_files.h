@@ -2,14 +2,11 @@
 //
 // Which files below a path are scenarios, and where their baselines are.
 //
-// A file that is named itself is always taken for a scenario. Below a folder the files *.yaml and
-// *.yml are looked at, in the order of their names; folders whose name begins with a dot, and
-// symbolic links to folders, are left out. A file is a scenario when lines of it begin with
-// `version:` and with `job:` or `base:`. That is read from the text, so a scenario with a mistake
-// in it is still found and fails, while sweeps, baselines and other people's YAML (a Flink
-// configuration, a Kubernetes manifest) are none. A scenario that another one names as its `base`
-// and that has no `about` only serves others, and so does one that a sweep names as its `scenario`
-// when it lies in a folder below the sweep's own. A file that cannot be read fails.
+// A file that is named itself is always taken for a scenario. Below a folder, YAML and JSON files
+// are recognised as scenarios/loader/outline.h describes, in the order of their names. Hidden
+// entries and symbolic links to folders are skipped. A file that cannot be read counts as a
+// scenario, so that it fails. A scenario is not run for itself if it has no `about` and is the
+// `base` of another, or if it is the `scenario` of a sweep in a folder above it.
 //
 // The baseline of a scenario is NAME.yaml, NAME being the scenario's, in the folder given, or else
 // in the nearest of the folders `baselines` and `results/baselines`, seen from the scenario's own
@@ -23,7 +20,7 @@
 #define CAMPAIGN_FILES_MAX 100000u // scenarios of one campaign
 #define CAMPAIGN_DEPTH_MAX 32u     // folders in one another
 
-// What a file is, by lines of it that begin with keys.
+// What a file is, by its top-level keys.
 enum campaign_kind { CAMPAIGN_KIND_OTHER, CAMPAIGN_KIND_SCENARIO, CAMPAIGN_KIND_SWEEP };
 enum campaign_kind campaign_kind_of(const char *path); // OTHER also for what cannot be read
 
@@ -42,7 +39,7 @@ struct campaign_files {
     char **jobs; // scenarios of sweeps, in folders below these
     uint32_t n_jobs, jobs_capacity;
     uint32_t n_serving; // files that only serve others
-    uint32_t n_other;   // *.yaml files that are no scenarios
+    uint32_t n_other;   // YAML and JSON files that are no scenarios
     char message[512];  // after a failure
 };
 

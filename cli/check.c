@@ -221,8 +221,8 @@ static int prepare(struct check_command *c, const struct cli_program *program)
         selected += c->check.items[i].report.status == CAMPAIGN_CHECK_OPEN ? 1 : 0;
     }
     if (c->check.count == 0) {
-        cli_complain("no scenario is there: a file is one when lines of it begin with 'version:' "
-                     "and with 'job:' or 'base:' (%u other YAML files were seen)",
+        cli_complain("found no scenario, which is a file with the key 'version' and with 'job' or "
+                     "'base' (%u other YAML or JSON files were ignored)",
                      (unsigned)c->check.files.n_other);
         return CLI_USAGE;
     }

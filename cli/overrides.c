@@ -8,6 +8,7 @@
 #include "advisor/advise/trial.h"
 #include "cli/output.h"
 #include "scenarios/loader/loader.h"
+#include "scenarios/loader/redact.h"
 #include "util/shell.h"
 
 static int collect_one(struct cli_overrides *overrides, const char *name, const char *value)
@@ -136,7 +137,7 @@ static void repeat_words(struct results_text *text, const struct cli_arguments *
         if (changes_result(option->name) && (with_seed || strcmp(option->name, "seed") != 0)) {
             results_text_format(text, " --%s ", option->name);
             if (strcmp(option->name, "set") == 0) {
-                results_shell_set(text, given->value);
+                scenario_set_quote(text, given->value);
             } else {
                 results_shell_word(text, given->value);
             }

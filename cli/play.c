@@ -12,6 +12,7 @@
 #include "cli/overrides.h"
 #include "cli/program.h"
 #include "results/play/page.h"
+#include "util/input/input.h"
 #include "util/output_file.h"
 #include "util/replace_file.h"
 
@@ -41,21 +42,13 @@ static bool read_module(struct results_text *module)
     slash = strrchr(folder, '/');
     for (size_t i = 0; slash != NULL && i < sizeof(modules) / sizeof(modules[0]); i++) {
         char path[PATH_MAX + 64];
-        char chunk[65536];
-        FILE *stream;
 
         *slash = '\0';
         (void)snprintf(path, sizeof(path), "%s%s", folder, modules[i]);
-        stream = fopen(path, "rb");
-        if (stream == NULL) {
-            continue;
+        results_text_clear(module);
+        if (util_input_read_file(path, RESULTS_TEXT_MAX, module).error == UTIL_INPUT_OK) {
+            return module->size > 0;
         }
-        for (size_t got = 1; got > 0;) {
-            got = fread(chunk, 1, sizeof(chunk), stream);
-            results_text_bytes(module, chunk, got);
-        }
-        (void)fclose(stream);
-        return module->size > 0 && !module->failed;
     }
     return false;
 }
@@ -130,7 +123,6 @@ static int make_page(struct cli_advisor *advisor, const struct results_text *mod
         cli_command_words(&command, arguments);
         page.command = results_text_string(&command);
         page.scenario = &scenario;
-        page.overrides = &overrides->scenario;
         page.n_settings =
             results_play_settings(&scenario, arguments->words[0], &overrides->scenario, settings);
         if (!results_play_write(&page, html, &why)) {

@@ -56,6 +56,15 @@ static int explain_error(const struct run_command *c, int error)
         cli_complain("interrupted; the run has no result");
         return cli_signals_exit(&c->signals);
     }
+    uint64_t limit = c->single.arena.bytes_limit;
+    uint64_t needed = model_run_memory_floor(&c->single.run.scenario->config, &c->single.options);
+
+    if (error == SIM_ENOMEM && limit != 0 && needed > limit) {
+        cli_complain("out of memory: the slots alone need %llu MiB, and %llu MiB are available; "
+                     "reduce cluster.workers or cluster.slots",
+                     (unsigned long long)(needed >> 20), (unsigned long long)(limit >> 20));
+        return CLI_OUTSIDE;
+    }
     if (error == SIM_ENOMEM) {
         cli_complain("out of memory: the run needs more than there is");
         return CLI_OUTSIDE;

@@ -444,6 +444,16 @@ int model_run_beside(const struct model_config *config, const struct model_run_o
     return error;
 }
 
+uint64_t model_run_memory_floor(const struct model_config *config,
+                                const struct model_run_options *options)
+{
+    uint64_t slots = (uint64_t)config->cluster.workers * config->cluster.slots;
+    uint64_t tables = options->invariants == MODEL_INVARIANTS_ON ? 2 : 1;
+    uint64_t copies = config->n_faults != 0 && options->tie_seed == 0 ? 2 : 1;
+
+    return slots * sizeof(uint32_t) * tables * copies;
+}
+
 int model_run_pair(const struct model_config *config, const struct model_run_options *options,
                    struct sim_arena *arena, struct model_result *result,
                    int64_t *faultless_makespan_ns)
@@ -453,6 +463,10 @@ int model_run_pair(const struct model_config *config, const struct model_run_opt
     int error;
 
     SIM_ASSERT(result != NULL);
+    if (arena->bytes_limit != 0 && model_run_memory_floor(config, options) > arena->bytes_limit) {
+        memset(result, 0, sizeof(*result));
+        return SIM_ENOMEM;
+    }
     with.prefix = options->prefix != NULL ? options->prefix : &own;
     twin.prefix = config->n_faults != 0 && options->tie_seed == 0 ? with.prefix : NULL;
     twin.without_faults = true;

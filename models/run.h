@@ -74,6 +74,11 @@ int model_run_pair(const struct model_config *config, const struct model_run_opt
                    struct sim_arena *arena, struct model_result *result,
                    int64_t *faultless_makespan_ns);
 
+// The bytes that a pair of runs needs for its slots alone, including the saved state.
+// model_run_pair fails at once if they exceed the arena's limit.
+uint64_t model_run_memory_floor(const struct model_config *config,
+                                const struct model_run_options *options);
+
 // The options for model_run to make the run again that the pair with these options showed: they had
 // a prefix, so that it can be gone on from the first fault. Without that it goes its whole way.
 struct model_run_options model_run_again(const struct model_config *config,

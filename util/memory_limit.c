@@ -4,6 +4,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #define SHARE_MIN (UINT64_C(64) << 20)
@@ -36,11 +37,15 @@ uint64_t results_memory_share(uint32_t workers)
     uint64_t bytes = machine_bytes();
     uint64_t group = group_bytes();
     uint64_t share;
+    struct rlimit limit;
 
     if (bytes == 0) {
         return 0;
     }
     bytes = group < bytes ? group : bytes;
     share = bytes / 4 * 3 / (workers > 0 ? workers : 1);
+    if (getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur < share) {
+        share = limit.rlim_cur;
+    }
     return share < SHARE_MIN ? SHARE_MIN : share;
 }

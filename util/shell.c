@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "util/secrets.h"
 #include "util/shown.h"
 
 // What a terminal or a CI runner must not see is written as bash, zsh and ksh read it: $'a\nb'.
@@ -52,27 +51,6 @@ void results_shell_word(struct results_text *text, const char *word)
         }
     }
     results_text_char(text, '\'');
-}
-
-void results_shell_set(struct results_text *text, const char *assignment)
-{
-    struct results_text hidden;
-    bool secret = strncmp(assignment, "config.", strlen("config.")) == 0 &&
-                  scenario_key_is_secret(assignment);
-
-    if (!secret && strstr(assignment, "://") == NULL) {
-        results_shell_word(text, assignment);
-        return;
-    }
-    results_text_init(&hidden);
-    results_text_bytes(&hidden, assignment, secret ? strcspn(assignment, "=") : strlen(assignment));
-    results_text_add(&hidden, secret ? "=***" : "");
-    if (!secret && !hidden.failed) {
-        scenario_mask_urls(hidden.data, hidden.size);
-    }
-    results_shell_word(text, results_text_string(&hidden));
-    text->failed = text->failed || hidden.failed;
-    results_text_release(&hidden);
 }
 
 void results_shell_file(struct results_text *text, const char *path)

@@ -9,6 +9,7 @@
 #include "importers/import.h"
 #include "results/recommend/tradeoff.h"
 #include "scenarios/loader/crash.h"
+#include "scenarios/loader/redact.h"
 
 #define PAUSES_MAX 8u // besides 0 s and the current value
 
@@ -35,7 +36,7 @@ static void write_map(const char *key, const struct hazard_overrides *list,
         size_t length = path_length(set);
         struct results_text path = {0};
         results_text_bytes(&path, set, length);
-        bool is_omitted = scenario_path_is_secret(results_text_string(&path));
+        bool is_omitted = false;
         for (uint32_t k = i + 1; k < list->n_sets; k++) {
             is_omitted = is_omitted || strncmp(list->sets[k], set, length + 1) == 0;
         }
@@ -45,7 +46,10 @@ static void write_map(const char *key, const struct hazard_overrides *list,
             }
             results_text_add(text, "  ");
             util_yaml_scalar(text, results_text_string(&path));
-            results_text_format(text, ": %s\n", set + length + 1);
+            results_text_clear(&path);
+            scenario_set_redact(&path, set);
+            results_text_format(text, ": %s\n",
+                                path.failed ? "" : results_text_string(&path) + length + 1);
         }
         text->failed = text->failed || path.failed;
         results_text_release(&path);

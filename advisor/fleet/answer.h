@@ -8,6 +8,7 @@
 #define RECOUP_ADVISOR_FLEET_ANSWER_H
 
 #include "advisor/advise/advice.h"
+#include "results/database/database.h"
 
 #define FLEET_NS_PER_DAY INT64_C(86400000000000)
 #define FLEET_NS_PER_MONTH (30 * FLEET_NS_PER_DAY)
@@ -51,6 +52,7 @@ struct fleet_facts {
     int64_t start_ns, end_ns; // recorded, since 1970; or FLEET_NO_TIME
     int64_t makespan_ns;      // recorded, or else the simulated fault-free duration
     struct hazard_job properties;
+    char content_key[RESULTS_KEY_SIZE]; // of the resolved scenario, with its bases and traces
     char message[FLEET_MESSAGE_SIZE];
 };
 

@@ -49,7 +49,7 @@ size_t fleet_runs_size(const struct campaign_fleet *fleet);
 enum advise_status fleet_job_open(const struct campaign_fleet *fleet, const struct fleet_job *job,
                                   struct results_text *path, struct advise_job *opened);
 
-// pass.c: takes results from the cache or from workers. Errors go to the status of the advice's
+// pass.c: distributes jobs among workers. Errors go to the status of the advice's
 // job, and nothing is done unless that is ADVISE_OK. Reads all files.
 void fleet_pass_read(struct campaign_fleet *fleet, struct fleet_store *store);
 // Simulates all jobs in trials that are zeroed except for their variants.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One pass over all jobs. Each result comes from the cache or, failing that, from a worker.
+// One pass over all jobs. Files are always read again, because a job may depend on any number of
+// them. Only successful simulations are cached, by the content of the resolved scenario.
 #define _POSIX_C_SOURCE 200809L
 #include <stdio.h>
 #include <stdlib.h>
@@ -32,7 +33,7 @@ static struct fleet_runs **runs_of(const struct pass *pass, uint64_t item)
 
 static const char *key_of(const struct pass *pass, uint64_t item)
 {
-    return pass->trials != NULL ? pass->trials[item % pass->per_job].key : pass->store->key;
+    return pass->trials[item % pass->per_job].key;
 }
 
 static bool is_missing(const struct pass *pass, uint64_t item)
@@ -123,9 +124,11 @@ static bool end_item(void *context, uint64_t item, const struct campaign_outcome
     struct fleet_job *job = job_of(pass, item);
     pass->n_ended++;
     if (outcome->end == CAMPAIGN_ANSWERED) {
-        fleet_store_put(pass->store, key_of(pass, item), job, outcome->bytes, outcome->size);
-        return advise_job_check(&pass->fleet->advice.job,
-                                take_reply(pass, item, outcome->bytes, outcome->size));
+        bool ok = take_reply(pass, item, outcome->bytes, outcome->size);
+        if (ok && pass->trials != NULL && job->facts.state == FLEET_JOB) {
+            fleet_store_put(pass->store, key_of(pass, item), job, outcome->bytes, outcome->size);
+        }
+        return advise_job_check(&pass->fleet->advice.job, ok);
     }
     if (outcome->end == CAMPAIGN_LIMITED) {
         skip(job, outcome->out_of_memory ? "out of memory; try fewer processes (-j 1)"
@@ -174,7 +177,7 @@ static void run_pass(struct pass *pass)
     pass->n_items = (uint64_t)fleet->n_jobs * pass->per_job;
     for (uint64_t item = 0; job->status == ADVISE_OK && item < pass->n_items; item++) {
         struct results_text reply = {0};
-        if (is_missing(pass, item) &&
+        if (pass->trials != NULL && is_missing(pass, item) &&
             fleet_store_get(pass->store, key_of(pass, item), job_of(pass, item), &reply)) {
             (void)advise_job_check(job,
                                    !reply.failed && take_reply(pass, item, reply.data, reply.size));

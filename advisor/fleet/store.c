@@ -12,8 +12,8 @@
 #include "results/database/statement.h"
 
 #define COMMIT_NS INT64_C(250000000)
-// Increase this when struct fleet_facts or struct fleet_runs changes.
-#define CACHE_VERSION 1
+// Increase this when struct fleet_runs changes.
+#define CACHE_VERSION 2
 
 static const char schema[] =
     "CREATE TABLE IF NOT EXISTS fleet("
@@ -32,10 +32,9 @@ static const char schema[] =
     "  undisturbed_ns INTEGER NOT NULL, delay_ns INTEGER NOT NULL, lost_work_ns INTEGER NOT NULL,"
     "  later_ns INTEGER NOT NULL, later_sd_ns INTEGER NOT NULL, PRIMARY KEY(job_id, n))"
     "  STRICT, WITHOUT ROWID;"
-    "CREATE TABLE IF NOT EXISTS fleet_cache("
-    "  cache_key TEXT NOT NULL, name TEXT NOT NULL, size INTEGER NOT NULL,"
-    "  modified_ns INTEGER NOT NULL, checksum INTEGER NOT NULL, reply BLOB NOT NULL,"
-    "  PRIMARY KEY(cache_key, name)) STRICT;";
+    "CREATE TABLE IF NOT EXISTS fleet_runs("
+    "  cache_key TEXT NOT NULL, name TEXT NOT NULL, content_key TEXT NOT NULL,"
+    "  checksum INTEGER NOT NULL, reply BLOB NOT NULL, PRIMARY KEY(cache_key, name)) STRICT;";
 
 static const char *const state_names[] = {
     [FLEET_NEW] = "",         [FLEET_JOB] = "tried",    [FLEET_PART] = "part",
@@ -115,8 +114,8 @@ bool fleet_store_open(struct fleet_store *store, const char *path, const struct 
     }
     check(store, results_database_execute(&store->database, schema));
     // Replies are in the layout of the machine, so that is a part of the key.
-    results_text_format(&text, "%s %d %d %d %zu\n", input->version, MODEL_VERSION, CACHE_VERSION,
-                        __BYTE_ORDER__, sizeof(struct fleet_facts));
+    results_text_format(&text, "%s %d %d %d\n", input->version, MODEL_VERSION, CACHE_VERSION,
+                        __BYTE_ORDER__);
     results_text_format(&text, "%" PRIu32 " %d %" PRIu64 "\n", input->seeds,
                         input->overrides->seed_given, input->overrides->seed);
     results_text_format(&text, "%s %d %" PRIu32 " %d\n", config->version, (int)config->mode,
@@ -150,11 +149,12 @@ void fleet_store_key(struct fleet_store *store, const struct advise_variant *var
     make_key(store, &text, key);
 }
 
-static void put_file(struct results_statement *s, const struct fleet_job *job)
+static void put_cache_keys(struct results_statement *s, const char *key,
+                           const struct fleet_job *job)
 {
+    results_statement_text(s, key);
     results_statement_text(s, job->name);
-    results_statement_u64(s, job->size);
-    results_statement_i64(s, job->modified_ns);
+    results_statement_text(s, job->facts.content_key);
 }
 
 static int64_t checksum(const void *bytes, size_t size)
@@ -168,10 +168,9 @@ bool fleet_store_get(struct fleet_store *store, const char *key, const struct fl
     struct results_statement s;
     bool found = false;
     prepare(store, &s,
-            "SELECT reply, checksum FROM fleet_cache"
-            " WHERE cache_key = ? AND name = ? AND size = ? AND modified_ns = ?");
-    results_statement_text(&s, key);
-    put_file(&s, job);
+            "SELECT reply, checksum FROM fleet_runs"
+            " WHERE cache_key = ? AND name = ? AND content_key = ?");
+    put_cache_keys(&s, key, job);
     if (results_statement_row(&s)) {
         const void *bytes = sqlite3_column_blob(s.statement, 0);
         size_t size = (size_t)sqlite3_column_bytes(s.statement, 0);
@@ -189,9 +188,8 @@ void fleet_store_put(struct fleet_store *store, const char *key, const struct fl
 {
     struct results_statement s;
     begin(store);
-    prepare(store, &s, "INSERT OR REPLACE INTO fleet_cache VALUES(?, ?, ?, ?, ?, ?)");
-    results_statement_text(&s, key);
-    put_file(&s, job);
+    prepare(store, &s, "INSERT OR REPLACE INTO fleet_runs VALUES(?, ?, ?, ?, ?)");
+    put_cache_keys(&s, key, job);
     results_statement_i64(&s, checksum(reply, size));
     if (s.code == SQLITE_OK) {
         s.code = sqlite3_bind_blob64(s.statement, s.next++, reply, size, SQLITE_STATIC);
@@ -200,6 +198,13 @@ void fleet_store_put(struct fleet_store *store, const char *key, const struct fl
 }
 
 // --- results -------------------------------------------------------------------------------------
+
+static void put_file(struct results_statement *s, const struct fleet_job *job)
+{
+    results_statement_text(s, job->name);
+    results_statement_u64(s, job->size);
+    results_statement_i64(s, job->modified_ns);
+}
 
 static void put_time(struct results_statement *s, int64_t time_ns)
 {

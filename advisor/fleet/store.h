@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The tables of a fleet in a result database. fleet_cache holds the replies of workers; a file is
-// identified by its name, size and modification time. fleet, fleet_job and fleet_case hold the
+// The tables of a fleet in a result database. fleet_runs holds the replies of workers; a job is
+// identified by its name and its resolved scenario. fleet, fleet_job and fleet_case hold the
 // results for users' queries, and are never read back.
 #ifndef RECOUP_ADVISOR_FLEET_STORE_H
 #define RECOUP_ADVISOR_FLEET_STORE_H
@@ -24,7 +24,7 @@ bool fleet_store_open(struct fleet_store *store, const char *path,
 // Computes the key of the runs with a variant's options.
 void fleet_store_key(struct fleet_store *store, const struct advise_variant *variant,
                      char key[RESULTS_KEY_SIZE]);
-// Appends the cached reply for an unchanged file. Returns false if it is absent or damaged.
+// Appends the cached reply for an unchanged job. Returns false if it is absent or damaged.
 bool fleet_store_get(struct fleet_store *store, const char *key, const struct fleet_job *job,
                      struct results_text *reply);
 // Caches a reply. Begins a transaction if none is open.

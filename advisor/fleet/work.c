@@ -10,6 +10,7 @@
 #include "importers/import.h"
 #include "models/run.h"
 #include "models/strata.h"
+#include "results/database/identity.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "sim/error.h"
 #include "util/memory_limit.h"
@@ -30,7 +31,20 @@ enum advise_status fleet_job_open(const struct campaign_fleet *fleet, const stru
     return path->failed ? opened->status : advise_job_open(opened, &input);
 }
 
-// Reports a job that could not be loaded. Lack of memory is not cached, because it may pass.
+static void find_content_key(const struct advise_job *job, char key[RESULTS_KEY_SIZE])
+{
+    const char *canonical = job->scenario.canonical;
+    results_key(&canonical, 1, key);
+}
+
+static bool has_changed(const struct advise_job *opened, const struct fleet_job *job)
+{
+    char key[RESULTS_KEY_SIZE];
+    find_content_key(opened, key);
+    return strcmp(key, job->facts.content_key) != 0;
+}
+
+// Reports a job that could not be loaded.
 static void explain(const struct advise_job *job, char message[FLEET_MESSAGE_SIZE],
                     struct campaign_reply *reply)
 {
@@ -100,6 +114,9 @@ static void describe(const struct campaign_fleet *fleet, struct fleet_job *job,
             facts->subtasks +=
                 stage->parallelism != 0 ? stage->parallelism : stage->recorded_parallelism;
         }
+    }
+    if (facts->state == FLEET_JOB) {
+        find_content_key(&opened, facts->content_key);
     }
     facts->properties = opened.context.job;
     advise_job_release(&opened);
@@ -194,6 +211,8 @@ void fleet_work_simulate(const struct campaign_fleet *fleet, const struct fleet_
     if (fleet_job_open(fleet, job, &path, &opened) != ADVISE_OK ||
         !advise_job_load(&opened, variant, &scenario)) {
         explain(&opened, runs->message, reply);
+    } else if (has_changed(&opened, job)) {
+        (void)snprintf(runs->message, sizeof(runs->message), "it changed during the simulation");
     } else if (!run_all(fleet, &scenario, runs)) {
         reply->failed = true;
     }

@@ -12,10 +12,10 @@
 #include "campaigns/regression/baseline_text.h"
 #include "campaigns/regression/event_words.h"
 #include "campaigns/regression/paired.h"
+#include "util/input/input.h"
 #include "util/replace_file.h"
 #include "util/shown.h"
 
-#define HEAD_BYTES_MAX 4096u // of comments that are kept
 
 struct blessing {
     const struct campaign_bless *bless;
@@ -138,16 +138,15 @@ static void compare(struct blessing *b)
 // The comment lines at the front of the old file, as they stand.
 static void read_head(const char *path, struct results_text *head)
 {
-    char line[512];
-    FILE *stream = fopen(path, "rb");
+    struct util_input input;
+    char *line;
+    size_t size;
+    bool is_open = util_input_open(&input, path);
 
-    while (stream != NULL && fgets(line, sizeof(line), stream) != NULL && line[0] == '#' &&
-           head->size < HEAD_BYTES_MAX && strchr(line, '\n') != NULL) {
-        results_text_add(head, line);
+    while (is_open && util_input_line(&input, &line, &size) && line[0] == '#') {
+        results_text_format(head, "%s\n", line);
     }
-    if (stream != NULL) {
-        (void)fclose(stream);
-    }
+    util_input_close(&input);
 }
 
 // The folder of the baselines is made where there is none; the one above it must be there.

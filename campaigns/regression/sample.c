@@ -8,6 +8,7 @@
 #include "campaigns/regression/check.h"
 #include "results/statistics/compare.h"
 #include "scenarios/loader/crash.h"
+#include "scenarios/loader/redact.h"
 #include "util/shell.h"
 
 enum results_cost campaign_sample_cost(enum scenario_measure measure)
@@ -157,6 +158,6 @@ void campaign_sample_repeat(const struct campaign_sample *sample, const char *pr
     results_text_add(text, " run ");
     results_shell_file(text, sample->scenario->path);
     results_text_format(text, " --seed %" PRIu64 " --set ", sample->many.seeds[run]);
-    results_shell_set(text, sample->set);
+    scenario_set_quote(text, sample->set);
     results_text_char(text, '\n');
 }

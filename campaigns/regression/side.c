@@ -12,57 +12,27 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "scenarios/loader/redact.h"
 #include "sim/error.h"
-#include "util/array.h"
+#include "util/input/input.h"
 #include "util/memory_limit.h"
 #include "util/shell.h"
 
 // --- files ---------------------------------------------------------------------------------------
 
-// The whole file, at most RESULTS_TRAIL_FILE_MAX bytes. NULL after an error (errno; EFBIG).
-static char *read_file(const char *path, size_t *size)
-{
-    FILE *stream = fopen(path, "rb");
-    char *bytes = NULL;
-    size_t capacity = 0;
-    int error = 0;
-
-    *size = 0;
-    if (stream == NULL) {
-        return NULL;
-    }
-    do {
-        if (*size > RESULTS_TRAIL_FILE_MAX || !UTIL_ARRAY_RESERVE(bytes, capacity, *size + 65536)) {
-            error = *size > RESULTS_TRAIL_FILE_MAX ? EFBIG : ENOMEM;
-            break;
-        }
-        errno = 0;
-        *size += fread(bytes + *size, 1, capacity - *size, stream);
-        error = ferror(stream) != 0 ? (errno != 0 ? errno : EIO) : 0;
-    } while (error == 0 && *size == capacity);
-    (void)fclose(stream);
-    if (error != 0) {
-        free(bytes);
-        errno = error;
-        return NULL;
-    }
-    return bytes;
-}
-
 static bool is_trail(const char *path)
 {
     char head[sizeof(RESULTS_TRAIL_MAGIC)] = {0};
     struct stat status;
-    FILE *stream;
+    struct util_input input;
 
     if (stat(path, &status) != 0 || !S_ISREG(status.st_mode)) {
         return false;
     }
-    stream = fopen(path, "rb");
-    if (stream != NULL) {
-        (void)fread(head, 1, sizeof(head) - 1, stream);
-        (void)fclose(stream);
+    if (util_input_open(&input, path)) {
+        (void)util_input_read(&input, head, sizeof(head) - 1);
     }
+    util_input_close(&input);
     // Any version: a newer one is refused by name later, not taken for a scenario.
     return strncmp(head, RESULTS_TRAIL_MAGIC, sizeof(RESULTS_TRAIL_MAGIC) - 2) == 0;
 }
@@ -70,24 +40,24 @@ static bool is_trail(const char *path)
 static enum campaign_side_status load_trail(struct campaign_side *side, const char *path)
 {
     struct results_text why;
-    size_t size;
-    char *bytes = read_file(path, &size);
+    struct results_text text = {0};
+    const char *problem = util_input_read_file(path, RESULTS_TRAIL_FILE_MAX, &text).problem;
     bool ok;
 
-    if (bytes == NULL) {
-        results_text_format(&side->message, "%s: the trail cannot be read: %s", path,
-                            strerror(errno));
+    if (problem != NULL) {
+        results_text_format(&side->message, "%s: the trail cannot be read: %s", path, problem);
+        results_text_release(&text);
         return CAMPAIGN_SIDE_OUTSIDE;
     }
     results_text_init(&why);
     results_trail_release(&side->trail);
-    ok = results_trail_parse(&side->trail, bytes, size, &why);
+    ok = results_trail_parse(&side->trail, text.data, text.size, &why);
     if (!ok) {
         results_text_format(&side->message, "%s: this is no whole trail of a run: %s", path,
                             results_text_string(&why));
     }
     results_text_release(&why);
-    free(bytes);
+    results_text_release(&text);
     side->recorded = ok;
     return ok ? CAMPAIGN_SIDE_OK : CAMPAIGN_SIDE_INVALID;
 }
@@ -340,7 +310,7 @@ void campaign_side_command(const struct campaign_side *side, uint64_t at, struct
         results_shell_file(text, side->path);
         for (uint32_t i = 0; i < o->n_sets; i++) {
             results_text_add(text, " --set ");
-            results_shell_set(text, o->sets[i]);
+            scenario_set_quote(text, o->sets[i]);
         }
         for (uint32_t i = 0; i < o->n_faults; i++) {
             results_text_add(text, " --fault ");

@@ -37,14 +37,23 @@ class Sweep(NamedTuple):
 
 def _text(value: object) -> str:
     """A value as the program reads it; maps, lists, true and false are JSON, which YAML holds."""
-    return value if isinstance(value, str) else json.dumps(value)
+    if isinstance(value, os.PathLike):
+        return json.dumps(os.path.abspath(value), ensure_ascii=False)
+    return value if isinstance(value, str) else json.dumps(value, default=os.path.abspath)
+
+
+def _file(path: File) -> str:
+    """A path that the program cannot mistake for an option."""
+    text = os.fspath(path)
+    return './' + text if text.startswith('-') else text
 
 
 def run(scenario: File, *, set: Optional[Mapping[str, object]] = None,
         faults: Iterable[Mapping[str, object]] = (), seed: Optional[int] = None) -> dict[str, Any]:
     """Runs a scenario and returns its result, as `recoup run --format json` prints it.
 
-    set     changes values by their paths: {'cluster.workers': 50, 'ha.detect': '5 s'}
+    set     changes values by their paths: {'cluster.workers': 50, 'ha.detect': '5 s'}.
+            A Path is relative to the working directory, a string to the scenario's folder.
     faults  adds faults: [{'at': '95 s', 'kill': 'master'}]
     seed    seed of all chance, instead of the scenario's
 
@@ -52,7 +61,7 @@ def run(scenario: File, *, set: Optional[Mapping[str, object]] = None,
     ('expectations', 'findings'). Raises InvalidInput, with the program's message, when the scenario
     or a value is invalid, and RecoupError when it could not be run.
     """
-    words = ['run', os.fspath(scenario), '--format', 'json']
+    words = ['run', _file(scenario), '--format', 'json']
     for path, value in (set or {}).items():
         words += ['--set', f'{path}={_text(value)}']
     for fault in faults:
@@ -76,7 +85,7 @@ def sweep(sweep: File, database: Optional[File] = None, *, jobs: Optional[int] =
     Progress goes to standard error. Raises as run() does.
     """
     path = Path(database) if database is not None else Path(Path(sweep).stem + '.db')
-    words = ['sweep', os.fspath(sweep), '--db', str(path)]
+    words = ['sweep', _file(sweep), '--db', _file(path)]
     if jobs is not None:
         words += ['-j', str(jobs)]
     if where is not None:

@@ -24,6 +24,10 @@ class RecoupError(Exception):
         super().__init__(message or f'recoup ended with exit code {code}')
         self.code = code
 
+    def __reduce__(self) -> tuple[object, ...]:
+        # Process pools pickle exceptions, and the default passes only the message.
+        return type(self), (self.code, str(self)), self.__dict__
+
 
 class InvalidInput(RecoupError, ValueError):
     """The scenario, the sweep or a value is invalid; nothing ran."""

@@ -3,13 +3,12 @@
 // The page is results/play/play.html with its marks (@@style@@ and so on) filled in.
 #include "results/play/page.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "flink/hazards/print.h"
 #include "results/play/assets.h"
-#include "results/play/files.h"
 #include "results/run/crash_curve.h"
+#include "scenarios/loader/export.h"
 #include "util/json.h"
 #include "util/markup.h"
 
@@ -30,46 +29,6 @@ static void put_settings(struct results_json *json, const struct results_play_pa
         }
         results_json_end_array(json);
         results_json_end_object(json);
-    }
-    results_json_end_array(json);
-}
-
-// Whole maps and lists of the command line, as they were given: a list takes the place of the
-// file's, which its values one by one would not. Those of `config` are maps, and may be secret.
-static void put_whole(struct results_json *json, const struct scenario_overrides *overrides)
-{
-    for (uint32_t i = 0; overrides != NULL && i < overrides->n_sets; i++) {
-        const char *set = overrides->sets[i];
-        const char *value = set + strcspn(set, "=");
-
-        value += *value == '=' ? 1 : 0;
-        value += strspn(value, " ");
-        if ((*value == '[' || *value == '{') && strncmp(set, "config", 6) != 0 &&
-            strchr(set, '\n') == NULL) {
-            results_json_string(json, set);
-        }
-    }
-}
-
-// Values of the command line, which the files do not hold.
-static void put_overrides(struct results_json *json, const struct scenario *scenario,
-                          const struct scenario_overrides *overrides)
-{
-    char set[4096];
-
-    results_json_key(json, "sets");
-    results_json_array(json);
-    if (scenario->cluster_set) { // first: it replaces what the others may change
-        results_json_string(json, "config-file=" RESULTS_PLAY_CONFIG);
-    }
-    put_whole(json, overrides);
-    for (uint32_t i = 0; i < scenario->n_values; i++) {
-        const struct scenario_value *value = &scenario->values[i];
-
-        if (value->origin == SCENARIO_OVERRIDE &&
-            snprintf(set, sizeof(set), "%s=%s", value->path, value->value) < (int)sizeof(set)) {
-            results_json_string(json, set);
-        }
     }
     results_json_end_array(json);
 }
@@ -106,30 +65,22 @@ static bool put_advice(struct results_json *json, const struct results_play_page
     return !failed;
 }
 
-static bool put_data(const struct results_play_page *page, struct results_text *text,
-                     struct results_text *why)
+static bool put_data(const struct results_play_page *page, struct results_text *text)
 {
     struct results_death death = results_death_of(page->scenario);
-    struct results_play_files files;
     struct results_json json;
     bool done;
 
-    if (!results_play_files_find(&files, page->scenario)) {
-        results_text_add(why, "the scenario uses too many files to embed in a page");
-        return false;
-    }
     results_json_init(&json, text);
     results_json_object(&json);
     results_json_put_string(&json, "command", page->command);
-    results_json_put_string(&json, "scenario", files.paths[0] + files.common);
     results_json_put_u64(&json, "seed", page->scenario->config.seed);
     results_json_put_bool(&json, "calm", page->scenario->config.n_faults == 0);
     results_json_put_bool(&json, "stopped", death.stopped);
     results_json_put_i64(&json, "grace_ns", death.grace_ns);
     put_settings(&json, page);
-    put_overrides(&json, page->scenario, page->overrides);
-    done = put_advice(&json, page) &&
-           results_play_files_put(&json, &files, page->scenario, page->overrides->text, why);
+    scenario_export(page->scenario, &json);
+    done = put_advice(&json, page);
     results_json_end_object(&json);
     return done && !text->failed;
 }
@@ -182,7 +133,7 @@ bool results_play_write(const struct results_play_page *page, struct results_tex
     bool done;
 
     results_text_init(&data);
-    done = put_data(page, &data, why);
+    done = put_data(page, &data);
     while (done && at < end) {
         const char *mark = at;
 
@@ -200,7 +151,7 @@ bool results_play_write(const struct results_play_page *page, struct results_tex
         put_mark(page, at, (size_t)(mark - at), &data, html);
         at = mark + 2;
     }
-    if (done && html->failed) {
+    if (!done || html->failed) {
         results_text_add(why, "out of memory");
         done = false;
     }

@@ -11,7 +11,6 @@
 
 struct results_play_page { // everything here is borrowed
     const struct scenario *scenario;
-    const struct scenario_overrides *overrides; // that it was loaded with; NULL: none
     const struct results_play_setting *settings;
     uint32_t n_settings;
     const struct hazard_report *plan; // what `recoup advise` recommends; may be NULL

@@ -9,15 +9,8 @@ const byId = (id) => document.getElementById(id);
 // Runs within a worker, or in the page where a browser refuses workers to files on a disk.
 function simulator(files, scenario) {
   const ready = Recoup().then((module) => {
-    for (const [path, text] of Object.entries(files)) {
-      const parts = ('/play/' + path).split('/').slice(1, -1);
-      parts.reduce((folder, part) => {
-        const next = folder + '/' + part;
-        if (!module.FS.analyzePath(next).exists) module.FS.mkdir(next);
-        return next;
-      }, '');
-      module.FS.writeFile('/play/' + path, text);
-    }
+    module.FS.mkdir('/play');
+    for (const [name, text] of Object.entries(files)) module.FS.writeFile('/play/' + name, text);
     module.FS.chdir('/play');
     return module;
   });

@@ -10,6 +10,7 @@
 #include "results/run/report_parts.h"
 #include "results/statistics/warnings.h"
 #include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/redact.h"
 #include "util/json.h"
 #include "util/shell.h"
 
@@ -327,10 +328,10 @@ static void next_step(struct results_page *page, const struct results_what_if *w
     }
     results_page_left(page, "Try one", REPORT_INDENT);
     results_text_format(page->text, "%s --set ", w->command);
-    results_shell_set(page->text, change->set);
+    scenario_set_quote(page->text, change->set);
     for (uint32_t i = 0; i < change->n_more_sets; i++) {
         results_text_add(page->text, " --set ");
-        results_shell_set(page->text, change->more_sets[i]);
+        scenario_set_quote(page->text, change->more_sets[i]);
     }
     results_text_char(page->text, '\n');
 }

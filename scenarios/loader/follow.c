@@ -70,7 +70,7 @@ bool scenario_follow_jobmanager(struct scenario_loader *loader, const struct sce
     if (node->kind != SCENARIO_NODE_SCALAR) {
         return false;
     }
-    if (strcmp(node->key, "kubernetes.jobmanager.replicas") == 0 &&
+    if (strcmp(node->key, SCENARIO_REPLICAS_KEY) == 0 &&
         scenario_units_integer(node->text, &replicas) == SCENARIO_UNITS_OK) {
         loader->draft.standby = replicas > 1 || (node->from_file && loader->draft.standby);
         return true;

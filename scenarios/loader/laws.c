@@ -268,6 +268,9 @@ static bool parse_trace(struct scenario_loader *loader, const struct scenario_no
     if (trace == NULL) {
         return false;
     }
+    struct scenario_trace_use *use = scenario_allocate(&loader->memory, sizeof(*use));
+    *use = (struct scenario_trace_use){map, trace, loader->trace_uses};
+    loader->trace_uses = use;
     out->law.kind = SIM_LAW_TRACE;
     out->law.count = trace->count;
     out->law.points = trace->points;

@@ -27,6 +27,7 @@
 #define SCENARIO_DEPTH_MAX ((unsigned)LIMIT_SCENARIO_DEPTH)
 #define SCENARIO_MAP_KEYS_MAX 1024u    // duplicates are found by comparing all pairs
 #define SCENARIO_NAME_BYTES_MAX 63u
+#define SCENARIO_REPLICAS_KEY "kubernetes.jobmanager.replicas"
 
 // --- text and nodes ------------------------------------------------------------------------------
 
@@ -85,6 +86,12 @@ struct scenario_trace_column {  // a column of a CSV file, read once
     struct scenario_trace_column *next;
 };
 
+struct scenario_trace_use {     // a {trace: ...} node and what it reads
+    const struct scenario_node *node;
+    const struct scenario_trace_column *column;
+    struct scenario_trace_use *next;
+};
+
 struct scenario_secret {        // lines of a file that show a secret
     const struct scenario_file *file;
     uint32_t from, to;
@@ -141,6 +148,7 @@ struct scenario_loader {
     const char *no_recovery_why;
     bool starts_over;                  // each new master starts the job from zero
     struct scenario_trace_column *traces;
+    struct scenario_trace_use *trace_uses;
     uint64_t listed_values; // in all {values: [...]} so far
 };
 

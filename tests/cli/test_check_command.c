@@ -136,7 +136,7 @@ static void scenarios_are_found_among_other_files(void **state)
     assert_says(&p, p.out, "0 passed, 2 failed");
     support_program_release(&p);
     run(&p, RECOUP "check recoup/deep", 2);
-    assert_says(&p, p.err, "no scenario is there");
+    assert_says(&p, p.err, "found no scenario");
     support_program_release(&p);
     run_drop(RECOUP "check", 2);
     run_drop(RECOUP "check nowhere", 2);

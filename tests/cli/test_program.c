@@ -176,7 +176,7 @@ static void a_secret_is_not_repeated(void **state)
                                   "config.high-availability.storageDir=hdfs://me:hunter2@nn/ha",
                                   "--fault", "{name: token, at: 2500 ms, kill: master}"));
     assert_code(&p, 0);
-    assert_has(p.out, "--set 'config.s3.secret-key=***' --set "
+    assert_has(p.out, "--set config.s3.secret-key=redacted --set "
                       "'config.high-availability.storageDir=hdfs://**********@nn/ha' --fault "
                       "'{name: token, at: 2500 ms, ");
     assert_null(strstr(p.out, "hunter2"));

@@ -146,33 +146,48 @@ class Fleet(unittest.TestCase):
         whole = self.answer('--db', 'whole.db')
         process = subprocess.Popen(self.command('--db', 'killed.db', '-j', '1'), cwd=self.folder,
                                    stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        while process.poll() is None and self.ask('killed.db', 'SELECT 1 FROM fleet_cache') == []:
+        while process.poll() is None and self.ask('killed.db', 'SELECT 1 FROM fleet_runs') == []:
             time.sleep(0.01)
         process.send_signal(signal.SIGKILL)
         process.wait()
         self.assertEqual(self.answer('--db', 'killed.db'), whole)
 
-    def test_only_changed_files_are_read_and_simulated_again(self):
+    def test_only_changed_jobs_are_simulated_again(self):
         self.write('flink.yaml', CONFIG % 'false')
         first = self.answer()
         self.ask('jobs.db', 'CREATE TABLE computed(name)')
-        self.ask('jobs.db', 'CREATE TRIGGER log AFTER INSERT ON fleet_cache'
+        self.ask('jobs.db', 'CREATE TRIGGER log AFTER INSERT ON fleet_runs'
                             ' BEGIN INSERT INTO computed VALUES(new.name); END')
         names = sorted(os.listdir(self.path('jobs')))
-        for name in names[1:]:  # reading these files would now fail
-            before = os.stat(self.path('jobs', name))
-            self.write('jobs/' + name, '{' * before.st_size)
-            os.utime(self.path('jobs', name), ns=(before.st_atime_ns, before.st_mtime_ns))
-        self.assertEqual(self.answer(), first)
         os.utime(self.path('jobs', names[0]))
+        self.assertEqual(self.answer(), first)
+        shutil.copy(self.path('jobs', names[2]), self.path('jobs', names[1]))
         shutil.copy(self.path('jobs', names[0]), self.path('jobs', 'new'))
         self.answer()
         self.assertCountEqual(self.ask('jobs.db', 'SELECT DISTINCT name FROM computed'),
-                              [(names[0],), ('new',)])
+                              [(names[1],), ('new',)])
+
+    def test_the_answer_is_always_that_of_a_new_database(self):
+        shutil.rmtree(self.path('jobs'))
+        os.mkdir(self.path('jobs'))
+        traced = SCENARIO.replace('1 min', '{trace: times.csv, column: run_s}')
+        self.write('jobs/plain.yaml', SCENARIO)
+        self.write('jobs/job.yaml', 'version: 1\nname: job\nbase: ../base.yaml\n')
+        answers = []
+        for name, text in (('times.csv', 'run_s\n100\n'), ('base.yaml', traced),
+                           ('times.csv', 'run_s\n900\n'),
+                           ('base.yaml', traced.replace('workers: 2', 'workers: 1')),
+                           ('jobs/plain.yaml', SCENARIO.replace('1 min', '9 min'))):
+            self.write(name, text)
+            os.utime(self.path(name), ns=(0, 0))
+            answer = self.answer('--period', '1 day')
+            self.assertEqual(answer, self.answer('--period', '1 day', '--db', f'{len(answers)}.db'))
+            self.assertNotIn(answer, answers)
+            answers.append(answer)
 
     def test_a_damaged_cache_is_rebuilt(self):
         first = self.answer()
-        self.ask('jobs.db', 'UPDATE fleet_cache SET reply = zeroblob(length(reply))')
+        self.ask('jobs.db', 'UPDATE fleet_runs SET reply = zeroblob(length(reply))')
         self.assertEqual(self.answer(), first)
 
     def test_the_options_suit_every_job(self):

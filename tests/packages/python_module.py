@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run by test_python.py with the interpreter that the package was installed for."""
 import os
+import pathlib
+import pickle
 import signal
 import sqlite3
 import sys
@@ -29,8 +31,19 @@ def check_errors():
             recoup.run(arguments[0], set=dict(*arguments[1:]))
         except recoup.InvalidInput as error:
             assert message in str(error) and error.code == 2, error
+            copy = pickle.loads(pickle.dumps(error))
+            assert (type(copy), copy.code, str(copy)) == (type(error), 2, str(error)), copy
         else:
             raise AssertionError('%s was accepted' % arguments)
+
+
+def check_paths():
+    with open('-job.yaml', 'w', encoding='utf-8') as stream:
+        stream.write('version: 1\nname: dash\ncluster: {workers: 1, slots: 1}\n'
+                     'job: {stages: [{name: a, parallelism: 1, duration: 1 s}]}\n')
+    config = pathlib.Path('a: b.yaml')
+    config.write_text('heartbeat.timeout: 20 s\n', encoding='utf-8')
+    assert recoup.run('-job.yaml', set={'config-file': config})['scenario'] == 'dash'
 
 
 def check_sweep():
@@ -67,6 +80,6 @@ def check_interrupt():
 
 
 if __name__ == '__main__':
-    for check in (check_run, check_errors, check_sweep, check_interrupt):
+    for check in (check_run, check_errors, check_paths, check_sweep, check_interrupt):
         check()
     print('recoup from', recoup.program(), 'and Python', sys.version.split()[0])

@@ -110,7 +110,12 @@ class Play(unittest.TestCase):
         with open(own, 'w', encoding='utf-8') as stream:
             stream.write('profile: flink-1.20\nconfig-file: flink.yaml#nightly\n')
             stream.write(ODD % ('x', 'x'))
-        for words in (['scenarios/defaults.yaml', '--set', f'config-file={config}'], [own]):
+        standby = ('--set', 'config.kubernetes.jobmanager.replicas=2')
+        traced = ('--set', f'job.stages.0.duration={{trace: {self.folder.name}/t.csv, column: s}}')
+        with open(os.path.join(self.folder.name, 't.csv'), 'w', encoding='utf-8') as stream:
+            stream.write('s;user\n1,5;hunter2\n20;hunter2\n')
+        for words in (['scenarios/defaults.yaml', '--set', f'config-file={config}', *standby],
+                      [own, *traced]):
             with self.subTest(words):
                 page = os.path.join(self.folder.name, 'config.html')
                 subprocess.run([self.recoup, 'play', *words, '-o', page], check=True,

@@ -5,11 +5,34 @@
 #include <string.h>
 
 #include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/redact.h"
 #include "scenarios/loader/sweep/parts.h"
 
 enum { FIXES_APPLIED, FIXES_NONE }; // the values of their axis
 
 // --- `set` and `fixes` ---------------------------------------------------------------------------
+
+static void release_text(void *text)
+{
+    results_text_release(text);
+}
+
+// The text of an override is stored in databases and shown in commands.
+static const char *copy_redacted(struct scenario_memory *memory, const char *set)
+{
+    struct results_text text = {0};
+    scenario_set_redact(&text, set);
+    memory->cleanup = release_text;
+    memory->cleanup_context = &text;
+    if (text.failed) {
+        scenario_out_of_memory(memory);
+    }
+    const char *copy = scenario_copy(memory, text.data, text.size);
+    memory->cleanup = NULL;
+    memory->cleanup_context = NULL;
+    results_text_release(&text);
+    return copy;
+}
 
 void sweep_settings_add(struct sweep_reader *reader, struct sweep_settings *settings,
                         const char *path, const struct scenario_node *node)
@@ -20,7 +43,8 @@ void sweep_settings_add(struct sweep_reader *reader, struct sweep_settings *sett
     if (scenario_change_check(&reader->loader, change)) {
         settings->changes[settings->count] = change;
         settings->sets[settings->count++] =
-            scenario_print(memory, "%s=%s", path, scenario_node_text(&reader->loader, node));
+            copy_redacted(memory, scenario_print(memory, "%s=%s", path,
+                                                 scenario_node_text(&reader->loader, node)));
     }
 }
 
@@ -38,12 +62,7 @@ static void read_map(struct sweep_reader *reader, const char *key, struct sweep_
         return;
     }
     for (const struct scenario_node *node = map->first; node != NULL; node = node->next) {
-        if (scenario_path_is_secret(node->key)) {
-            scenario_error(&reader->loader, node->key_place,
-                           "this option holds a secret and does not affect results; remove it");
-        } else {
-            sweep_settings_add(reader, settings, node->key, node);
-        }
+        sweep_settings_add(reader, settings, node->key, node);
     }
 }
 

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "scenarios/loader/export.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "scenarios/config/config.h"
+#include "scenarios/loader/loader.h"
+
+#define SCENARIO_NAME "scenario.yaml"
+#define CONFIG_NAME "config-file.yaml"
+#define CONFIG_PREFIX "config."
+#define TRACE_NAME_SIZE 48u
+
+static void put_file(struct results_json *json, const char *name, struct results_text *content)
+{
+    results_json_put_string(json, name, results_text_string(content));
+    json->text->failed = json->text->failed || content->failed;
+    results_text_release(content);
+}
+
+static void add_quoted(struct results_text *text, const char *string)
+{
+    struct results_json json;
+    results_json_init(&json, text); // a JSON string is a YAML scalar
+    results_json_string(&json, string);
+}
+
+// --- traces --------------------------------------------------------------------------------------
+
+static const char *trace_name(const struct scenario_trace_column *trace, char name[TRACE_NAME_SIZE])
+{
+    (void)snprintf(name, TRACE_NAME_SIZE, "trace-%016" PRIx64 "-%d.csv", trace->digest,
+                   (int)trace->law);
+    return name;
+}
+
+static const char *column_name(const struct scenario_trace_column *trace)
+{
+    return trace->law == SCENARIO_LAW_BYTES ? "value_bytes" : "value_ns";
+}
+
+static void put_traces(const struct scenario_loader *loader, struct results_json *json)
+{
+    for (const struct scenario_trace_column *t = loader->traces; t != NULL; t = t->next) {
+        struct results_text text = {0};
+        char name[TRACE_NAME_SIZE];
+        results_text_format(&text, "%s\n", column_name(t));
+        for (uint32_t i = 0; i < t->count; i++) {
+            results_text_format(&text, "%" PRId64 "\n", t->points[i].value);
+        }
+        put_file(json, trace_name(t, name), &text);
+    }
+}
+
+// Returns false unless the node is a trace.
+static bool add_trace(const struct scenario_loader *loader, const struct scenario_node *node,
+                      struct results_text *text)
+{
+    char name[TRACE_NAME_SIZE];
+    if (node->kind != SCENARIO_NODE_MAP || scenario_node_find(node, "trace") == NULL) {
+        return false;
+    }
+    for (const struct scenario_trace_use *use = loader->trace_uses; use != NULL; use = use->next) {
+        if (use->node == node) {
+            results_text_format(text, "{trace: %s, column: %s}", trace_name(use->column, name),
+                                column_name(use->column));
+            return true;
+        }
+    }
+    return false;
+}
+
+// --- Flink options -------------------------------------------------------------------------------
+
+// Returns the Flink option of a resolved value, or NULL.
+static const char *option_of(const struct scenario_value *value)
+{
+    size_t size = strlen(CONFIG_PREFIX);
+    return strncmp(value->path, CONFIG_PREFIX, size) == 0 ? value->path + size : NULL;
+}
+
+// Adds a flow mapping of the options with one of two origins.
+static void add_options(const struct scenario *scenario, enum scenario_origin origin,
+                        enum scenario_origin other, struct results_text *text)
+{
+    results_text_add(text, "{");
+    for (uint32_t i = 0, n = 0; i < scenario->n_values; i++) {
+        const struct scenario_value *value = &scenario->values[i];
+        if (option_of(value) != NULL && (value->origin == origin || value->origin == other)) {
+            results_text_add(text, n++ > 0 ? ",\n    " : "");
+            add_quoted(text, option_of(value));
+            results_text_add(text, ": ");
+            add_quoted(text, value->value);
+        }
+    }
+    results_text_add(text, "}\n");
+}
+
+static void put_config(const struct scenario *scenario, struct results_json *json)
+{
+    const struct scenario_loader *loader = scenario->memory;
+    struct results_text text = {0};
+    results_text_add(&text, "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\n"
+                            "metadata: {name: cluster}\nspec:\n");
+    if (scenario->cluster->mode == CONFIG_MODE_APPLICATION) {
+        results_text_add(&text, "  job: {}\n");
+    }
+    if (loader->draft.standby) {
+        results_text_add(&text, "  jobManager: {replicas: 2}\n");
+    }
+    results_text_add(&text, "  flinkConfiguration: ");
+    add_options(scenario, SCENARIO_CONFIG, SCENARIO_CONFIG, &text);
+    put_file(json, CONFIG_NAME, &text);
+}
+
+// A configuration from an override replaces the scenario's options, so it stays an override.
+static void put_overrides(const struct scenario *scenario, struct results_json *json)
+{
+    results_json_key(json, "sets");
+    results_json_array(json);
+    if (scenario->cluster_set) {
+        results_json_string(json, "config-file=" CONFIG_NAME);
+    }
+    if (((const struct scenario_loader *)scenario->memory)->draft.standby) {
+        results_json_string(json, CONFIG_PREFIX SCENARIO_REPLICAS_KEY "=2");
+    }
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        const struct scenario_value *value = &scenario->values[i];
+        struct results_text set = {0};
+        if (option_of(value) != NULL && value->origin == SCENARIO_OVERRIDE) {
+            results_text_format(&set, "%s=", value->path);
+            add_quoted(&set, value->value);
+            results_json_string(json, results_text_string(&set));
+            json->text->failed = json->text->failed || set.failed;
+        }
+        results_text_release(&set);
+    }
+    results_json_end_array(json);
+}
+
+// --- the scenario --------------------------------------------------------------------------------
+
+// Writes a node in flow style. The loader has rejected every key in it that it does not use.
+// NOLINTNEXTLINE(misc-no-recursion): the loader limits the depth
+static void add_node(const struct scenario_loader *loader, const struct scenario_node *node,
+                     struct results_text *text)
+{
+    if (node->kind == SCENARIO_NODE_SCALAR) {
+        add_quoted(text, node->text);
+        return;
+    }
+    if (add_trace(loader, node, text)) {
+        return;
+    }
+    results_text_char(text, node->kind == SCENARIO_NODE_MAP ? '{' : '[');
+    for (const struct scenario_node *child = node->first; child != NULL; child = child->next) {
+        results_text_add(text, child != node->first ? "," : "");
+        if (node->kind == SCENARIO_NODE_MAP) {
+            add_quoted(text, child->key);
+            results_text_add(text, ": ");
+        }
+        add_node(loader, child, text);
+    }
+    results_text_char(text, node->kind == SCENARIO_NODE_MAP ? '}' : ']');
+}
+
+static bool is_copied(const char *key)
+{
+    return strcmp(key, "base") != 0 && strcmp(key, "tags") != 0 &&
+           strncmp(key, "config", strlen("config")) != 0;
+}
+
+static void put_scenario(const struct scenario *scenario, struct results_json *json)
+{
+    const struct scenario_loader *loader = scenario->memory;
+    struct results_text text = {0};
+    for (const struct scenario_node *node = loader->root->first; node != NULL; node = node->next) {
+        if (is_copied(node->key)) {
+            results_text_format(&text, "%s: ", node->key);
+            add_node(loader, node, &text);
+            results_text_char(&text, '\n');
+        }
+    }
+    if (scenario->cluster != NULL && !scenario->cluster_set) {
+        results_text_add(&text, "config-file: " CONFIG_NAME "\n");
+    }
+    results_text_add(&text, "config: ");
+    add_options(scenario, SCENARIO_GIVEN, SCENARIO_BASE, &text);
+    put_file(json, SCENARIO_NAME, &text);
+}
+
+void scenario_export(const struct scenario *scenario, struct results_json *json)
+{
+    results_json_put_string(json, "scenario", SCENARIO_NAME);
+    put_overrides(scenario, json);
+    results_json_key(json, "files");
+    results_json_object(json);
+    put_scenario(scenario, json);
+    if (scenario->cluster != NULL) {
+        put_config(scenario, json);
+    }
+    put_traces(scenario->memory, json);
+    results_json_end_object(json);
+}

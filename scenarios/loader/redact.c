@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "scenarios/loader/redact.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/loader.h"
+#include "util/shell.h"
+
+#define SECTION "config"
+#define REDACTED "redacted"
+#define KEY_SIZE 256u
+#define WORD_ENDS " \t\"'"
+
+static bool is_simulated(const char *key)
+{
+    const struct scenario_flink_key *row = scenario_flink_keys_find(key);
+    return row != NULL ? row->is_advised || (row->option.flags & SCENARIO_NO_EFFECT) == 0
+                       : strcmp(key, SCENARIO_REPLICAS_KEY) == 0 ||
+                             scenario_options_find(SCENARIO_SECTION_CONFIG, key) != NULL;
+}
+
+static bool has_xrs(const char *value)
+{
+    for (const char *at = value; *at != '\0'; at += strspn(at, WORD_ENDS)) {
+        size_t size = strcspn(at, WORD_ENDS);
+        if (size == strlen("-Xrs") && strncmp(at, "-Xrs", size) == 0) {
+            return true;
+        }
+        at += size;
+    }
+    return false;
+}
+
+// Returns the replacement of a value, or NULL if the value may stay.
+static const char *replacement(const char *path, const char *value)
+{
+    bool has_section = strncmp(path, SECTION ".", strlen(SECTION ".")) == 0;
+    const char *key = has_section ? path + strlen(SECTION ".") : path;
+    if (scenario_choice_index(SCENARIO_JVM_KEYS, key, false) >= 0) {
+        return has_xrs(value) ? "-Xrs" : REDACTED;
+    }
+    bool is_option = has_section || scenario_flink_keys_find(key) != NULL;
+    return is_option && !is_simulated(key) ? REDACTED : NULL;
+}
+
+void scenario_set_redact(struct results_text *text, const char *set)
+{
+    char path[KEY_SIZE];
+    size_t size = strcspn(set, "=");
+    const char *value = set + size + (set[size] == '=' ? 1 : 0);
+    size_t start = text->size;
+    (void)snprintf(path, sizeof(path), "%.*s", (int)size, set);
+    const char *replaced = replacement(path, value);
+    results_text_bytes(text, set, (size_t)(value - set));
+    results_text_add(text, replaced != NULL ? replaced : value);
+    if (!text->failed && strstr(value, "://") != NULL) {
+        (void)results_text_string(text); // terminates it
+        scenario_mask_urls(text->data + start, text->size - start);
+    }
+}
+
+void scenario_set_quote(struct results_text *text, const char *set)
+{
+    struct results_text redacted = {0};
+    scenario_set_redact(&redacted, set);
+    results_shell_word(text, results_text_string(&redacted));
+    text->failed = text->failed || redacted.failed;
+    results_text_release(&redacted);
+}
