@@ -1,0 +1,173 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plants a secret in every input format, and looks for it in every output of every command."""
+import json
+import pathlib
+import re
+import subprocess
+import tempfile
+import unittest
+
+import formats
+from user import RECOUP, User
+
+EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'examples'
+SECRET = 'PLANTED'
+OPTIONS = {
+    'execution.batch.job-recovery.enabled': 'true',
+    'high-availability.type': 'kubernetes',
+    'high-availability.storageDir': f's3://user:{SECRET}1@flink/ha?sig={SECRET}2',
+    'env.java.opts.all': f'-Dkey.store.pass={SECRET}3',
+    'env.java.opts.jobmanager': f'-Dldap.bind={SECRET}4',
+    'pipeline.global-job-parameters': f'url:jdbc:mysql://db/x?pwd={SECRET}5',
+    's3.secret-key': f'{SECRET}6',
+    'my.vault': f'{SECRET}7',
+}
+JOB = f"""# {SECRET}8
+version: 1
+name: job
+profile: flink-1.20
+job: {{stages: [{{name: a, parallelism: 8, duration: {{trace: times.csv, column: run_ms}}}}]}}
+cluster: {{workers: 1, slots: 2}}
+faults: [{{at: {{uniform: {{from: 10%, to: 90%}}}}, kill: master}}]
+"""
+TABLE = f'run_ms,sql\n60000,select {SECRET}9\n'
+FEW = ('--runs', 2)
+ONE_AXIS = ('--vary', 'min-pause=0s')
+
+
+def as_yaml(options, indent='  '):
+    return ''.join(f'{indent}{key}: {json.dumps(value)}\n' for key, value in options.items())
+
+
+class Secrets(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.user = User(folder.name)
+        self.inputs = set()
+        self.leaks = []
+        self.write('job.yaml', JOB)
+        self.write('times.csv', TABLE)
+
+    def tearDown(self):
+        for path in self.user.folder.rglob('*'):
+            if path.is_file() and path not in self.inputs:
+                self.search(path.name, path.read_bytes().decode('latin-1'))
+        self.assertEqual(self.leaks, [])
+
+    def write(self, name, text):
+        self.inputs.add(self.user.folder / name)
+        return self.user.write(name, text)
+
+    def search(self, where, text):
+        self.leaks += [f'{where}: {found}' for found in re.findall(rf'.{{,40}}{SECRET}.?', text)][:2]
+
+    def call(self, *arguments, codes=(0, 1)):
+        done = self.user.run(*arguments, codes=codes)
+        self.search(' '.join(map(str, arguments)).replace(SECRET, '')[:60], done.stdout + done.stderr)
+
+    def play(self, *arguments):
+        done = subprocess.run([RECOUP, 'play', *arguments, '--no-tune', '-o', 'page.html'],
+                              cwd=self.user.folder, text=True, capture_output=True, check=False)
+        self.assertTrue(done.returncode == 0 or 'simulator for browsers' in done.stderr, done.stderr)
+        self.search('play', done.stdout + done.stderr)
+
+    def simulate(self, *job):
+        self.call('run', *job, '--db', 'runs.db', '--trace', 'trace.json', '--trail', 'a.trail')
+        self.call('run', *job, *FEW, '--format', 'json')
+        self.call('run', *job, *FEW, '--what-if')
+        self.call('curve', *job, '--points', 2)
+        for output in 'text', 'json':
+            self.call('advise', *job, *FEW, '--no-tune', '--format', output)
+        self.call('sweep', *job, *FEW, *ONE_AXIS, '--db', 'tuned.db')
+        self.call('sweep', *job, *ONE_AXIS, '--print-sweep')
+        self.play(*job)
+        for database in 'runs.db', 'tuned.db':
+            self.call('recommend', database, '--format', 'json')
+            self.call('report', database, '-o', f'{database}.html')
+
+    def test_a_scenario(self):
+        self.write('base.yaml', JOB + 'config:\n' + as_yaml(OPTIONS))
+        own = self.write('own.yaml', 'version: 1\nname: own\nbase: base.yaml\n')
+        self.simulate(own)
+        self.call('explain', own)
+        self.call('diff', own, 'job.yaml')
+        self.call('lint', own, '--format', 'json')
+        self.call('bless', own, '--why', 'new')
+        self.call('bless', 'base.yaml', *FEW)
+        self.write('base.yaml', JOB + 'config:\n' + as_yaml(OPTIONS).replace('true', 'false'))
+        self.call('check', own, 'base.yaml', '--junit', 'junit.xml')
+
+    def test_the_command_line(self):
+        self.simulate('job.yaml', *(word for key, value in OPTIONS.items()
+                                    for word in ('--set', f'config.{key}={json.dumps(value)}')))
+        self.call('run', 'job.yaml', '--set', f'config={json.dumps(OPTIONS)}', codes=(2,))
+
+    def test_a_sweep_file(self):
+        settings = {f'config.{key}': value for key, value in OPTIONS.items()}
+        sweep = self.write('sweep.yaml', (
+            f'# {SECRET}\nversion: 1\nname: sweep\nscenario: job.yaml\nreplications: 2\n'
+            f'set:\n{as_yaml(settings)}axes: [{{path: heartbeat.timeout, values: [20 s, 50 s]}}]\n'))
+        self.call('sweep', sweep)
+        self.call('lint', sweep)
+        self.call('report', 'sweep.db', '--format', 'md')
+        self.call('merge', 'merged.db', 'sweep.db')
+
+    def test_every_configuration_format(self):
+        for form in formats.ALL:
+            name = self.write(*form(dict(OPTIONS), '1.20'))
+            for output in 'text', 'json', 'sarif':
+                self.call('lint', '--config', name, '--format', output)
+            self.call('advise', 'job.yaml', '--config', name, *FEW, '--no-tune')
+            text = self.user.read(name)
+            for found in re.finditer(rf'{SECRET}[36]', text):
+                self.write(name, f'{text[:found.end()]}"\x01: [{text[found.end():]}')
+                self.call('lint', '--config', name, codes=(0, 1, 2))
+
+    def test_a_configuration_in_every_command(self):
+        config = ('--config', self.write('flink.yaml', as_yaml(OPTIONS, '')))
+        self.simulate('job.yaml', *config)
+        self.call('advise', '--drill', *config)
+        self.call('advise', '--jobs', '.', *config, *FEW, '--crashes', 'each JobManager 1 a month',
+                  '--period', '1 day', '--db', 'fleet.db')
+
+    def test_recorded_jobs(self):
+        events = [{'Event': 'SparkListenerEnvironmentUpdate', 'Spark Properties': OPTIONS},
+                  {'Event': 'SparkListenerTaskEnd', 'Stage ID': 0, 'Stage Attempt ID': 0,
+                   'Task End Reason': {'Reason': 'Success'},
+                   'Task Info': {'Index': 0, 'Executor ID': SECRET, 'Host': SECRET,
+                                 'Launch Time': 1000, 'Finish Time': 9000}},
+                  {'Event': 'SparkListenerStageCompleted',
+                   'Stage Info': {'Stage ID': 0, 'Stage Name': f'sql {SECRET}', 'Details': SECRET,
+                                  'Number of Tasks': 1, 'Parent IDs': [], 'Submission Time': 1000,
+                                  'Completion Time': 9000}}]
+        job = json.loads((EXAMPLES / 'nightly-etl.json').read_text(encoding='utf-8'))
+        job['plan']['nodes'][0]['description'] = f'where key = {SECRET}'
+        config = [{'key': key, 'value': value} for key, value in OPTIONS.items()]
+        archive = {'archive': [{'path': f'/jobs/{job["jid"]}{path}', 'json': json.dumps(answer)}
+                               for path, answer in (('', job), ('/jobmanager/config', config))]}
+        records = {
+            'spark': ''.join(json.dumps(each, separators=(',', ':')) + '\n' for each in events),
+            'archive.json': json.dumps(archive),
+            'tasks.csv': f'stage,index,executor,sql,launch_ms,finish_ms\na,0,{SECRET},{SECRET},0,9\n'}
+        for name, text in records.items():
+            self.call('import', self.write(name, text), '-o', 'imported', '--exact', codes=(0,))
+            self.call('run', name, '--db', 'runs.db')
+            self.call('import', self.write('cut', text[:text.rindex(SECRET) + 8]), '-o', 'cuts',
+                      '--force', codes=(0, 2))
+        self.play('spark')
+
+    def test_logs(self):
+        lines = ''.join(
+            f'2026-01-01 00:00:00,000 INFO  org.apache.flink.configuration.GlobalConfiguration [] - '
+            f'Loading configuration property: {key}, {value}\n'
+            for key, value in OPTIONS.items())
+        logs = [self.write(path.name, path.read_text(encoding='utf-8').replace('\n', '\n' + lines, 1))
+                for path in sorted((EXAMPLES / 'crash').glob('*.log'))]
+        for output in 'text', 'json':
+            self.call('postmortem', *logs, '--format', output)
+
+
+if __name__ == '__main__':
+    unittest.main()
