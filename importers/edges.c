@@ -43,20 +43,19 @@ static bool may_wait(const struct edges *e, uint32_t stage, uint32_t other)
 }
 
 // The latest of those that it may have waited for: what these waited for is waited for already.
-static void infer_inputs(struct edges *e, uint32_t stage, const uint32_t *candidates, uint32_t n)
+static void infer_inputs(struct edges *e, uint32_t stage, uint32_t *candidates, uint32_t n)
 {
-    for (uint32_t i = 0; i < n; i++) {
-        bool implied = false;
-
-        for (uint32_t k = 0; k < n && !implied; k++) {
-            implied = k != i && reaches(e, candidates[k], candidates[i]);
-        }
-        if (!implied) {
-            import_job_add_edge(e->job, candidates[i], stage, false);
+    for (uint32_t i = n; i > 0; i--) {
+        if (reaches(e, stage, candidates[i - 1])) {
+            candidates[i - 1] = UINT32_MAX;
+        } else {
+            add_reach(e, stage, candidates[i - 1]);
         }
     }
     for (uint32_t i = 0; i < n; i++) {
-        add_reach(e, stage, candidates[i]);
+        if (candidates[i] != UINT32_MAX) {
+            import_job_add_edge(e->job, candidates[i], stage, false);
+        }
     }
 }
 

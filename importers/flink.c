@@ -59,7 +59,18 @@ static void read_inputs(struct import_job *job, const json_t *node)
         }
         job->pipelined =
             job->pipelined || strncmp(import_string(input, "exchange"), "pipelined", 9) == 0;
+        job->is_hybrid =
+            job->is_hybrid || strncmp(import_string(input, "exchange"), "hybrid", 6) == 0;
     }
+}
+
+// Whether a vertex or subtask was cancelled, failed or is still running. It has an end time in the
+// first two cases, too.
+static bool is_unfinished(const json_t *object)
+{
+    const char *status = import_string(object, "status");
+
+    return status[0] != '\0' && strcmp(status, "FINISHED") != 0;
 }
 
 static void read_job(struct import_job *job, const json_t *document)
@@ -69,6 +80,11 @@ static void read_job(struct import_job *job, const json_t *document)
     const json_t *node;
     size_t i;
 
+    if (strcmp(import_string(document, "job-type"), "STREAMING") == 0 ||
+        strcmp(import_string(json_object_get(document, "plan"), "type"), "STREAMING") == 0) {
+        import_job_refuse_streaming(job);
+        return;
+    }
     job->start_ns = import_time(document, "start-time");
     job->end_ns = import_time(document, "end-time");
     job->unfinished = strcmp(import_string(document, "state"), "FINISHED") != 0;
@@ -87,7 +103,8 @@ static void read_job(struct import_job *job, const json_t *document)
         job->stages[index].parallelism =
             parallelism > 0 && parallelism < IMPORT_TASKS_MAX ? (uint32_t)parallelism : 0;
         job->stages[index].start_ns = import_time(vertex, "start-time");
-        job->stages[index].end_ns = import_time(vertex, "end-time");
+        job->stages[index].end_ns =
+            is_unfinished(vertex) ? IMPORT_TIME_UNKNOWN : import_time(vertex, "end-time");
         job->stages[index].output_bytes =
             import_integer(json_object_get(vertex, "metrics"), "write-bytes", -1);
     }
@@ -168,10 +185,11 @@ static void read_subtasks(struct import_job *job, uint32_t stage, const json_t *
             .repeated = import_integer(subtask, "attempt", 0) > 0,
             .output_bytes =
                 import_integer(json_object_get(subtask, "metrics"), "write-bytes", 0)};
-        bool told = times != NULL ? put_task(job, &task, entered(times, "DEPLOYING"),
-                                             entered(times, "FINISHED"))
-                                  : put_task(job, &task, import_time(subtask, "start-time"),
-                                             import_time(subtask, "end-time"));
+        int64_t start_ns =
+            times != NULL ? entered(times, "DEPLOYING") : import_time(subtask, "start-time");
+        int64_t end_ns =
+            times != NULL ? entered(times, "FINISHED") : import_time(subtask, "end-time");
+        bool told = !is_unfinished(subtask) && put_task(job, &task, start_ns, end_ns);
 
         told = told || (job->taken_over && put_recovered(job, &task, subtask));
         job->unfinished = job->unfinished || !told;
@@ -317,23 +335,31 @@ bool import_open_archive(const char *path, const json_t *archive, json_t ***docu
                          uint32_t *count, struct results_text *errors)
 {
     const json_t *entries = json_object_get(archive, "archive");
+    struct import_json json = {0};
     const json_t *entry;
     size_t i;
 
     *count = 0;
     *documents = calloc(json_array_size(entries) + 1, sizeof(json_t *));
+    if (*documents == NULL) {
+        import_complain_job(errors, path, &(struct import_job){.limit = NULL});
+        return false;
+    }
     json_array_foreach(entries, i, entry) {
         const char *text = import_string(entry, "json");
-        json_error_t error;
         json_t *document;
 
-        if (*documents == NULL || !is_read(import_string(entry, "path"))) {
+        if (!is_read(import_string(entry, "path"))) {
             continue;
         }
-        document = json_loads(text, 0, &error);
+        document = import_json_parse(&json, text, strlen(text), 0);
+        if (json.is_out_of_memory) {
+            import_complain_json(errors, &(struct import_place){path, 0, 0}, &json);
+            return false;
+        }
         if (document == NULL) {
             import_complain(errors, &(struct import_place){path, 0, 0},
-                            "entry %zu of the archive is no valid JSON: %s", i + 1, error.text);
+                            "entry %zu of the archive: %s", i + 1, json.problem);
             return false;
         }
         (*documents)[(*count)++] = document;

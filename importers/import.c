@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 
 #include "importers/config_path.h"
+#include "importers/folder.h"
 #include "importers/read.h"
 #include "importers/report.h"
 #include "importers/write.h"
@@ -31,6 +32,8 @@ struct importing {
     struct part *parts;
     uint32_t n_parts;
     struct results_text config_file; // as the scenarios name it
+    json_t *names;   // of the scenarios so far, each with the path of its record
+    json_t *folders; // of the rolled event logs so far, as keys
     bool is_brief; // one line per job
     enum results_imported outcome;
 };
@@ -38,6 +41,15 @@ struct importing {
 static void worsen(struct importing *m, enum results_imported outcome)
 {
     m->outcome = outcome > m->outcome ? outcome : m->outcome;
+}
+
+// Records a lack of memory, and lets the messages about other files through.
+static void note_memory(struct importing *m)
+{
+    if (m->errors->failed) {
+        m->errors->failed = false;
+        worsen(m, RESULTS_IMPORT_UNWRITTEN);
+    }
 }
 
 static void complain(struct importing *m, const char *path, const char *text)
@@ -86,43 +98,6 @@ static bool write_file(struct importing *m, const char *path, const struct resul
     return error == 0;
 }
 
-// The size of a name without one ending that says of which kind the file is; the same where there
-// is none: "etl.2026-12-18" is a whole name.
-static size_t without_ending(const char *name, size_t size)
-{
-    static const char *const endings[] = {".gz", ".zst", ".zstd", ".json", ".csv", ".log", ".txt"};
-
-    for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
-        size_t end = strlen(endings[i]);
-
-        if (size >= end && memcmp(name + size - end, endings[i], end) == 0) {
-            return size - end;
-        }
-    }
-    return size;
-}
-
-void import_name(struct results_text *name, const char *path)
-{
-    const char *from = strrchr(path, '/') != NULL ? strrchr(path, '/') + 1 : path;
-    size_t size = strlen(from);
-    bool digits = true;
-
-    while (without_ending(from, size) < size) {
-        size = without_ending(from, size);
-    }
-    size = size > 6 && strncmp(from + size - 6, "_tasks", 6) == 0 ? size - 6 : size;
-    size = size < 48 ? size : 48;
-    digits = strspn(from, "0123456789") >= size;
-    results_text_add(name, digits ? "job-" : "");
-    for (size_t i = 0; i < size; i++) {
-        bool legal = (from[i] >= 'a' && from[i] <= 'z') || (from[i] >= 'A' && from[i] <= 'Z') ||
-                     (from[i] >= '0' && from[i] <= '9') || from[i] == '-' || from[i] == '_';
-
-        results_text_bytes(name, legal ? &from[i] : "-", 1);
-    }
-}
-
 static bool make_folder(struct importing *m)
 {
     if (mkdir(m->request->folder, 0777) == 0 || errno == EEXIST) {
@@ -144,12 +119,13 @@ static void put_path(struct results_text *path, const struct importing *m, const
 }
 
 struct outputs {
-    struct results_text name, path, table_path, text, table;
+    struct results_text name, stem, path, table_path, text, table;
 };
 
 static void outputs_release(struct outputs *o)
 {
     results_text_release(&o->name);
+    results_text_release(&o->stem);
     results_text_release(&o->path);
     results_text_release(&o->table_path);
     results_text_release(&o->text);
@@ -183,6 +159,28 @@ static bool write_job(struct importing *m, const struct import_job *job,
     return !o->text.failed && write_file(m, path, &o->text);
 }
 
+// Numbers the names of different records that would otherwise be the same.
+static bool choose_name(struct importing *m, const char *path, struct outputs *o)
+{
+    import_name(&o->name, path);
+    import_file_stem(&o->stem, path);
+    size_t name_size = o->name.size;
+    size_t stem_size = o->stem.size;
+    for (uint32_t n = 2; !o->name.failed && !o->stem.failed; n++) {
+        const char *name = results_text_string(&o->name);
+        const char *owner = json_string_value(json_object_get(m->names, name));
+
+        if (owner == NULL || strcmp(owner, path) == 0) {
+            return json_object_set_new_nocheck(m->names, name, json_string_nocheck(path)) == 0;
+        }
+        o->name.size = name_size;
+        o->stem.size = stem_size;
+        results_text_format(&o->name, "-%" PRIu32, n);
+        results_text_format(&o->stem, "-%" PRIu32, n);
+    }
+    return false;
+}
+
 // What was read, as a scenario. Releases the job.
 static void finish_job(struct importing *m, struct import_job *job, const char *path, bool good)
 {
@@ -194,15 +192,20 @@ static void finish_job(struct importing *m, struct import_job *job, const char *
     job->splits = m->request->splits;
     job->config_file = m->config_file.size > 0 ? results_text_string(&m->config_file) : NULL;
     good = good && import_shape_find(&shape, job, path, m->errors);
+    if (good && !choose_name(m, path, &o)) {
+        job->failed = true;
+        good = false;
+    }
     if (good) {
-        import_name(&o.name, path);
-        put_path(&o.path, m, results_text_string(&o.name), ".yaml");
+        put_path(&o.path, m, results_text_string(&o.stem), ".yaml");
         put_path(&o.table_path, m, results_text_string(&o.name), ".csv");
         good = write_job(m, job, &shape, &o, &report);
     }
     if (job->failed || o.text.failed || o.path.failed || o.table_path.failed) {
-        complain(m, path, job->limit != NULL ? job->limit : "out of memory");
+        import_complain_job(m->errors, path, job);
+        good = false;
     }
+    note_memory(m);
     if (good) {
         report.path = results_text_string(&o.path);
         import_report(m->page, &report, m->is_brief);
@@ -359,6 +362,7 @@ static void take_file(struct importing *m, const char *path, bool is_named)
     struct import_job job;
 
     if (kind <= IMPORT_OTHER) {
+        note_memory(m);
         worsen(m, RESULTS_IMPORT_INVALID);
         return;
     }
@@ -389,17 +393,8 @@ static bool find_archives(const char *path, glob_t *found)
     static const char *const layouts[] = {"/*/applications/*/jobs/*", "/applications/*/jobs/*",
                                           "/*/jobs/*", "/jobs/*"};
 
-    for (size_t i = 0; path[0] != '\0' && i < sizeof layouts / sizeof layouts[0]; i++) {
-        struct results_text pattern = {0};
-
-        for (const char *at = path; *at != '\0'; at++) {
-            results_text_add(&pattern, strchr("*?[\\", *at) != NULL ? "\\" : "");
-            results_text_char(&pattern, *at);
-        }
-        results_text_add(&pattern, layouts[i]);
-        int code = glob(pattern.failed ? "" : results_text_string(&pattern), 0, NULL, found);
-        results_text_release(&pattern);
-        if (code == 0) {
+    for (size_t i = 0; i < sizeof layouts / sizeof layouts[0]; i++) {
+        if (import_glob(path, layouts[i], found)) {
             return true;
         }
         globfree(found);
@@ -407,12 +402,28 @@ static bool find_archives(const char *path, glob_t *found)
     return false;
 }
 
+// Imports a rolled event log once, however many of its parts are named.
+static void take_file_or_log(struct importing *m, const char *path)
+{
+    struct results_text room = {0};
+    const char *folder = import_resolve(path, &room);
+
+    if (folder == path) {
+        take_file(m, path, true);
+    } else if (json_object_get(m->folders, folder) == NULL) {
+        m->errors->failed = json_object_set_new_nocheck(m->folders, folder, json_true()) != 0;
+        note_memory(m);
+        take_file(m, folder, false);
+    }
+    results_text_release(&room);
+}
+
 static void take_path(struct importing *m, const char *path)
 {
     glob_t found = {0};
 
     if (!find_archives(path, &found)) {
-        take_file(m, path, true);
+        take_file_or_log(m, path);
         return;
     }
     m->is_brief = m->is_brief || found.gl_pathc > IMPORT_REPORT_WHOLE_MAX;
@@ -449,6 +460,8 @@ enum results_imported results_import(const struct results_import_request *reques
         results_text_add(errors, "out of memory\n");
         return RESULTS_IMPORT_UNWRITTEN;
     }
+    m.names = json_object();
+    m.folders = json_object();
     bool is_ready = locate_config(&m);
     for (uint32_t i = 0; is_ready && i < request->n_files; i++) {
         take_path(&m, request->files[i]);
@@ -458,6 +471,8 @@ enum results_imported results_import(const struct results_import_request *reques
         json_decref(m.parts[i].document);
     }
     free(m.parts);
+    json_decref(m.names);
+    json_decref(m.folders);
     results_text_release(&m.config_file);
     return m.outcome;
 }

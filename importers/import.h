@@ -40,6 +40,7 @@ struct results_import_job {
     uint64_t subtasks, slots;
     int64_t start_ns, end_ns; // since 1970, of the recorded run; RESULTS_IMPORT_NO_TIME
     int64_t makespan_ns;      // recorded; 0: unknown
+    bool is_streaming;        // it was refused because it is a streaming job
 };
 
 enum results_import_found {
@@ -55,8 +56,12 @@ enum results_import_found results_import_job(struct results_import_job *job, con
                                              struct results_text *errors);
 void results_import_job_release(struct results_import_job *job);
 
+// Whether a folder is one recorded job: a rolled event log of Spark or Databricks, or an archive
+// directory of Flink 2.3 with one job. All functions here accept such a folder as a path.
+bool results_import_is_job_folder(const char *path);
+
 // If the file is a recorded job, converts it to a scenario or appends messages to `errors`. Leaves
-// both texts empty for any other file.
+// both texts empty for any other file. Sets `errors->failed` if memory runs out.
 void results_import_scenario(const char *path, struct results_text *scenario,
                              struct results_text *errors);
 

@@ -43,6 +43,13 @@ static bool fail(struct import_job *job, const char *limit)
     return false;
 }
 
+void import_job_refuse_streaming(struct import_job *job)
+{
+    job->is_streaming = true;
+    (void)fail(job, "this is a streaming job, which recovers from checkpoints; Recoup simulates "
+                    "only batch jobs");
+}
+
 // Makes room for one more in a list of things of `size` bytes.
 static bool grow(struct import_job *job, void **list, uint32_t *capacity, uint32_t count,
                  size_t size)

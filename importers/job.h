@@ -103,6 +103,10 @@ struct import_job {
     uint64_t recovered;       // subtasks that had finished before that
     bool unfinished;          // it did not end well, or its end is missing
     bool pipelined;           // stages ran at the same time as what they read
+    bool is_hybrid;           // it used hybrid shuffle
+    bool is_streaming;        // it is refused for that
+    bool is_partial;          // the recording lacks events from before its end
+    uint32_t omitted_stages;  // they failed, were cancelled or did not end
     bool edges_known;
     bool driven;              // a driver collects what no stage reads, and later ones wait for it
     bool even;                // tasks were made of what is known of their stage
@@ -114,6 +118,9 @@ struct import_job {
 
 void import_job_init(struct import_job *job, enum import_kind kind);
 void import_job_release(struct import_job *job); // accepts a zeroed one
+
+// Marks the job as failed because it is a streaming job.
+void import_job_refuse_streaming(struct import_job *job);
 
 // Whether Flink recorded the job.
 bool import_job_is_flink(const struct import_job *job);

@@ -5,6 +5,7 @@
 #define RECOUP_IMPORTERS_READ_H
 
 #include "util/input/input.h"
+#include "importers/document.h"
 #include "importers/job.h"
 #include "util/text.h"
 
@@ -14,10 +15,23 @@ struct import_place {
     uint64_t line, column; // from 1; 0: the whole file
 };
 
-// Appends a message as `recoup` says all about its input, with the line and a caret where the line
-// is short enough to be read.
+// Appends a message. It has no excerpt, because records contain SQL and secrets.
 void import_complain(struct results_text *errors, const struct import_place *place,
                      const char *format, ...) __attribute__((format(printf, 3, 4)));
+
+// These report a problem of the parser, the input or the job. If it is a lack of memory, they set
+// `errors->failed` after the message.
+void import_complain_json(struct results_text *errors, const struct import_place *place,
+                          const struct import_json *json);
+void import_complain_input(struct results_text *errors, const char *path,
+                           const struct util_input *input);
+void import_complain_job(struct results_text *errors, const char *path,
+                         const struct import_job *job);
+
+// Whether the file begins like an archive or a REST response of Flink, even if it is damaged.
+bool import_begins_as_record(const char *path);
+// The kind of table whose header begins `head`; IMPORT_OTHER if there is none.
+enum import_kind import_table_kind(const char *head);
 
 // What a file is, by its content. `json` gets the document of a JSON file, to be released by
 // json_decref, and NULL for the others. IMPORT_UNKNOWN and IMPORT_OTHER come after a message;

@@ -4,13 +4,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "importers/folder.h"
 #include "importers/import.h"
 #include "importers/read.h"
 #include "scenarios/loader/scenario.h"
 #include "util/shown.h"
 
 #define HEAD_BYTES 4096u
-#define SOURCE_BYTES_MAX 4096u // of a line that is shown
 
 const char *import_kind_text(enum import_kind kind)
 {
@@ -29,30 +29,12 @@ const char *import_kind_text(enum import_kind kind)
     return texts[kind];
 }
 
-// The line of the file, if it is short; it stays valid until the input is closed.
-static const char *line_of(struct util_input *input, const struct import_place *place)
-{
-    char *line = NULL;
-    size_t size = 0;
-
-    if (place->line == 0 || !util_input_open(input, place->path)) {
-        return NULL;
-    }
-    while (input->line < place->line) {
-        if (!util_input_line(input, &line, &size)) {
-            return NULL;
-        }
-    }
-    return size <= SOURCE_BYTES_MAX ? line : NULL;
-}
-
 void import_complain(struct results_text *errors, const struct import_place *place,
                      const char *format, ...)
 {
     struct scenario_message message = {.file = place->path,
                                        .line = (uint32_t)place->line,
                                        .column = (uint32_t)place->column};
-    struct util_input input = {.fd = -1};
     struct results_text text;
     va_list arguments;
 
@@ -64,35 +46,48 @@ void import_complain(struct results_text *errors, const struct import_place *pla
     results_text_arguments(&text, format, arguments);
     va_end(arguments);
     message.text = results_text_string(&text);
-    message.source = line_of(&input, place);
     results_message(errors, &message, NULL);
-    util_input_close(&input);
     results_text_release(&text);
 }
 
-static size_t give_json(void *into, size_t size, void *input)
+static void report(struct results_text *errors, const struct import_place *place,
+                   const char *problem, bool is_out_of_memory)
 {
-    return util_input_read(input, into, size);
+    import_complain(errors, place, "%s", problem);
+    if (errors != NULL && is_out_of_memory) {
+        errors->failed = true;
+    }
+}
+
+void import_complain_json(struct results_text *errors, const struct import_place *place,
+                          const struct import_json *json)
+{
+    report(errors, place, json->problem, json->is_out_of_memory);
+}
+
+void import_complain_input(struct results_text *errors, const char *path,
+                           const struct util_input *input)
+{
+    report(errors, &(struct import_place){path, 0, 0}, input->problem,
+           input->error == UTIL_INPUT_NO_MEMORY);
+}
+
+void import_complain_job(struct results_text *errors, const char *path,
+                         const struct import_job *job)
+{
+    report(errors, &(struct import_place){path, 0, 0},
+           job->limit != NULL ? job->limit : "out of memory", job->limit == NULL);
 }
 
 static json_t *read_json(struct util_input *input, const char *path, struct results_text *errors)
 {
-    json_error_t error;
-    json_t *json = json_load_callback(give_json, input, 0, &error);
+    struct import_json json = {0};
+    json_t *document = import_json_read(&json, input);
 
-    if (json != NULL && input->problem == NULL) {
-        return json;
+    if (document == NULL) {
+        import_complain_json(errors, &(struct import_place){path, json.line, json.column}, &json);
     }
-    json_decref(json);
-    if (input->problem != NULL) {
-        import_complain(errors, &(struct import_place){path, 0, 0}, "%s", input->problem);
-    } else {
-        struct import_place place = {path, error.line > 0 ? (uint64_t)error.line : 0,
-                                     error.column > 0 ? (uint64_t)error.column : 1};
-
-        import_complain(errors, &place, "no valid JSON: %s", error.text);
-    }
-    return NULL;
+    return document;
 }
 
 static bool has(const json_t *object, const char *key)
@@ -115,36 +110,6 @@ static enum import_kind kind_of_json(const json_t *json)
     return json_is_object(json_object_get(json, "workflow")) ? IMPORT_WFCOMMONS : IMPORT_OTHER;
 }
 
-// Whether the first line of a table has a column of this name.
-static bool has_column(const char *head, const char *name)
-{
-    size_t size = strlen(name);
-    size_t end = strcspn(head, "\r\n");
-
-    for (const char *at = strstr(head, name); at != NULL && (size_t)(at - head) < end;
-         at = strstr(at + 1, name)) {
-        bool begins = at == head || strchr(",\" ", at[-1]) != NULL;
-        bool ends = strchr(",\" \r\n", at[size]) != NULL;
-
-        if (begins && ends) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static enum import_kind kind_of_head(const char *head)
-{
-    if (strncmp(head, "{\"Event\":\"SparkListener", 23) == 0) {
-        return IMPORT_SPARK;
-    }
-    if (has_column(head, "stage") && has_column(head, "launch_ms")) {
-        return IMPORT_TASKS_TABLE;
-    }
-    return has_column(head, "stage") && has_column(head, "parents") ? IMPORT_STAGES_TABLE
-                                                                     : IMPORT_OTHER;
-}
-
 // Whether a text begins so, blanks aside: people keep answers as they come, or in a tidy form.
 static bool begins(const char *head, const char *with)
 {
@@ -155,6 +120,18 @@ static bool begins(const char *head, const char *with)
         }
     }
     return true;
+}
+
+bool import_begins_as_record(const char *path)
+{
+    struct util_input input;
+    char head[64] = {0};
+
+    if (util_input_open(&input, path)) {
+        (void)util_input_read(&input, head, sizeof head - 1);
+    }
+    util_input_close(&input);
+    return begins(head, "{\"archive\":") || begins(head, "{\"jid\":");
 }
 
 // What a file that is no recorded job is instead, as far as another command takes it.
@@ -194,6 +171,10 @@ static enum import_kind recognise(struct util_input *input, const char *path, js
     enum import_kind kind;
     char first;
 
+    if (size == 0 && input->problem != NULL) {
+        import_complain_input(errors, path, input);
+        return IMPORT_UNKNOWN;
+    }
     if (foreign != NULL) {
         import_complain(errors, &(struct import_place){path, 0, 0}, "%s", foreign);
         return IMPORT_UNKNOWN;
@@ -202,7 +183,9 @@ static enum import_kind recognise(struct util_input *input, const char *path, js
     memcpy(head, start, size);
     head[size] = '\0';
     first = head[strspn(head, " \t\r\n")];
-    kind = kind_of_head(head);
+    kind = begins(head, "{\"Event\":\"") ? IMPORT_SPARK
+           : first == '{' || first == '['  ? IMPORT_OTHER
+                                           : import_table_kind(head);
     if (kind == IMPORT_OTHER && (first == '{' || first == '[')) {
         *json = read_json(input, path, errors);
         if (*json == NULL) {
@@ -220,6 +203,15 @@ static enum import_kind recognise(struct util_input *input, const char *path, js
     return size == 0 ? IMPORT_UNKNOWN : kind;
 }
 
+static bool is_spark_folder(const char *path)
+{
+    struct import_parts parts;
+    bool found = import_parts_find(&parts, path);
+
+    import_parts_release(&parts);
+    return found;
+}
+
 enum import_kind import_recognise(const char *path, json_t **json, struct results_text *errors)
 {
     struct util_input input;
@@ -228,8 +220,10 @@ enum import_kind import_recognise(const char *path, json_t **json, struct result
     *json = NULL;
     if (util_input_open(&input, path)) {
         kind = recognise(&input, path, json, errors);
+    } else if (input.error == UTIL_INPUT_FOLDER && is_spark_folder(path)) {
+        kind = IMPORT_SPARK;
     } else {
-        import_complain(errors, &(struct import_place){path, 0, 0}, "%s", input.problem);
+        import_complain_input(errors, path, &input);
     }
     util_input_close(&input);
     if (kind <= IMPORT_OTHER) {
@@ -241,9 +235,11 @@ enum import_kind import_recognise(const char *path, json_t **json, struct result
 
 const char *results_import_what(const char *path)
 {
+    struct results_text room = {0};
     json_t *json;
-    enum import_kind kind = import_recognise(path, &json, NULL);
+    enum import_kind kind = import_recognise(import_resolve(path, &room), &json, NULL);
 
+    results_text_release(&room);
     json_decref(json);
     return kind <= IMPORT_OTHER ? NULL : import_kind_text(kind);
 }

@@ -7,6 +7,7 @@
 
 #include "importers/flink_setup.h"
 #include "importers/write.h"
+#include "sim/time_units.h"
 #include "util/shell.h"
 #include "util/units.h"
 
@@ -17,6 +18,15 @@ static double difference_percent(const struct import_report *r)
     return recorded_ns <= 0 || r->simulated.makespan_ns <= 0
                ? 0
                : 100 * ((double)r->simulated.makespan_ns / (double)recorded_ns - 1);
+}
+
+// Within 10 % or one second.
+static bool is_reproduced(const struct import_report *r)
+{
+    int64_t recorded_ns = r->shape->makespan_ns;
+    int64_t off_ns = llabs(r->simulated.makespan_ns - recorded_ns);
+
+    return recorded_ns <= 0 || off_ns <= recorded_ns / 10 || off_ns < NS_PER_S;
 }
 
 static void put_check(struct results_text *page, const struct import_report *r)
@@ -98,7 +108,11 @@ static void put_notes(struct results_text *page, const struct import_report *r)
                             "only how long they worked\n",
                             results_count(count, job->recovered), job->recovered == 1 ? "" : "s");
     }
-    if (job->repeated > 0) {
+    if (job->repeated > 0 && !job->restarted && !job->taken_over) {
+        results_text_format(page, "Note      %s subtask%s ran more than once, after a failure or "
+                                  "speculatively\n",
+                            results_count(count, job->repeated), job->repeated == 1 ? "" : "s");
+    } else if (job->repeated > 0) {
         results_text_format(page, "Note      this run failed over itself: %s%s subtask%s ran "
                                   "more than once\n",
                             job->taken_over ? "at least " : "",
@@ -109,6 +123,22 @@ static void put_notes(struct results_text *page, const struct import_report *r)
     if (job->pipelined) {
         results_text_add(page, "Note      it ran with pipelined exchanges, which Flink cannot "
                                "recover; here they\n          are blocking\n");
+    }
+    if (job->is_hybrid) {
+        results_text_add(page, "Note      it ran with hybrid shuffle (hybrid_full or "
+                               "hybrid_selective), in which stages\n          overlap; here the "
+                               "exchanges are blocking\n");
+    }
+    if (job->omitted_stages > 0) {
+        results_text_format(page, "Note      left out %s stage%s that failed, did not end or %s "
+                                  "cancelled\n",
+                            results_count(count, job->omitted_stages),
+                            job->omitted_stages == 1 ? "" : "s",
+                            job->omitted_stages == 1 ? "was" : "were");
+    }
+    if (job->is_partial) {
+        results_text_add(page, "Note      events are missing (dropped, compacted or in a missing "
+                               "part); the job was larger\n");
     }
     if (job->unfinished) {
         results_text_add(page, "Note      it did not finish, or the recording ends before; what "
@@ -163,8 +193,13 @@ void import_report(struct results_text *page, const struct import_report *r, boo
     if (brief) {
         results_text_format(page, "%s: ", r->path);
         put_check(page, r);
-        results_text_char(page, '\n');
+        results_text_add(page, is_reproduced(r) ? "" : "; WARNING: duration not reproduced");
+        results_text_add(page, r->job->unfinished || r->job->is_partial ? "; incomplete\n" : "\n");
         return;
+    }
+    if (!is_reproduced(r)) {
+        results_text_add(page, "WARNING   the scenario does not reproduce the recorded duration; "
+                               "check it before use\n");
     }
     results_text_format(page,
                         "Wrote %s: %s stage%s, %s subtasks, %" PRIu32 " worker%s of %" PRIu32

@@ -7,8 +7,10 @@
 // uses, and then skips them. Two stages that compute the same RDD are the same stage.
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "importers/folder.h"
 #include "importers/read.h"
 
 struct spark {
@@ -20,6 +22,7 @@ struct spark {
 };
 
 #define KEY_SIZE 24u
+#define UNPLACED IMPORT_TASKS_MAX // as an index: the task's partition is not recorded
 
 static const char *key_of(char key[KEY_SIZE], int64_t id)
 {
@@ -41,9 +44,14 @@ static int64_t rdd_of(const json_t *info)
 
 static void read_job_start(struct spark *s, const json_t *event)
 {
+    const json_t *properties = json_object_get(event, "Properties");
     const json_t *info;
     size_t i;
 
+    if (json_object_get(properties, "sql.streaming.queryId") != NULL ||
+        json_object_get(properties, "spark.streaming.internal.batchTime") != NULL) {
+        import_job_refuse_streaming(s->job);
+    }
     json_array_foreach(json_object_get(event, "Stage Infos"), i, info) {
         put(s, s->rdds, import_integer(info, "Stage ID", -1), json_integer(rdd_of(info)));
     }
@@ -61,27 +69,32 @@ static void read_completed(struct spark *s, const json_t *event)
     const json_t *info = json_object_get(event, "Stage Info");
     int64_t id = import_integer(info, "Stage ID", -1);
     int64_t tasks = import_integer(info, "Number of Tasks", 0);
+    json_t *parents = json_object_get(info, "Parent IDs");
     char key[KEY_SIZE];
-    uint32_t index;
+    uint32_t index = import_job_stage(s->job, key_of(key, id));
 
-    if (json_object_get(info, "Failure Reason") != NULL) {
-        s->job->restarted = true;
-        return;
-    }
-    index = import_job_stage(s->job, key_of(key, id));
     if (index == UINT32_MAX) {
         return;
     }
-    s->job->restarted =
-        s->job->restarted || import_integer(info, "Stage Attempt ID", 0) > 0;
-    s->job->stages[index].start_ns = import_time(info, "Submission Time");
-    s->job->stages[index].end_ns = import_time(info, "Completion Time");
-    s->job->stages[index].parallelism =
-        tasks > 0 && tasks < IMPORT_TASKS_MAX ? (uint32_t)tasks : 0;
+    struct import_stage *stage = &s->job->stages[index];
+    s->job->restarted = s->job->restarted || import_integer(info, "Stage Attempt ID", 0) > 0;
+    // A later attempt has only the tasks that are missing.
+    if (tasks > stage->parallelism && tasks < IMPORT_TASKS_MAX) {
+        stage->parallelism = (uint32_t)tasks;
+    }
+    if (stage->start_ns == IMPORT_TIME_UNKNOWN) {
+        stage->start_ns = import_time(info, "Submission Time");
+    }
+    if (json_is_string(json_object_get(info, "Failure Reason"))) {
+        return;
+    }
+    if (stage->end_ns == IMPORT_TIME_UNKNOWN) {
+        stage->end_ns = import_time(info, "Completion Time");
+    }
     (void)snprintf(s->job->stages[index].name, IMPORT_NAME_SIZE, "stage-%" PRId64, id);
     put(s, s->rdds, id, json_integer(rdd_of(info)));
     put(s, s->ran, rdd_of(info), json_integer(id));
-    put(s, s->parents, id, json_incref(json_object_get(info, "Parent IDs")));
+    put(s, s->parents, id, parents != NULL ? json_incref(parents) : json_array());
     (void)json_object_del(s->open, key);
 }
 
@@ -94,8 +107,8 @@ static void read_task_end(struct spark *s, const json_t *event)
     int64_t start_ns = import_time(info, "Launch Time");
     int64_t end_ns = import_time(info, "Finish Time");
     // In a stage's second attempt the index counts only what is made again.
-    int64_t index =
-        import_integer(info, "Partition ID", import_integer(info, "Index", -1));
+    int64_t partition = import_integer(info, "Partition ID", -1);
+    int64_t index = partition >= 0 ? partition : import_integer(info, "Index", -1);
     char key[KEY_SIZE];
     struct import_task task = {
         .repeated = import_integer(info, "Attempt", 0) > 0 ||
@@ -110,7 +123,8 @@ static void read_task_end(struct spark *s, const json_t *event)
         return; // an attempt that failed or was killed; the one that counts comes later
     }
     task.duration_ns = end_ns - start_ns;
-    task.index = (uint32_t)index;
+    bool is_retry = import_integer(event, "Stage Attempt ID", 0) > 0;
+    task.index = is_retry && partition < 0 ? UNPLACED : (uint32_t)index;
     task.stage = import_job_stage(s->job, key_of(key, import_integer(event, "Stage ID", -1)));
     task.worker = import_job_worker(s->job, import_string(info, "Executor ID"));
     if (task.stage != UINT32_MAX) {
@@ -118,6 +132,87 @@ static void read_task_end(struct spark *s, const json_t *event)
             s->job->stages[task.stage].reads_files || import_integer(input, "Bytes Read", 0) > 0;
         import_job_add_task(s->job, &task);
     }
+}
+
+// Removes the stages that did not complete or have no tasks, and the tasks of these.
+static void keep_complete_stages(struct spark *s)
+{
+    struct import_job *job = s->job;
+    uint32_t *numbers = calloc((size_t)job->n_stages + 1, sizeof *numbers);
+    uint32_t n = 0;
+    const char *key;
+    json_t *value;
+
+    if (numbers == NULL) {
+        job->failed = true;
+        return;
+    }
+    for (uint32_t i = 0; i < job->n_tasks; i++) {
+        numbers[job->tasks[i].stage]++;
+    }
+    for (uint32_t i = 0; i < job->n_stages; i++) {
+        bool has_completed = job->stages[i].name[0] != '\0';
+
+        if (has_completed && numbers[i] < job->stages[i].parallelism) {
+            job->is_partial = true; // Spark drops events when its queue is full
+            job->stages[i].parallelism = numbers[i];
+        }
+        job->omitted_stages += has_completed ? 0 : 1;
+        job->stages[n] = job->stages[i];
+        numbers[i] = has_completed && numbers[i] > 0 ? n++ : UINT32_MAX;
+    }
+    job->n_stages = n;
+    json_object_foreach(job->stage_keys, key, value) {
+        (void)json_integer_set(value, numbers[json_integer_value(value)]);
+    }
+    n = 0;
+    for (uint32_t i = 0; i < job->n_tasks; i++) {
+        job->tasks[n] = job->tasks[i];
+        job->tasks[n].stage = numbers[job->tasks[i].stage];
+        n += job->tasks[n].stage != UINT32_MAX ? 1 : 0;
+    }
+    job->n_tasks = n;
+    free(numbers);
+}
+
+// Before Spark 3.3, tasks do not name their partition. Those of a stage's later attempts fill the
+// gaps that the first attempt left. The others repeat work that is already counted.
+static void place_retries(struct import_job *job)
+{
+    struct import_ranked *ranked = calloc((size_t)job->n_tasks + 1, sizeof *ranked);
+    bool *is_taken = calloc((size_t)job->n_tasks + 1, sizeof *is_taken);
+    uint32_t n = 0;
+
+    job->failed = job->failed || ranked == NULL || is_taken == NULL;
+    for (uint32_t i = 0; !job->failed && i < job->n_tasks; i++) {
+        ranked[i] =
+            (struct import_ranked){(int64_t)job->tasks[i].stage << 32 | job->tasks[i].index, i};
+    }
+    import_sort(ranked, job->failed ? 0 : job->n_tasks);
+    for (uint32_t i = 0, first = 0, gap = 0; !job->failed && i < job->n_tasks; i++) {
+        struct import_task *task = &job->tasks[ranked[i].order];
+        uint32_t width = job->stages[task->stage].parallelism; // at most the stage's tasks
+
+        if (ranked[i].key >> 32 != ranked[first].key >> 32) {
+            first = i;
+            gap = 0;
+        }
+        while (task->index == UNPLACED && gap < width) {
+            task->index = is_taken[first + gap] ? UNPLACED : gap;
+            gap++;
+        }
+        if (task->index < width) {
+            is_taken[first + task->index] = true;
+        }
+    }
+    for (uint32_t i = 0; i < job->n_tasks; i++) {
+        job->tasks[n] = job->tasks[i];
+        n += job->tasks[i].index != UNPLACED ? 1 : 0;
+    }
+    job->repeated += job->n_tasks - n;
+    job->n_tasks = n;
+    free(ranked);
+    free(is_taken);
 }
 
 // The stage that ran in the place of `parent`; UINT32_MAX where none did.
@@ -149,36 +244,50 @@ static void read_edges(struct spark *s)
         json_array_foreach(parents, i, parent) {
             uint32_t from = stage_that_ran(s, json_integer_value(parent));
 
-            if (from != UINT32_MAX && from != to) {
+            if (from != UINT32_MAX && to != UINT32_MAX && from != to) {
                 import_job_add_edge(s->job, from, to, false);
             }
         }
     }
 }
 
+static void read_query(struct spark *s, const json_t *event)
+{
+    (void)event;
+    import_job_refuse_streaming(s->job);
+}
+
 struct handler {
-    const char *event;
+    const char *event; // the start of its name
     void (*read)(struct spark *s, const json_t *event);
 };
 
 static const struct handler *handler_of(const char *line)
 {
     static const struct handler handlers[] = {
-        {"{\"Event\":\"SparkListenerTaskEnd\"", read_task_end},
-        {"{\"Event\":\"SparkListenerStageCompleted\"", read_completed},
-        {"{\"Event\":\"SparkListenerStageSubmitted\"", read_submitted},
-        {"{\"Event\":\"SparkListenerJobStart\"", read_job_start},
+        {"\"SparkListenerTaskEnd\"", read_task_end},
+        {"\"SparkListenerStageCompleted\"", read_completed},
+        {"\"SparkListenerStageSubmitted\"", read_submitted},
+        {"\"SparkListenerJobStart\"", read_job_start},
+        {"\"org.apache.spark.sql.streaming.StreamingQueryListener$", read_query},
     };
+    const char *name = strstr(line, "\"Event\"");
 
+    if (name == NULL) {
+        return NULL;
+    }
+    name += strlen("\"Event\"");
+    name += strspn(name, ": \t");
     for (size_t i = 0; i < sizeof handlers / sizeof handlers[0]; i++) {
-        if (strncmp(line, handlers[i].event, strlen(handlers[i].event)) == 0) {
+        if (strncmp(name, handlers[i].event, strlen(handlers[i].event)) == 0) {
             return &handlers[i];
         }
     }
     return NULL;
 }
 
-// False after a message.
+// Returns false after a message. A driver that dies leaves an incomplete last line, which is not
+// an error.
 static bool read_lines(struct spark *s, struct util_input *input, const char *path,
                        struct results_text *errors)
 {
@@ -187,52 +296,81 @@ static bool read_lines(struct spark *s, struct util_input *input, const char *pa
 
     while (!s->job->failed && util_input_line(input, &line, &size)) {
         const struct handler *handler = handler_of(line);
-        json_error_t error;
-        json_t *event = handler == NULL ? NULL : json_loadb(line, size, 0, &error);
+        struct import_json json = {0};
+        json_t *event = handler == NULL ? NULL : import_json_parse(&json, line, size, 0);
 
         if (event != NULL) {
             handler->read(s, event);
             json_decref(event);
         } else if (handler != NULL) {
-            struct import_place place = {path, input->line,
-                                         error.column > 0 ? (uint64_t)error.column : 1};
+            struct import_place place = {path, input->line, json.column > 0 ? json.column : 1};
 
-            import_complain(errors, &place, "no valid JSON: %s%s", error.text,
-                            input->ended ? "; the log ends here" : "");
-            return false;
+            if (json.line == 0 || json.depth == 0 || util_input_line(input, &line, &size)) {
+                import_complain_json(errors, &place, &json);
+                return false;
+            }
+            s->job->unfinished = true;
         }
     }
-    if (input->problem != NULL || input->torn) {
-        import_complain(errors, &(struct import_place){path, 0, 0}, "%s after line %" PRIu64,
-                        input->problem != NULL ? input->problem : "the zstd data ends",
-                        input->line);
-        return false;
-    }
+    s->job->unfinished = s->job->unfinished || (input->torn && input->ended);
     return true;
+}
+
+static bool read_file(struct spark *s, const char *path, struct results_text *errors)
+{
+    struct util_input input;
+    bool good = util_input_open(&input, path);
+    size_t size = 0;
+    const char *head = good ? util_input_peek(&input, UTIL_INPUT_HEAD, &size) : "";
+    const char *foreign = util_input_foreign(head, size);
+
+    input.has_long_lines = true;
+    if (foreign != NULL) {
+        import_complain(errors, &(struct import_place){path, 0, 0}, "%s", foreign);
+    }
+    good = good && foreign == NULL && read_lines(s, &input, path, errors);
+    if (input.problem != NULL) {
+        import_complain_input(errors, path, &input);
+        good = false;
+    }
+    util_input_close(&input);
+    return good && !s->job->failed;
+}
+
+static bool read_log(struct spark *s, const char *path, struct results_text *errors)
+{
+    struct import_parts parts;
+    bool good = import_parts_find(&parts, path) || read_file(s, path, errors);
+
+    for (size_t i = 0; good && i < parts.count; i++) {
+        good = read_file(s, parts.paths[i], errors);
+    }
+    s->job->is_partial = parts.is_partial;
+    import_parts_release(&parts);
+    return good;
 }
 
 bool import_read_spark(struct import_job *job, const char *path, struct results_text *errors)
 {
     struct spark s = {job, json_object(), json_object(), json_object(), json_object()};
-    struct util_input input;
     bool good = s.rdds != NULL && s.ran != NULL && s.parents != NULL && s.open != NULL;
 
     job->failed = job->failed || !good;
     job->edges_known = true;
     job->splits_known = true;
     job->driven = true;
-    if (util_input_open(&input, path)) {
-        input.has_long_lines = true;
-        good = good && read_lines(&s, &input, path, errors);
-    } else {
-        import_complain(errors, &(struct import_place){path, 0, 0}, "%s", input.problem);
+    good = good && read_log(&s, path, errors);
+    if (good) {
+        keep_complete_stages(&s);
+        place_retries(job);
+        read_edges(&s);
+        job->unfinished = job->unfinished || json_object_size(s.open) > 0;
+    }
+    if (good && job->n_stages == 0) {
+        import_complain(errors, &(struct import_place){path, 0, 0},
+                        "no stage in it has completed; import a run that finished");
         good = false;
     }
-    if (good) {
-        read_edges(&s);
-        job->unfinished = json_object_size(s.open) > 0;
-    }
-    util_input_close(&input);
     json_decref(s.rdds);
     json_decref(s.ran);
     json_decref(s.parents);

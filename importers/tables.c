@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Tables in CSV (RFC 4180, without line feeds in cells): one row a task, and beside it, if there is
-// one, one row a stage.
+// Tables in CSV: one with a row per task, and an optional one with a row per stage.
 #define _XOPEN_SOURCE 700
 #include <errno.h>
 #include <inttypes.h>
@@ -11,134 +10,206 @@
 
 #include "importers/read.h"
 #include "scenarios/loader/loader.h"
+#include "util/input/csv.h"
+#include "util/input/limits.h"
 
-#define CELLS_MAX 256u
+#define COLUMNS_MAX 8u // that are read
+#define CELL_SIZE 1024u
 
 struct table {
     const char *path;
     struct util_input input;
     const char *const *columns; // that are read
     uint32_t n_columns;
-    uint32_t places[16];        // of each in a row; UINT32_MAX: the table has none
-    const char *cells[16];      // of the row last read; "" where there is none
-    uint32_t starts[16];        // bytes before each of them in its line
-    uint32_t n_cells;           // of the first row
+    uint32_t places[COLUMNS_MAX];       // of each in a row; UINT32_MAX: the table has none
+    char cells[COLUMNS_MAX][CELL_SIZE]; // of the row last read; "" where there is none
+    size_t starts[COLUMNS_MAX];         // bytes before each of them in its row
+    uint32_t n_cells;                   // of the first row
+    struct results_text row;
+    uint64_t line; // on which the row begins
+    char separator;
     struct results_text *errors;
 };
 
-static bool complain(const struct table *t, uint32_t column, const char *what, const char *found)
+static bool complain(const struct table *t, uint32_t column, const char *what)
 {
-    struct import_place place = {t->path, t->input.line, t->starts[column] + 1};
+    struct import_place place = {t->path, t->line, t->starts[column] + 1};
 
-    import_complain(t->errors, &place, "%s, found '%.60s'", what, found);
+    import_complain(t->errors, &place, "%s %s", t->columns[column], what);
     return false;
 }
 
-// Cuts a line into cells, in place. Returns their number; CELLS_MAX + 1 for more.
-static uint32_t split(char *line, char *cells[CELLS_MAX])
+// The separator with which a header has this column; '\0' if there is none.
+static char find_separator(const char *header, const char *column)
 {
-    uint32_t n = 0;
-    char *from = line;
+    char cell[CELL_SIZE];
+    bool is_truncated;
 
-    for (;;) {
-        char *to = from;
-        bool quoted = false;
-        char end;
+    for (const char *separator = UTIL_CSV_SEPARATORS; *separator != '\0'; separator++) {
+        struct util_csv_row row = {
+            .text = header, .size = strcspn(header, "\r\n"), .separator = *separator};
 
-        if (n == CELLS_MAX) {
-            return CELLS_MAX + 1;
-        }
-        cells[n++] = from;
-        for (; *from != '\0' && (quoted || *from != ','); from++) {
-            if (*from == '"' && quoted && from[1] == '"') {
-                *to++ = *from++;
-            } else if (*from == '"') {
-                quoted = !quoted;
-            } else if (*from != '\r') {
-                *to++ = *from;
+        while (util_csv_next(&row, cell, sizeof cell, &is_truncated)) {
+            if (util_csv_same_name(cell, column)) {
+                return *separator;
             }
         }
-        end = *from;
-        *to = '\0';
-        if (end == '\0') {
-            return n;
-        }
-        from++;
     }
+    return '\0';
+}
+
+// The size of what precedes a header: empty rows, and Excel's "sep=;".
+static size_t preamble_size(const char *text)
+{
+    size_t size = strncmp(text, "sep=", 4) == 0 ? 4 : 0;
+
+    return size + strspn(text + size, " \r\n" UTIL_CSV_SEPARATORS);
+}
+
+enum import_kind import_table_kind(const char *head)
+{
+    head += preamble_size(head);
+    return find_separator(head, "stage") == '\0'       ? IMPORT_OTHER
+           : find_separator(head, "launch_ms") != '\0' ? IMPORT_TASKS_TABLE
+           : find_separator(head, "parents") != '\0'   ? IMPORT_STAGES_TABLE
+                                                       : IMPORT_OTHER;
+}
+
+// Reads the lines of one row. Returns false at the end, or after a message with `*good` false.
+static bool read_text(struct table *t, bool *good)
+{
+    bool in_quotes = false;
+    char *line;
+    size_t size;
+
+    results_text_clear(&t->row);
+    t->line = t->input.line + 1;
+    while (t->row.size <= LIMIT_MIB(LIMIT_LINE_MIB) && util_input_line(&t->input, &line, &size)) {
+        results_text_bytes(&t->row, line, size > 0 && line[size - 1] == '\r' ? size - 1 : size);
+        in_quotes = util_csv_ends_in_quotes(line, size, in_quotes);
+        if (t->row.failed) {
+            import_complain_job(t->errors, t->path, &(struct import_job){.limit = NULL});
+            *good = false;
+        }
+        if (!in_quotes || !*good) {
+            return *good;
+        }
+        results_text_char(&t->row, '\n');
+    }
+    if (t->input.problem != NULL) {
+        import_complain_input(t->errors, t->path, &t->input);
+    } else if (in_quotes || t->input.torn) {
+        import_complain(t->errors, &(struct import_place){t->path, t->line, 1}, "%s",
+                        in_quotes ? "a quote in this row is not closed"
+                                  : "the compressed data ends early");
+    }
+    *good = t->input.problem == NULL && !in_quotes && !t->input.torn;
+    return false;
+}
+
+static struct util_csv_row cells_of(struct table *t)
+{
+    return (struct util_csv_row){
+        .text = results_text_string(&t->row), .size = t->row.size, .separator = t->separator};
 }
 
 static bool read_head(struct table *t)
 {
-    char *cells[CELLS_MAX];
-    char *line;
-    size_t size;
+    char cell[CELL_SIZE];
+    bool is_truncated;
+    bool good = true;
 
-    if (!util_input_line(&t->input, &line, &size)) {
-        import_complain(t->errors, &(struct import_place){t->path, 0, 0}, "%s",
-                        t->input.problem != NULL ? t->input.problem : "the table is empty");
-        return false;
-    }
-    t->n_cells = split(line, cells);
-    for (uint32_t c = 0; c < t->n_columns; c++) {
-        t->places[c] = UINT32_MAX;
-        for (uint32_t i = 0; i < t->n_cells && i < CELLS_MAX; i++) {
-            t->places[c] = strcmp(cells[i], t->columns[c]) == 0 ? i : t->places[c];
-        }
-    }
-    return true;
-}
-
-// False at the end, or after a message, when `*good` is false.
-static bool read_row(struct table *t, bool *good)
-{
-    char *cells[CELLS_MAX];
-    char *line = NULL;
-    size_t size = 0;
-    uint32_t n;
-
+    memset(t->places, 0xff, sizeof t->places);
     do {
-        if (!util_input_line(&t->input, &line, &size)) {
-            if (t->input.problem != NULL) {
-                import_complain(t->errors, &(struct import_place){t->path, 0, 0}, "%s",
-                                t->input.problem);
-                *good = false;
+        if (!read_text(t, &good)) {
+            if (good) {
+                import_complain(t->errors, &(struct import_place){t->path, 0, 0},
+                                "the table is empty");
             }
             return false;
         }
-    } while (line[strspn(line, " \r")] == '\0');
-    n = split(line, cells);
-    if (n != t->n_cells) {
-        import_complain(t->errors, &(struct import_place){t->path, t->input.line, 1},
-                        "this row has %u cells, the first row %u", n, t->n_cells);
-        *good = false;
-        return false;
-    }
-    for (uint32_t c = 0; c < t->n_columns; c++) {
-        bool there = t->places[c] < n;
-
-        t->cells[c] = there ? cells[t->places[c]] : "";
-        t->starts[c] = there ? (uint32_t)(cells[t->places[c]] - line) : 0;
+    } while (preamble_size(results_text_string(&t->row)) == t->row.size);
+    t->separator = find_separator(results_text_string(&t->row), "stage");
+    for (struct util_csv_row row = cells_of(t);
+         util_csv_next(&row, cell, sizeof cell, &is_truncated); t->n_cells++) {
+        for (uint32_t c = 0; c < t->n_columns; c++) {
+            t->places[c] = util_csv_same_name(cell, t->columns[c]) ? t->n_cells : t->places[c];
+        }
     }
     return true;
 }
 
-// A whole number from `least` to `most`; an empty cell is `least` or 0, whichever is more.
+// Skips empty rows. Returns false at the end, or after a message with `*good` false.
+static bool read_row(struct table *t, bool *good)
+{
+    char cell[CELL_SIZE];
+    bool is_truncated;
+    bool is_empty = true;
+    uint32_t n = 0;
+
+    while (is_empty && read_text(t, good)) {
+        struct util_csv_row row = cells_of(t);
+
+        for (n = 0; util_csv_next(&row, cell, sizeof cell, &is_truncated); n++) {
+            is_empty = is_empty && cell[0] == '\0';
+            for (uint32_t c = 0; c < t->n_columns; c++) {
+                if (t->places[c] == n) {
+                    memcpy(t->cells[c], cell, strlen(cell) + 1);
+                    t->starts[c] = row.from;
+                    *good = *good && (!is_truncated || complain(t, c, "is over 1,023 bytes long"));
+                }
+            }
+        }
+    }
+    if (!is_empty && n != t->n_cells) {
+        import_complain(t->errors, &(struct import_place){t->path, t->line, 1},
+                        "this row has %u cells, the first row %u", n, t->n_cells);
+        *good = false;
+    }
+    return *good && !is_empty;
+}
+
+static bool is_filled(const struct table *t, uint32_t column)
+{
+    return t->cells[column][0] != '\0' ||
+           complain(t, column, "is empty; fill it in or delete the row");
+}
+
+// Reads a number from `least` to `most`, and rounds it. An empty cell is 0. Exponents are refused,
+// because a spreadsheet that writes 1.79E+12 has dropped the digits that matter.
 static bool number(const struct table *t, uint32_t column, int64_t least, int64_t most,
                    int64_t *value)
 {
-    const char *cell = t->cells[column];
-    char what[96];
+    bool is_negative = t->cells[column][0] == '-';
+    const char *cell = t->cells[column] + (is_negative ? 1 : 0);
+    char digits[CELL_SIZE];
+    char what[128];
     char *end;
 
-    errno = 0;
-    *value = cell[0] == '\0' ? 0 : strtoll(cell, &end, 10);
-    if (cell[0] == '\0' ? least <= 0 : errno == 0 && *end == '\0' && *value >= least &&
-                                           *value <= most) {
+    *value = 0;
+    if (t->cells[column][0] == '\0') {
         return true;
     }
-    (void)snprintf(what, sizeof what, "%s must be a whole number from %" PRId64 " to %" PRId64,
-                   t->columns[column], least, most);
-    return complain(t, column, what, cell);
+    if (util_csv_is_ambiguous(cell, t->separator, '\0')) {
+        return complain(t, column, "is ambiguous; save it without thousands separators");
+    }
+    memcpy(digits, cell, strlen(cell) + 1);
+    util_csv_normalize_number(digits, util_csv_decimal_mark(cell));
+    errno = 0;
+    *value = strtoll(digits, &end, 10);
+    bool is_number = errno == 0 && end != digits && *value >= 0;
+    if (is_number && *end == '.') {
+        *value += end[1] >= '5' && *value < INT64_MAX ? 1 : 0;
+        end += 1 + strspn(end + 1, "0123456789");
+    }
+    *value = is_number && is_negative ? -*value : *value;
+    if (is_number && *end == '\0' && *value >= least && *value <= most) {
+        return true;
+    }
+    (void)snprintf(what, sizeof what,
+                   "must be a whole number from %" PRId64 " to %" PRId64 ", with all its digits",
+                   least, most);
+    return complain(t, column, what);
 }
 
 // A key that a scenario can hold as a name is one. Any other is somebody's text, and kept out.
@@ -174,7 +245,8 @@ static bool read_task(struct import_job *job, const struct table *t)
     int64_t finish_ms = 0;
     int64_t input = 0;
 
-    if (!number(t, INDEX, 0, IMPORT_TASKS_MAX - 1, &index) ||
+    if (!is_filled(t, STAGE) || !is_filled(t, INDEX) || !is_filled(t, LAUNCH) ||
+        !is_filled(t, FINISH) || !number(t, INDEX, 0, IMPORT_TASKS_MAX - 1, &index) ||
         !number(t, ATTEMPT, 0, INT32_MAX, &attempt) ||
         !number(t, LAUNCH, -MS_MAX, MS_MAX, &launch_ms) ||
         !number(t, FINISH, launch_ms, MS_MAX, &finish_ms) ||
@@ -219,13 +291,14 @@ static bool read_tasks(struct import_job *job, const char *path, struct results_
     bool good = util_input_open(&t.input, path);
 
     if (!good) {
-        import_complain(errors, &(struct import_place){path, 0, 0}, "%s", t.input.problem);
+        import_complain_input(errors, path, &t.input);
     }
     good = good && read_head(&t) && has_columns(&t, needed, 4);
     while (good && read_row(&t, &good)) {
         good = read_task(job, &t);
     }
     job->splits_known = t.places[INPUT] != UINT32_MAX;
+    results_text_release(&t.row);
     util_input_close(&t.input);
     return good;
 }
@@ -252,8 +325,8 @@ static bool read_parents(struct import_job *job, const struct table *t, uint32_t
         if (good) {
             import_job_add_edge(job, from, stage, false);
         } else if (key != NULL) {
-            (void)complain(t, PARENTS, "parents must be stages of the table of tasks, with blanks "
-                                       "between them", key);
+            (void)complain(t, PARENTS, "must be stages of the table of tasks, with blanks "
+                                       "between them");
         }
         free(key);
         at += size + strspn(at + size, " ");
@@ -269,8 +342,7 @@ static bool read_stage(struct import_job *job, const struct table *t)
     int64_t complete_ms = 0;
 
     if (stage == UINT32_MAX || job->stages[stage].listed) {
-        return complain(t, ID, "stage must be one of the table of tasks, and in one row",
-                        t->cells[ID]);
+        return complain(t, ID, "must be one of the table of tasks, and in one row");
     }
     job->stages[stage].listed = true;
     if (!number(t, TASKS, 0, IMPORT_TASKS_MAX, &tasks) ||
@@ -296,12 +368,13 @@ static bool read_stages(struct import_job *job, const char *path, struct results
     bool good = util_input_open(&t.input, path);
 
     if (!good) {
-        import_complain(errors, &(struct import_place){path, 0, 0}, "%s", t.input.problem);
+        import_complain_input(errors, path, &t.input);
     }
     good = good && read_head(&t) && has_columns(&t, needed, 2);
     while (good && read_row(&t, &good)) {
         good = read_stage(job, &t);
     }
+    results_text_release(&t.row);
     util_input_close(&t.input);
     return good;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "importers/folder.h"
 #include "importers/import.h"
 #include "importers/read.h"
 #include "importers/write.h"
@@ -129,20 +130,23 @@ static bool convert(struct results_import_job *whole, const char *path, enum imp
     import_job_init(&job, kind);
     good = read_job(&job, path, document, errors) && write_job(whole, &job, path, name, errors);
     if (job.failed || whole->scenario.failed) {
-        good = complain(path, errors, job.limit != NULL ? job.limit : "out of memory");
+        import_complain_job(errors, path, &job);
+        good = false;
     }
+    whole->is_streaming = job.is_streaming;
     import_job_release(&job);
     json_decref(document);
     return good;
 }
 
-void results_import_scenario(const char *path, struct results_text *scenario,
-                             struct results_text *errors)
+static void read_scenario(const char *path, struct results_text *scenario,
+                          struct results_text *errors)
 {
     struct results_import_job whole = {0};
     struct results_text name = {0};
     json_t *document;
-    enum import_kind kind = import_recognise(path, &document, NULL);
+    enum import_kind kind =
+        import_recognise(path, &document, import_begins_as_record(path) ? errors : NULL);
 
     if (kind <= IMPORT_OTHER) {
         json_decref(document);
@@ -159,8 +163,17 @@ void results_import_scenario(const char *path, struct results_text *scenario,
     results_text_release(&name);
 }
 
-enum results_import_found results_import_job(struct results_import_job *whole, const char *path,
-                                             struct results_text *errors)
+void results_import_scenario(const char *path, struct results_text *scenario,
+                             struct results_text *errors)
+{
+    struct results_text room = {0};
+
+    read_scenario(import_resolve(path, &room), scenario, errors);
+    results_text_release(&room);
+}
+
+static enum results_import_found read_whole(struct results_import_job *whole, const char *path,
+                                            struct results_text *errors)
 {
     json_t *document;
     enum import_kind kind = import_recognise(path, &document, errors);
@@ -176,6 +189,17 @@ enum results_import_found results_import_job(struct results_import_job *whole, c
     }
     return convert(whole, path, kind, document, NAME, errors) ? RESULTS_IMPORT_JOB
                                                               : RESULTS_IMPORT_NONE;
+}
+
+enum results_import_found results_import_job(struct results_import_job *whole, const char *path,
+                                             struct results_text *errors)
+{
+    struct results_text room = {0};
+    enum results_import_found found = read_whole(
+        whole, results_import_is_job_folder(path) ? import_resolve(path, &room) : path, errors);
+
+    results_text_release(&room);
+    return found;
 }
 
 void results_import_job_release(struct results_import_job *job)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// WfCommons' WfFormat from version 1.4 on: programs that wait for each other's files. Programs that
+// WfCommons' WfFormat from version 1.5 on: programs that wait for each other's files. Programs that
 // wait for the same ones, and that the same ones wait for, are the subtasks of a stage: then each
 // stage reads all of another one or nothing of it, and no edge is added or lost.
 #include <inttypes.h>
@@ -247,7 +247,7 @@ bool import_read_workflow(struct import_job *job, const char *path, const json_t
     read_machines(job, execution);
     if (!good) {
         import_complain(errors, &(struct import_place){path, 0, 0},
-                        "the workflow has no specification.tasks; WfFormat 1.4 and later have");
+                        "the workflow has no specification.tasks; convert it to WfFormat 1.5");
     }
     good = good && index_tasks(&w) && collect_edges(&w) && make_graph(&w);
     free(w.parents);

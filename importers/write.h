@@ -28,5 +28,7 @@ void import_write_table(struct results_text *text, const struct import_job *job,
 // Appends the name of a job's scenario: that of its file without folder and ending, as far as a
 // name may hold it.
 void import_name(struct results_text *name, const char *path);
+// The same for the scenario's file, whose name keeps letters outside ASCII.
+void import_file_stem(struct results_text *stem, const char *path);
 
 #endif

@@ -2,9 +2,11 @@
 #define _XOPEN_SOURCE 700
 #include "util/replace_file.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -29,6 +31,40 @@ static int write_durably(const char *path, const struct results_text *text, int 
     return error;
 }
 
+// Whether `name` is TARGET.PID.tmp, and that process has ended.
+static bool is_abandoned(const char *name, const char *target)
+{
+    size_t size = strlen(target);
+    char *end;
+
+    if (strncmp(name, target, size) != 0 || name[size] != '.' || name[size + 1] < '1' ||
+        name[size + 1] > '9') {
+        return false;
+    }
+    long long pid = strtoll(name + size + 1, &end, 10);
+    return strcmp(end, ".tmp") == 0 && pid <= INT32_MAX && kill((pid_t)pid, 0) != 0 &&
+           errno == ESRCH;
+}
+
+// Removes what killed writers of this file left behind. A failure to do so harms nothing.
+static void remove_abandoned(const char *target)
+{
+    const char *slash = strrchr(target, '/');
+    char *path = slash != NULL ? strndup(target, (size_t)(slash - target) + 1) : strdup(".");
+    DIR *folder = path != NULL ? opendir(path) : NULL;
+
+    free(path);
+    if (folder == NULL) {
+        return;
+    }
+    for (const struct dirent *entry = readdir(folder); entry != NULL; entry = readdir(folder)) {
+        if (is_abandoned(entry->d_name, slash != NULL ? slash + 1 : target)) {
+            (void)unlinkat(dirfd(folder), entry->d_name, 0);
+        }
+    }
+    (void)closedir(folder);
+}
+
 // A symbolic link keeps pointing to the file, which is replaced where it really is.
 static int replace(const char *target, const struct results_text *text, uint64_t unique,
                    const struct stat *old)
@@ -40,6 +76,7 @@ static int replace(const char *target, const struct results_text *text, uint64_t
     if (written == NULL) {
         return ENOMEM;
     }
+    remove_abandoned(target);
     (void)snprintf(written, size, "%s.%" PRIu64 ".tmp", target, unique);
     error = write_durably(written, text, O_CREAT | O_TRUNC);
     if (error == 0 && old != NULL && chmod(written, old->st_mode & 0777) != 0) {

@@ -9,7 +9,7 @@
 
 // Returns 0 or an errno value; then what was there before is untouched. `unique` makes the
 // temporary name one's own (a process id). A path that is no regular file (a pipe, a device) is
-// written directly.
+// written directly. Temporary files of this path whose process has ended are removed.
 int results_replace_file(const char *path, const struct results_text *text, uint64_t unique);
 
 #endif

@@ -259,6 +259,11 @@ static void put_failover(struct results_text *page, const struct story *story,
                         story->processes[after->process].version);
     put_outage(page, f, predicted);
     put_kept(page, &verdict, f);
+    if (f->begins_late) {
+        results_text_add(page, "Note      the old log begins late, after the job started. Subtasks "
+                               "that finished before\n          it and were not recovered are not "
+                               "counted; add the rotated files\n");
+    }
     put_outcome(page, &verdict);
     for (uint32_t i = 0; i < verdict.n_causes; i++) {
         put_cause(page, story, &verdict.causes[i], i == 0 ? "Why       " : "And       ");
@@ -344,6 +349,7 @@ static void json_failover(struct results_json *json, const struct story *story,
     results_json_put_u64(json, "finished", f->finished);
     results_json_put_u64(json, "ran_again", f->rerun);
     results_json_put_bool(json, "outputs_deleted", verdict.dropped);
+    results_json_put_bool(json, "log_begins_late", f->begins_late);
     results_json_put_bool(json, "hangs", verdict.hangs);
     results_json_put_bool(json, "possible_wrong_output", verdict.may_duplicate);
     results_json_put_string(json, "state",

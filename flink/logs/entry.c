@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <jansson.h>
+#include "importers/document.h"
 
 #define CAUSES_MAX 16   // of an exception that are written one in the other
 #define OBJECTS_MAX 32u // of an entry in which a name is looked for
@@ -26,7 +26,8 @@ static json_t *member(const json_t *object, const char *const *names)
 static json_t *message_of(const json_t *object)
 {
     static const char *const names[] = {"message", "msg",         "log",          "MESSAGE",
-                                        "line",    "textPayload", "full_message", NULL};
+                                        "line",    "textPayload", "full_message", "@message",
+                                        NULL};
 
     for (size_t i = 0; names[i] != NULL; i++) {
         json_t *found = json_object_get(object, names[i]);
@@ -155,7 +156,8 @@ static void find_source(char source[LOG_SOURCE_SIZE], json_t *entry)
 {
     static const char *const names[] = {
         "pod_name",       "kubernetes.pod_name", "kubernetes.pod.name", "k8s.pod.name", "pod",
-        "container_name", "hostname",            "host.name",           "host"};
+        "container_name", "hostname",            "host.name",           "host",
+        "logStreamName",  "@logStream",          "logStream"};
     json_t *objects[OBJECTS_MAX] = {entry};
     uint32_t n = 1;
 
@@ -177,9 +179,11 @@ static void find_source(char source[LOG_SOURCE_SIZE], json_t *entry)
 bool log_entry_read(struct results_text *text, char source[LOG_SOURCE_SIZE], const char *line,
                     size_t size)
 {
-    json_t *object = json_loadb(line, size, JSON_DISABLE_EOF_CHECK | JSON_ALLOW_NUL, NULL);
+    struct import_json json = {0};
+    json_t *object = import_json_parse(&json, line, size, JSON_DISABLE_EOF_CHECK);
     bool good = json_is_object(object) && put_entry(text, object);
 
+    text->failed = text->failed || json.is_out_of_memory;
     if (good) {
         find_source(source, object);
     }

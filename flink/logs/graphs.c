@@ -2,22 +2,28 @@
 #include "flink/logs/graphs.h"
 #include "util/array.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include <jansson.h>
+
 // The number of a graph from 1; 0: out of memory. Subtasks of one follow each other, so that the
 // search mostly ends with the number before.
-static uint32_t number_of(struct story *story, uint64_t id, uint32_t before)
+static uint32_t number_of(struct story *story, json_t *numbers, uint64_t id, uint32_t before)
 {
+    char key[17];
+
     if (before != 0 && story->graphs[before - 1].id == id) {
         return before;
     }
-    for (uint32_t i = 0; i < story->n_graphs; i++) {
-        if (story->graphs[i].id == id) {
-            return i + 1;
-        }
+    (void)snprintf(key, sizeof key, "%" PRIx64, id);
+    if (json_object_get(numbers, key) != NULL) {
+        return (uint32_t)json_integer_value(json_object_get(numbers, key));
     }
-    if (!UTIL_ARRAY_RESERVE(story->graphs, story->graphs_capacity, story->n_graphs + 1)) {
+    if (!UTIL_ARRAY_RESERVE(story->graphs, story->graphs_capacity, story->n_graphs + 1) ||
+        json_object_set_new(numbers, key, json_integer(story->n_graphs + 1)) != 0) {
         return 0;
     }
     story->graphs[story->n_graphs++] = (struct story_graph){.id = id, .at_ms = INT64_MAX};
@@ -33,6 +39,7 @@ static bool begins_graph(const struct story_event *event)
 
 bool story_find_graphs(struct story *story)
 {
+    json_t *numbers = json_object(); // of the graphs, by id
     const char *job = NULL;
     uint32_t number = 0;
 
@@ -45,8 +52,9 @@ bool story_find_graphs(struct story *story)
         if (event->graph == 0) {
             continue;
         }
-        number = number_of(story, event->graph, number);
+        number = number_of(story, numbers, event->graph, number);
         if (number == 0) {
+            json_decref(numbers);
             return false;
         }
         event->graph = number;
@@ -58,6 +66,7 @@ bool story_find_graphs(struct story *story)
         }
         graph->process = event->process + 1;
     }
+    json_decref(numbers);
     return true;
 }
 

@@ -16,33 +16,11 @@ static const char *refused(const char *head, size_t size)
          "it is of Flink's event log: recoup store verify reads its folder"},
         {"\xac\xed\0\5", 12, 4,
          "it is of Flink's event log: recoup store verify reads its folder"},
-        {"{\"took\":", 0, 8, "it is the answer to a search: write one entry a line, by "
-                             "jq -c '.hits.hits[]'"},
     };
     const char *found =
         util_input_match(formats, sizeof formats / sizeof formats[0], head, size);
 
     return found != NULL ? found : util_input_foreign(head, size);
-}
-
-// JSON in which an entry is not a line.
-static const char *refused_json(const char *head, size_t size)
-{
-    size_t next = 1;
-    bool broken = false;
-
-    for (; next < size && strchr(" \t\r\n", head[next]) != NULL && head[next] != '\0'; next++) {
-        broken = broken || head[next] == '\n';
-    }
-    if (next >= size) {
-        return NULL;
-    }
-    if (head[0] == '[' && head[next] == '{') {
-        return "its entries are one list in JSON: write one a line, by jq -c '.[]'";
-    }
-    return head[0] == '{' && head[next] == '"' && broken
-               ? "its entries in JSON take several lines: write one a line, by jq -c ."
-               : NULL;
 }
 
 bool log_lines_open(struct log_lines *lines, const char *path)
@@ -59,7 +37,7 @@ bool log_lines_open(struct log_lines *lines, const char *path)
     }
     head = util_input_peek(&lines->input, UTIL_INPUT_HEAD, &size);
     lines->problem = refused(head, size);
-    lines->problem = lines->problem != NULL ? lines->problem : refused_json(head, size);
+    lines->is_export = log_export_matches(head, size);
     lines->foreign = lines->problem != NULL;
     return !lines->foreign;
 }
@@ -68,6 +46,7 @@ void log_lines_close(struct log_lines *lines)
 {
     util_input_close(&lines->input);
     results_text_release(&lines->unwrapped);
+    results_text_release(&lines->export.entry);
 }
 
 // --- what stands in front ------------------------------------------------------------------------
@@ -165,6 +144,23 @@ static bool unwrap(struct log_lines *lines, const char *line, size_t size)
     return true;
 }
 
+// Reads a line of the file, or an entry of an export.
+static bool read_next(struct log_lines *lines, struct log_line *line)
+{
+    bool found = lines->is_export ? log_export_next(&lines->export, &lines->input)
+                                  : util_input_line(&lines->input, &line->text, &line->size);
+
+    lines->number = lines->is_export ? lines->export.line : lines->input.line;
+    if (!found) {
+        lines->problem = lines->is_export ? lines->export.problem : lines->input.problem;
+    } else if (lines->is_export) {
+        (void)results_text_string(&lines->export.entry); // ends it with a zero
+        line->text = lines->export.entry.data;
+        line->size = lines->export.entry.size;
+    }
+    return found;
+}
+
 bool log_lines_next(struct log_lines *lines, struct log_line *line)
 {
     size_t prefix;
@@ -172,21 +168,23 @@ bool log_lines_next(struct log_lines *lines, struct log_line *line)
     if (lines->at < lines->unwrapped.size) {
         line->text = lines->unwrapped.data + lines->at;
     } else {
-        if (!util_input_line(&lines->input, &line->text, &line->size)) {
-            lines->problem = lines->input.problem;
+        if (lines->unwrapped.failed || !read_next(lines, line)) {
             return false;
         }
         prefix = take_source(lines, line->text);
         line->text += prefix;
         line->size -= prefix;
-        line->number = lines->input.line;
+        line->number = lines->number;
         if (!unwrap(lines, line->text, line->size)) {
             return true;
+        }
+        if (lines->unwrapped.failed) {
+            return false;
         }
         (void)results_text_string(&lines->unwrapped); // ends it with a zero
         line->text = lines->unwrapped.data;
     }
-    line->number = lines->input.line;
+    line->number = lines->number;
     line->size = strcspn(line->text, "\n");
     lines->at += line->size + 1;
     line->text[line->size] = '\0';

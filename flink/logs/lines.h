@@ -5,11 +5,15 @@
 #define RECOUP_FLINK_LOGS_LINES_H
 
 #include "flink/logs/entry.h"
+#include "flink/logs/export.h"
 #include "util/input/input.h"
 #include "util/text.h"
 
 struct log_lines {
     struct util_input input;
+    bool is_export;
+    struct log_export export;
+    uint64_t number; // of the line or entry last read
     struct results_text unwrapped; // of a JSON object: its time, its message, its stack trace
     size_t at;                     // in that, of the next line
     char source[LOG_SOURCE_SIZE]; // whose the line is, where a file holds several; "": not said

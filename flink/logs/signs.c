@@ -159,6 +159,22 @@ static void read_details(struct sign_line *found, const char *line, const char *
     }
 }
 
+// Flink logs a job's name as it is. If that has a line feed, the id and the rest of the message are
+// on a line of their own.
+static bool read_continuation(struct sign_line *found, const char *line)
+{
+    const char *start = strstr(line, ") under job master id ");
+    const char *end = start != NULL ? start : strstr(line, ") switched from state ");
+
+    if (end == NULL || end - line < 33 || end[-33] != '(' ||
+        strspn(end - 32, "0123456789abcdef") != 32 || is_application_state(line, end)) {
+        return false;
+    }
+    found->sign = start != NULL ? SIGN_JOB_STARTS : SIGN_JOB_STATE;
+    read_details(found, line, end - 33, end);
+    return true;
+}
+
 bool sign_read(struct sign_line *found, const char *line, size_t size)
 {
     memset(found, 0, sizeof *found);
@@ -172,6 +188,9 @@ bool sign_read(struct sign_line *found, const char *line, size_t size)
 
         if (then != NULL && rows[i].sign == SIGN_JOB_STATE && is_application_state(line, at)) {
             break;
+        }
+        if (rows[i].sign == SIGN_DEPLOYS && read_continuation(found, line)) {
+            break; // the rows about jobs did not match
         }
         if (then != NULL) {
             found->sign = rows[i].sign;

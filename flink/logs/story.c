@@ -16,6 +16,7 @@
 #include "scenarios/loader/scenario.h"
 #include "util/array.h"
 #include "util/shown.h"
+#include "util/sort.h"
 
 #define CONNECTION_SLACK_MS 2000 // a worker may notice before the last line of a log is written
 #define SILENCE_MS 2000          // shorter than any session or lease
@@ -252,7 +253,7 @@ static bool take_lines(struct story *story, const char *path, struct log_lines *
         steps += story->processes[i].steps;
     }
     *problem = lines->problem != NULL ? lines->problem
-               : lines->input.line == 0
+               : lines->number == 0
                    ? "it is empty"
                : timed ? "its newest line stands first; save it with the oldest first, or turn it "
                          "round by tac"
@@ -271,8 +272,10 @@ bool story_read(struct story *story, const char *path, struct results_text *erro
     const char *problem = lines.problem;
     bool told = opened && take_lines(story, path, &lines, &problem);
     const char *other = told || lines.problem != NULL ? NULL : results_import_what(path);
-    char text[128];
+    char text[512];
 
+    story->failed = story->failed || lines.input.error == UTIL_INPUT_NO_MEMORY ||
+                    lines.unwrapped.failed || lines.export.entry.failed;
     if (told && (lines.problem != NULL || lines.input.torn)) {
         (void)snprintf(text, sizeof text, "%s; what stands before counts",
                        lines.problem != NULL ? lines.problem : "the compressed data ends early");
@@ -321,6 +324,28 @@ static void name_starts(struct story *story, const uint32_t *starts, uint32_t n)
     }
 }
 
+static bool starts_before(const void *left, const void *right, const void *context)
+{
+    const struct story_event *events = context;
+    uint32_t a = *(const uint32_t *)left;
+    uint32_t b = *(const uint32_t *)right;
+
+    return events[a].at_ms != events[b].at_ms ? events[a].at_ms < events[b].at_ms : a < b;
+}
+
+static int compare_jobs(const struct story_event *a, const struct story_event *b)
+{
+    return strcmp(a->job != NULL ? a->job : "", b->job != NULL ? b->job : "");
+}
+
+static bool job_before(const void *left, const void *right, const void *context)
+{
+    const struct story_event *events = context;
+    int order = compare_jobs(&events[*(const uint32_t *)left], &events[*(const uint32_t *)right]);
+
+    return order != 0 ? order < 0 : starts_before(left, right, context);
+}
+
 // The starts of jobs, by their time. Returns their number; 0 also when memory is out.
 static uint32_t find_starts(struct story *story, uint32_t **starts)
 {
@@ -332,17 +357,11 @@ static uint32_t find_starts(struct story *story, uint32_t **starts)
         return 0;
     }
     for (uint32_t i = 0; i < story->n_events; i++) {
-        uint32_t at = n;
-
-        if (story->events[i].sign != SIGN_JOB_STARTS || is_continued(&story->events[i])) {
-            continue;
+        if (story->events[i].sign == SIGN_JOB_STARTS && !is_continued(&story->events[i])) {
+            (*starts)[n++] = i;
         }
-        for (; at > 0 && story->events[(*starts)[at - 1]].at_ms > story->events[i].at_ms; at--) {
-            (*starts)[at] = (*starts)[at - 1];
-        }
-        (*starts)[at] = i;
-        n++;
     }
+    util_sort(*starts, n, sizeof **starts, starts_before, story->events);
     name_starts(story, *starts, n);
     return n;
 }
@@ -466,6 +485,7 @@ static void follow(struct story *story, struct subtasks *finished, struct duplic
     struct subtasks confirmed = {.slots = NULL}; // recovered or finished under this JobManager
     // A filtered log may lack the lines about recovered subtasks.
     bool shows_recovered = f->works_ms == 0 || f->recovers_ms == 0;
+    bool has_scheduled = false;
 
     for (uint32_t i = start; i < story->n_events && story->events[i].process == begin->process;
          i++) {
@@ -478,10 +498,14 @@ static void follow(struct story *story, struct subtasks *finished, struct duplic
         if (story_is_scheduled(e)) {
             bool again = subtasks_set(finished, e->vertex, e->subtask, false, &story->failed);
 
+            has_scheduled = true;
             f->rerun += again ? 1 : 0;
             f->taken_back += again && f->troubled_ms == 0 ? 1 : 0;
         } else if (strcmp(e->state, "FINISHED") == 0) {
-            (void)subtasks_set(finished, e->vertex, e->subtask, true, &story->failed);
+            bool was_known = subtasks_set(finished, e->vertex, e->subtask, true, &story->failed);
+
+            // A recovered subtask had finished, even if the old log has lost that line.
+            f->finished += !was_known && !has_scheduled ? 1 : 0;
             (void)subtasks_set(&confirmed, e->vertex, e->subtask, true, &story->failed);
             shows_recovered = shows_recovered || e->at_ms <= f->works_ms;
         }
@@ -543,7 +567,7 @@ static void tell_run(struct story *story, const uint32_t *starts, uint32_t n, in
     if (story->orphan == STORY_NONE && is_recovered(story, starts[0])) {
         story->orphan = starts[0]; // the log of the JobManager before is missing
     }
-    for (uint32_t i = 0; i < n && !story->failed; i++) {
+    for (uint32_t i = 0; n > 1 && i < n && !story->failed; i++) {
         int64_t until_ms = i + 1 < n ? story->events[starts[i + 1]].at_ms : end_ms;
         struct story_failover *f = &story->failovers[story->n_failovers];
 
@@ -555,6 +579,7 @@ static void tell_run(struct story *story, const uint32_t *starts, uint32_t n, in
             for (int sign = 0; sign < SIGNS; sign++) {
                 f->evidence[sign] = STORY_NONE;
             }
+            f->begins_late = story->events[starts[0]].text[0] == '\0'; // note_leader;
             find_death(story, f);
             find_phases(story, f, until_ms);
             f->stopped = f->how == STORY_DEATH_STOPPED ||
@@ -574,8 +599,8 @@ static bool is_next_run(const struct story *story, uint32_t before, uint32_t sta
     const struct story_event *first = &story->events[before];
     bool ended = false;
 
-    for (uint32_t i = before; i < story->n_events && story->events[i].process == first->process;
-         i++) {
+    for (uint32_t i = before;
+         !ended && i < story->n_events && story->events[i].process == first->process; i++) {
         const struct story_event *e = &story->events[i];
 
         ended = ended || (e->sign == SIGN_JOB_STATE && e->at_ms <= story->events[start].at_ms &&
@@ -618,6 +643,37 @@ static uint32_t count_together(const struct story *story, const struct story_fai
     return n;
 }
 
+// Tells the jobs in the order of their first starts. `by_job` is a copy of `starts`.
+static void tell_jobs(struct story *story, const uint32_t *starts, uint32_t *by_job, uint32_t n)
+{
+    const struct story_event *events = story->events;
+
+    util_sort(by_job, n, sizeof *by_job, job_before, events);
+    for (uint32_t i = 0; i < n && !story->failed; i++) {
+        const struct story_event *start = &events[starts[i]];
+        uint32_t first = 0;
+
+        for (uint32_t high = n; first < high;) {
+            uint32_t middle = first + (high - first) / 2;
+
+            if (compare_jobs(&events[by_job[middle]], start) < 0) {
+                first = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        if (start->job == NULL || by_job[first] != starts[i]) {
+            continue;
+        }
+        uint32_t end = first + 1;
+        while (end < n && compare_jobs(&events[by_job[end]], start) == 0) {
+            end++;
+        }
+        story->n_jobs++;
+        tell_job(story, &by_job[first], end - first);
+    }
+}
+
 bool story_tell(struct story *story)
 {
     uint32_t *starts;
@@ -628,23 +684,9 @@ bool story_tell(struct story *story)
     story->orphan = STORY_NONE;
     story->failovers = calloc((size_t)n + 1, sizeof *story->failovers);
     story->failed = story->failed || !joined || own == NULL || story->failovers == NULL;
-    for (uint32_t i = 0; i < n && !story->failed; i++) {
-        const char *job = story->events[starts[i]].job;
-        uint32_t n_own = 0;
-        bool told = job == NULL;
-
-        for (uint32_t k = 0; k < n && job != NULL; k++) {
-            const char *other = story->events[starts[k]].job;
-
-            if (other != NULL && strcmp(other, job) == 0) {
-                told = told || k < i;
-                own[n_own++] = starts[k];
-            }
-        }
-        if (!told) {
-            story->n_jobs++;
-            tell_job(story, own, n_own);
-        }
+    if (!story->failed) {
+        memcpy(own, starts, n * sizeof *own);
+        tell_jobs(story, starts, own, n);
     }
     for (uint32_t i = 0; i < story->n_failovers && !story->failed; i++) {
         uint32_t n_together = count_together(story, &story->failovers[i]);

@@ -75,6 +75,7 @@ struct story_failover {
     uint32_t taken_back;      // of those by the recovery itself, before any subtask failed
     uint32_t written_twice;   // sink writers that ran again after their committer had started
     uint32_t read_twice;      // recovered InputFormat subtasks whose splits were assigned again
+    bool begins_late;         // the start of the job is not in the logs
     int64_t back_ms;          // of one that hung: when it went on
     bool stopped; // and did not die; or one before it was, and nobody had recovered the job since
     int64_t troubled_ms;      // when the first subtask failed under the new one; 0: none did
