@@ -187,6 +187,9 @@ void cli_complain_lines(struct results_text *lines)
 {
     const char *line = results_text_string(lines);
 
+    if (lines->failed) {
+        cli_complain("out of memory");
+    }
     while (*line != '\0') {
         size_t size = strcspn(line, "\n");
 

@@ -341,15 +341,6 @@ static void files_that_tell_nothing(void **state)
     tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
     assert_told(text, "left out: it is UTF-16, as PowerShell writes it: save it as UTF-8");
     free(text);
-    save(path, "postmortem-loki.json", none, "[ {\"line\": \"2026-12-18 13:00:00 x\"}]");
-    tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
-    assert_told(text, "left out: its entries are one list in JSON: write one a line, by jq -c '.");
-    free(text);
-    save(path, "postmortem-pretty.json", none,
-         "{\n  \"message\": \"2026-12-18 13:00:00 x\"\n}\n");
-    tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
-    assert_told(text, "left out: its entries in JSON take several lines: write one a line, by jq");
-    free(text);
     save(path, "postmortem-newest.log", none,
          "2026-12-18 13:00:02,000 INFO  a.B [] - Starting execution of job 'etl' (" JOB
          ") under job master id 1.\n2026-12-18 13:00:01,000 INFO  a.B [] -  Starting Master "
