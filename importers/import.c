@@ -449,12 +449,26 @@ static bool locate_config(struct importing *m)
     return m->outcome == RESULTS_IMPORTED;
 }
 
+// Parts of rolled event logs do not count.
+static bool has_many_jobs(const struct results_import_request *request)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < request->n_files && n <= IMPORT_REPORT_WHOLE_MAX; i++) {
+        struct results_text room = {0};
+
+        n += import_resolve(request->files[i], &room) == request->files[i] ? 1 : 0;
+        results_text_release(&room);
+    }
+    return n > IMPORT_REPORT_WHOLE_MAX;
+}
+
 enum results_imported results_import(const struct results_import_request *request,
                                      struct results_text *page, struct results_text *errors)
 {
     struct importing m = {.request = request, .page = page, .errors = errors};
 
-    m.is_brief = request->n_files > IMPORT_REPORT_WHOLE_MAX;
+    m.is_brief = has_many_jobs(request);
     m.parts = calloc((size_t)request->n_files + 1, sizeof *m.parts);
     if (m.parts == NULL) {
         results_text_add(errors, "out of memory\n");

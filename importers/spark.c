@@ -134,6 +134,21 @@ static void read_task_end(struct spark *s, const json_t *event)
     }
 }
 
+// Where no stage completed, the finished tasks are all there is to import.
+static void keep_started_stages(struct import_job *job)
+{
+    const char *key;
+    json_t *value;
+
+    json_object_foreach(job->stage_keys, key, value) {
+        struct import_stage *stage = &job->stages[json_integer_value(value)];
+
+        (void)snprintf(stage->name, IMPORT_NAME_SIZE, "stage-%s", key);
+        stage->parallelism = 0;
+    }
+    job->unfinished = true;
+}
+
 // Removes the stages that did not complete or have no tasks, and the tasks of these.
 static void keep_complete_stages(struct spark *s)
 {
@@ -360,16 +375,14 @@ bool import_read_spark(struct import_job *job, const char *path, struct results_
     job->splits_known = true;
     job->driven = true;
     good = good && read_log(&s, path, errors);
+    if (good && json_object_size(s.parents) == 0) {
+        keep_started_stages(job);
+    }
     if (good) {
         keep_complete_stages(&s);
         place_retries(job);
         read_edges(&s);
         job->unfinished = job->unfinished || json_object_size(s.open) > 0;
-    }
-    if (good && job->n_stages == 0) {
-        import_complain(errors, &(struct import_place){path, 0, 0},
-                        "no stage in it has completed; import a run that finished");
-        good = false;
     }
     json_decref(s.rdds);
     json_decref(s.ran);

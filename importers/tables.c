@@ -245,8 +245,8 @@ static bool read_task(struct import_job *job, const struct table *t)
     int64_t finish_ms = 0;
     int64_t input = 0;
 
-    if (!is_filled(t, STAGE) || !is_filled(t, INDEX) || !is_filled(t, LAUNCH) ||
-        !is_filled(t, FINISH) || !number(t, INDEX, 0, IMPORT_TASKS_MAX - 1, &index) ||
+    if (!is_filled(t, INDEX) || !is_filled(t, LAUNCH) || !is_filled(t, FINISH) ||
+        !number(t, INDEX, 0, IMPORT_TASKS_MAX - 1, &index) ||
         !number(t, ATTEMPT, 0, INT32_MAX, &attempt) ||
         !number(t, LAUNCH, -MS_MAX, MS_MAX, &launch_ms) ||
         !number(t, FINISH, launch_ms, MS_MAX, &finish_ms) ||

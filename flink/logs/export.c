@@ -13,8 +13,8 @@ static bool is_blank(char c)
 // Whether the text ends with the key of a list of entries.
 static bool ends_with_list_key(const char *text, size_t size)
 {
-    static const char *const keys[] = {"\"events\":", "\"logEvents\":", "\"entries\":",
-                                       "\"hits\":"};
+    static const char *const keys[] = {
+        "\"events\":", "\"logEvents\":", "\"entries\":", "\"hits\":"};
 
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         size_t n = strlen(keys[i]);
@@ -105,8 +105,9 @@ bool log_export_next(struct log_export *export, struct util_input *input)
             return true;
         }
     }
-    export->problem = export->entry.failed ? "out of memory"
-                                           : "an entry is longer than the limit of " LIMIT_TEXT(
-                                                 LIMIT_LINE_MIB) " MiB";
+    export->problem =
+        export->entry.failed
+            ? "out of memory"
+            : "an entry is longer than the limit of " LIMIT_TEXT(LIMIT_LINE_MIB) " MiB";
     return false;
 }

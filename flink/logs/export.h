@@ -8,7 +8,7 @@
 #include "util/input/input.h"
 #include "util/text.h"
 
-struct log_export { // zero it before use
+struct log_export {            // zero it before use
     struct results_text entry; // the last one, without blanks between its tokens
     uint64_t line;             // on which it begins
     const char *problem;       // NULL without an error

@@ -84,6 +84,10 @@ class Leftovers(unittest.TestCase):
         self.save("log", stage_text(0) + torn + "\n" + stage_text(1))
         self.assertIn("log:4:", self.recoup("import", "log", codes=[2]))
 
+    def test_no_stage_completed(self):
+        text = self.recoup("import", self.save("log", lines(task(0, 0, 0), task(0, 3, 0))))
+        self.assertRegex(text, "(?s)1 stage, 2 subtasks.*did not finish")
+
     def test_retry_without_partition_ids(self):
         self.save("log", lines(task(0, 0, 0), task(0, 2, 0),
                                completed(0, 4, **{"Failure Reason": "lost"}),

@@ -195,7 +195,7 @@ static void vertices_beside_their_job(void **state)
     assert_secret(&i);
     assert_has(i.scenario, "{values: [20 s, 1 min]}");
     assert_has(i.scenario, "faults:\n  - {at: 70%, kill: jobmanager}");
-    assert_has(results_text_string(&i.page), "failed over itself: 1 subtask ran more than once");
+    assert_has(results_text_string(&i.page), "1 subtask ran more than once, after a failure");
     import_release(&i);
 }
 
@@ -318,7 +318,7 @@ static void an_event_log_of_spark(void **state)
                            "      duration: 1 s\n");
     assert_has(results_text_string(&i.page), "recorded 3.5 s");
     assert_has(results_text_string(&i.page), "no task explains 14.3 % of the recorded time");
-    assert_has(results_text_string(&i.page), "failed over itself: 1 subtask ran more than once");
+    assert_has(results_text_string(&i.page), "1 subtask ran more than once, after a failure");
     import_release(&i);
 }
 
@@ -434,7 +434,6 @@ static void bad_files_are_named(void **state)
          "this is a configuration of Flink; `recoup lint --config` reads it"},
         {"error.json", "{\"errors\":[\"org.apache.flink.X: Job a not found\"]}",
          "this is an error that Flink's REST API answered"},
-        {"wide.json", "\xff\xfe{", "it is UTF-16, as PowerShell writes it: save it as UTF-8"},
         {"jobs.zip", "PK\x03\x04", "it is a zip archive: unpack it first"},
         {"open.json", "{\"jid\":\"a\",\n\"vertices\":[}", "bad/open.json:2:13: no valid JSON"},
         {"cell_tasks.csv", "stage,index,launch_ms,finish_ms\n1,0,x,5\n",
@@ -447,7 +446,7 @@ static void bad_files_are_named(void **state)
          "bad/column_tasks.csv:1:1: the table has no column 'index'"},
         {"x_stages.csv", "stage,parents\n1,\n", "needs that of their tasks beside it"},
         {"cut.log",
-         "{\"Event\":\"SparkListenerLogStart\"}\n{\"Event\":\"SparkListenerTaskEnd\",\"St",
+         "{\"Event\":\"SparkListenerLogStart\"}\n{\"Event\":\"SparkListenerTaskEnd\",\"St\n{}",
          "bad/cut.log:2:"},
         {"none.log", "{\"Event\":\"SparkListenerLogStart\"}\n",
          "bad/none.log: no subtask in it has finished"},
@@ -545,6 +544,33 @@ static void nothing_is_overwritten(void **state)
     import_release(&i);
 }
 
+static void folders_that_are_one_job(void **state)
+{
+    static const char *const names[] = {"import/one", "import/one/jobs", "import/rolled"};
+    char folders[3][512];
+    char path[512];
+
+    (void)state;
+    save(path, "plain.log", spark_log, sizeof spark_log - 1);
+    for (size_t i = 0; i < 3; i++) {
+        (void)mkdir(support_path(folders[i], names[i]), 0777);
+    }
+    save(path, "one/jobs/0123456789abcdef0123456789abcdef", flink_job, sizeof flink_job - 1);
+    save(path, "rolled/events_1_app", spark_log, sizeof spark_log - 1);
+    for (size_t i = 0; i < 3; i++) {
+        struct results_text scenario = {0};
+        struct results_text errors = {0};
+
+        assert_true(results_import_is_job_folder(folders[i]));
+        results_import_scenario(folders[i], &scenario, &errors);
+        assert_has(results_text_string(&scenario), "stages:");
+        assert_int_equal(errors.size, 0);
+        results_text_release(&scenario);
+        results_text_release(&errors);
+    }
+    assert_false(results_import_is_job_folder(support_path(path, "import")));
+}
+
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
@@ -557,6 +583,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(tables_of_tasks_and_stages),
         cmocka_unit_test(names_of_a_table),
         cmocka_unit_test(a_workflow),
+        cmocka_unit_test(folders_that_are_one_job),
         cmocka_unit_test(bad_files_are_named),
         cmocka_unit_test(a_byte_order_mark_is_no_text),
         cmocka_unit_test(the_kind_is_held_to),

@@ -306,7 +306,16 @@ static void a_log_whose_beginning_is_gone(void **state)
     save(paths[0], "layouts-old.log", plain, 0, rest);
     save(paths[1], "layouts-new.log", plain, 1, all);
     save(paths[2], "layouts-worker.log", plain, 2, all);
-    assert_answer(files, FILES, expected);
+
+    const char *why = strstr(expected, "Why ");
+    struct results_text noted = {0};
+    results_text_bytes(&noted, expected, (size_t)(why - expected));
+    results_text_add(&noted, "Note      the old log begins late, after the job started. Subtasks "
+                             "that finished before\n          it and were not recovered are not "
+                             "counted; add the rotated files\n");
+    results_text_add(&noted, why);
+    assert_answer(files, FILES, results_text_string(&noted));
+    results_text_release(&noted);
 }
 
 // Logs were collected in the night, and again in the morning, when the first lines had gone.

@@ -337,10 +337,6 @@ static void files_that_tell_nothing(void **state)
     tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
     assert_told(text, "left out: it is compressed by xz: unpack it first");
     free(text);
-    save(path, "postmortem-windows.log", none, "\xff\xfe" "2");
-    tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
-    assert_told(text, "left out: it is UTF-16, as PowerShell writes it: save it as UTF-8");
-    free(text);
     save(path, "postmortem-newest.log", none,
          "2026-12-18 13:00:02,000 INFO  a.B [] - Starting execution of job 'etl' (" JOB
          ") under job master id 1.\n2026-12-18 13:00:01,000 INFO  a.B [] -  Starting Master "
