@@ -99,9 +99,10 @@ def main() -> int:
     parser.add_argument("--quick", action="store_true", help="small inputs, and no verdict")
     arguments = parser.parse_args()
     size = 4 if arguments.quick else 2_000
+    # A child's peak memory is at least this script's, which only the last case raises.
     cases: list[tuple[str, Callable[[int], Iterator[str]]]] = [
-        ("import", spark), ("import", table), ("import", archive),
-        ("postmortem", log), ("postmortem", export)]
+        ("postmortem", log), ("postmortem", export),
+        ("import", spark), ("import", table), ("import", archive)]
     worst = 0.0
     for command, make in cases:
         costs = []
