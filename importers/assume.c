@@ -233,3 +233,24 @@ bool import_weigh(const struct import_job *job, const struct import_shape *shape
     sim_arena_release(&w.arena);
     return good;
 }
+
+bool import_is_reproduced(int64_t recorded_ns, int64_t simulated_ns)
+{
+    int64_t off_ns = llabs(simulated_ns - recorded_ns);
+
+    return recorded_ns <= 0 || off_ns <= recorded_ns / 10 || off_ns < NS_PER_S;
+}
+
+bool import_reproduces(const struct import_job *job, const struct import_shape *shape,
+                       const char *path, const struct results_text *text)
+{
+    struct results_text errors = {0}; // the caller meets them again when it runs the scenario
+    struct weighing w = {.job = job, .shape = shape, .path = path, .text = text, .errors = &errors};
+    int64_t none_ns;
+
+    sim_arena_init(&w.arena, results_memory_share(1));
+    bool good = run(&w, NULL, 0, NULL, &none_ns);
+    sim_arena_release(&w.arena);
+    results_text_release(&errors);
+    return good && import_is_reproduced(shape->makespan_ns, w.makespan_ns);
+}

@@ -32,6 +32,11 @@ struct import_simulated {
     uint64_t runs;
 };
 
+// Whether a simulated duration is within 10% or one second of the recorded one.
+bool import_is_reproduced(int64_t recorded_ns, int64_t simulated_ns);
+// Runs the scenario `text` without faults, and applies that test.
+bool import_reproduces(const struct import_job *job, const struct import_shape *shape,
+                       const char *path, const struct results_text *text);
 // What moves the answer by less is not told for itself: 1 s, or 1 % of the job.
 int64_t import_telling_ns(const struct import_simulated *simulated);
 // "job recovery is on"

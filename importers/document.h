@@ -8,13 +8,7 @@
 #include <jansson.h>
 
 #include "util/input/input.h"
-
-#define LIMIT_JSON_DEPTH 512
-// The estimated memory of parsed JSON may be LIMIT_JSON_FREE_MIB plus LIMIT_JSON_RATIO times the
-// size of the text, and at most LIMIT_JSON_MIB.
-#define LIMIT_JSON_FREE_MIB 256
-#define LIMIT_JSON_RATIO 12
-#define LIMIT_JSON_MIB 8192
+#include "util/input/limits.h"
 
 // Zero it before use. Documents that are parsed with the same one share the limit on memory.
 struct import_json {

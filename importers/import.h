@@ -40,6 +40,7 @@ struct results_import_job {
     uint64_t subtasks, slots;
     int64_t start_ns, end_ns; // since 1970, of the recorded run; RESULTS_IMPORT_NO_TIME
     int64_t makespan_ns;      // recorded; 0: unknown
+    bool is_inexact;          // the scenario does not reproduce the recorded duration
     bool is_streaming;        // it was refused because it is a streaming job
 };
 
@@ -61,8 +62,9 @@ void results_import_job_release(struct results_import_job *job);
 bool results_import_is_job_folder(const char *path);
 
 // If the file is a recorded job, converts it to a scenario or appends messages to `errors`. Leaves
-// both texts empty for any other file. Sets `errors->failed` if memory runs out.
-void results_import_scenario(const char *path, struct results_text *scenario,
+// both texts empty for any other file. Sets `errors->failed` if memory runs out. Returns false
+// if the scenario does not reproduce the recorded duration.
+bool results_import_scenario(const char *path, struct results_text *scenario,
                              struct results_text *errors);
 
 // What recorded job a file holds, "an event log of Spark"; NULL: none. For commands that were given

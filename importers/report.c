@@ -20,13 +20,9 @@ static double difference_percent(const struct import_report *r)
                : 100 * ((double)r->simulated.makespan_ns / (double)recorded_ns - 1);
 }
 
-// Within 10 % or one second.
 static bool is_reproduced(const struct import_report *r)
 {
-    int64_t recorded_ns = r->shape->makespan_ns;
-    int64_t off_ns = llabs(r->simulated.makespan_ns - recorded_ns);
-
-    return recorded_ns <= 0 || off_ns <= recorded_ns / 10 || off_ns < NS_PER_S;
+    return import_is_reproduced(r->shape->makespan_ns, r->simulated.makespan_ns);
 }
 
 static void put_check(struct results_text *page, const struct import_report *r)

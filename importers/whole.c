@@ -106,6 +106,7 @@ static bool write_job(struct results_import_job *whole, struct import_job *job, 
         // A table of exact times would have to lie beside the scenario.
         job->exact = false;
         good = import_write_scenario(&whole->scenario, job, &shape, name, &simulated, assumed);
+        whole->is_inexact = good && !import_reproduces(job, &shape, path, &whole->scenario);
         whole->kind = import_kind_text(job->kind);
         whole->stages = job->n_stages;
         whole->subtasks = job->n_tasks;
@@ -139,7 +140,7 @@ static bool convert(struct results_import_job *whole, const char *path, enum imp
     return good;
 }
 
-static void read_scenario(const char *path, struct results_text *scenario,
+static bool read_scenario(const char *path, struct results_text *scenario,
                           struct results_text *errors)
 {
     struct results_import_job whole = {0};
@@ -150,10 +151,12 @@ static void read_scenario(const char *path, struct results_text *scenario,
 
     if (kind <= IMPORT_OTHER) {
         json_decref(document);
-        return;
+        return true;
     }
     import_name(&name, path);
-    if (convert(&whole, path, kind, document, results_text_string(&name), errors)) {
+    bool good = convert(&whole, path, kind, document, results_text_string(&name), errors);
+    bool is_reproduced = !whole.is_inexact;
+    if (good) {
         results_text_add(&whole.scenario, IMPORT_FAULTS);
         errors->failed = errors->failed || whole.scenario.failed || name.failed;
         *scenario = whole.scenario;
@@ -161,15 +164,17 @@ static void read_scenario(const char *path, struct results_text *scenario,
         results_import_job_release(&whole);
     }
     results_text_release(&name);
+    return is_reproduced;
 }
 
-void results_import_scenario(const char *path, struct results_text *scenario,
+bool results_import_scenario(const char *path, struct results_text *scenario,
                              struct results_text *errors)
 {
     struct results_text room = {0};
 
-    read_scenario(import_resolve(path, &room), scenario, errors);
+    bool is_reproduced = read_scenario(import_resolve(path, &room), scenario, errors);
     results_text_release(&room);
+    return is_reproduced;
 }
 
 static enum results_import_found read_whole(struct results_import_job *whole, const char *path,

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "advisor/fleet/parts.h"
+#include "importers/import.h"
 #include "util/array.h"
 #include "util/sort.h"
 
@@ -88,8 +89,10 @@ static bool add_entry(struct walk *walk, const char *below, const char *entry)
         free(name);
         return fail(walk, walk->fleet->options.folder, "out of memory");
     }
+    bool is_job = there && S_ISDIR(status.st_mode) && results_import_is_job_folder(path);
+
     free(path);
-    if (there && S_ISREG(status.st_mode) &&
+    if (there && (S_ISREG(status.st_mode) || is_job) &&
         (status.st_ino != walk->database.st_ino || status.st_dev != walk->database.st_dev)) {
         return add_file(walk, name, &status);
     }

@@ -64,6 +64,7 @@ static void put_job(struct results_json *json, const struct fleet_answer *a,
     results_json_put_u64(json, "subtasks", job->facts.subtasks);
     results_json_put_u64(json, "slots", job->facts.slots);
     results_json_put_i64(json, "makespan_ns", job->facts.makespan_ns);
+    results_json_put_bool(json, "duration_reproduced", !job->facts.is_inexact);
     put_monthly(json, "month_today", &today);
     put_monthly(json, "month_with_lines", &with);
     put_case(json, "crash_today", &job->cases[FLEET_TODAY]);

@@ -191,6 +191,24 @@ static void print_skipped(const struct fleet_answer *a, struct results_page *pag
     }
 }
 
+static void print_inexact(const struct fleet_answer *a, struct results_page *page)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < a->n_order; i++) {
+        const struct fleet_job *job = &a->jobs[a->order[i]];
+        if (job->facts.is_inexact && n++ < FLEET_TOP) {
+            results_text_add(page->text, n > 1 ? "  "
+                                               : "Warning: the simulation does not reproduce the "
+                                                 "recorded duration of these jobs.\nFor details, "
+                                                 "run `recoup import` on them.\n  ");
+            results_shown(page->text, job->name);
+            results_text_char(page->text, '\n');
+        }
+    }
+    print_omitted(n, page);
+    results_text_add(page->text, n > 0 ? "\n" : "");
+}
+
 void fleet_text(const struct fleet_answer *a, const struct results_style *style,
                 struct results_text *text)
 {
@@ -200,6 +218,7 @@ void fleet_text(const struct fleet_answer *a, const struct results_style *style,
         print_skipped(a, &page);
         return;
     }
+    print_inexact(a, &page);
     advice_print_warnings(a->advice, &page);
     print_headline(a, &page);
     print_totals(a, &page);

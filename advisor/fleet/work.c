@@ -78,7 +78,7 @@ static void read_recording(const char *path, struct results_import_job *recorded
     } else if (found == RESULTS_IMPORT_OTHER) {
         facts->state = FLEET_OTHER;
     } else if (found == RESULTS_IMPORT_NONE) {
-        const char *text = results_text_string(&errors);
+        const char *text = errors.failed ? "out of memory" : results_text_string(&errors);
         size_t size = strlen(path);
         // The message is printed on one line after the name of the file.
         text += strncmp(text, path, size) == 0 ? size + strspn(text + size, ": ") : 0;
@@ -86,6 +86,7 @@ static void read_recording(const char *path, struct results_import_job *recorded
         (void)snprintf(facts->message, sizeof(facts->message), "%.*s", (int)strcspn(text, "\n"),
                        text);
     } else {
+        facts->is_inexact = recorded->is_inexact;
         facts->stages = recorded->stages;
         facts->subtasks = recorded->subtasks;
         facts->slots = recorded->slots;

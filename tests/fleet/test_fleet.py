@@ -185,6 +185,21 @@ class Fleet(unittest.TestCase):
             self.assertNotIn(answer, answers)
             answers.append(answer)
 
+    def test_folders_streaming_jobs_and_inexact_imports(self):
+        cases = os.path.join(ROOT, '..', 'shared', 'cases', 'inputs')
+        if not os.path.isdir(cases):
+            self.skipTest('the shared inputs are absent')
+        shutil.rmtree(self.path('jobs'))
+        shutil.copytree(os.path.join(cases, 'p04-archives'), self.path('jobs'))
+        shutil.copytree(os.path.join(cases, 'p11-rolling'), self.path('jobs', 'spark'))
+        self.write('jobs/idle.csv', 'stage,index,launch_ms,finish_ms\na,0,0,9000\n'
+                                    'a,1,5000,9000\na,2,600000,609000\n')
+        answer = self.answer('--period', '1 day')
+        self.assertEqual({job['job']: job['duration_reproduced'] for job in answer['jobs']},
+                         {'batch.json': True, 'spark/eventlog_v2_app-1': True, 'idle.csv': False})
+        self.assertEqual(['streaming' in each['reason'] for each in answer['left_out']], [True] * 2)
+        self.assertRegex(self.call('--period', '1 day').stdout, '^Warning: .*\n.*\n  idle.csv\n')
+
     def test_a_damaged_cache_is_rebuilt(self):
         first = self.answer()
         self.ask('jobs.db', 'UPDATE fleet_runs SET reply = zeroblob(length(reply))')

@@ -26,4 +26,11 @@
 #define LIMIT_CONFIG_MIB 64
 #define LIMIT_CONFIG_DEPTH 64
 
+#define LIMIT_JSON_DEPTH 512
+// The estimated memory of parsed JSON may be LIMIT_JSON_FREE_MIB plus LIMIT_JSON_RATIO times the
+// size of the text, and at most LIMIT_JSON_MIB.
+#define LIMIT_JSON_FREE_MIB 256
+#define LIMIT_JSON_RATIO 12
+#define LIMIT_JSON_MIB 8192
+
 #endif

@@ -123,7 +123,7 @@ int scenario_sweep_parse(struct scenario_sweep *sweep, const char *file, const c
                          size_t size);
 // Converts the file at `path` to a scenario if it is a recorded job. Leaves both texts empty for
 // any other file.
-typedef void scenario_importer(const char *path, struct results_text *scenario,
+typedef bool scenario_importer(const char *path, struct results_text *scenario,
                                struct results_text *errors);
 // Loads a sweep whose scenario files may be recorded jobs. Without `text`, it reads the file.
 int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
