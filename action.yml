@@ -18,6 +18,11 @@ inputs:
   junit:
     description: The file to write.
     default: recoup-junit.xml
+  artifact:
+    description: >-
+      The name under which that file is uploaded. Each use in a workflow run, such as each job of a
+      matrix, needs its own. If empty, nothing is uploaded (GitHub Enterprise Server needs that).
+    default: recoup-junit
 runs:
   using: composite
   steps:
@@ -28,8 +33,8 @@ runs:
         OPTIONS: ${{ inputs.options }}
         JUNIT: ${{ inputs.junit }}
       run: '"$GITHUB_ACTION_PATH/scripts/ci-check" --junit "$JUNIT" ${RUNS:+--runs "$RUNS"} $OPTIONS $PATHS'
-    - if: always()
+    - if: always() && inputs.artifact != ''
       uses: actions/upload-artifact@v4
       with:
-        name: recoup-junit
+        name: ${{ inputs.artifact }}
         path: ${{ inputs.junit }}

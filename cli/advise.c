@@ -19,6 +19,7 @@
 
 static const struct cli_option advise_options[] = {
     {"config", "FILE", CLI_TEXT, false, "Flink's configuration, in whatever file it is kept"},
+    CLI_OVERLAY_OPTION,
     {"job", "FILE", CLI_TEXT, false, "the same as JOB"},
     {"jobs", "DIR", CLI_TEXT, false, "a folder of recorded jobs and scenarios, instead of one job"},
     {"crashes", "RATE", CLI_TEXT, false, "with --jobs: 'each JobManager 0.2 a month'"},

@@ -14,6 +14,7 @@
 
 static const struct cli_option curve_options[] = {
     CLI_CONFIG_OPTION,
+    CLI_OVERLAY_OPTION,
     {"points", "N", CLI_NUMBER(1, POINTS_MAX), false,
      "how many crashes, spread over the job's time (40)"},
     {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},

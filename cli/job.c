@@ -57,28 +57,51 @@ static size_t folder_prefix(const char *scenario, const char *path)
     return is_below ? size + 1 : 0;
 }
 
+// The path by which the scenario finds a file, followed by `name`. NULL after a message.
+static char *path_for_scenario(const struct cli_job *job, const char *path, const char *name)
+{
+    bool is_in_working_directory = job->path != NULL && strchr(job->path, '/') == NULL;
+    bool is_copy = path == job->copy;
+    char *file = !is_copy && is_in_working_directory ? strdup(path) : realpath(path, NULL);
+    char *found = NULL;
+    struct results_text whole = {0};
+    if (file != NULL) {
+        results_text_format(&whole, "%s%s", file + (is_copy ? 0 : folder_prefix(job->path, file)),
+                            name);
+        found = whole.failed ? NULL : strdup(results_text_string(&whole));
+    }
+    if (found == NULL) {
+        cli_complain("cannot find %s again: %s", path, strerror(errno));
+    }
+    results_text_release(&whole);
+    free(file);
+    return found;
+}
+
 // `name` is "" or "#NAME".
 static bool find_path(struct cli_job *job, const char *path, const char *name)
 {
     if (!can_be_reopened(path) && !keep_copy(job)) {
         return false;
     }
-    bool is_in_working_directory = job->path != NULL && strchr(job->path, '/') == NULL;
-    char *file = job->copy == NULL && is_in_working_directory
-                     ? strdup(path)
-                     : realpath(job->copy != NULL ? job->copy : path, NULL);
-    struct results_text whole = {0};
-    if (file != NULL) {
-        results_text_format(&whole, "%s%s",
-                            file + (job->copy == NULL ? folder_prefix(job->path, file) : 0), name);
-        job->config_path = whole.failed ? NULL : strdup(results_text_string(&whole));
-    }
-    if (job->config_path == NULL) {
-        cli_complain("cannot find %s again: %s", path, strerror(errno));
-    }
-    results_text_release(&whole);
-    free(file);
+    job->config_path = path_for_scenario(job, job->copy != NULL ? job->copy : path, name);
     return job->config_path != NULL;
+}
+
+static int apply_overlays(struct cli_job *job)
+{
+    int code = CLI_DONE;
+    for (uint32_t i = 0; code == CLI_DONE && i < job->overlays.n; i++) {
+        const struct config_file *overlay = &job->overlays.files[i];
+        if (!can_be_reopened(overlay->path)) {
+            cli_complain("--overlay %s: each run reads it again; save it as a file", overlay->path);
+            return CLI_USAGE;
+        }
+        char *path = path_for_scenario(job, overlay->path, "");
+        code = path != NULL ? cli_overlay_apply(&job->file, overlay, path) : CLI_OUTSIDE;
+        free(path);
+    }
+    return code;
 }
 
 // `given` is FILE or FILE#NAME.
@@ -86,9 +109,15 @@ static int read_config(struct cli_job *job, const char *given)
 {
     const char *name = strrchr(given, '#');
     char *path = strndup(given, name != NULL ? (size_t)(name - given) : strlen(given));
-    int error = path != NULL ? cli_read_config(&job->file, path) : CONFIG_ENOMEM;
+    int error =
+        path != NULL ? cli_read_config(&job->file, path, job->overlays.n > 0) : CONFIG_ENOMEM;
     int code = error == CONFIG_ENOMEM ? CLI_OUTSIDE : CLI_USAGE;
     cli_complain_config(&job->file);
+    int applied = error == CONFIG_OK ? apply_overlays(job) : CLI_DONE;
+    if (applied != CLI_DONE) {
+        free(path);
+        return applied;
+    }
     if (error == CONFIG_OK) {
         job->config = config_named(&job->file, name != NULL ? name + 1 : NULL);
     }
@@ -123,6 +152,7 @@ int cli_job_open(struct cli_job *job, const struct cli_arguments *arguments)
     *job = (struct cli_job){.path = arguments->n_words > 0 ? arguments->words[0]
                                                            : cli_arguments_value(arguments, "job")};
     int code = job->path != NULL ? import(job) : CLI_DONE;
+    code = code == CLI_DONE ? cli_overlays_read(&job->overlays, arguments) : code;
     return code == CLI_DONE && config != NULL ? read_config(job, config) : code;
 }
 
@@ -130,6 +160,7 @@ void cli_job_release(struct cli_job *job)
 {
     results_text_release(&job->imported);
     config_release(&job->file);
+    cli_overlays_release(&job->overlays);
     if (job->copy != NULL) {
         (void)unlink(job->copy);
     }

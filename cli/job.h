@@ -6,6 +6,7 @@
 #define RECOUP_CLI_JOB_H
 
 #include "cli/command.h"
+#include "cli/lint_config.h"
 #include "scenarios/config/config.h"
 
 #define CLI_CONFIG_OPTION                                                                          \
@@ -13,10 +14,16 @@
         "config", "FILE", CLI_TEXT, false, "Flink configuration to use instead of the job's own"   \
     }
 
+#define CLI_OVERLAY_OPTION                                                                         \
+    {                                                                                              \
+        "overlay", "FILE", CLI_TEXT, true, "lay a file over --config; the last one wins"           \
+    }
+
 struct cli_job {
     const char *path;             // NULL: none was given
     struct results_text imported; // the scenario of a recorded job; otherwise empty
     struct config_file file;
+    struct cli_overlays overlays;
     const struct config *config; // NULL without --config
     char *config_path;           // by which the scenario finds it: "FILE" or "FILE#NAME"
     char *copy;                  // of a configuration that cannot be read twice

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "campaigns/scenario_files.h"
+#include "cli/job.h"
 #include "cli/lint_config.h"
 #include "cli/lint_files.h"
 #include "cli/output.h"
@@ -17,6 +18,7 @@
 
 static const struct cli_option lint_options[] = {
     {"config", "FILE", CLI_TEXT, true, "treat this and all other files as Flink configurations"},
+    CLI_OVERLAY_OPTION,
     {"seed", "N", CLI_SEED, false, "random seed of a scenario"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a value of a scenario"},
     {"fault", "'{...}'", CLI_TEXT, true, "add a fault to a scenario"},
@@ -244,7 +246,7 @@ static int lint_by_type(const struct cli_arguments *arguments, enum cli_lint_typ
 static int lint_execute(const struct cli_program *program, const struct cli_arguments *arguments)
 {
     (void)program;
-    if (is_given(arguments, "config")) {
+    if (is_given(arguments, "config") || is_given(arguments, "overlay")) {
         return cli_lint_config(arguments, arguments->words, arguments->n_words);
     }
     if (arguments->n_words == 0) {

@@ -19,6 +19,8 @@ struct checkup {
     bool quiet; // files that hold no configuration of Flink are left out
     char today[CLI_DATE_SIZE];
     struct config_file *files;
+    int *errors; // of reading each file
+    struct cli_overlays overlays;
     struct hazard_case *cases;
     uint32_t n_files, n_cases, capacity, n_foreign;
     int code;
@@ -45,17 +47,65 @@ static char *read_input(size_t *size)
     return text;
 }
 
-int cli_read_config(struct config_file *file, const char *path)
+int cli_read_config(struct config_file *file, const char *path, bool is_layer)
 {
-    if (strcmp(path, "-") != 0) {
-        return config_read(file, path);
-    }
+    bool is_input = strcmp(path, "-") == 0;
     size_t size = 0;
-    char *text = read_input(&size);
+    char *text = is_input ? read_input(&size) : NULL;
     memset(file, 0, sizeof(*file));
-    int code = text != NULL ? config_parse(file, "-", text, size) : CONFIG_INVALID;
+    int code = is_input && text == NULL ? CONFIG_INVALID
+               : is_layer               ? config_parse_layer(file, path, text, size)
+                                        : config_parse(file, path, text, size);
     free(text);
     return code;
+}
+
+static int exit_code(int error)
+{
+    return error == CONFIG_OK ? CLI_DONE : error == CONFIG_ENOMEM ? CLI_OUTSIDE : CLI_USAGE;
+}
+
+int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments *arguments)
+{
+    int code = CLI_DONE;
+    *overlays = (struct cli_overlays){calloc(arguments->n_given + 1, sizeof(*overlays->files)), 0};
+    if (overlays->files == NULL) {
+        cli_complain("out of memory");
+        return CLI_OUTSIDE;
+    }
+    for (uint32_t i = 0; i < arguments->n_given; i++) {
+        const struct cli_given *given = &arguments->given[i];
+        if (strcmp(arguments->command->options[given->option].name, "overlay") == 0) {
+            struct config_file *file = &overlays->files[overlays->n++];
+            code = cli_worse(code, exit_code(cli_read_config(file, given->value, true)));
+            cli_complain_config(file);
+        }
+    }
+    if (overlays->n > 0 && cli_arguments_value(arguments, "config") == NULL) {
+        cli_complain("--overlay needs --config FILE, the configuration below it");
+        return CLI_USAGE;
+    }
+    return code;
+}
+
+int cli_overlay_apply(struct config_file *file, const struct config_file *overlay, const char *path)
+{
+    int error = config_file_overlay(file, overlay, path);
+    if (error == CONFIG_INVALID) {
+        cli_complain("%s: " CONFIG_OVERLAY_UNUSED " (%s)", overlay->path, file->path);
+    } else if (error != CONFIG_OK) {
+        cli_complain("out of memory");
+    }
+    return exit_code(error);
+}
+
+void cli_overlays_release(struct cli_overlays *overlays)
+{
+    for (uint32_t i = 0; i < overlays->n; i++) {
+        config_release(&overlays->files[i]);
+    }
+    free(overlays->files);
+    *overlays = (struct cli_overlays){0};
 }
 
 void cli_complain_config(const struct config_file *file)
@@ -90,24 +140,73 @@ static void check_allowances(const struct config_file *file, const struct config
     }
 }
 
-static void examine(struct checkup *checkup, const char *path)
+static void read_file(struct checkup *checkup, const char *path)
 {
-    struct config_file *file = &checkup->files[checkup->n_files++];
-    int code = cli_read_config(file, path);
+    checkup->errors[checkup->n_files] =
+        cli_read_config(&checkup->files[checkup->n_files], path, checkup->overlays.n > 0);
+    checkup->n_files++;
+}
+
+// The cluster that a session job names, if exactly one of the files has it.
+static const struct config *session_of(const struct checkup *checkup, const struct config *job)
+{
+    const struct config *found = NULL;
+    uint32_t n = 0;
+    for (uint32_t i = 0; job->session != NULL && i < checkup->n_files; i++) {
+        for (uint32_t k = 0; checkup->errors[i] == CONFIG_OK && k < checkup->files[i].n_configs;
+             k++) {
+            const struct config *config = &checkup->files[i].configs[k];
+            const struct config_workload *own = &config->jobmanager;
+            const char *wanted = job->jobmanager.namespace_name;
+            if (config->session == NULL && own->kind == CONFIG_WORKLOAD_OPERATOR &&
+                strcmp(own->name, job->session) == 0 &&
+                (wanted[0] == '\0' || own->namespace_name[0] == '\0' ||
+                 strcmp(wanted, own->namespace_name) == 0)) {
+                found = config;
+                n++;
+            }
+        }
+    }
+    return n == 1 ? found : NULL;
+}
+
+// Prints a file's messages, without the warning about a missing session if that is in another file.
+static void complain_file(const struct checkup *checkup, const struct config_file *file)
+{
+    struct config_file layer = {0};
+    bool is_joined = false;
+    for (uint32_t i = 0; i < file->n_configs && !is_joined; i++) {
+        is_joined = session_of(checkup, &file->configs[i]) != NULL;
+    }
+    is_joined =
+        is_joined && config_parse_layer(&layer, file->path, file->text, file->size) == CONFIG_OK;
+    cli_complain_config(is_joined ? &layer : file);
+    config_release(&layer);
+}
+
+static void examine(struct checkup *checkup, struct config_file *file, int error)
+{
     if (checkup->quiet && file->is_foreign) {
         checkup->n_foreign++;
         return;
     }
-    cli_complain_config(file);
-    if (code != CONFIG_OK) {
-        checkup->code = cli_worse(checkup->code, code == CONFIG_ENOMEM ? CLI_OUTSIDE : CLI_USAGE);
-        return;
+    complain_file(checkup, file);
+    int code = exit_code(error);
+    for (uint32_t i = 0; code == CLI_DONE && i < checkup->overlays.n; i++) {
+        const struct config_file *overlay = &checkup->overlays.files[i];
+        code = cli_overlay_apply(file, overlay, overlay->path);
     }
-    for (uint32_t i = 0; i < file->n_configs; i++) {
-        struct hazard_case item = {.context = hazard_context_of_config(&file->configs[i]),
-                                   .is_named = file->n_configs > 1};
+    checkup->code = cli_worse(checkup->code, code);
+    for (uint32_t i = 0; code == CLI_DONE && i < file->n_configs; i++) {
+        const struct config *config = &file->configs[i];
+        const struct config *session = session_of(checkup, config);
+        bool is_ready =
+            session == NULL || config_file_join(file, session, config, &config) == CONFIG_OK;
+        struct hazard_case item = {.context = hazard_context_of_config(config),
+                                   .is_named = file->n_configs > 1 || session != NULL};
         item.context.today = cli_today(checkup->today);
-        if (!UTIL_ARRAY_RESERVE(checkup->cases, checkup->capacity, checkup->n_cases + 1) ||
+        if (!is_ready ||
+            !UTIL_ARRAY_RESERVE(checkup->cases, checkup->capacity, checkup->n_cases + 1) ||
             !hazard_lint(&item.context, &item.report)) {
             hazard_report_release(&item.report);
             cli_complain("out of memory");
@@ -164,7 +263,8 @@ static bool checkup_init(struct checkup *checkup, const struct cli_arguments *ar
     memset(checkup, 0, sizeof(*checkup));
     checkup->quiet = cli_arguments_value(arguments, "quiet") != NULL;
     checkup->files = calloc(files, sizeof(*checkup->files));
-    return checkup->files != NULL;
+    checkup->errors = calloc(files, sizeof(*checkup->errors));
+    return checkup->files != NULL && checkup->errors != NULL;
 }
 
 static void checkup_release(struct checkup *checkup)
@@ -175,6 +275,8 @@ static void checkup_release(struct checkup *checkup)
     for (uint32_t i = 0; i < checkup->n_cases; i++) {
         hazard_report_release(&checkup->cases[i].report);
     }
+    cli_overlays_release(&checkup->overlays);
+    free(checkup->errors);
     free(checkup->files);
     free(checkup->cases);
 }
@@ -189,20 +291,28 @@ int cli_lint_config(const struct cli_arguments *arguments, const char *const *pa
         checkup_release(&checkup);
         return CLI_OUTSIDE;
     }
+    int code = cli_overlays_read(&checkup.overlays, arguments);
+    if (code != CLI_DONE) {
+        checkup_release(&checkup);
+        return code;
+    }
     for (uint32_t i = 0; i < arguments->n_given; i++) {
         const struct cli_given *given = &arguments->given[i];
         if (strcmp(arguments->command->options[given->option].name, "config") == 0) {
-            examine(&checkup, given->value);
+            read_file(&checkup, given->value);
         }
     }
     for (uint32_t i = 0; i < n_paths; i++) {
-        examine(&checkup, paths[i]);
+        read_file(&checkup, paths[i]);
+    }
+    for (uint32_t i = 0; i < checkup.n_files; i++) {
+        examine(&checkup, &checkup.files[i], checkup.errors[i]);
     }
     if (checkup.n_foreign != 0) {
         cli_complain("skipped files without Flink options: %u",
                      (unsigned)checkup.n_foreign);
     }
-    int code = cli_worse(checkup.code, print(&checkup, format != NULL ? format : "text"));
+    code = cli_worse(checkup.code, print(&checkup, format != NULL ? format : "text"));
     checkup_release(&checkup);
     return code;
 }

@@ -12,7 +12,20 @@ int cli_lint_config(const struct cli_arguments *arguments, const char *const *pa
                     uint32_t n_paths);
 
 // config_read, for which "-" is standard input.
-int cli_read_config(struct config_file *file, const char *path);
+int cli_read_config(struct config_file *file, const char *path, bool is_layer);
+
+// The files of --overlay, in order.
+struct cli_overlays {
+    struct config_file *files;
+    uint32_t n;
+};
+// Reads them. Returns an exit code, after a message if that is not CLI_DONE. Release in all cases.
+int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments *arguments);
+// Lays one over `file`; a scenario finds it at `path`. Returns an exit code in the same way.
+int cli_overlay_apply(struct config_file *file, const struct config_file *overlay,
+                      const char *path);
+// Frees them. Accepts a zeroed list.
+void cli_overlays_release(struct cli_overlays *overlays);
 
 // Tells what is wrong with a file that was read, with its lines.
 void cli_complain_config(const struct config_file *file);

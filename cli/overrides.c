@@ -118,7 +118,7 @@ static bool changes_result(const char *name)
 {
     return strcmp(name, "seed") == 0 || strcmp(name, "set") == 0 || strcmp(name, "fault") == 0 ||
            strcmp(name, "invariants") == 0 || strcmp(name, "tie-seed") == 0 ||
-           strcmp(name, "config") == 0;
+           strcmp(name, "config") == 0 || strcmp(name, "overlay") == 0;
 }
 
 // Command, files, and the options that matter.

@@ -18,6 +18,7 @@
 
 static const struct cli_option play_options[] = {
     CLI_CONFIG_OPTION,
+    CLI_OVERLAY_OPTION,
     {"o", "FILE", CLI_TEXT, false, "where the page goes (the scenario's name with .html)"},
     {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
     {"no-tune", NULL, CLI_FLAG, false, "start from the fixes alone, which takes far fewer runs"},

@@ -15,6 +15,7 @@
 
 static const struct cli_option run_options[] = {
     CLI_CONFIG_OPTION,
+    CLI_OVERLAY_OPTION,
     {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
     {"set", "PATH=VALUE", CLI_TEXT, true, "change one value: cluster.workers=50, faults.0.at=95s"},
     {"fault", "'{...}'", CLI_TEXT, true, "add a fault: '{at: 95 s, kill: master}'"},

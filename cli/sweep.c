@@ -19,6 +19,7 @@
 
 static const struct cli_option sweep_options[] = {
     CLI_CONFIG_OPTION,
+    CLI_OVERLAY_OPTION,
     {"vary", "KEY=V1,V2,...", CLI_TEXT, true,
      "sweep this option or path instead of the default ones"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "change one value of the job: cluster.workers=50"},

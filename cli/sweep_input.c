@@ -22,7 +22,8 @@ static int load(struct scenario_sweep *sweep, const char *path, const struct res
 
 static int load_file(const struct cli_arguments *arguments, struct scenario_sweep *sweep)
 {
-    static const char *const options[] = {"config", "vary", "set", "runs", "seed", "print-sweep"};
+    static const char *const options[] = {"config", "overlay", "vary",       "set",
+                                          "runs",   "seed",    "print-sweep"};
     for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
         if (cli_arguments_value(arguments, options[i]) != NULL) {
             cli_complain("--%s needs a scenario or a recorded job, and %s is neither; a sweep file "

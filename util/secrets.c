@@ -51,7 +51,8 @@ static bool url_user(const char *text, size_t size, size_t from, size_t *first, 
             continue;
         }
         size_t at = 0;
-        for (size_t k = i + 3; k < size && strchr(" \t\r\n'\"", text[k]) == NULL; k++) {
+        size_t k = i + 3;
+        for (; k < size && strchr(" \t\r\n'\"", text[k]) == NULL; k++) {
             at = text[k] == '@' ? k : at;
         }
         if (at > 0) {
@@ -59,8 +60,25 @@ static bool url_user(const char *text, size_t size, size_t from, size_t *first, 
             *end = at;
             return true;
         }
+        i = k - 1;
     }
     return false;
+}
+
+static void mask_queries(char *text, size_t size)
+{
+    bool in_url = false;
+    bool in_query = false;
+    for (size_t i = 0; i < size; i++) {
+        if (strchr(" \t\r\n'\"", text[i]) != NULL) {
+            in_url = in_query = false;
+        } else if (in_query) {
+            text[i] = '*';
+        } else {
+            in_url = in_url || (text[i] == '/' && i > 0 && text[i - 1] == ':');
+            in_query = in_url && text[i] == '?';
+        }
+    }
 }
 
 void scenario_mask_urls(char *text, size_t size)
@@ -70,6 +88,7 @@ void scenario_mask_urls(char *text, size_t size)
     while (url_user(text, size, end, &first, &end)) {
         memset(text + first, '*', end - first);
     }
+    mask_queries(text, size);
 }
 
 bool scenario_path_is_secret(const char *path)

@@ -11,7 +11,7 @@
 // may reach no output.
 bool scenario_key_is_secret(const char *key);
 // Replaces the user, and with it the password, of every URL in `text` ("s3://key:secret@bucket") by
-// as many stars.
+// as many stars, and likewise its query ("?sig=...").
 void scenario_mask_urls(char *text, size_t size);
 // The same in the text of a YAML file, and the values of secret keys with it. What it says else
 // stays, and it can still be parsed.

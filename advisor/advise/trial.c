@@ -77,7 +77,17 @@ void advise_config_overrides(const struct config *config, const char *path,
                              struct hazard_overrides *overrides)
 {
     struct results_text quoted = {0};
-    util_yaml_scalar(&quoted, path);
+    if (config->n_overlays == 0) {
+        util_yaml_scalar(&quoted, path);
+    } else {
+        struct results_json json;
+        results_json_init(&json, &quoted);
+        results_json_array(&json);
+        for (uint32_t i = 0; i <= config->n_overlays; i++) {
+            results_json_string(&json, i == 0 ? path : config->overlays[i - 1]);
+        }
+        results_json_end_array(&json);
+    }
     hazard_overrides_add(overrides, "config-file=%s", results_text_string(&quoted));
     overrides->failed = overrides->failed || quoted.failed;
     results_text_release(&quoted);

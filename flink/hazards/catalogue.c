@@ -98,6 +98,20 @@ static void find_suppression(const struct hazard_context *context, struct hazard
     }
 }
 
+// In a fragment, an error that a new option would fix may already be fixed in another file.
+static void allow_for_fragment(const struct hazard_context *context, struct hazard_finding *finding)
+{
+    if (context->config->is_fragment && context->scenario == NULL && context->applied == NULL &&
+        finding->severity == HAZARD_ERROR && finding->fix.n_options > 0 &&
+        finding->fix.options[0].replaces == NULL) {
+        finding->severity = HAZARD_NOTE;
+        (void)snprintf(finding->message, sizeof(finding->message),
+                       "Unknown: this file is only part of a configuration and does not set %s. "
+                       "Check all parts with --config FILE --overlay FILE.",
+                       finding->fix.options[0].key);
+    }
+}
+
 static void complete(struct hazard_check *check)
 {
     struct hazard_finding *finding = check->finding;
@@ -114,6 +128,7 @@ static void complete(struct hazard_check *check)
     if (hazard->exemption != NULL && check->context->job.is_known) {
         finding->exemption = hazard->exemption(&check->context->job);
     }
+    allow_for_fragment(check->context, finding);
     find_suppression(check->context, finding);
 }
 
@@ -216,6 +231,7 @@ static bool lint_rule(const struct hazard_context *context, const struct hazard 
             continue;
         }
         finding.line = file->settings[i].line;
+        finding.path = hazard_path(context, &file->blocks[file->settings[i].block]);
         complete(&check);
         if (!hazard_report_add(report, &finding)) {
             return false;

@@ -37,6 +37,9 @@ const struct config *hazard_file(const struct hazard_context *context)
 const char *hazard_path(const struct hazard_context *context, const struct config_block *block)
 {
     bool is_inline = block != NULL && block->wrapper == CONFIG_WRAPPER_SCENARIO;
+    if (block != NULL && block->file != NULL) {
+        return block->file;
+    }
     return is_inline ? context->scenario->path : context->config_path;
 }
 

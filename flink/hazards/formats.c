@@ -192,6 +192,18 @@ static void put_driver(struct results_json *json)
     results_json_end_object(json);
 }
 
+static void put_uri(struct results_json *json, const char *path)
+{
+    struct results_text uri = {0};
+    for (const unsigned char *at = (const unsigned char *)path; *at != '\0'; at++) {
+        bool is_plain = *at < 0x80 && (isalnum(*at) != 0 || strchr("-._~/", *at) != NULL);
+        results_text_format(&uri, is_plain ? "%c" : "%%%02X", *at);
+    }
+    results_json_put_string(json, "uri", results_text_string(&uri));
+    json->text->failed = json->text->failed || uri.failed;
+    results_text_release(&uri);
+}
+
 static void put_location(struct results_json *json, const char *path, uint32_t line)
 {
     results_json_key(json, "locations");
@@ -201,7 +213,7 @@ static void put_location(struct results_json *json, const char *path, uint32_t l
     results_json_object(json);
     results_json_key(json, "artifactLocation");
     results_json_object(json);
-    results_json_put_string(json, "uri", path);
+    put_uri(json, path);
     results_json_end_object(json);
     results_json_key(json, "region");
     results_json_object(json);

@@ -46,7 +46,8 @@ const char *config_base_name(const char *path)
 enum config_style config_manifest_style(const struct config_reader *reader)
 {
     const char *text = reader->file->text + strspn(reader->file->text, " \t\r\n");
-    return *text == '{' || *text == '[' ? CONFIG_STYLE_JSON : CONFIG_STYLE_STRINGS;
+    bool is_json = reader->is_json || *text == '{' || *text == '[';
+    return is_json ? CONFIG_STYLE_JSON : CONFIG_STYLE_STRINGS;
 }
 
 uint32_t config_count(const char *text, uint32_t fallback)
@@ -80,6 +81,11 @@ void config_complain(struct config_reader *reader, bool is_error, uint32_t line,
 
 uint32_t config_cluster_add(struct config_reader *reader, const char *name, uint32_t line)
 {
+    if (reader->n_clusters == CONFIG_CLUSTERS_MAX) {
+        config_complain(reader, true, line, 1, "more than %u clusters in one file; split it",
+                        CONFIG_CLUSTERS_MAX);
+        reader->visits_max = 0;
+    }
     reader->clusters = grow(reader->memory, reader->clusters, reader->n_clusters,
                             &reader->clusters_capacity, sizeof(*reader->clusters));
     struct config_cluster *cluster = &reader->clusters[reader->n_clusters];
@@ -163,13 +169,20 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
                         const struct config_setting *setting)
 {
     struct config_cluster *to = &reader->clusters[cluster];
-    if (reader->n_settings == CONFIG_SETTINGS_MAX) {
-        config_complain(reader, true, setting->line, setting->column,
-                        "more than %u keys in one file", CONFIG_SETTINGS_MAX);
-    }
-    if (reader->n_settings >= CONFIG_SETTINGS_MAX) {
-        reader->n_settings = CONFIG_SETTINGS_MAX + 1;
+    if (to->config.n_settings + to->config.n_later_keys >= CONFIG_SETTINGS_MAX) {
+        if (!to->is_full) {
+            config_complain(reader, true, setting->line, setting->column,
+                            "more than %u keys in one cluster", CONFIG_SETTINGS_MAX);
+        }
+        to->is_full = true;
         return;
+    }
+    struct config_setting bare = *setting;
+    if (config_starts_with(setting->key, CONFIG_DATAPROC_PREFIX)) {
+        to->blocks[setting->block].is_prefixed = true;
+        bare.key += strlen(CONFIG_DATAPROC_PREFIX);
+        bare.outer = 0;
+        setting = &bare;
     }
     bool of_job = to->blocks[setting->block].of_job;
     if (of_job && strcmp(setting->key, "execution.batch.job-recovery.enabled") == 0) {
@@ -201,7 +214,15 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
                         sizeof(*to->settings));
     to->settings[to->config.n_settings++] = *setting;
     to->config.settings = to->settings;
-    reader->n_settings++;
+}
+
+void config_key_remove(struct config_reader *reader, uint32_t cluster, const char *key)
+{
+    struct config_cluster *to = &reader->clusters[cluster];
+    to->removed_keys = grow(reader->memory, to->removed_keys, to->config.n_removed_keys,
+                            &to->removed_capacity, sizeof(*to->removed_keys));
+    to->removed_keys[to->config.n_removed_keys++] = key;
+    to->config.removed_keys = to->removed_keys;
 }
 
 const struct config_setting *config_find(const struct config *config, enum config_role role,

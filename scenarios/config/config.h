@@ -28,7 +28,8 @@
 
 #include "util/region.h"
 
-#define CONFIG_SETTINGS_MAX 4096u // of one file; more is an error
+#define CONFIG_SETTINGS_MAX 4096u // of one cluster; more is an error
+#define CONFIG_DATAPROC_PREFIX "flink:"
 #define CONFIG_FILE_BYTES_MAX LIMIT_MIB(LIMIT_CONFIG_MIB)
 
 // What a piece of configuration stands in.
@@ -54,6 +55,7 @@ enum config_style {
     CONFIG_STYLE_JSON,    // "key": "value",
     CONFIG_STYLE_PATCH,   // - {op: add, path: /spec/flinkConfiguration/key, value: "value"}
     CONFIG_STYLE_HCL,     // "key" = "value"
+    CONFIG_STYLE_SQL,     // SET 'key' = 'value';
 };
 
 // Whose configuration it is. Most files have one for all.
@@ -85,6 +87,9 @@ struct config_block {
     bool writable;    // false: an answer, which no one edits
     bool of_job;      // sent to a session with a job, long after its processes have read theirs
     enum config_layout layout;
+    const char *file; // the overlay that contains it; NULL: the configuration's own file
+    bool is_whole;    // one value, such as a text: in an overlay it replaces the place below it
+    bool is_prefixed; // its keys are written with CONFIG_DATAPROC_PREFIX
 };
 
 struct config_setting {
@@ -144,6 +149,14 @@ struct config {
     const char *empty_key; // the first without a value in config.yaml, which Flink refuses; or NULL
     uint32_t empty_line;
     struct config_workload jobmanager, taskmanager;
+    bool is_fragment;                // other files may set what it lacks
+    bool is_unnamed;                 // `name` is "" or was generated
+    bool has_default_masters;        // `masters` is the platform's default
+    const char *session;             // the cluster that a lone session job names; otherwise NULL
+    const char *const *removed_keys; // that it removes when it is an overlay
+    uint32_t n_removed_keys;
+    const char *const *overlays; // the paths of the files laid over `path`, in order
+    uint32_t n_overlays;
 };
 
 struct config_problem {
@@ -177,6 +190,24 @@ void config_release(struct config_file *file); // accepts a zeroed one
 // The same in memory of the caller, which must be set up to be jumped out of (memory.h).
 int config_parse_into(struct config_file *file, struct scenario_memory *memory, const char *path,
                       const char *text, size_t size);
+
+// config_parse and config_parse_into for one of several layers. A layer need not have options,
+// and a null value removes one. `text` NULL reads `path`.
+int config_parse_layer(struct config_file *file, const char *path, const char *text, size_t size);
+int config_parse_layer_into(struct config_file *file, struct scenario_memory *memory,
+                            const char *path, const char *text, size_t size);
+
+// Lays `overlay`, which must outlive `file`, over the clusters of `file` that it names, or over all
+// if it names none. `path` is added to their `overlays`. Returns false if no cluster matches.
+bool config_overlay(struct config_file *file, struct scenario_memory *memory,
+                    const struct config_file *overlay, const char *path);
+// The same for a file that owns its memory. CONFIG_INVALID: no cluster matches.
+int config_file_overlay(struct config_file *file, const struct config_file *overlay,
+                        const char *path);
+#define CONFIG_OVERLAY_UNUSED "none of this overlay's clusters is in the configuration below it"
+// Combines a session job with its cluster, in the memory of `file`.
+int config_file_join(struct config_file *file, const struct config *session,
+                     const struct config *job, const struct config **joined_config);
 
 // The setting of `key` that counts for `role`; NULL if there is none. Old names are other keys.
 const struct config_setting *config_find(const struct config *config, enum config_role role,

@@ -17,8 +17,7 @@ static struct config_workload operator_workload(const struct config_document *do
         .namespace_name = config_metadata_text(document, map, "namespace")};
 }
 
-// "1.20" for "v1_20".
-static const char *version_text(struct config_reader *reader, const char *version)
+const char *config_version_text(struct config_reader *reader, const char *version)
 {
     char *text = scenario_copy_text(reader->memory, version[0] == 'v' ? version + 1 : version);
     for (char *p = text; *p != '\0'; p++) {
@@ -66,21 +65,62 @@ static void settings_read(struct config_reader *reader, uint32_t cluster,
     }
 }
 
-// The operator makes parallelism.default of spec.job.parallelism, whatever stands in the settings.
+static uint32_t field_of(const struct config_document *document, uint32_t spec, const char *section,
+                         const char *name)
+{
+    uint32_t map = config_node_value(document, spec, section);
+    return map != UINT32_MAX ? config_node_value(document, map, name) : UINT32_MAX;
+}
+
+static void field_add(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                      const struct config_node *node, struct config_setting setting)
+{
+    setting.line = node->line;
+    setting.column = node->column;
+    setting.block = block;
+    config_setting_add(reader, cluster, &setting);
+}
+
+// The operator overwrites parallelism.default with the slots of taskManager.replicas, or else with
+// job.parallelism.
 static void parallelism_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
                              const struct config_document *document, uint32_t spec)
 {
-    uint32_t job = config_node_value(document, spec, "job");
-    uint32_t value =
-        job != UINT32_MAX ? config_node_value(document, job, "parallelism") : UINT32_MAX;
-    if (value != UINT32_MAX && config_count(document->nodes[value].text, 0) != 0) {
-        struct config_setting setting = {.key = "parallelism.default",
-                                         .value = document->nodes[value].text,
-                                         .line = document->nodes[value].line,
-                                         .column = document->nodes[value].column,
-                                         .block = block,
-                                         .field = "parallelism"};
-        config_setting_add(reader, cluster, &setting);
+    uint32_t replicas = field_of(document, spec, "taskManager", "replicas");
+    uint32_t node = field_of(document, spec, "job", "parallelism");
+    struct config_setting setting = {.key = "parallelism.default", .field = "parallelism"};
+    uint64_t slots = 1;
+    if (replicas != UINT32_MAX && config_node_value(document, spec, "job") != UINT32_MAX) {
+        const struct config_setting *given = config_find(
+            &reader->clusters[cluster].config, CONFIG_ALL, "taskmanager.numberOfTaskSlots");
+        slots = given != NULL ? config_count(given->value, 1) : 1;
+        node = replicas;
+        setting.field = "replicas";
+    }
+    uint64_t count = node != UINT32_MAX ? slots * config_count(document->nodes[node].text, 0) : 0;
+    if (count != 0) {
+        setting.value = scenario_print(reader->memory, "%llu", (unsigned long long)count);
+        field_add(reader, cluster, block, &document->nodes[node], setting);
+    }
+}
+
+// The operator of Amazon EMR on EKS has its own fields for Kubernetes HA.
+static void emr_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                     const struct config_document *document, uint32_t spec)
+{
+    uint32_t enabled = field_of(document, spec, "jobManager", "highAvailabilityEnabled");
+    uint32_t directory = field_of(document, spec, "jobManager", "storageDir");
+    if (enabled != UINT32_MAX && strcmp(document->nodes[enabled].text, "true") == 0) {
+        field_add(reader, cluster, block, &document->nodes[enabled],
+                  (struct config_setting){.key = "high-availability.type",
+                                          .value = "kubernetes",
+                                          .field = "highAvailabilityEnabled"});
+    }
+    if (directory != UINT32_MAX && document->nodes[directory].size != 0) {
+        field_add(reader, cluster, block, &document->nodes[directory],
+                  (struct config_setting){.key = "high-availability.storageDir",
+                                          .value = document->nodes[directory].text,
+                                          .field = "storageDir"});
     }
 }
 
@@ -117,18 +157,22 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
             master != UINT32_MAX ? config_node_text(document, master, "replicas") : "";
         config->kubernetes = true;
         config->jobmanager = config->taskmanager = operator_workload(document, map, spec);
-        config->version = version_text(reader, config_node_text(document, spec, "flinkVersion"));
+        config->version =
+            config_version_text(reader, config_node_text(document, spec, "flinkVersion"));
         config->masters = config_count(replicas, 1);
+        config->has_default_masters = replicas[0] == '\0';
+        config->is_fragment = session_job;
+        config->session = session_job ? config_node_text(document, spec, "deploymentName") : NULL;
         uint32_t job = config_node_value(document, spec, "job");
         const char *upgrade =
             job != UINT32_MAX ? config_node_text(document, job, "upgradeMode") : "";
         config->streams = strcmp(upgrade, "savepoint") == 0 || strcmp(upgrade, "last-state") == 0;
         config->mode =
             !session_job && job != UINT32_MAX ? CONFIG_MODE_APPLICATION : CONFIG_MODE_SESSION;
-        if (session_job) {
+        if (session_job && !reader->is_layer) {
             config_complain(reader, false, document->nodes[map].line, document->nodes[map].column,
                             "the session '%s' of this job is not in this file, and what it sets is "
-                            "not seen: give a file that has both",
+                            "not seen: give both files",
                             config_node_text(document, spec, "deploymentName"));
         }
     }
@@ -142,6 +186,7 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
     uint32_t block = reader->clusters[cluster].config.n_blocks;
     settings_read(reader, cluster, document, spec, path, session_job);
     parallelism_read(reader, cluster, block, document, spec);
+    emr_read(reader, cluster, block, document, spec);
     return true;
 }
 
@@ -166,6 +211,13 @@ bool config_config_map_read(struct config_reader *reader, const struct config_do
         config_lines_known(&inner, &known, &other);
         if (strcmp(name, "config.yaml") != 0 && strcmp(name, "flink-conf.yaml") != 0 &&
             known <= other) {
+            continue;
+        }
+        if (strcmp(name, "config.yaml") == 0 &&
+            config_node_value(document, data, "flink-conf.yaml") != UINT32_MAX) {
+            config_complain(reader, false, text->line, text->column,
+                            "config.yaml is ignored, as Flink 1.x does when flink-conf.yaml "
+                            "exists; Flink 2.x reads only config.yaml, so keep one of the two");
             continue;
         }
         if (cluster == UINT32_MAX) {

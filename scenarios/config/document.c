@@ -130,12 +130,73 @@ static void explain(struct scenario_memory *memory, const struct composer *compo
         parser->context != NULL ? ", " : "", parser->context != NULL ? parser->context : "");
 }
 
+struct extent {
+    uint32_t depth, nodes, document_nodes, anchors, aliases;
+};
+
+// Counts an event. Returns the limit that it exceeds, or NULL.
+static const char *count_event(struct extent *extent, const yaml_event_t *event)
+{
+    yaml_event_type_t type = event->type;
+    const yaml_char_t *anchor = type == YAML_SCALAR_EVENT ? event->data.scalar.anchor : NULL;
+    if (type == YAML_DOCUMENT_START_EVENT) {
+        extent->document_nodes = extent->anchors = 0;
+    } else if (type == YAML_MAPPING_START_EVENT || type == YAML_SEQUENCE_START_EVENT) {
+        anchor = type == YAML_MAPPING_START_EVENT ? event->data.mapping_start.anchor
+                                                  : event->data.sequence_start.anchor;
+        extent->depth++;
+    } else if (type == YAML_MAPPING_END_EVENT || type == YAML_SEQUENCE_END_EVENT) {
+        extent->depth--;
+        return NULL;
+    }
+    extent->anchors += anchor != NULL ? 1 : 0;
+    extent->aliases += type == YAML_ALIAS_EVENT ? 1 : 0;
+    if (extent->depth > CONFIG_DEPTH_MAX) {
+        return "it is nested more than " LIMIT_TEXT(LIMIT_CONFIG_DEPTH) " levels deep";
+    }
+    if (extent->anchors > CONFIG_ANCHORS_MAX || extent->aliases > CONFIG_ALIASES_MAX) {
+        return "it has too many anchors or aliases; expand them";
+    }
+    return ++extent->nodes > CONFIG_NODES_MAX ||
+                   ++extent->document_nodes > CONFIG_DOCUMENT_NODES_MAX
+               ? "it has too many values; split the file"
+               : NULL;
+}
+
+// The library composes without limits, in time that is quadratic in depth and anchors. Syntax
+// errors are left for that pass to report.
+static const char *exceeded_limit(struct scenario_memory *memory, const struct config_text *text,
+                                  uint32_t *line, uint32_t *column)
+{
+    yaml_parser_t parser;
+    yaml_event_t event;
+    struct extent extent = {0};
+    const char *limit = NULL;
+    if (!yaml_parser_initialize(&parser)) {
+        scenario_out_of_memory(memory);
+    }
+    yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING);
+    yaml_parser_set_input_string(&parser, (const unsigned char *)text->text, text->size);
+    for (bool more = true; more && yaml_parser_parse(&parser, &event);) {
+        limit = count_event(&extent, &event);
+        more = limit == NULL && event.type != YAML_STREAM_END_EVENT;
+        place(text, event.start_mark, line, column);
+        yaml_event_delete(&event);
+    }
+    yaml_parser_delete(&parser);
+    return limit;
+}
+
 struct config_document *config_documents(struct scenario_memory *memory,
                                          const struct config_text *text, const char **fault,
                                          uint32_t *line, uint32_t *column)
 {
     struct config_document *first = NULL;
     struct config_document **last = &first;
+    *fault = exceeded_limit(memory, text, line, column);
+    if (*fault != NULL) {
+        return NULL;
+    }
     struct composer *composer = scenario_allocate(memory, sizeof(*composer));
     if (!yaml_parser_initialize(&composer->parser)) {
         scenario_out_of_memory(memory);
@@ -144,9 +205,11 @@ struct config_document *config_documents(struct scenario_memory *memory,
     memory->cleanup_context = composer;
     yaml_parser_set_encoding(&composer->parser, YAML_UTF8_ENCODING);
     yaml_parser_set_input_string(&composer->parser, (const unsigned char *)text->text, text->size);
-    *fault = NULL;
     for (bool more = true; more;) {
         if (!yaml_parser_load(&composer->parser, &composer->document)) {
+            if (composer->parser.error == YAML_MEMORY_ERROR) {
+                scenario_out_of_memory(memory);
+            }
             explain(memory, composer, text, fault, line, column);
             first = NULL;
             break;

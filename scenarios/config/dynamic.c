@@ -255,7 +255,9 @@ uint32_t config_dynamic_known(const struct config_text *text)
         }
         memcpy(key, from, size);
         key[size] = '\0';
-        known += key[strcspn(key, " \t\r\n\"'{}:,")] == '\0' && config_key_is_flink(key) ? 1 : 0;
+        const char *bare =
+            config_starts_with(key, CONFIG_DATAPROC_PREFIX) ? strchr(key, ':') + 1 : key;
+        known += bare[strcspn(bare, " \t\r\n\"'{}:,")] == '\0' && config_key_is_flink(bare) ? 1 : 0;
     }
     return known;
 }

@@ -5,18 +5,6 @@
 
 #include "scenarios/config/parts.h"
 
-// The first byte of a line of the file; NULL behind its end.
-static const char *line_start(const struct config_file *file, uint32_t line)
-{
-    const char *at = file->text;
-    const char *end = file->text + file->size;
-    for (uint32_t i = 1; i < line && at != NULL; i++) {
-        at = memchr(at, '\n', (size_t)(end - at));
-        at = at != NULL ? at + 1 : NULL;
-    }
-    return at;
-}
-
 struct config_text config_inner_text(const struct config_reader *reader,
                                      const struct config_node *node)
 {
@@ -26,7 +14,9 @@ struct config_text config_inner_text(const struct config_reader *reader,
     }
     // The text begins on the line below '|'. The first line that is not empty has the indentation.
     text.line = node->line + 1;
-    const char *at = line_start(reader->file, text.line);
+    const char *at = text.line <= reader->n_lines
+                         ? reader->file->text + reader->line_starts[text.line - 1]
+                         : NULL;
     const char *end = reader->file->text + reader->file->size;
     uint32_t blanks = 0;
     for (; at != NULL && at < end && (*at == ' ' || *at == '\n' || *at == '\r'); at++) {
@@ -49,6 +39,7 @@ void config_embedded_read(struct config_reader *reader, uint32_t cluster,
     struct config_block inner = *block;
     bool yaml = config_ends_with(name, "config.yaml");
     inner.line = node->literal ? node->line : text.line;
+    inner.is_whole = true;
     inner.indent = text.indent;
     inner.style = yaml ? CONFIG_STYLE_YAML : CONFIG_STYLE_LINES;
     uint32_t index = config_block_add(reader, cluster, &inner);

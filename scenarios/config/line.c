@@ -35,7 +35,9 @@ bool config_block_has_comments(const struct config_block *block)
     // The entrypoint of Flink's image reads every line of FLINK_PROPERTIES as an option.
     return block == NULL ||
            (block->wrapper != CONFIG_WRAPPER_PROPERTIES && block->style != CONFIG_STYLE_DYNAMIC &&
-            block->style != CONFIG_STYLE_JSON && block->layout != CONFIG_LAYOUT_FLOW);
+            block->style != CONFIG_STYLE_JSON && block->layout != CONFIG_LAYOUT_FLOW &&
+            block->style != CONFIG_STYLE_SQL &&
+            !(block->is_prefixed && block->style == CONFIG_STYLE_EQUALS));
 }
 
 bool config_keeps_spaces(const struct config_block *block)
@@ -66,7 +68,12 @@ size_t config_line(const struct config_block *block, const char *key, const char
                    size_t size)
 {
     char word[256];
+    char prefixed[256];
     int wanted = 0;
+    if (block != NULL && block->is_prefixed) {
+        (void)snprintf(prefixed, sizeof(prefixed), CONFIG_DATAPROC_PREFIX "%s", key);
+        key = prefixed;
+    }
     switch (block != NULL ? block->style : CONFIG_STYLE_YAML) {
     case CONFIG_STYLE_STRINGS:
         wanted = snprintf(line, size, needs_quotes(value) ? "%s: \"%s\"" : "%s: %s", key, value);
@@ -76,7 +83,12 @@ size_t config_line(const struct config_block *block, const char *key, const char
         wanted = snprintf(line, size, "%s: %s", key, value);
         break;
     case CONFIG_STYLE_EQUALS:
-        wanted = snprintf(line, size, "%s=%s", key, value);
+        without_blanks(value, word, sizeof(word));
+        wanted = key == prefixed ? snprintf(line, size, "%s=%s,", key, word)
+                                 : snprintf(line, size, "%s=%s", key, value);
+        break;
+    case CONFIG_STYLE_SQL:
+        wanted = snprintf(line, size, "SET '%s' = '%s';", key, value);
         break;
     case CONFIG_STYLE_DYNAMIC:
         without_blanks(value, word, sizeof(word));

@@ -2,14 +2,14 @@
 //
 // flink-conf.yaml is no YAML, whatever its name says. Flink cuts each line at the first '#', then
 // at the first ": ", trims both halves, leaves out what has only one, and lets the last one of a
-// key count. So a value may hold colons and stars, and quotes are part of it. FLINK_PROPERTIES has
-// the same lines.
+// key count. So a value may hold colons and stars, and quotes are part of it.
 #include <string.h>
 
 #include "scenarios/config/parts.h"
 
 struct line {
     const char *text; // of the whole line
+    size_t size;
     size_t key, key_end;
     size_t value, value_end;
     bool blank; // nothing but a comment
@@ -34,7 +34,7 @@ static void trim(const char *text, size_t *from, size_t *to)
 
 static struct line line_split(const char *text, size_t size)
 {
-    struct line line = {.text = text};
+    struct line line = {.text = text, .size = size};
     const char *comment = memchr(text, '#', size);
     size_t end = comment != NULL ? (size_t)(comment - text) : size;
     size_t from = 0;
@@ -53,6 +53,21 @@ static struct line line_split(const char *text, size_t size)
     trim(text, &line.key, &line.key_end);
     trim(text, &line.value, &line.value_end);
     return line;
+}
+
+// The entrypoint of Flink's image splits a line of FLINK_PROPERTIES at its first colon, and a '#'
+// after the key is part of the value.
+static void property_split(struct line *line, size_t size)
+{
+    const char *colon = memchr(line->text, ':', size);
+    if (!line->blank && colon != NULL) {
+        line->split = true;
+        line->key_end = (size_t)(colon - line->text);
+        line->value = line->key_end + 1;
+        line->value_end = size;
+        trim(line->text, &line->key, &line->key_end);
+        trim(line->text, &line->value, &line->value_end);
+    }
 }
 
 // The next line of a text from *at on; false at its end.
@@ -93,6 +108,9 @@ void config_lines_read(struct config_reader *reader, uint32_t cluster, uint32_t 
         uint32_t column = text->exact ? text->indent + (uint32_t)line.key + 1 : 1;
         if (line.blank) {
             continue;
+        }
+        if (reader->clusters[cluster].blocks[block].wrapper == CONFIG_WRAPPER_PROPERTIES) {
+            property_split(&line, line.size);
         }
         if (!line.split || line.key == line.key_end || line.value == line.value_end) {
             complain_half(reader, &line, number, column);

@@ -114,6 +114,8 @@ static bool has_word(const char *words, const char *rest)
 
 bool config_key_is_flink(const char *key)
 {
+    size_t prefix = strlen(CONFIG_DATAPROC_PREFIX);
+    key += strncmp(key, CONFIG_DATAPROC_PREFIX, prefix) == 0 ? prefix : 0;
     size_t size = strcspn(key, ".");
     // Two keys that were one word before Flink 2.0.
     if (key[size] == '\0') {

@@ -111,7 +111,7 @@ static void read_document(struct config_reader *reader, const struct config_docu
 {
     const uint32_t *objects = NULL;
     uint32_t n = objects_of(document, &objects);
-    for (uint32_t i = 0; i < n; i++) {
+    for (uint32_t i = 0; i < n && reader->visits < reader->visits_max; i++) {
         bool object = is_object(document, objects[i]);
         bool services = config_node_value(document, objects[i], "services") != UINT32_MAX;
         if (object && is_session_job(document, objects[i])) {
@@ -136,6 +136,9 @@ static void read_list(struct config_reader *reader, struct config_document *firs
                             "/jobmanager/config answers that, and recoup import reads jobs");
             return;
         }
+        if (reader->visits >= reader->visits_max) {
+            return;
+        }
         document->is_plain = is_plain(reader, document);
         if (document->is_plain) {
             read_map(reader, document);
@@ -154,7 +157,7 @@ static void read_list(struct config_reader *reader, struct config_document *firs
 void config_objects_read(struct config_reader *reader, struct config_document *first)
 {
     reader->inner = first;
-    while (reader->inner != NULL && reader->visits < CONFIG_VISITS_MAX) {
+    while (reader->inner != NULL && reader->visits < reader->visits_max) {
         struct config_document *documents = reader->inner;
         reader->inner = NULL;
         read_list(reader, documents);

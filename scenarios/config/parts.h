@@ -11,8 +11,12 @@
 #include "scenarios/config/config.h"
 
 #define CONFIG_DEPTH_MAX ((unsigned)LIMIT_CONFIG_DEPTH) // of nested maps and lists
-#define CONFIG_VISITS_MAX 200000u // nodes looked at in one file: aliases may multiply them
-#define CONFIG_CLUSTERS_MAX 256u
+#define CONFIG_VISITS_FREE 200000u // nodes that aliases may add to one visit per byte of a file
+#define CONFIG_CLUSTERS_MAX 4096u
+#define CONFIG_NODES_MAX 8000000u          // of a file
+#define CONFIG_DOCUMENT_NODES_MAX 2000000u // of one YAML document
+#define CONFIG_ANCHORS_MAX 1024u           // of one YAML document
+#define CONFIG_ALIASES_MAX 100000u         // of a file
 
 // --- text that may stand inside another file -----------------------------------------------------
 
@@ -68,8 +72,9 @@ struct config_cluster {
     struct config config;
     struct config_block *blocks;
     struct config_setting *settings;
-    const char **later_keys;
-    uint32_t blocks_capacity, settings_capacity, later_capacity;
+    const char **later_keys, **removed_keys;
+    uint32_t blocks_capacity, settings_capacity, later_capacity, removed_capacity;
+    bool is_full;
     uint32_t session_jobs; // sent to it, with settings of their own
 };
 
@@ -82,8 +87,11 @@ struct config_reader {
     uint32_t problems_capacity;
     struct config_document *inner; // documents kept as texts inside others, not yet read
     bool has_patch;                // told once: the manifest below a patch is not seen
-    uint32_t visits;
-    uint32_t n_settings; // of all clusters
+    bool is_layer;                 // other layers are read with this file
+    bool is_json;                  // JSON inside another file is being read
+    const uint32_t *line_starts;   // offsets into the file
+    uint32_t n_lines;
+    uint32_t visits, visits_max;
     uint32_t n_errors;
 };
 
@@ -94,6 +102,13 @@ uint32_t config_block_add(struct config_reader *reader, uint32_t cluster,
 // The last one of a key counts; one of the same block before it is told about.
 void config_setting_add(struct config_reader *reader, uint32_t cluster,
                         const struct config_setting *setting);
+// Records that an overlay removes `key`.
+void config_key_remove(struct config_reader *reader, uint32_t cluster, const char *key);
+// "1.20" for "v1_20".
+const char *config_version_text(struct config_reader *reader, const char *version);
+// `over` laid over `under`.
+struct config config_merge(struct scenario_memory *memory, const struct config *under,
+                           const struct config *over);
 void config_complain(struct config_reader *reader, bool is_error, uint32_t line, uint32_t column,
                      const char *format, ...) __attribute__((format(printf, 5, 6)));
 // How a key of a manifest is written in this file: as YAML, or as JSON.
@@ -141,6 +156,10 @@ bool config_dynamic_is_job(struct scenario_memory *memory, const struct config_t
 bool config_dynamic_properties(const struct config_text *text);
 // Whether one does so at its very beginning, as no YAML does.
 bool config_dynamic_is_env(const struct config_text *text);
+// Each reads the whole file and returns whether it has options in that form (scripts.c).
+bool config_sql_read(struct config_reader *reader);
+bool config_dataproc_read(struct config_reader *reader);
+bool config_inner_json_read(struct config_reader *reader);
 // The text of a scalar as a text inside the file.
 struct config_text config_inner_text(const struct config_reader *reader,
                                      const struct config_node *node);

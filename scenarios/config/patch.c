@@ -27,10 +27,28 @@ static void change_read(struct config_reader *reader, const struct config_docume
     const char *path = config_node_text(document, change, "path");
     const char *place = strstr(path, PLACE);
     uint32_t value = config_node_value(document, change, "value");
-    if (place == NULL || value == UINT32_MAX) {
+    const char *operation = config_node_text(document, change, "op");
+    struct config_cluster *to = &reader->clusters[cluster];
+    if (strcmp(operation, "test") == 0) {
+        return;
+    }
+    if (config_ends_with(path, "/flinkVersion")) {
+        to->config.version =
+            config_version_text(reader, config_node_text(document, change, "value"));
+    } else if (config_ends_with(path, "/jobManager/replicas")) {
+        to->config.masters = config_count(config_node_text(document, change, "value"), 0);
+    }
+    if (place == NULL) {
         return;
     }
     const char *key = place + strlen(PLACE);
+    to->blocks[block].is_whole = to->blocks[block].is_whole || *key == '\0';
+    if (*key == '/' && strcmp(operation, "remove") == 0) {
+        config_key_remove(reader, cluster, unescaped(reader, key + 1));
+    }
+    if (value == UINT32_MAX) {
+        return;
+    }
     const struct config_node *node = &document->nodes[value];
     if (*key == '\0' && node->kind == CONFIG_NODE_MAP) {
         config_map_read(reader, cluster, block, document, value, false);
@@ -60,6 +78,7 @@ bool config_patch_read(struct config_reader *reader, const struct config_documen
                                  .indent = node->column - 1,
                                  .writable = true};
     reader->clusters[cluster].config.kubernetes = true;
+    reader->clusters[cluster].config.is_fragment = true;
     uint32_t index = config_block_add(reader, cluster, &block);
     for (uint32_t i = 0; i < node->n; i++) {
         change_read(reader, document, node->items[i], cluster, index);
@@ -70,10 +89,10 @@ bool config_patch_read(struct config_reader *reader, const struct config_documen
 
 void config_patch_warn(struct config_reader *reader, const struct config_node *node)
 {
-    if (!reader->has_patch) {
+    if (!reader->has_patch && !reader->is_layer) {
         config_complain(reader, false, node->line, node->column,
                         "a patch: what the manifest below it sets is not seen here, and taken for "
-                        "missing; give the result (kubectl kustomize)");
+                        "missing; give it as --overlay over that manifest");
     }
     reader->has_patch = true;
 }

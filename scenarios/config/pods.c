@@ -55,14 +55,17 @@ static uint32_t block_of(struct config_reader *reader, uint32_t cluster,
                          enum config_style style, const char *place, const struct config_node *node)
 {
     struct config_text text = config_inner_text(reader, node);
+    bool has_lines = node->literal || style == CONFIG_STYLE_DYNAMIC;
     struct config_block block = {
-        wrapper,       style,
-        process->role, scenario_print(reader->memory, "%s.%s", process->path, place),
-        node->line,    node->literal ? text.indent : node->column - 1,
-        true,
-        false,
-        node->literal || style == CONFIG_STYLE_DYNAMIC ? CONFIG_LAYOUT_LINES
-                                                       : CONFIG_LAYOUT_VARIABLE};
+        .wrapper = wrapper,
+        .style = style,
+        .role = process->role,
+        .path = scenario_print(reader->memory, "%s.%s", process->path, place),
+        .line = node->line,
+        .indent = node->literal ? text.indent : node->column - 1,
+        .writable = true,
+        .layout = has_lines ? CONFIG_LAYOUT_LINES : CONFIG_LAYOUT_VARIABLE,
+        .is_whole = true};
     return config_block_add(reader, cluster, &block);
 }
 

@@ -36,7 +36,7 @@ static void read_lines(struct config_reader *reader)
 static void read_dynamic(struct config_reader *reader)
 {
     struct config_text text = whole(reader->file);
-    uint32_t cluster = config_cluster_add(reader, "", 1);
+    uint32_t cluster = reader->n_clusters == 1 ? 0 : config_cluster_add(reader, "", 1);
     bool words = strstr(reader->file->text, "-D") != NULL;
     bool terraform = config_ends_with(reader->file->path, ".tf");
     struct config_block block = {.wrapper = CONFIG_WRAPPER_DYNAMIC,
@@ -71,6 +71,46 @@ static bool has_lines_name(const char *path)
     return next == '\0' || next == '.' || next == '-' || next == '_';
 }
 
+// Whether a file that is not YAML, or is YAML only by accident, is a script with options.
+static bool read_script(struct config_reader *reader, const struct config_document *document)
+{
+    const struct config_file *file = reader->file;
+    const struct config_node *root = document != NULL ? &document->nodes[document->root] : NULL;
+    bool is_command = root == NULL || root->kind == CONFIG_NODE_SCALAR ||
+                      (root->kind == CONFIG_NODE_MAP && root->n > 0 &&
+                       strchr(document->nodes[root->items[0]].text, ' ') != NULL);
+    if (!is_command || config_manifest_style(reader) == CONFIG_STYLE_JSON ||
+        config_ends_with(file->path, ".yaml") || config_ends_with(file->path, ".yml")) {
+        return false;
+    }
+    if (config_sql_read(reader) || config_dataproc_read(reader)) {
+        return true;
+    }
+    struct config_text text = whole(file);
+    bool has_json = config_inner_json_read(reader);
+    if (has_json && config_dynamic_known(&text) > 0) {
+        read_dynamic(reader);
+    }
+    return has_json;
+}
+
+static void index_lines(struct config_reader *reader)
+{
+    const struct config_file *file = reader->file;
+    size_t n = 1;
+    for (size_t i = 0; i < file->size; i++) {
+        n += file->text[i] == '\n' ? 1 : 0;
+    }
+    uint32_t *starts = scenario_allocate_array(reader->memory, n, sizeof(*starts));
+    reader->n_lines = 1;
+    for (size_t i = 0; i < file->size; i++) {
+        if (file->text[i] == '\n') {
+            starts[reader->n_lines++] = (uint32_t)i + 1;
+        }
+    }
+    reader->line_starts = starts;
+}
+
 static void read_any(struct config_reader *reader)
 {
     struct config_text text = whole(reader->file);
@@ -86,6 +126,9 @@ static void read_any(struct config_reader *reader)
     }
     struct config_document *document =
         config_documents(reader->memory, &text, &fault, &line, &column);
+    if (known == 0 && read_script(reader, document)) {
+        return;
+    }
     bool words = document != NULL && document->nodes[document->root].kind == CONFIG_NODE_SCALAR;
     bool properties =
         config_dynamic_properties(&text) &&
@@ -274,6 +317,7 @@ static void publish(struct config_reader *reader)
     for (uint32_t i = 0; i < reader->n_clusters; i++) {
         configs[i] = reader->clusters[i].config;
         configs[i].path = reader->file->path;
+        configs[i].is_unnamed = configs[i].name[0] == '\0';
         complete(&configs[i]);
         if (configs[i].name[0] == '\0' && reader->n_clusters > 1) {
             configs[i].name = scenario_print(reader->memory, "%u", (unsigned)i + 1);
@@ -311,13 +355,14 @@ static bool is_log(const char *text)
     return false;
 }
 
-int config_parse_into(struct config_file *file, struct scenario_memory *memory, const char *path,
-                      const char *text, size_t size)
+static int parse_into(struct config_file *file, struct scenario_memory *memory, const char *path,
+                      const char *text, size_t size, bool is_layer)
 {
     struct config_reader *reader = scenario_allocate(memory, sizeof(*reader));
     memset(file, 0, sizeof(*file));
     reader->memory = memory;
     reader->file = file;
+    reader->is_layer = is_layer;
     file->path = scenario_copy_text(memory, path);
     file->text = scenario_decode(memory, text, size, &file->size);
     if (size > CONFIG_FILE_BYTES_MAX) {
@@ -329,7 +374,7 @@ int config_parse_into(struct config_file *file, struct scenario_memory *memory, 
         config_complain(reader, true, 0, 0, "the file holds a zero byte, so it is no text");
         return CONFIG_INVALID;
     }
-    if (file->text[strspn(file->text, " \t\r\n")] == '\0') {
+    if (!is_layer && file->text[strspn(file->text, " \t\r\n")] == '\0') {
         config_complain(reader, true, 0, 0, "the file is empty. " WHERE);
         return CONFIG_INVALID;
     }
@@ -341,8 +386,16 @@ int config_parse_into(struct config_file *file, struct scenario_memory *memory, 
                         "Flink. " WHERE);
         return CONFIG_INVALID;
     }
+    reader->visits_max = CONFIG_VISITS_FREE + (uint32_t)file->size;
+    index_lines(reader);
     read_any(reader);
-    if (reader->n_errors == 0 && !any_is_flink(reader)) {
+    if (reader->n_errors == 0 && reader->visits >= reader->visits_max) {
+        config_complain(reader, true, 0, 0, "its aliases expand to too many values");
+    }
+    if (reader->n_errors == 0 && is_layer && reader->n_clusters == 0) {
+        config_complain(reader, false, 0, 0, "this layer has no Flink options");
+        (void)config_cluster_add(reader, "", 1);
+    } else if (reader->n_errors == 0 && !is_layer && !any_is_flink(reader)) {
         file->is_foreign = true;
         config_complain(reader, true, 0, 0, "none of its keys is Flink's. " WHERE);
     }
@@ -350,15 +403,27 @@ int config_parse_into(struct config_file *file, struct scenario_memory *memory, 
     return reader->n_errors == 0 ? CONFIG_OK : CONFIG_INVALID;
 }
 
+int config_parse_into(struct config_file *file, struct scenario_memory *memory, const char *path,
+                      const char *text, size_t size)
+{
+    return parse_into(file, memory, path, text, size, false);
+}
+
+int config_parse_layer_into(struct config_file *file, struct scenario_memory *memory,
+                            const char *path, const char *text, size_t size)
+{
+    return parse_into(file, memory, path, text, size, true);
+}
+
 static int read_into(struct config_file *file, struct scenario_memory *memory, const char *path,
-                     const char *text, size_t size)
+                     const char *text, size_t size, bool is_layer)
 {
     struct util_input_status status = {UTIL_INPUT_OK, NULL};
     if (text == NULL) {
         text = util_input_load(memory, path, CONFIG_FILE_BYTES_MAX, &size, &status);
     }
     if (text != NULL) {
-        return config_parse_into(file, memory, path, text, size);
+        return parse_into(file, memory, path, text, size, is_layer);
     }
     struct config_reader reader = {.memory = memory, .file = file};
     file->path = scenario_copy_text(memory, path);
@@ -371,7 +436,8 @@ static int read_into(struct config_file *file, struct scenario_memory *memory, c
     return CONFIG_INVALID;
 }
 
-int config_parse(struct config_file *file, const char *path, const char *text, size_t size)
+static int parse(struct config_file *file, const char *path, const char *text, size_t size,
+                 bool is_layer)
 {
     struct scenario_memory *memory = calloc(1, sizeof(*memory));
     memset(file, 0, sizeof(*file));
@@ -385,9 +451,19 @@ int config_parse(struct config_file *file, const char *path, const char *text, s
         config_release(file);
         return CONFIG_ENOMEM;
     }
-    int code = read_into(file, memory, path, text, size);
+    int code = read_into(file, memory, path, text, size, is_layer);
     file->memory = memory; // reading starts with an empty result
     return code;
+}
+
+int config_parse(struct config_file *file, const char *path, const char *text, size_t size)
+{
+    return parse(file, path, text, size, false);
+}
+
+int config_parse_layer(struct config_file *file, const char *path, const char *text, size_t size)
+{
+    return parse(file, path, text, size, true);
 }
 
 int config_read(struct config_file *file, const char *path)

@@ -101,15 +101,13 @@ static bool map_read(const struct places *places, const struct config_document *
     if (config_map_known(reader, document, map) == 0) {
         return false;
     }
-    struct config_block block = {CONFIG_WRAPPER_VALUES,
-                                 config_manifest_style(reader),
-                                 role_of_path(path),
-                                 path,
-                                 node->line,
-                                 node->column - 1,
-                                 true,
-                                 false,
-                                 CONFIG_LAYOUT_LINES};
+    struct config_block block = {.wrapper = CONFIG_WRAPPER_VALUES,
+                                 .style = config_manifest_style(reader),
+                                 .role = role_of_path(path),
+                                 .path = path,
+                                 .line = node->line,
+                                 .indent = node->column - 1,
+                                 .writable = true};
     uint32_t cluster = the_cluster(places, node->line);
     uint32_t index = config_block_add(reader, cluster, &block);
     config_map_read(reader, cluster, index, document, map, false);
@@ -167,8 +165,10 @@ void config_values_read(struct config_reader *reader, const struct config_docume
     uint32_t depth = 1;
     struct places places = {reader, name, reader->n_clusters,
                             config_node_text(document, root, "apiVersion")[0] != '\0'};
+    const char *version = "";
+    bool is_complete = false; // a platform's own description of a cluster
     stack[0] = (struct frame){root, 0, ""};
-    while (depth > 0 && reader->visits < CONFIG_VISITS_MAX) {
+    while (depth > 0 && reader->visits < reader->visits_max) {
         const char *key = "";
         uint32_t child = child_next(reader, document, &stack[depth - 1], &key);
         reader->visits++;
@@ -184,6 +184,10 @@ void config_values_read(struct config_reader *reader, const struct config_docume
             continue;
         }
         if (node->kind == CONFIG_NODE_SCALAR) {
+            version = strcmp(key, "flinkVersion") == 0 ? node->text : version;
+            is_complete = is_complete || strcmp(node->text, "flink-conf") == 0 ||
+                          (depth == 1 && config_starts_with(node->text, "Flink")) ||
+                          (places.is_object && version[0] != '\0');
             text_read(&places, node, path, key);
         } else if (node->kind == CONFIG_NODE_MAP && is_place(reader, document, child) &&
                    map_read(&places, document, child, path)) {
@@ -191,5 +195,13 @@ void config_values_read(struct config_reader *reader, const struct config_docume
         } else if (depth < CONFIG_DEPTH_MAX) {
             stack[depth++] = (struct frame){child, 0, path};
         }
+    }
+    if (reader->is_layer && version[0] != '\0') {
+        (void)the_cluster(&places, document->line);
+    }
+    for (uint32_t i = places.n_before; i < reader->n_clusters; i++) {
+        struct config *config = &reader->clusters[i].config;
+        config->version = config_version_text(reader, version);
+        config->is_fragment = !is_complete && config->n_blocks > 0 && !config->blocks[0].is_prefixed;
     }
 }

@@ -29,7 +29,7 @@ static void walk_start(struct walk *walk, const struct config_document *document
 static bool walk_next(struct config_reader *reader, struct walk *walk, const char **key,
                       const struct config_node **key_node, const struct config_node **value)
 {
-    while (walk->depth > 0 && reader->visits < CONFIG_VISITS_MAX) {
+    while (walk->depth > 0 && reader->visits < reader->visits_max) {
         const struct config_node *map = &walk->document->nodes[walk->stack[walk->depth - 1].map];
         uint32_t at = walk->stack[walk->depth - 1].next;
         if (at + 1 >= map->n) {
@@ -131,6 +131,10 @@ void config_map_read(struct config_reader *reader, uint32_t cluster, uint32_t bl
     walk_start(&walk, document, map);
     while (walk_next(reader, &walk, &key, &key_node, &value)) {
         uint32_t line = line_before(&reader->clusters[cluster], block, key);
+        if (config_node_is_null(value) && reader->is_layer && !strict) {
+            config_key_remove(reader, cluster, key);
+            continue;
+        }
         if (config_node_is_null(value)) {
             struct config *config = &reader->clusters[cluster].config;
             config_complain(reader, false, key_node->line, key_node->column,

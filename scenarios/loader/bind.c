@@ -77,11 +77,16 @@ static const char *origin_detail(struct scenario_loader *loader, const struct sc
 
 static const char *without_credentials(struct scenario_loader *loader, const char *value)
 {
-    if (strstr(value, "://") == NULL) {
+    if (strstr(value, ":/") == NULL) {
         return value;
     }
     char *copy = scenario_copy_text(&loader->memory, value);
     scenario_mask_urls(copy, strlen(copy));
+    // A signature that is renewed must not change the scenario's identity.
+    char *query = strstr(copy, "?*");
+    if (query != NULL && query[1 + strspn(query + 1, "*")] == '\0') {
+        *query = '\0';
+    }
     return copy;
 }
 

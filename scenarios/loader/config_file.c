@@ -9,6 +9,23 @@
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/storage_profiles.h"
 
+struct layer {
+    struct scenario_file file;
+    struct config_file read;
+};
+
+static const struct scenario_file *file_of(const struct layer *layers, const struct config *config,
+                                           const struct config_setting *setting)
+{
+    const char *path = config->blocks[setting->block].file;
+    for (uint32_t i = 1; i <= config->n_overlays; i++) {
+        if (layers[i].read.path == path) {
+            return &layers[i].file;
+        }
+    }
+    return &layers[0].file;
+}
+
 // "deployment.yaml#nightly" names one of several configurations of a file.
 static const char *cluster_name(struct scenario_loader *loader, const char *text, const char **path)
 {
@@ -49,7 +66,10 @@ int scenario_config_messages(struct scenario *scenario, const struct config_file
         return SCENARIO_ENOMEM;
     }
     scenario->path = file->path;
-    take_problems(loader, scenario_file_text(loader, file->path, "", file->text, file->size), file);
+    struct scenario_file *text = scenario_allocate(&loader->memory, sizeof(*text));
+    *text = *scenario_file_text(loader, file->path, "", file->text, file->size);
+    text->is_config = true;
+    take_problems(loader, text, file);
     scenario_messages_publish(loader);
     return SCENARIO_OK;
 }
@@ -92,9 +112,10 @@ static void config_put(struct scenario_loader *loader, const struct scenario_fil
 
 // The settings as a flat map, each from the process that reads it. Recovery has a switch in both.
 static struct scenario_node *config_nodes(struct scenario_loader *loader,
-                                          const struct scenario_file *file,
+                                          const struct layer *layers,
                                           const struct config *config, enum scenario_origin origin)
 {
+    const struct scenario_file *file = &layers[0].file;
     static const char enabled[] = "execution.batch.job-recovery.enabled";
     struct scenario_node *map = scenario_node_new(loader, SCENARIO_NODE_MAP, origin,
                                                   (struct scenario_place){file, config->line, 1});
@@ -104,17 +125,19 @@ static struct scenario_node *config_nodes(struct scenario_loader *loader,
         const struct config_setting *setting = &config->settings[i];
         enum config_role role = config->blocks[setting->block].role;
         if (role == CONFIG_ALL || role == scenario_flink_reader(config, setting->key)) {
-            config_put(loader, file, setting, setting->key, origin, map);
+            config_put(loader, file_of(layers, config, setting), setting, setting->key, origin, map);
         }
     }
     const struct config_setting *master = config_find(config, CONFIG_MASTER, enabled);
     const struct config_setting *workers = config_find(config, CONFIG_WORKERS, enabled);
     if (own && workers != NULL) {
-        config_put(loader, file, workers, "recoup.worker.recovery-enabled", origin, map);
+        config_put(loader, file_of(layers, config, workers), workers,
+                   "recoup.worker.recovery-enabled", origin, map);
     } else if (own && master != NULL) {
         struct config_setting off = *master;
         off.value = "false";
-        config_put(loader, file, &off, "recoup.worker.recovery-enabled", origin, map);
+        config_put(loader, file_of(layers, config, master), &off,
+                   "recoup.worker.recovery-enabled", origin, map);
     }
     for (struct scenario_node *node = map->first; node != NULL; node = node->next) {
         if (scenario_key_is_secret(node->key)) {
@@ -124,12 +147,10 @@ static struct scenario_node *config_nodes(struct scenario_loader *loader,
     return map;
 }
 
-static struct scenario_node *config_file_read(struct scenario_loader *loader,
-                                              const struct scenario_node *node,
-                                              enum scenario_origin origin)
+// Reads the file that `node` names and reports its problems. Returns false after an error.
+static bool layer_read(struct scenario_loader *loader, const struct scenario_node *node,
+                       const char *written, bool is_layer, struct layer *layer)
 {
-    const char *written;
-    const char *name = cluster_name(loader, node->text, &written);
     const char *path = scenario_path_join(loader, node->place.file, written);
     struct stat found;
     // On the command line a path may also start where one stands.
@@ -140,14 +161,58 @@ static struct scenario_node *config_file_read(struct scenario_loader *loader,
     const struct scenario_file *file =
         scenario_file_read(loader, path, written, CONFIG_FILE_BYTES_MAX, node->place);
     if (file == NULL) {
+        return false;
+    }
+    layer->file = *file;
+    layer->file.is_config = true;
+    int code = (is_layer ? config_parse_layer_into : config_parse_into)(
+        &layer->read, &loader->memory, path, file->text, file->size);
+    take_problems(loader, &layer->file, &layer->read);
+    return code == CONFIG_OK;
+}
+
+bool scenario_config_file_is_valid(const struct scenario_node *named)
+{
+    bool is_list = named->kind == SCENARIO_NODE_LIST && named->first != NULL;
+    for (const struct scenario_node *item = named->first; is_list && item != NULL;
+         item = item->next) {
+        is_list = item->kind == SCENARIO_NODE_SCALAR;
+    }
+    return is_list || named->kind == SCENARIO_NODE_SCALAR;
+}
+
+static struct scenario_node *config_file_read(struct scenario_loader *loader,
+                                              const struct scenario_node *named,
+                                              enum scenario_origin origin)
+{
+    bool is_list = named->kind == SCENARIO_NODE_LIST;
+    const struct scenario_node *node = is_list ? named->first : named;
+    uint32_t n = is_list ? named->count : 1;
+    struct layer *layers = scenario_allocate_array(&loader->memory, n, sizeof(*layers));
+    const char *written;
+    const char *name = cluster_name(loader, node->text, &written);
+    if (!layer_read(loader, node, written, n > 1, &layers[0])) {
         return NULL;
     }
-    struct config_file read;
-    int code = config_parse_into(&read, &loader->memory, path, file->text, file->size);
-    take_problems(loader, file, &read);
-    read.path = written;
-    const struct config *config = code == CONFIG_OK ? choose(loader, node, &read, name) : NULL;
-    return config != NULL ? config_nodes(loader, file, config, origin) : NULL;
+    struct config_file *read = &layers[0].read;
+    const struct scenario_node *item = node->next;
+    for (uint32_t i = 1; i < n; i++, item = item->next) {
+        if (!layer_read(loader, item, item->text, true, &layers[i])) {
+            return NULL;
+        }
+        if (!config_overlay(read, &loader->memory, &layers[i].read, layers[i].read.path)) {
+            scenario_error(loader, item->place, CONFIG_OVERLAY_UNUSED);
+            return NULL;
+        }
+    }
+    read->path = written;
+    const struct config *config = choose(loader, node, read, name);
+    if (config != NULL && scenario_flink_recovers_nothing(config->version)) {
+        scenario_warning(loader, scenario_file_place(&layers[0].file),
+                         "Flink %.10s recovers no batch job; that needs 1.20 or later",
+                         config->version);
+    }
+    return config != NULL ? config_nodes(loader, layers, config, origin) : NULL;
 }
 
 // Leaves out what an earlier config-file gave: a whole configuration replaces another one.

@@ -82,6 +82,9 @@ bool scenario_flink_setting_check(const struct config_setting *setting, char *te
 struct scenario;
 int scenario_config_messages(struct scenario *scenario, const struct config_file *file);
 
+// Whether a high-availability.type is a platform's own, which also provides the storage.
+bool scenario_flink_ha_is_managed(const char *text);
+
 // The election that a value of high-availability.type names, as enum model_ha_kind; -1: another.
 int scenario_flink_ha_type(const char *text);
 

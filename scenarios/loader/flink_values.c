@@ -8,9 +8,20 @@
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 
+bool scenario_flink_ha_is_managed(const char *text)
+{
+    return strcmp(text, "vvp-kubernetes") == 0;
+}
+
 int scenario_flink_ha_type(const char *text)
 {
     int type = scenario_choice_index("none|zookeeper|kubernetes", text, true);
+    if (scenario_choice_index("standalone", text, true) == 0) {
+        return MODEL_HA_NONE;
+    }
+    if (scenario_flink_ha_is_managed(text)) {
+        return MODEL_HA_KUBERNETES;
+    }
     if (type < 0 && strstr(text, "ZooKeeper") != NULL) {
         return MODEL_HA_ZOOKEEPER;
     }
@@ -38,7 +49,13 @@ void scenario_flink_bind_ha_type(struct scenario_loader *loader, const struct sc
         return;
     }
     loader->draft.ha_type = node->origin == SCENARIO_DEFAULT ? -1 : type;
-    scenario_record(loader, "config.high-availability.type", texts[type], node);
+    static const struct scenario_note managed = {
+        .detail = "vvp-kubernetes",
+        .source = "Ververica Platform's HA is taken as Kubernetes HA on the platform's storage",
+        .assumed = true};
+    struct scenario_node recorded = *node;
+    recorded.note = scenario_flink_ha_is_managed(node->text) ? &managed : node->note;
+    scenario_record(loader, "config.high-availability.type", texts[type], &recorded);
 }
 
 void scenario_flink_bind_restart_type(struct scenario_loader *loader,

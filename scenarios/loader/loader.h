@@ -32,6 +32,7 @@
 // --- text and nodes ------------------------------------------------------------------------------
 
 struct scenario_file {
+    bool is_config; // a Flink configuration: messages show only values that Recoup uses
     const char *name;        // as shown in messages
     const char *folder;      // relative paths inside start here: "" or ending in '/'
     const char *text;
@@ -252,6 +253,8 @@ const char *scenario_node_kind_text(const struct scenario_node *node);  // "a ma
 // Parses `file`, flattens its config, reads its config-file and its base. NULL after an error.
 struct scenario_node *scenario_read(struct scenario_loader *loader,
                                     const struct scenario_file *file);
+// Whether the node `config-file` is a path, or a list of paths: a file and its overlays.
+bool scenario_config_file_is_valid(const struct scenario_node *named);
 // Lays the file that the node `config-file` names under the config of `root`.
 void scenario_config_file_lay(struct scenario_loader *loader, struct scenario_node *root,
                               const struct scenario_node *named, enum scenario_origin origin);

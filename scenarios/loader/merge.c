@@ -127,7 +127,7 @@ static void normalise_config(struct scenario_loader *loader, struct scenario_nod
     if (map) {
         scenario_node_put(root, flatten(loader, config));
     }
-    if (named != NULL && named->kind == SCENARIO_NODE_SCALAR && (config == NULL || map)) {
+    if (named != NULL && scenario_config_file_is_valid(named) && (config == NULL || map)) {
         scenario_config_file_lay(loader, root, named,
                                  origin == SCENARIO_BASE ? SCENARIO_BASE : SCENARIO_CONFIG);
     }

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "util/shown.h"
 #include "util/sort.h"
@@ -97,6 +98,58 @@ static const char *printable(struct scenario_loader *loader, const char *text, s
     return copy;
 }
 
+// How many bytes of a line may be shown. Of Flink's options, only those that Recoup uses are shown
+// with their value. In a configuration, nothing else is known to be harmless.
+static size_t harmless_size(const struct scenario_file *file, const char *text, size_t size)
+{
+    char key[128];
+    size_t from = scenario_indentation(text, size);
+    from += strspn(text + from, "\t\"'");
+    size_t end = from;
+    while (end < size && (isalnum((unsigned char)text[end]) != 0 || strchr("._-", text[end]))) {
+        end++;
+    }
+    (void)snprintf(key, sizeof(key), "%.*s", (int)(end - from), text + from);
+    end += strspn(text + end, "\"' ");
+    bool has_key = end < size && (text[end] == ':' || text[end] == '=');
+    size_t shown = has_key ? end + 1 : 0;
+    bool is_used = scenario_flink_keys_find(key) != NULL && strstr(key, "java.opts") == NULL;
+    if (file->is_config) {
+        size_t plain = shown + strcspn(text + shown, ",#{[=\r\n");
+        return has_key && is_used && plain >= size ? size : shown;
+    }
+    if (has_key && !is_used && strchr(key, '.') != NULL && strncmp(key, "recoup.", 7) != 0 &&
+        config_key_is_flink(key)) {
+        return shown;
+    }
+    for (size_t i = 1; i + 1 < size; i++) {
+        if (text[i] == '-' && text[i + 1] == 'D' && strchr(" \"'=", text[i - 1]) != NULL) {
+            return i + 2;
+        }
+    }
+    return size;
+}
+
+// Whether a line is the `value` of a pair whose `name`, beside it, is that of a secret.
+static bool is_secret_pair(const struct scenario_file *file, uint32_t line)
+{
+    const char *text;
+    size_t size;
+    line_bounds(file, line, &text, &size);
+    size_t at = scenario_indentation(text, size);
+    at += strspn(text + at, "{\"");
+    if (strncmp(text + at, "value", 5) != 0) {
+        return false;
+    }
+    for (uint32_t i = line > 1 ? line - 1 : 1; i <= line + 1 && i <= file->n_lines; i++) {
+        line_bounds(file, i, &text, &size);
+        if (scenario_secret_end(text, size) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // The line of `place` as it may be shown; NULL for an empty one.
 static const char *source_line(struct scenario_loader *loader, struct scenario_place place)
 {
@@ -109,9 +162,13 @@ static const char *source_line(struct scenario_loader *loader, struct scenario_p
     if (size == 0) {
         return NULL;
     }
-    if (inside_secret(loader, place) || below_secret(place.file, place.line)) {
+    if (inside_secret(loader, place) || below_secret(place.file, place.line) ||
+        is_secret_pair(place.file, place.line)) {
         return "***";
     }
+    size_t harmless = harmless_size(place.file, text, size);
+    bool is_cut = harmless < size;
+    size = harmless;
     const char *secret = scenario_secret_end(text, size);
     if (secret != NULL) {
         size_t shown = (size_t)(secret - text);
@@ -123,7 +180,8 @@ static const char *source_line(struct scenario_loader *loader, struct scenario_p
                                   printable(loader, text, size));
         }
     }
-    return printable(loader, text, size);
+    return scenario_print(&loader->memory, "%s%s", printable(loader, text, size),
+                          !is_cut ? "" : size > 0 ? " ***" : "***");
 }
 
 // Columns are counted in characters by the reader, and in bytes by messages.

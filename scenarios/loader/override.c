@@ -196,7 +196,7 @@ static void path_apply(const struct path *path, struct scenario_node *value)
         if (at->kind == SCENARIO_NODE_MAP && last) {
             put_value(path, i, at, value);
             if (i == 0 && strcmp(value->key, "config-file") == 0 &&
-                value->kind == SCENARIO_NODE_SCALAR) {
+                scenario_config_file_is_valid(value)) {
                 scenario_config_file_apply(path->loader, value, SCENARIO_CONFIG);
                 assume_flink(path->loader, value->place);
             }

@@ -64,8 +64,9 @@ static void bind_tags(struct scenario_loader *loader, const struct scenario_node
 static void record_path(struct scenario_loader *loader, const char *key)
 {
     const struct scenario_node *node = scenario_node_find(loader->root, key);
-    if (node != NULL && node->kind != SCENARIO_NODE_SCALAR) {
-        scenario_error(loader, node->place, "%s must be the path of a file, found %s", key,
+    if (node != NULL && !scenario_config_file_is_valid(node)) {
+        scenario_error(loader, node->place,
+                       "%s must be the path of a file or a list of paths, found %s", key,
                        scenario_node_kind_text(node));
     }
 }
@@ -100,6 +101,15 @@ static void publish(struct scenario_loader *loader)
     const struct scenario_node *config = scenario_node_find(loader->root, "config");
     const struct scenario_node *file = scenario_node_find(loader->root, "config-file");
     scenario->cluster = config != NULL ? config->cluster : NULL;
+    if (scenario->cluster != NULL) {
+        scenario->n_config_paths = scenario->cluster->n_overlays + 1;
+        const char **paths =
+            scenario_allocate_array(&loader->memory, scenario->n_config_paths, sizeof(*paths));
+        for (uint32_t i = 0; i < scenario->n_config_paths; i++) {
+            paths[i] = i == 0 ? scenario->cluster->path : scenario->cluster->overlays[i - 1];
+        }
+        scenario->config_paths = paths;
+    }
     scenario->flink = scenario_config_combine(loader, config);
     scenario->cluster_set = file != NULL && file->origin == SCENARIO_OVERRIDE;
     scenario->config = loader->draft.config;

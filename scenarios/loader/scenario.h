@@ -79,6 +79,8 @@ struct scenario {
     const char *const *expected_findings;  // invariant ids
     uint32_t n_expected_findings;
     const struct config *cluster; // what `config-file` describes; NULL without one
+    const char *const *config_paths; // its file and overlays, in order, as they were opened
+    uint32_t n_config_paths;
     // `cluster` with the scenario's own options as a last block. Their line is 0 unless they are
     // in the scenario file itself.
     const struct config *flink;

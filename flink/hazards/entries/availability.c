@@ -39,7 +39,8 @@ static void share(struct hazard_check *check, const char *key, const char *fallb
 
 static bool storage_dir_applies(struct hazard_check *check)
 {
-    if (hazard_file(check->context) == NULL || hazard_value(check, KEY_STORAGE_DIR).is_set) {
+    if (hazard_file(check->context) == NULL || hazard_value(check, KEY_STORAGE_DIR).is_set ||
+        scenario_flink_ha_is_managed(hazard_value(check, KEY_HA_TYPE).text)) {
         return false;
     }
     hazard_describe(check, KEY_HA_TYPE, KEY_STORAGE_DIR " is missing.");

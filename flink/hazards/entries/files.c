@@ -12,8 +12,28 @@ static bool has_problem(struct hazard_check *check, const struct config_setting 
                                         sizeof(check->finding->message));
 }
 
+static bool is_forbidden_by_operator(struct hazard_check *check,
+                                     const struct config_setting *setting)
+{
+    static const char *const keys[] = {"kubernetes.cluster-id", "kubernetes.namespace",
+                                       "high-availability.cluster-id"};
+    const struct config *config = hazard_file(check->context);
+    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+        if (config->blocks[setting->block].wrapper == CONFIG_WRAPPER_DEPLOYMENT &&
+            strcmp(setting->key, keys[i]) == 0) {
+            hazard_describe(check, keys[i], "The Kubernetes operator forbids %s. Remove it.",
+                            keys[i]);
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool bad_value_applies_to(struct hazard_check *check, const struct config_setting *setting)
 {
+    if (is_forbidden_by_operator(check, setting)) {
+        return true;
+    }
     return scenario_flink_keys_find(setting->key) != NULL && has_problem(check, setting);
 }
 
@@ -74,6 +94,7 @@ static bool old_file_applies(struct hazard_check *check)
         if (strstr(config->blocks[i].path, "flink-conf.yaml") != NULL) {
             hazard_describe(check, KEY_HA_TYPE, "Flink 2.x does not read flink-conf.yaml.");
             check->finding->line = config->blocks[i].line;
+            check->finding->path = hazard_path(check->context, &config->blocks[i]);
             return true;
         }
     }

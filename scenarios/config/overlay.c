@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One configuration over another, merged as Helm, Kustomize and Compose merge their files.
+#include <string.h>
+
+#include "scenarios/config/parts.h"
+
+static void *joined(struct scenario_memory *memory, const void *first, size_t n_first,
+                    const void *second, size_t n_second, size_t size)
+{
+    char *all = scenario_allocate_array(memory, n_first + n_second + 1, size);
+    if (n_first != 0) {
+        memcpy(all, first, n_first * size);
+    }
+    if (n_second != 0) {
+        memcpy(all + n_first * size, second, n_second * size);
+    }
+    return all;
+}
+
+static bool is_replaced(const struct config_block *block, const struct config *over)
+{
+    for (uint32_t i = 0; i < over->n_blocks; i++) {
+        const struct config_block *top = &over->blocks[i];
+        bool is_same = top->style == CONFIG_STYLE_PATCH
+                           ? block->wrapper == CONFIG_WRAPPER_DEPLOYMENT
+                           : top->role == block->role && strcmp(top->path, block->path) == 0;
+        if (top->is_whole && is_same) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool contains(const char *const *keys, uint32_t n, const char *key)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        if (strcmp(keys[i], key) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Removing a map removes the keys in it.
+static bool is_removed(const struct config *over, const char *key)
+{
+    for (uint32_t i = 0; i < over->n_removed_keys; i++) {
+        size_t size = strlen(over->removed_keys[i]);
+        if (strncmp(key, over->removed_keys[i], size) == 0 &&
+            (key[size] == '\0' || key[size] == '.')) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void merge_blocks(struct scenario_memory *memory, struct config *all,
+                         const struct config *under, const struct config *over)
+{
+    struct config_block *blocks = joined(memory, under->blocks, under->n_blocks, over->blocks,
+                                         over->n_blocks, sizeof(*blocks));
+    all->n_blocks = under->n_blocks + over->n_blocks;
+    for (uint32_t i = 0; i < all->n_blocks; i++) {
+        struct config_block *block = &blocks[i];
+        if (i < under->n_blocks) {
+            block->writable = block->writable && !is_replaced(block, over);
+            continue;
+        }
+        block->file = over->path;
+        // A new variable in the overlay would hide all options of the one below it.
+        if (block->layout == CONFIG_LAYOUT_VARIABLE && !block->is_whole && under->n_blocks > 0) {
+            block->writable = false;
+        }
+    }
+    all->blocks = blocks;
+}
+
+static void merge_settings(struct scenario_memory *memory, struct config *all,
+                           const struct config *under, const struct config *over)
+{
+    struct config_setting *settings = scenario_allocate_array(
+        memory, (size_t)under->n_settings + over->n_settings + 1, sizeof(*settings));
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < under->n_settings; i++) {
+        const struct config_setting *old = &under->settings[i];
+        if (old->field != NULL ||
+            (!is_replaced(&under->blocks[old->block], over) && !is_removed(over, old->key) &&
+             !contains(over->later_keys, over->n_later_keys, old->key))) {
+            settings[n++] = *old;
+        }
+    }
+    uint32_t n_under = n;
+    for (uint32_t i = 0; i < over->n_settings; i++) {
+        struct config_setting top = over->settings[i];
+        enum config_role role = over->blocks[top.block].role;
+        bool counts = true;
+        for (uint32_t k = 0; k < n_under; k++) {
+            struct config_setting *old = &settings[k];
+            if (strcmp(old->key, top.key) != 0) {
+                continue;
+            }
+            // The operator applies a manifest's fields after its options.
+            counts = counts && (old->field == NULL || top.field != NULL);
+            old->overridden =
+                old->overridden ||
+                (counts && (role == CONFIG_ALL || role == under->blocks[old->block].role));
+        }
+        top.block += under->n_blocks;
+        settings[n] = top;
+        n += counts ? 1 : 0;
+    }
+    all->settings = settings;
+    all->n_settings = n;
+}
+
+static void merge_later_keys(struct scenario_memory *memory, struct config *all,
+                             const struct config *under, const struct config *over)
+{
+    const char **keys = joined(memory, over->later_keys, over->n_later_keys, under->later_keys,
+                               under->n_later_keys, sizeof(*keys));
+    all->n_later_keys = over->n_later_keys;
+    for (uint32_t i = 0; i < under->n_later_keys; i++) {
+        const char *key = under->later_keys[i];
+        if (config_find(over, CONFIG_ALL, key) == NULL && !is_removed(over, key)) {
+            keys[all->n_later_keys++] = key;
+        }
+    }
+    all->later_keys = keys;
+}
+
+struct config config_merge(struct scenario_memory *memory, const struct config *under,
+                           const struct config *over)
+{
+    struct config all = *under;
+    merge_blocks(memory, &all, under, over);
+    merge_settings(memory, &all, under, over);
+    merge_later_keys(memory, &all, under, over);
+    all.allowances = joined(memory, under->allowances, under->n_allowances, over->allowances,
+                            over->n_allowances, sizeof(*all.allowances));
+    all.n_allowances += over->n_allowances;
+    all.version = over->version[0] != '\0' ? over->version : under->version;
+    // A patch without a job does not turn an application into a session.
+    if (under->mode == CONFIG_MODE_UNKNOWN || over->mode == CONFIG_MODE_APPLICATION) {
+        all.mode = over->mode;
+    }
+    all.masters = over->masters != 0 && !over->has_default_masters ? over->masters : under->masters;
+    all.kubernetes = under->kubernetes || over->kubernetes;
+    all.streams = under->streams || over->streams;
+    if (under->jobmanager.kind == CONFIG_WORKLOAD_NONE) {
+        all.jobmanager = over->jobmanager;
+        all.taskmanager = over->taskmanager;
+    }
+    // Helm values in layers are taken to be all values; patches still lack their manifest.
+    all.is_fragment = under->is_fragment && over->is_fragment && under->n_blocks > 0 &&
+                      under->blocks[0].wrapper != CONFIG_WRAPPER_VALUES;
+    return all;
+}
+
+static bool applies(const struct config_file *file, const struct config *under,
+                    const struct config_file *overlay, const struct config *over)
+{
+    if (over->session != NULL && under->name[0] != '\0') {
+        return strcmp(over->session, under->name) == 0;
+    }
+    return over->is_unnamed || strcmp(over->name, under->name) == 0 ||
+           (file->n_configs == 1 && overlay->n_configs == 1);
+}
+
+bool config_overlay(struct config_file *file, struct scenario_memory *memory,
+                    const struct config_file *overlay, const char *path)
+{
+    struct config *configs =
+        joined(memory, file->configs, file->n_configs, NULL, 0, sizeof(*configs));
+    const char *copy = scenario_copy_text(memory, path);
+    bool is_used = false;
+    for (uint32_t i = 0; i < file->n_configs; i++) {
+        struct config *config = &configs[i];
+        for (uint32_t k = 0; k < overlay->n_configs; k++) {
+            if (applies(file, config, overlay, &overlay->configs[k])) {
+                *config = config_merge(memory, config, &overlay->configs[k]);
+                is_used = true;
+            }
+        }
+        config->overlays =
+            joined(memory, config->overlays, config->n_overlays, &copy, 1, sizeof(copy));
+        config->n_overlays++;
+    }
+    file->configs = configs;
+    return is_used;
+}
+
+int config_file_overlay(struct config_file *file, const struct config_file *overlay,
+                        const char *path)
+{
+    struct scenario_memory *memory = file->memory;
+    if (setjmp(memory->out) != 0) {
+        return CONFIG_ENOMEM;
+    }
+    return config_overlay(file, memory, overlay, path) ? CONFIG_OK : CONFIG_INVALID;
+}
+
+int config_file_join(struct config_file *file, const struct config *session,
+                     const struct config *job, const struct config **joined_config)
+{
+    struct scenario_memory *memory = file->memory;
+    if (setjmp(memory->out) != 0) {
+        return CONFIG_ENOMEM;
+    }
+    struct config *all = scenario_allocate(memory, sizeof(*all));
+    *all = config_merge(memory, session, job);
+    all->name = job->name;
+    *joined_config = all;
+    return CONFIG_OK;
+}

@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Options inside other languages: SET statements of Flink SQL, the properties of a Dataproc
+// command, and JSON inside a command or a Terraform file.
+#include <ctype.h>
+#include <string.h>
+
+#include "scenarios/config/parts.h"
+
+#define BLANKS " \t\r\n"
+
+// Follows a position that only moves forwards.
+struct position {
+    const char *at, *line_start;
+    uint32_t line;
+};
+
+static struct position start_of(const struct config_reader *reader)
+{
+    return (struct position){reader->file->text, reader->file->text, 1};
+}
+
+static void advance(struct position *position, const char *to)
+{
+    for (; position->at < to; position->at++) {
+        if (*position->at == '\n') {
+            position->line++;
+            position->line_start = position->at + 1;
+        }
+    }
+}
+
+static void add(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                const struct position *position, const char *key, const char *value)
+{
+    struct config_setting setting = {.key = key,
+                                     .value = value,
+                                     .line = position->line,
+                                     .column = (uint32_t)(position->at - position->line_start) + 1,
+                                     .block = block};
+    config_setting_add(reader, cluster, &setting);
+}
+
+// --- SQL -----------------------------------------------------------------------------------------
+
+static const char *skip_comments(const char *at)
+{
+    for (at += strspn(at, BLANKS);; at += strspn(at, BLANKS)) {
+        if (config_starts_with(at, "--")) {
+            at += strcspn(at, "\n");
+        } else if (config_starts_with(at, "/*")) {
+            const char *end = strstr(at + 2, "*/");
+            at = end != NULL ? end + 2 : at + strlen(at);
+        } else {
+            return at;
+        }
+    }
+}
+
+static const char *next_statement(const char *at)
+{
+    for (at = skip_comments(at); *at != '\0' && *at != ';'; at = skip_comments(at)) {
+        const char *end = strchr("'\"`", *at) != NULL ? strchr(at + 1, *at) : at;
+        at = end != NULL ? end + 1 : at + strlen(at);
+    }
+    return skip_comments(at + (*at == ';' ? 1 : 0));
+}
+
+// A string literal, or bare text up to one of `stops`. Returns NULL if it is not terminated.
+static const char *operand(struct scenario_memory *memory, const char **at, const char *stops)
+{
+    const char *from = skip_comments(*at);
+    if (*from != '\'') {
+        size_t size = strcspn(from, stops);
+        *at = from + size;
+        while (size > 0 && isspace((unsigned char)from[size - 1]) != 0) {
+            size--;
+        }
+        return scenario_copy(memory, from, size);
+    }
+    const char *end = strchr(from + 1, '\'');
+    while (end != NULL && end[1] == '\'') {
+        end = strchr(end + 2, '\'');
+    }
+    if (end == NULL) {
+        return NULL;
+    }
+    *at = end + 1;
+    return scenario_copy(memory, from + 1, (size_t)(end - from) - 1);
+}
+
+// The end of `word` if a statement begins with it, in any case; otherwise NULL.
+static const char *keyword(const char *at, const char *word)
+{
+    for (; *word != '\0'; at++, word++) {
+        if (toupper((unsigned char)*at) != *word) {
+            return NULL;
+        }
+    }
+    return *at != '\0' && strchr(BLANKS "';", *at) != NULL ? at : NULL;
+}
+
+static bool read_set(struct scenario_memory *memory, const char *statement, const char **key,
+                     const char **value)
+{
+    const char *at = keyword(statement, "SET");
+    *key = at != NULL ? operand(memory, &at, "=;" BLANKS) : NULL;
+    if (*key == NULL) {
+        return false;
+    }
+    at = skip_comments(at);
+    if (*at++ != '=') {
+        return false;
+    }
+    *value = operand(memory, &at, ";\n");
+    return *value != NULL && strchr(*key, '.') != NULL;
+}
+
+static void reset(struct config_reader *reader, uint32_t cluster, const char *at)
+{
+    struct config_cluster *to = &reader->clusters[cluster];
+    const char *key = operand(reader->memory, &at, ";" BLANKS);
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < to->config.n_settings; i++) {
+        if (key == NULL || (key[0] != '\0' && strcmp(to->settings[i].key, key) != 0)) {
+            to->settings[n++] = to->settings[i];
+        }
+    }
+    to->config.n_settings = n;
+}
+
+bool config_sql_read(struct config_reader *reader)
+{
+    const char *first = skip_comments(reader->file->text);
+    const char *key = NULL;
+    const char *value = NULL;
+    bool found = false;
+    struct config_block block = {.wrapper = CONFIG_WRAPPER_DYNAMIC,
+                                 .style = CONFIG_STYLE_SQL,
+                                 .path = "",
+                                 .line = 1,
+                                 .writable = true,
+                                 .of_job = true};
+    // YAML and shell scripts may contain SQL, but do not begin with it.
+    size_t word = strcspn(first, BLANKS);
+    bool is_sql = config_ends_with(reader->file->path, ".sql") ||
+                  (isalpha((unsigned char)*first) != 0 && strcspn(first, ":=") >= word);
+    for (const char *at = first; is_sql && *at != '\0'; at = next_statement(at)) {
+        if (read_set(reader->memory, at, &key, &value)) {
+            found = found || config_key_is_flink(key);
+            if (strcmp(key, "execution.target") == 0) {
+                block.of_job = !strstr(value, "application") && !strstr(value, "per-job");
+            }
+        }
+    }
+    if (!found) {
+        return false;
+    }
+    uint32_t cluster = config_cluster_add(reader, "", 1);
+    uint32_t index = config_block_add(reader, cluster, &block);
+    struct position position = start_of(reader);
+    reader->clusters[cluster].config.is_fragment = true;
+    for (const char *at = first; *at != '\0'; at = next_statement(at)) {
+        advance(&position, at);
+        if (read_set(reader->memory, at, &key, &value)) {
+            add(reader, cluster, index, &position, key, value);
+        } else if (keyword(at, "RESET") != NULL) {
+            reset(reader, cluster, keyword(at, "RESET"));
+        }
+    }
+    return true;
+}
+
+// --- Dataproc ------------------------------------------------------------------------------------
+
+// Reads the list after --properties, whose separator is a comma unless it begins with "^X^".
+static const char *read_properties(struct config_reader *reader, struct position *position,
+                                   const char *at)
+{
+    at += strspn(at, "=\\" BLANKS);
+    bool is_quoted = *at == '"' || *at == '\'';
+    const char *ends = !is_quoted ? BLANKS : *at == '"' ? "\"" : "'";
+    char separator = ',';
+    at += is_quoted ? 1 : 0;
+    if (at[0] == '^' && at[1] != '\0' && at[2] == '^') {
+        separator = at[1];
+        at += 3;
+    }
+    for (bool more = true; more; at += more ? 1 : 0) {
+        at += *at == '\\' ? strspn(at, "\\" BLANKS) : 0;
+        const char *item = at;
+        while (*at != separator && strchr(ends, *at) == NULL) {
+            at++;
+        }
+        const char *equals = memchr(item, '=', (size_t)(at - item));
+        if (equals != NULL && config_starts_with(item, CONFIG_DATAPROC_PREFIX)) {
+            advance(position, item);
+            if (reader->n_clusters == 0) {
+                struct config_block block = {.wrapper = CONFIG_WRAPPER_DYNAMIC,
+                                             .style = CONFIG_STYLE_EQUALS,
+                                             .path = "--properties",
+                                             .line = position->line,
+                                             .writable = true};
+                (void)config_block_add(reader, config_cluster_add(reader, "", 1), &block);
+            }
+            add(reader, 0, 0, position,
+                scenario_copy(reader->memory, item, (size_t)(equals - item)),
+                scenario_copy(reader->memory, equals + 1, (size_t)(at - equals) - 1));
+        }
+        more = *at == separator;
+    }
+    return at;
+}
+
+bool config_dataproc_read(struct config_reader *reader)
+{
+    static const char option[] = "--properties";
+    struct position position = start_of(reader);
+    for (const char *at = reader->file->text; *at != '\0';) {
+        if (*at == '#') {
+            at += strcspn(at, "\n");
+        } else if (config_starts_with(at, option)) {
+            at = read_properties(reader, &position, at + strlen(option));
+        } else {
+            at += strcspn(at, BLANKS);
+        }
+        at += strspn(at, BLANKS);
+    }
+    return reader->n_clusters > 0;
+}
+
+// --- JSON ----------------------------------------------------------------------------------------
+
+// Copies the JSON object that begins at *at and moves behind it. Inside a double-quoted string of
+// the outer language, its quotes and backslashes are escaped.
+static struct scenario_buffer take_json(struct scenario_memory *memory, const char **at,
+                                        bool is_escaped)
+{
+    struct scenario_buffer json = {0};
+    bool in_string = false;
+    bool after_backslash = false;
+    size_t depth = 0;
+    do {
+        *at += is_escaped && **at == '\\' && ((*at)[1] == '"' || (*at)[1] == '\\') ? 1 : 0;
+        char c = *(*at)++;
+        scenario_buffer_append(memory, &json, &c, 1);
+        in_string = in_string != (c == '"' && !after_backslash);
+        after_backslash = c == '\\' && !after_backslash;
+        depth += !in_string && c == '{' ? 1 : 0;
+        depth -= !in_string && c == '}' ? 1 : 0;
+    } while (depth > 0 && **at != '\0');
+    return json;
+}
+
+static void read_json(struct config_reader *reader, const struct config_text *text)
+{
+    const char *fault = NULL;
+    uint32_t line = 0;
+    uint32_t column = 0;
+    struct config_document *document =
+        config_documents(reader->memory, text, &fault, &line, &column);
+    if (document != NULL) {
+        config_objects_read(reader, document);
+    } else if (strstr(text->text, "flink-conf") != NULL) {
+        config_complain(reader, true, line, column, "this is not valid JSON: %s", fault);
+    }
+}
+
+bool config_inner_json_read(struct config_reader *reader)
+{
+    struct position position = start_of(reader);
+    reader->is_json = true;
+    for (const char *at = reader->file->text; *at != '\0';) {
+        const char *name = *at == '{' ? at + 1 + strspn(at + 1, BLANKS) : "";
+        bool is_escaped = name[0] == '\\';
+        name += is_escaped ? 1 : 0;
+        const char *end = name[0] == '"' ? strchr(name + 1, '"') : NULL;
+        if (end == NULL || end[1 + strspn(end + 1, BLANKS)] != ':') {
+            bool is_comment = *at == '#' && (at == reader->file->text || strchr(BLANKS, at[-1]));
+            at += is_comment ? strcspn(at, "\n") : 1;
+            continue;
+        }
+        advance(&position, at);
+        const char *json = take_json(reader->memory, &at, is_escaped).text;
+        struct config_text text = {json, strlen(json), position.line, 0, true};
+        read_json(reader, &text);
+    }
+    reader->is_json = false;
+    return reader->n_clusters > 0 || reader->n_errors > 0;
+}
