@@ -203,7 +203,7 @@ static void examine(struct checkup *checkup, struct config_file *file, int error
         bool is_ready =
             session == NULL || config_file_join(file, session, config, &config) == CONFIG_OK;
         struct hazard_case item = {.context = hazard_context_of_config(config),
-                                   .is_named = file->n_configs > 1 || session != NULL};
+                                   .is_named = file->n_configs > 1};
         item.context.today = cli_today(checkup->today);
         if (!is_ready ||
             !UTIL_ARRAY_RESERVE(checkup->cases, checkup->capacity, checkup->n_cases + 1) ||

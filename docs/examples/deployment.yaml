@@ -12,3 +12,6 @@ spec:
     high-availability.type: kubernetes
     high-availability.storageDir: s3://flink/ha
     execution.batch.job-recovery.enabled: "true"
+  serviceAccount: flink
+  jobManager: {resource: {memory: 2048m, cpu: 1}}
+  taskManager: {resource: {memory: 4096m, cpu: 2}}

@@ -103,6 +103,7 @@ void hazard_finding_json(const struct hazard_context *context, const struct haza
     const struct hazard *hazard = finding->hazard;
     results_json_put_string(json, "rule", hazard->name);
     results_json_put_string(json, "severity", hazard_severity_name(finding->severity));
+    results_json_put_string(json, "file", finding->path);
     results_json_put_i64(json, "line", finding->line);
     results_json_put_string(json, "title", hazard->title);
     results_json_put_string(json, "sentence", finding->message);

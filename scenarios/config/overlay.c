@@ -209,6 +209,13 @@ int config_file_join(struct config_file *file, const struct config *session,
     }
     struct config *all = scenario_allocate(memory, sizeof(*all));
     *all = config_merge(memory, session, job);
+    struct config_block *blocks =
+        joined(memory, all->blocks, all->n_blocks, NULL, 0, sizeof(*blocks));
+    for (uint32_t i = 0; i < session->n_blocks; i++) {
+        blocks[i].file = blocks[i].file != NULL ? blocks[i].file : session->path;
+    }
+    all->blocks = blocks;
+    all->path = job->path;
     all->name = job->name;
     *joined_config = all;
     return CONFIG_OK;

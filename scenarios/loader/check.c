@@ -3,6 +3,7 @@
 // What is only wrong, or only doubtful, together: values that are legal one by one.
 #include <string.h>
 
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "sim/law.h"
 #include "sim/time_units.h"
@@ -225,7 +226,10 @@ static void warn_storage(struct scenario_loader *loader)
     if (!loader->draft.config.options.recovery_enabled) {
         return;
     }
-    if (directory == NULL && config != NULL && config->cluster != NULL) {
+    const struct scenario_node *type = scenario_config_node(config, "high-availability.type");
+    bool is_managed = type != NULL && type->kind == SCENARIO_NODE_SCALAR &&
+                      scenario_flink_ha_is_managed(type->text);
+    if (directory == NULL && config != NULL && config->cluster != NULL && !is_managed) {
         scenario_warning(loader, config->place,
                          "high-availability.storageDir is missing: with recovery on, Flink fails "
                          "every job at its start; simulated as if it were there");

@@ -140,6 +140,9 @@ static struct scenario_node *config_nodes(struct scenario_loader *loader,
                    "recoup.worker.recovery-enabled", origin, map);
     }
     for (struct scenario_node *node = map->first; node != NULL; node = node->next) {
+        if (strcmp(node->key, enabled) == 0 && scenario_flink_recovers_nothing(config->version)) {
+            node->text = "false";
+        }
         if (scenario_key_is_secret(node->key)) {
             scenario_secret_add(loader, node);
         }

@@ -54,8 +54,7 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_ROOT, "config", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "Flink's option keys, flat or nested, and recoup.* policies.", NULL},
     {SCENARIO_SECTION_ROOT, "config-file", SCENARIO_TEXT, NULL, 0, 0, NULL, 0, NONE, NONE,
-     "A Flink configuration: config.yaml, or flink-conf.yaml with its 'key: value' lines. Keys in "
-     "config win.",
+     "A Flink configuration, or a list of a configuration and its overlays. Keys in config win.",
      NULL},
     {SCENARIO_SECTION_ROOT, "job", SCENARIO_MAP, NULL, 0, 0, NULL, SCENARIO_REQUIRED, NONE, NONE,
      "The job.", NULL},

@@ -29,8 +29,40 @@ static bool is_forbidden_by_operator(struct hazard_check *check,
     return false;
 }
 
+// Why Flink rejects a value that a scenario accepts, or NULL.
+static const char *why_rejected(const struct hazard_check *check,
+                                const struct config_setting *setting)
+{
+    const struct scenario_flink_key *row = scenario_flink_keys_find(setting->key);
+    const char *key = row != NULL ? row->option.key : "";
+    const char *text = setting->value;
+    unsigned version = hazard_version(check);
+    if (row != NULL && row->option.type == SCENARIO_DURATION && text[0] == 'P' && version != 0 &&
+        version < 201) {
+        return "ISO 8601 durations need Flink 2.1. Write a number and a unit, such as 10 s";
+    }
+    if (strcmp(key, "restart-strategy.exponential-delay.attempts-before-reset-backoff") == 0 &&
+        strcmp(text, "infinite") == 0) {
+        return "the value must be an integer. Remove the option for no limit";
+    }
+    if (strcmp(key, "restart-strategy.exponential-delay.backoff-multiplier") == 0 &&
+        scenario_flink_value_parse(key, text).number == INT64_C(1000000000)) {
+        return "the value must be greater than 1";
+    }
+    if (strcmp(key, "yarn.application-attempt-failures-validity-interval") == 0 &&
+        text[strspn(text, "+-0123456789")] != '\0') {
+        return "the value must be a number of milliseconds, without a unit";
+    }
+    return NULL;
+}
+
 static bool bad_value_applies_to(struct hazard_check *check, const struct config_setting *setting)
 {
+    const char *reason = why_rejected(check, setting);
+    if (reason != NULL) {
+        hazard_describe(check, setting->key, "%s: %s.", setting->key, reason);
+        return true;
+    }
     if (is_forbidden_by_operator(check, setting)) {
         return true;
     }

@@ -55,6 +55,12 @@ static void damage(const char *name, uint64_t seed)
         if (code == CONFIG_INVALID) {
             support_check_messages(messages.errors, messages.n_errors);
         }
+        struct config_file overlay = {0};
+        if (code == CONFIG_OK && config_parse_layer(&overlay, path, original, size) == CONFIG_OK) {
+            assert_int_not_equal(config_file_overlay(&file, &overlay, path), CONFIG_ENOMEM);
+            look_at_all(&file);
+        }
+        config_release(&overlay);
         read += code == CONFIG_OK ? 1 : 0;
         scenario_release(&messages);
         config_release(&file);
@@ -70,7 +76,8 @@ static void any_damage_is_read_or_refused(void **state)
                                         "compose.yaml", "chart-values.yaml", "two-deployments.yaml",
                                         "answer.json",  "submit.sh", "argo-application.yaml",
                                         "kustomization.yaml", "main.tf", "containers.sh",
-                                        "merged-deployment.yaml", "merged-config.yaml"};
+                                        "merged-deployment.yaml", "merged-config.yaml",
+                                        "script.sql", "dataproc.sh", "emr.sh"};
     (void)state;
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
         damage(names[i], i + 1);

@@ -1,0 +1,3 @@
+aws emr create-cluster --configurations '[{"Classification": "flink-conf",
+  "Properties": {"heartbeat.timeout": "20 s"}}]'
+aws emr create-cluster --configurations "[{\"Properties\": {\"parallelism.default\": \"4\"}}]"
