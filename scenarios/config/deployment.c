@@ -115,6 +115,8 @@ static void emr_read(struct config_reader *reader, uint32_t cluster, uint32_t bl
                   (struct config_setting){.key = "high-availability.type",
                                           .value = "kubernetes",
                                           .field = "highAvailabilityEnabled"});
+    } else if (enabled != UINT32_MAX) {
+        config_key_remove(reader, cluster, "high-availability.type");
     }
     if (directory != UINT32_MAX && document->nodes[directory].size != 0) {
         field_add(reader, cluster, block, &document->nodes[directory],

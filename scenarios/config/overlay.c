@@ -84,7 +84,8 @@ static void merge_settings(struct scenario_memory *memory, struct config *all,
     uint32_t n = 0;
     for (uint32_t i = 0; i < under->n_settings; i++) {
         const struct config_setting *old = &under->settings[i];
-        if (old->field != NULL ||
+        bool is_parallelism = strcmp(old->key, "parallelism.default") == 0;
+        if ((old->field != NULL && (is_parallelism || !is_removed(over, old->key))) ||
             (!is_replaced(&under->blocks[old->block], over) && !is_removed(over, old->key) &&
              !contains(over->later_keys, over->n_later_keys, old->key))) {
             settings[n++] = *old;

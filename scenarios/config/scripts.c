@@ -231,8 +231,8 @@ bool config_dataproc_read(struct config_reader *reader)
 
 // --- JSON ----------------------------------------------------------------------------------------
 
-// Copies the JSON object that begins at *at and moves behind it. Inside a double-quoted string of
-// the outer language, its quotes and backslashes are escaped.
+// Copies the JSON object or array that begins at *at and moves behind it. Inside a double-quoted
+// string of the outer language, its quotes and backslashes are escaped.
 static struct scenario_buffer take_json(struct scenario_memory *memory, const char **at,
                                         bool is_escaped)
 {
@@ -246,8 +246,8 @@ static struct scenario_buffer take_json(struct scenario_memory *memory, const ch
         scenario_buffer_append(memory, &json, &c, 1);
         in_string = in_string != (c == '"' && !after_backslash);
         after_backslash = c == '\\' && !after_backslash;
-        depth += !in_string && c == '{' ? 1 : 0;
-        depth -= !in_string && c == '}' ? 1 : 0;
+        depth += !in_string && (c == '{' || c == '[') ? 1 : 0;
+        depth -= !in_string && (c == '}' || c == ']') ? 1 : 0;
     } while (depth > 0 && **at != '\0');
     return json;
 }
@@ -271,7 +271,8 @@ bool config_inner_json_read(struct config_reader *reader)
     struct position position = start_of(reader);
     reader->is_json = true;
     for (const char *at = reader->file->text; *at != '\0';) {
-        const char *name = *at == '{' ? at + 1 + strspn(at + 1, BLANKS) : "";
+        const char *object = *at == '[' ? at + 1 + strspn(at + 1, BLANKS) : at;
+        const char *name = *object == '{' ? object + 1 + strspn(object + 1, BLANKS) : "";
         bool is_escaped = name[0] == '\\';
         name += is_escaped ? 1 : 0;
         const char *end = name[0] == '"' ? strchr(name + 1, '"') : NULL;

@@ -202,6 +202,7 @@ void config_values_read(struct config_reader *reader, const struct config_docume
     for (uint32_t i = places.n_before; i < reader->n_clusters; i++) {
         struct config *config = &reader->clusters[i].config;
         config->version = config_version_text(reader, version);
-        config->is_fragment = !is_complete && config->n_blocks > 0 && !config->blocks[0].is_prefixed;
+        config->is_fragment =
+            !is_complete && config->n_blocks > 0 && !config->blocks[0].is_prefixed;
     }
 }

@@ -125,7 +125,8 @@ static struct scenario_node *config_nodes(struct scenario_loader *loader,
         const struct config_setting *setting = &config->settings[i];
         enum config_role role = config->blocks[setting->block].role;
         if (role == CONFIG_ALL || role == scenario_flink_reader(config, setting->key)) {
-            config_put(loader, file_of(layers, config, setting), setting, setting->key, origin, map);
+            config_put(loader, file_of(layers, config, setting), setting, setting->key, origin,
+                       map);
         }
     }
     const struct config_setting *master = config_find(config, CONFIG_MASTER, enabled);

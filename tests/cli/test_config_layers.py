@@ -80,7 +80,8 @@ class Layers(unittest.TestCase):
     def test_options_inside_scripts(self):
         key = 'restart-strategy.fixed-delay.attempts'
         kind = 'restart-strategy.type'
-        emr = json.dumps([{'Classification': 'flink-conf',
+        emr = json.dumps([{'Classification': 'yarn-site', 'Properties': {'yarn.x': '1'}},
+                          {'Classification': 'flink-conf',
                            'Properties': {kind: 'fixed-delay', key: '17'}}])
         for name, text in {
             'a.sql': f"set {kind} = fixed-delay;\nSET '{key}'='17'; -- SET '{key}'='1';\n"

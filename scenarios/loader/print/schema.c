@@ -175,7 +175,13 @@ static void print_property(FILE *out, const struct scenario_option *row, bool *f
 {
     property_name(out, row->key, first);
     fputs("{", out);
-    print_type(out, row);
+    if (strcmp(row->key, "config-file") == 0) {
+        fputs("\"type\": [\"string\", \"number\", \"boolean\", \"array\"], \"minItems\": 1, "
+              "\"items\": {\"type\": \"string\"}",
+              out);
+    } else {
+        print_type(out, row);
+    }
     fputs(", \"description\": ", out);
     scenario_print_json_text(out, row->doc);
     fputs("}", out);

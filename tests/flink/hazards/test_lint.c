@@ -45,7 +45,7 @@ static const struct {
     {"platform.yaml", "STREAMING"},
     {"savepoints.yaml", "STREAMING ONE-EXECUTE"},
     {"crossed-config.yaml", "BAD-VALUE UNKNOWN-KEY RECOVERY-OFF NO-RESTART GC-PAUSE"},
-    {"release.yaml", "REG-TWICE WORKER-TIMER NO-RESTART GC-PAUSE"},
+    {"release.yaml", "NO-RESTART REG-TWICE WORKER-TIMER GC-PAUSE"},
     {"accepted-config.yaml", "K8S-RACE WORKER-TIMER NO-RESTART *REG-TWICE"},
 };
 
