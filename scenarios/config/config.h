@@ -138,10 +138,12 @@ struct config {
     uint32_t masters;    // replicas of the master; 0: not said
     bool kubernetes;     // it is a manifest, or values of a chart
     bool streams;        // its job goes on from savepoints, so that it is no batch job
+    bool is_fragment;    // other files may set what it lacks
+    bool is_unnamed;     // `name` is "" or was generated
+    bool has_default_masters; // `masters` is the platform's default
     const struct config_block *blocks;
-    uint32_t n_blocks;
     const struct config_setting *settings; // in the order in which they count
-    uint32_t n_settings;
+    uint32_t n_blocks, n_settings;
     const struct config_allowance *allowances;
     uint32_t n_allowances;
     const char *const *later_keys; // whose values are filled in later, and not known here
@@ -149,14 +151,10 @@ struct config {
     const char *empty_key; // the first without a value in config.yaml, which Flink refuses; or NULL
     uint32_t empty_line;
     struct config_workload jobmanager, taskmanager;
-    bool is_fragment;                // other files may set what it lacks
-    bool is_unnamed;                 // `name` is "" or was generated
-    bool has_default_masters;        // `masters` is the platform's default
     const char *session;             // the cluster that a lone session job names; otherwise NULL
     const char *const *removed_keys; // that it removes when it is an overlay
-    uint32_t n_removed_keys;
     const char *const *overlays; // the paths of the files laid over `path`, in order
-    uint32_t n_overlays;
+    uint32_t n_removed_keys, n_overlays;
 };
 
 struct config_problem {

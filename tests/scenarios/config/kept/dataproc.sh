@@ -1,3 +1,4 @@
+#!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 gcloud dataproc clusters create nightly \
   --properties='^#^flink:heartbeat.timeout=20s#yarn:yarn.log-aggregation-enable=true' \
