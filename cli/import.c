@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/job.h"
 #include "cli/output.h"
 #include "cli/program.h"
 #include "importers/import.h"
@@ -14,6 +15,7 @@
 static const struct cli_option import_options[] = {
     {"o", "DIR", CLI_TEXT, false, "the folder that takes the scenarios (the working directory)"},
     {"config", "FILE", CLI_TEXT, false, "the Flink configuration that the scenarios follow"},
+    CLI_OVERLAY_OPTION,
     {"exact", NULL, CLI_FLAG, false,
      "write all subtask times to a CSV file next to the scenario"},
     {"splits", "N", CLI_NUMBER(1, SPLITS_MAX), false,
@@ -32,18 +34,33 @@ static bool is_kind(const char *word)
     return false;
 }
 
+// Lists --config and then each --overlay. Returns their number.
+static uint32_t list_layers(const struct cli_arguments *arguments, const char **layers)
+{
+    uint32_t n = 0;
+
+    layers[0] = cli_arguments_value(arguments, "config");
+    for (uint32_t i = 0; i < arguments->n_given; i++) {
+        if (strcmp(import_options[arguments->given[i].option].name, "overlay") == 0) {
+            layers[++n] = arguments->given[i].value;
+        }
+    }
+    return layers[0] != NULL || n > 0 ? n + 1 : 0;
+}
+
 static int import_execute(const struct cli_program *program, const struct cli_arguments *arguments)
 {
     bool named = arguments->n_words > 1 && is_kind(arguments->words[0]);
     const char *folder = cli_arguments_value(arguments, "o");
     bool exact = cli_arguments_value(arguments, "exact") != NULL;
-    const char *config = cli_arguments_value(arguments, "config");
+    const char *layers[CLI_ARGUMENTS_MAX + 1];
     uint64_t splits = cli_arguments_number(arguments, "splits", 0);
     struct results_import_request request = {.files = arguments->words + (named ? 1 : 0),
                                              .n_files = arguments->n_words - (named ? 1 : 0),
                                              .kind = named ? arguments->words[0] : NULL,
                                              .folder = folder != NULL ? folder : ".",
-                                             .config = config,
+                                             .configs = layers,
+                                             .n_configs = list_layers(arguments, layers),
                                              .exact = exact,
                                              .splits = (uint32_t)splits,
                                              .unique = (uint64_t)getpid()};
@@ -53,6 +70,10 @@ static int import_execute(const struct cli_program *program, const struct cli_ar
     int code;
 
     (void)program;
+    if (request.n_configs > 0 && layers[0] == NULL) {
+        cli_complain("--overlay needs --config FILE");
+        return CLI_USAGE;
+    }
     results_text_init(&errors);
     results_text_init(&page);
     outcome = results_import(&request, &page, &errors);

@@ -136,9 +136,12 @@ static int import(struct cli_job *job)
 {
     struct results_text errors = {0};
     struct stat status;
-    if (stat(job->path, &status) == 0 && S_ISREG(status.st_mode) &&
-        campaign_kind_of(job->path) == CAMPAIGN_KIND_OTHER) {
-        results_import_scenario(job->path, &job->imported, &errors);
+    bool is_file = stat(job->path, &status) == 0 && S_ISREG(status.st_mode);
+    if ((is_file ? campaign_kind_of(job->path) == CAMPAIGN_KIND_OTHER
+                 : results_import_is_job_folder(job->path)) &&
+        !results_import_scenario(job->path, &job->imported, &errors)) {
+        cli_complain("warning: the simulation does not reproduce the recorded duration of this "
+                     "job; `recoup import` shows the details");
     }
     int code = errors.failed ? CLI_OUTSIDE : errors.size > 0 ? CLI_USAGE : CLI_DONE;
     cli_complain_lines(&errors);

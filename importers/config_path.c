@@ -17,17 +17,14 @@ static bool reject(const char *config, const char *reason, struct results_text *
 }
 
 // Loads a minimal scenario with the configuration.
-static bool loads(const char *config, struct results_text *errors)
+static bool loads(const char *const *layers, uint32_t n, struct results_text *errors)
 {
     struct results_text text = {0};
     struct scenario scenario = {0};
 
-    results_text_add(&text, "config-file: '");
-    for (const char *at = config; *at != '\0'; at++) {
-        results_text_add(&text, *at == '\'' ? "'" : "");
-        results_text_char(&text, *at);
-    }
-    results_text_add(&text, "'\nversion: 1\nname: probe\nprofile: flink-1.20\n"
+    results_text_add(&text, "config-file: ");
+    (void)import_config_value(layers, n, NULL, &text, NULL); // the text records a failure
+    results_text_add(&text, "\nversion: 1\nname: probe\nprofile: flink-1.20\n"
                             "cluster: {workers: 1, slots: 1}\n"
                             "job: {stages: [{name: a, parallelism: 1, duration: 1 s}]}\n");
     int status = text.failed ? SCENARIO_ENOMEM
@@ -42,11 +39,11 @@ static bool loads(const char *config, struct results_text *errors)
     }
     scenario_release(&scenario);
     results_text_release(&text);
-    return status == SCENARIO_ENOMEM ? reject(config, "out of memory", errors)
+    return status == SCENARIO_ENOMEM ? reject(layers[0], "out of memory", errors)
                                      : status == SCENARIO_OK;
 }
 
-bool import_config_is_valid(const char *config, struct results_text *errors)
+static bool is_usable(const char *config, struct results_text *errors)
 {
     struct stat status;
 
@@ -56,10 +53,20 @@ bool import_config_is_valid(const char *config, struct results_text *errors)
         }
     }
     if (strcmp(config, "-") == 0 || (stat(config, &status) == 0 && !S_ISREG(status.st_mode))) {
-        return reject(config, "--config needs a regular file, because every run reads it again",
+        return reject(config, "this must be a regular file, because every run reads it again",
                       errors);
     }
-    return loads(config, errors);
+    return true;
+}
+
+bool import_config_is_valid(const char *const *layers, uint32_t n, struct results_text *errors)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        if (!is_usable(layers[i], errors)) {
+            return false;
+        }
+    }
+    return loads(layers, n, errors);
 }
 
 // Appends the way from one directory to another, with a final slash unless it is empty.
@@ -82,8 +89,8 @@ static void put_relative(const char *from, const char *to, struct results_text *
     results_text_format(path, "%s%s", to, *to != '\0' ? "/" : "");
 }
 
-bool import_config_path(const char *config, const char *folder, struct results_text *path,
-                        struct results_text *errors)
+static bool find_relative(const char *config, const char *folder, struct results_text *path,
+                          struct results_text *errors)
 {
     // Only the directory is resolved: a link to the file may later point to another version.
     const char *slash = strrchr(config, '/');
@@ -100,5 +107,29 @@ bool import_config_path(const char *config, const char *folder, struct results_t
     free(from);
     free(to);
     free(directory);
-    return ok && (!path->failed || reject(config, "out of memory", errors));
+    return ok;
+}
+
+bool import_config_value(const char *const *layers, uint32_t n, const char *folder,
+                         struct results_text *value, struct results_text *errors)
+{
+    struct results_text path = {0};
+    bool ok = true;
+
+    results_text_add(value, n > 1 ? "[" : "");
+    for (uint32_t i = 0; ok && i < n; i++) {
+        results_text_clear(&path);
+        ok = folder == NULL || find_relative(layers[i], folder, &path, errors);
+        results_text_add(value, i > 0 ? ", '" : "'");
+        for (const char *at = folder != NULL ? results_text_string(&path) : layers[i]; *at != '\0';
+             at++) {
+            results_text_add(value, *at == '\'' ? "'" : "");
+            results_text_char(value, *at);
+        }
+        results_text_char(value, '\'');
+    }
+    results_text_add(value, n > 1 ? "]" : "");
+    value->failed = value->failed || path.failed;
+    results_text_release(&path);
+    return ok && (!value->failed || reject(layers[0], "out of memory", errors));
 }

@@ -6,11 +6,13 @@
 
 #include "util/text.h"
 
-// Returns whether a scenario can use the configuration. Otherwise appends the reasons to `errors`.
-bool import_config_is_valid(const char *config, struct results_text *errors);
-// Appends its path relative to the existing `folder`, so that a repository with both can be moved.
-// Returns false after a message in `errors`.
-bool import_config_path(const char *config, const char *folder, struct results_text *path,
-                        struct results_text *errors);
+// Returns whether a scenario can use the layers of a configuration, the first being its base.
+// Otherwise appends the reasons to `errors`.
+bool import_config_is_valid(const char *const *layers, uint32_t n, struct results_text *errors);
+// Appends the YAML value of `config-file`. Its paths are relative to the existing `folder`, so that
+// a repository with both can be moved, or as given if `folder` is NULL. Returns false after a
+// message in `errors`.
+bool import_config_value(const char *const *layers, uint32_t n, const char *folder,
+                         struct results_text *value, struct results_text *errors);
 
 #endif

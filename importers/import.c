@@ -436,14 +436,14 @@ static void take_path(struct importing *m, const char *path)
 // Finds the path by which the scenarios refer to --config. False after a message.
 static bool locate_config(struct importing *m)
 {
-    const char *config = m->request->config;
+    const struct results_import_request *r = m->request;
 
-    if (config == NULL) {
+    if (r->n_configs == 0) {
         return true;
     }
-    if (!import_config_is_valid(config, m->errors) ||
+    if (!import_config_is_valid(r->configs, r->n_configs, m->errors) ||
         (make_folder(m) &&
-         !import_config_path(config, m->request->folder, &m->config_file, m->errors))) {
+         !import_config_value(r->configs, r->n_configs, r->folder, &m->config_file, m->errors))) {
         worsen(m, RESULTS_IMPORT_INVALID);
     }
     return m->outcome == RESULTS_IMPORTED;

@@ -18,7 +18,8 @@ struct results_import_request {
     uint32_t n_files;
     const char *kind;   // "flink", "spark", "wfcommons", "csv"; NULL: as recognised
     const char *folder; // that takes the scenarios; made if it is not there
-    const char *config; // the Flink configuration that they refer to, FILE or FILE#NAME; or NULL
+    const char *const *configs; // their Flink configuration, FILE or FILE#NAME, and its overlays
+    uint32_t n_configs;
     bool exact;         // each subtask keeps its own time, in a table beside the scenario
     uint32_t splits;    // of the widest sources; 0: one per subtask
     uint64_t unique;    // for temporary names: a process id

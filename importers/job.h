@@ -92,7 +92,7 @@ struct import_job {
     json_t *stage_keys;  // to indices; jansson's objects are hash tables
     json_t *worker_keys;
     struct import_flink flink;
-    const char *config_file; // from --config, as seen from the scenario; NULL: not given
+    const char *config_file; // the YAML value of `config-file`; NULL: not given
     uint32_t splits;         // from --splits; 0: not given
     uint32_t workers, slots; // slots of each; 0: the recording does not tell
     int64_t start_ns, end_ns; // of the job itself; IMPORT_TIME_UNKNOWN

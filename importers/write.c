@@ -235,12 +235,7 @@ static void put_config(struct writer *w)
 
     results_text_format(w->text, "profile: flink-%s\n", import_flink_profile(flink));
     if (w->job->config_file != NULL) {
-        results_text_add(w->text, "config-file: '");
-        for (const char *at = w->job->config_file; *at != '\0'; at++) {
-            results_text_add(w->text, *at == '\'' ? "'" : "");
-            results_text_char(w->text, *at);
-        }
-        results_text_add(w->text, "'\n");
+        results_text_format(w->text, "config-file: %s\n", w->job->config_file);
         return;
     }
     if (flink->options.size > 0 && !flink->is_rejected) {

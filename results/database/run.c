@@ -48,8 +48,8 @@ static int upsert_sweep(struct results_database *database, const struct results_
 // What distinguishes the point for people: the values that the command line set.
 static void point_label(const struct scenario *scenario, struct results_text *label)
 {
-    if (scenario->cluster_set) {
-        results_text_format(label, "config-file=%s", scenario->cluster->path);
+    for (uint32_t i = 0; scenario->cluster_set && i < scenario->n_config_paths; i++) {
+        results_text_format(label, i == 0 ? "config-file=%s" : " + %s", scenario->config_paths[i]);
     }
     for (uint32_t i = 0; i < scenario->n_values; i++) {
         const struct scenario_value *value = &scenario->values[i];

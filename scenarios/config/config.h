@@ -28,7 +28,7 @@
 
 #include "util/region.h"
 
-#define CONFIG_SETTINGS_MAX 4096u // of one cluster; more is an error
+#define CONFIG_SETTINGS_MAX ((unsigned)LIMIT_CONFIG_SETTINGS)
 #define CONFIG_DATAPROC_PREFIX "flink:"
 #define CONFIG_FILE_BYTES_MAX LIMIT_MIB(LIMIT_CONFIG_MIB)
 

@@ -11,12 +11,12 @@
 #include "scenarios/config/config.h"
 
 #define CONFIG_DEPTH_MAX ((unsigned)LIMIT_CONFIG_DEPTH) // of nested maps and lists
-#define CONFIG_VISITS_FREE 200000u // nodes that aliases may add to one visit per byte of a file
-#define CONFIG_CLUSTERS_MAX 4096u
-#define CONFIG_NODES_MAX 8000000u          // of a file
-#define CONFIG_DOCUMENT_NODES_MAX 2000000u // of one YAML document
-#define CONFIG_ANCHORS_MAX 1024u           // of one YAML document
-#define CONFIG_ALIASES_MAX 100000u         // of a file
+#define CONFIG_VISITS_FREE ((unsigned)LIMIT_CONFIG_VISITS_FREE)
+#define CONFIG_CLUSTERS_MAX ((unsigned)LIMIT_CONFIG_CLUSTERS)
+#define CONFIG_NODES_MAX ((unsigned)LIMIT_CONFIG_NODES)
+#define CONFIG_DOCUMENT_NODES_MAX ((unsigned)LIMIT_CONFIG_DOCUMENT_NODES)
+#define CONFIG_ANCHORS_MAX ((unsigned)LIMIT_CONFIG_ANCHORS)
+#define CONFIG_ALIASES_MAX ((unsigned)LIMIT_CONFIG_ALIASES)
 
 // --- text that may stand inside another file -----------------------------------------------------
 

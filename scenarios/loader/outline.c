@@ -116,7 +116,8 @@ static bool parse(struct reader *r)
         return true;
     }
     yaml_parser_set_input(&parser, give_text, r);
-    while (!is_done && r->depth <= LIMIT_SCENARIO_DEPTH && yaml_parser_parse(&parser, &event) != 0) {
+    while (!is_done && r->depth <= LIMIT_SCENARIO_DEPTH &&
+           yaml_parser_parse(&parser, &event) != 0) {
         take_event(r, &event);
         is_done = event.type == YAML_STREAM_END_EVENT || is_foreign(r);
         yaml_event_delete(&event);

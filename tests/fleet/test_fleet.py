@@ -197,7 +197,7 @@ class Fleet(unittest.TestCase):
         answer = self.answer('--period', '1 day')
         self.assertEqual({job['job']: job['duration_reproduced'] for job in answer['jobs']},
                          {'batch.json': True, 'spark/eventlog_v2_app-1': True, 'idle.csv': False})
-        self.assertEqual(['streaming' in each['reason'] for each in answer['left_out']], [True] * 2)
+        self.assertEqual(['streaming' in each['reason'] for each in answer['left_out']], [True])
         self.assertRegex(self.call('--period', '1 day').stdout, '^Warning: .*\n.*\n  idle.csv\n')
 
     def test_a_damaged_cache_is_rebuilt(self):

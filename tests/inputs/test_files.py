@@ -101,6 +101,23 @@ class Files(unittest.TestCase):
         names = ('s', 'mb'), ('sec', 'MB'), ('Seconds', 'mebibytes'), ('secs', 'm')
         self.assertEqual(len({fingerprint(*pair) for pair in names}), 1)
 
+    def test_an_imported_job_keeps_its_layers(self):
+        job = self.user.write('tasks.csv', 'stage,index,launch_ms,finish_ms\na,0,0,90000\n')
+        base = ('--config', self.user.write('base.yaml', 'high-availability.type: kubernetes\n'))
+        layers = (*base, '--overlay', self.user.write("it's.yaml", 'heartbeat.timeout: 20 s\n'))
+        self.user.run('import', job, *layers, '-o', 'jobs')
+        self.assertIn("['../base.yaml', '../it''s.yaml']", self.user.read('jobs/tasks.yaml'))
+        imported = self.user.json('run', 'jobs/tasks.yaml')['fingerprint']
+        self.assertEqual(imported, self.user.json('run', job, *layers)['fingerprint'])
+        self.assertNotEqual(imported, self.user.json('run', job, *base)['fingerprint'])
+        self.user.run('import', job, *layers[2:], codes=(2,))
+
+    def test_a_job_whose_duration_is_not_reproduced_gets_a_warning(self):
+        table = 'stage,index,launch_ms,finish_ms\na,0,0,9000\na,1,5000,9000\n'
+        for extra, warns in (('', False), ('a,2,600000,609000\n', True)):
+            done = self.user.run('run', self.user.write('tasks.csv', table + extra))
+            self.assertEqual('does not reproduce' in done.stderr, warns)
+
     def test_too_many_slots_are_refused_with_their_memory(self):
         self.user.write('job.yaml', block_yaml(JOB))
         done = subprocess.run(

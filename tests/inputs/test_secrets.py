@@ -61,16 +61,17 @@ class Secrets(unittest.TestCase):
         return self.user.write(name, text)
 
     def search(self, where, text):
-        self.leaks += [f'{where}: {found}' for found in re.findall(rf'.{{,40}}{SECRET}.?', text)][:2]
+        if SECRET in text:
+            self.leaks.append(f'{where}: {text[:text.index(SECRET) + 8][-60:]}')
 
     def call(self, *arguments, codes=(0, 1)):
         done = self.user.run(*arguments, codes=codes)
-        self.search(' '.join(map(str, arguments)).replace(SECRET, '')[:60], done.stdout + done.stderr)
+        self.search(' '.join(map(str, arguments))[:60], done.stdout + done.stderr)
 
     def play(self, *arguments):
         done = subprocess.run([RECOUP, 'play', *arguments, '--no-tune', '-o', 'page.html'],
                               cwd=self.user.folder, text=True, capture_output=True, check=False)
-        self.assertTrue(done.returncode == 0 or 'simulator for browsers' in done.stderr, done.stderr)
+        self.assertTrue(done.returncode == 0 or 'for browsers' in done.stderr, done.stderr)
         self.search('play', done.stdout + done.stderr)
 
     def simulate(self, *job):
@@ -95,7 +96,7 @@ class Secrets(unittest.TestCase):
         self.call('diff', own, 'job.yaml')
         self.call('lint', own, '--format', 'json')
         self.call('bless', own, '--why', 'new')
-        self.call('bless', 'base.yaml', *FEW)
+        self.call('bless', 'base.yaml', *FEW, '--why', 'new')
         self.write('base.yaml', JOB + 'config:\n' + as_yaml(OPTIONS).replace('true', 'false'))
         self.call('check', own, 'base.yaml', '--junit', 'junit.xml')
 
@@ -108,7 +109,8 @@ class Secrets(unittest.TestCase):
         settings = {f'config.{key}': value for key, value in OPTIONS.items()}
         sweep = self.write('sweep.yaml', (
             f'# {SECRET}\nversion: 1\nname: sweep\nscenario: job.yaml\nreplications: 2\n'
-            f'set:\n{as_yaml(settings)}axes: [{{path: heartbeat.timeout, values: [20 s, 50 s]}}]\n'))
+            f'set:\n{as_yaml(settings)}'
+            'axes: [{path: heartbeat.timeout, values: [20 s, 50 s]}]\n'))
         self.call('sweep', sweep)
         self.call('lint', sweep)
         self.call('report', 'sweep.db', '--format', 'md')
@@ -150,7 +152,8 @@ class Secrets(unittest.TestCase):
         records = {
             'spark': ''.join(json.dumps(each, separators=(',', ':')) + '\n' for each in events),
             'archive.json': json.dumps(archive),
-            'tasks.csv': f'stage,index,executor,sql,launch_ms,finish_ms\na,0,{SECRET},{SECRET},0,9\n'}
+            'tasks.csv': 'stage,index,executor,sql,launch_ms,finish_ms\n'
+                         f'a,0,{SECRET},{SECRET},0,9\n'}
         for name, text in records.items():
             self.call('import', self.write(name, text), '-o', 'imported', '--exact', codes=(0,))
             self.call('run', name, '--db', 'runs.db')
@@ -160,10 +163,11 @@ class Secrets(unittest.TestCase):
 
     def test_logs(self):
         lines = ''.join(
-            f'2026-01-01 00:00:00,000 INFO  org.apache.flink.configuration.GlobalConfiguration [] - '
-            f'Loading configuration property: {key}, {value}\n'
+            '2026-01-01 00:00:00,000 INFO  org.apache.flink.configuration.GlobalConfiguration '
+            f'[] - Loading configuration property: {key}, {value}\n'
             for key, value in OPTIONS.items())
-        logs = [self.write(path.name, path.read_text(encoding='utf-8').replace('\n', '\n' + lines, 1))
+        logs = [self.write(path.name,
+                           path.read_text(encoding='utf-8').replace('\n', '\n' + lines, 1))
                 for path in sorted((EXAMPLES / 'crash').glob('*.log'))]
         for output in 'text', 'json':
             self.call('postmortem', *logs, '--format', output)

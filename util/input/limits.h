@@ -25,6 +25,14 @@
 #define LIMIT_TRACE_MIB 64
 #define LIMIT_CONFIG_MIB 64
 #define LIMIT_CONFIG_DEPTH 64
+#define LIMIT_CONFIG_ALIASES 100000 // of a file
+#define LIMIT_CONFIG_ANCHORS 1024 // of one YAML document
+#define LIMIT_CONFIG_DOCUMENT_NODES 2000000 // of one YAML document
+#define LIMIT_CONFIG_NODES 8000000 // of a file
+#define LIMIT_CONFIG_CLUSTERS 4096 // of a file
+#define LIMIT_CONFIG_VISITS_FREE                                                                   \
+    200000                         // nodes that aliases may add to one visit per byte of a file
+#define LIMIT_CONFIG_SETTINGS 4096 // of one cluster; more is an error
 
 #define LIMIT_JSON_DEPTH 512
 // The estimated memory of parsed JSON may be LIMIT_JSON_FREE_MIB plus LIMIT_JSON_RATIO times the
