@@ -487,7 +487,10 @@ void worker_death_unnoticed(struct model_world *w, uint32_t worker, bool gracefu
     if (!w->master.alive || !counts_on(w, self)) {
         return;  // nobody waits for it
     }
-    SIM_ASSERT(self->registered == w->master.incarnation);
+    if (self->registered != w->master.incarnation) {
+        SIM_ASSERT(self->frozen);
+        return;  // the master has already removed it after a heartbeat timeout
+    }
     if (graceful) {
         world_push(w, w->now_ns + worker_latency_to_master(w, worker), MODEL_EVENT_WORKER_GOODBYE,
                    worker, self->registrations);
