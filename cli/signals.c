@@ -2,6 +2,7 @@
 #define _XOPEN_SOURCE 700
 #include "cli/signals.h"
 
+#include <pthread.h>
 #include <signal.h>
 #include <string.h>
 #include <unistd.h>
@@ -101,4 +102,48 @@ int cli_signals_exit(const struct cli_signals *signals)
         return CLI_TERMINATED;
     }
     return 0;
+}
+
+// --- failed assertions ---------------------------------------------------------------------------
+
+// Processes ignore this signal by default, so it is harmless if the parent has changed.
+#define ASSERTION_NOTICE SIGURG
+
+static void leave_internal(int number)
+{
+    (void)number;
+    _exit(CLI_INTERNAL);
+}
+
+static void notify_parent(int number)
+{
+    (void)kill(getppid(), ASSERTION_NOTICE);
+    (void)raise(number); // watch() installs a handler for one signal only
+}
+
+// The simulator's assertions abort. Those of librecoup execute a trap instruction.
+static void watch_assertions(void (*handler)(int))
+{
+    (void)watch(SIGABRT, handler);
+    (void)watch(SIGILL, handler);
+    (void)watch(SIGTRAP, handler);
+}
+
+static void watch_forked(void)
+{
+    watch_assertions(notify_parent);
+}
+
+void cli_signals_watch_assertions(void)
+{
+    (void)signal(ASSERTION_NOTICE, SIG_DFL); // it may have been inherited as ignored
+    (void)watch(ASSERTION_NOTICE, ignore_once);
+    // Without the fork handler, a forked process would end as this one does and be reported so.
+    (void)pthread_atfork(NULL, NULL, watch_forked);
+    watch_assertions(leave_internal);
+}
+
+int cli_signals_assertion_exit(void)
+{
+    return came(ASSERTION_NOTICE) ? CLI_INTERNAL : 0;
 }

@@ -25,4 +25,10 @@ bool cli_signals_came(void *signals);
 // CLI_INTERRUPTED, CLI_TERMINATED (SIGTERM or SIGHUP), or 0 when none has come.
 int cli_signals_exit(const struct cli_signals *signals);
 
+// From now on a failed assertion ends the program with CLI_INTERNAL. A forked process still dies of
+// its signal, so that the pool can report the run, but notifies this process first.
+void cli_signals_watch_assertions(void);
+// CLI_INTERNAL once an assertion has failed in a forked process, else 0.
+int cli_signals_assertion_exit(void);
+
 #endif

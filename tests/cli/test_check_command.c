@@ -606,12 +606,14 @@ static void a_worker_that_dies_fails_one_scenario(void **state)
     struct support_program p;
 
     (void)state;
-    run(&p, CRASHING "check recoup -j 1 --junit j.xml", 7);
+    run(&p, CRASHING "check recoup -j 1 --junit j.xml", 70);
     assert_says(&p, p.out,
                 "FAIL  recoup/crash.yaml\n      the worker process "
                 "died of signal 6\n");
     assert_says(&p, p.out, "1 passed, 1 failed\n");
     support_program_release(&p);
+    run_drop(CRASHING "run recoup/crash.yaml", 70);
+    run_drop(CRASHING "run recoup/crash.yaml --runs 3", 70);
 }
 
 static void a_bug_has_an_exit_code_of_its_own(void **state)
