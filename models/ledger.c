@@ -298,6 +298,16 @@ static bool is_accounted_for(const struct model_world *w, const struct model_att
             worker->reported_ns > w->master.granted_ns);
 }
 
+// True if the worker had reported to the running master, which has removed it since. A longer wait
+// for workers would not have kept its outputs.
+static bool is_given_up(const struct model_world *w, const struct model_attempt *a)
+{
+    const struct model_worker *worker = &w->workers.list[a->worker];
+
+    return w->master.running && worker->registered != w->master.incarnation &&
+           worker->reported_ns > w->master.granted_ns;
+}
+
 enum model_cause ledger_missing_cause(struct model_world *w, uint32_t attempt)
 {
     const struct model_attempt *a = world_attempt(w, attempt);
@@ -309,6 +319,7 @@ enum model_cause ledger_missing_cause(struct model_world *w, uint32_t attempt)
     case MODEL_PARTITION_HELD:
         return !alive                   ? MODEL_CAUSE_PARTITION_LOST
                : is_accounted_for(w, a) ? MODEL_CAUSE_PARTITION_RELEASED
+               : is_given_up(w, a)      ? MODEL_CAUSE_PARTITION_LOST
                                         : MODEL_CAUSE_WORKER_LATE;
     case MODEL_PARTITION_RELEASED:
         return alive ? MODEL_CAUSE_PARTITION_RELEASED : MODEL_CAUSE_PARTITION_LOST;

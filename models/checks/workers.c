@@ -139,7 +139,8 @@ static bool still_wanted(struct model_world *w, uint32_t attempt)
          !splits_may_retake(w, attempt))) {
         return false;
     }
-    return taking->incarnation == w->master.incarnation &&
+    // A reset by a running master is an ordinary failover, which no report can undo.
+    return taking->incarnation == w->master.incarnation && taking->how == INVARIANT_IN_RECOVERY &&
            *invariant_lineage(w, attempt) == invariant_inputs_lineage(w, stage, a->gid);
 }
 
