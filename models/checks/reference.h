@@ -76,7 +76,7 @@ uint32_t reference_entry_under(struct model_world *w, uint32_t gid, bool log_ord
 
 // Only in the order first-finish: true if the log holds the subtask as finished and covered by a
 // snapshot of `coordinator` (of its stage), but that snapshot does not count any more, since the
-// finish that carried it was taken back.
+// finish that carried it was taken back, or an older snapshot is restored in its place.
 bool reference_cover_forgotten(struct model_world *w, uint32_t coordinator, uint32_t gid);
 
 #endif

@@ -603,9 +603,12 @@ static bool reference_counts(const struct model_reference_picture *picture,
     return entry->present && entry->attempt == snapshot->attempt;
 }
 
-static uint32_t reference_covered(const struct model_reference_picture *picture,
-                                  uint32_t coordinator, bool first_finish)
+// The snapshot from which the coordinator is restored, or NULL.
+static const struct model_reference_snapshot *
+reference_restored(const struct model_reference_picture *picture, uint32_t coordinator,
+                   bool first_finish)
 {
+    const struct model_reference_snapshot *last = NULL;
     uint32_t covered = 0;
 
     SIM_ASSERT(coordinator != RECOUP_SHUFFLE);
@@ -615,10 +618,20 @@ static uint32_t reference_covered(const struct model_reference_picture *picture,
         if (snapshot->coordinator == coordinator && snapshot->place > covered &&
             reference_counts(picture, snapshot, first_finish)) {
             covered = snapshot->place;
+            last = snapshot;
         }
     }
     SIM_ASSERT(covered <= picture->place);
-    return covered;
+    return last;
+}
+
+static uint32_t reference_covered(const struct model_reference_picture *picture,
+                                  uint32_t coordinator, bool first_finish)
+{
+    const struct model_reference_snapshot *last =
+        reference_restored(picture, coordinator, first_finish);
+
+    return last != NULL ? last->place : 0;
 }
 
 static uint32_t reference_last_point(const struct model_world *w,
@@ -675,7 +688,13 @@ bool reference_cover_forgotten(struct model_world *w, uint32_t coordinator, uint
         first->entries[gid].attempt != ordered->entries[gid].attempt) {
         return false;
     }
-    return first->entries[gid].place > reference_covered(first, coordinator, true) &&
+    const struct model_reference_snapshot *restored = reference_restored(first, coordinator, true);
+    // A second finish keeps the place of the first, which may be before an older snapshot.
+    bool covered = restored != NULL && first->entries[gid].place <= restored->place &&
+                   (restored->gid == MODEL_NONE ||
+                    ordered->entries[gid].place <= ordered->entries[restored->gid].place);
+
+    return !covered &&
            ordered->entries[gid].place <= reference_covered(ordered, coordinator, false);
 }
 
