@@ -47,6 +47,7 @@ struct model_master_state {
     uint32_t incarnation; // from 1
     int64_t granted_ns;
     int64_t thaws_ns; // frozen until then
+    int64_t frozen_ns; // total length of this incarnation's freezes
     struct recoup_job *job;
     struct recoup_stage_spec *stage_specs;
     struct recoup_coordinator_spec *coordinator_specs;

@@ -415,7 +415,7 @@ static void check_wait(struct model_world *w)
     int64_t limit_ns = options->worker_recovery_timeout_ns;
     int64_t waited_ns;
 
-    if (!w->outage.open || w->master.thaws_ns > 0) { // a frozen master cannot keep a deadline
+    if (!w->outage.open) {
         return;
     }
     SIM_ASSERT(w->outage.n_failovers > 0);
@@ -424,7 +424,7 @@ static void check_wait(struct model_world *w)
     }
     waited_ns = w->outage.failovers[w->outage.n_failovers - 1].phase_ns[MODEL_PHASE_WAIT_WORKERS];
     SIM_ASSERT(waited_ns >= 0);
-    if (waited_ns > limit_ns) {
+    if (waited_ns - w->master.frozen_ns > limit_ns) { // no timer fires in a frozen process
         invariants_report(w, "R5", NULL, "master %u waited %lld ns for workers, %lld are allowed",
                           w->master.incarnation, (long long)waited_ns, (long long)limit_ns);
     }
@@ -436,13 +436,13 @@ static void check_acceptance(struct model_world *w)
     int64_t limit_ns = w->config->accept_ns > 0 ? w->config->accept_ns : RECOUP_ACCEPT_NS_DEFAULT;
     int64_t waited_ns;
 
-    if (!w->outage.open || w->master.thaws_ns > 0) { // a frozen master cannot keep a deadline
+    if (!w->outage.open) {
         return;
     }
     SIM_ASSERT(w->outage.n_failovers > 0);
     waited_ns = w->outage.failovers[w->outage.n_failovers - 1].phase_ns[MODEL_PHASE_RECONCILE];
     SIM_ASSERT(waited_ns >= 0);
-    if (waited_ns > limit_ns) {
+    if (waited_ns - w->master.frozen_ns > limit_ns) { // no timer fires in a frozen process
         invariants_report(w, "R5", NULL,
                           "master %u waited %lld ns for its first records to be durable, %lld are "
                           "allowed",

@@ -231,7 +231,7 @@ static void die(struct model_world *w, enum death how)
         storage_client_died(w, m->incarnation);
         drop_job(w);
     }
-    m->thaws_ns = 0;
+    m->thaws_ns = m->frozen_ns = 0;
     abandon_subtasks(w);
     note_held(w);
     if (m->started)
@@ -310,8 +310,10 @@ void master_freeze(struct model_world *w, int64_t lasts_ns)
             master_kill(w); // it wakes up to find that it leads no more, and ends
         return;
     }
-    if (w->now_ns + lasts_ns > m->thaws_ns)
+    if (w->now_ns + lasts_ns > m->thaws_ns) {
+        m->frozen_ns += m->thaws_ns > w->now_ns ? w->now_ns + lasts_ns - m->thaws_ns : lasts_ns;
         m->thaws_ns = w->now_ns + lasts_ns;
+    }
     SIM_ASSERT(m->thaws_ns >= w->now_ns);
 }
 
