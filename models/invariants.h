@@ -109,6 +109,9 @@ void invariants_io(struct model_world *w, const struct recoup_action *action, ui
 struct model_zombie;
 void invariants_zombie_io(struct model_world *w, const struct recoup_action *action,
                           struct model_zombie *zombie);
+// A master that is cut off resets subtasks, and may remove their records (S1).
+void invariants_zombie_reset(struct model_world *w, const struct recoup_action *action,
+                             uint32_t incarnation);
 // One that hung hears only now that the attempt has finished.
 void invariants_zombie_finished(struct model_world *w, uint32_t attempt);
 // A master wants a name that the file `taken` (NULL: its own open one) has (S12).

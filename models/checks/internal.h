@@ -26,6 +26,7 @@ struct invariant_shadow { // of an attempt whose finish or output has a history
     uint32_t reported;    // incarnation to which a worker last reported its partition in time
     uint32_t adopted;       // incarnation that holds it as finished again, 0: none
     uint32_t adopted_event; // the event of that in its log, 0: not recorded
+    uint32_t zombie_reset;  // last incarnation that reset it while cut off, 0: none
 };
 
 struct invariant_taking {
@@ -65,6 +66,7 @@ struct model_invariant_private {
     bool gap_seen;       // a replay ended at a missing file
     const char *phantom; // hazard of the first phantom of the run
     bool wiping;         // a master has begun to remove the log (H11)
+    bool overwritten;    // without fencing, two masters have used one file name (H16)
     bool adopting;       // the update at hand adopts: its hook looks at what it tracks
     bool stage_only;     // a stage was restarted without what had consumed it (H29)
 

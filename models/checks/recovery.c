@@ -83,8 +83,20 @@ static const char *lost_hazard(const struct model_world *w)
     if (w->invariants.reference->gap) {
         return "H12";
     }
+    if (w->invariants.own->overwritten && invariants_hazard_active(w, "H16")) {
+        return "H16";
+    }
     // A master died while it removed a log that it could not read: what it left is a shorter log.
     return w->invariants.own->wiping && invariants_hazard_active(w, "H11") ? "H11" : "";
+}
+
+// A master that is cut off still owns the log until a successor has recovered. Its checkpoint
+// rightly omits what it has reset.
+static bool reset_by_zombie(struct model_world *w, uint32_t attempt)
+{
+    uint32_t zombie = invariant_shadow_of(w, attempt)->zombie_reset;
+
+    return zombie != 0 && !invariant_incarnation_of(w, zombie)->fenced;
 }
 
 static void check_readable(struct model_world *w)
@@ -102,7 +114,8 @@ static void check_readable(struct model_world *w)
         uint32_t event = a == NULL ? 0 : again ? shadow->adopted_event : a->event;
         uint32_t incarnation = again ? shadow->adopted : a != NULL ? a->incarnation : 0;
 
-        if (event == 0 || (a->dropped && !again) || reference_readable(w, held)) {
+        if (event == 0 || (a->dropped && !again) || reference_readable(w, held) ||
+            reset_by_zombie(w, held)) {
             continue;
         }
         if (event <= invariant_incarnation_of(w, incarnation)->acked) {

@@ -448,6 +448,33 @@ void invariants_zombie_io(struct model_world *w, const struct recoup_action *act
     }
 }
 
+void invariants_zombie_reset(struct model_world *w, const struct recoup_action *action,
+                             uint32_t incarnation)
+{
+    SIM_ASSERT(action->type == RECOUP_ACTION_RESET_SUBTASKS);
+    if (!w->invariants.on || !invariants_reserve(w) ||
+        invariant_incarnation_of(w, incarnation)->fenced) {
+        return;
+    }
+    for (uint32_t r = 0; r < action->reset_subtasks.n_ranges; r++) {
+        const struct recoup_range *range = &action->reset_subtasks.ranges[r].range;
+        uint32_t first = w->stages[range->stage].gid_first + range->first;
+
+        for (uint32_t gid = first; gid < first + range->count; gid++) {
+            uint32_t held = invariant_held(w, gid);
+
+            if (held == MODEL_NONE || world_attempt(w, held)->incarnation > incarnation) {
+                continue;
+            }
+            struct invariant_shadow *shadow = invariant_shadow_change(w, held);
+            if (shadow == NULL) {
+                return;
+            }
+            shadow->zombie_reset = incarnation;
+        }
+    }
+}
+
 void invariants_zombie_finished(struct model_world *w, uint32_t attempt)
 {
     SIM_ASSERT(world_attempt(w, attempt)->state == MODEL_ATTEMPT_ENDED);
@@ -465,6 +492,7 @@ void invariants_name_taken(struct model_world *w, uint32_t incarnation,
         return;
     }
     SIM_ASSERT(taken->name[0] != '\0');
+    w->invariants.own->overwritten = true;
     invariants_report(w, "S12", "H16", "masters %u and %u both want file %s", taken->incarnation,
                       incarnation, taken->name);
 }

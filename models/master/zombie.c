@@ -139,6 +139,8 @@ static bool carry_out(struct model_world *w, struct model_zombie *z,
             ask_for_snapshot(w, z, action);
         } else if (action->type == RECOUP_ACTION_RELEASE) {
             release(w, z, action);
+        } else if (action->type == RECOUP_ACTION_RESET_SUBTASKS) {
+            invariants_zombie_reset(w, action, z->incarnation);
         } else if (action->type == RECOUP_ACTION_STOPPED) {
             stopped = true;
         } else if (action->type == RECOUP_ACTION_PROTECTION_LOST) {

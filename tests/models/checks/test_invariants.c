@@ -532,6 +532,74 @@ static void S1_an_acknowledged_event_is_gone(void **state)
     oracle_end(&o);
 }
 
+// Removes the record of a[0] from what the next replay reads.
+static void replay_without_a_record(struct oracle *o)
+{
+    o->w->invariants.reference->attempt_bits[0] = 0;
+    mark(o, 0, 0);
+    mark(o, 1, 1);
+    invariants_replayed(o->w);
+}
+
+static void S1_a_zombie_reset_excuses_only_its_subtasks_until_it_is_fenced(void **state)
+{
+    struct recoup_reset_range range = {{0, 1, 1}, RECOUP_RESET_PARTITION_MISSING};
+    struct recoup_action reset = {.type = RECOUP_ACTION_RESET_SUBTASKS,
+                                  .reset_subtasks = {1, false, &range, 1}};
+    struct oracle o;
+
+    (void)state;
+    begin_waiting(&o, RECOUP_PROFILE_HARDENED);
+    invariants_zombie_reset(o.w, &reset, 1);
+    replay_without_a_record(&o);
+    assert_u64(oracle_found(&o, "S1"), 1);
+    oracle_forget(&o);
+    range.range.first = 0;
+    invariants_zombie_reset(o.w, &reset, 1);
+    replay_without_a_record(&o);
+    assert_u64(o.w->invariants.total, 0);
+    invariant_incarnation_of(o.w, 1)->fenced = true;
+    replay_without_a_record(&o);
+    assert_u64(oracle_found(&o, "S1"), 1);
+    assert_null(oracle_hazard(&o, "S1"));
+    oracle_end(&o);
+}
+
+static void S1_a_shared_file_name_excuses_nothing_with_fencing(void **state)
+{
+    struct oracle o;
+
+    (void)state;
+    begin_waiting(&o, RECOUP_PROFILE_HARDENED);
+    o.w->invariants.own->overwritten = true;
+    replay_without_a_record(&o);
+    assert_u64(oracle_found(&o, "S1"), 1);
+    assert_null(oracle_hazard(&o, "S1"));
+    oracle_end(&o);
+}
+
+static void R5_a_freeze_extends_the_wait_only_by_its_length(void **state)
+{
+    struct oracle o;
+
+    (void)state;
+    begin_waiting(&o, RECOUP_PROFILE_FLINK_1_20);
+    o.w->stages[0].parallelism = o.w->stages[1].parallelism = 2;
+    mark(&o, 0, 0);
+    mark(&o, 1, 1);
+    invariants_replayed(o.w);
+    o.w->master.thaws_ns = o.w->now_ns;
+    o.w->master.frozen_ns = 5 * SECOND;
+    o.w->outage.failovers[0].phase_ns[MODEL_PHASE_WAIT_WORKERS] =
+        o.test.config.options.worker_recovery_timeout_ns + 5 * SECOND;
+    invariants_recovered(o.w);
+    assert_u64(oracle_found(&o, "R5"), 0);
+    o.w->outage.failovers[0].phase_ns[MODEL_PHASE_WAIT_WORKERS]++;
+    invariants_recovered(o.w);
+    assert_u64(oracle_found(&o, "R5"), 1);
+    oracle_end(&o);
+}
+
 static void R1_a_finish_counts_behind_the_last_point(void **state)
 {
     struct oracle o;
@@ -792,6 +860,9 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(S3_replay_diverges_from_the_reference_model),
     cmocka_unit_test(S2_a_finish_is_invented),
     cmocka_unit_test(S1_an_acknowledged_event_is_gone),
+    cmocka_unit_test(S1_a_zombie_reset_excuses_only_its_subtasks_until_it_is_fenced),
+    cmocka_unit_test(S1_a_shared_file_name_excuses_nothing_with_fencing),
+    cmocka_unit_test(R5_a_freeze_extends_the_wait_only_by_its_length),
     cmocka_unit_test(R1_a_finish_counts_behind_the_last_point),
     cmocka_unit_test(R2_T9_R1_phantoms),
     cmocka_unit_test(the_same_log_again_is_no_phantom),
