@@ -1,0 +1,5 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Combinations of faults that once caused an abort or an unexplained invariant violation.
+add_test(NAME models.combined_faults COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/models/test_combined_faults.py $<TARGET_FILE:recoup>)

@@ -1,0 +1,66 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs the scenarios in faults/. Usage: test_combined_faults.py RECOUP"""
+import json
+import pathlib
+import subprocess
+import sys
+import unittest
+
+FOLDER = pathlib.Path(__file__).parent / "faults"
+RECOUP = sys.argv.pop(1)
+
+
+def run(name, *options, command="run"):
+    return subprocess.run([RECOUP, command, str(FOLDER / f"{name}.yaml"), *options],
+                          capture_output=True, text=True, check=False)
+
+
+class CombinedFaults(unittest.TestCase):
+    def result(self, name):
+        done = run(name, "--format", "json")
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertEqual(done.stderr, "")  # a fault that is not injected causes a warning
+        return json.loads(done.stdout)
+
+    def violations(self, name):
+        return {(f["invariant"], f["hazard"]) for f in self.result(name)["findings"]}
+
+    def test_removed_worker_dies(self):
+        self.assertEqual(self.violations("removed-worker-dies"), set())
+
+    def test_removed_worker_returns(self):
+        self.assertEqual(self.violations("removed-worker-returns"), set())
+        # A longer wait for TaskManagers would not have helped, so it must not be the advice.
+        report = run("removed-worker-returns", command="explain").stdout
+        self.assertIn("WORKER-LOST", report)
+        self.assertNotIn("WAIT-SHORT", report)
+
+    def test_partitioned_master_checkpoints(self):
+        self.assertEqual(self.violations("partitioned-master-checkpoints"), set())
+
+    def test_woken_master_overwrites(self):
+        self.assertLessEqual({("S1", "H16"), ("S5", "H16")},
+                             self.violations("woken-master-overwrites"))
+
+    def test_stale_snapshot_restored(self):
+        self.assertEqual(self.violations("stale-snapshot-restored"),
+                         {("R1", "H20"), ("T10", "H20")})
+
+    def test_master_frozen_while_waiting(self):
+        result = self.result("master-frozen-while-waiting")
+        self.assertGreater(result["failovers"][0]["phases"]["wait_workers"], 30 * 10**9)
+        self.assertEqual(result["findings"], [])
+
+    def test_master_frozen_before_flush(self):
+        self.assertEqual(self.violations("master-frozen-before-flush"), set())
+
+    def test_all_kinds(self):
+        # Known issues can hang a job under flink-1.20, which gives exit code 1.
+        for profile, codes in (("hardened", [0]), ("flink-1.20", [0, 1])):
+            done = run("all-kinds", "--set", f"profile={profile}", "--runs", "200", "-j", "1")
+            self.assertIn(done.returncode, codes, done.stdout + done.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
