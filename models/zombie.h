@@ -37,6 +37,7 @@ struct model_zombie {
     int64_t since_ns;    // cut off
     int64_t deadline_ns; // of its job's TIMER
     uint64_t timer;
+    int64_t thaws_ns; // end of a freeze that began before it was cut off; its timer waits for it
     bool told; // R10 has been reported about it
     struct model_storage_operation operation;
     int64_t wakes_ns; // it hangs until then; 0: it never did, and no report reaches it

@@ -38,12 +38,13 @@ static void rearm(struct model_world *w, struct model_zombie *z)
 
     if (deadline_ns == z->deadline_ns || w->now_ns < z->wakes_ns)
         return;
-    SIM_ASSERT(deadline_ns >= w->now_ns || z->wakes_ns > 0);
+    int64_t earliest_ns = z->thaws_ns > w->now_ns ? z->thaws_ns : w->now_ns;
+    SIM_ASSERT(deadline_ns >= w->now_ns || z->wakes_ns > 0 || z->thaws_ns > 0);
     (void)sim_queue_cancel(&w->queue, z->timer);
     z->timer = SIM_NO_HANDLE;
     z->deadline_ns = deadline_ns;
     if (deadline_ns != RECOUP_NEVER)
-        z->timer = world_push_cancellable(w, deadline_ns > w->now_ns ? deadline_ns : w->now_ns,
+        z->timer = world_push_cancellable(w, deadline_ns > earliest_ns ? deadline_ns : earliest_ns,
                                           MODEL_EVENT_ZOMBIE_TIMER, z->incarnation, 0);
     SIM_ASSERT(z->incarnation < w->election.incarnation || !w->master.alive);
 }
@@ -226,6 +227,7 @@ void zombie_begin(struct model_world *w, int64_t unaware_ns, int64_t wakes_ns)
                                .since_ns = w->now_ns,
                                .deadline_ns = RECOUP_NEVER,
                                .timer = SIM_NO_HANDLE,
+                               .thaws_ns = wakes_ns == 0 ? m->thaws_ns : 0,
                                .wakes_ns = wakes_ns};
     if (operation->busy) {
         SIM_ASSERT(operation->incarnation == m->incarnation);
@@ -314,7 +316,7 @@ void zombie_timer(struct model_world *w, uint32_t incarnation)
 
     if (z == NULL)
         return;
-    SIM_ASSERT(z->deadline_ns == w->now_ns || z->wakes_ns > 0);
+    SIM_ASSERT(z->deadline_ns == w->now_ns || z->wakes_ns > 0 || z->thaws_ns > 0);
     z->timer = SIM_NO_HANDLE;
     z->deadline_ns = RECOUP_NEVER;
     step(w, z, &event);
