@@ -434,6 +434,9 @@ void invariants_zombie_io(struct model_world *w, const struct recoup_action *act
     if (action->type == RECOUP_ACTION_APPEND) {
         w->invariants.own->appended += action->io.size;
     }
+    if (action->type == RECOUP_ACTION_REMOVE && recoup_phase(zombie->job) == RECOUP_PHASE_OPENING) {
+        w->invariants.own->wiping = true;
+    }
     if (fencing && action->type != RECOUP_ACTION_REMOVE &&
         (!reference_file_name(w, action->io.file, &epoch, &index) ||
          epoch != zombie->incarnation)) {

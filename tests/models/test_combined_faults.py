@@ -55,6 +55,13 @@ class CombinedFaults(unittest.TestCase):
     def test_master_frozen_before_flush(self):
         self.assertEqual(self.violations("master-frozen-before-flush"), set())
 
+    def test_frozen_master_partitioned(self):
+        self.assertEqual(self.violations("frozen-master-partitioned"), set())
+
+    def test_partitioned_master_removes_log(self):
+        self.assertLessEqual({("S1", "H11"), ("S5", "H11")},
+                             self.violations("partitioned-master-removes-log"))
+
     def test_all_kinds(self):
         # Known issues can hang a job under flink-1.20, which gives exit code 1.
         for profile, codes in (("hardened", [0]), ("flink-1.20", [0, 1])):
