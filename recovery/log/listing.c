@@ -98,8 +98,11 @@ void recoup__listing_take(struct recoup__store *store, const struct recoup_event
     uint32_t own = count_own(store);
     uint32_t n = 0;
     struct recoup__file *files = store->files;
+    // The own files wait at the end of the array. The listing need not contain them, so there is no
+    // room for a second copy.
+    struct recoup__file *parked = files + (store->files_capacity - own);
 
-    memmove(files, files + (store->n_files - own), own * sizeof files[0]);
+    memmove(parked, files + (store->n_files - own), own * sizeof files[0]);
     store->reader.entries = event->io.n_names;
     for (uint32_t i = 0; i < event->io.n_names; i++) {
         struct recoup__file file = {.limit = UINT64_MAX};
@@ -111,16 +114,15 @@ void recoup__listing_take(struct recoup__store *store, const struct recoup_event
             store->reader.entries--;
         } else if (kind != RECOUP__NAME_OTHER) {
             RECOUP_ASSERT(own + n < store->files_capacity);
-            files[own + n++] = file;
+            files[n++] = file;
         }
     }
-    sort_files(files + own, n);
-    n = drop_repeated(files + own, n);
-    memcpy(files + own + n, files, own * sizeof files[0]);
+    sort_files(files, n);
+    n = drop_repeated(files, n);
+    memmove(files + n, parked, own * sizeof files[0]);
     for (uint32_t i = 0; i < own; i++) {
-        files[own + n + i].ignored = true;  // until the store is open
+        files[n + i].ignored = true;  // until the store is open
     }
-    memmove(files, files + own, (n + own) * sizeof files[0]);
     store->n_files = n + own;
     store->writer.file = store->n_files > 0 ? store->n_files - 1 : 0;
     RECOUP_ASSERT(n <= store->reader.entries);

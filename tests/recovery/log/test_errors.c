@@ -31,6 +31,42 @@ static void error_stops_recording(void **state)
     host_destroy(host);
 }
 
+// On an object store, a claim whose close failed is known to its master but is not listed. The
+// array of files must hold both kinds, whatever their number; ASan detects an overflow.
+static void failed_claims_are_not_listed(void **state)
+{
+    (void)state;
+    for (uint32_t n = 1; n <= 12; n++) {
+        struct host *host = host_hardened();
+
+        host->storage.durable_at = RECOUP_DURABLE_AT_CLOSE;
+        host_open(host);
+        host_incarnation(host);
+        for (uint32_t i = 0; i < n; i++) {
+            host_finish(host, i, RECOUP__WRITE_DURABLE);
+            host_advance(host, host->now_ns + SECOND);
+        }
+        host_stop(host, false);
+        host->fault = (struct host_fault){true, RECOUP_ACTION_CLOSE, 1, RECOUP_EIO, true};
+        assert_int_equal(host_start(host), 0);
+        host_run(host);
+        while (host->fired < 5 && host->now_ns < 1000 * SECOND) {
+            host_advance(host, host->now_ns + MILLISECOND);
+        }
+        assert_u64(host->fired, 5);
+        for (uint32_t i = 0; i < HOST_FILES; i++) {
+            if (strncmp(host->files[i].name, "events.0000000000000002.", 24) == 0) {
+                host->files[i].exists = false;
+            }
+        }
+        host->fault.armed = false;
+        host_advance(host, host->now_ns + 1000 * SECOND);
+        assert_true(recoup__store_protected(host->store));
+        host_stop(host, false);
+        host_destroy(host);
+    }
+}
+
 // As Flink does it: the buffer is flushed once more as the file is closed, whether its bytes had
 // been written or not, and with it what it takes to be lost.
 static void the_buffer_is_flushed_again(void **state)
@@ -145,6 +181,7 @@ static void append_and_close_fail(void **state)
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(error_stops_recording),
+    cmocka_unit_test(failed_claims_are_not_listed),
     cmocka_unit_test(the_buffer_is_flushed_again),
     cmocka_unit_test(error_rearms),
     cmocka_unit_test(append_and_close_fail),
