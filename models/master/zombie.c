@@ -93,8 +93,8 @@ static void end(struct model_world *w, struct model_zombie *z)
     (void)sim_queue_cancel(&w->queue, z->timer);
     *z = (struct model_zombie){0};
     w->zombies.alive--;
-    SIM_ASSERT(SIM_ERGO(w->zombies.alive == 0 && w->master.job == NULL,
-                        w->master.memory.live_bytes == 0));
+    SIM_ASSERT(
+        SIM_ERGO(w->zombies.alive == 0 && w->master.job == NULL, w->master.memory.live_bytes == 0));
 }
 
 static void ask_for_snapshot(const struct model_world *w, const struct model_zombie *z,
