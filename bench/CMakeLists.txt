@@ -21,6 +21,8 @@ if(RECOUP_TESTS)
         ${CMAKE_CURRENT_SOURCE_DIR}/inputs.py --recoup $<TARGET_FILE:recoup> --quick)
     add_test(NAME bench.lint_quick COMMAND ${Python3_EXECUTABLE}
         ${CMAKE_CURRENT_SOURCE_DIR}/lint.py --recoup $<TARGET_FILE:recoup> --quick)
+    add_test(NAME bench.fuzz_quick COMMAND ${Python3_EXECUTABLE}
+        ${CMAKE_CURRENT_SOURCE_DIR}/fuzz.py --recoup $<TARGET_FILE:recoup> --quick)
     if(NOT RECOUP_SANITIZE)
         add_test(NAME bench.tune_quick COMMAND ${Python3_EXECUTABLE}
             ${CMAKE_CURRENT_SOURCE_DIR}/tune.py --recoup $<TARGET_FILE:recoup> --quick)

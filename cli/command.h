@@ -128,6 +128,7 @@ extern const struct cli_command cli_run;
 extern const struct cli_command cli_import;
 extern const struct cli_command cli_postmortem;
 extern const struct cli_command cli_curve;
+extern const struct cli_command cli_fuzz;
 extern const struct cli_command cli_lint;
 extern const struct cli_command cli_check;
 extern const struct cli_command cli_bless;

@@ -45,3 +45,7 @@ add_test(NAME cli.statistical COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_statistical.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
 add_test(NAME cli.config_layers COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_config_layers.py $<TARGET_FILE:recoup>)
+# Seeded campaigns of `recoup fuzz`, and the files that they write.
+add_test(NAME cli.fuzz COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_fuzz.py $<TARGET_FILE:recoup>
+    $<TARGET_FILE:recoup_finding> $<TARGET_FILE:recoup_crashing>)

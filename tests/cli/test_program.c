@@ -223,7 +223,7 @@ static void help_is_there_for_every_command(void **state)
 {
     static const char *const commands[] = {"advise", "run",   "curve", "recommend",
                                            "check",  "bless", "diff",  "explain",
-                                           "lint",   "list",  "help"};
+                                           "lint",   "list",  "fuzz",  "help"};
     struct support_program p;
     struct support_program q;
 

@@ -79,6 +79,8 @@ class Secrets(unittest.TestCase):
         self.call('run', *job, *FEW, '--format', 'json')
         self.call('run', *job, *FEW, '--what-if')
         self.call('curve', *job, '--points', 2)
+        if len(job) == 1:
+            self.call('fuzz', *job, '--runs', 8, codes=(0, 1, 3))
         for output in 'text', 'json':
             self.call('advise', *job, *FEW, '--no-tune', '--format', output)
         self.call('sweep', *job, *FEW, *ONE_AXIS, '--db', 'tuned.db')

@@ -70,6 +70,7 @@ ROOMS = {
                        'results/figures', 'results/recommend'},
     'results/play': {'results/web', 'results/run'},
     'campaigns/pool': set(),
+    'campaigns/fuzz': {'campaigns', 'campaigns/pool'},
     'campaigns/sweep': {'campaigns', 'campaigns/pool'},
     'campaigns/regression': {'campaigns', 'campaigns/pool'},
     'advisor/advise': set(),

@@ -1,0 +1,44 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks that `recoup fuzz` runs 1,500 scenarios a second on two cores, in constant memory."""
+import argparse
+import os
+import subprocess
+import sys
+import tempfile
+import time
+
+RATE_MIN = 1500
+GROWTH_MAX = 1.5  # of the peak memory, for ten times the runs
+
+
+def measure(recoup: str, runs: int) -> tuple[float, int]:
+    """Returns the runs per second, including shrinking, and the peak memory in KiB."""
+    with tempfile.TemporaryDirectory() as folder:
+        started = time.monotonic()
+        process = subprocess.Popen([recoup, 'fuzz', '--runs', str(runs), '-j', '2', '-o', folder],
+                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+        if process.returncode not in (0, 1, 3):
+            sys.exit(f'fuzz ended with {process.returncode}')
+        return runs / (time.monotonic() - started), usage.ru_maxrss
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument('--recoup', default='build/release/recoup')
+    parser.add_argument('--quick', action='store_true', help='few runs and no verdict')
+    arguments = parser.parse_args()
+    memories = []
+    rate = 0.0
+    for runs in (2,) if arguments.quick else (5000, 50000):
+        rate, memory = measure(arguments.recoup, runs)
+        memories.append(memory)
+        print(f'{runs} runs: {rate:.0f} a second, {memory / 1024:.0f} MiB')
+    passed = rate >= RATE_MIN and memories[-1] <= GROWTH_MAX * memories[0]
+    return 0 if passed or arguments.quick else 1
+
+
+if __name__ == '__main__':
+    sys.exit(main())

@@ -1,0 +1,308 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "campaigns/fuzz/fuzz.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "util/memory_limit.h"
+
+// A job counts as hung after two days plus this multiple of its fault-free duration.
+#define STOP_AT_FACTOR 20
+#define STOP_AT_HOURS 48
+#define NS_PER_HOUR INT64_C(3600000000000)
+
+static bool fail(struct fuzz *fuzz, const char *message)
+{
+    (void)snprintf(fuzz->message, sizeof(fuzz->message), "%s", message);
+    return false;
+}
+
+void fuzz_overrides(const struct fuzz *fuzz, uint64_t run, struct fuzz_draw *draw,
+                    struct hazard_overrides *sets)
+{
+    struct results_text faults = {0};
+    fuzz_draw_faults(fuzz->seed, run, &fuzz->given->config, fuzz->duration_ns, draw, &faults);
+    hazard_overrides_add(sets, "faults=%s", results_text_string(&faults));
+    hazard_overrides_add(sets, "stop-at=%" PRId64 " h",
+                         STOP_AT_HOURS + (fuzz->duration_ns / NS_PER_HOUR + 1) * STOP_AT_FACTOR);
+    if (fuzz->profile != NULL) {
+        hazard_overrides_add(sets, "profile=%s", fuzz->profile);
+    }
+    sets->failed = sets->failed || faults.failed;
+    results_text_release(&faults);
+}
+
+// Draws a run and, unless `scenario` is NULL, loads it. Returns a code of scenario_load.
+static int draw_run(const struct fuzz *fuzz, uint64_t run, struct fuzz_draw *draw,
+                    struct scenario *scenario)
+{
+    int status = SCENARIO_ENOMEM;
+    if (fuzz->given != NULL) {
+        struct hazard_overrides sets = {0};
+        fuzz_overrides(fuzz, run, draw, &sets);
+        struct scenario_overrides overrides = {
+            .sets = sets.sets, .n_sets = sets.n_sets, .seed_given = true, .seed = draw->seed};
+        if (scenario != NULL && !sets.failed) {
+            status = scenario_load(scenario, fuzz->given->path, &overrides);
+        }
+        hazard_overrides_release(&sets);
+        return status;
+    }
+    struct results_text text = {0};
+    fuzz_draw_scenario(fuzz->seed, run, fuzz->profile != NULL ? fuzz->profile : "flink-1.20", draw,
+                       &text);
+    if (scenario != NULL && !text.failed) {
+        status = scenario_parse(scenario, "fuzz.yaml", text.data, text.size, NULL);
+    }
+    results_text_release(&text);
+    return status;
+}
+
+// --- the search ----------------------------------------------------------------------------------
+
+enum { REPLY_INVALID = 0xFF }; // first byte of a reply that is a message; no bool has this value
+
+static void search_work(void *context, void *worker, uint64_t run, struct campaign_reply *reply)
+{
+    struct fuzz *fuzz = context;
+    struct scenario scenario = {0};
+    struct fuzz_draw draw;
+    (void)worker;
+    int status = draw_run(fuzz, run, &draw, &scenario);
+    if (status == SCENARIO_OK) {
+        fuzz_judge(&scenario, &fuzz->arena, &fuzz->verdict);
+        fuzz_verdict_send(&fuzz->verdict, reply);
+    } else if (status == SCENARIO_INVALID) {
+        const unsigned char mark = REPLY_INVALID;
+        campaign_reply_add(reply, &mark, 1);
+        campaign_reply_add(reply, scenario.errors[0].text, strlen(scenario.errors[0].text));
+    } else {
+        reply->failed = true;
+    }
+    scenario_release(&scenario);
+}
+
+static void worker_end(void *context, void *worker)
+{
+    (void)worker;
+    sim_arena_release(&((struct fuzz *)context)->arena);
+}
+
+static bool search_next(void *context, uint64_t *run)
+{
+    struct fuzz *fuzz = context;
+    if (fuzz->next == fuzz->runs_max ||
+        (fuzz->next > 0 && fuzz->time_max_ns > 0 &&
+         campaign_clock_ns() - fuzz->started_ns >= fuzz->time_max_ns)) {
+        return false;
+    }
+    *run = fuzz->next++;
+    return true;
+}
+
+// Returns the group of a failure, which is inserted if it is new; NULL when out of memory.
+static struct fuzz_group *group_of(struct fuzz *fuzz, const struct fuzz_failure *failure)
+{
+    uint32_t i = 0;
+    while (i < fuzz->n_groups && fuzz_failure_compare(&fuzz->groups[i].failure, failure) < 0) {
+        i++;
+    }
+    if (i < fuzz->n_groups && fuzz_failure_compare(&fuzz->groups[i].failure, failure) == 0) {
+        return &fuzz->groups[i];
+    }
+    struct fuzz_group *groups = realloc(fuzz->groups, (fuzz->n_groups + 1u) * sizeof(*groups));
+    if (groups == NULL) {
+        return NULL;
+    }
+    memmove(&groups[i + 1], &groups[i], (fuzz->n_groups - i) * sizeof(*groups));
+    groups[i] = (struct fuzz_group){.failure = *failure,
+                                    .first_run = UINT64_MAX,
+                                    .example_size = UINT32_MAX,
+                                    .is_pending = true,
+                                    .needs_isolation = strcmp(failure->invariant, FUZZ_ABORT) == 0};
+    fuzz->groups = groups;
+    fuzz->n_groups++;
+    return &groups[i];
+}
+
+// Runs end in any order, so everything here is a sum or a minimum.
+static bool search_done(void *context, uint64_t run, const struct campaign_outcome *outcome)
+{
+    struct fuzz *fuzz = context;
+    const struct fuzz_verdict *verdict = &fuzz->verdict;
+    struct fuzz_draw draw;
+    if (outcome->end == CAMPAIGN_ANSWERED && outcome->bytes[0] == REPLY_INVALID) {
+        (void)snprintf(fuzz->message, sizeof(fuzz->message), "cannot load run %" PRIu64 ": %.*s",
+                       run + 1, (int)outcome->size - 1, (const char *)outcome->bytes + 1);
+        return false;
+    }
+    fuzz_verdict_receive(outcome, &fuzz->verdict);
+    (void)draw_run(fuzz, run, &draw, NULL);
+    fuzz->runs++;
+    fuzz->runs_incomplete +=
+        verdict->is_limited || (!verdict->has_result && verdict->n_failures == 0) ? 1 : 0;
+    if (verdict->has_result) {
+        results_outcomes_add(&fuzz->outcomes, verdict->outcome);
+    }
+    for (uint32_t i = 0; i < draw.n_faults; i++) {
+        if (verdict->phases[i] != FUZZ_NOT_FIRED) {
+            fuzz->reached[draw.kinds[i]][verdict->phases[i]]++;
+        }
+    }
+    uint32_t size = verdict->n_stages + draw.n_faults;
+    for (uint32_t i = 0; i < verdict->n_failures; i++) {
+        struct fuzz_group *group = group_of(fuzz, &verdict->failures[i]);
+        if (group == NULL) {
+            return fail(fuzz, "out of memory");
+        }
+        group->runs++;
+        group->first_run = run < group->first_run ? run : group->first_run;
+        if (size < group->example_size || (size == group->example_size && run < group->example)) {
+            group->failure = verdict->failures[i];
+            group->example = run;
+            group->example_size = size;
+        }
+    }
+    return true;
+}
+
+static void search_tick(void *context, int64_t now_ns)
+{
+    const struct fuzz *fuzz = context;
+    (void)now_ns;
+    fuzz->events.tick(fuzz->events.context, fuzz->runs, fuzz->runs_max);
+}
+
+static bool search_drain(void *context)
+{
+    const struct fuzz *fuzz = context;
+    return fuzz->events.drain(fuzz->events.context);
+}
+
+static bool run_pool(struct fuzz *fuzz, const struct campaign_tasks *tasks, uint64_t items,
+                     uint32_t ahead)
+{
+    struct campaign_pool_options options = {
+        .workers = items < fuzz->workers ? (uint32_t)items : fuzz->workers, .ahead = ahead};
+    char message[sizeof(fuzz->message)];
+    fuzz->next = 0;
+    enum campaign_result result = campaign_pool_run(&options, tasks, message, sizeof(message));
+    return result == CAMPAIGN_OUTSIDE ? fail(fuzz, message) : result != CAMPAIGN_STOPPED;
+}
+
+bool fuzz_search(struct fuzz *fuzz)
+{
+    struct campaign_tasks tasks = {.context = fuzz,
+                                   .work = search_work,
+                                   .end = worker_end,
+                                   .next = search_next,
+                                   .done = search_done,
+                                   .tick = search_tick,
+                                   .drain = search_drain};
+    sim_arena_init(&fuzz->arena, results_memory_share(fuzz->workers));
+    fuzz->started_ns = campaign_clock_ns();
+    if (fuzz->given != NULL) {
+        if (!fuzz_judge_isolated(fuzz->given, &fuzz->arena, &fuzz->verdict)) {
+            return fail(fuzz, "cannot start a process");
+        }
+        fuzz->duration_ns = fuzz->verdict.duration_ns;
+    }
+    bool is_done = run_pool(fuzz, &tasks, fuzz->runs_max, 0);
+    fuzz->search_ns = campaign_clock_ns() - fuzz->started_ns;
+    return is_done;
+}
+
+// --- shrinking -----------------------------------------------------------------------------------
+
+// The reply is a struct fuzz_shrunk and the body, or empty if the failure was not reproduced.
+static void shrink_work(void *context, void *worker, uint64_t item, struct campaign_reply *reply)
+{
+    struct fuzz *fuzz = context;
+    const struct fuzz_group *group = &fuzz->groups[item];
+    struct scenario scenario = {0};
+    struct results_text body = {0};
+    struct fuzz_shrunk shrunk;
+    struct fuzz_draw draw;
+    (void)worker;
+    memset(&shrunk, 0, sizeof(shrunk));
+    if (draw_run(fuzz, group->example, &draw, &scenario) == SCENARIO_OK &&
+        fuzz_shrink(&scenario, &group->failure, group->needs_isolation, &fuzz->arena, &shrunk,
+                    &body)) {
+        campaign_reply_add(reply, &shrunk, sizeof(shrunk));
+        campaign_reply_text(reply, results_text_string(&body));
+    }
+    reply->failed = reply->failed || body.failed;
+    results_text_release(&body);
+    scenario_release(&scenario);
+}
+
+static bool shrink_next(void *context, uint64_t *item)
+{
+    struct fuzz *fuzz = context;
+    while (fuzz->next < fuzz->n_groups && !fuzz->groups[fuzz->next].is_pending) {
+        fuzz->next++;
+    }
+    if (fuzz->next == fuzz->n_groups) {
+        return false;
+    }
+    *item = fuzz->next++;
+    return true;
+}
+
+static bool shrink_done(void *context, uint64_t item, const struct campaign_outcome *outcome)
+{
+    struct fuzz *fuzz = context;
+    struct fuzz_group *group = &fuzz->groups[item];
+    group->is_pending = outcome->end == CAMPAIGN_CRASHED && !group->needs_isolation;
+    group->needs_isolation = true;
+    if (outcome->end != CAMPAIGN_ANSWERED || outcome->size < sizeof(group->shrunk)) {
+        return true;
+    }
+    struct campaign_reader reader = {outcome->bytes, outcome->size, sizeof(group->shrunk), false};
+    memcpy(&group->shrunk, outcome->bytes, sizeof(group->shrunk));
+    group->failure = group->shrunk.failure;
+    group->body = campaign_reader_text(&reader);
+    return group->body != NULL || fail(fuzz, "out of memory");
+}
+
+// Several catalogue entries can share an H-number; the scenario decides between them.
+static void identify(const struct fuzz *fuzz, struct fuzz_group *group)
+{
+    struct scenario scenario = {0};
+    struct results_text text = {0};
+    struct fuzz_draw draw;
+    int status = SCENARIO_ENOMEM;
+    if (fuzz->given != NULL || group->body == NULL) {
+        status = draw_run(fuzz, group->example, &draw, &scenario);
+    } else {
+        results_text_format(&text, "version: 1\nname: fuzz\n%s", group->body);
+        const char *string = results_text_string(&text);
+        status = scenario_parse(&scenario, "shrunk.yaml", string, strlen(string), NULL);
+    }
+    struct hazard_context context = status == SCENARIO_OK ? hazard_context_of_scenario(&scenario)
+                                                          : hazard_context_of_config(NULL);
+    group->hazard = hazard_identify(&context, group->failure.hazard);
+    scenario_release(&scenario);
+    results_text_release(&text);
+}
+
+bool fuzz_shrink_all(struct fuzz *fuzz)
+{
+    struct campaign_tasks tasks = {.context = fuzz,
+                                   .work = shrink_work,
+                                   .end = worker_end,
+                                   .next = shrink_next,
+                                   .done = shrink_done};
+    // The second round repeats, with isolated candidates, what an abort cut short in the first.
+    for (int round = 0; round < 2 && fuzz->n_groups > 0; round++) {
+        if (!run_pool(fuzz, &tasks, fuzz->n_groups, 1)) {
+            return false;
+        }
+    }
+    for (uint32_t i = 0; i < fuzz->n_groups; i++) {
+        identify(fuzz, &fuzz->groups[i]);
+    }
+    return true;
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A fuzzing campaign. Fill in the inputs of a zeroed struct, then call open, search, shrink, write,
+// report and release. Memory grows with the distinct failures, not with the runs.
+#ifndef RECOUP_CAMPAIGNS_FUZZ_FUZZ_H
+#define RECOUP_CAMPAIGNS_FUZZ_FUZZ_H
+
+#include "campaigns/fuzz/shrink.h"
+#include "campaigns/many.h"
+#include "flink/hazards/catalogue.h"
+#include "results/run/cost.h"
+
+struct fuzz_group { // the runs with one failure
+    struct fuzz_failure failure;
+    uint64_t runs, first_run;
+    uint64_t example;      // the run with the fewest stages and faults, which is shrunk
+    uint32_t example_size; // their number
+    bool needs_isolation;  // it aborts, or a candidate of the shrinker does
+    bool is_pending;       // it has yet to be shrunk
+    struct fuzz_shrunk shrunk;
+    char *body;                  // of the shrunk scenario; NULL if there is none
+    const struct hazard *hazard; // NULL: unexplained, or not in the catalogue
+    struct results_text path;    // of its file; empty if there is none
+};
+
+struct fuzz {
+    // Inputs, all borrowed.
+    const struct scenario *given; // the user's scenario, without faults; NULL: draw whole ones
+    const char *profile;          // NULL: that of `given`, or flink-1.20
+    const char *folder;
+    uint64_t seed;
+    uint64_t runs_max;
+    int64_t time_max_ns; // 0: no limit
+    uint32_t workers;
+    struct campaign_many_events events;
+
+    // Results.
+    uint64_t runs;
+    uint64_t runs_incomplete; // ended by events-max or a lack of memory
+    int64_t search_ns;
+    struct results_outcomes outcomes;
+    uint64_t reached[FUZZ_KINDS][FUZZ_PHASES];
+    struct fuzz_group *groups; // in the order of fuzz_failure_compare
+    uint32_t n_groups;
+    char message[512]; // why a function returned false
+
+    // Private.
+    int64_t duration_ns; // of `given` without faults
+    int64_t started_ns;
+    uint64_t next;
+    bool has_created_folder;
+    struct sim_arena arena;
+    struct fuzz_verdict verdict;
+};
+
+// Creates the output folder, so that a wrong path is reported before the search.
+bool fuzz_open(struct fuzz *fuzz);
+// Makes runs until a limit is reached or `events.drain` returns true.
+bool fuzz_search(struct fuzz *fuzz);
+// Shrinks one example of each group.
+bool fuzz_shrink_all(struct fuzz *fuzz);
+// Writes the shrunk scenarios. A file with other content is kept, and the new one gets a suffix.
+bool fuzz_write(struct fuzz *fuzz);
+// Appends the outcomes, the failures and the coverage table.
+void fuzz_report(const struct fuzz *fuzz, const struct results_style *style,
+                 struct results_text *text);
+// Frees the results, and removes the output folder if it is new and empty.
+void fuzz_release(struct fuzz *fuzz);
+
+// Gets the overrides that turn `given` into the scenario of a run.
+void fuzz_overrides(const struct fuzz *fuzz, uint64_t run, struct fuzz_draw *draw,
+                    struct hazard_overrides *sets);
+// Appends one sentence on what goes wrong in a group.
+void fuzz_describe(const struct fuzz_group *group, struct results_text *text);
+
+#endif

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "campaigns/fuzz/generate.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "sim/random.h"
+#include "util/json.h"
+
+#define STAGES_MAX 5u
+#define NS_PER_MS 1000000
+#define COUNT(array) ((uint32_t)(sizeof(array) / sizeof((array)[0])))
+#define SPAN "<1|5|14|30|45|70|200|400> s"
+#define TARGET "<|||, target: 0>"
+
+static const struct fuzz_kind kinds[] = {
+    {"kill master", MODEL_FAULT_KILL, 6, true, "kill: master"},
+    {"kill worker", MODEL_FAULT_KILL, 3, false, "kill: worker" TARGET},
+    {"terminate master", MODEL_FAULT_TERMINATE, 2, true, "terminate: master, grace: <1|30> s"},
+    {"terminate worker", MODEL_FAULT_TERMINATE, 1, false, "terminate: worker" TARGET},
+    {"node loss", MODEL_FAULT_KILL, 1, false, "node-loss: master, workers: <0|1>"},
+    {"partition master", MODEL_FAULT_PARTITION, 1, true, "partition: master, for: " SPAN},
+    {"HA unreachable", MODEL_FAULT_UNREACHABLE, 1, true, "partition: master, heals-after: " SPAN},
+    {"freeze master", MODEL_FAULT_FREEZE, 1, false, "freeze: master, for: " SPAN},
+    {"freeze worker", MODEL_FAULT_FREEZE, 1, false, "freeze: worker, for: " SPAN TARGET},
+    {"restart ZooKeeper", MODEL_FAULT_RESTART, 1, false, "restart: zookeeper, for: " SPAN},
+    {"store error", MODEL_FAULT_STORE_ERROR, 2, true,
+     "fail: <EIO|ENOSPC|EACCES|ETIMEDOUT>, count: <1|1|2|5>"},
+};
+_Static_assert(COUNT(kinds) == FUZZ_KINDS, "FUZZ_KINDS is the number of rows");
+
+// Each is drawn for a quarter of the scenarios.
+static const char *const options[] = {
+    "execution.batch.job-recovery.previous-worker.recovery.timeout: <1 s|2 min>",
+    "job-event.store.write-buffer.size: <64 b|4 kb>",
+    "job-event.store.write-buffer.flush-interval: <100 ms|20 s>",
+    "taskmanager.registration.timeout: <1 min|1 h>",
+    "cluster.registration.initial-timeout: 10 s",
+    "heartbeat.timeout: <20 s|3 min>",
+    "heartbeat.rpc-failure-threshold: <-1|1>",
+    "jobmanager.partition.release-during-job-execution: false",
+    "high-availability.zookeeper.client.tolerate-suspended-connections: true",
+};
+
+struct generator {
+    uint64_t seed, run, draws;
+    struct results_text *text;
+    const struct model_stage *stages; // NULL: they are named s0, s1, ...
+    uint32_t n_stages;
+    bool has_zookeeper;
+    uint64_t duration_ms; // of the job, roughly
+};
+
+const struct fuzz_kind *fuzz_kind_at(uint32_t index)
+{
+    return &kinds[index];
+}
+
+// Call it at most once per expression: compilers evaluate arguments in different orders.
+static uint64_t below(struct generator *g, uint64_t limit)
+{
+    uint64_t value = 0;
+    sim_random_peek(g->seed, 0, g->run, g->draws++, &value);
+    return value % limit;
+}
+
+static bool chance(struct generator *g, uint32_t percent)
+{
+    return below(g, 100) < percent;
+}
+
+// Appends `pattern` with one alternative of each <a|b>.
+static void add(struct generator *g, const char *pattern)
+{
+    for (const char *at = pattern; *at != '\0'; at++) {
+        if (*at != '<') {
+            results_text_char(g->text, *at);
+            continue;
+        }
+        const char *choice = at + 1;
+        uint64_t n = 1;
+        for (; *at != '>'; at++) {
+            n += *at == '|' ? 1 : 0;
+        }
+        for (n = below(g, n); n > 0; n--) {
+            choice += strcspn(choice, "|") + 1;
+        }
+        results_text_bytes(g->text, choice, strcspn(choice, "|>"));
+    }
+}
+
+static void add_trigger(struct generator *g, const struct fuzz_kind *kind, uint64_t *last_ms)
+{
+    bool is_error = kind->kind == MODEL_FAULT_STORE_ERROR;
+    if (is_error || (kind->can_follow_store && chance(g, 20))) {
+        add(g, "on: store.<mkdir|list|create|append|append|flush|sync|close|read|remove>, "
+               "nth: <1|1|2|3|6>");
+        add(g, is_error ? "" : ", moment: <before|mid|after>");
+    } else if (chance(g, 25)) {
+        results_text_format(g->text, "at: %" PRIu64 "%%", 1 + below(g, 99));
+    } else if (chance(g, 30)) {
+        uint64_t stage = below(g, g->n_stages);
+        add(g, "when: {stage: ");
+        if (g->stages != NULL) {
+            util_yaml_scalar(g->text, g->stages[stage].name);
+        } else {
+            results_text_format(g->text, "s%" PRIu64, stage);
+        }
+        add(g, ", finished: <50|100>%}");
+    } else {
+        // Timed faults follow each other closely, so that they hit the recovery from earlier ones.
+        static const uint64_t gaps_ms[] = {2000, 20000, 60000, 150000};
+        uint64_t gap_ms = gaps_ms[below(g, COUNT(gaps_ms))];
+        *last_ms += 100 + below(g, *last_ms == 0 ? g->duration_ms : gap_ms) / 100 * 100;
+        results_text_format(g->text, "at: %" PRIu64 ".%" PRIu64 " s", *last_ms / 1000,
+                            *last_ms % 1000 / 100);
+    }
+}
+
+// Each scenario uses a random subset of the kinds, so that rare kinds also occur together.
+static void add_faults(struct generator *g, struct fuzz_draw *draw)
+{
+    uint32_t weights[FUZZ_KINDS];
+    uint32_t total = 0;
+    while (total == 0) {
+        for (uint32_t k = 0; k < FUZZ_KINDS; k++) {
+            bool is_possible = g->has_zookeeper || kinds[k].kind != MODEL_FAULT_RESTART;
+            weights[k] = is_possible && chance(g, 30 + 8 * kinds[k].weight) ? kinds[k].weight : 0;
+            total += weights[k];
+        }
+    }
+    uint64_t last_ms = 0;
+    draw->n_faults = 1 + (uint32_t)below(g, FUZZ_FAULTS_MAX);
+    for (uint32_t i = 0; i < draw->n_faults; i++) {
+        uint8_t k = 0;
+        for (uint64_t rest = below(g, total); k + 1u < FUZZ_KINDS && rest >= weights[k]; k++) {
+            rest -= weights[k];
+        }
+        draw->kinds[i] = k;
+        add(g, i == 0 ? "[{" : ", {");
+        add_trigger(g, &kinds[k], &last_ms);
+        add(g, ", ");
+        add(g, kinds[k].effect);
+        add(g, "}");
+    }
+    add(g, "]");
+    draw->seed = below(g, 1000000);
+}
+
+static void add_inputs(struct generator *g, uint32_t stage)
+{
+    uint64_t first = chance(g, 60) ? stage - 1 : below(g, stage);
+    uint64_t second = below(g, stage);
+    results_text_format(g->text, ", inputs: [{from: s%" PRIu64, first);
+    add(g, ", exchange: <pointwise|all-to-all>}");
+    if (second != first && chance(g, 50)) {
+        results_text_format(g->text, ", {from: s%" PRIu64, second);
+        add(g, ", exchange: <pointwise|all-to-all>}");
+    }
+    add(g, "]");
+}
+
+static void add_stage(struct generator *g, uint32_t stage)
+{
+    static const char *const durations[] = {"<1|3|10|30|90|400> s", "<1|3|10|30|90> s",
+                                            "{uniform: {from: 0 s, to: <3|30|90|400> s}}",
+                                            "{lognormal: {median: <3|10|30|90> s, sigma: 0.6}}"};
+    bool has_inputs = stage > 0 && chance(g, 85);
+    bool is_source = !has_inputs && chance(g, 70);
+    results_text_format(g->text, "    - {name: s%" PRIu32 ", duration: ", stage);
+    add(g, durations[below(g, COUNT(durations))]);
+    add(g, ", output: <0 b|1 mb|20 mb>, parallelism: ");
+    add(g, has_inputs || is_source ? "<1|2|3|5|8|13|auto>" : "<1|2|3|5|8|13>");
+    if (has_inputs) {
+        add_inputs(g, stage);
+    }
+    if (is_source && chance(g, 10)) {
+        add(g, ", source: {connector: input-format, splits: <7|40>}");
+    } else if (is_source) {
+        add(g, ", source: {batch-snapshot: <true|true|false>, splits: <0|1|7|40>, "
+               "assignment: <pull|fixed>}");
+    } else if (chance(g, 20)) {
+        add(g, ", coordinator: {batch-snapshot: <true|false>, state: 1 kb}");
+    }
+    add(g, "<||, rerun: fresh><|||, reading: 1 s|, reading: 1 h>");
+    add(g, stage + 1 == g->n_stages ? "<|||||, commits: true>}\n" : "}\n");
+}
+
+static void add_environment(struct generator *g)
+{
+    g->has_zookeeper = chance(g, 50);
+    add(g, g->has_zookeeper ? "preset: <yarn|standalone>-zookeeper\n"
+                            : "preset: kubernetes<|-standby>\n");
+    add(g, "storage: <hdfs|s3|gcs|posix|nfs|ideal>\n"
+           "cluster: {workers: <1|2|3|6>, slots: <1|2|4>, restart: 10 s"
+           "<||||, asked: once|, asked: twice>}\n"
+           "master: {restart: 5 s, replace: <30|350> s}\n"
+           "config:\n"
+           "  execution.batch.job-recovery.enabled: true\n"
+           "  execution.batch.job-recovery.snapshot.min-pause: <0 s|0 s|5 s|1 min|3 min>\n"
+           "  execution.batch.adaptive.auto-parallelism.max-parallelism: 12\n"
+           "  restart-strategy.type: fixed-delay\n"
+           "  restart-strategy.fixed-delay.attempts: 1000\n"
+           "  yarn.application-attempts: 100\n");
+    for (uint32_t i = 0; i < COUNT(options); i++) {
+        if (chance(g, 25)) {
+            add(g, "  ");
+            add(g, options[i]);
+            add(g, "\n");
+        }
+    }
+}
+
+void fuzz_draw_scenario(uint64_t seed, uint64_t run, const char *profile, struct fuzz_draw *draw,
+                        struct results_text *text)
+{
+    struct generator g = {.seed = seed, .run = run, .text = text};
+    results_text_format(text, "version: 1\nname: fuzz\nprofile: %s\n", profile);
+    add_environment(&g);
+    g.n_stages = 1 + (uint32_t)below(&g, STAGES_MAX);
+    g.duration_ms = UINT64_C(40000) * g.n_stages;
+    add(&g, "job:\n<|||  jar: 200 mb\n>  stages:\n");
+    for (uint32_t i = 0; i < g.n_stages; i++) {
+        add_stage(&g, i);
+    }
+    add(&g, "faults: ");
+    add_faults(&g, draw);
+    results_text_format(text, "\nseed: %" PRIu64 "\nstop-at: 2 d\n", draw->seed);
+}
+
+void fuzz_draw_faults(uint64_t seed, uint64_t run, const struct model_config *config,
+                      int64_t duration_ns, struct fuzz_draw *draw, struct results_text *text)
+{
+    struct generator g = {.seed = seed,
+                          .run = run,
+                          .text = text,
+                          .stages = config->stages,
+                          .n_stages = config->n_stages,
+                          .has_zookeeper = config->ha.kind == MODEL_HA_ZOOKEEPER,
+                          .duration_ms = 1 + (uint64_t)(duration_ns / NS_PER_MS)};
+    add_faults(&g, draw);
+}

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The text that a campaign prints. It contains no times, so equal campaigns print equal text.
+#include <inttypes.h>
+#include <string.h>
+
+#include "campaigns/fuzz/fuzz.h"
+#include "util/shell.h"
+#include "util/table.h"
+
+static const char *plural(uint64_t n)
+{
+    return n == 1 ? "" : "s";
+}
+
+void fuzz_describe(const struct fuzz_group *group, struct results_text *text)
+{
+    const struct fuzz_failure *failure = &group->failure;
+    if (strcmp(failure->invariant, FUZZ_ABORT) == 0 ||
+        strcmp(failure->invariant, FUZZ_NO_END) == 0) {
+        results_text_format(text, "Unexplained failure: %s.", failure->message);
+    } else {
+        results_text_format(text, "Invariant %s is violated: %s.", failure->invariant,
+                            failure->message);
+    }
+}
+
+static void add_heading(const struct fuzz_group *group, struct results_page *page)
+{
+    struct results_text words = {0};
+    bool is_known = group->failure.hazard[0] != '\0';
+    if (group->hazard != NULL) {
+        results_text_format(&words, "%s (%s): %s", group->hazard->name, group->failure.hazard,
+                            group->hazard->title);
+    } else {
+        results_text_add(&words, is_known ? group->failure.hazard
+                                          : "UNEXPLAINED: no known hazard accounts for these");
+    }
+    results_page_line(page);
+    results_page_paragraph(page, "", 0, is_known ? RESULTS_YELLOW : RESULTS_RED, &words);
+}
+
+// The command that shows the failure in the user's own job.
+static void add_original(const struct fuzz *fuzz, uint64_t run, struct results_text *text)
+{
+    struct hazard_overrides sets = {0};
+    struct fuzz_draw draw;
+    fuzz_overrides(fuzz, run, &draw, &sets);
+    results_text_add(text, "    Your job: recoup run ");
+    results_shell_file(text, fuzz->given->path);
+    results_text_format(text, " --seed %" PRIu64, draw.seed);
+    for (uint32_t i = 0; i < sets.n_sets; i++) {
+        results_text_add(text, " --set ");
+        results_shell_word(text, sets.sets[i]);
+    }
+    results_text_char(text, '\n');
+    text->failed = text->failed || sets.failed;
+    hazard_overrides_release(&sets);
+}
+
+static void add_group(const struct fuzz *fuzz, const struct fuzz_group *group,
+                      struct results_page *page)
+{
+    const struct fuzz_shrunk *shrunk = &group->shrunk;
+    struct results_text words = {0};
+    fuzz_describe(group, &words);
+    results_text_format(&words, " Seen in %" PRIu64 " run%s, first in run %" PRIu64 ".",
+                        group->runs, plural(group->runs), group->first_run + 1);
+    results_page_paragraph(page, "", 2, RESULTS_PLAIN, &words);
+    if (group->path.size > 0) {
+        results_text_format(page->text,
+                            "    %.*s: %" PRIu32 " stage%s, %" PRIu32 " fault%s, %s%s\n",
+                            (int)group->path.size, group->path.data, shrunk->n_stages,
+                            plural(shrunk->n_stages), shrunk->n_faults, plural(shrunk->n_faults),
+                            shrunk->has_result ? model_outcome_name(shrunk->outcome) : "aborted",
+                            shrunk->is_minimal ? "" : " (shrinking stopped at its work limit)");
+    } else if (group->body == NULL) {
+        results_text_add(page->text, "    No file: a self-contained copy did not reproduce it.\n");
+    }
+    if (fuzz->given != NULL) {
+        add_original(fuzz, group->example, page->text);
+    }
+}
+
+static void add_coverage(const struct fuzz *fuzz, struct results_text *text)
+{
+    struct util_table table;
+    char alignment[FUZZ_PHASES + 2] = "l";
+    uint32_t n_reached = 0;
+    memset(alignment + 1, 'r', FUZZ_PHASES);
+    util_table_init(&table, alignment);
+    util_table_add(&table, "fault");
+    util_table_add(&table, "running");
+    for (int phase = 0; phase < MODEL_PHASE_COUNT; phase++) {
+        util_table_add(&table, model_phase_name((enum model_phase)phase));
+    }
+    for (uint32_t k = 0; k < FUZZ_KINDS; k++) {
+        util_table_add(&table, fuzz_kind_at(k)->name);
+        for (uint32_t phase = 0; phase < FUZZ_PHASES; phase++) {
+            util_table_format(&table, "%" PRIu64, fuzz->reached[k][phase]);
+            n_reached += fuzz->reached[k][phase] > 0 ? 1 : 0;
+        }
+    }
+    results_text_format(text, "\nFaults by recovery phase (%" PRIu32 " of %u combinations):\n",
+                        n_reached, FUZZ_KINDS * FUZZ_PHASES);
+    util_table_finish(&table, 2, text);
+}
+
+void fuzz_report(const struct fuzz *fuzz, const struct results_style *style,
+                 struct results_text *text)
+{
+    struct results_page page;
+    struct results_text words = {0};
+    uint32_t n_unexplained = 0;
+    results_page_init(&page, text, style);
+    for (uint32_t i = 0; i < fuzz->n_groups; i++) {
+        n_unexplained += fuzz->groups[i].failure.hazard[0] == '\0' ? 1 : 0;
+    }
+    results_text_format(&words,
+                        "Found %" PRIu32 " distinct failure%s (%" PRIu32 " unexplained) in %" PRIu64
+                        " run%s with seed %" PRIu64 ". ",
+                        fuzz->n_groups, plural(fuzz->n_groups), n_unexplained, fuzz->runs,
+                        plural(fuzz->runs), fuzz->seed);
+    results_outcomes_describe(&fuzz->outcomes, &words);
+    results_text_add(&words, fuzz->outcomes.bad > 0
+                                 ? "; this includes outcomes that the configuration prescribes, "
+                                   "which are not findings."
+                                 : ".");
+    if (fuzz->runs_incomplete > 0) {
+        results_text_format(&words,
+                            " %" PRIu64 " of the runs reached events-max or ran out of memory; "
+                            "raise events-max or try -j 1.",
+                            fuzz->runs_incomplete);
+    }
+    results_page_paragraph(&page, "", 0, RESULTS_PLAIN, &words);
+    for (uint32_t i = 0; i < fuzz->n_groups; i++) {
+        const struct fuzz_group *group = &fuzz->groups[i];
+        if (i == 0 || group->hazard != group[-1].hazard ||
+            strcmp(group->failure.hazard, group[-1].failure.hazard) != 0) {
+            add_heading(group, &page);
+        }
+        add_group(fuzz, group, &page);
+    }
+    add_coverage(fuzz, text);
+}

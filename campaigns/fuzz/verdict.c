@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "campaigns/fuzz/verdict.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "models/run.h"
+#include "sim/error.h"
+
+int fuzz_failure_compare(const struct fuzz_failure *a, const struct fuzz_failure *b)
+{
+    int order = (int)strlen(a->hazard) - (int)strlen(b->hazard);
+    order = order != 0 ? order : strcmp(a->hazard, b->hazard);
+    order = order != 0 ? order : strcmp(a->invariant, b->invariant);
+    return order != 0 ? order : strcmp(a->site, b->site);
+}
+
+const struct fuzz_failure *fuzz_verdict_find(const struct fuzz_verdict *verdict,
+                                             const struct fuzz_failure *failure)
+{
+    for (uint32_t i = 0; i < verdict->n_failures; i++) {
+        if (fuzz_failure_compare(&verdict->failures[i], failure) == 0) {
+            return &verdict->failures[i];
+        }
+    }
+    return NULL;
+}
+
+static void add_failure(struct fuzz_verdict *verdict, const char *invariant, const char *hazard,
+                        const char *message)
+{
+    struct fuzz_failure *failure = &verdict->failures[verdict->n_failures];
+    memset(failure, 0, sizeof(*failure));
+    (void)snprintf(failure->invariant, sizeof(failure->invariant), "%s", invariant);
+    (void)snprintf(failure->hazard, sizeof(failure->hazard), "%s", hazard != NULL ? hazard : "");
+    (void)snprintf(failure->message, sizeof(failure->message), "%.*s", (int)strcspn(message, "\n"),
+                   message);
+    verdict->n_failures += fuzz_verdict_find(verdict, failure) == NULL ? 1 : 0;
+}
+
+// A fault that starts an outage struck before it; one that ends an outage struck in it.
+static uint8_t phase_at(const struct model_result *result, int64_t at_ns)
+{
+    for (uint32_t i = 0; i < result->n_failovers; i++) {
+        int64_t rest_ns = at_ns - result->failovers[i].at_ns;
+        for (uint32_t phase = 0; rest_ns > 0 && phase < MODEL_PHASE_COUNT; phase++) {
+            rest_ns -= result->failovers[i].phase_ns[phase];
+            if (rest_ns <= 0) {
+                return (uint8_t)(phase + 1);
+            }
+        }
+    }
+    return 0;
+}
+
+// A job may wait forever if its cluster does not replace a lost process.
+static bool may_wait_forever(const struct scenario *scenario)
+{
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        const struct scenario_value *value = &scenario->values[i];
+        if (strcmp(value->value, "never") == 0 && (strcmp(value->path, "cluster.restart") == 0 ||
+                                                   strcmp(value->path, "master.restart") == 0 ||
+                                                   strcmp(value->path, "master.replace") == 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void read_result(const struct scenario *scenario, const struct model_result *result,
+                        struct fuzz_verdict *verdict)
+{
+    bool has_hang = false;
+    verdict->has_result = true;
+    verdict->is_limited = result->limited;
+    verdict->state = result->state;
+    verdict->outcome = model_result_outcome(result);
+    verdict->duration_ns = result->makespan_ns;
+    verdict->events = result->events;
+    for (uint32_t i = 0; i < result->n_fired; i++) {
+        const struct model_fired *fired = &result->fired[i];
+        if (fired->fired && fired->fault < FUZZ_FAULTS_MAX) {
+            verdict->phases[fired->fault] = phase_at(result, fired->at_ns);
+        }
+    }
+    for (uint32_t i = 0; i < result->n_findings; i++) {
+        const struct model_finding *finding = &result->findings[i];
+        add_failure(verdict, finding->invariant, finding->hazard, finding->message);
+        has_hang = has_hang || finding->invariant[0] == 'L';
+    }
+    if (verdict->outcome == MODEL_OUTCOME_HUNG && !has_hang && !result->limited &&
+        !may_wait_forever(scenario)) {
+        add_failure(verdict, FUZZ_NO_END, NULL, "the job does not end after the last fault");
+    }
+}
+
+static void clear(struct fuzz_verdict *verdict)
+{
+    memset(verdict, 0, offsetof(struct fuzz_verdict, failures));
+    memset(verdict->phases, FUZZ_NOT_FIRED, sizeof(verdict->phases));
+}
+
+void fuzz_judge(const struct scenario *scenario, struct sim_arena *arena,
+                struct fuzz_verdict *verdict)
+{
+    struct model_prefix prefix = {0};
+    struct model_run_options options = {.invariants = MODEL_INVARIANTS_ON, .prefix = &prefix};
+    struct model_result result = {0};
+    clear(verdict);
+    verdict->n_stages = scenario->config.n_stages;
+    verdict->n_faults = scenario->config.n_faults;
+    int error = model_run_pair(&scenario->config, &options, arena, &result, NULL);
+    if (error == 0) {
+        read_result(scenario, &result, verdict);
+    } else if (error != SIM_ENOMEM) {
+        add_failure(verdict, FUZZ_ABORT, NULL, sim_strerror(error));
+    }
+    model_result_release(&result);
+}
+
+void fuzz_verdict_send(const struct fuzz_verdict *verdict, struct campaign_reply *reply)
+{
+    campaign_reply_add(reply, verdict,
+                       offsetof(struct fuzz_verdict, failures) +
+                           verdict->n_failures * sizeof(verdict->failures[0]));
+}
+
+// Copies the first "name.c:123" of an assertion's or a sanitizer's message.
+static void find_site(const char *errors, struct fuzz_failure *failure)
+{
+    const char *end = strstr(errors, ".c:");
+    if (end == NULL) {
+        return;
+    }
+    const char *start = end;
+    while (start > errors && strchr("/ \n(", start[-1]) == NULL) {
+        start--;
+    }
+    end += strlen(".c:");
+    end += strspn(end, "0123456789");
+    (void)snprintf(failure->site, sizeof(failure->site), "%.*s", (int)(end - start), start);
+}
+
+void fuzz_verdict_receive(const struct campaign_outcome *outcome, struct fuzz_verdict *verdict)
+{
+    clear(verdict);
+    if (outcome->end == CAMPAIGN_ANSWERED && outcome->size <= sizeof(*verdict)) {
+        memcpy(verdict, outcome->bytes, outcome->size);
+    } else if (outcome->end == CAMPAIGN_CRASHED) {
+        struct fuzz_failure *failure = &verdict->failures[0];
+        add_failure(verdict, FUZZ_ABORT, NULL, "");
+        find_site(outcome->errors, failure);
+        (void)snprintf(failure->message, sizeof(failure->message), "the simulator %s %d%s%s",
+                       outcome->signal != 0 ? "dies of signal" : "exits with code",
+                       outcome->signal != 0 ? outcome->signal : outcome->exit_code,
+                       failure->site[0] != '\0' ? " at " : "", failure->site);
+    }
+}
+
+struct isolated {
+    const struct scenario *scenario;
+    struct sim_arena *arena;
+    struct fuzz_verdict *verdict;
+    bool is_started;
+};
+
+static void isolated_work(void *context, void *worker, uint64_t item, struct campaign_reply *reply)
+{
+    const struct isolated *run = context;
+    (void)worker;
+    (void)item;
+    fuzz_judge(run->scenario, run->arena, run->verdict);
+    fuzz_verdict_send(run->verdict, reply);
+    sim_arena_release(run->arena);
+}
+
+static bool isolated_next(void *context, uint64_t *item)
+{
+    struct isolated *run = context;
+    bool is_first = !run->is_started;
+    run->is_started = true;
+    *item = 0;
+    return is_first;
+}
+
+static bool isolated_done(void *context, uint64_t item, const struct campaign_outcome *outcome)
+{
+    (void)item;
+    fuzz_verdict_receive(outcome, ((struct isolated *)context)->verdict);
+    return true;
+}
+
+bool fuzz_judge_isolated(const struct scenario *scenario, struct sim_arena *arena,
+                         struct fuzz_verdict *verdict)
+{
+    struct isolated run = {scenario, arena, verdict, false};
+    struct campaign_pool_options options = {.workers = 1};
+    struct campaign_tasks tasks = {
+        .context = &run, .work = isolated_work, .next = isolated_next, .done = isolated_done};
+    char message[256];
+    return campaign_pool_run(&options, &tasks, message, sizeof(message)) == CAMPAIGN_COMPLETE;
+}

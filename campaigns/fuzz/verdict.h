@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Runs one scenario and lists the distinct failures in it.
+#ifndef RECOUP_CAMPAIGNS_FUZZ_VERDICT_H
+#define RECOUP_CAMPAIGNS_FUZZ_VERDICT_H
+
+#include "campaigns/fuzz/generate.h"
+#include "campaigns/pool/pool.h"
+#include "models/outcome.h"
+#include "scenarios/loader/scenario.h"
+#include "sim/arena.h"
+
+#define FUZZ_PHASES (MODEL_PHASE_COUNT + 1u) // 0: outside any outage; else model_phase + 1
+#define FUZZ_NOT_FIRED UINT8_MAX
+#define FUZZ_ABORT "abort"   // in place of an invariant: the simulator crashed
+#define FUZZ_NO_END "no-end" // the job did not end, and no invariant says so
+
+// Two failures are the same if their invariant, hazard and site are.
+struct fuzz_failure {
+    char invariant[8];
+    char hazard[8]; // "H18"; "" if no hazard explains it
+    char site[48];  // the file and line of an abort, or ""
+    char message[192];
+};
+
+// Has no pointers, so that a process can send it as bytes.
+struct fuzz_verdict {
+    bool has_result; // false: the run aborted or ran out of memory
+    bool is_limited; // it reached the scenario's events-max
+    enum model_job_state state;
+    enum model_outcome outcome;
+    int64_t duration_ns;
+    uint64_t events;
+    uint32_t n_stages, n_faults;
+    uint8_t phases[FUZZ_FAULTS_MAX]; // in which each fault struck, or FUZZ_NOT_FIRED
+    uint32_t n_failures;
+    struct fuzz_failure failures[MODEL_FINDINGS_MAX + 1];
+};
+
+// Runs a scenario in this process.
+void fuzz_judge(const struct scenario *scenario, struct sim_arena *arena,
+                struct fuzz_verdict *verdict);
+// Runs it in a child process, so that an abort becomes a failure. Returns false if no process could
+// be started.
+bool fuzz_judge_isolated(const struct scenario *scenario, struct sim_arena *arena,
+                         struct fuzz_verdict *verdict);
+// Appends a verdict to a worker's reply.
+void fuzz_verdict_send(const struct fuzz_verdict *verdict, struct campaign_reply *reply);
+// Reads the verdict of an item whose reply is one verdict, or whose process died.
+void fuzz_verdict_receive(const struct campaign_outcome *outcome, struct fuzz_verdict *verdict);
+// Orders failures: unexplained ones first, then by hazard, invariant and site. 0: the same.
+int fuzz_failure_compare(const struct fuzz_failure *a, const struct fuzz_failure *b);
+// Returns the verdict's instance of a failure, or NULL.
+const struct fuzz_failure *fuzz_verdict_find(const struct fuzz_verdict *verdict,
+                                             const struct fuzz_failure *failure);
+
+#endif

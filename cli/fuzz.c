@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// `recoup fuzz`: searches for failures with random faults, and shrinks them.
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "campaigns/fuzz/fuzz.h"
+#include "cli/many.h"
+#include "cli/output.h"
+
+#define NS_PER_S INT64_C(1000000000)
+#define SECONDS_DEFAULT 60
+#define AMOUNT_MAX 100000u // of --for, in its unit
+#define PROFILES "flink-1.20|hardened|flink-2.0|flink-2.1|flink-2.2|flink-2.3"
+
+static const struct cli_option fuzz_options[] = {
+    {"for", "TIME", CLI_TEXT, false, "how long to search: 30s, 5min, 2h (60s)"},
+    {"runs", "N", CLI_NUMBER(1, UINT32_MAX), false, "make N runs instead; repeatable"},
+    {"seed", "N", CLI_SEED, false, "seed of the search (1)"},
+    {"profile", "P", CLI_CHOICE(PROFILES), false, "profile (the scenario's, or flink-1.20)"},
+    {"o", "DIR", CLI_TEXT, false, "folder for the shrunk scenarios (fuzz-findings)"},
+    {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
+     "worker processes (one per processor)"},
+    {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
+     "colours (auto; NO_COLOR counts)"},
+};
+
+// Returns 0 for anything but a positive whole number with a unit.
+static int64_t parse_seconds(const char *text)
+{
+    char *unit = NULL;
+    uint64_t n = strtoull(text, &unit, 10);
+    unit += *unit == ' ' ? 1 : 0;
+    int64_t factor = strcmp(unit, "s") == 0                               ? 1
+                     : strcmp(unit, "m") == 0 || strcmp(unit, "min") == 0 ? 60
+                     : strcmp(unit, "h") == 0                             ? 3600
+                                                                          : 0;
+    return n <= AMOUNT_MAX ? (int64_t)n * factor : 0;
+}
+
+static int read_options(struct fuzz *fuzz, const struct cli_arguments *arguments)
+{
+    const char *limit = cli_arguments_value(arguments, "for");
+    const char *folder = cli_arguments_value(arguments, "o");
+    bool has_runs = cli_arguments_value(arguments, "runs") != NULL;
+    int64_t seconds = limit != NULL ? parse_seconds(limit) : SECONDS_DEFAULT;
+    if (limit != NULL && has_runs) {
+        cli_complain("--for and --runs exclude each other; give one of them");
+        return CLI_USAGE;
+    }
+    if (seconds == 0) {
+        cli_complain("--for needs a number from 1 to %u and a unit, such as 30s, 5min or 2h",
+                     AMOUNT_MAX);
+        return CLI_USAGE;
+    }
+    fuzz->time_max_ns = has_runs ? 0 : seconds * NS_PER_S;
+    fuzz->runs_max = cli_arguments_number(arguments, "runs", UINT32_MAX);
+    fuzz->seed = cli_arguments_number(arguments, "seed", 1);
+    fuzz->profile = cli_arguments_value(arguments, "profile");
+    fuzz->folder = folder != NULL ? folder : "fuzz-findings";
+    return CLI_DONE;
+}
+
+static int load_given(struct cli_many *many, struct fuzz *fuzz, struct scenario *scenario)
+{
+    char profile[64];
+    const char *sets[] = {"faults=[]", profile};
+    (void)snprintf(profile, sizeof(profile), "profile=%s",
+                   fuzz->profile != NULL ? fuzz->profile : "");
+    fuzz->given = scenario;
+    return cli_many_load(many, sets, fuzz->profile != NULL ? 2 : 1, scenario);
+}
+
+static void show_progress(void *context, uint64_t ended, uint64_t wanted)
+{
+    char line[64];
+    (void)wanted;
+    (void)snprintf(line, sizeof(line), "%" PRIu64 " runs", ended);
+    cli_many_progress(context, line, cli_clock_ns());
+}
+
+static int exit_code(const struct fuzz *fuzz, bool is_interrupted)
+{
+    if (fuzz->n_groups > 0) { // unexplained failures come first
+        return fuzz->groups[0].failure.hazard[0] == '\0' ? CLI_BUG : CLI_FAILED;
+    }
+    return is_interrupted || fuzz->runs_incomplete > 0 ? CLI_INCOMPLETE : CLI_DONE;
+}
+
+static int run_campaign(struct cli_many *many, struct fuzz *fuzz)
+{
+    struct results_text text = {0};
+    struct results_style style;
+    if (!fuzz_open(fuzz)) {
+        cli_complain("%s", fuzz->message);
+        return CLI_OUTSIDE;
+    }
+    fuzz->workers = many->workers;
+    fuzz->events = cli_many_events(many, "runs");
+    fuzz->events.tick = show_progress;
+    cli_signals_watch(&many->signals);
+    bool is_ok = fuzz_search(fuzz);
+    bool is_interrupted = cli_signals_came(&many->signals);
+    cli_many_close_line(many);
+    if (is_ok) {
+        cli_complain("%s%" PRIu64 " runs in %.1f s%s", is_interrupted ? "interrupted after " : "",
+                     fuzz->runs, (double)fuzz->search_ns / (double)NS_PER_S,
+                     fuzz->n_groups > 0 ? "; shrinking" : "");
+    }
+    if (!is_ok || !fuzz_shrink_all(fuzz)) {
+        cli_complain("%s", fuzz->message);
+        return CLI_OUTSIDE;
+    }
+    is_ok = fuzz_write(fuzz);
+    cli_style(&style, cli_arguments_value(many->arguments, "color"));
+    fuzz_report(fuzz, &style, &text);
+    int code = cli_output_page(&text);
+    results_text_release(&text);
+    if (!is_ok) {
+        cli_complain("%s", fuzz->message);
+        code = CLI_OUTSIDE;
+    }
+    return cli_worse(code, exit_code(fuzz, is_interrupted));
+}
+
+static int fuzz_execute(const struct cli_program *program, const struct cli_arguments *arguments)
+{
+    struct cli_many many;
+    struct scenario scenario = {0};
+    struct fuzz fuzz = {0};
+    int code = cli_many_init(&many, program, arguments, 0);
+    if (code == CLI_DONE) {
+        code = read_options(&fuzz, arguments);
+    }
+    if (code == CLI_DONE && arguments->n_words > 0) {
+        code = load_given(&many, &fuzz, &scenario);
+    }
+    if (code == CLI_DONE) {
+        code = run_campaign(&many, &fuzz);
+    }
+    fuzz_release(&fuzz);
+    scenario_release(&scenario);
+    cli_many_release(&many);
+    return code;
+}
+
+const struct cli_command cli_fuzz = {
+    .name = "fuzz",
+    .usage = "[SCENARIO] [OPTION]...",
+    .summary = "Searches for recovery failures with random faults.",
+    .about = "Without a scenario, it draws jobs, clusters, settings and faults. With one, it\n"
+             "keeps the job and configuration and replaces the faults. Each distinct failure\n"
+             "is shrunk and written to DIR as a scenario; no file is overwritten. Exit code\n"
+             "0: nothing found; 1: known hazards; 3: an unexplained violation or an abort.\n\n",
+    .options = fuzz_options,
+    .n_options = sizeof(fuzz_options) / sizeof(fuzz_options[0]),
+    .words_max = 1,
+    .takes_shipped = true,
+    .takes_scenario = true,
+    .examples = "recoup fuzz defaults --runs 20  # what can still go wrong for this job?\n",
+    .execute = fuzz_execute,
+};

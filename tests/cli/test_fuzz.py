@@ -1,0 +1,125 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Seeded campaigns of `recoup fuzz`.
+
+    test_fuzz.py RECOUP RECOUP_WITH_PLANTED_FINDING RECOUP_WITH_PLANTED_ABORT
+"""
+import os
+import pathlib
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+
+RECOUP, FINDING, CRASHING = map(os.path.abspath, sys.argv[1:4])
+JOB = """version: 1
+name: %s
+profile: flink-1.20
+job:
+  stages:
+    - {name: a, parallelism: 4, duration: {trace: times.csv, column: run_ms}, output: 1 mb}
+    - {name: b, parallelism: 2, duration: 20 s, inputs: [{from: a}]}
+cluster: {workers: 2, slots: 1}
+"""
+CONFIG = """execution.batch.job-recovery.enabled: true
+high-availability.type: kubernetes
+high-availability.storageDir: s3://user:PRIVATE@bucket/ha
+pipeline.name: PRIVATE
+env.java.opts.all: -Dpassword=PRIVATE
+"""
+
+
+class Fuzz(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+        (self.folder / 'times.csv').write_text('run_ms\n10000\n20000\n30000\n')
+
+    def call(self, *arguments, codes=(0,), program=RECOUP):
+        done = subprocess.run([program, *map(str, arguments)], cwd=self.folder, text=True,
+                              capture_output=True, check=False)
+        self.assertIn(done.returncode, codes, done.stdout + done.stderr)
+        return done
+
+    def job(self, name='job', more=''):
+        (self.folder / 'job.yaml').write_text(JOB % name + more)
+        return 'job.yaml'
+
+    def files(self, folder='fuzz-findings'):
+        return {path.name: path.read_text() for path in (self.folder / folder).iterdir()}
+
+    def assert_reproduced(self, name):
+        hazard, invariant = name.removesuffix('.yaml').split('-')[:2]
+        out = self.call('run', f'fuzz-findings/{name}', '--format', 'json').stdout
+        self.assertRegex(out, rf'"{invariant}"[^{{}}]*"{hazard}"')
+
+    def test_known_hazards_are_found_and_shrunk(self):
+        done = self.call('fuzz', '--runs', 280, codes=(1, 3))
+        self.assertEqual(done.returncode == 3, 'UNEXPLAINED' in done.stdout)
+        for name in 'H18-L4', 'H19-R2', 'H24-L4', 'H29-T10', 'H30-W3':
+            self.assertRegex(done.stdout, name + r'\.yaml: [123] stages?, [123] faults?')
+        known = [name for name in self.files() if name.startswith('H')]
+        for name in known:
+            self.assertLessEqual(self.files()[name].count('\n'), 40)
+            self.assert_reproduced(name)
+        self.call('explain', 'fuzz-findings/H18-L4.yaml')
+        self.call('bless', 'fuzz-findings/H18-L4.yaml', '--why', 'new')
+        self.call('check', 'fuzz-findings/H18-L4.yaml')
+        self.assertRegex(done.stdout, r'kill worker +[1-9]\d* +[1-9]')
+
+    def test_the_number_of_processes_changes_nothing(self):
+        one, three = (self.call('fuzz', '--runs', 8, '-j', n, '-o', f'j{n}', codes=(1, 3)).stdout
+                      for n in (1, 3))
+        self.assertEqual(one.replace('j1/', 'j3/'), three)
+        self.assertEqual(self.files('j1'), self.files('j3'))
+
+    def test_a_users_scenario(self):
+        (self.folder / 'flink.yaml').write_text(CONFIG)
+        command = 'fuzz', self.job(more='config-file: flink.yaml\n'), '--runs', 12
+        out = self.call(*command, codes=(1,)).stdout
+        first = self.files()
+        self.assertNotIn('No file', out)
+        self.assertNotRegex(out + ''.join(first.values()), 'PRIVATE|pipeline|times.csv')
+        repeat = re.search(r'H35-W1.yaml.*\n +Your job: recoup (.*)', out).group(1)
+        self.assertIn('"H35"', self.call(*shlex.split(repeat), '--format', 'json',
+                                         codes=(0, 1)).stdout)
+
+        (self.folder / 'fuzz-findings' / 'H35-W1.yaml').write_text('mine')
+        self.call(*command, codes=(1,))
+        self.assertEqual(set(self.files()), {*first, 'H35-W1-2.yaml'})
+        self.assertEqual(self.files()['H35-W1.yaml'], 'mine')
+
+        for name in 'job.yaml', 'flink.yaml', 'times.csv':
+            (self.folder / name).unlink()
+        for name in set(self.files()) - {'H35-W1.yaml'}:
+            self.assert_reproduced(name)
+
+    def test_prescribed_failures_are_no_findings(self):
+        job = self.job(more='ha: none\nconfig: {restart-strategy.type: none}\n')
+        self.assertRegex(self.call('fuzz', job, '--runs', 20).stdout, r'[1-9]\d* of\s+20\sruns')
+        self.assertFalse((self.folder / 'fuzz-findings').exists())
+
+    def test_an_incomplete_search_is_no_success(self):
+        self.call('fuzz', self.job(more='events-max: 5\n'), '--runs', 2, codes=(4,))
+
+    def test_an_unexplained_violation(self):
+        out = self.call('fuzz', self.job(), '--runs', 3, codes=(3,), program=FINDING).stdout
+        self.assertIn('unexplained-T8.yaml: 1 stage, 1 fault', out)
+        self.call('run', 'fuzz-findings/unexplained-T8.yaml', codes=(3,), program=FINDING)
+
+    def test_an_abort(self):
+        out = self.call('fuzz', self.job('crash'), '--runs', 2, codes=(3,), program=CRASHING).stdout
+        self.assertIn('unexplained-abort.yaml: 1 stage, 0 faults, aborted', out)
+
+    def test_bad_input(self):
+        for arguments in (('--for', '10'), ('--for', '0s'), ('--for', '-1s'), ('--runs', 0),
+                          ('--for', '1s', '--runs', 1), ('--profile', 'x'), ('missing.yaml',)):
+            self.call('fuzz', *arguments, codes=(2,))
+        self.assertIn('-o', self.call('fuzz', '-o', 'times.csv', codes=(7,)).stderr)
+
+
+if __name__ == '__main__':
+    unittest.main(argv=sys.argv[:1])
