@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks that `recoup fuzz` runs 1,500 scenarios a second on two cores, in constant memory."""
+"""Checks that `recoup fuzz` runs 1,500 scenarios a second on two cores, in constant memory, and
+that `recoup explore` covers crash points twice as fast as separate runs."""
 import argparse
 import os
 import subprocess
@@ -9,6 +10,8 @@ import tempfile
 import time
 
 RATE_MIN = 1500
+SPEEDUP_MIN = 2
+SCENARIOS = os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'scenarios')
 GROWTH_MAX = 1.5  # of the peak memory, for ten times the runs
 
 
@@ -25,6 +28,25 @@ def measure(recoup: str, runs: int) -> tuple[float, int]:
         return runs / (time.monotonic() - started), usage.ru_maxrss
 
 
+def timed(*command: str) -> tuple[float, str]:
+    """Returns the seconds that a command takes, and its output."""
+    started = time.monotonic()
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    if done.returncode not in (0, 1):
+        sys.exit(f'{command[1]} ended with {done.returncode}')
+    return time.monotonic() - started, done.stderr
+
+
+def explore_speedup(recoup: str, scenario: str, samples: int) -> float:
+    """Compares the time per crash point with that of `recoup run`, on one core."""
+    seconds, messages = timed(recoup, 'explore', scenario, '-j', '1')
+    runs = int(next(line for line in messages.splitlines() if 'crash points' in line).split()[1])
+    separate = sum(timed(recoup, 'run', scenario, '--set',
+                         f'faults=[{{at: {(100 * i + 50) // samples}%, kill: master}}]')[0]
+                   for i in range(samples))
+    return separate / samples / (seconds / runs)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('--recoup', default='build/release/recoup')
@@ -36,7 +58,12 @@ def main() -> int:
         rate, memory = measure(arguments.recoup, runs)
         memories.append(memory)
         print(f'{runs} runs: {rate:.0f} a second, {memory / 1024:.0f} MiB')
-    passed = rate >= RATE_MIN and memories[-1] <= GROWTH_MAX * memories[0]
+    name = 'defaults.yaml' if arguments.quick else 'tpcds/q72-defaults.yaml'
+    speedup = explore_speedup(arguments.recoup, os.path.join(SCENARIOS, name),
+                              1 if arguments.quick else 20)
+    print(f'explore {name}: {speedup:.1f} times as fast as separate runs')
+    passed = speedup >= SPEEDUP_MIN and rate >= RATE_MIN
+    passed = passed and memories[-1] <= GROWTH_MAX * memories[0]
     return 0 if passed or arguments.quick else 1
 
 

@@ -38,7 +38,7 @@ const struct cli_command *const *cli_commands(void)
         &cli_advise,  &cli_import, &cli_postmortem, &cli_run,   &cli_curve, &cli_sweep,
         &cli_merge,   &cli_report, &cli_recommend,  &cli_check, &cli_bless, &cli_diff,
         &cli_explain, &cli_lint,   &cli_list,       &cli_store, &cli_play,  &cli_fuzz,
-        &cli_help,    NULL};
+        &cli_explore, &cli_help,   NULL};
 
     return commands;
 }

@@ -83,7 +83,7 @@ static int write_copy(const char *folder, struct fuzz_group *group, uint32_t cop
     if (copy > 1) {
         (void)snprintf(name + size, sizeof(name) - (size_t)size, "-%" PRIu32, copy);
     }
-    fuzz_describe(group, &about);
+    fuzz_failure_describe(failure, &about);
     results_text_format(&text, "version: 1\nname: %s\nabout: ", name);
     util_yaml_scalar(&text, results_text_string(&about));
     results_text_format(&text, "\n%s", group->body);

@@ -8,11 +8,6 @@
 
 #include "util/memory_limit.h"
 
-// A job counts as hung after two days plus this multiple of its fault-free duration.
-#define STOP_AT_FACTOR 20
-#define STOP_AT_HOURS 48
-#define NS_PER_HOUR INT64_C(3600000000000)
-
 static bool fail(struct fuzz *fuzz, const char *message)
 {
     (void)snprintf(fuzz->message, sizeof(fuzz->message), "%s", message);
@@ -25,8 +20,7 @@ void fuzz_overrides(const struct fuzz *fuzz, uint64_t run, struct fuzz_draw *dra
     struct results_text faults = {0};
     fuzz_draw_faults(fuzz->seed, run, &fuzz->given->config, fuzz->duration_ns, draw, &faults);
     hazard_overrides_add(sets, "faults=%s", results_text_string(&faults));
-    hazard_overrides_add(sets, "stop-at=%" PRId64 " h",
-                         STOP_AT_HOURS + (fuzz->duration_ns / NS_PER_HOUR + 1) * STOP_AT_FACTOR);
+    hazard_overrides_add(sets, "stop-at=%" PRId64 " h", fuzz_stop_at_hours(fuzz->duration_ns));
     if (fuzz->profile != NULL) {
         hazard_overrides_add(sets, "profile=%s", fuzz->profile);
     }
@@ -141,8 +135,7 @@ static bool search_done(void *context, uint64_t run, const struct campaign_outco
     fuzz_verdict_receive(outcome, &fuzz->verdict);
     (void)draw_run(fuzz, run, &draw, NULL);
     fuzz->runs++;
-    fuzz->runs_incomplete +=
-        verdict->is_limited || (!verdict->has_result && verdict->n_failures == 0) ? 1 : 0;
+    fuzz->runs_incomplete += fuzz_verdict_is_incomplete(verdict) ? 1 : 0;
     if (verdict->has_result) {
         results_outcomes_add(&fuzz->outcomes, verdict->outcome);
     }

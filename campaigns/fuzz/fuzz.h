@@ -70,7 +70,5 @@ void fuzz_release(struct fuzz *fuzz);
 // Gets the overrides that turn `given` into the scenario of a run.
 void fuzz_overrides(const struct fuzz *fuzz, uint64_t run, struct fuzz_draw *draw,
                     struct hazard_overrides *sets);
-// Appends one sentence on what goes wrong in a group.
-void fuzz_describe(const struct fuzz_group *group, struct results_text *text);
 
 #endif

@@ -13,18 +13,6 @@ static const char *plural(uint64_t n)
     return n == 1 ? "" : "s";
 }
 
-void fuzz_describe(const struct fuzz_group *group, struct results_text *text)
-{
-    const struct fuzz_failure *failure = &group->failure;
-    if (strcmp(failure->invariant, FUZZ_ABORT) == 0 ||
-        strcmp(failure->invariant, FUZZ_NO_END) == 0) {
-        results_text_format(text, "Unexplained failure: %s.", failure->message);
-    } else {
-        results_text_format(text, "Invariant %s is violated: %s.", failure->invariant,
-                            failure->message);
-    }
-}
-
 static void add_heading(const struct fuzz_group *group, struct results_page *page)
 {
     struct results_text words = {0};
@@ -63,7 +51,7 @@ static void add_group(const struct fuzz *fuzz, const struct fuzz_group *group,
 {
     const struct fuzz_shrunk *shrunk = &group->shrunk;
     struct results_text words = {0};
-    fuzz_describe(group, &words);
+    fuzz_failure_describe(&group->failure, &words);
     results_text_format(&words, " Seen in %" PRIu64 " run%s, first in run %" PRIu64 ".",
                         group->runs, plural(group->runs), group->first_run + 1);
     results_page_paragraph(page, "", 2, RESULTS_PLAIN, &words);

@@ -7,12 +7,38 @@
 #include "models/run.h"
 #include "sim/error.h"
 
+// A job counts as hung after two days plus this multiple of its fault-free duration.
+#define STOP_AT_FACTOR 20
+#define STOP_AT_HOURS 48
+#define NS_PER_HOUR INT64_C(3600000000000)
+
 int fuzz_failure_compare(const struct fuzz_failure *a, const struct fuzz_failure *b)
 {
     int order = (int)strlen(a->hazard) - (int)strlen(b->hazard);
     order = order != 0 ? order : strcmp(a->hazard, b->hazard);
     order = order != 0 ? order : strcmp(a->invariant, b->invariant);
     return order != 0 ? order : strcmp(a->site, b->site);
+}
+
+void fuzz_failure_describe(const struct fuzz_failure *failure, struct results_text *text)
+{
+    if (strcmp(failure->invariant, FUZZ_ABORT) == 0 ||
+        strcmp(failure->invariant, FUZZ_NO_END) == 0) {
+        results_text_format(text, "Unexplained failure: %s.", failure->message);
+    } else {
+        results_text_format(text, "Invariant %s is violated: %s.", failure->invariant,
+                            failure->message);
+    }
+}
+
+int64_t fuzz_stop_at_hours(int64_t duration_ns)
+{
+    return STOP_AT_HOURS + (duration_ns / NS_PER_HOUR + 1) * STOP_AT_FACTOR;
+}
+
+bool fuzz_verdict_is_incomplete(const struct fuzz_verdict *verdict)
+{
+    return verdict->is_limited || (!verdict->has_result && verdict->n_failures == 0);
 }
 
 const struct fuzz_failure *fuzz_verdict_find(const struct fuzz_verdict *verdict,
@@ -77,6 +103,9 @@ static void read_result(const struct scenario *scenario, const struct model_resu
     verdict->outcome = model_result_outcome(result);
     verdict->duration_ns = result->makespan_ns;
     verdict->events = result->events;
+    if (result->n_failovers > 0) {
+        verdict->failover = result->failovers[0];
+    }
     for (uint32_t i = 0; i < result->n_fired; i++) {
         const struct model_fired *fired = &result->fired[i];
         if (fired->fired && fired->fault < FUZZ_FAULTS_MAX) {
@@ -100,21 +129,25 @@ static void clear(struct fuzz_verdict *verdict)
     memset(verdict->phases, FUZZ_NOT_FIRED, sizeof(verdict->phases));
 }
 
-void fuzz_judge(const struct scenario *scenario, struct sim_arena *arena,
-                struct fuzz_verdict *verdict)
+void fuzz_verdict_read(const struct scenario *scenario, int error,
+                       const struct model_result *result, struct fuzz_verdict *verdict)
 {
-    struct model_prefix prefix = {0};
-    struct model_run_options options = {.invariants = MODEL_INVARIANTS_ON, .prefix = &prefix};
-    struct model_result result = {0};
     clear(verdict);
     verdict->n_stages = scenario->config.n_stages;
-    verdict->n_faults = scenario->config.n_faults;
-    int error = model_run_pair(&scenario->config, &options, arena, &result, NULL);
     if (error == 0) {
-        read_result(scenario, &result, verdict);
+        read_result(scenario, result, verdict);
     } else if (error != SIM_ENOMEM) {
         add_failure(verdict, FUZZ_ABORT, NULL, sim_strerror(error));
     }
+}
+
+void fuzz_judge(const struct scenario *scenario, struct sim_arena *arena,
+                struct fuzz_verdict *verdict)
+{
+    struct model_run_options options = {.invariants = MODEL_INVARIANTS_ON};
+    struct model_result result = {0};
+    int error = model_run_pair(&scenario->config, &options, arena, &result, NULL);
+    fuzz_verdict_read(scenario, error, &result, verdict);
     model_result_release(&result);
 }
 

@@ -31,12 +31,22 @@ struct fuzz_verdict {
     enum model_outcome outcome;
     int64_t duration_ns;
     uint64_t events;
-    uint32_t n_stages, n_faults;
+    uint32_t n_stages;
+    struct model_failover failover;  // the first one; zeroed if there is none
     uint8_t phases[FUZZ_FAULTS_MAX]; // in which each fault struck, or FUZZ_NOT_FIRED
     uint32_t n_failures;
     struct fuzz_failure failures[MODEL_FINDINGS_MAX + 1];
 };
 
+// Returns the simulated time after which a job with this fault-free duration counts as hung.
+int64_t fuzz_stop_at_hours(int64_t duration_ns);
+// Judges a run of `scenario`. `error` is the code that the run returned.
+void fuzz_verdict_read(const struct scenario *scenario, int error,
+                       const struct model_result *result, struct fuzz_verdict *verdict);
+// Whether the run reached events-max or ran out of memory.
+bool fuzz_verdict_is_incomplete(const struct fuzz_verdict *verdict);
+// Appends one sentence on what goes wrong.
+void fuzz_failure_describe(const struct fuzz_failure *failure, struct results_text *text);
 // Runs a scenario in this process.
 void fuzz_judge(const struct scenario *scenario, struct sim_arena *arena,
                 struct fuzz_verdict *verdict);

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Seeded campaigns of `recoup fuzz`.
+"""Seeded campaigns of `recoup fuzz` and `recoup explore`.
 
     test_fuzz.py RECOUP RECOUP_WITH_PLANTED_FINDING RECOUP_WITH_PLANTED_ABORT
 """
@@ -113,6 +113,26 @@ class Fuzz(unittest.TestCase):
     def test_an_abort(self):
         out = self.call('fuzz', self.job('crash'), '--runs', 2, codes=(3,), program=CRASHING).stdout
         self.assertIn('unexplained-abort.yaml: 1 stage, 0 faults, aborted', out)
+
+    def test_explore_finds_the_first_second(self):
+        job = self.job(more='storage: hdfs\n'
+                       'config: {execution.batch.job-recovery.enabled: true}\n')
+        done = self.call('explore', job, '-j', 1, codes=(1,))
+        self.assertEqual(done.stdout, self.call('explore', job, '-j', 3, codes=(1,)).stdout)
+        self.assertRegex(done.stdout, rf'Made\s+{done.stderr.split()[1]}\sruns')
+        self.assertRegex(done.stdout, r'hung: .* %.*\n +0\.\d+ s to 1\.\d+ s')
+        repeat = re.search(r'hung:.*?recoup (.*?)\n', done.stdout, re.DOTALL).group(1)
+        self.assertIn('"H18"', self.call(*shlex.split(repeat), '--format', 'json',
+                                         codes=(1,)).stdout)
+        out = self.call('explore', job, '--depth', 2, codes=(1,)).stdout
+        self.assertRegex(out, r'(?s)A second crash.*kill: master}, {at:')
+
+    def test_explore_exit_codes(self):
+        job = self.job(more='ha: none\n')
+        self.assertRegex(self.call('explore', job).stdout, r'failed: (100|99\.\d) %')
+        self.assertIn('UNEXPLAINED', self.call('explore', job, codes=(3,), program=FINDING).stdout)
+        self.call('explore', job, '--depth', 3, codes=(2,))
+        self.call('explore', self.job(more='stop-at: 1 s\n'), codes=(2,))
 
     def test_bad_input(self):
         for arguments in (('--for', '10'), ('--for', '0s'), ('--for', '-1s'), ('--runs', 0),

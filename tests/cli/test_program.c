@@ -223,7 +223,7 @@ static void help_is_there_for_every_command(void **state)
 {
     static const char *const commands[] = {"advise", "run",   "curve", "recommend",
                                            "check",  "bless", "diff",  "explain",
-                                           "lint",   "list",  "fuzz",  "help"};
+                                           "lint",   "list",  "fuzz",  "explore", "help"};
     struct support_program p;
     struct support_program q;
 

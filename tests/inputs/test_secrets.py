@@ -81,6 +81,7 @@ class Secrets(unittest.TestCase):
         self.call('curve', *job, '--points', 2)
         if len(job) == 1:
             self.call('fuzz', *job, '--runs', 8, codes=(0, 1, 3))
+            self.call('explore', *job, codes=(0, 1, 3))
         for output in 'text', 'json':
             self.call('advise', *job, *FEW, '--no-tune', '--format', output)
         self.call('sweep', *job, *FEW, *ONE_AXIS, '--db', 'tuned.db')
