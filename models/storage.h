@@ -66,9 +66,6 @@ void storage_view(struct model_world *w, uint32_t incarnation);
 bool storage_file_hidden(const struct model_world *w, uint32_t file);
 size_t storage_file_read(const struct model_world *w, uint32_t file, uint64_t offset, void *buffer,
                          size_t size);
-// The same for a reader that looks at no padding.
-size_t storage_file_read_content(const struct model_world *w, uint32_t file, uint64_t offset,
-                                 void *buffer, size_t size);
 
 // The ledger of bytes (S16): appended = held + lost + removed. `held` is summed over the files, the
 // others are counted as things happen.

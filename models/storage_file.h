@@ -37,7 +37,6 @@ struct model_file_bytes {  // zeroed: an empty file
     uint32_t cursor_at;          // the run in it, and where that begins in the file
     uint64_t cursor_offset;
     uint64_t size;
-    bool padded;  // long runs of zeros are padding, and nothing else is
 };
 
 void model_file_pool_init(struct model_file_pool *pool, struct sim_arena *arena);
@@ -52,10 +51,6 @@ bool model_file_append_padded(struct model_file_pool *pool, struct model_file_by
 
 // Copies the bytes from `offset` on, at most `size`. Returns how many there were.
 size_t model_file_read(struct model_file_bytes *file, uint64_t offset, void *buffer, size_t size);
-
-// The same for a reader that looks at no padding: what stands in its place is not said.
-size_t model_file_read_content(struct model_file_bytes *file, uint64_t offset, void *buffer,
-                               size_t size);
 
 // Feeds the first `size` bytes to a layer: runs of zeros as their length.
 void model_file_feed(const struct model_file_bytes *file, uint64_t size,

@@ -37,8 +37,7 @@ const uint8_t *reference_bytes(struct reference_cursor *c, uint64_t offset, size
     }
     if (offset < c->window_at || offset + n > c->window_at + c->window_size) {
         c->window_at = offset;
-        c->window_size =
-            storage_file_read_content(c->w, c->file, offset, c->window, sizeof(c->window));
+        c->window_size = storage_file_read(c->w, c->file, offset, c->window, sizeof(c->window));
     }
     if (offset + n > c->window_at + c->window_size) {
         c->ended = true;

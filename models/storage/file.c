@@ -274,8 +274,6 @@ bool model_file_append_padded(struct model_file_pool *pool, struct model_file_by
     uint64_t size_before = file->size;
 
     SIM_ASSERT(SIM_ERGO(size > 0, data != NULL));
-    SIM_ASSERT(file->padded || file->size == 0);
-    file->padded = true;
     if (size > 0 && put_run(file, data, size, padding)) {
         return true;
     }
@@ -288,7 +286,6 @@ struct window {
     uint64_t offset;  // in the file
     unsigned char *buffer;
     size_t size;
-    bool all;  // padding, too, which else is left as it was
 };
 
 static void copy_part(const struct window *window, uint64_t offset, const unsigned char *data,
@@ -308,7 +305,7 @@ static void copy_part(const struct window *window, uint64_t offset, const unsign
     SIM_DEBUG_ASSERT(end - window->offset <= window->size);
     if (data != NULL) {
         memcpy(to, data + (first - offset), (size_t)(end - first));
-    } else if (window->all) {
+    } else {
         memset(to, 0, (size_t)(end - first));
     }
 }
@@ -339,12 +336,12 @@ static void copy_block(struct model_file_bytes *file, struct model_block *block,
     SIM_DEBUG_ASSERT(SIM_ERGO(at == block->used, offset == block->offset + block->size));
 }
 
-static size_t file_read(struct model_file_bytes *file, uint64_t offset, void *buffer, size_t size,
-                        bool all)
+size_t model_file_read(struct model_file_bytes *file, uint64_t offset, void *buffer, size_t size)
 {
-    struct window window = {offset, buffer, size, all};
+    struct window window = {offset, buffer, size};
     struct model_block *block = file->cursor;
 
+    SIM_ASSERT(SIM_ERGO(size > 0, buffer != NULL));
     if (offset >= file->size) {
         return 0;
     }
@@ -363,19 +360,6 @@ static size_t file_read(struct model_file_bytes *file, uint64_t offset, void *bu
     }
     SIM_ASSERT(window.size <= size);
     return window.size;
-}
-
-size_t model_file_read(struct model_file_bytes *file, uint64_t offset, void *buffer, size_t size)
-{
-    SIM_ASSERT(SIM_ERGO(size > 0, buffer != NULL));
-    return file_read(file, offset, buffer, size, true);
-}
-
-size_t model_file_read_content(struct model_file_bytes *file, uint64_t offset, void *buffer,
-                               size_t size)
-{
-    SIM_ASSERT(SIM_ERGO(size > 0, buffer != NULL));
-    return file_read(file, offset, buffer, size, !file->padded);
 }
 
 static uint64_t at_most(uint64_t size, uint64_t most)

@@ -313,7 +313,7 @@ static int do_read(struct model_world *w, const struct model_storage_operation *
     if (size > file->kept - action->io.offset) {
         size = (size_t)(file->kept - action->io.offset);
     }
-    event->io.size = model_file_read_content(&file->bytes, action->io.offset, s->scratch, size);
+    event->io.size = model_file_read(&file->bytes, action->io.offset, s->scratch, size);
     event->io.data = s->scratch;
     s->replay_bytes += event->io.size;
     if (operation->incarnation == w->master.incarnation) {
@@ -596,8 +596,8 @@ uint64_t storage_file_size(const struct model_world *w, uint32_t file)
     return shown(w, w->storage.files[file]);
 }
 
-static size_t read_shown(const struct model_world *w, uint32_t file, uint64_t offset, void *buffer,
-                         size_t size, bool content)
+size_t storage_file_read(const struct model_world *w, uint32_t file, uint64_t offset, void *buffer,
+                         size_t size)
 {
     struct model_file *found;
 
@@ -610,20 +610,7 @@ static size_t read_shown(const struct model_world *w, uint32_t file, uint64_t of
     if (size > shown(w, found) - offset) {
         size = (size_t)(shown(w, found) - offset);
     }
-    return content ? model_file_read_content(&found->bytes, offset, buffer, size)
-                   : model_file_read(&found->bytes, offset, buffer, size);
-}
-
-size_t storage_file_read(const struct model_world *w, uint32_t file, uint64_t offset, void *buffer,
-                         size_t size)
-{
-    return read_shown(w, file, offset, buffer, size, false);
-}
-
-size_t storage_file_read_content(const struct model_world *w, uint32_t file, uint64_t offset,
-                                 void *buffer, size_t size)
-{
-    return read_shown(w, file, offset, buffer, size, true);
+    return model_file_read(&found->bytes, offset, buffer, size);
 }
 
 uint64_t storage_bytes_appended(const struct model_world *w)

@@ -509,8 +509,12 @@ void worker_dead_noticed(struct model_world *w, uint32_t worker, uint64_t regist
         self->registrations != registration) {
         return;  // its master is gone, or the worker came back first
     }
-    if (self->frozen) {
+    if (self->frozen || self->connected) {
         workers_abandon_slots(w, worker);
+    }
+    // A frozen master handles an expired timeout only when it thaws, which may be after the worker.
+    if (self->connected && !self->frozen) {
+        worker_disconnect(w, worker, keeps_always(w));
     }
     lose_registration(w, worker);
     if (self->alive && !self->frozen && w->master.alive && !w->ended && w->workers.published != 0) {

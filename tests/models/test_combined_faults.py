@@ -11,9 +11,9 @@ FOLDER = pathlib.Path(__file__).parent / "faults"
 RECOUP = sys.argv.pop(1)
 
 
-def run(name, *options, command="run"):
+def run(name, *options, command="run", env=None):
     return subprocess.run([RECOUP, command, str(FOLDER / f"{name}.yaml"), *options],
-                          capture_output=True, text=True, check=False)
+                          capture_output=True, text=True, check=False, env=env)
 
 
 class CombinedFaults(unittest.TestCase):
@@ -61,6 +61,16 @@ class CombinedFaults(unittest.TestCase):
     def test_partitioned_master_removes_log(self):
         self.assertLessEqual({("S1", "H11"), ("S5", "H11")},
                              self.violations("partitioned-master-removes-log"))
+
+    def test_timeout_expires_while_master_frozen(self):
+        self.assertIn("worker", str(self.result("timeout-expires-while-master-frozen")
+                                    ["lost_work_by_cause"]))
+
+    def test_a_run_does_not_depend_on_old_memory(self):
+        results = {run("replay-reads-padding", env={"MALLOC_PERTURB_": byte}).stdout
+                   for byte in ("0", "1", "85", "254")}
+        self.assertEqual(len(results), 1)
+        self.assertIn("FINISHED", results.pop())
 
     def test_all_kinds(self):
         # Known issues can hang a job under flink-1.20, which gives exit code 1.
