@@ -9,6 +9,7 @@
 #include "util/shell.h"
 
 #define SECTION "config"
+#define POLICY_PREFIX "recoup." // the loader rejects unknown keys below it
 #define REDACTED "redacted"
 #define KEY_SIZE 256u
 #define WORD_ENDS " \t\"'"
@@ -18,7 +19,7 @@ static bool is_simulated(const char *key)
     const struct scenario_flink_key *row = scenario_flink_keys_find(key);
     return row != NULL ? row->is_advised || (row->option.flags & SCENARIO_NO_EFFECT) == 0
                        : strcmp(key, SCENARIO_REPLICAS_KEY) == 0 ||
-                             scenario_options_find(SCENARIO_SECTION_CONFIG, key) != NULL;
+                             strncmp(key, POLICY_PREFIX, strlen(POLICY_PREFIX)) == 0;
 }
 
 static bool has_xrs(const char *value)

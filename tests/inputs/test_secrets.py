@@ -108,6 +108,13 @@ class Secrets(unittest.TestCase):
                                     for word in ('--set', f'config.{key}={json.dumps(value)}')))
         self.call('run', 'job.yaml', '--set', f'config={json.dumps(OPTIONS)}', codes=(2,))
 
+    def test_simulated_options_are_not_redacted(self):
+        values = self.user.json('lint', 'job.yaml')['values']
+        sets = [word for each in values if each['path'].startswith('config.')
+                for word in ('--set', f'{each["path"]}={each["value"]}')]
+        self.assertGreater(len(sets), 100)
+        self.assertNotIn('redacted', self.user.run('run', 'job.yaml', *sets, codes=(0, 1)).stdout)
+
     def test_a_sweep_file(self):
         settings = {f'config.{key}': value for key, value in OPTIONS.items()}
         sweep = self.write('sweep.yaml', (
