@@ -1,0 +1,18 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 1
+name: unexplained-S3
+about: "Invariant S3 is violated: divergence: master 3 replays 1 subtasks otherwise than the reference model; the first is s0[0], attempt 0, which is held."
+config: {
+  execution.batch.job-recovery.enabled: true,
+  execution.batch.adaptive.auto-parallelism.max-parallelism: 12}
+profile: flink-1.20
+preset: kubernetes-standby
+cluster: {workers: 2, slots: 3}
+job: {stages: [
+  {name: s0, duration: 30 s, parallelism: auto},
+  {name: s1, duration: {lognormal: {median: 10 s, sigma: 0.6}}, parallelism: 1}]}
+faults: [
+  {at: 20%, freeze: master, for: 70 s},
+  {at: 69.3 s, partition: master, heals-after: 30 s}]
+seed: 302312
+stop-at: 2 d
