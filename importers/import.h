@@ -42,7 +42,6 @@ struct results_import_job {
     int64_t start_ns, end_ns; // since 1970, of the recorded run; RESULTS_IMPORT_NO_TIME
     int64_t makespan_ns;      // recorded; 0: unknown
     bool is_inexact;          // the scenario does not reproduce the recorded duration
-    bool is_streaming;        // it was refused because it is a streaming job
 };
 
 enum results_import_found {

@@ -45,7 +45,6 @@ static bool fail(struct import_job *job, const char *limit)
 
 void import_job_refuse_streaming(struct import_job *job)
 {
-    job->is_streaming = true;
     (void)fail(job, "this is a streaming job, which recovers from checkpoints; Recoup simulates "
                     "only batch jobs");
 }

@@ -104,7 +104,6 @@ struct import_job {
     bool unfinished;          // it did not end well, or its end is missing
     bool pipelined;           // stages ran at the same time as what they read
     bool is_hybrid;           // it used hybrid shuffle
-    bool is_streaming;        // it is refused for that
     bool is_partial;          // the recording lacks events from before its end
     uint32_t omitted_stages;  // they failed, were cancelled or did not end
     bool edges_known;

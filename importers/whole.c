@@ -134,7 +134,6 @@ static bool convert(struct results_import_job *whole, const char *path, enum imp
         import_complain_job(errors, path, &job);
         good = false;
     }
-    whole->is_streaming = job.is_streaming;
     import_job_release(&job);
     json_decref(document);
     return good;

@@ -98,8 +98,6 @@ bool scenario_path_is_secret(const char *path)
            scenario_key_is_secret(path + sizeof(config) - 1);
 }
 
-// --- a whole text --------------------------------------------------------------------------------
-
 size_t scenario_indentation(const char *line, size_t size)
 {
     size_t n = 0;
@@ -107,75 +105,4 @@ size_t scenario_indentation(const char *line, size_t size)
         n++;
     }
     return n;
-}
-
-// Behind the ':' of the first secret key from `at` on; 0 without one. A word in a value is no key.
-static size_t secret_value(const char *line, size_t at, size_t size)
-{
-    const char *end = scenario_secret_end(line + at, size - at);
-    while (end != NULL) {
-        at = (size_t)(end - line);
-        while (at < size &&
-               (isalnum((unsigned char)line[at]) != 0 || strchr("._-\"'", line[at]) != NULL)) {
-            at++;
-        }
-        if (at < size && line[at] == ':') {
-            return at + 1;
-        }
-        end = scenario_secret_end(line + at, size - at);
-    }
-    return 0;
-}
-
-// Overwrites the value at `at`: within braces up to where it ends there, else to the end of the
-// line. Quotes stay, and so does what a block begins with: a parser finds the same structure.
-static size_t mask_value(char *line, size_t at, size_t size)
-{
-    bool in_braces = memchr(line, '{', at) != NULL;
-    char quote = '\0';
-    while (at < size && line[at] == ' ') {
-        at++;
-    }
-    if (at < size && (line[at] == '"' || line[at] == '\'')) {
-        quote = line[at++];
-    } else if (at < size && strchr("|>{[", line[at]) != NULL) {
-        return at; // what is below, or a map of its own
-    }
-    for (; at < size; at++) {
-        if (quote != '\0' ? line[at] == quote : in_braces && strchr(",}", line[at]) != NULL) {
-            break;
-        }
-        line[at] = line[at] == ' ' || line[at] == '\r' ? line[at] : 'x';
-    }
-    return at;
-}
-
-// Whether deeper lines belong to the value.
-static bool mask_line(char *line, size_t size)
-{
-    bool any = false;
-    for (size_t at = secret_value(line, 0, size); at != 0; at = secret_value(line, at, size)) {
-        any = memchr(line, '{', at) == NULL;
-        at = mask_value(line, at, size);
-    }
-    return any;
-}
-
-void scenario_mask_secrets(char *text, size_t size)
-{
-    size_t above = SIZE_MAX; // how far the last secret key is indented
-    scenario_mask_urls(text, size);
-    for (size_t from = 0; from < size;) {
-        const char *newline = memchr(text + from, '\n', size - from);
-        size_t length = newline != NULL ? (size_t)(newline - text) - from : size - from;
-        char *line = text + from;
-        size_t indent = scenario_indentation(line, length);
-        for (size_t i = indent; indent > above && i < length; i++) {
-            line[i] = line[i] == ' ' || line[i] == '\r' ? line[i] : 'x';
-        }
-        if (indent < length && indent <= above) {
-            above = mask_line(line, length) ? indent : SIZE_MAX;
-        }
-        from += length + 1;
-    }
 }

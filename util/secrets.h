@@ -13,9 +13,6 @@ bool scenario_key_is_secret(const char *key);
 // Replaces the user, and with it the password, of every URL in `text` ("s3://key:secret@bucket") by
 // as many stars, and likewise its query ("?sig=...").
 void scenario_mask_urls(char *text, size_t size);
-// The same in the text of a YAML file, and the values of secret keys with it. What it says else
-// stays, and it can still be parsed.
-void scenario_mask_secrets(char *text, size_t size);
 // The end of the first word in `text` that marks a secret key; NULL if there is none.
 const char *scenario_secret_end(const char *text, size_t size);
 // How far a line of YAML is indented, the dashes of lists included.

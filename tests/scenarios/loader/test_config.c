@@ -194,33 +194,6 @@ static void SecretsOfOverrides(void **state)
     }
 }
 
-// A text that is given away has no secrets, means the same and can still be read.
-static void TextsLoseTheirSecrets(void **state)
-{
-    char text[] = "about: the token of q1\n"
-                  "config:\n"
-                  "  s3.secret-key: ab, }c d\n"
-                  "  s3.access-key: 'a b'  # mine\n"
-                  "  sasl.jaas.config: |\n"
-                  "    user: me\n"
-                  "  heartbeat.timeout: 20 s\n"
-                  "more: {my.password: abc, a: b, x.token: \"d,e\", c: d}\n"
-                  "stages: [{name: tokenize, parallelism: 4}]\n"
-                  "at: s3://u:p@b\n";
-    (void)state;
-    scenario_mask_secrets(text, strlen(text));
-    assert_string_equal(text, "about: the token of q1\n"
-                              "config:\n"
-                              "  s3.secret-key: xxx xx x\n"
-                              "  s3.access-key: 'x x'  # mine\n"
-                              "  sasl.jaas.config: |\n"
-                              "    xxxxx xx\n"
-                              "  heartbeat.timeout: 20 s\n"
-                              "more: {my.password: xxx, a: b, x.token: \"xxx\", c: d}\n"
-                              "stages: [{name: tokenize, parallelism: 4}]\n"
-                              "at: s3://***@b\n");
-}
-
 // The user and password of a URL are shown neither as a value nor in a message.
 static void UrlsLoseTheirUser(void **state)
 {
@@ -515,7 +488,6 @@ int main(int argc, char **argv)
         cmocka_unit_test(ProfileMustBeChosen), cmocka_unit_test(NotModelledKeys),
         cmocka_unit_test(HaTypesAndSchemes),   cmocka_unit_test(CompatibleStorage),
         cmocka_unit_test(SecretsAreNeverShown), cmocka_unit_test(SecretsOfOverrides),
-        cmocka_unit_test(TextsLoseTheirSecrets),
         cmocka_unit_test(UrlsLoseTheirUser), cmocka_unit_test(SizesHaveLimits),
         cmocka_unit_test(PrefixesMustBeKnown),
         cmocka_unit_test(TheNewerNameCounts),
