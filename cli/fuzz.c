@@ -3,23 +3,21 @@
 // `recoup fuzz`: searches for failures with random faults, and shrinks them.
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 #include "campaigns/fuzz/fuzz.h"
 #include "cli/many.h"
 #include "cli/output.h"
+#include "scenarios/loader/loader.h"
 
 #define NS_PER_S INT64_C(1000000000)
 #define SECONDS_DEFAULT 60
-#define AMOUNT_MAX 100000u // of --for, in its unit
-#define PROFILES "flink-1.20|hardened|flink-2.0|flink-2.1|flink-2.2|flink-2.3"
 
 static const struct cli_option fuzz_options[] = {
     {"for", "TIME", CLI_TEXT, false, "how long to search: 30s, 5min, 2h (60s)"},
     {"runs", "N", CLI_NUMBER(1, UINT32_MAX), false, "make N runs instead; repeatable"},
     {"seed", "N", CLI_SEED, false, "seed of the search (1)"},
-    {"profile", "P", CLI_CHOICE(PROFILES), false, "profile (the scenario's, or flink-1.20)"},
+    {"profile", "P", CLI_CHOICE(SCENARIO_PROFILES), false,
+     "profile (the scenario's, or flink-1.20)"},
     {"o", "DIR", CLI_TEXT, false, "folder for the shrunk scenarios (fuzz-findings)"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
      "worker processes (one per processor)"},
@@ -27,35 +25,22 @@ static const struct cli_option fuzz_options[] = {
      "colours (auto; NO_COLOR counts)"},
 };
 
-// Returns 0 for anything but a positive whole number with a unit.
-static int64_t parse_seconds(const char *text)
-{
-    char *unit = NULL;
-    uint64_t n = strtoull(text, &unit, 10);
-    unit += *unit == ' ' ? 1 : 0;
-    int64_t factor = strcmp(unit, "s") == 0                               ? 1
-                     : strcmp(unit, "m") == 0 || strcmp(unit, "min") == 0 ? 60
-                     : strcmp(unit, "h") == 0                             ? 3600
-                                                                          : 0;
-    return n <= AMOUNT_MAX ? (int64_t)n * factor : 0;
-}
-
 static int read_options(struct fuzz *fuzz, const struct cli_arguments *arguments)
 {
     const char *limit = cli_arguments_value(arguments, "for");
     const char *folder = cli_arguments_value(arguments, "o");
     bool has_runs = cli_arguments_value(arguments, "runs") != NULL;
-    int64_t seconds = limit != NULL ? parse_seconds(limit) : SECONDS_DEFAULT;
+    int64_t limit_ns = SECONDS_DEFAULT * NS_PER_S;
     if (limit != NULL && has_runs) {
         cli_complain("--for and --runs exclude each other; give one of them");
         return CLI_USAGE;
     }
-    if (seconds == 0) {
-        cli_complain("--for needs a number from 1 to %u and a unit, such as 30s, 5min or 2h",
-                     AMOUNT_MAX);
+    if (limit != NULL &&
+        (scenario_units_duration(limit, &limit_ns) != SCENARIO_UNITS_OK || limit_ns == 0)) {
+        cli_complain("--for needs a positive duration with a unit, such as 30s, 5min or 2h");
         return CLI_USAGE;
     }
-    fuzz->time_max_ns = has_runs ? 0 : seconds * NS_PER_S;
+    fuzz->time_max_ns = has_runs ? 0 : limit_ns;
     fuzz->runs_max = cli_arguments_number(arguments, "runs", UINT32_MAX);
     fuzz->seed = cli_arguments_number(arguments, "seed", 1);
     fuzz->profile = cli_arguments_value(arguments, "profile");

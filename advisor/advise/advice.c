@@ -131,19 +131,6 @@ void advice_review_plan(struct advice *advice)
     }
 }
 
-static bool shows_hazard(const struct hazard_context *context, const struct results_record *record,
-                         const struct hazard *hazard)
-{
-    for (uint32_t i = 0; i < record->facts.n_findings; i++) {
-        const char *number = record->findings[i].hazard;
-        if (hazard_numbers_include(hazard->numbers, number) &&
-            hazard_identify(context, number) == hazard) {
-            return true;
-        }
-    }
-    return false;
-}
-
 // Repeats the crashes with invariant checks, which name the causes of the bad outcomes.
 static void add_observed_risks(struct advice *advice)
 {
@@ -158,7 +145,7 @@ static void add_observed_risks(struct advice *advice)
         for (uint32_t i = 0; i < trial.n_records; i++) {
             const struct results_record *record = trial.records[i];
             runs += record != NULL && results_record_outcome(record) != MODEL_OUTCOME_FINISHED &&
-                    shows_hazard(&context, record, hazard);
+                    results_record_shows(&context, record, hazard);
         }
         if (runs > 0 && hazard_report_find(&advice->risks, hazard) == NULL) {
             struct hazard_finding finding;

@@ -172,20 +172,6 @@ static void judge(struct campaign_paired *paired)
 
 // --- causes of new failures ----------------------------------------------------------------------
 
-static bool shows_hazard(const struct hazard_context *context, const struct results_record *record,
-                         const struct hazard *hazard)
-{
-    for (uint32_t i = 0; i < record->facts.n_findings; i++) {
-        const char *number = record->findings[i].hazard;
-
-        if (hazard_numbers_include(hazard->numbers, number) &&
-            hazard_identify(context, number) == hazard) {
-            return true;
-        }
-    }
-    return false;
-}
-
 // Returns the new failures that show a hazard. One that is not known to fail jobs counts only if it
 // is much rarer in finished runs.
 static uint32_t count_caused(const struct campaign_paired *paired,
@@ -195,7 +181,7 @@ static uint32_t count_caused(const struct campaign_paired *paired,
     uint32_t in_finished = 0;
 
     for (uint32_t i = 0; i < paired->n_pairs; i++) {
-        if (!shows_hazard(context, &paired->sample->many.runs[i].record, hazard)) {
+        if (!results_record_shows(context, &paired->sample->many.runs[i].record, hazard)) {
             continue;
         }
         if (value_of(&paired->sample->crashes[i], SCENARIO_MEASURE_OUTCOME) == 0) {

@@ -117,3 +117,16 @@ void results_record_release(struct results_record *record)
     free(record->memory);
     memset(record, 0, sizeof(*record));
 }
+
+bool results_record_shows(const struct hazard_context *context, const struct results_record *record,
+                          const struct hazard *hazard)
+{
+    for (uint32_t i = 0; i < record->facts.n_findings; i++) {
+        const char *number = record->findings[i].hazard;
+        if (hazard_numbers_include(hazard->numbers, number) &&
+            hazard_identify(context, number) == hazard) {
+            return true;
+        }
+    }
+    return false;
+}

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "flink/hazards/catalogue.h"
 #include "results/run/columns.h"
 #include "results/run/run.h"
 #include "util/text.h"
@@ -62,5 +63,8 @@ void results_record_write(const struct results_run *run, struct results_text *by
 // cases.
 bool results_record_read(struct results_record *record, const void *bytes, size_t size);
 void results_record_release(struct results_record *record); // accepts a zeroed one
+// Whether one of the run's findings is due to this hazard.
+bool results_record_shows(const struct hazard_context *context, const struct results_record *record,
+                          const struct hazard *hazard);
 
 #endif

@@ -12,7 +12,6 @@
 #define POLICY_PREFIX "recoup." // the loader rejects unknown keys below it
 #define REDACTED "redacted"
 #define KEY_SIZE 256u
-#define WORD_ENDS " \t\"'"
 
 static bool is_simulated(const char *key)
 {
@@ -22,25 +21,13 @@ static bool is_simulated(const char *key)
                              strncmp(key, POLICY_PREFIX, strlen(POLICY_PREFIX)) == 0;
 }
 
-static bool has_xrs(const char *value)
-{
-    for (const char *at = value; *at != '\0'; at += strspn(at, WORD_ENDS)) {
-        size_t size = strcspn(at, WORD_ENDS);
-        if (size == strlen("-Xrs") && strncmp(at, "-Xrs", size) == 0) {
-            return true;
-        }
-        at += size;
-    }
-    return false;
-}
-
 // Returns the replacement of a value, or NULL if the value may stay.
 static const char *replacement(const char *path, const char *value)
 {
     bool has_section = strncmp(path, SECTION ".", strlen(SECTION ".")) == 0;
     const char *key = has_section ? path + strlen(SECTION ".") : path;
     if (scenario_choice_index(SCENARIO_JVM_KEYS, key, false) >= 0) {
-        return has_xrs(value) ? "-Xrs" : REDACTED;
+        return scenario_flink_has_xrs(value) ? "-Xrs" : REDACTED;
     }
     bool is_option = has_section || scenario_flink_keys_find(key) != NULL;
     return is_option && !is_simulated(key) ? REDACTED : NULL;
