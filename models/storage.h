@@ -59,6 +59,8 @@ uint64_t storage_durable_event(const struct model_world *w, uint32_t incarnation
 uint32_t storage_file_count(const struct model_world *w);
 const char *storage_file_name(const struct model_world *w, uint32_t file);
 uint64_t storage_file_size(const struct model_world *w, uint32_t file);  // visible bytes
+// The incarnation that wrote the file.
+uint32_t storage_file_writer(const struct model_world *w, uint32_t file);
 // Makes the functions around here show what this leading master found when it listed and read the
 // files of those before it that were cut off; 0: what is there now. A file that it cannot have
 // seen, or that is its own, is hidden then.

@@ -48,7 +48,7 @@ struct model_reference {
     bool gap;              // a file is missing in the sequence of names
     uint32_t damaged;      // files cut short
     uint64_t records;
-    uint32_t *readable; // per incarnation: last event of a readable Finished record of it
+    uint32_t *readable; // per incarnation: see reference_readable_event
     uint32_t readable_capacity;
     // With invariants on: the state that follows, by the active order of replay [0], and by the
     // order of the log [1] where that is another.
@@ -62,7 +62,8 @@ struct model_reference {
 bool reference_file_name(const struct model_world *w, const char *name, uint64_t *epoch,
                          uint64_t *index);
 
-// The last event of an incarnation of which a Finished record is readable, 0: none.
+// A lower bound of the last readable event of an incarnation, from its Finished and Reset records.
+// 0: none.
 uint32_t reference_readable_event(const struct model_world *w, uint32_t incarnation);
 
 // Fills `limits` with, per stage, the place up to which finishes count after the trim of the active

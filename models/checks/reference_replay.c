@@ -515,6 +515,17 @@ static void reference_snapshot_record(struct reference_cursor *c)
 }
 
 // Resets and initializations, on each picture.
+// A reset is an event of its writer, and comes after every event that was read so far.
+static void reference_raise_by_reset(const struct reference_cursor *c)
+{
+    struct model_reference *reference = c->w->invariants.reference;
+    uint32_t writer = storage_file_writer(c->w, c->file);
+
+    if (!reference->has_shadow && writer < reference->readable_capacity) {
+        reference->readable[writer]++;
+    }
+}
+
 static void reference_small_record(struct reference_cursor *c)
 {
     SIM_ASSERT(c->type == REFERENCE_RESET || c->type == REFERENCE_INITIALIZED);
@@ -529,6 +540,9 @@ static void reference_small_record(struct reference_cursor *c)
         if (c->ended) {
             reference_fail(c);
         }
+    }
+    if (c->type == REFERENCE_RESET) {
+        reference_raise_by_reset(c);
     }
 }
 

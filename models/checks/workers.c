@@ -127,6 +127,10 @@ static bool still_wanted(struct model_world *w, uint32_t attempt)
     const struct invariant_taking *taking;
     uint8_t state = w->subtasks[a->gid].state;
 
+    // Once a newer attempt has finished, consumers may have read it, even if it is lost again.
+    if (w->invariants.own->held[a->gid] != (attempt | INVARIANT_TAKEN)) {
+        return false;
+    }
     if (index == 0 || a->cause != MODEL_CAUSE_WORKER_LATE ||
         (state != MODEL_SUBTASK_WAITING && state != MODEL_SUBTASK_READY)) {
         return false;

@@ -66,6 +66,25 @@ class CombinedFaults(unittest.TestCase):
         self.assertIn("worker", str(self.result("timeout-expires-while-master-frozen")
                                     ["lost_work_by_cause"]))
 
+    def test_woken_master_replaces_listed_file(self):
+        self.assertEqual({hazard for _, hazard in
+                          self.violations("woken-master-replaces-listed-file")}, {"H16"})
+
+    def test_only_resets_after_recovery(self):
+        self.assertLessEqual({("R2", "H19"), ("T10", "H19")},
+                             self.violations("only-resets-after-recovery"))
+
+    def test_late_report_of_superseded_attempt(self):
+        name = "late-report-of-superseded-attempt"
+        self.assertEqual(self.violations(name), set())
+        # Dropping a late partition is still a violation if no newer attempt has finished.
+        changes = ("config.recoup.recovery.late-report=release", "cluster.slots=1",
+                   "faults.0.at=130s", "faults.0.for=110s", "faults.1.at=20min",
+                   "job.stages.s1.parallelism=20", "job.stages.s1.duration=5s")
+        done = run(name, "--format", "json", *(f"--set={change}" for change in changes))
+        self.assertIn(("W3", "H30"), {(f["invariant"], f["hazard"])
+                                      for f in json.loads(done.stdout)["findings"]})
+
     def test_a_run_does_not_depend_on_old_memory(self):
         results = {run("replay-reads-padding", env={"MALLOC_PERTURB_": byte}).stdout
                    for byte in ("0", "1", "85", "254")}

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
-name: unexplained-T10
-about: "Invariant T10 is violated: 1 subtasks of stage s2 consumed other attempts than those held at the end; the first is s2[2], attempt 4."
+name: only-resets-after-recovery
+about: The second JobManager records only resets, and the third restores a subtask that the second had reset.
 config: {
   execution.batch.job-recovery.enabled: true,
   execution.batch.job-recovery.snapshot.min-pause: 0 s,

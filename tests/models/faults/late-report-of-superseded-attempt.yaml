@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
-name: unexplained-W3
-about: "Invariant W3 is violated: worker 1 reports the output of s1[2] late, and is told to drop it although nobody has begun to make it anew."
+name: late-report-of-superseded-attempt
+about: A partition is reported late, after a newer attempt of its subtask has finished and was lost.
 config: {
   execution.batch.job-recovery.enabled: true,
   restart-strategy.type: fixed-delay,

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
-name: unexplained-S3
-about: "Invariant S3 is violated: divergence: master 3 replays 1 subtasks otherwise than the reference model; the first is s0[0], attempt 0, which is held."
+name: woken-master-replaces-listed-file
+about: A frozen JobManager wakes and replaces an event file after its successor has listed it.
 config: {
   execution.batch.job-recovery.enabled: true,
   execution.batch.adaptive.auto-parallelism.max-parallelism: 12}
