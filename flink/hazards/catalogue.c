@@ -50,6 +50,9 @@ const struct hazard *hazard_find(const char *name)
 
 bool hazard_numbers_include(const char *numbers, const char *number)
 {
+    if (number == NULL) {
+        return false;
+    }
     for (const char *at = numbers; at != NULL && *at != '\0'; at += strspn(at, " ")) {
         size_t size = strcspn(at, " ");
         if (strlen(number) == size && toupper((unsigned char)number[0]) == at[0] &&
@@ -153,7 +156,7 @@ static bool evaluate(struct hazard_check *check)
 
 const struct hazard *hazard_identify(const struct hazard_context *context, const char *number)
 {
-    for (uint32_t i = 0, n = hazard_count(); number != NULL && i < n; i++) {
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct hazard *hazard = hazard_at(i);
         if (!hazard_numbers_include(hazard->numbers, number)) {
             continue;

@@ -125,7 +125,7 @@ uint32_t hazard_count(void);
 const struct hazard *hazard_at(uint32_t index);
 // The entry with this name, in any case; NULL if there is none.
 const struct hazard *hazard_find(const char *name);
-// Whether `number`, in any case, is a word of `numbers`, which may be NULL.
+// Whether `number`, in any case, is a word of `numbers`. Either may be NULL.
 bool hazard_numbers_include(const char *numbers, const char *number);
 // Copies an entry's first H-number into `number` and returns it; NULL if it has none.
 #define HAZARD_NUMBER_SIZE 8u

@@ -327,6 +327,14 @@ static void programs_read_the_same(void **state)
     config_release(&file);
 }
 
+// An unexplained violation has no hazard number, and explain asks about it all the same.
+static void an_unexplained_violation_matches_no_rule(void **state)
+{
+    (void)state;
+    assert_true(hazard_numbers_include("H7 H18", "h18"));
+    assert_false(hazard_numbers_include("H7 H18", NULL));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -340,6 +348,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(people_read_where_what_and_the_line),
         cmocka_unit_test(a_nested_line_is_written_as_it_is_nested),
         cmocka_unit_test(programs_read_the_same),
+        cmocka_unit_test(an_unexplained_violation_matches_no_rule),
     };
     return check_main(argc, argv, "hazards_lint", tests);
 }
