@@ -189,12 +189,17 @@ def stage_of(name: str, values: dict[str, str], spent_ms: list[int]) -> dict[str
     inputs = [{'from': values[f'{edge}.from'],
                'pointwise': values[f'{edge}.exchange'] == 'pointwise'}
               for edge in items(values, f'{path}.inputs')]
+    if parallelism == 'auto' and not inputs:
+        raise PlanError(f'the source {name} needs a fixed parallelism to run on real Flink')
     source = None
     if f'{path}.source.splits' in values:
         source = {'splits': int(values[f'{path}.source.splits']),
                   'split_bytes': size(values[f'{path}.source.split-state']),
                   'snapshot': values[f'{path}.source.batch-snapshot'] == 'true',
                   'pull': values.get(f'{path}.source.assignment') == 'pull'}
+    elif not inputs:
+        # Flink needs a source here. With snapshots, it is recovered like a stage without one.
+        source = {'splits': len(spent_ms), 'split_bytes': 100, 'snapshot': True, 'pull': False}
     return {'name': name, 'parallelism': 0 if parallelism == 'auto' else int(parallelism),
             'durations_ms': spent_ms, 'output_bytes': size(values[f'{path}.output']),
             'source': source, 'inputs': inputs}
@@ -206,9 +211,14 @@ def faults_of(run: Simulated, values: dict[str, str]) -> tuple[Fault, ...]:
     ends = sorted(one.end_us for one in run.finished())
     losses = [failover['at_ns'] for failover in run.result['failovers']]
     strikes = sorted(one['at_ns'] for one in run.result['faults'] if one['fired'])
-    for index, struck in enumerate(run.result['faults']):
-        if struck['kind'] not in STRIKES or not struck['fired']:
+    for index, struck in sorted(enumerate(run.result['faults']),
+                                key=lambda numbered: numbered[1]['at_ns'] or 0):
+        if not struck['fired'] or f'faults.{index}.fail' in values:
             continue
+        endless = values.get(f'faults.{index}.for', 'never') == 'never'
+        if struck['kind'] not in STRIKES or (struck['kind'] == 'freeze' and endless):
+            raise PlanError(f'fault {index} ({struck["kind"]}) cannot be injected into real Flink; '
+                            'use kill, terminate, restart, or freeze with a duration')
         at_us = struck['at_ns'] / 1000
         since = [end for end in ends if before_us < end <= at_us]
         target, _, number = struck['target'].partition(' ')
