@@ -1,8 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The targets have the same dependencies as the folders; see docs/architecture.md.
+# The targets have the same dependencies as the folders; see docs/internals/architecture.md.
 cmake_minimum_required(VERSION 3.21)
-project(recoup VERSION 0.2.0 LANGUAGES C)
+project(recoup VERSION 0.2.0 LANGUAGES NONE)
+if(SKBUILD AND NOT SKBUILD_PROJECT_VERSION VERSION_EQUAL PROJECT_VERSION)
+    message(FATAL_ERROR "pyproject.toml and CMakeLists.txt must have the same version")
+endif()
 
 if(PROJECT_IS_TOP_LEVEL)
     set(RECOUP_WHOLE ON)
@@ -30,12 +33,15 @@ else()
 endif()
 option(RECOUP_CORE_ONLY "Build the simulator's core and recoup_fingerprints alone" OFF)
 option(RECOUP_HOST "Build the host for real files and clocks, where libuv is found" ON)
+option(RECOUP_PLAY "Build the browser simulator for recoup play (needs Emscripten)" OFF)
 
+list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/cmake)
+include(RecoupRequirements)
+enable_language(C)
 set(CMAKE_C_STANDARD 11)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
-list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/cmake)
 include(RecoupLto)
 include(RecoupTargets)
 include(RecoupInstall)

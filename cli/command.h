@@ -130,6 +130,7 @@ extern const struct cli_command cli_postmortem;
 extern const struct cli_command cli_curve;
 extern const struct cli_command cli_fuzz;
 extern const struct cli_command cli_explore;
+extern const struct cli_command cli_examples;
 extern const struct cli_command cli_lint;
 extern const struct cli_command cli_check;
 extern const struct cli_command cli_bless;

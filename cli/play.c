@@ -2,13 +2,13 @@
 //
 // `recoup play`: a page that simulates a scenario and lets one change it.
 #define _XOPEN_SOURCE 700
-#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "cli/advisor.h"
 #include "cli/output.h"
+#include "cli/shipped.h"
 #include "cli/overrides.h"
 #include "cli/program.h"
 #include "results/play/page.h"
@@ -25,33 +25,13 @@ static const struct cli_option play_options[] = {
     {"set", "PATH=VALUE", CLI_TEXT, true, "change one value: cluster.workers=50"},
 };
 
-// Where the simulator for browsers lies, seen from the folder of the program: beside its build
-// folder, and as it is installed.
-static const char *const modules[] = {"/../play/recoup-play.js",
-                                      "/../share/recoup/play/recoup-play.js"};
-
 static bool read_module(struct results_text *module)
 {
-    char folder[PATH_MAX];
-    ssize_t n = readlink("/proc/self/exe", folder, sizeof(folder) - 1);
-    char *slash;
+    char path[CLI_PATH_SIZE];
 
-    if (n <= 0) {
-        return false;
-    }
-    folder[n] = '\0';
-    slash = strrchr(folder, '/');
-    for (size_t i = 0; slash != NULL && i < sizeof(modules) / sizeof(modules[0]); i++) {
-        char path[PATH_MAX + 64];
-
-        *slash = '\0';
-        (void)snprintf(path, sizeof(path), "%s%s", folder, modules[i]);
-        results_text_clear(module);
-        if (util_input_read_file(path, RESULTS_TEXT_MAX, module).error == UTIL_INPUT_OK) {
-            return module->size > 0;
-        }
-    }
-    return false;
+    return cli_shipped_path("play/recoup-play.js", path) &&
+           util_input_read_file(path, RESULTS_TEXT_MAX, module).error == UTIL_INPUT_OK &&
+           module->size > 0;
 }
 
 static void choose_path(const struct cli_arguments *arguments, struct results_text *path)
@@ -180,8 +160,9 @@ static int play_execute(const struct cli_program *program, const struct cli_argu
         code = allowed(results_text_string(&path));
     }
     if (code == CLI_DONE && !read_module(&module)) {
-        cli_complain("the simulator for browsers is not here; scripts/play-module makes it (with "
-                     "emscripten), packages bring it along");
+        cli_complain("this build has no browser simulator. In the source folder, run one of:\n"
+                     "  scripts/run --with-play\n"
+                     "  pip install . -C cmake.define.RECOUP_PLAY=ON  # needs Emscripten");
         code = CLI_OUTSIDE;
     }
     if (code == CLI_DONE) {

@@ -38,7 +38,7 @@ const struct cli_command *const *cli_commands(void)
         &cli_advise,  &cli_import, &cli_postmortem, &cli_run,   &cli_curve, &cli_sweep,
         &cli_merge,   &cli_report, &cli_recommend,  &cli_check, &cli_bless, &cli_diff,
         &cli_explain, &cli_lint,   &cli_list,       &cli_store, &cli_play,  &cli_fuzz,
-        &cli_explore, &cli_help,   NULL};
+        &cli_explore, &cli_examples, &cli_help, NULL};
 
     return commands;
 }
@@ -95,7 +95,7 @@ static int unknown_command(const char *name)
     if (strcmp(name, "init") == 0) {
         cli_complain("there is no init command. To get started:\n"
                      "  recoup import ARCHIVE -o job.yaml  # create a scenario from a past job\n"
-                     "  recoup list scenarios              # or choose a bundled example\n"
+                     "  recoup examples                    # or copy the example files\n"
                      "  recoup sweep job.yaml              # tune it; no sweep file is needed");
         return CLI_USAGE;
     }

@@ -16,8 +16,6 @@
 #include "cli/output.h"
 #include "util/json.h"
 
-#define SHIPPED_FOLDER "/share/recoup/scenarios/"
-
 // The program's own file, into CLI_PATH_SIZE bytes. Where /proc is not mounted, as in an empty
 // container, the kernel's note of what was executed tells. False where neither does.
 static bool find_program(char *path)
@@ -36,21 +34,28 @@ static bool find_program(char *path)
     return executed != NULL && realpath(executed, path) != NULL;
 }
 
-// The folder above the one that holds the program. False where the system does not tell.
-static bool find_prefix(char *path)
+bool cli_shipped_path(const char *name, char path[CLI_PATH_SIZE])
 {
-    if (!find_program(path)) {
+    char folder[CLI_PATH_SIZE];
+
+    if (!find_program(folder)) {
         return false;
     }
+    // A build has share/ next to the program, and an installation has it next to bin/.
     for (int up = 0; up < 2; up++) {
-        char *slash = strrchr(path, '/');
+        char *slash = strrchr(folder, '/');
 
         if (slash == NULL) {
             return false;
         }
         *slash = '\0';
+        if (snprintf(path, CLI_PATH_SIZE, "%s/share/recoup/%s", folder, name) <
+                (int)CLI_PATH_SIZE &&
+            access(path, R_OK) == 0) {
+            return true;
+        }
     }
-    return true;
+    return false;
 }
 
 // A name below the shipped folder; what leads out of it is none.
@@ -61,13 +66,13 @@ static bool is_name(const char *word)
 
 // Sets *found to the path of what `word` names, with or without its .yaml, or to NULL. False when
 // memory is out.
-static bool find(const char *prefix, const char *word, char **found)
+static bool find(const char *folder, const char *word, char **found)
 {
     struct results_text path;
     bool there;
 
     results_text_init(&path);
-    results_text_format(&path, "%s" SHIPPED_FOLDER "%s", prefix, word);
+    results_text_format(&path, "%s%s", folder, word);
     there = !path.failed && access(results_text_string(&path), R_OK) == 0;
     if (!there) {
         results_text_add(&path, ".yaml");
@@ -81,7 +86,7 @@ static bool find(const char *prefix, const char *word, char **found)
 
 bool cli_shipped_resolve(struct cli_arguments *arguments)
 {
-    char prefix[CLI_PATH_SIZE];
+    char folder[CLI_PATH_SIZE];
     bool known = false;
 
     for (uint32_t i = 0; i < arguments->n_words; i++) {
@@ -91,11 +96,11 @@ bool cli_shipped_resolve(struct cli_arguments *arguments)
         if (!is_name(word) || access(word, F_OK) == 0) {
             continue;
         }
-        if (!known && !find_prefix(prefix)) {
+        if (!known && !cli_shipped_folder(folder)) {
             return true;
         }
         known = true;
-        if (!find(prefix, word, &path)) {
+        if (!find(folder, word, &path)) {
             return false;
         }
         if (path != NULL) {
@@ -108,15 +113,7 @@ bool cli_shipped_resolve(struct cli_arguments *arguments)
 
 bool cli_shipped_folder(char path[CLI_PATH_SIZE])
 {
-    const size_t size = CLI_PATH_SIZE;
-    size_t used;
-
-    if (!find_prefix(path)) {
-        return false;
-    }
-    used = strlen(path);
-    return snprintf(path + used, size - used, "%s", SHIPPED_FOLDER) < (int)(size - used) &&
-           access(path, R_OK) == 0;
+    return cli_shipped_path("scenarios/", path);
 }
 
 // "tpcds/q72-defaults" of the whole path.
@@ -167,8 +164,7 @@ int cli_shipped_list(bool as_json)
     int code;
 
     if (!cli_shipped_folder(folder)) {
-        cli_complain("no scenarios are installed beside this program; its sources have them in "
-                     "scenarios/");
+        cli_complain("the bundled scenarios are missing from share/recoup; reinstall Recoup");
         return CLI_OUTSIDE;
     }
     results_text_init(&text);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The scenarios that are installed with the program, by their names: tpcds/q72-defaults is
-// share/recoup/scenarios/tpcds/q72-defaults.yaml beside the folder of the program.
+// Finds the files that are bundled with the program, in a build folder or in an installation.
+// The name tpcds/q72-defaults stands for share/recoup/scenarios/tpcds/q72-defaults.yaml.
 #ifndef RECOUP_CLI_SHIPPED_H
 #define RECOUP_CLI_SHIPPED_H
 
@@ -14,7 +14,9 @@
 // False when memory is out.
 bool cli_shipped_resolve(struct cli_arguments *arguments);
 
-// The folder of the shipped scenarios. False where there is none, as in a build folder.
+// The path of share/recoup/NAME. False if it does not exist.
+bool cli_shipped_path(const char *name, char path[CLI_PATH_SIZE]);
+// The folder of the bundled scenarios, with a final slash. False if it does not exist.
 bool cli_shipped_folder(char path[CLI_PATH_SIZE]);
 // `recoup list scenarios`: name and question of each, as text or as JSON. Returns an exit code.
 int cli_shipped_list(bool json);

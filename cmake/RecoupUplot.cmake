@@ -40,9 +40,9 @@ function(recoup_uplot folder out)
        AND EXISTS ${package}/LICENSE)
         set(${out} ${package} PARENT_SCOPE)
     elseif(RECOUP_UPLOT STREQUAL "ON")
-        message(WARNING "uPlot is not to be had through npm; figures of the report will not zoom. "
-            "Remove ${stamp} to ask again.")
+        message(WARNING "uPlot is not available through npm, so reports will have no Explore "
+            "button. Remove ${stamp} to try again.")
     else()
-        message(STATUS "uPlot is not to be had through npm: figures of the report will not zoom")
+        message(STATUS "uPlot is not available through npm, so reports will have no Explore button")
     endif()
 endfunction()

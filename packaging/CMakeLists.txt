@@ -1,8 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The component "program": recoup, the scenarios that it finds by name, its manual and licences.
+# The component "program": recoup, its scenarios and examples, its man pages and licences.
 if(NOT RECOUP_INSTALL)
     return()
+endif()
+if(SKBUILD)
+    # A wheel installs its data folder into the environment's prefix.
+    set(CMAKE_INSTALL_BINDIR ${SKBUILD_DATA_DIR}/bin)
+    set(CMAKE_INSTALL_DATADIR ${SKBUILD_DATA_DIR}/share)
+    set(CMAKE_INSTALL_MANDIR ${SKBUILD_DATA_DIR}/share/man)
+    set(bundled ${SKBUILD_DATA_DIR}/share/recoup)
+else()
+    set(bundled share/recoup)
 endif()
 install(CODE "
     if(NOT EXISTS \"$<TARGET_FILE:recoup>\")
@@ -21,9 +30,10 @@ file(GLOB_RECURSE scenarios RELATIVE ${shipped} CONFIGURE_DEPENDS
     ${shipped}/*.yaml ${shipped}/*.csv ${shipped}/*.json ${shipped}/README.md)
 foreach(scenario ${scenarios})
     get_filename_component(folder ${scenario} DIRECTORY)
-    install(FILES ${shipped}/${scenario} DESTINATION share/recoup/scenarios/${folder}
+    install(FILES ${shipped}/${scenario} DESTINATION ${bundled}/scenarios/${folder}
         COMPONENT program)
 endforeach()
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/examples DESTINATION ${bundled} COMPONENT program)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSES/Apache-2.0.txt
     ${PROJECT_SOURCE_DIR}/LICENSES/GPL-3.0-or-later.txt
     DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/recoup COMPONENT program)
@@ -34,7 +44,7 @@ foreach(library libc6 libgsl libjansson liblz4 libsnappy libsqlite3 libstdc++-12
         DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/recoup COMPONENT program OPTIONAL)
 endforeach()
 # The simulator for browsers, where scripts/play-module has made it: `recoup play` looks for it here.
-install(FILES ${PROJECT_SOURCE_DIR}/build/play/recoup-play.js DESTINATION share/recoup/play
+install(FILES ${PROJECT_SOURCE_DIR}/build/play/recoup-play.js DESTINATION ${bundled}/play
     COMPONENT program OPTIONAL)
 add_subdirectory(manual)
 add_subdirectory(portable)

@@ -5,7 +5,7 @@
 set(CPACK_PACKAGE_NAME recoup)
 set(CPACK_PACKAGE_VENDOR Recoup)
 set(CPACK_PACKAGE_CONTACT "Recoup maintainers <maintainers@recoup.invalid>")
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "what the death of its master costs a batch job")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "simulator for Apache Flink's batch job recovery")
 set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR}/dist)
 set(CPACK_GENERATOR "DEB;TGZ")
 set(CPACK_COMPONENTS_ALL program library)
@@ -28,10 +28,9 @@ set(CPACK_DEBIAN_LIBRARY_PACKAGE_SECTION libdevel)
 set(CPACK_DEBIAN_LIBRARY_PACKAGE_CONTROL_EXTRA ${CMAKE_CURRENT_SOURCE_DIR}/debian/triggers)
 set(CPACK_DEBIAN_LIBRARY_PACKAGE_DEPENDS "libxxhash-dev, libuv1-dev")
 set(CPACK_COMPONENT_PROGRAM_DESCRIPTION
-"When the master of a long batch job dies, how much finished work comes back,
-and what does that protection cost? Recoup simulates the cluster in virtual
-time around the real code that records a job's events and recovers from them.
-Its first subject is Apache Flink's recovery of batch jobs.")
+"Recoup estimates how much work a Flink batch job loses when its JobManager
+fails, and recommends settings that reduce the loss. It runs real recovery code
+in a deterministic simulation and does not need a cluster.")
 set(CPACK_COMPONENT_LIBRARY_DESCRIPTION
 "A batch master links librecoup to record its job's events on a file system and
 to rebuild the job after a crash. Headers, shared and static libraries.")

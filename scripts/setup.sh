@@ -5,7 +5,7 @@
 
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P)
 jobs=$(getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2)
-trap 'echo "interrupted; run the same command again to go on" >&2; exit 130' INT
+trap 'echo "Interrupted. Run the same command to continue." >&2; exit 130' INT
 trap 'exit 143' TERM
 
 say() {
@@ -37,7 +37,7 @@ as_root() {
 # install_packages KIND...: installs what is missing, or says how and ends with exit code 2.
 install_packages() {
     if ! command -v dpkg-query >/dev/null 2>&1; then
-        say "not a Debian system: install what corresponds to scripts/packages.txt yourself"
+        say "This is not Debian. Install the equivalents of scripts/packages.txt yourself."
         return 0
     fi
     missing=$(missing_packages "$@" | tr '\n' ' ')
@@ -55,7 +55,7 @@ install_one() {
 
 install_missing() {
     if [ "$(id -u)" -ne 0 ] && ! sudo -n true >/dev/null 2>&1; then
-        say "packages are missing, and installing them needs root; run this, then try again:"
+        say "Packages are missing, and installing them needs root. Run this and try again:"
         say ""
         say "    sudo apt-get update && sudo apt-get install -y --no-install-recommends $missing"
         exit 2

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Recoup from Python: what the death of its master costs a batch job.
+"""Python interface to Recoup, a simulator for Apache Flink's batch job recovery.
 
     import recoup
     result = recoup.run('q72.yaml', set={'cluster.workers': 50})
     database, frame = recoup.sweep('pause.yaml')
 
-A scenario or sweep is a file, or one that is installed with the program: 'tpcds/q72-defaults'.
-The program does all the work; `recoup --help` and its manual pages say what the results mean.
+A scenario or sweep is a file, or the name of a bundled one, such as 'tpcds/q72-defaults'.
+The functions call the program `recoup`. Its manual describes the results.
 """
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ File = Union[str, 'os.PathLike[str]']
 
 
 class Sweep(NamedTuple):
-    """What a sweep leaves: its database and, where pandas is installed, all runs in it."""
+    """The database of a sweep and, if pandas is installed, a data frame of its runs."""
 
     database: Path
     frame: Optional[pandas.DataFrame]
@@ -55,9 +55,9 @@ def run(scenario: File, *, set: Optional[Mapping[str, object]] = None,
     set     changes values by their paths: {'cluster.workers': 50, 'ha.detect': '5 s'}.
             A Path is relative to the working directory, a string to the scenario's folder.
     faults  adds faults: [{'at': '95 s', 'kill': 'master'}]
-    seed    seed of all chance, instead of the scenario's
+    seed    replaces the scenario's random seed
 
-    Times are in ns. An expectation that is not met, or a broken invariant, is part of the result
+    Times are in ns. Unmet expectations and invariant violations are part of the result
     ('expectations', 'findings'). Raises InvalidInput, with the program's message, when the scenario
     or a value is invalid, and RecoupError when it could not be run.
     """
@@ -74,13 +74,12 @@ def run(scenario: File, *, set: Optional[Mapping[str, object]] = None,
 
 def sweep(sweep: File, database: Optional[File] = None, *, jobs: Optional[int] = None,
           where: Optional[str] = None) -> Sweep:
-    """Makes all runs of a sweep file and returns the database and, with pandas, its runs.
+    """Runs a sweep and returns its database and, with pandas, a data frame of its runs.
 
-    database  the SQLite file that takes them; by default the sweep's name with .db, in the working
-              directory. What is done there is not done again, so that a sweep that was interrupted
-              goes on with the same call.
-    jobs      worker processes; one per processor by default
-    where     only points for which this holds: 'flush-interval < 10 s'
+    database  the SQLite file for the results. The default is the sweep's name with .db, in the
+              working directory. Repeat the call to resume an interrupted sweep.
+    jobs      the number of processes; one per processor by default
+    where     selects points by a condition: 'flush-interval < 10 s'
 
     Progress goes to standard error. Raises as run() does.
     """

@@ -18,7 +18,7 @@ USAGE = 2
 
 
 class RecoupError(Exception):
-    """The program left no result. `code` is its exit code, the text what it said."""
+    """The program produced no result. `code` is its exit code."""
 
     def __init__(self, code: int, message: str) -> None:
         super().__init__(message or f'recoup ended with exit code {code}')

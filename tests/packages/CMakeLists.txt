@@ -10,7 +10,7 @@ set(common --source ${PROJECT_SOURCE_DIR} --build ${PROJECT_BINARY_DIR} --packag
 add_test(NAME packages.made COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/make.py
     ${common})
 set_tests_properties(packages.made PROPERTIES FIXTURES_SETUP packages)
-foreach(name programs python elsewhere from_git recipes)
+foreach(name programs python pip manual elsewhere from_git recipes)
     add_test(NAME packages.${name} COMMAND Python3::Interpreter
         ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py ${common})
     set_tests_properties(packages.${name} PROPERTIES FIXTURES_REQUIRED packages

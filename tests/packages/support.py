@@ -68,9 +68,7 @@ def make_packages(source, build, out):
     run(['cpack', '--config', build / 'CPackConfig.cmake', '-B', out], cwd=build)
     shutil.rmtree(out / '_CPack_Packages')
     archive, = out.glob('recoup-*.tar.gz')
-    # The modules come from Debian's packages, for its own interpreter.
-    python = '/usr/bin/python3' if os.path.exists('/usr/bin/python3') else sys.executable
-    run([python, source / 'packaging' / 'wheel.py', archive, out])
+    run([source / 'packaging' / 'wheel' / 'build.sh', archive, out])
 
 
 def copy_sources(source, out):

@@ -4,6 +4,6 @@
 if(NOT RECOUP_SANITIZE)
     add_test(NAME play.page COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_play.py
         --recoup $<TARGET_FILE:recoup> --source ${PROJECT_SOURCE_DIR}
-        --module ${PROJECT_BINARY_DIR}/../play/recoup-play.js)
+        --module ${PROJECT_SOURCE_DIR}/build/play/recoup-play.js)
     set_tests_properties(play.page PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)
 endif()

@@ -1,0 +1,49 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Names all missing system packages at once, with the command that installs them.
+
+function(recoup_check_requirements)
+    # Pairs of a pkg-config module and its Debian package.
+    set(libraries libxxhash libxxhash-dev)
+    if(NOT RECOUP_LIBRARY_ONLY)
+        list(APPEND libraries yaml-0.1 libyaml-dev)
+    endif()
+    if(NOT RECOUP_LIBRARY_ONLY AND NOT RECOUP_CORE_ONLY)
+        list(APPEND libraries gsl libgsl-dev jansson libjansson-dev liblz4 liblz4-dev
+            snappy libsnappy-dev sqlite3 libsqlite3-dev libzstd libzstd-dev zlib zlib1g-dev)
+    endif()
+
+    set(missing "")
+    find_program(compiler NAMES cc gcc clang NO_CACHE)
+    if(NOT compiler AND NOT CMAKE_C_COMPILER AND NOT DEFINED ENV{CC})
+        list(APPEND missing build-essential)
+    endif()
+    find_package(PkgConfig QUIET)
+    if(NOT PKG_CONFIG_FOUND)
+        list(APPEND missing pkg-config)
+    endif()
+    while(libraries)
+        list(POP_FRONT libraries module package)
+        unset(REQUIREMENT_FOUND CACHE)
+        if(PKG_CONFIG_FOUND)
+            pkg_check_modules(REQUIREMENT QUIET ${module})
+        endif()
+        if(NOT REQUIREMENT_FOUND)
+            list(APPEND missing ${package})
+        endif()
+    endwhile()
+    find_program(emscripten emcc NO_CACHE)
+    if(RECOUP_PLAY AND NOT emscripten)
+        list(APPEND missing emscripten)
+    endif()
+
+    if(missing)
+        list(JOIN missing " " packages)
+        message(FATAL_ERROR "Recoup needs system packages that are not installed. "
+            "On Debian or Ubuntu, run this command and try again:\n"
+            "  sudo apt-get install ${packages}\n"
+            "On other systems, install the development packages of the same libraries.")
+    endif()
+endfunction()
+
+recoup_check_requirements()

@@ -1,0 +1,43 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""pip builds and installs Recoup from a git URL, and names missing system libraries."""
+import json
+import os
+import subprocess
+import sys
+
+from support import expect, main, run
+from test_from_git import repository
+
+
+def missing_libraries(pip, source, folder):
+    (folder / 'no-libraries').mkdir()
+    done = subprocess.run([*pip, source], text=True, capture_output=True, check=False,
+                          env={**os.environ, 'PKG_CONFIG_LIBDIR': str(folder / 'no-libraries')})
+    expect(done.returncode != 0 and
+           'sudo apt-get install libxxhash-dev libyaml-dev libgsl-dev' in done.stderr,
+           done.stdout + done.stderr)
+
+
+def test(build, folder):
+    source, programs = folder / 'recoup', folder / 'environment' / 'bin'
+    repository(build, source)
+    run([sys.executable, '-m', 'venv', programs.parent])
+    pip = [programs / 'pip', 'install', '--disable-pip-version-check']
+    missing_libraries(pip, source, folder)
+    # Other tests cover the optimized build, which takes three times as long.
+    run([*pip, f'git+{source.as_uri()}'],
+        extra={'SKBUILD_CMAKE_DEFINE': 'CMAKE_C_FLAGS_RELEASE=-O0 -DNDEBUG;RECOUP_LTO=OFF;'
+                                       'RECOUP_UPLOT=OFF'})
+    run([programs / 'recoup', 'examples', folder / 'examples'])
+    command = ['run', 'my-job.yaml', '--format', 'json']
+    expected = json.loads(run([build.folder / 'recoup', *command], cwd=folder / 'examples'))
+    script = 'import recoup; print(recoup.run("my-job.yaml")["fingerprint"])'
+    found = run([programs / 'python', '-c', script], cwd=folder / 'examples').strip()
+    expect(found == expected['fingerprint'], found)
+    run([programs / 'recoup', 'run', 'tpcds/q72-defaults'], cwd=folder)
+    return 'installed the program and the module'
+
+
+if __name__ == '__main__':
+    main(test)
