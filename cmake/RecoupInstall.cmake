@@ -4,7 +4,7 @@
 # <recoup/...>, static and shared libraries, and the targets recoup::recoup, recoup::host,
 # recoup::recoup_static, recoup::host_static and recoup::testing. The shared libraries export the
 # functions of the public headers and nothing else, under a version that names the ABI.
-# docs/compatibility.md tells the rule. packaging/library/ installs what is noted here.
+# docs/reference/compatibility.md tells the rule. packaging/library/ installs what is noted here.
 include(GNUInstallDirs)
 
 # The version that last broke programs linked against the shared libraries.

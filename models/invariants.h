@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The oracles, on in every run unless a benchmark turns them off. They look at the truth of the
-// world, never at the library's memory alone. Ids: docs/invariants.md. A violation becomes a
-// finding; the run goes on.
+// world, never at the library's memory alone. Ids: docs/internals/architecture.md. A violation
+// becomes a finding; the run goes on.
 #ifndef RECOUP_MODELS_INVARIANTS_H
 #define RECOUP_MODELS_INVARIANTS_H
 
@@ -18,7 +18,7 @@ struct model_invariant_info {
     const char *id; // "S1"
     const char *sentence;
     const char *hazards; // hazards that explain it under flink-1.20: "H9 H19", "" for none
-    bool checked;        // some function of models/ can report it; see docs/invariants.md
+    bool checked;        // some function of models/ can report it
 };
 uint32_t model_invariant_count(void);
 const struct model_invariant_info *model_invariant_info(uint32_t index);

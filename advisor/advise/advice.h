@@ -92,7 +92,7 @@ void advice_print_warnings(const struct advice *advice, struct results_page *pag
 void advice_print_not_modelled(const struct advice *advice, struct results_page *page);
 // Writes suppressions, risks and not_modelled into the open JSON object.
 void advice_caveats_json(const struct advice *advice, struct results_json *json);
-// Appends the advice as one JSON object; see docs/advise.md.
+// Appends the advice as one JSON object; see docs/results.md.
 void advice_json(const struct advice *advice, struct results_text *text);
 
 #endif

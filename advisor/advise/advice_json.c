@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The advice as JSON. docs/advise.md describes the fields.
+// The advice as JSON. docs/results.md describes the fields.
 #include "advisor/advise/advice.h"
 #include "flink/hazards/print.h"
 

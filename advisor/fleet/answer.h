@@ -118,7 +118,7 @@ int64_t fleet_whole(double value);
 // Appends the answer as text.
 void fleet_text(const struct fleet_answer *answer, const struct results_style *style,
                 struct results_text *text);
-// Appends the answer as one JSON object; see docs/fleet.md.
+// Appends the answer as one JSON object; see docs/results.md.
 void fleet_json(const struct fleet_answer *answer, struct results_text *text);
 
 #endif

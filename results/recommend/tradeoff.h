@@ -104,7 +104,7 @@ void tradeoff_print_table(const struct tradeoff *tradeoff, struct results_page *
 // Appends the whole screen.
 void tradeoff_print(const struct tradeoff *tradeoff, const struct tradeoff_changes *changes,
                     struct results_page *page);
-// Appends the same as one JSON object; see docs/recommend.md.
+// Appends the same as one JSON object; see docs/results.md.
 void tradeoff_json(const struct tradeoff *tradeoff, const struct tradeoff_changes *changes,
                    struct results_text *text);
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The trade-off as JSON. docs/recommend.md describes the fields.
+// The trade-off as JSON. docs/results.md describes the fields.
 #include "flink/hazards/print.h"
 #include "results/recommend/tradeoff.h"
 

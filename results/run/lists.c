@@ -61,7 +61,7 @@ int results_list_metrics_markdown(FILE *out)
         "What a run measures. The name is used in `expect` and in sweeps, the column is that of "
         "the\n"
         "table `run` of a result database (lost work by cause stands in the table `lost_work`).\n"
-        "Definitions that need more than a sentence are in [results.md](results.md). This file is\n"
+        "[Concepts](../concepts.md) defines the main quantities. This file is\n"
         "generated: `recoup list metrics --format markdown`.\n"
         "\n"
         "| metric | column | unit | better | definition |\n"

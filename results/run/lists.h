@@ -10,7 +10,7 @@
 
 // The invariants that a run checks, with the hazards that explain a violation under flink-1.20.
 int results_list_invariants(FILE *out, bool json);
-// docs/metrics.md.
+// docs/reference/metrics.md.
 int results_list_metrics_markdown(FILE *out);
 
 #endif

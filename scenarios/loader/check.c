@@ -8,8 +8,8 @@
 #include "sim/law.h"
 #include "sim/time_units.h"
 
-// What one run may hold, and what it takes for each (docs/benchmarks.md; a split's owner, its
-// scratch, its place in the lists of attempts).
+// What one run may hold, and what it takes for each (docs/internals/benchmarks.md; a split's owner,
+// its scratch, its place in the lists of attempts).
 #define SUBTASKS_MAX UINT64_C(50000000)
 #define SUBTASK_BYTES UINT64_C(220)
 #define SPLITS_MAX UINT64_C(200000000)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The option table: every key of a scenario file, once. The parser, the defaults, the bounds,
-// `recoup list options`, docs/scenario-reference.md and scenarios/schema.json all come from it.
+// `recoup list options`, docs/reference/scenario.md and scenarios/schema.json all come from it.
 #ifndef RECOUP_SCENARIOS_LOADER_OPTIONS_H
 #define RECOUP_SCENARIOS_LOADER_OPTIONS_H
 
@@ -101,7 +101,7 @@ const char *scenario_section_title(enum scenario_section section);  // "One stag
 const char *scenario_type_text(enum scenario_type type);            // "duration"
 
 // The whole table: keys, types, bounds, defaults, presets' values, policies, sources. `markdown` is
-// docs/scenario-reference.md, `schema` is scenarios/schema.json, both complete. All printing
+// docs/reference/scenario.md, `schema` is scenarios/schema.json, both complete. All printing
 // functions return 0, or -1 when writing to `out` failed.
 int scenario_options_print_text(FILE *out);
 int scenario_options_print_markdown(FILE *out);

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Job and cluster of a recorded run; docs/real-input.md describes the derivation.
+# Job and cluster of a recorded run; scenarios/tpcds/README.md describes the derivation.
 # Source: Spark event log nds_q72_dataproc_2_2 of NVIDIA/spark-rapids-tools (Apache-2.0),
 # query 72 of NDS (derived from TPC-DS): 18 stages, 1441 tasks, measured 70.2 s.
 version: 1

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Job and cluster of a recorded run; docs/real-input.md describes the derivation.
+# Job and cluster of a recorded run; scenarios/tpcds/README.md describes the derivation.
 # Source: Spark event log nds_q88_photon_db_13_3 of NVIDIA/spark-rapids-tools (Apache-2.0),
 # query 88 of NDS (derived from TPC-DS): 26 stages, 3472 tasks, measured 248.7 s.
 version: 1

@@ -11,7 +11,7 @@ import sys
 import unittest
 
 RECOUP, ROOT = sys.argv[1:3]
-TIMER = 'docs/explain-example.yaml'
+TIMER = 'docs/examples/worker-timer.yaml'
 DEFAULTS = 'scenarios/defaults.yaml'
 
 

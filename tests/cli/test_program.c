@@ -298,7 +298,7 @@ static void every_list_prints(void **state)
 static void docs_metrics_is_what_the_program_prints(void **state)
 {
     struct support_program p;
-    char *committed = support_content(RECOUP_SOURCE_DIR "/docs/metrics.md");
+    char *committed = support_content(RECOUP_SOURCE_DIR "/docs/reference/metrics.md");
 
     (void)state;
     support_program_call(&p, CALL("list", "metrics", "--format", "markdown"));

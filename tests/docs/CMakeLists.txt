@@ -11,6 +11,8 @@ if(NOT RECOUP_SANITIZE)
         ${CMAKE_CURRENT_SOURCE_DIR}/commands.py --recoup $<TARGET_FILE:recoup> ${example}
         ${PROJECT_SOURCE_DIR})
 endif()
+add_test(NAME docs.links COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/links.py
+    ${PROJECT_SOURCE_DIR})
 add_test(NAME docs.queries COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/queries.py
     $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
 # It makes about a thousand runs, which only an optimized build can afford.

@@ -1,50 +1,67 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs the commands of README.md, docs/ and scenarios/README.md, and compares what they print.
+"""Runs the commands of the manual and of `recoup COMMAND --help` as they are written.
 
-    commands.py --recoup BINARY [--example BINARY] ROOT [--update]
+    commands.py --recoup BINARY [--example BINARY] [--only PAGE]... [--update] ROOT
 
-A block that starts with ```console is run: lines that begin with "$ " are commands for sh, the
-lines up to the next command are what standard output must be. A line "..." stands for any number
-of lines; a command without lines after it may print anything. A block ```console exit=2 expects
-that exit code of its last command, and standard error counts as output, too. Commands run in a
-folder of their own that sees scenarios/, scripts/ and docs/ of ROOT, and BINARY as
-build/release/recoup. --example is seen as build/release/examples/NAME; without it docs/embedding.md
-is left out. --update writes the real output into the blocks instead of comparing.
+In a ```console block, a line that starts with "$ " is a command, and the lines after it are its
+standard output. "..." stands for any number of lines, and a command without lines may print
+anything. The last command of a block marked ```console exit=N must exit with N, and all others
+with 0. A help example must exit with 0, unless its comment says "exit code N".
+
+The README and the tutorial start in an empty folder. Other pages and each command's help start in
+a copy of the examples. --only selects pages, or "help". --update rewrites the output. It keeps the
+number of paragraphs before a final "...", and leaves other output with "..." unchanged.
 """
 import argparse
-import glob
+import concurrent.futures
 import os
+import pathlib
 import re
 import subprocess
 import sys
 import tempfile
 
 BLOCK = re.compile(r'^```console(?: exit=(\d+))?\n(.*?)^```$', re.MULTILINE | re.DOTALL)
-SEEN = ('scenarios', 'scripts', 'docs')
-COMMAND_SECONDS_MAX = 900  # only ends what hangs, on the slowest machine
+START_EMPTY = ('README.md', 'docs/tutorial.md')
+NEEDS_EXAMPLE = 'docs/library/embedding.md'
+TIMEOUT_S = 900  # only ends a command that hangs
 
 
-def documents(root):
-    named = [os.path.join(root, 'README.md'), os.path.join(root, 'CONTRIBUTING.md'),
-             os.path.join(root, 'scenarios', 'README.md')]
-    return [path for path in named + sorted(glob.glob(os.path.join(root, 'docs', '*.md')))
-            if os.path.exists(path)]
+class Shell:
+    """Runs commands one by one, and keeps the working directory between them."""
+
+    def __init__(self, folder, programs, with_examples):
+        self.state = folder / 'cwd'
+        (folder / 'bin').mkdir()
+        (folder / 'work').mkdir()
+        for program in programs:
+            (folder / 'bin' / program.name).symlink_to(program)
+        self.state.write_text(str(folder / 'work'))
+        self.environment = dict(os.environ, NO_COLOR='1', LC_ALL='C.UTF-8', STATE=str(self.state),
+                                PATH=f'{folder / "bin"}:{os.environ["PATH"]}')
+        self.environment.pop('GITHUB_ACTIONS', None)
+        if with_examples:
+            self.run('recoup examples .').check_returncode()
+
+    def run(self, command):
+        script = f'{command}\ncode=$?; pwd > "$STATE"; exit $code'
+        return subprocess.run(['sh', '-c', script], cwd=self.state.read_text().rstrip('\n'),
+                              env=self.environment, text=True, stdin=subprocess.DEVNULL,
+                              capture_output=True, timeout=TIMEOUT_S, check=False)
 
 
 def steps(block):
-    """[(command, expected lines)] of a block."""
     found = []
     for line in block.splitlines():
         if line.startswith('$ '):
             found.append((line[2:], []))
-        elif found:
+        else:
             found[-1][1].append(line)
     return found
 
 
 def matches(lines, expected):
-    """Whether lines are as expected, where "..." stands for any number of lines."""
     if not expected:
         return not lines
     if expected[0] == '...':
@@ -52,83 +69,93 @@ def matches(lines, expected):
     return bool(lines) and lines[0] == expected[0] and matches(lines[1:], expected[1:])
 
 
-def run(command, folder, with_errors):
-    environment = dict(os.environ, NO_COLOR='1', LC_ALL='C.UTF-8')
-    return subprocess.run(['sh', '-c', command], cwd=folder, env=environment, text=True,
-                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                          stderr=subprocess.STDOUT if with_errors else subprocess.PIPE,
-                          timeout=COMMAND_SECONDS_MAX)
+def updated(lines, expected):
+    if not expected or '...' in expected[:-1]:
+        return expected
+    if expected[-1] != '...':
+        return lines
+    paragraphs = '\n'.join(lines).split('\n\n')[:expected.count('') + 1]
+    return [*'\n\n'.join(paragraphs).split('\n'), '...']
 
 
-class Checker:
-    def __init__(self, folder, root, update):
-        self.folder, self.root, self.update = folder, root, update
-        self.commands, self.bad = 0, 0
+def wrong_exit(command, done, code):
+    if done.returncode == code:
+        return []
+    return [f'{command}\nexits with {done.returncode}, not {code}:\n{done.stdout}{done.stderr}']
 
-    def complain(self, path, line, message):
-        self.bad += 1
-        print('%s:%d: %s' % (os.path.relpath(path, self.root), line, message))
 
-    def check_block(self, path, line, block, code):
-        """The block with its real output."""
-        written = []
-        found = steps(block)
-        for i, (command, expected) in enumerate(found):
-            wanted = code if i == len(found) - 1 else 0
-            done = run(command, self.folder, wanted != 0)
-            self.commands += 1
-            lines = done.stdout.rstrip('\n').split('\n') if done.stdout else []
-            written.append('$ ' + command)
-            written += lines if expected and '...' not in expected else expected
-            if done.returncode != wanted:
-                self.complain(path, line, '"%s" ended with %d, not %d\n%s'
-                              % (command, done.returncode, wanted, done.stderr or ''))
-            elif expected and not matches(lines, expected) and not self.update:
-                self.complain(path, line, '"%s" prints something else than the text shows; '
-                              'tests/docs/commands.py --update writes it:\n%s'
-                              % (command, done.stdout))
-        return '\n'.join(written) + '\n'
+def check_page(shell, path, update):
+    """Returns the number of commands and the problems."""
+    text = path.read_text(encoding='utf-8')
+    commands, problems = [], []
 
-    def check_document(self, path):
-        with open(path, encoding='utf-8') as stream:
-            text = stream.read()
+    def check_block(block):
+        written, found = [], steps(block[2])
+        for number, (command, expected) in enumerate(found, 1):
+            done = shell.run(command)
+            commands.append(command)
+            lines = done.stdout.splitlines()
+            problems.extend(wrong_exit(command, done, int(block[1] or 0) * (number == len(found))))
+            expected = updated(lines, expected) if update else expected
+            if expected and not matches(lines, expected):
+                problems.append(f'{command}\nprints other output (try --update):\n{done.stdout}')
+            written += [f'$ {command}', *expected]
+        return '\n'.join([block[0].partition('\n')[0], *written, '```'])
 
-        def replace(match):
-            line = text.count('\n', 0, match.start()) + 1
-            block = self.check_block(path, line, match.group(2), int(match.group(1) or 0))
-            head = match.group(0).split('\n', 1)[0]
-            return '%s\n%s```' % (head, block)
-        renewed = BLOCK.sub(replace, text)
-        if self.update and renewed != text:
-            with open(path, 'w', encoding='utf-8') as stream:
-                stream.write(renewed)
+    renewed = BLOCK.sub(check_block, text)
+    if renewed != text:
+        path.write_text(renewed, encoding='utf-8')
+    return len(commands), [f'{path}: {problem}' for problem in problems]
+
+
+def check_help(shell, name):
+    examples = shell.run(f'recoup {name} --help').stdout.partition('\nExamples:\n')[2]
+    found = re.findall(r'((?:^  #.*\n)*)^  ([^#\n].*)$', examples.replace('\\\n', ''), re.MULTILINE)
+    problems = [] if found else ['no examples']
+    for comment, command in found:
+        code = re.search(r'exit code (\d+)', comment)
+        problems += wrong_exit(command, shell.run(command), int(code[1]) if code else 0)
+    return len(found), [f'recoup {name} --help: {problem}' for problem in problems]
+
+
+def check(arguments, name):
+    programs = [path.resolve() for path in (arguments.recoup, arguments.example) if path]
+    with tempfile.TemporaryDirectory() as folder:
+        shell = Shell(pathlib.Path(folder), programs, name not in START_EMPTY)
+        if name.endswith('.md'):
+            return check_page(shell, arguments.root / name, arguments.update)
+        return check_help(shell, name)
+
+
+def selection(arguments):
+    """Pages and names of commands."""
+    root = arguments.root
+    paths = [*root.glob('*.md'), *root.glob('docs/**/*.md'), *root.glob('scenarios/**/*.md')]
+    pages = sorted(str(path.relative_to(root)) for path in paths)
+    names = arguments.only or [page for page in pages + ['help']
+                               if arguments.example or page != NEEDS_EXAMPLE]
+    if 'help' in names:
+        overview = subprocess.check_output([arguments.recoup, '--help'], text=True)
+        commands = re.findall(r'^  ([a-z]+)  +[A-Z]', overview, re.MULTILINE)
+        assert {'run', 'help'} <= set(commands), overview
+        names += [command for command in commands if command != 'help']
+    return names
 
 
 def main():
-    parser = argparse.ArgumentParser(description='Run the commands of the documentation.')
-    parser.add_argument('root')
-    parser.add_argument('--recoup', required=True)
-    parser.add_argument('--example')
+    parser = argparse.ArgumentParser(description=__doc__.partition('\n')[0])
+    parser.add_argument('root', type=pathlib.Path)
+    parser.add_argument('--recoup', required=True, type=pathlib.Path)
+    parser.add_argument('--example', type=pathlib.Path)
+    parser.add_argument('--only', action='append', metavar='PAGE')
     parser.add_argument('--update', action='store_true')
     arguments = parser.parse_args()
-    root = os.path.abspath(arguments.root)
-    with tempfile.TemporaryDirectory() as folder:
-        for name in SEEN:
-            os.symlink(os.path.join(root, name), os.path.join(folder, name))
-        os.makedirs(os.path.join(folder, 'build', 'release'))
-        os.symlink(os.path.abspath(arguments.recoup),
-                   os.path.join(folder, 'build', 'release', 'recoup'))
-        if arguments.example:
-            os.makedirs(os.path.join(folder, 'build', 'release', 'examples'))
-            os.symlink(os.path.abspath(arguments.example),
-                       os.path.join(folder, 'build', 'release', 'examples',
-                                    os.path.basename(arguments.example)))
-        checker = Checker(folder, root, arguments.update)
-        for path in documents(root):
-            if arguments.example or os.path.basename(path) != 'embedding.md':
-                checker.check_document(path)
-    print('%d commands, %d not as told' % (checker.commands, checker.bad))
-    return 1 if checker.bad or not checker.commands else 0
+    with concurrent.futures.ThreadPoolExecutor(2) as pool:
+        results = list(pool.map(lambda name: check(arguments, name), selection(arguments)))
+    problems = [problem for _, found in results for problem in found]
+    commands = sum(count for count, _ in results)
+    print(*problems, f'{commands} commands, {len(problems)} problems', sep='\n')
+    return 1 if problems or not commands else 0
 
 
 if __name__ == '__main__':

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The ten queries of docs/results.md work: on a small sweep each runs and gives rows.
+"""The queries of docs/results.md work: on a small sweep each runs and gives rows.
 
     queries.py RECOUP ROOT
 
@@ -15,7 +15,7 @@ import subprocess
 import sys
 import tempfile
 
-QUERIES = 10
+QUERIES = 4
 
 
 def queries(root):

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks the tables and conclusions of docs/sweeps-shipped.md, and that the bundled sweeps exit 0.
+"""Checks the tables and conclusions of scenarios/sweeps/README.md, and that those sweeps exit 0.
 
     sweeps.py --recoup PROGRAM [--update] [--all] ROOT
 
@@ -125,7 +125,7 @@ def main():
     parser.add_argument('--all', action='store_true')
     parser.add_argument('root', type=pathlib.Path)
     arguments = parser.parse_args()
-    page = arguments.root / 'docs' / 'sweeps-shipped.md'
+    page = arguments.root / 'scenarios' / 'sweeps' / 'README.md'
     old = page.read_text(encoding='utf-8')
     tables, problems = {}, []
     with tempfile.TemporaryDirectory() as folder:

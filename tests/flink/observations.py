@@ -40,7 +40,7 @@ def main():
     runs = [run for campaign in campaigns.values() for run in campaign]
     headline = page.headline(scores, runs)
     pages = {'README.md': filled('README.md', accuracy=headline),
-             'docs/flink.md': filled('docs/flink.md', accuracy=headline,
+             'docs/accuracy.md': filled('docs/accuracy.md', accuracy=headline,
                                      blind=page.blind_summary(runs),
                                      fitted=page.fitted_summary(scores, replayed, outages)),
              'validation/flink/results.md': page.results(scores, campaigns, known)}

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# docs/disk-format.md against the library: a decoder written from the document alone reads what the
-# library has written, whole and damaged, and both must say the same.
+# docs/library/disk-format.md against the library: a decoder written from the document alone reads
+# what the library has written, whole and damaged, and both must say the same.
 add_executable(format_stores stores.c)
 target_link_libraries(format_stores PRIVATE testing_support)
 add_executable(format_answers answers.c)

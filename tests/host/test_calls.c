@@ -2,9 +2,9 @@
 //
 // Every system call that the real host makes for a job of three masters fails once, or stalls once:
 // the first call, the second, and so on until a job ends before its turn comes. Each has the
-// outcome that docs/runbook.md promises: the job goes on, protection that is lost comes back by
-// itself, and whatever a master dies of, the next one has all that was acknowledged. Each job is a
-// process of its own, several at a time, since most of the time they wait to try again.
+// outcome that docs/library/operations.md promises: the job goes on, protection that is lost comes
+// back by itself, and whatever a master dies of, the next one has all that was acknowledged. Each
+// job is a process of its own, several at a time, since most of the time they wait to try again.
 //
 //     host_test_calls --stall SECONDS    real stalls instead; scripts/stall-check runs it
 #define _GNU_SOURCE

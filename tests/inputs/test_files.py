@@ -132,7 +132,7 @@ class Files(unittest.TestCase):
 
     def test_the_manual_states_every_limit(self):
         header = (ROOT / 'util' / 'input' / 'limits.h').read_text(encoding='utf-8')
-        manual = (ROOT / 'docs' / 'limits.md').read_text(encoding='utf-8')
+        manual = (ROOT / 'docs/reference/limits.md').read_text(encoding='utf-8')
         limits = re.findall(r'#define (LIMIT_\w+) (\d+)', header)
         self.assertGreater(len(limits), 10)
         for name, value in limits:

@@ -8,7 +8,7 @@
 With --release FOLDER is made first: the library alone, in the way of a release.
 A program is built by pkg-config (shared and static) and the example by find_package; all are run.
 The shared libraries export the functions of the public headers and nothing else, with a version,
-and have the soname that docs/compatibility.md tells.
+and have the soname that docs/reference/compatibility.md tells.
 """
 import argparse
 import os

@@ -5,12 +5,13 @@
 
 # These check the sources or the test tools, so their result is the same in every build.
 set(source_tests
-    "lint\\..*" tidy.files ".*\\.finds_planted_sins" scenarios.schema install.old_sqlite_is_refused
+    "lint\\..*" tidy.files docs.links
+    ".*\\.finds_planted_sins" scenarios.schema install.old_sqlite_is_refused
     campaign.script_fails_when_it_should validation.targets_fail_when_they_should
     flink.fails_when_it_should)
 # These start first, roughly longest first, so that no core idles at the end of a run.
 set(slow_tests
-    lint.c "packages\\..*" play.page install.release_of_gcc validation.targets
+    lint.c docs.commands "packages\\..*" play.page install.release_of_gcc validation.targets
     validation.closed_forms sweep.command format.read_alike campaign.purpose
     "determinism\\..*" models.test_properties compatibility.fuzz_database report.page
     campaign.tpcds flink.observations campaign.upstream report.command fleet.folders

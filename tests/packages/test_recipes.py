@@ -71,7 +71,7 @@ def gitlab(job, folder):
 
 
 def pre_commit(job, _):
-    recipe = section(job.build, 'Before the commit')
+    recipe = section(job.build, 'pre-commit')
     hook = (job.build.source / '.pre-commit-hooks.yaml').read_text()
     expect('rev: main' in recipe, 'the hook is taken from a branch that exists')
     names = re.findall(r'^- id: (\S+)$', hook, re.MULTILINE)
@@ -84,8 +84,8 @@ def pre_commit(job, _):
 
 
 def embedding(job, folder):
-    """The steps of docs/embedding.md behind the first, which installs and builds."""
-    text = (job.build.source / 'docs' / 'embedding.md').read_text()
+    """The steps of docs/library/embedding.md behind the first, which installs and builds."""
+    text = (job.build.source / 'docs' / 'library' / 'embedding.md').read_text()
     steps = re.search(r"^```sh\nscripts/run [^\n]*\n(.*?)^```$", text,
                       re.MULTILINE | re.DOTALL).group(1)
     expect(steps.count('\n') == 4, 'steps: %s' % steps)

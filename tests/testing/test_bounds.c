@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The bounds of docs/runbook.md hold: what may wait, when THROTTLE comes and goes, how much may
-// still come after it, and how late DURABLE is.
+// The bounds of docs/library/operations.md hold: what may wait, when THROTTLE comes and goes, how
+// much may still come after it, and how late DURABLE is.
 #include "recovery/testing/crash.h"
 #include "tests/testing/support_engine.h"
 

@@ -30,7 +30,7 @@ validation_program(queues sim_support)
 if(RECOUP_SANITIZE OR RECOUP_COVERAGE)
     set(runs --share 12)
 else()
-    set(runs --check ${PROJECT_SOURCE_DIR}/docs/validation.md)
+    set(runs --check ${PROJECT_SOURCE_DIR}/validation/closed-forms.md)
 endif()
 # Thousands of runs, whose numbers a sanitized build would only give again.
 if(NOT RECOUP_SANITIZE)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The limits of all input readers. docs/limits.md explains them, and a test compares the two.
+// The limits of all input readers. docs/reference/limits.md explains them, and a test compares the
+// two.
 #ifndef RECOUP_UTIL_INPUT_LIMITS_H
 #define RECOUP_UTIL_INPUT_LIMITS_H
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The option table as text, JSON and Markdown (docs/scenario-reference.md).
+// The option table as text, JSON and Markdown (docs/reference/scenario.md).
 #include <inttypes.h>
 #include <string.h>
 

@@ -185,7 +185,7 @@ int scenario_sweep_print_axes(const struct scenario_sweep *sweep, FILE *out);
 size_t scenario_point_command(const struct scenario_point *point, uint64_t seed, char *text,
                               size_t size);
 
-// Every key of a sweep file: as text, as docs/sweep-reference.md, as the JSON Schema
+// Every key of a sweep file: as text, as docs/reference/sweep.md, as the JSON Schema
 // scenarios/sweep-schema.json (`recoup list sweep`). 0 or -1.
 int scenario_sweep_print_keys(FILE *out);
 int scenario_sweep_print_markdown(FILE *out);

@@ -39,10 +39,10 @@ static void check_file(const char *path, int (*print)(FILE *out), const char *ho
 static void ReferenceIsUpToDate(void **state)
 {
     (void)state;
-    check_file(RECOUP_SOURCE_DIR "/docs/scenario-reference.md", scenario_options_print_markdown,
-               "recoup list options --format markdown > docs/scenario-reference.md");
-    check_file(RECOUP_SOURCE_DIR "/docs/sweep-reference.md", scenario_sweep_print_markdown,
-               "recoup list sweep --format markdown > docs/sweep-reference.md");
+    check_file(RECOUP_SOURCE_DIR "/docs/reference/scenario.md", scenario_options_print_markdown,
+               "recoup list options --format markdown > docs/reference/scenario.md");
+    check_file(RECOUP_SOURCE_DIR "/docs/reference/sweep.md", scenario_sweep_print_markdown,
+               "recoup list sweep --format markdown > docs/reference/sweep.md");
 }
 
 static void SchemaIsUpToDate(void **state)

@@ -460,7 +460,7 @@ static void TheManualsExamplesLoad(void **state)
         at = end + 3;
         count++;
     }
-    assert_true(count >= 7);
+    assert_true(count >= 3);
     free(text);
 }
 

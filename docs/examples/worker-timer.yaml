@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
-name: timer
+name: worker-timer
 about: Why does a job fail long after its JobManager was replaced?
 profile: flink-1.20
 preset: standalone-zookeeper
