@@ -34,15 +34,15 @@ int64_t import_telling_ns(const struct import_simulated *simulated)
 const char *import_assumption_text(enum import_assumption assumption)
 {
     static const char *const texts[IMPORT_ASSUMPTIONS] = {
-        [IMPORT_ASSUMES_RECOVERY] = "job recovery is on",
+        [IMPORT_ASSUMES_RECOVERY] = "job recovery is enabled",
         [IMPORT_ASSUMES_AUTO] = "Flink decided the parallelism at run time",
         [IMPORT_ASSUMES_SNAPSHOTS] = "a file source, which can snapshot its splits",
         [IMPORT_ASSUMES_NO_SNAPSHOTS] = "a source that cannot snapshot its splits",
         [IMPORT_ASSUMES_INPUT_FORMAT] = "an InputFormat source",
         [IMPORT_ASSUMES_SPLITS] = "one split per source subtask",
-        [IMPORT_ASSUMES_EVEN] = "subtasks of a stage take equally long",
+        [IMPORT_ASSUMES_EVEN] = "all subtasks of a stage take equally long",
         [IMPORT_ASSUMES_CLUSTER] = "the job filled the cluster at its peak",
-        [IMPORT_ASSUMES_EDGES] = "a stage waited for what had ended",
+        [IMPORT_ASSUMES_EDGES] = "a stage depends on all stages that ended before it",
     };
 
     return texts[assumption];

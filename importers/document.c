@@ -50,7 +50,7 @@ static bool admit(struct import_json *json, const char *text, size_t size)
             "the JSON needs more than the limit of " LIMIT_TEXT(LIMIT_JSON_MIB) " MiB of memory";
     } else if (json->memory_bytes >
                LIMIT_MIB(LIMIT_JSON_FREE_MIB) + LIMIT_JSON_RATIO * json->text_bytes) {
-        json->problem = "the JSON has too many values: the limit of memory is " LIMIT_TEXT(
+        json->problem = "the JSON has too many values; the memory limit is " LIMIT_TEXT(
             LIMIT_JSON_FREE_MIB) " MiB plus " LIMIT_TEXT(LIMIT_JSON_RATIO) " times its size";
     }
     return json->problem == NULL;
@@ -67,12 +67,12 @@ static void explain(struct import_json *json, const json_error_t *error)
     enum json_error_code code = json_error_code(error);
     json->line = error->line > 0 ? (uint64_t)error->line : 0;
     json->column = error->column > 0 ? (uint64_t)error->column : 1;
-    json->problem = code == json_error_premature_end_of_input ? "no valid JSON: the text ends early"
+    json->problem = code == json_error_premature_end_of_input ? "invalid JSON: the text ends early"
                     : code == json_error_end_of_input_expected
-                        ? "no valid JSON: text follows the document"
-                    : code == json_error_invalid_utf8     ? "no valid JSON: the text is not UTF-8"
-                    : code == json_error_numeric_overflow ? "no valid JSON: a number is too large"
-                                                          : "no valid JSON: syntax error";
+                        ? "invalid JSON: text follows the document"
+                    : code == json_error_invalid_utf8     ? "invalid JSON: the text is not UTF-8"
+                    : code == json_error_numeric_overflow ? "invalid JSON: a number is too large"
+                                                          : "invalid JSON: syntax error";
 }
 
 static size_t give(void *into, size_t capacity, void *context)

@@ -366,7 +366,7 @@ bool import_open_archive(const char *path, const json_t *archive, json_t ***docu
     }
     if (*count == 0) {
         import_complain(errors, &(struct import_place){path, 0, 0},
-                        "the archive holds no vertex of a job");
+                        "the archive contains no job vertex");
     }
     return *count > 0;
 }

@@ -85,8 +85,8 @@ static bool write_file(struct importing *m, const char *path, const struct resul
         if (holds(path, text)) {
             return true;
         }
-        complain(m, path, "is there already, with something else in it; name another folder with "
-                          "-o, or move it away");
+        complain(m, path, "already exists with other content; move it, or specify another folder "
+                          "with -o");
         return false;
     }
     error = results_replace_file(path, text, m->request->unique);
@@ -104,7 +104,7 @@ static bool make_folder(struct importing *m)
         return true;
     }
     import_complain(m->errors, &(struct import_place){m->request->folder, 0, 0},
-                    "the folder cannot be made: %s", strerror(errno));
+                    "cannot create the folder: %s", strerror(errno));
     worsen(m, RESULTS_IMPORT_UNWRITTEN);
     return false;
 }
@@ -335,12 +335,13 @@ static void import_parts(struct importing *m)
         struct part *part = &m->parts[i];
 
         if (part->kind == IMPORT_STAGES_TABLE && !part->used) {
-            complain(m, part->path, "a table of stages needs that of their tasks beside it");
+            complain(m, part->path, "a table of stages needs a table of tasks; specify both files");
         } else if (part->kind == IMPORT_FLINK_VERTEX && !part->used) {
             if (count_parts(m, IMPORT_FLINK_JOB) == 0) {
                 import_answers(m, NULL, part->path);
             } else {
-                complain(m, part->path, "this vertex belongs to no job among the files");
+                complain(m, part->path, "this vertex belongs to none of the given jobs; add the "
+                                        "response of /jobs/ID");
             }
         }
     }
@@ -367,7 +368,8 @@ static void take_file(struct importing *m, const char *path, bool is_named)
         return;
     }
     if (m->request->kind != NULL && strcmp(m->request->kind, family_of(kind)) != 0) {
-        import_complain(m->errors, &(struct import_place){path, 0, 0}, "this is %s, of the kind %s",
+        import_complain(m->errors, &(struct import_place){path, 0, 0}, "this is %s, so its kind is "
+                                                                       "%s",
                         import_kind_text(kind), family_of(kind));
         worsen(m, RESULTS_IMPORT_INVALID);
     } else if (kind == IMPORT_FLINK_ARCHIVE) {
@@ -379,7 +381,7 @@ static void take_file(struct importing *m, const char *path, bool is_named)
         import_job_init(&job, kind);
         finish_job(m, &job, path, import_read_workflow(&job, path, document, m->errors));
     } else if (!is_named) {
-        complain(m, path, "this is not an archive; name the file itself to import it");
+        complain(m, path, "this is not an archive; specify the file itself to import it");
     } else {
         m->parts[m->n_parts++] = (struct part){path, kind, json_incref(document), false};
     }

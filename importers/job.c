@@ -109,7 +109,7 @@ uint32_t import_job_worker(struct import_job *job, const char *key)
         return index;
     }
     if (job->workers == MODEL_WORKERS_MAX) {
-        (void)fail(job, "more than 1,000,000 workers");
+        (void)fail(job, "more than 1,000,000 TaskManagers");
         return UINT32_MAX;
     }
     return remember(job, job->worker_keys, key, job->workers) ? job->workers++ : UINT32_MAX;

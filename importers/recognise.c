@@ -15,13 +15,13 @@
 const char *import_kind_text(enum import_kind kind)
 {
     static const char *const texts[] = {
-        [IMPORT_UNKNOWN] = "no recorded job",
-        [IMPORT_OTHER] = "no recorded job",
-        [IMPORT_FLINK_ARCHIVE] = "an archive of Flink's history server",
+        [IMPORT_UNKNOWN] = "not a recorded job",
+        [IMPORT_OTHER] = "not a recorded job",
+        [IMPORT_FLINK_ARCHIVE] = "a Flink history server archive",
         [IMPORT_FLINK_JOB] = "a job from Flink's REST API",
         [IMPORT_FLINK_VERTEX] = "a vertex of a job from Flink's REST API",
-        [IMPORT_SPARK] = "an event log of Spark",
-        [IMPORT_WFCOMMONS] = "a workflow of WfCommons",
+        [IMPORT_SPARK] = "a Spark event log",
+        [IMPORT_WFCOMMONS] = "a WfCommons workflow",
         [IMPORT_TASKS_TABLE] = "a table of tasks",
         [IMPORT_STAGES_TABLE] = "a table of stages",
     };
@@ -140,12 +140,12 @@ static const char *say_other(const char *head, size_t size)
     static const struct {
         const char *begin, *say;
     } answers[] = {
-        {"{\"errors\":", "this is an error that Flink's REST API answered; ask again for /jobs/ID"},
-        {"{\"jobs\":", "this is a list of jobs; ask Flink's REST API for /jobs/ID of one"},
-        {"{\"jid\":", "this is a part of what Flink's REST API knows of a job; ask for /jobs/ID"},
-        {"{\"plan\":", "this is a job's plan; ask Flink's REST API for /jobs/ID"},
-        {"{\"root-exception\":", "these are a job's exceptions; ask Flink's REST API for /jobs/ID"},
-        {"[{\"key\":", "this is a configuration of Flink; `recoup lint --config` reads it"},
+        {"{\"errors\":", "this is an error response from Flink's REST API; request /jobs/ID again"},
+        {"{\"jobs\":", "this is a list of jobs; request /jobs/ID for one of them"},
+        {"{\"jid\":", "this is only part of a job's details; request /jobs/ID"},
+        {"{\"plan\":", "this is a job's plan; request /jobs/ID instead"},
+        {"{\"root-exception\":", "these are a job's exceptions; request /jobs/ID instead"},
+        {"[{\"key\":", "this is a Flink configuration; check it with `recoup lint`"},
     };
     bool java = size > 16 && (memcmp(head + 8, "\xac\xed\0\5", 4) == 0 ||
                               memcmp(head + 12, "\xac\xed\0\5", 4) == 0);
@@ -155,10 +155,10 @@ static const char *say_other(const char *head, size_t size)
             return answers[i].say;
         }
     }
-    return java ? "this is of Flink's event log; `recoup store verify` reads its folder"
+    return java ? "this is part of Flink's event log; read its folder with `recoup store verify`"
            : strstr(head, "org.apache.flink.") != NULL
-               ? "this looks like a log of Flink's; `recoup postmortem` reads it"
-               : "no recorded job that recoup knows; `recoup import --help` lists them";
+               ? "this looks like a Flink log; analyse it with `recoup postmortem`"
+               : "this is not a recorded job; `recoup import --help` lists the supported formats";
 }
 
 static enum import_kind recognise(struct util_input *input, const char *path, json_t **json,

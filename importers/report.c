@@ -34,7 +34,7 @@ static void put_check(struct results_text *page, const struct import_report *r)
 
     results_text_format(page, "simulated %s", simulated_ns > 0
                                                   ? results_duration(simulated, simulated_ns)
-                                                  : "without an end");
+                                                  : "no end");
     if (recorded_ns > 0) {
         results_text_format(page, ", recorded %s", results_duration(recorded, recorded_ns));
     }
@@ -42,7 +42,7 @@ static void put_check(struct results_text *page, const struct import_report *r)
         double percent = difference_percent(r);
         bool equal = percent > -0.05 && percent < 0.05;
 
-        results_text_format(page, equal ? " (equal)" : " (%+.1f %%)", percent);
+        results_text_format(page, equal ? " (equal)" : " (%+.1f%%)", percent);
     }
 }
 
@@ -60,7 +60,7 @@ static void put_idle(struct results_text *page, const struct import_report *r)
         idle_ns = recorded_ns > r->simulated.makespan_ns ? recorded_ns - r->simulated.makespan_ns
                                                          : 0;
     }
-    results_text_format(page, "          no task explains %s of the recorded time\n",
+    results_text_format(page, "          idle time in the recorded job: %s (not simulated)\n",
                         results_percent(share, (uint64_t)idle_ns, (uint64_t)recorded_ns));
 }
 
@@ -87,8 +87,8 @@ static void put_setup(struct results_text *page, const struct import_job *job)
                                "scenario\n");
     }
     if (!job->exact && job->n_tasks > IMPORT_LISTED_MAX) {
-        results_text_add(page, "Note      times are averaged, except for the slowest subtasks; "
-                               "--exact keeps all\n");
+        results_text_add(page, "Note      durations are averaged, except the longest; --exact "
+                               "keeps them all\n");
     }
 }
 
@@ -99,9 +99,9 @@ static void put_notes(struct results_text *page, const struct import_report *r)
 
     if (job->taken_over) {
         results_text_format(page,
-                            "Note      its JobManager died, and the record begins behind that: no "
-                            "end to compare\n          with, and of %s subtask%s that had finished "
-                            "only how long they worked\n",
+                            "Note      the record starts after a JobManager failure, so the "
+                            "duration cannot be\n"
+                            "          compared, and %s recovered subtask%s may be too short\n",
                             results_count(count, job->recovered), job->recovered == 1 ? "" : "s");
     }
     if (job->repeated > 0 && !job->restarted && !job->taken_over) {
@@ -109,24 +109,26 @@ static void put_notes(struct results_text *page, const struct import_report *r)
                                   "speculatively\n",
                             results_count(count, job->repeated), job->repeated == 1 ? "" : "s");
     } else if (job->repeated > 0) {
-        results_text_format(page, "Note      this run failed over itself: %s%s subtask%s ran "
+        results_text_format(page, "Note      the recorded run had a failover: %s%s subtask%s ran "
                                   "more than once\n",
                             job->taken_over ? "at least " : "",
                             results_count(count, job->repeated), job->repeated == 1 ? "" : "s");
     } else if (job->restarted) {
-        results_text_add(page, "Note      this run failed over itself; its time contains that\n");
+        results_text_add(page, "Note      the recorded run had a failover, which its duration "
+                               "includes\n");
     }
     if (job->pipelined) {
-        results_text_add(page, "Note      it ran with pipelined exchanges, which Flink cannot "
-                               "recover; here they\n          are blocking\n");
+        results_text_add(page, "Note      the job used pipelined exchanges, which Flink cannot "
+                               "recover; the scenario\n"
+                               "          uses blocking exchanges\n");
     }
     if (job->is_hybrid) {
-        results_text_add(page, "Note      it ran with hybrid shuffle (hybrid_full or "
-                               "hybrid_selective), in which stages\n          overlap; here the "
-                               "exchanges are blocking\n");
+        results_text_add(page, "Note      the job used hybrid shuffle (hybrid_full or "
+                               "hybrid_selective), in which\n"
+                               "          stages overlap; the scenario uses blocking exchanges\n");
     }
     if (job->omitted_stages > 0) {
-        results_text_format(page, "Note      left out %s stage%s that failed, did not end or %s "
+        results_text_format(page, "Note      omitted %s stage%s that failed, did not end or %s "
                                   "cancelled\n",
                             results_count(count, job->omitted_stages),
                             job->omitted_stages == 1 ? "" : "s",
@@ -137,8 +139,8 @@ static void put_notes(struct results_text *page, const struct import_report *r)
                                "part); the job was larger\n");
     }
     if (job->unfinished) {
-        results_text_add(page, "Note      it did not finish, or the recording ends before; what "
-                               "had finished is here\n");
+        results_text_add(page, "Note      the job or its record is incomplete; only finished "
+                               "subtasks were imported\n");
     }
 }
 
@@ -164,7 +166,7 @@ static void put_assumed(struct results_text *page, const struct import_report *r
         results_text_format(page, "%s %s (line %" PRIu32 ")\n", head,
                             import_assumption_text((enum import_assumption)i), a->line);
         if (a->weighed) {
-            results_text_format(page, "            if not, a crash costs up to %s %s\n",
+            results_text_format(page, "            if not, a crash delays the job by up to %s %s\n",
                                 results_duration(effect, llabs(a->effect_ns)),
                                 a->effect_ns < 0 ? "less" : "more");
         } else {
@@ -175,7 +177,7 @@ static void put_assumed(struct results_text *page, const struct import_report *r
         told++;
     }
     if (small > 0) {
-        results_text_format(page, "%s %" PRIu32 "%s that move%s the answer by less than %s\n",
+        results_text_format(page, "%s %" PRIu32 "%s that change%s the delay by less than %s\n",
                             head, small, told > 0 ? " more" : "", small == 1 ? "s" : "",
                             results_duration(effect, telling_ns));
     }
@@ -198,23 +200,25 @@ void import_report(struct results_text *page, const struct import_report *r, boo
                                "check it before use\n");
     }
     results_text_format(page,
-                        "Wrote %s: %s stage%s, %s subtasks, %" PRIu32 " worker%s of %" PRIu32
-                        " slot%s\nCheck     ",
+                        "Wrote %s: %s stage%s, %s subtask%s, %" PRIu32 " TaskManager%s with "
+                        "%" PRIu32 " slot%s%s\n"
+                        "Duration  ",
                         r->path, results_count(stages, r->job->n_stages),
                         r->job->n_stages == 1 ? "" : "s", results_count(tasks, r->job->n_tasks),
-                        r->job->workers, r->job->workers == 1 ? "" : "s", r->job->slots,
-                        r->job->slots == 1 ? "" : "s");
+                        r->job->n_tasks == 1 ? "" : "s", r->job->workers,
+                        r->job->workers == 1 ? "" : "s", r->job->slots,
+                        r->job->slots == 1 ? "" : "s", r->job->workers == 1 ? "" : " each");
     put_check(page, r);
     results_text_char(page, '\n');
     put_idle(page, r);
-    results_text_add(page, "Read      durations, edges, parallelism, bytes; no SQL, host or user "
-                           "names kept\n");
+    results_text_add(page, "Imported  durations, edges, parallelism and bytes; no SQL, host or "
+                           "user names\n");
     put_setup(page, r->job);
     put_notes(page, r);
     put_assumed(page, r);
     results_text_add(page, r->job->config_file != NULL
                                ? "Next      recoup advise "
-                               : "Next      recoup advise --config YOUR-FLINK.yaml --job ");
+                               : "Next      recoup advise --config YOUR-FLINK.yaml ");
     results_shell_file(page, r->path);
     results_text_char(page, '\n');
 }

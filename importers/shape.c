@@ -72,8 +72,8 @@ static void count_tasks(struct import_job *job)
 }
 
 static const char forgotten[] =
-    "its JobManager died, and the file does not tell how long subtasks took that had finished "
-    "before; add the answers of /jobs/ID/vertices/VERTEX, or import another run";
+    "the record starts after a JobManager failure and lacks the durations of recovered subtasks; "
+    "add the responses of /jobs/ID/vertices/VERTEX, or import another run";
 
 static bool check_counts(const struct import_job *job, const char *path,
                          struct results_text *errors)
@@ -86,8 +86,8 @@ static bool check_counts(const struct import_job *job, const char *path,
         }
         if (stage->count == 0 || (stage->count < stage->parallelism && !job->restarted)) {
             import_complain(errors, &(struct import_place){path, 0, 0},
-                            "%s (stage %" PRIu32 " of the recording) has %" PRIu32
-                            " subtasks, but %" PRIu32 " that finished; import a run that finished",
+                            "%s (stage %" PRIu32 " of the record) has %" PRIu32 " subtasks, but "
+                            "only %" PRIu32 " finished; import a run that finished",
                             stage->name, i + 1, stage->parallelism, stage->count);
             return false;
         }
@@ -307,8 +307,7 @@ bool import_shape_find(struct import_shape *shape, struct import_job *job, const
     if (job->n_tasks == 0) {
         return complain(path, errors, job->taken_over
                                           ? forgotten
-                                          : "no subtask in it has finished; import a run that "
-                                            "finished");
+                                          : "no subtask has finished; import a run that finished");
     }
     if (!order_tasks(job)) {
         return false;
@@ -321,7 +320,8 @@ bool import_shape_find(struct import_shape *shape, struct import_job *job, const
     shape->makespan_ns = job->makespan_ns;
     shape->idle_ns = -1;
     if (timed && !find_times(job, shape)) {
-        return job->failed ? false : complain(path, errors, "its times are 73 years apart");
+        return job->failed ? false : complain(path, errors, "its timestamps are more than 73 years "
+                                                            "apart; check their unit");
     }
     for (uint32_t i = 0; !timed && i < job->n_stages; i++) {
         job->stages[i].order_ns = i;
@@ -339,7 +339,7 @@ bool import_shape_find(struct import_shape *shape, struct import_job *job, const
         return false;
     }
     if (!order_stages(shape, job)) {
-        return job->failed ? false : complain(path, errors, "its stages wait in a circle");
+        return job->failed ? false : complain(path, errors, "its stages have a cyclic dependency");
     }
     find_sources(shape, job);
     make_names_unique(shape, job);

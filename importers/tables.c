@@ -163,7 +163,7 @@ static bool read_row(struct table *t, bool *good)
     }
     if (!is_empty && n != t->n_cells) {
         import_complain(t->errors, &(struct import_place){t->path, t->line, 1},
-                        "this row has %u cells, the first row %u", n, t->n_cells);
+                        "this row has %u cells, but the header has %u", n, t->n_cells);
         *good = false;
     }
     return *good && !is_empty;
@@ -325,8 +325,8 @@ static bool read_parents(struct import_job *job, const struct table *t, uint32_t
         if (good) {
             import_job_add_edge(job, from, stage, false);
         } else if (key != NULL) {
-            (void)complain(t, PARENTS, "must be stages of the table of tasks, with blanks "
-                                       "between them");
+            (void)complain(t, PARENTS, "must list stages from the table of tasks, separated by "
+                                       "spaces");
         }
         free(key);
         at += size + strspn(at + size, " ");
@@ -342,7 +342,7 @@ static bool read_stage(struct import_job *job, const struct table *t)
     int64_t complete_ms = 0;
 
     if (stage == UINT32_MAX || job->stages[stage].listed) {
-        return complain(t, ID, "must be one of the table of tasks, and in one row");
+        return complain(t, ID, "must be a stage from the table of tasks, and appear only once");
     }
     job->stages[stage].listed = true;
     if (!number(t, TASKS, 0, IMPORT_TASKS_MAX, &tasks) ||

@@ -90,8 +90,8 @@ static bool read_job(struct import_job *job, const char *path, json_t *document,
         break;
     }
     return complain(path, errors,
-                    "this is a part of a job; give all of its files to `recoup import`, and use "
-                    "the scenario that it writes");
+                    "this is only part of a job; pass all its files to `recoup import`, and use "
+                    "the resulting scenario");
 }
 
 static bool write_job(struct results_import_job *whole, struct import_job *job, const char *path,

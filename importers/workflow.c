@@ -39,11 +39,11 @@ static bool index_tasks(struct workflow *w)
         const char *id = import_string(task, "id");
 
         if (json_object_get(w->indices, id) != NULL) {
-            return complain(w, "two tasks have the id", id);
+            return complain(w, "duplicate task id", id);
         }
         w->n_edges += (uint32_t)json_array_size(json_object_get(task, "parents"));
         if (json_object_set_new(w->indices, id, json_integer((json_int_t)i)) != 0) {
-            return complain(w, "no id:", id);
+            return complain(w, "a task has no id:", id);
         }
     }
     return true;
@@ -70,7 +70,7 @@ static bool collect_edges(struct workflow *w)
             int64_t p = json_integer_value(index);
 
             if (index == NULL || p == (int64_t)i) {
-                return complain(w, "a task waits for one that is not there:", id);
+                return complain(w, "a task depends on an unknown task:", id);
             }
             w->parents[n] = (struct import_ranked){(int64_t)i << 32 | p, n};
             w->children[n] = (struct import_ranked){p << 32 | (int64_t)i, n};
@@ -120,10 +120,10 @@ static bool put_task(struct workflow *w, uint32_t stage, uint32_t index, const j
                               .start_ns = IMPORT_TIME_UNKNOWN};
 
     if (ran == NULL) {
-        return complain(w, "the execution does not tell of the task", id);
+        return complain(w, "the execution has no entry for the task", id);
     }
     if (!(seconds >= 0 && seconds < 3e9)) {
-        return complain(w, "no runtimeInSeconds from 0 to 3e9:", id);
+        return complain(w, "runtimeInSeconds must be between 0 and 3e9 for the task", id);
     }
     put.duration_ns = (int64_t)(seconds * 1e9 + 0.5);
     put.output_bytes = bytes_written(w, task, ran);

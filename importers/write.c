@@ -79,9 +79,9 @@ static void assume(struct writer *w, enum import_assumption assumption)
     if (assumption == IMPORT_ASSUMES_SPLITS) {
         results_text_format(w->text, "; %s", import_assumption_risk(assumption));
     } else if (a->weighed && llabs(a->effect_ns) < import_telling_ns(w->simulated)) {
-        results_text_add(w->text, "; matters little");
+        results_text_add(w->text, "; has little effect");
     } else if (a->weighed) {
-        results_text_format(w->text, "; if not, a crash costs up to %s %s",
+        results_text_format(w->text, "; if not, a crash delays the job by up to %s %s",
                             results_duration(effect, llabs(a->effect_ns)),
                             a->effect_ns < 0 ? "less" : "more");
     }
@@ -243,7 +243,7 @@ static void put_config(struct writer *w)
         results_text_bytes(w->text, flink->options.data, flink->options.size);
         return;
     }
-    results_text_add(w->text, "config:  # yours goes here\n"
+    results_text_add(w->text, "config:  # add your Flink options here\n"
                               "  execution.batch.job-recovery.enabled: true");
     assume(w, IMPORT_ASSUMES_RECOVERY);
     results_text_char(w->text, '\n');
@@ -267,15 +267,16 @@ static void put_head(struct writer *w)
     }
     results_text_add(w->text, "version: 1\nname: ");
     put_name(w->text, w->name);
-    results_text_add(w->text, "\nabout: What does this recorded job lose with its JobManager?\n");
+    results_text_add(w->text, "\nabout: What does a JobManager crash cost this recorded job?\n");
     put_config(w);
     results_text_format(w->text, "cluster:\n  workers: %" PRIu32, w->job->workers);
     if (!w->shape->cluster_known) {
         assume(w, IMPORT_ASSUMES_CLUSTER);
     }
     results_text_format(w->text,
-                        "\n  slots: %" PRIu32
-                        "\n  deploy: 0 s  # the recorded times contain it\njob:\n",
+                        "\n  slots: %" PRIu32 "\n"
+                        "  deploy: 0 s  # included in the durations\n"
+                        "job:\n",
                         w->job->slots);
     if (w->shape->publish_ns > 0) {
         results_text_format(w->text, "  publish: %" PRId64 " ms\n",

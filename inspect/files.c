@@ -359,7 +359,8 @@ int results_store_files_open(struct results_store_files *files, const char *dire
     if (error != 0) {
         results_text_format(message, "%s: the directory cannot be read: %s%s", directory,
                             strerror(error),
-                            error == ENOTDIR ? "; give the one that holds the log's files" : "");
+                            error == ENOTDIR ? "; specify the directory that contains the log's "
+                                               "files" : "");
         return error;
     }
     util_sort(files->files, files->n_files, sizeof *files->files, before, NULL);

@@ -91,15 +91,15 @@ static void text_assumptions(const struct results_store_recovery *r, struct resu
 {
     if (r->graph.inferred) {
         results_text_format(text,
-                            "assumed: the graph, inferred from the log: %" PRIu32
-                            " stage%s without edges, coordinator i of stage i for %" PRIu32
-                            " coordinator%s; --scenario gives the real one\n",
+                            "assumed: a graph of %" PRIu32 " stage%s without edges and %" PRIu32 " "
+                            "coordinator%s, inferred from the log; use --scenario for the real "
+                            "graph\n",
                             r->graph.graph.n_stages, r->graph.graph.n_stages == 1 ? "" : "s",
                             r->graph.graph.n_coordinators,
                             r->graph.graph.n_coordinators == 1 ? "" : "s");
     }
     results_text_add(text, r->workers_report
-                               ? "assumed: each worker reports all that the log says it holds\n"
+                               ? "assumed: every worker reports all its partitions\n"
                                : "assumed: no worker reports anything\n");
 }
 
@@ -108,14 +108,13 @@ static void text_result(const struct results_store_recovery *r, const struct cou
 {
     results_text_format(text, "a new master (%s) ", profile_name(r));
     if (r->job_ended) {
-        results_text_add(text, "finds that the job has ended, removes what is left of the log and "
+        results_text_add(text, "finds that the job has ended, removes the rest of the log and "
                                "schedules nothing\n");
     } else if (!r->recovered) {
         results_text_format(text, "recovers nothing: %s: %s\n", recoup_error_name(r->error),
                             recoup_strerror(r->error));
     } else if (hangs(r)) {
-        results_text_add(text, "finds no record, and the job waits for ever "
-                               "(recoup help FIRST-SECOND)\n");
+        results_text_add(text, "finds no record, and the job hangs (recoup help FIRST-SECOND)\n");
     } else if (r->kind == RECOUP_RECOVERED_NOTHING) {
         results_text_add(text, "finds nothing to recover and starts the job from scratch\n");
     } else {
@@ -134,8 +133,8 @@ static void text_result(const struct results_store_recovery *r, const struct cou
             results_text_add(text, "nothing before that could be read\n");
         } else {
             results_text_format(text,
-                                "only up to event %" PRIu64 " of master %" PRIu64
-                                " the log could be read\n",
+                                "the log is readable only up to event %" PRIu64 " of master "
+                                "%" PRIu64 "\n",
                                 r->kept_event, r->kept_epoch);
         }
     }
@@ -159,12 +158,12 @@ static void text_stage(struct results_store_recovery *r, uint32_t stage, struct 
         return;
     }
     results_text_format(text,
-                        "parallelism %" PRIu32 ", finished in the files %" PRIu64 ", kept %" PRIu64
-                        "\n",
+                        "parallelism %" PRIu32 ", %" PRIu64 " finished in the log, %" PRIu64 " "
+                        "kept\n",
                         parallelism(r, stage), counts.in_files, counts.fates[RESULTS_STORE_KEPT]);
     for (uint32_t i = RESULTS_STORE_KEPT + 1; i < RESULTS_STORE_FATES; i++) {
         if (counts.fates[i] > 0) {
-            results_text_format(text, "    %" PRIu64 " forgotten: %s: %s\n", counts.fates[i],
+            results_text_format(text, "    %" PRIu64 " not recovered: %s: %s\n", counts.fates[i],
                                 results_store_fate_name((enum results_store_fate)i),
                                 results_store_fate_sentence((enum results_store_fate)i));
         }

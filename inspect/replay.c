@@ -77,7 +77,7 @@ static void add_event(struct results_text *text, const struct recoup_job *job,
                             event->subtask_finished.attempt);
     }
     if (step->code != 0) {
-        results_text_format(text, ": refused, %s: %s", recoup_error_name(step->code),
+        results_text_format(text, ": rejected, %s: %s", recoup_error_name(step->code),
                             recoup_refusal(job, step->event));
     }
     results_text_add(text, step->checked ? "\n" : " (no result was recorded)\n");
@@ -98,7 +98,7 @@ static void add_action(struct results_text *text, const struct recoup_action *ac
     } else if (action->type == RECOUP_ACTION_RECOVERY_FAILED) {
         results_text_format(text, " %s", recoup_error_name(action->recovery_failed.error));
     } else if (action->type == RECOUP_ACTION_RECORDS_LOST) {
-        results_text_format(text, " behind event %" PRIu64 " of master %" PRIu64 "%s",
+        results_text_format(text, " after event %" PRIu64 " of master %" PRIu64 "%s",
                             action->records_lost.event, action->records_lost.epoch,
                             action->records_lost.torn ? ", torn" : "");
     }
@@ -123,10 +123,10 @@ static void text_state(const struct recoup_job *job, uint64_t steps, struct resu
     recoup_stats(job, &stats);
     recoup_state_hash(job, hash);
     results_text_format(text,
-                        "%" PRIu64 " events as recorded; then: %s, %s; %" PRIu64
-                        " events accepted, %" PRIu64 " durable; state ",
+                        "replayed %" PRIu64 " events; final state: %s, %s; %" PRIu64 " events "
+                        "accepted, %" PRIu64 " durable; hash ",
                         steps, recoup_phase_name(recoup_phase(job)),
-                        stats.protected_now ? "protected" : "not protected", stats.events_accepted,
+                        stats.protected_now ? "logging" : "not logging", stats.events_accepted,
                         stats.events_durable);
     results_text_hex(text, hash, sizeof hash);
     results_text_add(text, "\n");

@@ -12,18 +12,18 @@ struct fate_words {
 };
 
 static const struct fate_words fates[RESULTS_STORE_FATES] = {
-    [RESULTS_STORE_KEPT] = {"kept", "finished for the new master"},
-    [RESULTS_STORE_TAKEN_BACK] = {"taken-back", "a later record of the log takes it back"},
+    [RESULTS_STORE_KEPT] = {"kept", "it stays finished"},
+    [RESULTS_STORE_TAKEN_BACK] = {"taken-back", "a later record resets it"},
     [RESULTS_STORE_NOT_COUNTED] = {"not-counted",
-                                   "its record stands where nothing counts (see store verify)"},
+                                   "its record follows damage (see recoup store verify)"},
     [RESULTS_STORE_NOT_COVERED] = {"not-covered", "no recovery point covers it"},
     [RESULTS_STORE_NO_COORDINATOR] = {"coordinator-unsupported",
                                       "its stage's coordinator cannot be restored"},
     [RESULTS_STORE_NO_PARTITION] = {"partition-missing",
-                                    "its output is needed and no worker holds it"},
-    [RESULTS_STORE_DOWNSTREAM] = {"downstream", "it consumed what is taken back"},
+                                    "its partition is needed, but no worker has it"},
+    [RESULTS_STORE_DOWNSTREAM] = {"downstream", "one of its inputs is reset"},
     [RESULTS_STORE_ALL_LOST] = {"recovery-failed", "the recovery failed"},
-    [RESULTS_STORE_OTHER] = {"reset", "the new master takes it back"},
+    [RESULTS_STORE_OTHER] = {"reset", "the new master resets it"},
 };
 
 const char *results_store_fate_name(enum results_store_fate fate)

@@ -494,18 +494,17 @@ void results_store_opened_text(const struct recoup__opened *opened, enum recoup_
     results_text_format(text, "a new master (%s) ",
                         profile == RECOUP_PROFILE_HARDENED ? "hardened" : "flink-1.20");
     if (opened->result == RECOUP__OPENED_FAILED) {
-        results_text_format(text, "refuses the log: %s: %s", recoup_error_name(opened->error),
+        results_text_format(text, "rejects the log: %s: %s", recoup_error_name(opened->error),
                             recoup_strerror(opened->error));
     } else if (opened->result == RECOUP__OPENED_LOG && opened->records == 0 &&
                profile == RECOUP_PROFILE_FLINK_1_20) {
-        results_text_add(text, "finds no record, and the job waits for ever "
-                               "(recoup help FIRST-SECOND)");
+        results_text_add(text, "finds no record, and the job hangs (recoup help FIRST-SECOND)");
     } else if (opened->result == RECOUP__OPENED_LOG) {
-        results_text_format(text, "reads %" PRIu64 " record%s and goes on from there%s",
+        results_text_format(text, "reads %" PRIu64 " record%s and resumes%s",
                             opened->records, opened->records == 1 ? "" : "s",
-                            opened->lost ? "; records that once counted are lost" : "");
+                            opened->lost ? "; some earlier records are lost" : "");
     } else if (opened->result == RECOUP__OPENED_ENDED) {
-        results_text_add(text, "finds that the job has ended and removes what is left of the log");
+        results_text_add(text, "finds that the job has ended and removes the rest of the log");
     } else {
         results_text_add(text, "finds nothing to recover and starts the job from scratch");
     }
@@ -517,9 +516,9 @@ static void finding_text(const struct results_store_finding *f, struct results_t
                         f->behind ? "note: " : "", results_store_damage_name(f->kind),
                         results_store_damage_sentence(f->kind));
     if (f->behind) {
-        results_text_add(text, "    no answer needed: it stands behind what a later master read\n");
+        results_text_add(text, "    no effect: a later master did not read this part\n");
     } else if (f->made_up) {
-        results_text_add(text, "    no answer needed: a complete checkpoint stands behind it\n");
+        results_text_add(text, "    no effect: a complete checkpoint follows\n");
     } else {
         results_text_format(text, "    %s: %s\n", results_store_answer_name(f->answer),
                             results_store_answer_sentence(f->answer));
@@ -533,10 +532,10 @@ void results_store_verify_text(const struct results_store_verification *verifica
         finding_text(&verification->findings[i], text);
     }
     if (verification->more > 0) {
-        results_text_format(text, "%" PRIu64 " more findings are not shown\n", verification->more);
+        results_text_format(text, "%" PRIu64 " more problems are not shown\n", verification->more);
     }
     for (uint32_t i = 0; i < files->n_strangers && i < RESULTS_STORE_STRANGERS_MAX; i++) {
-        results_text_format(text, "%s: note: no file of the event store; it is ignored\n",
+        results_text_format(text, "%s: note: not an event log file; ignored\n",
                             files->strangers[i]);
     }
     results_text_format(text, "%" PRIu32 " file%s, %" PRIu64 " bytes, %" PRIu64 " record%s, ",
@@ -545,7 +544,7 @@ void results_store_verify_text(const struct results_store_verification *verifica
     if (whole(verification)) {
         results_text_add(text, "intact; ");
     } else if (verification->damages == 0 && verification->more == 0) {
-        results_text_add(text, "not whole; ");
+        results_text_add(text, "incomplete; ");
     } else {
         uint64_t places = verification->damages + verification->more;
 

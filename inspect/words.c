@@ -29,32 +29,33 @@ static const struct damage_words damages[] = {
     [RECOUP__DAMAGE_NONE] = {"none", "nothing is wrong", RESULTS_STORE_SKIP, RESULTS_STORE_CUT},
     [RECOUP__DAMAGE_TORN] = {"torn", "the file ends inside a record or its header",
                              RESULTS_STORE_SKIP, RESULTS_STORE_CUT},
-    [RECOUP__DAMAGE_ZEROED] = {"zeroed", "nothing but zeroes where a record would begin",
+    [RECOUP__DAMAGE_ZEROED] = {"zeroed", "zero bytes instead of a record",
                                RESULTS_STORE_WIPE, RESULTS_STORE_CUT},
     [RECOUP__DAMAGE_CHECKSUM] = {"checksum", "the record does not match its checksum",
                                  RESULTS_STORE_WIPE, RESULTS_STORE_CUT},
-    [RECOUP__DAMAGE_LENGTH] = {"length", "a length that no record has", RESULTS_STORE_WIPE,
+    [RECOUP__DAMAGE_LENGTH] = {"length", "the record's length is invalid", RESULTS_STORE_WIPE,
                                RESULTS_STORE_CUT},
     [RECOUP__DAMAGE_TYPE] = {"type", "a record of an unknown type", RESULTS_STORE_WIPE,
                              RESULTS_STORE_REFUSE},
-    [RECOUP__DAMAGE_BODY] = {"body", "no record of its type has such a body", RESULTS_STORE_WIPE,
+    [RECOUP__DAMAGE_BODY] = {"body", "the record's body is invalid", RESULTS_STORE_WIPE,
                              RESULTS_STORE_CUT},
-    [RECOUP__DAMAGE_SEQUENCE] = {"sequence", "the number does not follow on the one before",
+    [RECOUP__DAMAGE_SEQUENCE] = {"sequence", "the sequence number is out of order",
                                  RESULTS_STORE_WIPE, RESULTS_STORE_CUT},
-    [RECOUP__DAMAGE_HEADER] = {"header", "no file header of an event store, or a damaged one",
+    [RECOUP__DAMAGE_HEADER] = {"header", "the file header is missing or damaged",
                                RESULTS_STORE_WIPE, RESULTS_STORE_CUT},
-    [RECOUP__DAMAGE_VERSION] = {"version", "the file header is of another format version",
+    [RECOUP__DAMAGE_VERSION] = {"version", "the file has an unknown format version",
                                 RESULTS_STORE_REFUSE, RESULTS_STORE_REFUSE},
     [RECOUP__DAMAGE_FOREIGN] = {"foreign",
                                 "the file header names another job, graph, epoch or index",
                                 RESULTS_STORE_REFUSE, RESULTS_STORE_REFUSE},
-    [RECOUP__DAMAGE_EMPTY] = {"empty", "the file has no byte", RESULTS_STORE_SKIP,
+    [RECOUP__DAMAGE_EMPTY] = {"empty", "the file is empty", RESULTS_STORE_SKIP,
                               RESULTS_STORE_CUT},
     [RECOUP__DAMAGE_MISSING] = {"missing", "a file of the sequence is missing", RESULTS_STORE_END,
                                 RESULTS_STORE_REFUSE},
-    [RECOUP__DAMAGE_SHORT] = {"short", "the file ends before what a later master had read of it",
+    [RECOUP__DAMAGE_SHORT] = {"short", "the file is shorter than when a later master read it",
                               RESULTS_STORE_SKIP, RESULTS_STORE_CUT},
-    [RECOUP__DAMAGE_COPY] = {"copy", "one copy of what stands twice at the file's head is damaged",
+    [RECOUP__DAMAGE_COPY] = {"copy", "one copy of the file's duplicated header or first records is "
+                                     "damaged",
                              RESULTS_STORE_NOTHING, RESULTS_STORE_NOTHING},
 };
 
@@ -83,12 +84,12 @@ const char *results_store_answer_name(enum results_store_answer answer)
 const char *results_store_answer_sentence(enum results_store_answer answer)
 {
     static const char *const sentences[] = {
-        "nothing counts from there on, until a master that read just that or a checkpoint",
-        "the rest of the file does not count, later files do",
-        "later files do not count",
-        "the recovery fails and the log is left alone",
+        "later records are ignored, up to a checkpoint or a master that read exactly this far",
+        "the rest of this file is ignored; later files are read",
+        "later files are ignored",
+        "the recovery fails and the log is unchanged",
         "the recovery fails, the log is removed and the job starts over",
-        "nothing is lost, since the other copy counts"};
+        "nothing is lost, because the other copy is intact"};
 
     return sentences[answer];
 }
@@ -193,7 +194,7 @@ static void add_reset(struct results_text *text, const struct recoup__record *re
 static void add_incarnation(struct results_text *text, const struct recoup__record *record)
 {
     add_number(text, "epoch ", record->incarnation.epoch);
-    add_number(text, ", goes on from recovery point ", record->incarnation.point_epoch);
+    add_number(text, ", resumes from recovery point ", record->incarnation.point_epoch);
     add_number(text, ":", record->incarnation.point_sequence);
     results_text_add(text, record->incarnation.n_files == 0 ? ", read nothing" : ", read ");
     for (uint32_t i = 0; i < record->incarnation.n_files && i < ITEMS_MAX; i++) {
@@ -227,8 +228,8 @@ void results_store_record_text(const struct recoup__record *record, struct resul
         break;
     case RECOUP__RECORD_CHECKPOINT_BEGIN:
         results_text_add(text, record->checkpoint_begin.replaces
-                                   ? "replaces what stands before it"
-                                   : "repeats what stands before it");
+                                   ? "replaces the earlier records"
+                                   : "repeats the earlier records");
         break;
     case RECOUP__RECORD_CHECKPOINT_END:
         results_text_add(text, "complete");
@@ -237,7 +238,7 @@ void results_store_record_text(const struct recoup__record *record, struct resul
         results_text_add(text, "the job has ended");
         break;
     case RECOUP__RECORD_GAP:
-        results_text_format(text, "recording was off from %" PRId64 " to %" PRId64 " ns: %s",
+        results_text_format(text, "logging was off from %" PRId64 " to %" PRId64 " ns: %s",
                             record->gap.from_ns, record->gap.to_ns,
                             recoup_error_name(record->gap.error));
         break;

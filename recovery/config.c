@@ -14,8 +14,8 @@ static const char *wrong_policies(const struct recoup_options *options)
         RECOUP_ASSERT(!(two && choice));
         if (value < 0 || (two && value > 1) ||
             (choice && (value > 3 || info->choices[value] == NULL))) {
-            return "a policy has a value that recoup_policy_info() does not know: begin with "
-                   "recoup_options_init()";
+            return "a policy has an unknown value; start from recoup_options_init() and see "
+                   "recoup_policy_info()";
         }
     }
     return NULL;
@@ -24,7 +24,7 @@ static const char *wrong_policies(const struct recoup_options *options)
 static const char *wrong_options(const struct recoup_options *options)
 {
     if (options == NULL) {
-        return "options is NULL: fill them by recoup_options_init()";
+        return "options is NULL; initialize the options with recoup_options_init()";
     }
     if (options->snapshot_min_pause_ns < 0 || options->worker_recovery_timeout_ns < 0 ||
         options->worker_detection_ns < 0) {
@@ -32,11 +32,11 @@ static const char *wrong_options(const struct recoup_options *options)
                "negative";
     }
     if (options->flush_interval_ns <= 0) {
-        return "flush_interval_ns has to be more than 0: begin with recoup_options_init()";
+        return "flush_interval_ns must be positive; start from recoup_options_init()";
     }
     if (options->write_buffer_bytes == 0 ||
         (options->recovery_enabled && options->write_buffer_bytes > SIZE_MAX / 2)) {
-        return "write_buffer_bytes is 0, or more than there can be memory";
+        return "write_buffer_bytes is 0 or exceeds the address space";
     }
     return wrong_policies(options);
 }
@@ -45,7 +45,7 @@ static const char *wrong_storage(const struct recoup_storage *storage)
 {
     RECOUP_ASSERT(storage != NULL);
     if (storage->durable_at > RECOUP_DURABLE_AT_CLOSE) {
-        return "storage.durable_at is none of enum recoup_durable_at";
+        return "storage.durable_at is not a value of enum recoup_durable_at";
     }
     return storage->durable_at == RECOUP_DURABLE_AT_SYNC && !storage->can_sync
                ? "storage.durable_at is RECOUP_DURABLE_AT_SYNC, but can_sync is false"
@@ -74,6 +74,6 @@ const char *recoup_config_refusal(const struct recoup_config *config)
 {
     const char *why = recoup__config_wrong(config);
     return why != NULL ? why
-                       : "if it is refused, two edges join the same stages (RECOUP_EINVAL), or "
-                         "memory is short (RECOUP_ENOMEM)";
+                       : "if creation fails, two edges join the same stages (RECOUP_EINVAL), or "
+                         "memory ran out (RECOUP_ENOMEM)";
 }

@@ -37,5 +37,5 @@ const char *recoup_strerror(int code)
             return errors[i].text;
         }
     }
-    return "no error code of this library; please report where it came from";
+    return "unknown error code; please report where it came from";
 }

@@ -63,8 +63,7 @@ static const char *wrong_stages(const struct recoup_graph *spec)
         const struct recoup_stage_spec *stage = &spec->stages[i];
         uint32_t bound = stage->parallelism != 0 ? stage->parallelism : stage->parallelism_max;
         if (bound == 0) {
-            return "a stage has neither a parallelism nor, where that is decided at run time, a "
-                   "parallelism_max";
+            return "a stage needs a parallelism, or a parallelism_max if it is decided at run time";
         }
         if (bound > RECOUP_PARALLELISM_MAX) {
             return "a stage has more than RECOUP_PARALLELISM_MAX subtasks";
@@ -81,7 +80,7 @@ static const char *wrong_edges(const struct recoup_graph *spec)
     for (uint32_t i = 0; i < spec->n_edges; i++) {
         const struct recoup_edge_spec *edge = &spec->edges[i];
         if (edge->consumer >= spec->n_stages) {
-            return "an edge leads to a stage that does not exist: they are counted from 0";
+            return "an edge refers to a stage that does not exist; stages are numbered from 0";
         }
         if (edge->producer >= edge->consumer) {
             return "an edge does not lead from a stage to a later one: number the stages in "
@@ -104,7 +103,8 @@ static const char *wrong_coordinators(const struct recoup_graph *spec)
     }
     for (uint32_t i = 0; i < spec->n_coordinators; i++) {
         if (spec->coordinators[i].stage >= spec->n_stages) {
-            return "a coordinator is of a stage that does not exist: they are counted from 0";
+            return "a coordinator refers to a stage that does not exist; stages are numbered from "
+                   "0";
         }
     }
     return NULL;

@@ -82,37 +82,27 @@ extern "C" {
 // Errors: negative codes, each with a name and a sentence that says what to do.
 
 #define RECOUP_ERRORS(X)                                                                           \
-    X(RECOUP_ENOMEM, -1,                                                                           \
-      "out of memory, and nothing has changed: give the event again when there is some")           \
+    X(RECOUP_ENOMEM, -1, "out of memory; nothing changed, so repeat the event later")              \
     X(RECOUP_EMISUSE, -2,                                                                          \
-      "a duty of the host is broken, and nothing has changed: the functions named "                \
-      "..._refusal() say which")                                                                   \
+      "the host violated a duty; nothing changed; see the ..._refusal() functions")                \
     X(RECOUP_EINVAL, -3,                                                                           \
-      "an argument is out of its range, and nothing has changed: the functions named "             \
-      "..._refusal() say which")                                                                   \
-    X(RECOUP_EIO, -4, "the storage failed: look at the disk or the network")                       \
-    X(RECOUP_ENOSPC, -5, "the storage is full: free space")                                        \
-    X(RECOUP_EEXIST, -6, "the file exists already: another master may be writing, find out which") \
-    X(RECOUP_ENOENT, -7, "the file or its folder does not exist: has somebody removed it?")        \
-    X(RECOUP_EACCES, -8,                                                                           \
-      "the storage refuses access: check the path, its permissions and the mount")                 \
-    X(RECOUP_ETIMEDOUT, -9, "the storage did not answer in time: look for stalls")                 \
-    X(RECOUP_ECORRUPT, -10,                                                                        \
-      "a record is damaged: copy the log before another master starts")                            \
+      "an argument is invalid; nothing changed; see the ..._refusal() functions")                  \
+    X(RECOUP_EIO, -4, "the storage failed; check the disk or the network")                         \
+    X(RECOUP_ENOSPC, -5, "the storage is full; free some space")                                   \
+    X(RECOUP_EEXIST, -6, "the file already exists; check whether another master is writing")       \
+    X(RECOUP_ENOENT, -7, "the file or its folder does not exist; check what removed it")           \
+    X(RECOUP_EACCES, -8, "access is denied; check the path, its permissions and the mount")        \
+    X(RECOUP_ETIMEDOUT, -9, "the storage timed out; check it for stalls")                          \
+    X(RECOUP_ECORRUPT, -10, "a record is damaged; copy the log before another master starts")      \
     X(RECOUP_EVERSION, -11,                                                                        \
-      "the log is of another version or other policies: use those that wrote it")                  \
+      "the log has another version or other policies; use those that wrote it")                    \
     X(RECOUP_EFOREIGN, -12,                                                                        \
-      "the files are of another job or graph: check the directory and the graph's "                \
-      "digest")                                                                                    \
+      "the log belongs to another job or graph; check the directory and the digest")               \
     X(RECOUP_EFENCED, -13,                                                                         \
-      "a master of the same or a later epoch has opened the store, or files of it are "            \
-      "gone: end this one, and give the next a greater epoch")                                     \
-    X(RECOUP_EGAP, -14,                                                                            \
-      "a file of the log is missing: bring it back, or start over in an empty "                    \
-      "directory")                                                                                 \
+      "another master has taken over the log; end this one, and use a greater epoch")              \
+    X(RECOUP_EGAP, -14, "a log file is missing; restore it, or restart in an empty directory")     \
     X(RECOUP_ELIMIT, -15,                                                                          \
-      "a stated limit is exceeded: obey THROTTLE, make payloads smaller, allow more "              \
-      "open files")                                                                                \
+      "a limit is exceeded; obey THROTTLE, shrink payloads, or allow more open files")             \
     X(RECOUP_EINTERNAL, -16, "an internal check failed; please report it")
 
 enum recoup_error {

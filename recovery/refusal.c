@@ -6,8 +6,8 @@
 #include "recovery/job.h"
 
 #define NOT_REFUSED                                                                                \
-    "nothing in this event is refused now; a step also fails without memory (give the event "      \
-    "again), and when now_ns is negative or goes back (D1)"
+    "this event is valid now; a step also fails if memory runs out (repeat the event), or if "     \
+    "now_ns is negative or decreases (D1)"
 
 static const char *refused_by_phase(const struct recoup_job *job, enum recoup_event_type type)
 {
@@ -20,15 +20,15 @@ static const char *refused_by_phase(const struct recoup_job *job, enum recoup_ev
     if (type == RECOUP_EVENT_START) {
         return job->phase == RECOUP_PHASE_CREATED
                    ? NULL
-                   : "START comes once (D7): another master needs a job of its own";
+                   : "START can be sent only once; each master needs its own job object (D7)";
     }
     if (job->phase == RECOUP_PHASE_STOPPED ||
         (job->phase == RECOUP_PHASE_STOPPING && type != RECOUP_EVENT_TIMER &&
          type != RECOUP_EVENT_IO && type != RECOUP_EVENT_LEADERSHIP_LOST)) {
-        return "the job has been stopped, or has lost its leadership: only destroy it (D12)";
+        return "the job has stopped or lost its leadership; it can only be destroyed (D12)";
     }
     if (job->phase == RECOUP_PHASE_CREATED) {
-        return any_time ? NULL : "START has to come first (D7)";
+        return any_time ? NULL : "START must be the first event (D7)";
     }
     if (job->phase < RECOUP_PHASE_RUNNING && !any_time && !recovering) {
         return "the job is still being recovered: wait for RECOVERED (D6)";
@@ -41,12 +41,12 @@ static const char *refused_stage(const struct recoup_job *job, uint32_t stage)
     RECOUP_ASSERT(job->phase != RECOUP_PHASE_CREATED);
     RECOUP_ASSERT(job->graph.n_stages <= RECOUP_STAGES_MAX);
     if (stage >= job->graph.n_stages) {
-        return "the graph has no such stage: they are counted from 0";
+        return "the graph has no such stage; stages are numbered from 0";
     }
     return recoup__state_initialized(&job->state, stage)
                ? NULL
-               : "the stage is not initialized: step STAGE_INITIALIZED first, also where the graph "
-                 "gives its parallelism";
+               : "the stage is not initialized; send STAGE_INITIALIZED first, even if the graph "
+                 "has its parallelism";
 }
 
 static const char *refused_initialization(const struct recoup_job *job,
@@ -60,16 +60,15 @@ static const char *refused_initialization(const struct recoup_job *job,
     }
     if (recoup__state_check_parallelism(&job->state, stage, event->stage_initialized.parallelism) !=
         0) {
-        return "the parallelism is 0, above the graph's parallelism_max, or not the one that the "
-               "graph gives";
+        return "the parallelism is 0, exceeds parallelism_max, or differs from the graph's";
     }
     if (recoup__state_initialized(&job->state, stage)) {
-        return "the stage is initialized already, perhaps by the recovery: ask recoup_stage() "
+        return "the stage is already initialized, perhaps by the recovery; check recoup_stage() "
                "first";
     }
     return recoup__state_initializable(&job->state, stage)
                ? NULL
-               : "a stage that this one reads is not initialized: initialize them in their order";
+               : "an input stage is not initialized; initialize stages in topological order";
 }
 
 static const char *refused_finish(const struct recoup_job *job, const struct recoup_event *event)
@@ -82,11 +81,10 @@ static const char *refused_finish(const struct recoup_job *job, const struct rec
         return why;
     }
     if (!recoup__state_has(&job->state, stage, subtask)) {
-        return "the stage has no such subtask: they are counted from 0";
+        return "the stage has no such subtask; subtasks are numbered from 0";
     }
     if (event->subtask_finished.payload_bytes > RECOUP_PAYLOAD_MAX) {
-        return "the payload is longer than RECOUP_PAYLOAD_MAX: store it elsewhere, and give its "
-               "place";
+        return "the payload exceeds RECOUP_PAYLOAD_MAX; store it elsewhere and pass its location";
     }
     if (event->subtask_finished.payload_bytes > 0 && event->subtask_finished.payload == NULL) {
         return "payload is NULL, but payload_bytes is not 0";
@@ -94,12 +92,12 @@ static const char *refused_finish(const struct recoup_job *job, const struct rec
     const struct recoup__subtask *known = recoup__state_subtask(&job->state, stage, subtask);
     RECOUP_ASSERT(known != NULL);
     if ((known->flags & RECOUP__RESETTING) != 0) {
-        return "a reset has taken the subtask back: drop this finish, and start the next attempt "
-               "after RESETS_DONE (D11, D13)";
+        return "the subtask is being reset; drop this event and start the next attempt after "
+               "RESETS_DONE (D11, D13)";
     }
     return (known->flags & RECOUP__FINISHED) != 0
-               ? "the subtask is finished already: only its first attempt to finish counts; cancel "
-                 "the others, and drop their finishes"
+               ? "the subtask has already finished; report only its first finished attempt and "
+                 "cancel the others"
                : NULL;
 }
 
@@ -131,7 +129,7 @@ static const char *refused_snapshot(const struct recoup_job *job, const struct r
     RECOUP_ASSERT(job->phase == RECOUP_PHASE_RUNNING);
     if (!recoup__snapshots_known(&job->snapshots, event->snapshot.snapshot,
                                  event->snapshot.coordinator)) {
-        return "no such snapshot was asked for: give back the numbers of TAKE_SNAPSHOT";
+        return "this snapshot was not requested; return the IDs from TAKE_SNAPSHOT";
     }
     return !event->snapshot.failed && event->snapshot.size > 0 && event->snapshot.data == NULL
                ? "data is NULL, but size is not 0"
@@ -147,7 +145,7 @@ static const char *refused_reset(const struct recoup_job *job, uint32_t reset)
             return NULL;
         }
     }
-    return "no reset with this id is to be confirmed: only those with `confirm` are, each once "
+    return "no reset with this ID awaits confirmation; confirm each reset with `confirm` once "
            "(D11)";
 }
 
@@ -156,11 +154,11 @@ static const char *refused_io(const struct recoup_job *job, const struct recoup_
     RECOUP_ASSERT(event->type == RECOUP_EVENT_IO);
     RECOUP_ASSERT(job->phase != RECOUP_PHASE_CREATED);
     if (job->store == NULL || !recoup__store_expects(job->store, event->io.operation)) {
-        return "no operation with this id is under way: each is answered once (D3)";
+        return "no operation with this ID is pending; complete each operation once (D3)";
     }
     return recoup__job_answer_ok(event)
                ? NULL
-               : "error is no RECOUP_E... code (an errno?), or a name of the listing is NULL";
+               : "error is not a RECOUP_E... code (is it an errno?), or a listed name is NULL";
 }
 
 static const char *refused_by_content(const struct recoup_job *job,
@@ -172,7 +170,7 @@ static const char *refused_by_content(const struct recoup_job *job,
     switch ((unsigned)event->type) {
     case RECOUP_EVENT_START:
         return event->start.epoch == UINT64_MAX
-                   ? "no later master could have a greater epoch than UINT64_MAX (D7)"
+                   ? "the epoch must be less than UINT64_MAX (D7)"
                    : NULL;
     case RECOUP_EVENT_IO:
         return refused_io(job, event);
@@ -196,11 +194,11 @@ static const char *refused_by_content(const struct recoup_job *job,
     case RECOUP_EVENT_PARTITION_LOST:
         return job->phase == RECOUP_PHASE_RUNNING &&
                        !recoup__state_has(&job->state, lost->stage, lost->subtask)
-                   ? "the partition is of a subtask that does not exist"
+                   ? "the partition belongs to a subtask that does not exist"
                    : NULL;
     case RECOUP_EVENT_ADOPTION:
         return event->adoption.adoption == 0 || event->adoption.adoption > job->adoption
-                   ? "no such question was asked: give back the id of ASK_ADOPTION (D14)"
+                   ? "this adoption was not requested; return the ID from ASK_ADOPTION (D14)"
                    : refused_ranges(job, event->adoption.ranges, event->adoption.n_ranges);
     default:
         return NULL;
@@ -213,7 +211,7 @@ const char *recoup_refusal(const struct recoup_job *job, const struct recoup_eve
         return "the job, the event or the update is NULL";
     }
     if ((unsigned)event->type > RECOUP_EVENT_ADOPTION) {
-        return "there is no event of this type: set `type` to one of enum recoup_event_type";
+        return "unknown event type; set `type` to a value of enum recoup_event_type";
     }
     const char *why = refused_by_phase(job, event->type);
     why = why == NULL ? refused_by_content(job, event) : why;

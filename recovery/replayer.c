@@ -122,7 +122,7 @@ static bool read_entry(struct recoup_replayer *replayer, struct entry *entry,
     out->offset = replayer->at;
     if (left < RECOUP__ENTRY_PREFIX) {
         return stop(replayer, out, RECOUP_REPLAY_TRUNCATED,
-                    "the recording ends within the sizes of an entry");
+                    "the recording ends inside an entry's header");
     }
     head = recoup__get32(prefix + 1);
     entry->size = recoup__get32(prefix + 5);
@@ -130,7 +130,8 @@ static bool read_entry(struct recoup_replayer *replayer, struct entry *entry,
     if (prefix[0] < RECOUP__ENTRY_CONFIG || prefix[0] > RECOUP__ENTRY_RESULT ||
         head > RECOUP_RECORDING_ENTRY_MAX || entry->size > RECOUP_RECORDING_ENTRY_MAX) {
         return stop(replayer, out, RECOUP_REPLAY_DAMAGED,
-                    "no entry has this kind or size: the recording is damaged here or before");
+                    "an entry has an invalid kind or size; the recording is damaged here or "
+                    "earlier");
     }
     if (total > left) {
         return stop(replayer, out, RECOUP_REPLAY_TRUNCATED, "the recording ends within an entry");
@@ -144,7 +145,7 @@ static bool read_entry(struct recoup_replayer *replayer, struct entry *entry,
         recoup__entry_chain(replayer->chain, prefix, entry->head, head, entry->data, entry->size);
     if (recoup__get32(entry->data + entry->size) != (uint32_t)replayer->chain) {
         return stop(replayer, out, RECOUP_REPLAY_DAMAGED,
-                    "the check of this entry does not match: it, or its place, has changed");
+                    "the entry's checksum does not match; it was changed or moved");
     }
     replayer->at += (size_t)total;
     RECOUP_ASSERT(replayer->at <= replayer->size);
@@ -285,17 +286,17 @@ static int open_recording(struct recoup_replayer *replayer, struct recoup_replay
 
     RECOUP_ASSERT(replayer->at == 0);
     if (memcmp(replayer->bytes, RECOUP__RECORDING_MAGIC, magic) != 0) {
-        (void)stop(replayer, out, RECOUP_REPLAY_VERSION, "this is no recording");
+        (void)stop(replayer, out, RECOUP_REPLAY_VERSION, "this file is not a recording");
         return RECOUP_EVERSION;
     }
     if (replayer->size < RECOUP__RECORDING_START) {
-        (void)stop(replayer, out, RECOUP_REPLAY_TRUNCATED, "the recording ends within its start");
+        (void)stop(replayer, out, RECOUP_REPLAY_TRUNCATED, "the recording ends inside its header");
         return RECOUP_ECORRUPT;
     }
     version = recoup__get32(replayer->bytes + 8);
     if (version < RECOUP__RECORDING_VERSION_FIRST || version > RECOUP_RECORDING_VERSION) {
         (void)stop(replayer, out, RECOUP_REPLAY_VERSION,
-                   "a recording of another version; use the library that wrote it");
+                   "the recording has another version; use the library that wrote it");
         return RECOUP_EVERSION;
     }
     replayer->at = RECOUP__RECORDING_START;
@@ -312,7 +313,7 @@ static int open_recording(struct recoup_replayer *replayer, struct recoup_replay
         (void)stop(replayer, out,
                    error == RECOUP_ENOMEM ? RECOUP_REPLAY_NO_MEMORY : RECOUP_REPLAY_DAMAGED,
                    error == RECOUP_ENOMEM ? "out of memory"
-                                          : "the configuration makes no sense to this library");
+                                          : "this library rejects the recorded configuration");
     }
     RECOUP_ASSERT(RECOUP_ERGO(error == 0, !replayer->over));
     return error;
@@ -547,7 +548,7 @@ static bool read_event(struct recoup_replayer *replayer, struct recoup_replay *o
     replayer->now_ns = (int64_t)((uint64_t)replayer->now_ns + (uint64_t)get_signed(&entry));
     replayer->event = (struct recoup_event){.type = RECOUP_EVENT_TIMER};
     if (entry.kind != RECOUP__ENTRY_EVENT || type > RECOUP_EVENT_ADOPTION) {
-        return stop(replayer, out, RECOUP_REPLAY_DAMAGED, "no event stands where one belongs");
+        return stop(replayer, out, RECOUP_REPLAY_DAMAGED, "expected an event entry");
     }
     replayer->event.type = (enum recoup_event_type)type;
     error = get_event(replayer, &entry, &replayer->event);
@@ -555,7 +556,7 @@ static bool read_event(struct recoup_replayer *replayer, struct recoup_replay *o
         return stop(replayer, out, RECOUP_REPLAY_NO_MEMORY, "out of memory");
     }
     if (entry.bad || entry.head != entry.end) {
-        return stop(replayer, out, RECOUP_REPLAY_DAMAGED, "no event has these bytes");
+        return stop(replayer, out, RECOUP_REPLAY_DAMAGED, "the event entry is invalid");
     }
     RECOUP_ASSERT(replayer->event.type <= RECOUP_EVENT_ADOPTION);
     return true;
@@ -573,7 +574,7 @@ static bool read_result(struct recoup_replayer *replayer, struct recoup_replay *
     }
     *code = (int)get_signed(&entry);
     if (entry.kind != RECOUP__ENTRY_RESULT || entry.bad || entry.end - entry.head != 8) {
-        return stop(replayer, out, RECOUP_REPLAY_DAMAGED, "no result stands where one belongs");
+        return stop(replayer, out, RECOUP_REPLAY_DAMAGED, "expected a result entry");
     }
     *hash = recoup__get64(entry.head);
     RECOUP_ASSERT(!replayer->over);
@@ -594,7 +595,7 @@ static bool step_event(struct recoup_replayer *replayer, struct recoup_replay *o
     if (known &&
         (out->code != wanted || recoup__result_hash(replayer->job, &replayer->update) != hash)) {
         return stop(replayer, out, RECOUP_REPLAY_DIVERGED,
-                    "the update, state or deadline after this event is not what it was");
+                    "the update, state or deadline after this event differs from the recording");
     }
     RECOUP_ASSERT(!replayer->over || !known);
     return true;

@@ -76,7 +76,8 @@ static bool judge_log(struct judge_verdict *v, const struct story_failover *f)
                                  : "LOCAL-DISK",
             STORY_NONE,
             v->configured ? NULL
-                          : "or recovery was off: the new JobManager looked for no event log");
+                          : "or recovery was disabled: the new JobManager did not look for an "
+                            "event log");
     } else {
         return false;
     }
@@ -183,7 +184,8 @@ static void judge_recovery(struct judge_verdict *v, const struct story *story,
             "likely; all TaskManagers in these logs were running, so Flink had released the "
             "partitions");
     } else {
-        add(v, "WORKER-LOST", missing, "or it was late; the logs of the TaskManagers would tell");
+        add(v, "WORKER-LOST", missing, "or it reported too late; add the TaskManager logs to find "
+                                       "out");
     }
 }
 
@@ -205,11 +207,11 @@ static void judge_outputs(struct judge_verdict *v, const struct story *story,
     } else if (election.is_set && scenario_flink_ha_type(election.text) != MODEL_HA_KUBERNETES) {
         add(v, "WORKER-LOST", f->evidence[SIGN_OUTPUT_GONE],
             has_logs ? "likely; the given TaskManager logs show no other cause"
-                     : "the logs of the TaskManagers would tell");
+                     : "add the TaskManager logs to confirm this");
     } else {
         add(v, "K8S-RACE", f->evidence[SIGN_OUTPUT_GONE],
             has_logs ? "likely; an idle TaskManager does not log this race"
-                     : "likely; the logs of the TaskManagers would tell");
+                     : "likely; add the TaskManager logs to confirm this");
     }
 }
 

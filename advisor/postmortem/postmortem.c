@@ -32,11 +32,11 @@ static void find_phases(const struct story_failover *f, const struct model_failo
     const int64_t ends_ms[PHASES] = {f->leads_ms, f->recovers_ms, f->replayed_ms, f->running_ms,
                                      f->works_ms};
     static const char *const names[PHASES][2] = {
-        {"detect, elect", "another JobManager led"},
-        {"start", "it had the job, and looked for the event log"},
-        {"replay", "it had read that"},
-        {"wait for workers", "the job was RUNNING again"},
-        {"redeploy", "a subtask was started"}};
+        {"leader election", "a new JobManager was the leader"},
+        {"start", "the job was loaded"},
+        {"replay", "the event log was read"},
+        {"TaskManager wait", "the job was RUNNING again"},
+        {"redeploy", "the first subtask was deployed"}};
     int64_t from_ms = f->death_ms;
 
     for (uint32_t i = 0; i < PHASES; i++) {
@@ -96,25 +96,25 @@ static void put_outage(struct results_text *page, const struct story_failover *f
                        const struct model_failover *predicted)
 {
     static const char *const how[] = {
-        [STORY_DEATH_HUNG] = "it hung",
-        [STORY_DEATH_STOPPED] = "it was stopped",
-        [STORY_DEATH_CONNECTION] = "TaskManagers lost the connection",
-        [STORY_DEATH_SILENT] = "its log ends; it may have died later"};
+        [STORY_DEATH_HUNG] = "the JobManager was unresponsive",
+        [STORY_DEATH_STOPPED] = "the JobManager shut down gracefully",
+        [STORY_DEATH_CONNECTION] = "the TaskManagers lost their connection",
+        [STORY_DEATH_SILENT] = "the log ends; the crash may be later"};
     struct phase phases[PHASES];
     char duration[RESULTS_UNITS_SIZE];
     int64_t end_ms = f->works_ms != 0 ? f->works_ms : f->running_ms;
 
-    results_text_format(page, "Outage    %s%s from ",
+    results_text_format(page, "Failover  %s%s, from ",
                         end_ms != 0 && f->how == STORY_DEATH_SILENT ? "at most " : "",
-                        end_ms == 0 ? "without an end" : results_duration(duration,
+                        end_ms == 0 ? "not completed" : results_duration(duration,
                                                             (end_ms - f->death_ms) * NS_PER_MS));
     put_clock(page, f->death_ms);
-    results_text_format(page, " on: %s", how[f->how]);
+    results_text_format(page, " (%s", how[f->how]);
     if (f->how == STORY_DEATH_HUNG) {
         results_text_add(page, " until ");
         put_clock(page, f->back_ms);
     }
-    results_text_char(page, '\n');
+    results_text_add(page, ")\n");
     find_phases(f, predicted, phases);
     for (uint32_t i = 0; i < PHASES; i++) {
         if (phases[i].to_ms == 0) {
@@ -130,8 +130,8 @@ static void put_outage(struct results_text *page, const struct story_failover *f
         results_text_format(page, "  until %s\n", phases[i].until);
     }
     if (predicted != NULL) {
-        results_text_format(page, "Predicted %s, and %" PRIu64 " of %" PRIu64
-                                  " finished subtasks kept\n",
+        results_text_format(page, "Predicted failover of %s, with %" PRIu64 " of %" PRIu64 " "
+                                  "finished subtasks recovered\n",
                             results_duration(duration, predicted->outage_ns),
                             predicted->finished_recovered,
                             predicted->finished_recovered + predicted->finished_forgotten);
@@ -142,26 +142,27 @@ static void put_kept(struct results_text *page, const struct judge_verdict *v,
                      const struct story_failover *f)
 {
     if (f->finished == 0) {
-        results_text_add(page, "Kept      no subtask had finished\n");
+        results_text_add(page, "Recovered no subtask had finished\n");
         return;
     }
     if (!v->failed && !story_is_settled(f)) {
-        results_text_format(page, "Kept      not known: the next JobManager died, or its log ends, "
-                                  "before the job was\n          RUNNING again; %" PRIu32
-                                  " subtasks had finished\n", f->finished);
+        results_text_format(page, "Recovered unknown, of %" PRIu32 " finished subtasks: the new "
+                                  "JobManager failed, or its log\n"
+                                  "          ends, before the job was RUNNING again\n",
+                                  f->finished);
         return;
     }
-    results_text_format(page, "Kept      %" PRIu32 " of %" PRIu32 " finished subtasks",
+    results_text_format(page, "Recovered %" PRIu32 " of %" PRIu32 " finished subtasks",
                         f->finished - f->rerun, f->finished);
     if (v->dropped && f->rerun > f->taken_back) {
-        results_text_format(page, "; outputs were deleted, and %" PRIu32
-                                  " had to run again", f->rerun);
+        results_text_format(page, "; partitions were deleted, and %" PRIu32 " had to run again",
+                                  f->rerun);
     } else {
         if (f->rerun > 0) {
             results_text_format(page, "; %" PRIu32 " %s", f->rerun,
                                 v->hangs ? "not recovered" : "had to run again");
         }
-        results_text_add(page, v->dropped ? "; then their outputs were deleted" : "");
+        results_text_add(page, v->dropped ? "; then their partitions were deleted" : "");
     }
     results_text_add(page, v->failed ? ", and the job FAILED\n" : "\n");
 }
@@ -180,9 +181,9 @@ static void put_outcome(struct results_text *page, const struct judge_verdict *v
 }
 
 static void put_cause(struct results_text *page, const struct story *story,
-                      const struct judge_cause *cause, const char *head)
+                      const struct judge_cause *cause)
 {
-    results_text_format(page, "%s%s: %s\n", head, cause->finding.hazard->name,
+    results_text_format(page, "Cause     %s: %s\n", cause->finding.hazard->name,
                         cause->finding.hazard->title);
     if (cause->doubt != NULL) {
         results_text_format(page, "          %s\n", cause->doubt);
@@ -227,12 +228,13 @@ static void put_lines(struct results_text *text, const struct judge_verdict *v)
 static void put_missing(struct results_text *page, const struct story *story,
                         const struct story_failover *f, const struct judge_verdict *v)
 {
-    results_text_add(page, "Not shown when the election noticed the death");
+    results_text_add(page, "Unknown   when the HA service detected the failure");
     if (f->how == STORY_DEATH_SILENT) {
-        results_text_add(page, "; when exactly that was");
+        results_text_add(page, "; the exact time of the crash");
     }
     if (!story_has_worker_logs(story)) {
-        results_text_add(page, "; what the\n          TaskManagers did: add their logs");
+        results_text_add(page, ";\n"
+                               "          what the TaskManagers did (add their logs)");
     }
     if (!v->configured) {
         results_text_add(page, "; the configuration");
@@ -248,9 +250,9 @@ static void put_failover(struct results_text *page, const struct story *story,
 
     judge(&verdict, story, f);
     results_text_format(page, "Job %s: its JobManager %s ", after->job,
-                        f->how == STORY_DEATH_STOPPED ? "was stopped"
+                        f->how == STORY_DEATH_STOPPED ? "shut down"
                         : f->how == STORY_DEATH_HUNG  ? "hung"
-                                                      : "died");
+                                                      : "crashed");
     put_day(page, story, f->death_ms);
     results_text_add(page, f->how == STORY_DEATH_SILENT ? "after " : "at ");
     put_clock(page, f->death_ms);
@@ -266,7 +268,7 @@ static void put_failover(struct results_text *page, const struct story *story,
     }
     put_outcome(page, &verdict);
     for (uint32_t i = 0; i < verdict.n_causes; i++) {
-        put_cause(page, story, &verdict.causes[i], i == 0 ? "Why       " : "And       ");
+        put_cause(page, story, &verdict.causes[i]);
     }
     put_lines(page, &verdict);
     put_missing(page, story, f, &verdict);
@@ -389,19 +391,20 @@ static void put_story(struct results_text *page, const struct story *story,
         results_text_char(page, '\n');
     } else if (story->n_failovers == 0) {
         results_text_add(page, story->n_jobs == 0
-                                   ? "No job started in these logs; name the JobManagers'.\n"
+                                   ? "No job starts in these logs. Add the JobManager logs.\n"
                                : story->orphan != STORY_NONE
-                                   ? "Nothing can be told: the log of the old JobManager is "
-                                     "missing.\n"
-                                   : "No JobManager took over a job in these logs; name those "
-                                     "of the old and of the new one.\n");
+                                   ? "The failover cannot be analysed without the old JobManager's "
+                                     "log.\n"
+                                   : "These logs show no failover. Specify the logs of both the "
+                                     "old and the new JobManager.\n");
     } else if (asked && predicted->n_failovers < story->n_failovers) {
-        results_text_add(page, "Predicted the scenario's job has ended before the last of these "
-                               "deaths\n");
+        results_text_add(page, "Predicted the simulated job ends before the last of these "
+                               "failures\n");
     } else if (story->n_together > 1) {
-        results_text_format(page, "\nNote      %" PRIu32 " jobs were taken over together. Flink "
-                                  "does not say whose recovery a line is\n          about: times "
-                                  "may be another job's.\n",
+        results_text_format(page, "\nNote      %" PRIu32 " jobs were recovered together. Flink's "
+                                  "log does not identify the job of\n"
+                                  "          every line, so some times may belong to another "
+                                  "job.\n",
                             story->n_together);
     }
 }
@@ -417,8 +420,8 @@ static void complain_of_orphan(const struct story *story, struct results_text *e
                                        .column = 1};
 
     (void)snprintf(text, sizeof text,
-                   "another JobManager had job %s before; add its log, which kubectl logs "
-                   "--previous prints, or your collector has",
+                   "job %s ran on an earlier JobManager; add that log (kubectl logs --previous, or "
+                   "your log collector)",
                    start->job);
     results_message(errors, &message, NULL);
 }

@@ -50,15 +50,15 @@ struct damage_words {
 static const struct damage_words damages[] = {
     [EVENT_SOUND] = {"", "", ""},
     [EVENT_TORN] = {"torn", "the file ends inside a record",
-                    "skip: the rest of the file does not count, later files do"},
+                    "skip: the rest of this file is ignored; later files are read"},
     [EVENT_BODY_ENDED] = {"torn", "the record ends inside an object",
-                          "skip: the rest of the file does not count, later files do"},
-    [EVENT_BODY] = {"body", "no object of Flink that belongs here",
+                          "skip: the rest of this file is ignored; later files are read"},
+    [EVENT_BODY] = {"body", "an unexpected Java object",
                     "wipe: the recovery fails, the log is removed and the job starts over"},
-    [EVENT_TYPE] = {"type", "no record of Flink begins so",
+    [EVENT_TYPE] = {"type", "not the start of a Flink record",
                     "wipe: the recovery fails, the log is removed and the job starts over"},
     [EVENT_GAP] = {"gap", "a file before it is missing",
-                   "end: it does not count, and recording ends when its name is to be written"},
+                   "end: the file is ignored, and logging stops when Flink needs its name"},
 };
 
 // --- what counts ---------------------------------------------------------------------------------
@@ -368,14 +368,14 @@ static void verdict_text(struct log *log, uint64_t finished, uint64_t counted)
 
         if (stage->parallelism == 0) {
             results_text_format(log->text,
-                                "stage %" PRIu32 ": never initialized, finished %" PRIu64
-                                ": a recovery that counts it fails\n",
+                                "stage %" PRIu32 ": never initialized, but %" PRIu64 " finished, "
+                                "which fails a recovery\n",
                                 i, stage->finished);
             continue;
         }
         results_text_format(log->text,
-                            "stage %" PRIu32 " %s: parallelism %" PRIu32 ", finished %" PRIu64
-                            ", a recovery counts %" PRIu64 "\n",
+                            "stage %" PRIu32 " %s: parallelism %" PRIu32 ", %" PRIu64 " finished, "
+                            "%" PRIu64 " recoverable\n",
                             i, stage->vertex, stage->parallelism, stage->finished, stage->counted);
     }
     results_text_format(log->text, "%" PRIu32 " file%s, %" PRIu64 " bytes, %" PRIu64 " records, ",
@@ -388,20 +388,22 @@ static void verdict_text(struct log *log, uint64_t finished, uint64_t counted)
                             log->damages == 1 ? "" : "s");
     }
     if (log->wiped) {
-        results_text_add(log->text, "; a new JobMaster removes the log and starts over\n");
+        results_text_add(log->text, "; a new JobManager removes the log and restarts the job\n");
         return;
     }
     results_text_format(log->text,
-                        "; a new JobMaster counts %" PRIu64 " of %" PRIu64 " finished subtasks\n",
+                        "; a new JobManager recovers %" PRIu64 " of %" PRIu64 " finished "
+                        "subtasks\n",
                         counted, finished);
     results_text_add(log->text,
                      hangs(log, counted)
-                         ? "nothing is left to run in these stages, and a recovery starts no "
-                           "other: unless the job\n    has ended, it waits for ever; cancel it and "
-                           "submit it anew\n    (recoup help FIRST-SECOND)\n"
-                         : "not in the log: whether TaskManagers still hold their output; a source "
-                           "that takes no\n    snapshots starts over unless all of it has "
-                           "finished\n");
+                         ? "These stages have nothing left to run, and a recovery starts no other "
+                           "stage.\n"
+                           "Unless the job has ended, it would hang and must be resubmitted\n"
+                           "(recoup help FIRST-SECOND).\n"
+                         : "This assumes that the TaskManagers still have their partitions. An "
+                           "unfinished\n"
+                           "source without snapshots restarts completely.\n");
 }
 
 static void verdict_json(struct log *log, uint64_t finished, uint64_t counted)

@@ -56,8 +56,8 @@ static bool match_all(struct recovery *r, const char *folder, struct results_tex
         r->stages[i] = r->config == NULL ? NO_STAGE : match(r, i);
         if (r->config != NULL && r->stages[i] == NO_STAGE) {
             results_text_format(message,
-                                "%s: stage %" PRIu32 " of the log, of parallelism %" PRIu32
-                                ", is none of the scenario's; give the scenario of this job",
+                                "%s: stage %" PRIu32 " of the log (parallelism %" PRIu32 ") is not "
+                                "in the scenario; specify this job's scenario",
                                 folder, i, r->counts.stages[i].parallelism);
             return false;
         }
@@ -94,39 +94,41 @@ static void put_text(const struct recovery *r, struct results_text *page)
     const struct results_flink_counts *c = &r->counts;
 
     results_text_add(page, r->config == NULL
-                               ? "assumed: every source can snapshot its splits; --scenario tells\n"
+                               ? "assumed: every source can snapshot its splits (use --scenario to "
+                                 "check)\n"
                                : "");
-    results_text_add(page, "assumed: each TaskManager reports all that the log says it holds\n");
+    results_text_add(page, "assumed: every TaskManager reports all its partitions\n");
     if (c->wiped) {
         results_text_format(page,
-                            "a new JobMaster refuses the log and starts over: %" PRIu64
-                            " finished subtasks run again; recoup store verify says why\n",
+                            "a new JobManager rejects the log and reruns %" PRIu64 " finished "
+                            "subtasks; recoup store verify shows why\n",
                             c->finished);
         return;
     }
     if (c->hangs) {
         results_text_format(page,
-                            "a new JobMaster applies %" PRIu64 " records and finds nothing left to "
-                            "run: unless the job has ended, it waits for ever; cancel it and "
-                            "submit it anew (recoup help FIRST-SECOND)\n",
+                            "a new JobManager applies %" PRIu64 " records and finds nothing to "
+                            "run; unless the job has ended, it hangs and must be resubmitted "
+                            "(recoup help FIRST-SECOND)\n",
                             c->records);
         return;
     }
     results_text_format(page,
-                        "a new JobMaster applies %" PRIu64 " records and keeps %" PRIu64
-                        " of %" PRIu64 " finished subtasks; %" PRIu64 " run again\n",
+                        "a new JobManager applies %" PRIu64 " records, keeps %" PRIu64 " of "
+                        "%" PRIu64 " finished subtasks and reruns %" PRIu64 "\n",
                         c->records, r->kept, c->finished, c->finished - r->kept);
     if (c->damages > 0) {
-        results_text_add(page, "the log is damaged, and what cannot be read runs again, too: "
-                               "recoup store verify says where\n");
+        results_text_add(page, "the log is damaged, so unreadable subtasks also run again; recoup "
+                               "store verify shows where\n");
     }
     for (uint32_t i = 0; i < c->n_stages; i++) {
         results_text_format(page,
-                            "stage %" PRIu32 " %s: parallelism %" PRIu32
-                            ", finished in the files %" PRIu64 ", kept %" PRIu64 "%s\n",
+                            "stage %" PRIu32 " %s: parallelism %" PRIu32 ", %" PRIu64 " finished "
+                            "in the log, %" PRIu64 " kept%s\n",
                             i, name_of(r, i), c->stages[i].parallelism, c->stages[i].finished,
                             kept_of(r, i),
-                            starts_anew(r, i) ? "; it cannot snapshot its splits, and starts anew"
+                            starts_anew(r, i) ? "; it cannot snapshot its splits and restarts "
+                                                "completely"
                                               : "");
     }
 }

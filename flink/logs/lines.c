@@ -13,9 +13,9 @@ static const char *refused(const char *head, size_t size)
 {
     static const struct util_input_format formats[] = {
         {"\xac\xed\0\5", 8, 4,
-         "it is of Flink's event log: recoup store verify reads its folder"},
+         "it is part of Flink's event log; read its folder with recoup store verify"},
         {"\xac\xed\0\5", 12, 4,
-         "it is of Flink's event log: recoup store verify reads its folder"},
+         "it is part of Flink's event log; read its folder with recoup store verify"},
     };
     const char *found =
         util_input_match(formats, sizeof formats / sizeof formats[0], head, size);

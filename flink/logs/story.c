@@ -255,10 +255,9 @@ static bool take_lines(struct story *story, const char *path, struct log_lines *
     *problem = lines->problem != NULL ? lines->problem
                : lines->number == 0
                    ? "it is empty"
-               : timed ? "its newest line stands first; save it with the oldest first, or turn it "
-                         "round by tac"
-                       : "none of its lines has a date and a time; bring them into the form "
-                         "2026-12-18 13:05:12,345";
+               : timed ? "its newest line comes first; save it oldest first, or reverse it with tac"
+                       : "no line has a date and time; use a format such as 2026-12-18 "
+                         "13:05:12,345";
     if (timed && steps < 0) {
         forget(story, processes, events, silences);
     }
@@ -277,14 +276,14 @@ bool story_read(struct story *story, const char *path, struct results_text *erro
     story->failed = story->failed || lines.input.error == UTIL_INPUT_NO_MEMORY ||
                     lines.unwrapped.failed || lines.export.entry.failed;
     if (told && (lines.problem != NULL || lines.input.torn)) {
-        (void)snprintf(text, sizeof text, "%s; what stands before counts",
+        (void)snprintf(text, sizeof text, "%s; only the part before that is used",
                        lines.problem != NULL ? lines.problem : "the compressed data ends early");
         (void)complain(errors, path, text);
     } else if (other != NULL) {
-        (void)snprintf(text, sizeof text, "left out: it is %s; recoup import reads it", other);
+        (void)snprintf(text, sizeof text, "skipped: it is %s; read it with recoup import", other);
         (void)complain(errors, path, text);
     } else if (!told && !story->failed) {
-        (void)snprintf(text, sizeof text, "%s%s", opened || lines.foreign ? "left out: " : "",
+        (void)snprintf(text, sizeof text, "%s%s", opened || lines.foreign ? "skipped: " : "",
                        problem);
         (void)complain(errors, path, text);
     }

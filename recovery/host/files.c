@@ -304,7 +304,7 @@ static int check_name(const struct recoup__files *files, struct recoup__file_ope
     RECOUP_ASSERT(files->fd != -1);
     if (fstat(files->fd, &state) == 0 && state.st_nlink == 0) {
         errno = ENOENT;
-        return failed(operation, "use of a file that somebody has removed");
+        return failed(operation, "use of a file that was removed");
     }
     RECOUP_ASSERT(operation->os_error == 0);
     return 0;

@@ -188,7 +188,7 @@ static int step_event(struct recoup_host *host, const struct recoup_event *event
     if (event->type == RECOUP_EVENT_TIMER || event->type == RECOUP_EVENT_IO) {
         memset(&update, 0, sizeof update);
         error = RECOUP_EMISUSE;
-        host->refusal = "TIMER and IO are stepped by the host itself: leave them out";
+        host->refusal = "the host sends TIMER and IO events itself; do not pass them";
     } else {
         error = recoup__recording_step(host, event, &update);
         host->refusal = error != 0 ? recoup_refusal(host->job, event) : host->refusal;
@@ -262,9 +262,9 @@ int recoup_host_step(struct recoup_host *host, const struct recoup_event *event,
     }
     if (host->turning || host->closing) {
         host->refusal = host->closing
-                            ? "recoup_host_destroy() was called: nothing may follow"
-                            : "a command must not step (D1): keep the event, and let next_event "
-                              "give it";
+                            ? "the host cannot be used after recoup_host_destroy()"
+                            : "a callback must not step (D1); queue the event and return it from "
+                              "next_event";
         return RECOUP_EMISUSE;
     }
     host->turning = true;
@@ -283,9 +283,9 @@ const char *recoup_host_refusal(const struct recoup_host *host)
 {
     RECOUP_ASSERT(host == NULL || host->refusal == NULL || host->refusal[0] != '\0');
     if (host == NULL) {
-        return "the host is NULL: recoup_host_create() has not made it";
+        return "the host is NULL; create it with recoup_host_create()";
     }
-    return host->refusal != NULL ? host->refusal : "no event was refused";
+    return host->refusal != NULL ? host->refusal : "no event was rejected";
 }
 
 int recoup_host_stop(struct recoup_host *host, bool clear)
@@ -339,13 +339,13 @@ static const char *wrong_config(const struct recoup_host_config *config)
         return "the configuration is NULL";
     }
     if (config->loop == NULL) {
-        return "loop is NULL: the host runs on a loop of the engine (uv_loop_init)";
+        return "loop is NULL; pass the engine's libuv loop (uv_loop_init)";
     }
     if (length == 0 || length > RECOUP_HOST_PATH_MAX) {
         return "directory is missing, empty or longer than RECOUP_HOST_PATH_MAX";
     }
     if (config->durability > RECOUP_HOST_MACHINE_AT_FLUSH) {
-        return "durability is none of enum recoup_host_durability";
+        return "durability is not a value of enum recoup_host_durability";
     }
     if (!engine_ok(config->engine)) {
         return "engine is NULL or lacks a function: only ask_adoption and adopt_subtasks may be "

@@ -135,7 +135,7 @@ static void check_report(struct recoup_duties *duties, uint32_t worker)
     RECOUP_ASSERT(duties->in_step);
     RECOUP_ASSERT(RECOUP_ERGO(known != NULL, known->worker == worker));
     expect(duties, duties->asking || (known != NULL && known->asked), 9,
-           "a worker's report was stepped although workers are not to be asked");
+           "a worker's report was stepped although no reports were requested");
     if (known != NULL) {
         known->reported = true;
     }
@@ -158,7 +158,7 @@ static void check_finish(struct recoup_duties *duties, const struct recoup_job *
     expect(duties, !state.resetting, 13,
            "an attempt finished although a reset has cancelled it (RESETS_DONE has not come)");
     expect(duties, !state.finished || state.resetting, 6,
-           "a subtask finished that is finished already: it should not have been started");
+           "a subtask finished that had already finished; it should not have been started");
     for (uint32_t i = 0; i < duties->n_attempts; i++) {
         if (duties->attempts[i] == attempt) {
             find(duties, 8, "an attempt's id was used before");
@@ -225,7 +225,7 @@ static void check_event(struct recoup_duties *duties, const struct recoup_job *j
     switch ((unsigned)event->type) {
     case RECOUP_EVENT_IO:
         expect(duties, duties->operation != 0 && event->io.operation == duties->operation, 3,
-               "an IO event answers no operation that is under way (or one twice)");
+               "an IO event completes no pending operation, or completes one twice");
         duties->operation = 0;
         break;
     case RECOUP_EVENT_SUBTASK_FINISHED:
@@ -302,7 +302,7 @@ void recoup_duties_scheduled(struct recoup_duties *duties, const struct recoup_j
     RECOUP_ASSERT(job != NULL);
     recoup_subtask(job, stage, subtask, &state);
     expect(duties, duties->recovered, 6, "a subtask was started before RECOVERED");
-    expect(duties, !state.finished || state.resetting, 6, "a subtask was started that is finished");
+    expect(duties, !state.finished || state.resetting, 6, "a finished subtask was started");
     expect(duties, !state.resetting, 6,
            "a subtask was started while a reset of it is still to be confirmed");
     RECOUP_ASSERT(duties->n == 0 || duties->findings[0].duty > 0);

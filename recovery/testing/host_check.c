@@ -61,15 +61,15 @@ static int perform(struct check *check, const struct recoup_action *action)
     (void)expect(check, event->type == RECOUP_EVENT_IO, 3,
                  "an operation was answered by another event than IO");
     (void)expect(check, event->io.operation == action->io.operation, 3,
-                 "the IO event has not the id of its operation");
+                 "the IO event's ID differs from its operation's");
     (void)expect(check, event->io.error <= 0 && event->io.error >= RECOUP_EINTERNAL, 3,
-                 "the IO event has an error that is no RECOUP_E code (a positive errno?)");
+                 "the IO event's error is not a RECOUP_E code (a positive errno?)");
     (void)expect(check,
                  RECOUP_ERGO(event->io.error != 0 || action->type != RECOUP_ACTION_READ,
                              event->io.data == NULL || event->io.error == 0),
-                 3, "a failed operation, or one that reads nothing, gave bytes");
+                 3, "a failed operation, or one that reads nothing, returned bytes");
     (void)expect(check, action->type != RECOUP_ACTION_READ || event->io.size <= action->io.size, 3,
-                 "READ gave more bytes than it was asked for");
+                 "READ returned more bytes than requested");
     return event->io.error;
 }
 
@@ -127,7 +127,7 @@ static void begin(struct check *check)
     RECOUP_ASSERT(check->host->reset != NULL);
     check->host->reset(check->host->context);
     (void)expect(check, simple(check, RECOUP_ACTION_MKDIR, "") == 0, 3,
-                 "MKDIR of a directory that is not there must make it, and its parents");
+                 "MKDIR must create a missing directory and its parents");
 }
 
 // How many bytes of the file are those of the pattern, from its start; the file's size in *size.
@@ -190,7 +190,7 @@ static void check_names(struct check *check)
     (void)expect(check, simple(check, RECOUP_ACTION_MKDIR, "") == 0, 3,
                  "MKDIR must succeed when the directory exists");
     (void)expect(check, simple(check, RECOUP_ACTION_LIST, "") == 0 && check->event.io.n_names == 0,
-                 3, "LIST of an empty directory must succeed and name nothing ('.' is no name)");
+                 3, "LIST of an empty directory must succeed and return no names, not even '.'");
     (void)expect(check, simple(check, RECOUP_ACTION_REMOVE, "absent") == 0, 3,
                  "REMOVE must succeed when the file is absent");
     struct recoup_action read = action_of(check, RECOUP_ACTION_READ, "absent");
@@ -250,10 +250,10 @@ static void check_bytes(struct check *check)
 
         (void)expect(
             check, size == written, 2,
-            "a closed file has not as many bytes as were appended (or READ gave fewer than "
-            "asked for before its end)");
+            "a closed file is shorter or longer than what was appended, or READ stopped before its "
+            "end");
         (void)expect(check, good == size, 2,
-                     "a closed file has not the bytes that were appended, in their order");
+                     "a closed file's content differs from the appended bytes");
     }
     struct recoup_action past = action_of(check, RECOUP_ACTION_READ, "bytes");
     past.io.offset = written + 1000;
@@ -299,9 +299,9 @@ static void check_crash(struct check *check, size_t durable, size_t more)
             "not report RECOUP_EEXIST");
     }
     (void)expect(check, simple(check, RECOUP_ACTION_CREATE, "second") == 0, 3,
-                 "after a crash a new file can be created");
+                 "after a crash, creating a new file must succeed");
     (void)expect(check, simple(check, RECOUP_ACTION_CLOSE, "second") == 0, 3,
-                 "after a crash a new file can be closed");
+                 "after a crash, closing a new file must succeed");
 }
 
 // The second file's durability says nothing of the first one's, but the first one had its own.
@@ -323,9 +323,9 @@ static void check_two_files(struct check *check)
     check->host->crash(check->host->context);
     RECOUP_ASSERT(size == 0);
     (void)expect(check, read_back(check, "one", 1 << 20, &size) == 3000 && size == 3000, 4,
-                 "after a crash a file that was durable and closed has not its bytes");
+                 "after a crash, the content of a durable closed file has changed");
     (void)expect(check, read_back(check, "two", 1 << 20, &size) == 3001 && size == 3001, 4,
-                 "after a crash the second of two durable files has not its bytes");
+                 "after a crash, the content of the second of two durable files has changed");
 }
 
 // ---------------------------------------------------------------------------------------------
@@ -381,7 +381,7 @@ static void job_obey(struct small_job *small, const struct recoup_update *update
         } else if (action->type == RECOUP_ACTION_RECOVERY_FAILED) {
             find(small->check, 4, "a job could not recover what it had recorded on this host");
         } else if (action->type == RECOUP_ACTION_PROTECTION_LOST) {
-            find(small->check, 3, "a job lost its protection, since an operation failed");
+            find(small->check, 3, "event logging stopped because an operation failed");
         }
     }
 }
@@ -419,7 +419,7 @@ static int job_step(struct small_job *small, const struct recoup_event *first, u
         }
     }
     RECOUP_ASSERT(!small->busy);
-    find(small->check, 3, "a job did not come to rest");
+    find(small->check, 3, "a job never became idle");
     return 0;
 }
 
@@ -500,7 +500,7 @@ static int check_job(struct check *check)
 
         recoup_subtask(small.job, 0, i, &state);
         (void)expect(check, state.finished || small.events[i] > durable || small.events[i] == 0, 4,
-                     "after a crash a job has not an event that was acknowledged");
+                     "after a crash, an acknowledged event is missing");
     }
     recoup_destroy(small.job);
     RECOUP_ASSERT(RECOUP_ERGO(error != 0, error == RECOUP_ENOMEM || error == RECOUP_EINVAL));

@@ -62,8 +62,8 @@ static void a_store_is_written_and_read(void **state)
     support_program_release(&p);
     CALL(&p, "store", "recover", path, "--scenario", SCENARIO);
     assert_i64(p.code, 0);
-    assert_non_null(strstr(p.out, "stage 0 scan: parallelism 80, finished in the files 80, kept "
-                                  "80\n"));
+    assert_non_null(strstr(p.out, "stage 0 scan: parallelism 80, 80 finished in the log, 80 "
+                                  "kept\n"));
     support_program_release(&p);
 }
 
@@ -78,7 +78,8 @@ static void recover_fails_where_records_are_lost(void **state)
     shell("truncate -s -3 '%s'/events.*", path);
     CALL(&p, "store", "recover", path, "--scenario", SCENARIO);
     assert_i64(p.code, 1);
-    assert_non_null(strstr(p.out, "\nthe log ends within a record: only up to event "));
+    assert_non_null(strstr(p.out, "\nthe log ends within a record: the log is readable only up to "
+                                  "event "));
     support_program_release(&p);
     shell("truncate -s 9 '%s'/events.*", path);
     CALL(&p, "store", "recover", path, "--scenario", SCENARIO);
@@ -96,7 +97,7 @@ static void a_log_of_flink(void **state)
     (void)state;
     CALL(&p, "store", "verify", folder);
     assert_i64(p.code, 0);
-    assert_non_null(strstr(p.out, "7 records, intact; a new JobMaster counts 2 of 3 finished"));
+    assert_non_null(strstr(p.out, "7 records, intact; a new JobManager recovers 2 of 3 finished"));
     support_program_release(&p);
     CALL(&p, "store", "dump", folder, "--format", "json");
     assert_i64(p.code, 0);
@@ -104,7 +105,7 @@ static void a_log_of_flink(void **state)
     support_program_release(&p);
     CALL(&p, "store", "recover", folder);
     assert_i64(p.code, 0);
-    assert_non_null(strstr(p.out, "keeps 2 of 3 finished subtasks; 1 run again\n"));
+    assert_non_null(strstr(p.out, "keeps 2 of 3 finished subtasks and reruns 1\n"));
     assert_text(p.err, "");
     support_program_release(&p);
     CALL(&p, "store", "recover", folder, "--workers", "none", "--profile", "flink-1.20");
@@ -114,7 +115,7 @@ static void a_log_of_flink(void **state)
     support_program_release(&p);
     CALL(&p, "store", "recover", folder, "--scenario", SCENARIO);
     assert_i64(p.code, 2);
-    assert_non_null(strstr(p.err, "is none of the scenario's; give the scenario of this job"));
+    assert_non_null(strstr(p.err, "is not in the scenario; specify this job's scenario"));
     support_program_release(&p);
 }
 
@@ -209,7 +210,8 @@ static void wrong_calls(void **state)
     support_program_release(&p);
     CALL(&p, "store", "dump", SCENARIO);
     assert_i64(p.code, 7);
-    assert_non_null(strstr(p.err, "Not a directory; give the one that holds the log's files\n"));
+    assert_non_null(strstr(p.err, "Not a directory; specify the directory that contains the log's "
+                                  "files\n"));
     support_program_release(&p);
 }
 

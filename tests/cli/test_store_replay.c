@@ -132,7 +132,7 @@ static void a_refused_event_has_its_reason(void **state)
     (void)record_master(support_file(path, "recording-twice"), false, true);
     support_program_call(&p, &(struct support_call){.arguments = {"store", "replay", path}});
     assert_i64(p.code, 0);
-    assert_has(p.out, "START epoch 2: refused, RECOUP_EMISUSE: ");
+    assert_has(p.out, "START epoch 2: rejected, RECOUP_EMISUSE: ");
     assert_null(strstr(p.out, "RECOUP_EMISUSE: \n"));
     support_program_release(&p);
     support_program_call(
@@ -154,11 +154,11 @@ static void another_answer_is_exit_code_5(void **state)
     support_program_call(&p, &(struct support_call){.arguments = {"store", "replay", path}});
     assert_i64(p.code, 5);
     assert_non_null(strstr(p.err, "recoup: the recording, at offset "));
-    assert_non_null(strstr(p.err, ": the update, state or deadline after this event is not what it "
-                                  "was\n"));
+    assert_non_null(strstr(p.err, ": the update, state or deadline after this event differs from "
+                                  "the recording\n"));
     uint32_t printed = lines_with(p.out, " ns  ");
     assert_true(printed > 0 && printed < steps);
-    snprintf(summary, sizeof summary, "\n%" PRIu32 " events as recorded; then: ", printed);
+    snprintf(summary, sizeof summary, "\nreplayed %" PRIu32 " events; final state: ", printed);
     assert_non_null(strstr(p.out, summary));
     assert_null(strstr(p.out, "-> RECOVERED\n"));
     support_program_release(&p);

@@ -242,7 +242,7 @@ class Fleet(unittest.TestCase):
                          sorted(['empty', names[0]]))
         self.assertEqual(answer['other_files'], 2)
         reasons = {one['file']: one['reason'] for one in answer['left_out']}
-        self.assertIn('no valid JSON', reasons[names[0]])
+        self.assertIn('invalid JSON:', reasons[names[0]])
         text = self.call().stdout
         self.assertNotIn('\x1b', text)
         self.assertIn('%s: ' % names[0], text)

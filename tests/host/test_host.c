@@ -370,9 +370,9 @@ static void refuses_a_wrong_configuration(void **state)
     assert_int_equal(recoup_host_step(engine.host, &event, NULL), RECOUP_EMISUSE);
     event.type = RECOUP_EVENT_IO;
     assert_string_equal(recoup_host_refusal(NULL),
-                        "the host is NULL: recoup_host_create() has not made it");
+                        "the host is NULL; create it with recoup_host_create()");
     assert_int_equal(recoup_host_step(engine.host, &event, NULL), RECOUP_EMISUSE);
-    assert_non_null(strstr(recoup_host_refusal(engine.host), "by the host itself"));
+    assert_non_null(strstr(recoup_host_refusal(engine.host), "events itself; do not pass them"));
     assert_int_equal(recoup_host_step(NULL, &event, NULL), RECOUP_EINVAL);
     engine_wait_durable(&engine, 1);
     assert_int_equal(engine.nested, RECOUP_EMISUSE); // of a step from within a command

@@ -92,9 +92,9 @@ def main():
         for content, wanted, words in [
                 (whole[:-1], 1, 'ends within'), (flipped(whole, at + 9), 1, 'has changed'),
                 (flipped(whole, at + size - 1), 1, 'has changed'),
-                (flipped(whole, at + 4), 1, 'no entry has this kind or size'),
+                (flipped(whole, at + 4), 1, 'an entry has an invalid kind or size;'),
                 (flipped(whole, found[-1][0] + 5), 1, ''),
-                (b'hello\n', 1, 'no recording'), (b'', 1, 'ends within'),
+                (b'hello\n', 1, 'not a recording'), (b'', 1, 'ends within'),
                 (whole[:8] + b'\xff' + whole[9:], 1, 'another version')]:
             with open(broken, 'wb') as file:
                 file.write(content)

@@ -152,9 +152,9 @@ class Archives(Case):
 
     def test_cluster_size_is_the_peak(self):
         self.table((1, i, i // 2 * 1000, i // 2 * 1000 + 1000, i) for i in range(8))
-        self.assertIn('2 workers of 1 slot', self.report)
+        self.assertIn('2 TaskManagers with 1 slot', self.report)
         self.table((i // 2, i % 2, 0, 1000, '') for i in range(6))
-        self.assertIn('6 workers of 1 slot', self.report)
+        self.assertIn('6 TaskManagers with 1 slot', self.report)
 
     def test_invalid_lists_of_values(self):
         scenario = self.scenario(SCAN)

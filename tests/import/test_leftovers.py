@@ -80,13 +80,13 @@ class Leftovers(unittest.TestCase):
         failed = lines(task(1, 0, 10), completed(1, 2, **{"Failure Reason": SECRET}))
         torn = '{"Event":"SparkListenerJobStart","Properties":{"key":"' + SECRET
         text = self.recoup("import", self.save("log", stage_text(0) + failed + torn))
-        self.assertRegex(text, "(?s)1 stage, 2 subtasks.*left out 1 stage.*did not finish")
+        self.assertRegex(text, "(?s)1 stage, 2 subtasks.*omitted 1 stage.*is incomplete")
         self.save("log", stage_text(0) + torn + "\n" + stage_text(1))
         self.assertIn("log:4:", self.recoup("import", "log", codes=[2]))
 
     def test_no_stage_completed(self):
         text = self.recoup("import", self.save("log", lines(task(0, 0, 0), task(0, 3, 0))))
-        self.assertRegex(text, "(?s)1 stage, 2 subtasks.*did not finish")
+        self.assertRegex(text, "(?s)1 stage, 2 subtasks.*is incomplete")
 
     def test_retry_without_partition_ids(self):
         self.save("log", lines(task(0, 0, 0), task(0, 2, 0),
@@ -105,7 +105,7 @@ class Leftovers(unittest.TestCase):
         subtasks = [{"status": status, "start-time": 1, "end-time": 5000}
                     for status in ("FINISHED", "CANCELED", "FAILED")]
         self.save("v", json.dumps({"id": "v", "subtasks": subtasks}))
-        self.assertRegex(self.recoup("import", "v"), "(?s) 1 subtasks.*did not finish")
+        self.assertRegex(self.recoup("import", "v"), "(?s) 1 subtask,.*is incomplete")
 
     def test_spreadsheets(self):
         self.save("t", 'sep=;\r\nNote;Stage;Index;Launch (ms);Finish (ms)\r\n'
@@ -128,7 +128,7 @@ class Leftovers(unittest.TestCase):
                          {"t.yaml.1.tmp", "t.yaml.old.tmp"})
 
     def test_damaged_json(self):
-        for text, message in (('{"archive":[{"a":' + SECRET, "no valid JSON"),
+        for text, message in (('{"archive":[{"a":' + SECRET, "invalid JSON:"),
                               ('{"archive":' + "[" * 600, "nested deeper")):
             for command in ("import", "run"):
                 self.assertIn(message, self.recoup(command, self.save("a", text), codes=[2]))

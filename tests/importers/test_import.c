@@ -226,14 +226,16 @@ static void a_job_whose_master_died(void **state)
     assert_int_equal(i.outcome, RESULTS_IMPORTED);
     assert_has(i.scenario, "  workers: 2  # assumed");
     assert_has(i.scenario, "{values: [5 s, 7 s]}");
-    assert_has(results_text_string(&i.page), "its JobManager died, and the record begins behind");
-    assert_has(results_text_string(&i.page), "of 1 subtask that had finished only how long they");
+    assert_has(results_text_string(&i.page), "the record starts after a JobManager failure, so the "
+                                             "duration cannot be\n"
+                                             "          compared,");
+    assert_has(results_text_string(&i.page), "1 recovered subtask may be too short");
     assert_null(strstr(results_text_string(&i.page), "recorded 10 s"));
     assert_has(results_text_string(&i.page), "at least 1 subtask ran more than once");
     import_release(&i);
     import_files(&i, files, 1, NULL, "died");
     assert_int_equal(i.outcome, RESULTS_IMPORT_INVALID);
-    assert_has(results_text_string(&i.errors), "add the answers of /jobs/ID/vertices/VERTEX");
+    assert_has(results_text_string(&i.errors), "add the responses of /jobs/ID/vertices/VERTEX,");
     import_release(&i);
 }
 
@@ -296,7 +298,7 @@ static void an_archive_of_the_history_server(void **state)
     import_bytes(&i, "archive", results_text_string(&archive));
     assert_int_equal(i.outcome, RESULTS_IMPORTED);
     assert_secret(&i);
-    assert_has(i.scenario, "# Written by recoup import from an archive of Flink's history server.");
+    assert_has(i.scenario, "# Written by recoup import from a Flink history server archive.");
     assert_has(i.scenario, "{values: [20 s, 1 min]}");
     import_release(&i);
     results_text_release(&archive);
@@ -317,7 +319,8 @@ static void an_event_log_of_spark(void **state)
                            "        - {from: stage-0, exchange: all-to-all}\n"
                            "      duration: 1 s\n");
     assert_has(results_text_string(&i.page), "recorded 3.5 s");
-    assert_has(results_text_string(&i.page), "no task explains 14.3 % of the recorded time");
+    assert_has(results_text_string(&i.page), "idle time in the recorded job: 14.3 % (not "
+                                             "simulated)");
     assert_has(results_text_string(&i.page), "1 subtask ran more than once, after a failure");
     import_release(&i);
 }
@@ -340,8 +343,8 @@ static void tables_of_tasks_and_stages(void **state)
     import_release(&i);
     // Without the stages' table the times tell who waited, and that is said.
     import_files(&i, files + 1, 1, NULL, "q1");
-    assert_has(i.scenario, "{from: stage-1, exchange: all-to-all}  # assumed: a stage waited for "
-                           "what had ended");
+    assert_has(i.scenario, "{from: stage-1, exchange: all-to-all}  # assumed: a stage depends on "
+                           "all stages that ended before it");
     import_release(&i);
 }
 
@@ -421,35 +424,35 @@ static void bad_files_are_named(void **state)
     static const struct bad files[] = {
         {"empty.json", "", "bad/empty.json: the file is empty"},
         {"jobmanager.log", "2026-12-18 13:00:00,000 INFO  org.apache.flink.runtime.X [] - x\n",
-         "bad/jobmanager.log: this looks like a log of Flink's; `recoup postmortem` reads it"},
-        {"other.json", "{\"a\":[]}", "bad/other.json: no recorded job that recoup knows"},
+         "bad/jobmanager.log: this looks like a Flink log; analyse it with `recoup postmortem`"},
+        {"other.json", "{\"a\":[]}", "bad/other.json: this is not a recorded job"},
         {"overview.json", "{\"jobs\":[]}",
-         "this is a list of jobs; ask Flink's REST API for /jobs/ID"},
+         "this is a list of jobs; request /jobs/ID for one"},
         {"list.json", "{\n  \"jobs\": []\n}\n", "this is a list of jobs"},
         {"config.json", "{\"jid\":\"a\",\"name\":\"n\",\"execution-config\":{}}",
-         "this is a part of what Flink's REST API knows of a job; ask for /jobs/ID"},
+         "this is only part of a job's details; request /jobs/ID"},
         {"plan.json", "{\"plan\":{\"jid\":\"a\",\"nodes\":[]}}", "this is a job's plan"},
         {"exceptions.json", "{\"root-exception\":null}", "these are a job's exceptions"},
         {"cluster.json", "[{\"key\":\"blob.server.port\",\"value\":\"1\"}]",
-         "this is a configuration of Flink; `recoup lint --config` reads it"},
+         "this is a Flink configuration; check it with `recoup lint`"},
         {"error.json", "{\"errors\":[\"org.apache.flink.X: Job a not found\"]}",
-         "this is an error that Flink's REST API answered"},
+         "this is an error response from Flink's REST API; request /jobs/ID again"},
         {"jobs.zip", "PK\x03\x04", "it is a zip archive: unpack it first"},
-        {"open.json", "{\"jid\":\"a\",\n\"vertices\":[}", "bad/open.json:2:13: no valid JSON"},
+        {"open.json", "{\"jid\":\"a\",\n\"vertices\":[}", "bad/open.json:2:13: invalid JSON"},
         {"cell_tasks.csv", "stage,index,launch_ms,finish_ms\n1,0,x,5\n",
          "bad/cell_tasks.csv:2:5: launch_ms must be a whole number from"},
         {"back_tasks.csv", "stage,index,launch_ms,finish_ms\n1,0,9,5\n",
          "bad/back_tasks.csv:2:7: finish_ms must be a whole number from 9 to"},
         {"row_tasks.csv", "stage,index,launch_ms,finish_ms\n1,0,9\n",
-         "bad/row_tasks.csv:2:1: this row has 3 cells, the first row 4"},
+         "bad/row_tasks.csv:2:1: this row has 3 cells, but the header has 4"},
         {"column_tasks.csv", "stage,launch_ms\n1,0\n",
          "bad/column_tasks.csv:1:1: the table has no column 'index'"},
-        {"x_stages.csv", "stage,parents\n1,\n", "needs that of their tasks beside it"},
+        {"x_stages.csv", "stage,parents\n1,\n", "needs a table of tasks; specify both files"},
         {"cut.log",
          "{\"Event\":\"SparkListenerLogStart\"}\n{\"Event\":\"SparkListenerTaskEnd\",\"St\n{}",
          "bad/cut.log:2:"},
         {"none.log", "{\"Event\":\"SparkListenerLogStart\"}\n",
-         "bad/none.log: no subtask in it has finished"},
+         "bad/none.log: no subtask has finished"},
         {"running.json",
          "{\"jid\":\"a\",\"state\":\"RUNNING\",\"vertices\":[{\"id\":\"v\",\"parallelism\":3,"
          "\"start-time\":5,\"end-time\":-1}]}",
@@ -458,7 +461,7 @@ static void bad_files_are_named(void **state)
          "{\"workflow\":{\"specification\":{\"tasks\":[{\"id\":\"a\",\"parents\":[\"b\"]},"
          "{\"id\":\"b\",\"parents\":[\"a\"]}]},\"execution\":{\"tasks\":[{\"id\":\"a\","
          "\"runtimeInSeconds\":1},{\"id\":\"b\",\"runtimeInSeconds\":1}]}}}",
-         "its stages wait in a circle"},
+         "its stages have a cyclic dependency"},
     };
 
     (void)state;
@@ -505,7 +508,7 @@ static void the_kind_is_held_to(void **state)
     save(path, "kind.json", flink_job, sizeof flink_job - 1);
     import_files(&i, files, 1, "spark", "kind");
     assert_int_equal(i.outcome, RESULTS_IMPORT_INVALID);
-    assert_has(results_text_string(&i.errors), "of the kind flink");
+    assert_has(results_text_string(&i.errors), "its kind is flink");
     assert_null(i.scenario);
     import_release(&i);
     assert_text(results_import_what(path), "a job from Flink's REST API");
@@ -537,7 +540,7 @@ static void nothing_is_overwritten(void **state)
     assert_true(fputs("# mine\n", file) >= 0);
     assert_int_equal(fclose(file), 0);
     assert_int_equal(results_import(&request, &i.page, &i.errors), RESULTS_IMPORT_INVALID);
-    assert_has(results_text_string(&i.errors), "is there already");
+    assert_has(results_text_string(&i.errors), "already exists");
     kept = support_read(written);
     assert_has(kept, "# mine\n");
     free(kept);

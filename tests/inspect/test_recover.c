@@ -61,9 +61,9 @@ static bool expect_recovery(const char *folder, bool workers, const struct model
 }
 
 #define INFERRED                                                                                   \
-    "assumed: the graph, inferred from the log: 1 stage without edges, coordinator i of stage i " \
-    "for 0 coordinators; --scenario gives the real one\n"                                          \
-    "assumed: each worker reports all that the log says it holds\n"
+    "assumed: a graph of 1 stage without edges and 0 coordinators, inferred from the log; "        \
+    "use --scenario for the real graph\n"                                                          \
+    "assumed: every worker reports all its partitions\n"
 
 // Flink forgets every finish behind the last recovery point; a reset takes one back.
 static void flink_trims(void **state)
@@ -87,9 +87,9 @@ static void flink_trims(void **state)
                     INFERRED
                     "a new master (flink-1.20) applies 5 records, restores 0 coordinators and "
                     "keeps 1 of 3 finished subtasks\n"
-                    "stage 0: parallelism 4, finished in the files 3, kept 1\n"
-                    "    1 forgotten: taken-back: a later record of the log takes it back\n"
-                    "    1 forgotten: not-covered: no recovery point covers it\n"
+                    "stage 0: parallelism 4, 3 finished in the log, 1 kept\n"
+                    "    1 not recovered: taken-back: a later record resets it\n"
+                    "    1 not recovered: not-covered: no recovery point covers it\n"
                     "    subtask 0 attempt 1:0 worker 0: taken-back\n"
                     "    subtask 1 attempt 1:1 worker 1: kept\n"
                     "    subtask 2 attempt 1:2 worker 2: not-covered\n");
@@ -115,10 +115,10 @@ static void hardened_cuts(void **state)
                     INFERRED
                     "a new master (hardened) applies 4 records, restores 0 coordinators and keeps "
                     "2 of 3 finished subtasks\n"
-                    "records are lost: only up to event 4 of master 1 the log could be read\n"
-                    "stage 0: parallelism 4, finished in the files 3, kept 2\n"
-                    "    1 forgotten: not-counted: its record stands where nothing counts (see "
-                    "store verify)\n"
+                    "records are lost: the log is readable only up to event 4 of master 1\n"
+                    "stage 0: parallelism 4, 3 finished in the log, 2 kept\n"
+                    "    1 not recovered: not-counted: its record follows damage (see recoup store "
+                    "verify)\n"
                     "    subtask 0 attempt 1:0 worker 0: kept\n"
                     "    subtask 1 attempt 1:1 worker 1: kept\n"
                     "    subtask 2 attempt 0:0 worker 0: not-counted\n");
@@ -157,18 +157,18 @@ static void partitions_matter(void **state)
                     "a new master (hardened) applies 4 records, restores 0 coordinators and keeps "
                     "0 of 1 finished subtasks\n"
                     "it waits 50000 ms for its workers\n"
-                    "stage 0 scan: parallelism 2, finished in the files 1, kept 0\n"
-                    "    1 forgotten: partition-missing: its output is needed and no worker holds "
-                    "it\n"
+                    "stage 0 scan: parallelism 2, 1 finished in the log, 0 kept\n"
+                    "    1 not recovered: partition-missing: its partition is needed, but no "
+                    "worker has it\n"
                     "    subtask 1 attempt 1:1 worker 1: partition-missing\n"
-                    "stage 1 join: parallelism 1, finished in the files 0, kept 0\n");
+                    "stage 1 join: parallelism 1, 0 finished in the log, 0 kept\n");
     expect_recovery(folder, true, &config,
-                    "assumed: each worker reports all that the log says it holds\n"
+                    "assumed: every worker reports all its partitions\n"
                     "a new master (hardened) applies 4 records, restores 0 coordinators and keeps "
                     "1 of 1 finished subtasks\n"
-                    "stage 0 scan: parallelism 2, finished in the files 1, kept 1\n"
+                    "stage 0 scan: parallelism 2, 1 finished in the log, 1 kept\n"
                     "    subtask 1 attempt 1:1 worker 1: kept\n"
-                    "stage 1 join: parallelism 1, finished in the files 0, kept 0\n");
+                    "stage 1 join: parallelism 1, 0 finished in the log, 0 kept\n");
 }
 
 // The damaged log under Flink's rules: everything is lost, but nothing is removed here.
@@ -188,9 +188,9 @@ static void a_failed_recovery_writes_nothing(void **state)
         expect_recovery(
             folder, true, NULL,
             INFERRED
-            "a new master (flink-1.20) recovers nothing: RECOUP_EVERSION: the log is of another "
-            "version or other policies: use those that wrote it\n"
-            "stage 0: parallelism 1, finished in the files 0, kept 0\n");
+            "a new master (flink-1.20) recovers nothing: RECOUP_EVERSION: the log has another "
+            "version or other policies; use those that wrote it\n"
+            "stage 0: parallelism 1, 0 finished in the log, 0 kept\n");
     }
 }
 
@@ -224,15 +224,15 @@ static void logs_without_a_job(void **state)
     store_write(&writer, folder, 1, 0);
     assert_true(expect_recovery(folder, true, NULL,
                                 INFERRED
-                                "a new master (hardened) finds that the job has ended, removes "
-                                "what is left of the log and schedules nothing\n"
+                                "a new master (hardened) finds that the job has ended, removes the "
+                                "rest of the log and schedules nothing\n"
                                 "stage 0: not initialized in the log\n"));
     store_folder(folder, "without-job");
     store_save(folder, "events.0", "", 0);
     assert_false(expect_recovery(folder, true, NULL,
                                  INFERRED
-                                 "a new master (flink-1.20) finds no record, and the job waits for "
-                                 "ever (recoup help FIRST-SECOND)\n"
+                                 "a new master (flink-1.20) finds no record, and the job hangs "
+                                 "(recoup help FIRST-SECOND)\n"
                                  "stage 0: not initialized in the log\n"));
 }
 
@@ -251,7 +251,7 @@ static void dump_shows_every_record(void **state)
     expect_dump(folder, false, RESULTS_STORE_DAMAGED,
                 "events.0000000000000001.000000: hardened framing, checksums, 213 bytes, epoch 1, "
                 "index 0, job 6a6f6220616e642069747320706c616e\n"
-                "          64       52 #1       ok   INCARNATION      epoch 1, goes on from "
+                "          64       52 #1       ok   INCARNATION      epoch 1, resumes from "
                 "recovery point 0:0, read nothing\n"
                 "         116       32 #2       ok   INITIALIZED      stage 0 parallelism 2\n"
                 "         148 DAMAGED: torn: the file ends inside a record or its header\n"

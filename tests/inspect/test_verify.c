@@ -62,13 +62,13 @@ static void intact_stores(void **state)
     store_write(&writer, folder, 1, 0);
     expect(folder, RESULTS_STORE_INTACT,
            "1 file, 202 bytes, 3 records, intact; a new master (hardened) reads 3 records and "
-           "goes on from there\n");
+           "resumes\n");
     store_folder(folder, "intact");
     two_finishes(false, 0, 0);
     store_write(&writer, folder, 0, 0);
     expect(folder, RESULTS_STORE_INTACT,
            "1 file, 90 bytes, 3 records, intact; a new master (flink-1.20) reads 3 records and "
-           "goes on from there\n");
+           "resumes\n");
 }
 
 // Of a simulated log, whose records say how long they are without padding: the framing and whether
@@ -91,7 +91,7 @@ static void padded_stores(void **state)
         store_write(&writer, folder, hardened ? 1 : 0, 0);
         report = verify(folder, &outcome);
         assert_non_null(strstr(report, " 2 records, intact; a new master"));
-        assert_non_null(strstr(report, "reads 2 records and goes on from there\n"));
+        assert_non_null(strstr(report, "reads 2 records and resumes\n"));
         writer.bytes[writer.size - 1] ^= 1;  // without a checksum a flag that does not exist
         store_write(&writer, folder, hardened ? 1 : 0, 0);
         free(report);
@@ -116,7 +116,7 @@ static void an_ended_job(void **state)
     store_write(&writer, folder, 1, 3);
     report = verify(folder, &outcome);
     assert_non_null(strstr(report, "a new master (hardened) finds that the job has ended and "
-                                   "removes what is left of the log"));
+                                   "removes the rest of the log"));
     free(report);
 }
 
@@ -192,91 +192,88 @@ struct damage_case {
 };
 
 #define CUT                                                                                        \
-    "    cut: nothing counts from there on, until a master that read just that or a checkpoint\n"
+    "    cut: later records are ignored, up to a checkpoint or a master that read exactly "        \
+    "this far\n"
 #define WIPE "    wipe: the recovery fails, the log is removed and the job starts over\n"
-#define SKIP "    skip: the rest of the file does not count, later files do\n"
-#define REFUSE "    refuse: the recovery fails and the log is left alone\n"
+#define SKIP "    skip: the rest of this file is ignored; later files are read\n"
+#define REFUSE "    refuse: the recovery fails and the log is unchanged\n"
 #define H "events.0000000000000001.000000 at "
 #define F "events.0 at "
 
 static const struct damage_case cases[] = {
     {"torn", true, TORN,
      H "149: torn: the file ends inside a record or its header\n" CUT
-       "1 file, 197 bytes, 2 records, 1 damaged place; a new master (hardened) reads 2 records "
-       "and goes on from there\n"},
+       "1 file, 197 bytes, 2 records, 1 damaged place; a new master (hardened) reads 2 records and "
+       "resumes\n"},
     {"torn header", true, TORN_HEADER,
      H "0: torn: the file ends inside a record or its header\n" CUT
        "1 file, 20 bytes, 0 records, 1 damaged place; a new master (hardened) finds nothing to "
        "recover and starts the job from scratch\n"},
     {"zeroed", true, ZEROED,
-     H "149: zeroed: nothing but zeroes where a record would begin\n" CUT
-       "1 file, 202 bytes, 2 records, 1 damaged place; a new master (hardened) reads 2 records "
-       "and goes on from there\n"},
+     H "149: zeroed: zero bytes instead of a record\n" CUT
+       "1 file, 202 bytes, 2 records, 1 damaged place; a new master (hardened) reads 2 records and "
+       "resumes\n"},
     {"garbage", true, GARBAGE,
-     H "149: length: a length that no record has\n" CUT
-       "1 file, 202 bytes, 2 records, 1 damaged place; a new master (hardened) reads 2 records "
-       "and goes on from there; records that once counted are lost\n"},
+     H "149: length: the record's length is invalid\n" CUT
+       "1 file, 202 bytes, 2 records, 1 damaged place; a new master (hardened) reads 2 records and "
+       "resumes; some earlier records are lost\n"},
     {"flipped", true, FLIPPED,
      H "96: checksum: the record does not match its checksum\n" CUT
-       "1 file, 202 bytes, 1 record, 1 damaged place; a new master (hardened) reads 1 record "
-       "and goes on from there; records that once counted are lost\n"},
+       "1 file, 202 bytes, 1 record, 1 damaged place; a new master (hardened) reads 1 record and "
+       "resumes; some earlier records are lost\n"},
     {"length", true, LENGTH,
-     H "96: length: a length that no record has\n" CUT
-       "1 file, 202 bytes, 1 record, 1 damaged place; a new master (hardened) reads 1 record "
-       "and goes on from there; records that once counted are lost\n"},
+     H "96: length: the record's length is invalid\n" CUT
+       "1 file, 202 bytes, 1 record, 1 damaged place; a new master (hardened) reads 1 record and "
+       "resumes; some earlier records are lost\n"},
     {"type", true, TYPE,
      H "96: type: a record of an unknown type\n" REFUSE
-       "1 file, 202 bytes, 2 records, 1 damaged place; a new master (hardened) refuses the log: "
-       "RECOUP_EVERSION: the log is of another version or other policies: use those that "
-       "wrote it\n"},
+       "1 file, 202 bytes, 2 records, 1 damaged place; a new master (hardened) rejects the log: "
+       "RECOUP_EVERSION: the log has another version or other policies; use those that wrote it\n"},
     {"body", true, BODY,
-     H "96: body: no record of its type has such a body\n" CUT
-       "1 file, 202 bytes, 2 records, 1 damaged place; a new master (hardened) reads 1 record "
-       "and goes on from there; records that once counted are lost\n"},
+     H "96: body: the record's body is invalid\n" CUT
+       "1 file, 202 bytes, 2 records, 1 damaged place; a new master (hardened) reads 1 record and "
+       "resumes; some earlier records are lost\n"},
     {"number", true, NUMBER,
-     H "96: sequence: the number does not follow on the one before\n" CUT
-     H "149: sequence: the number does not follow on the one before\n" CUT
-       "1 file, 202 bytes, 3 records, 2 damaged places; a new master (hardened) reads 1 record "
-       "and goes on from there; records that once counted are lost\n"},
+     H "96: sequence: the sequence number is out of order\n" CUT
+     H "149: sequence: the sequence number is out of order\n" CUT
+       "1 file, 202 bytes, 3 records, 2 damaged places; a new master (hardened) reads 1 record and "
+       "resumes; some earlier records are lost\n"},
     {"version", true, VERSION,
-     H "0: version: the file header is of another format version\n" REFUSE
-       "1 file, 202 bytes, 0 records, 1 damaged place; a new master (hardened) refuses the log: "
-       "RECOUP_EVERSION: the log is of another version or other policies: use those that "
-       "wrote it\n"},
+     H "0: version: the file has an unknown format version\n" REFUSE
+       "1 file, 202 bytes, 0 records, 1 damaged place; a new master (hardened) rejects the log: "
+       "RECOUP_EVERSION: the log has another version or other policies; use those that wrote it\n"},
     {"header", true, HEADER,
-     H "0: header: no file header of an event store, or a damaged one\n" CUT
+     H "0: header: the file header is missing or damaged\n" CUT
        "1 file, 202 bytes, 0 records, 1 damaged place; a new master (hardened) finds nothing to "
        "recover and starts the job from scratch\n"},
     {"empty", true, EMPTY,
-     H "0: empty: the file has no byte\n" CUT
+     H "0: empty: the file is empty\n" CUT
        "1 file, 0 bytes, 0 records, 1 damaged place; a new master (hardened) finds nothing to "
        "recover and starts the job from scratch\n"},
     {"torn", false, TORN,
      F "53: torn: the file ends inside a record or its header\n" SKIP
        "1 file, 85 bytes, 2 records, 1 damaged place; a new master (flink-1.20) reads 2 records "
-       "and goes on from there\n"},
+       "and resumes\n"},
     {"zeroed", false, ZEROED,
-     F "53: zeroed: nothing but zeroes where a record would begin\n" WIPE
-       "1 file, 90 bytes, 2 records, 1 damaged place; a new master (flink-1.20) refuses the log: "
-       "RECOUP_EVERSION: the log is of another version or other policies: use those that "
-       "wrote it\n"},
+     F "53: zeroed: zero bytes instead of a record\n" WIPE
+       "1 file, 90 bytes, 2 records, 1 damaged place; a new master (flink-1.20) rejects the log: "
+       "RECOUP_EVERSION: the log has another version or other policies; use those that wrote it\n"},
     {"length", false, LENGTH,
-     F "16: length: a length that no record has\n" WIPE
-       "1 file, 90 bytes, 1 record, 1 damaged place; a new master (flink-1.20) refuses the log: "
-       "RECOUP_ECORRUPT: a record is damaged: copy the log before another master starts\n"},
+     F "16: length: the record's length is invalid\n" WIPE
+       "1 file, 90 bytes, 1 record, 1 damaged place; a new master (flink-1.20) rejects the log: "
+       "RECOUP_ECORRUPT: a record is damaged; copy the log before another master starts\n"},
     {"type", false, TYPE,
      F "16: type: a record of an unknown type\n" WIPE
-       "1 file, 90 bytes, 1 record, 1 damaged place; a new master (flink-1.20) refuses the log: "
-       "RECOUP_EVERSION: the log is of another version or other policies: use those that "
-       "wrote it\n"},
+       "1 file, 90 bytes, 1 record, 1 damaged place; a new master (flink-1.20) rejects the log: "
+       "RECOUP_EVERSION: the log has another version or other policies; use those that wrote it\n"},
     {"body", false, BODY,
-     F "16: body: no record of its type has such a body\n" WIPE
-       "1 file, 90 bytes, 1 record, 1 damaged place; a new master (flink-1.20) refuses the log: "
-       "RECOUP_ECORRUPT: a record is damaged: copy the log before another master starts\n"},
+     F "16: body: the record's body is invalid\n" WIPE
+       "1 file, 90 bytes, 1 record, 1 damaged place; a new master (flink-1.20) rejects the log: "
+       "RECOUP_ECORRUPT: a record is damaged; copy the log before another master starts\n"},
     {"empty", false, EMPTY,
-     "events.0 at 0: empty: the file has no byte\n" SKIP
+     "events.0 at 0: empty: the file is empty\n" SKIP
      "1 file, 0 bytes, 0 records, 1 damaged place; a new master (flink-1.20) finds no record, and "
-     "the job waits for ever (recoup help FIRST-SECOND)\n"},
+     "the job hangs (recoup help FIRST-SECOND)\n"},
 };
 
 static void each_damage_is_told_apart(void **state)
@@ -310,7 +307,7 @@ static void missing_files(void **state)
         assert_i64(outcome, RESULTS_STORE_DAMAGED);
         assert_non_null(strstr(report, "events.0000000000000001.000001 at 0: missing: a file of "
                                        "the sequence is missing\n" REFUSE));
-        assert_non_null(strstr(report, "refuses the log: RECOUP_EGAP"));
+        assert_non_null(strstr(report, "rejects the log: RECOUP_EGAP"));
         free(report);
     }
     store_folder(folder, "missing");
@@ -318,9 +315,9 @@ static void missing_files(void **state)
     store_write(&writer, folder, 0, 1);
     expect(folder, RESULTS_STORE_DAMAGED,
            "events.0 at 0: missing: a file of the sequence is missing\n"
-           "    end: later files do not count\n"
+           "    end: later files are ignored\n"
            "1 file, 90 bytes, 3 records, 1 damaged place; a new master (flink-1.20) finds no "
-           "record, and the job waits for ever (recoup help FIRST-SECOND)\n");
+           "record, and the job hangs (recoup help FIRST-SECOND)\n");
 }
 
 // Another job's file among three of ours.
@@ -349,8 +346,8 @@ static void foreign_files(void **state)
     assert_i64(outcome, RESULTS_STORE_DAMAGED);
     assert_non_null(strstr(report, "events.0000000000000001.000001 at 0: foreign: the file header "
                                    "names another job, graph, epoch or index\n" REFUSE));
-    assert_non_null(strstr(report, "events.007: note: no file of the event store"));
-    assert_non_null(strstr(report, "refuses the log: RECOUP_EFOREIGN"));
+    assert_non_null(strstr(report, "events.007: note: not an event log file"));
+    assert_non_null(strstr(report, "rejects the log: RECOUP_EFOREIGN"));
     free(report);
 }
 
@@ -371,9 +368,9 @@ static void behind_the_extent(void **state)
     store_write(&writer, folder, 2, 0);
     expect(folder, RESULTS_STORE_INTACT,
            H "149: note: torn: the file ends inside a record or its header\n"
-             "    no answer needed: it stands behind what a later master read\n"
+             "    no effect: a later master did not read this part\n"
              "2 files, 386 bytes, 4 records, intact; a new master (hardened) reads 4 records and "
-             "goes on from there\n");
+             "resumes\n");
     // The same file, shorter than what the successor read of it.
     two_finishes(true, 1, 0);
     writer.size = 100;
@@ -383,8 +380,8 @@ static void behind_the_extent(void **state)
         char *report = verify(folder, &outcome);
 
         assert_i64(outcome, RESULTS_STORE_DAMAGED);
-        assert_non_null(strstr(report, H "100: short: the file ends before what a later master had "
-                                         "read of it\n" CUT));
+        assert_non_null(strstr(report, H "100: short: the file is shorter than when a later master "
+                                         "read it\n" CUT));
         free(report);
     }
 }
@@ -417,7 +414,7 @@ static void checkpoints_make_up(void **state)
     assert_i64(outcome, RESULTS_STORE_DAMAGED);
     assert_non_null(strstr(report, "events.0000000000000001.000002 at 96: checksum: the record "
                                    "does not match its checksum\n"
-                                   "    no answer needed: a complete checkpoint stands behind"));
+                                   "    no effect: a complete checkpoint follows"));
     free(report);
 }
 

@@ -388,7 +388,7 @@ static void obey(struct master *master, const struct recoup_action *action)
 // What recoup_refusal() says before a step is what the step then does.
 static void check_refusal(const char *refusal, int rc)
 {
-    bool refused = strncmp(refusal, "nothing in this event", 21) != 0;
+    bool refused = strncmp(refusal, "this event is valid now", 21) != 0;
 
     if (rc != RECOUP_ENOMEM && refused != (rc != 0)) {
         fprintf(stderr, "the step gives %s, but recoup_refusal() says: %s\n",

@@ -109,7 +109,7 @@ static void errors_have_names_and_sentences(void **state)
     (void)state;
     assert_string_equal(recoup_error_name(0), "RECOUP_OK");
     assert_string_equal(recoup_error_name(RECOUP_EIO), "RECOUP_EIO");
-    assert_string_equal(recoup_strerror(RECOUP_ENOSPC), "the storage is full: free space");
+    assert_string_equal(recoup_strerror(RECOUP_ENOSPC), "the storage is full; free some space");
     for (int code = -16; code < 0; code++) {
         assert_int_equal(strncmp(recoup_error_name(code), "RECOUP_E", 8), 0);
         assert_true(strlen(recoup_strerror(code)) > 10);

@@ -26,15 +26,15 @@ static const struct {
     unsigned duty;
     const char *word; // of the finding
 } expected[FLAWS] = {
-    [FLAW_ID] = {3, "id"},
+    [FLAW_ID] = {3, "ID"},
     [FLAW_ERRNO] = {3, "positive errno"},
-    [FLAW_SHORT_READ] = {2, "fewer than"},
+    [FLAW_SHORT_READ] = {2, "shorter or longer"},
     [FLAW_NO_ENOENT] = {3, "RECOUP_ENOENT"},
-    [FLAW_DOTS] = {3, "'.' is no name"},
+    [FLAW_DOTS] = {3, "not even '.'"},
     [FLAW_STALE_LIST] = {4, "not in the next listing"},
     [FLAW_OVERWRITES] = {4, "RECOUP_EEXIST"},
     [FLAW_REMOVE] = {3, "REMOVE must succeed when"},
-    [FLAW_ORDER] = {2, "in their order"},
+    [FLAW_ORDER] = {2, "content differs"},
     [FLAW_LYING] = {4, "durable bytes are gone"},
     [FLAW_NAMES] = {4, "sync the directory"},
     [FLAW_TORN] = {4, "durable bytes are gone"},

@@ -185,15 +185,16 @@ static void save(char path[512], const char *name, layout *write, uint32_t of, c
 }
 
 static const char expected[] =
-    "Job " JOB ": its JobManager died at 13:00:10.000, Flink 1.20.1\n"
-    "Outage    18.5 s from 13:00:10.000 on: TaskManagers lost the connection\n"
-    "  detect, elect          15 s  until another JobManager led\n"
-    "  start                   2 s  until it had the job, and looked for the event log\n"
-    "  replay               500 ms  until it had read that\n"
-    "  wait for workers     500 ms  until the job was RUNNING again\n"
-    "  redeploy             500 ms  until a subtask was started\n"
-    "Kept      2 of 2 finished subtasks; then their outputs were deleted, and the job FAILED\n"
-    "Why       K8S-RACE: ";
+    "Job " JOB ": its JobManager crashed at 13:00:10.000, Flink 1.20.1\n"
+    "Failover  18.5 s, from 13:00:10.000 (the TaskManagers lost their connection)\n"
+    "  leader election        15 s  until a new JobManager was the leader\n"
+    "  start                   2 s  until the job was loaded\n"
+    "  replay               500 ms  until the event log was read\n"
+    "  TaskManager wait     500 ms  until the job was RUNNING again\n"
+    "  redeploy             500 ms  until the first subtask was deployed\n"
+    "Recovered 2 of 2 finished subtasks; then their partitions were deleted, and the "
+    "job FAILED\n"
+    "Cause     K8S-RACE: ";
 
 static void assert_answer(const char *const *files, uint32_t n, const char *wanted)
 {
@@ -307,7 +308,7 @@ static void a_log_whose_beginning_is_gone(void **state)
     save(paths[1], "layouts-new.log", plain, 1, all);
     save(paths[2], "layouts-worker.log", plain, 2, all);
 
-    const char *why = strstr(expected, "Why ");
+    const char *why = strstr(expected, "Cause ");
     struct results_text noted = {0};
     results_text_bytes(&noted, expected, (size_t)(why - expected));
     results_text_add(&noted, "Note      the old log begins late, after the job started. Subtasks "

@@ -101,19 +101,20 @@ static void phases_and_what_was_kept(void **state)
     (void)state;
     crash(&text, "", "", "2026-12-18 13:00:12,000 WARN  a.B [] - Association with remote system "
                          "[pekko.tcp://flink@h:1] has failed, address is now gated\n");
-    assert_told(text, "Job " JOB ": its JobManager died at 13:00:12.000, Flink 1.20.1\n");
-    assert_told(text, "Outage    22.3 s from 13:00:12.000 on: TaskManagers lost the connection\n");
-    assert_told(text, "  detect, elect          18 s  until another JobManager led\n");
+    assert_told(text, "Job " JOB ": its JobManager crashed at 13:00:12.000, Flink 1.20.1\n");
+    assert_told(text, "Failover  22.3 s, from 13:00:12.000 (the TaskManagers lost their "
+                      "connection)\n");
+    assert_told(text, "  leader election        18 s  until a new JobManager was the leader\n");
     assert_told(text, "  start                 2.5 s  until");
     assert_told(text, "  replay               500 ms  until");
-    assert_told(text, "  wait for workers        1 s  until");
+    assert_told(text, "  TaskManager wait        1 s  until");
     assert_told(text, "  redeploy             250 ms  until");
-    assert_told(text, "Kept      2 of 2 finished subtasks\n");
+    assert_told(text, "Recovered 2 of 2 finished subtasks\n");
     assert_null(strstr(text, "Why"));
     free(text);
     crash(&text, "", "", "");
-    assert_told(text, "Outage    at most 24.3 s from 13:00:10.000 on: its log ends; it "
-                      "may have died later\n");
+    assert_told(text, "Failover  at most 24.3 s, from 13:00:10.000 (the log ends; the crash may be "
+                      "later)\n");
     assert_told(text, "add their logs");
     free(text);
 }
@@ -133,16 +134,16 @@ static void workers_that_met_the_new_leader_first(void **state)
     crash(&text, "", GONE,
           "2026-12-18 13:00:31,000 INFO  a.B [] - Close JobManager connection for job " JOB ".\n"
           "Caused by: java.lang.Exception: Found new job leader for job id " JOB ".\n");
-    assert_told(text, "Kept      2 of 2 finished subtasks; then their outputs were deleted, and "
+    assert_told(text, "Recovered 2 of 2 finished subtasks; then their partitions were deleted, and "
                       "the job FAILED\n");
-    assert_told(text, "Why       K8S-RACE: ");
+    assert_told(text, "Cause     K8S-RACE: ");
     assert_told(text, "postmortem-worker.log:2: Found new job leader");
-    assert_told(text, "And       NO-RESTART: ");
+    assert_told(text, "Cause     NO-RESTART: ");
     assert_told(text, "Fix       high-availability.kubernetes.leader-election.lease-duration: ");
     free(text);
     crash(&text, "", GONE, "");
-    assert_told(text, "Why       K8S-RACE: ");
-    assert_told(text, "likely; the logs of the TaskManagers would tell");
+    assert_told(text, "Cause     K8S-RACE: ");
+    assert_told(text, "likely; add the TaskManager logs to confirm this");
     free(text);
 }
 
@@ -155,7 +156,7 @@ static void a_report_taken_for_a_late_one(void **state)
           "2026-12-18 13:00:33,900 INFO  a.B [] - Received late report of partition metrics from "
           "tm2. Release the partitions.\n" GONE,
           "");
-    assert_told(text, "Why       REG-TWICE: ");
+    assert_told(text, "Cause     REG-TWICE: ");
     assert_told(text, "cluster.registration.initial-timeout: 10 s  # TaskManagers\n");
     free(text);
 }
@@ -170,12 +171,12 @@ static void finishes_without_a_recovery_point(void **state)
 
     (void)state;
     crash(&text, "", AGAIN(1), "");
-    assert_told(text, "Kept      1 of 2 finished subtasks; 1 had to run again\n");
-    assert_told(text, "Why       OPEN-FILE: ");
+    assert_told(text, "Recovered 1 of 2 finished subtasks; 1 had to run again\n");
+    assert_told(text, "Cause     OPEN-FILE: ");
     free(text);
     crash(&text, "2026-12-18 13:00:09,600 WARN  a.B [] - Error happens when flushing event file f. "
                  "Do not record events any more.\n", AGAIN(1), "");
-    assert_told(text, "Why       WRITE-ERROR: ");
+    assert_told(text, "Cause     WRITE-ERROR: ");
     free(text);
 }
 
@@ -191,8 +192,8 @@ static void fails_before_all_are_deployed(void **state)
           "2026-12-18 13:00:34,900 INFO  a.B [] - Source: a (2/3) (" ATTEMPT
           "_1_1) switched from CREATED to SCHEDULED.\n" AGAIN(1) GONE,
           "");
-    assert_told(text, "Kept      0 of 2 finished subtasks; 2 had to run again; then their outputs "
-                      "were deleted, and the job FAILED\n");
+    assert_told(text, "Recovered 0 of 2 finished subtasks; 2 had to run again; then their "
+                      "partitions were deleted, and the job FAILED\n");
     free(text);
 }
 
@@ -205,9 +206,10 @@ static void files_for_other_commands(void **state)
 
     (void)state;
     tell(&text, files, 3, false, RESULTS_POSTMORTEM_INVALID);
-    assert_told(text, "left out: this is a folder; name the files in it");
-    assert_told(text, "left out: it is of Flink's event log: recoup store verify reads its folder");
-    assert_told(text, "left out: it is a job from Flink's REST API; recoup import reads it");
+    assert_told(text, "skipped: this is a folder; name the files in it");
+    assert_told(text, "skipped: it is part of Flink's event log; read its folder with recoup store "
+                      "verify");
+    assert_told(text, "skipped: it is a job from Flink's REST API; read it with recoup import");
     free(text);
 }
 
@@ -229,8 +231,8 @@ static void another_job_of_the_session(void **state)
                         "FAILED.\n",
           "2026-12-18 13:00:12,000 WARN  a.B [] - Association with remote system "
           "[pekko.tcp://flink@h:1] has failed, address is now gated\n");
-    assert_told(text, "Job " JOB ": its JobManager died at 13:00:12.000, Flink 1.20.1\n");
-    assert_told(text, "Kept      2 of 2 finished subtasks\n");
+    assert_told(text, "Job " JOB ": its JobManager crashed at 13:00:12.000, Flink 1.20.1\n");
+    assert_told(text, "Recovered 2 of 2 finished subtasks\n");
     assert_null(strstr(text, "Note"));
     free(text);
 }
@@ -246,7 +248,7 @@ static void jobs_taken_over_together(void **state)
 
     (void)state;
     crash(&text, OTHER_STARTS("10", "1"), OTHER_STARTS("34", "2"), "");
-    assert_told(text, "Note      2 jobs were taken over together. ");
+    assert_told(text, "Note      2 jobs were recovered together. ");
     free(text);
     crash(&text, OTHER_STARTS("10", "1"), "", "");
     assert_null(strstr(text, "Note"));
@@ -271,14 +273,14 @@ static void the_next_run_is_no_failover(void **state)
          "etl (" JOB ") switched from state RUNNING to FINISHED.\n");
     save(paths[1], "postmortem-next.log", none, NEXT_DAY);
     tell(&text, files, 2, false, RESULTS_POSTMORTEM_QUIET);
-    assert_told(text, "No JobManager took over a job");
+    assert_told(text, "These logs show no failover. Specify the logs");
     free(text);
     save(paths[0], "postmortem-old.log", old_master, "");
     save(paths[2], "postmortem-new.log", new_master,
          "2026-12-19 12:00:00,000 INFO  a.B [] - x\n");
     tell(&text, files, 3, false, RESULTS_POSTMORTEM_TOLD);
-    assert_told(text, "its JobManager died on 2026-12-18 after 13:00:10.000");
-    assert_told(text, "its JobManager died on 2026-12-19 after 12:00:00.000");
+    assert_told(text, "its JobManager crashed on 2026-12-18 after 13:00:10.000");
+    assert_told(text, "its JobManager crashed on 2026-12-19 after 12:00:00.000");
     free(text);
 }
 
@@ -296,9 +298,9 @@ static void the_old_log_is_missing(void **state)
     results_text_init(&errors);
     assert_int_equal(results_postmortem(files, 2, NULL, false, &page, &errors),
                      RESULTS_POSTMORTEM_QUIET);
-    assert_told(results_text_string(&page), "the log of the old JobManager is missing");
+    assert_told(results_text_string(&page), "analysed without the old JobManager's log.");
     assert_told(results_text_string(&errors),
-                "new.log:6:1: another JobManager had job " JOB " before; add its log");
+                "new.log:6:1: job " JOB " ran on an earlier JobManager; add that log (kubectl");
     results_text_release(&page);
     results_text_release(&errors);
 }
@@ -313,21 +315,21 @@ static void files_that_tell_nothing(void **state)
     (void)state;
     save(path, "postmortem-one.log", old_master, "");
     tell(&text, files, 1, false, RESULTS_POSTMORTEM_QUIET);
-    assert_told(text, "No JobManager took over a job");
+    assert_told(text, "These logs show no failover. Specify the logs");
     free(text);
     save(path, "postmortem-empty.log", none, "");
     tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
-    assert_told(text, "left out: it is empty");
+    assert_told(text, "skipped: it is empty");
     free(text);
     save(path, "postmortem-none.log", none, "hello\n");
     tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
-    assert_told(text, "none of its lines has a date and a time; bring them into the form 2026-");
+    assert_told(text, "no line has a date and time; use a format such as 2026-12-18");
     free(text);
     save(path, "postmortem-clock.log", none,
          "13:00:00,000 INFO  a.B [] -  Starting TaskManager (Version: 1.20.1, Scala: 2.12, "
          "Rev:cb1e7b5, Date:2025-01-28T23:32:02+01:00)\n");
     tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
-    assert_told(text, "none of its lines has a date and a time; bring them into the form 2026-");
+    assert_told(text, "no line has a date and time; use a format such as 2026-12-18");
     free(text);
     save(path, "postmortem-old.log.gz", none, "\x1f\x8b\x08 and so on\n");
     tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
@@ -335,14 +337,14 @@ static void files_that_tell_nothing(void **state)
     free(text);
     save(path, "postmortem-old.log.xz", none, "\xfd" "7zXZ and so on\n");
     tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
-    assert_told(text, "left out: it is compressed by xz: unpack it first");
+    assert_told(text, "skipped: it is compressed by xz: unpack it first");
     free(text);
     save(path, "postmortem-newest.log", none,
          "2026-12-18 13:00:02,000 INFO  a.B [] - Starting execution of job 'etl' (" JOB
          ") under job master id 1.\n2026-12-18 13:00:01,000 INFO  a.B [] -  Starting Master "
          "(Version: 1.20.1, Scala: 2.12)\n2026-12-18 13:00:00,000 INFO  a.B [] - x\n");
     tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
-    assert_told(text, "left out: its newest line stands first; save it with the oldest first");
+    assert_told(text, "skipped: its newest line comes first; save it oldest first");
     free(text);
     assert_int_equal(unlink(path), 0);
     tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
@@ -399,10 +401,10 @@ static void a_timer_that_outlived_the_crash(void **state)
           "FAILED.\nCaused by: a.PartitionNotFoundException: Partition p#0@" ATTEMPT "_0_1 not "
           "found.\n",
           "");
-    assert_told(text, "Kept      1 of 2 finished subtasks; 1 had to run again; then their outputs "
-                      "were deleted, and the job FAILED\n");
-    assert_told(text, "Why       WORKER-TIMER: ");
-    assert_told(text, "And       SOURCE-RESTART: ");
+    assert_told(text, "Recovered 1 of 2 finished subtasks; 1 had to run again; then their "
+                      "partitions were deleted, and the job FAILED\n");
+    assert_told(text, "Cause     WORKER-TIMER: ");
+    assert_told(text, "Cause     SOURCE-RESTART: ");
     assert_told(text, "taskmanager.registration.timeout: 1 d");
     free(text);
 }
@@ -426,10 +428,11 @@ static void a_master_that_had_only_hung(void **state)
           "NoRestartBackoffTimeStrategy\n",
           "");
     assert_told(text, "Job " JOB ": its JobManager hung at 13:00:10.000, Flink 1.20.1\n");
-    assert_told(text, "Outage    24.3 s from 13:00:10.000 on: it hung until 13:00:45.000\n");
-    assert_told(text, "Kept      2 of 2 finished subtasks, and the job FAILED\n");
-    assert_told(text, "Why       MASTER-WAKES: ");
-    assert_told(text, "And       NO-RESTART: ");
+    assert_told(text, "Failover  24.3 s, from 13:00:10.000 (the JobManager was unresponsive until "
+                      "13:00:45.000)\n");
+    assert_told(text, "Recovered 2 of 2 finished subtasks, and the job FAILED\n");
+    assert_told(text, "Cause     MASTER-WAKES: ");
+    assert_told(text, "Cause     NO-RESTART: ");
     free(text);
 }
 
@@ -443,9 +446,9 @@ static void two_reasons_at_once(void **state)
           "2026-12-18 13:00:33,900 INFO  a.B [] - Received late report of partition metrics from "
           "tm2. Release the partitions.\n" AGAIN(1) GONE,
           "");
-    assert_told(text, "Why       REG-TWICE: ");
-    assert_told(text, "And       OPEN-FILE: ");
-    assert_told(text, "And       NO-RESTART: ");
+    assert_told(text, "Cause     REG-TWICE: ");
+    assert_told(text, "Cause     OPEN-FILE: ");
+    assert_told(text, "Cause     NO-RESTART: ");
     free(text);
 }
 
@@ -467,11 +470,11 @@ static void outputs_that_no_worker_has(void **state)
     save(paths[2], "postmortem-worker.log", workers[0], "");
     save(paths[3], "postmortem-dead.log", workers[1], "");
     tell(&text, files, 4, false, RESULTS_POSTMORTEM_TOLD);
-    assert_told(text, "Why       WORKER-LOST: ");
-    assert_null(strstr(text, "or it was late"));
+    assert_told(text, "Cause     WORKER-LOST: ");
+    assert_null(strstr(text, "or it reported too late;"));
     free(text);
     tell(&text, files, 3, false, RESULTS_POSTMORTEM_TOLD);
-    assert_told(text, "or it was late; the logs of the TaskManagers would tell");
+    assert_told(text, "or it reported too late; add the TaskManager logs to find out");
     free(text);
 }
 
@@ -502,7 +505,7 @@ static void a_prediction_of_the_same_progress(void **state)
         assert_int_equal(results_postmortem(files, 2, paths[2], false, &page, &errors),
                          RESULTS_POSTMORTEM_TOLD);
         assert_text(results_text_string(&errors), "");
-        assert_told(results_text_string(&page), " of 2 finished subtasks kept\n");
+        assert_told(results_text_string(&page), " of 2 finished subtasks recovered\n");
         results_text_release(&page);
         results_text_release(&errors);
     }
@@ -565,10 +568,11 @@ static void a_crash_within_a_recovery(void **state)
          "2026-12-18 13:00:34,000 INFO  a.B [] - Partitions to be released: [], missed "
          "partitions: [a, b], partitions to be reserved: [].\n" AGAIN(0) AGAIN(1));
     tell(&text, files, 3, false, RESULTS_POSTMORTEM_TOLD);
-    assert_told(text, "Kept      not known: the next JobManager died, or its log ends, before the "
-                      "job was\n          RUNNING again; 2 subtasks had finished\n");
-    assert_told(text, "Kept      0 of 2 finished subtasks; 2 had to run again\n"
-                      "Why       STOP: ");
+    assert_told(text, "Recovered unknown, of 2 finished subtasks: the new JobManager failed, or "
+                      "its log\n"
+                      "          ends, before the job was RUNNING again\n");
+    assert_told(text, "Recovered 0 of 2 finished subtasks; 2 had to run again\n"
+                      "Cause     STOP: ");
     free(text);
 }
 

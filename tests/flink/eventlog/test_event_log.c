@@ -108,9 +108,9 @@ static void assert_verdict(const char *folder, enum results_flink_log wanted, co
 static void a_recovery_counts_what_is_covered(void **state)
 {
     (void)state;
-    assert_verdict(LOG, RESULTS_FLINK_LOG_INTACT, "finished 3, a recovery counts 2\n");
+    assert_verdict(LOG, RESULTS_FLINK_LOG_INTACT, "3 finished, 2 recoverable\n");
     assert_verdict(LOG, RESULTS_FLINK_LOG_INTACT,
-                   "1 file, 11952 bytes, 7 records, intact; a new JobMaster counts 2 of 3 ");
+                   "1 file, 11952 bytes, 7 records, intact; a new JobManager recovers 2 of 3 ");
 }
 
 static void damage_is_told_with_its_answer(void **state)
@@ -123,20 +123,20 @@ static void damage_is_told_with_its_answer(void **state)
     save_log(folder, "events.0", bytes, 7000);
     assert_verdict(folder, RESULTS_FLINK_LOG_DAMAGED,
                    "events.0 at 6968: torn: the file ends inside a record\n    skip: ");
-    assert_verdict(folder, RESULTS_FLINK_LOG_DAMAGED, "counts 3 of 3 finished subtasks");
+    assert_verdict(folder, RESULTS_FLINK_LOG_DAMAGED, "recovers 3 of 3 finished subtasks");
     bytes[456] = 7; // the type of the second record
     save_log(folder, "events.0", bytes, LOG_BYTES);
     assert_verdict(folder, RESULTS_FLINK_LOG_DAMAGED, "events.0 at 453: type: ");
-    assert_verdict(folder, RESULTS_FLINK_LOG_DAMAGED, "removes the log and starts over");
+    assert_verdict(folder, RESULTS_FLINK_LOG_DAMAGED, "removes the log and restarts the job");
     read_log(bytes);
     save_log(folder, "events.0", bytes, LOG_BYTES);
     save_log(folder, "events.2", bytes, LOG_BYTES);
     assert_verdict(folder, RESULTS_FLINK_LOG_DAMAGED, "events.2 at 0: gap: ");
-    assert_verdict(folder, RESULTS_FLINK_LOG_DAMAGED, "counts 2 of 3 finished subtasks");
+    assert_verdict(folder, RESULTS_FLINK_LOG_DAMAGED, "recovers 2 of 3 finished subtasks");
     (void)snprintf(bytes, sizeof bytes, "%s/events.2", folder);
     assert_int_equal(unlink(bytes), 0);
     save_log(folder, "events.0", "", 0);
-    assert_verdict(folder, RESULTS_FLINK_LOG_INTACT, "has ended, it waits for ever; cancel it");
+    assert_verdict(folder, RESULTS_FLINK_LOG_INTACT, "has ended, it would hang");
     assert_false(results_flink_log_is(folder));
 }
 
@@ -171,26 +171,28 @@ static void what_would_run_again(void **state)
 
     (void)state;
     assert_recovery(LOG, NULL, RESULTS_FLINK_RECOVERED,
-                    "applies 7 records and keeps 2 of 3 finished subtasks; 1 run again\n"
+                    "applies 7 records, keeps 2 of 3 finished subtasks and reruns 1\n"
                     "stage 0 112233445566778899aabbccddeeff00: parallelism 4, ");
     assert_recovery(LOG, &config, RESULTS_FLINK_RECOVERED,
-                    "stage 0 scan: parallelism 4, finished in the files 3, kept 2\n");
+                    "stage 0 scan: parallelism 4, 3 finished in the log, 2 kept\n");
     stages[1].coordinator.batch_snapshot = false;
-    assert_recovery(LOG, &config, RESULTS_FLINK_RECOVERED, "keeps 0 of 3 finished subtasks; 3 run");
-    assert_recovery(LOG, &config, RESULTS_FLINK_RECOVERED, "kept 0; it cannot snapshot its splits");
+    assert_recovery(LOG, &config, RESULTS_FLINK_RECOVERED, "keeps 0 of 3 finished subtasks and "
+                                                           "reruns 3");
+    assert_recovery(LOG, &config, RESULTS_FLINK_RECOVERED, "0 kept; it cannot snapshot its splits");
     config.n_stages = 1;
     assert_recovery(LOG, &config, RESULTS_FLINK_OTHER_JOB,
-                    "stage 0 of the log, of parallelism 4, is none of the scenario's");
+                    "stage 0 of the log (parallelism 4) is not in the scenario");
     // Without the stage's own record a recovery that counts its subtasks fails; cut within the
     // first one there is nothing to run.
     read_log(bytes);
     save_log(folder, "events.0", bytes + 453, LOG_BYTES - 453);
-    assert_recovery(folder, NULL, RESULTS_FLINK_NOT_RECOVERED, "refuses the log and starts over");
+    assert_recovery(folder, NULL, RESULTS_FLINK_NOT_RECOVERED, "JobManager rejects the log and "
+                                                               "reruns");
     save_log(folder, "events.0", bytes, 11000);
     assert_recovery(folder, NULL, RESULTS_FLINK_DAMAGED, "\nthe log is damaged, and what ");
     save_log(folder, "events.0", bytes, 100);
     assert_true(results_flink_log_is(folder));
-    assert_recovery(folder, NULL, RESULTS_FLINK_NOT_RECOVERED, "it waits for ever; cancel it");
+    assert_recovery(folder, NULL, RESULTS_FLINK_NOT_RECOVERED, "it would hang");
 }
 
 // Any byte may be another one: the log is read or refused, and the sanitizers watch.

@@ -51,26 +51,26 @@ static void events_in_the_wrong_order(void **state)
     disk_init(&disk);
     master_init(&master, &disk, &graph, RECOUP_PROFILE_HARDENED);
     assert_int_equal(master_create(&master), 0);
-    refused(&master, &event, "START has to come first");
+    refused(&master, &event, "START must be the first");
     start.start.epoch = UINT64_MAX;
-    refused(&master, &start, "greater epoch");
+    refused(&master, &start, "less than UINT64_MAX");
     start.start.epoch = 1;
     master.hold_io = true;
     assert_int_equal(master_step_once(&master, &start), 0);
-    refused(&master, &start, "START comes once");
+    refused(&master, &start, "START can be sent only once; each");
     refused(&master, &event, "wait for RECOVERED");
     master.hold_io = false;
     master_settle(&master);
     refused(&master, &event, "STAGE_INITIALIZED first");
     assert_int_equal(master_initialize(&master, SOURCE, 4), 0);
     assert_int_equal(master_step(&master, &event), 0);
-    refused(&master, &event, "finished already");
+    refused(&master, &event, "has already finished; report");
     master.hold_resets = true;
     assert_int_equal(master_fail(&master, SOURCE, 0, 1), 0);
-    refused(&master, &event, "drop this finish");
+    refused(&master, &event, "drop this event");
     event = (struct recoup_event){.type = RECOUP_EVENT_STOP};
     assert_int_equal(master_step(&master, &event), 0);
-    refused(&master, &event, "only destroy it");
+    refused(&master, &event, "only be destroyed");
     master_put_away(&master);
 }
 
@@ -100,17 +100,17 @@ static void arguments_out_of_range(void **state)
     refused(&master, &lost, "beyond the last subtask");
     event = (struct recoup_event){.type = RECOUP_EVENT_STAGE_INITIALIZED};
     event.stage_initialized.parallelism = 4;
-    refused(&master, &event, "initialized already");
+    refused(&master, &event, "already initialized,");
     event.stage_initialized.parallelism = 5;
     refused(&master, &event, "parallelism");
     event = (struct recoup_event){.type = RECOUP_EVENT_RESETS_DONE};
-    refused(&master, &event, "no reset with this id");
+    refused(&master, &event, "no reset with this ID awaits confirmation; confirm each reset");
     event = (struct recoup_event){.type = RECOUP_EVENT_SNAPSHOT};
-    refused(&master, &event, "no such snapshot");
+    refused(&master, &event, "this snapshot");
     event = (struct recoup_event){.type = RECOUP_EVENT_IO};
-    refused(&master, &event, "answered once");
+    refused(&master, &event, "operation once");
     event = (struct recoup_event){.type = (enum recoup_event_type)99};
-    refused(&master, &event, "no event of this type");
+    refused(&master, &event, "unknown event type;");
     assert_non_null(strstr(recoup_refusal(NULL, &event), "NULL"));
     master_put_away(&master);
 }
