@@ -25,6 +25,7 @@ struct model_coordinator_state {
     uint64_t snapshot_bytes;  // nominal size of a snapshot
     struct model_bitset pool; // splits that nobody has
     uint32_t *owner;          // per split: index of the subtask that has it, MODEL_NONE
+    uint32_t *pulled_by;      // per split: 1 + the last subtask that pulled it; 0: none
     uint32_t *handed;         // scratch of a snapshot: owner, of splits already handed out
 };
 
@@ -94,6 +95,9 @@ void splits_subtasks_reset(struct model_world *w, uint32_t stage, uint32_t first
 bool splits_may_retake(struct model_world *w, uint32_t attempt);
 // Gives them back to it; its subtask must have none.
 void splits_retake(struct model_world *w, uint32_t attempt);
+// Whether the attempt's subtask was the last to pull a split that the attempt did not read. If the
+// attempt were adopted, no reader might be left to ask for that split.
+bool splits_would_strand(struct model_world *w, uint32_t attempt);
 // One that an attempt was given: model_attempt.splits is the last, `older` leads to the others.
 const struct model_split *splits_at(const struct model_world *w, uint32_t index);
 

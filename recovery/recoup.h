@@ -52,7 +52,9 @@
 //   D14 ASK_ADOPTION is answered by ADOPTION as soon as possible, with those of its subtasks that
 //       the host could let count as finished again at that moment: no attempt of them was started
 //       since, or it may be cancelled, and what a coordinator was given back for them has not gone
-//       to anybody else. A host that answers with none, or not at all, makes them anew; nothing
+//       to anybody else. A subtask that has since taken other work from a coordinator, such as a
+//       split, is left out, because no other subtask may be left to do that work.
+//       A host that answers with none, or not at all, makes them anew; nothing
 //       else depends on it. What it leaves out is asked for again only when something has changed:
 //       with the next output that returns, or after the next reset that is carried out.
 //   D15 STOP (clear) is stepped only after the engine has made the job's result durable by itself:

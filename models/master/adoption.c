@@ -27,7 +27,8 @@ static bool agrees(struct model_world *w, uint32_t stage, uint32_t index)
     } else if (state.resetting) {
         return false; // its attempt has not ended yet, or its pause
     }
-    return splits_may_retake(w, (uint32_t)state.attempt);
+    return splits_may_retake(w, (uint32_t)state.attempt) &&
+           !splits_would_strand(w, (uint32_t)state.attempt);
 }
 
 static bool reserve(struct model_world *w, uint32_t n)

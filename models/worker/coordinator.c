@@ -32,7 +32,8 @@ static int init_one(struct model_world *w, uint32_t index, uint32_t stage)
         return 0;
     c->owner = world_alloc(w, c->splits, sizeof(uint32_t));
     c->handed = world_alloc(w, c->splits, sizeof(uint32_t));
-    if (c->owner == NULL || c->handed == NULL)
+    c->pulled_by = world_alloc(w, c->splits, sizeof(uint32_t));
+    if (c->owner == NULL || c->handed == NULL || c->pulled_by == NULL)
         return SIM_ENOMEM;
     return bitset_init(&c->pool, w->arena, c->splits);
 }

@@ -120,6 +120,7 @@ void splits_requested(struct model_world *w, uint32_t index)
     if (split == MODEL_BITSET_END) {
         world_push(w, answered_ns, MODEL_EVENT_ATTEMPT_END, index, 0);
     } else if (give(w, c, attempt, split)) {
+        c->pulled_by[split] = 1 + c->owner[split];
         attempt->end_ns += reading_ns(w, c, attempt, split);
         attempt->end_ns += worker_latency_to_master(w, attempt->worker);
         world_push(w, attempt->end_ns, MODEL_EVENT_SPLIT_REQUEST, index, 0);
@@ -190,6 +191,24 @@ bool splits_may_retake(struct model_world *w, uint32_t index)
             return false;
     }
     return true;
+}
+
+bool splits_would_strand(struct model_world *w, uint32_t index)
+{
+    const struct model_attempt *attempt = world_attempt(w, index);
+    uint32_t reader = 1 + attempt->gid - w->stages[attempt->stage].gid_first;
+    uint32_t others = 0;
+
+    if (w->stages[attempt->stage].coordinator == MODEL_NONE ||
+        !coordinator_has_splits(coordinator_of(w, attempt->stage)))
+        return false;
+    const struct model_coordinator_state *c = coordinator_of(w, attempt->stage);
+    for (uint32_t k = 0; k < c->splits; k++)
+        others += c->pulled_by[k] == reader ? 1 : 0;
+    for (uint32_t at = attempt->splits; at != MODEL_NONE; at = splits_at(w, at)->older)
+        others -= c->pulled_by[splits_at(w, at)->number] == reader ? 1 : 0;
+    SIM_ASSERT(others <= c->splits);
+    return others > 0;
 }
 
 void splits_retake(struct model_world *w, uint32_t index)
