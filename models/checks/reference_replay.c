@@ -377,9 +377,12 @@ static void reference_end_checkpoint(struct model_world *w)
     struct model_reference *reference = w->invariants.reference;
 
     SIM_ASSERT(reference->pictures_ready);
-    for (uint32_t i = 0; reference->has_shadow && i < reference->n_attempts; i++) {
-        if (reference_readable(w, i)) {
-            reference_raise(w, i);
+    // Only its own finishes count, not those of an earlier checkpoint that was never completed.
+    for (uint32_t gid = 0; reference->has_shadow && gid < w->n_subtasks; gid++) {
+        uint32_t attempt = reference->shadows[0].entries[gid].attempt;
+
+        if (attempt < reference->n_attempts && reference_readable(w, attempt)) {
+            reference_raise(w, attempt);
         }
     }
     for (uint32_t k = 0; reference->has_shadow && k < reference_pictures(w); k++) {
