@@ -260,8 +260,9 @@ struct model_fault {
     uint64_t nth;             // ON: from 1, over the whole run
     enum model_fault_moment moment;
     int error;      // STORE_ERROR: the RECOUP_E... code that the operation reports
-    uint64_t count; // STORE_ERROR: how many operations from the nth on fail; 0: all
+    uint64_t count; // STORE_ERROR: operations that fail from the nth on; EVERY: strikes; 0: all
     bool loses_node;       // KILL of the master: its whole node fails
+    bool loses_power;      // with loses_node: data that is not durable is lost or torn
     uint32_t node_workers; // that run on this node
 };
 

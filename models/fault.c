@@ -274,6 +274,9 @@ static uint32_t random_worker(struct model_world *w, uint32_t fault)
 static void lose_node(struct model_world *w, uint32_t fault)
 {
     w->election.node_lost = true;
+    if (fault_of(w, fault)->loses_power) {
+        storage_lose_power(w);
+    }
     master_kill(w);
     for (uint32_t i = 0; i < fault_of(w, fault)->node_workers; i++) {
         uint32_t worker = random_worker(w, fault);
@@ -393,6 +396,10 @@ void faults_event(struct model_world *w, uint32_t fault, uint64_t arg)
 
     SIM_ASSERT(!w->options->without_faults);
     SIM_ASSERT(arg < w->config->cluster.workers);
+    if (f->trigger == MODEL_TRIGGER_EVERY && f->count > 0 &&
+        state_of(w, fault)->times == f->count) {
+        return;
+    }
     if (strikes_each(f)) {
         for (uint32_t i = 0; i < w->config->cluster.workers; i++) {
             strike(w, fault, i);

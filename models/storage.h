@@ -9,8 +9,7 @@
 //
 //   ideal, hdfs   durable_at flush: what was flushed; sync: synced; close: closed files
 //   posix         flush or sync: what was appended, since the page cache outlives the process
-//                 (`sync` matters only to a host's crash, which is not modelled); close:
-//                 closed files
+//                 (`sync` matters only to a power loss); close: closed files
 //   nfs           flush or sync: what was flushed; close: closed files
 //   s3, gcs       close: closed files, and no other file exists; flush, sync: as hdfs, the name
 //                 appearing with the first kept byte
@@ -19,6 +18,8 @@
 // except where a fault strikes in its midst (`moment: mid`): an append leaves half of its bytes, a
 // flush or sync half of those not kept yet, a create the name without data, as far as the profile
 // keeps such bytes and names at all. Half is rounded down.
+//
+// A power loss also takes what only the cache of the client's host has, on posix and nfs.
 //
 // Bandwidth is paid once for each byte, by the operation that moves it: append (posix), flush, sync
 // or close (ideal, hdfs, nfs), close (s3, gcs), read.
@@ -44,6 +45,11 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
 // IO_DONE: applies the operation's effect, lets faults of moment after strike, and steps the IO
 // event into the master, unless its incarnation is gone. Stale events are ignored.
 void storage_complete(struct model_world *w, uint32_t serial, uint32_t incarnation);
+
+// The leading master, which the caller kills next, dies of a power loss.
+void storage_lose_power(struct model_world *w);
+// Whether a power loss has taken bytes or files that a new client would have found.
+bool storage_is_damaged(const struct model_world *w);
 
 // The client process of `incarnation` is gone now (killed, or its leadership is lost): the
 // operation under way has no effect, and what its profile does not keep is lost. May be called

@@ -27,6 +27,8 @@ struct model_file {
     struct model_file_bytes bytes;  // all that its writer appended, kept or not
     uint64_t kept;                  // of them: what a new client would find
     uint64_t sent;                  // of them: paid for in bandwidth
+    uint64_t synced;                // of the kept ones: what survives a power loss
+    uint64_t number;                // in the order of creation, from 1
     uint32_t incarnation;           // of its writer
     uint32_t listed;                // last leading master in whose LIST it was
     uint32_t reader;                // last leading master that read it, and up to where
@@ -59,6 +61,12 @@ struct model_storage_state {
     enum model_storage_keep keep;
     bool object_store;              // a name appears with its first kept byte or at close
     bool directory;                 // exists
+    bool has_cache;                 // a power loss can take kept bytes
+    bool loses_power;               // with the leading master, which is about to die
+    bool is_damaged;                // a power loss has taken kept bytes or a name
+    uint64_t names_created;
+    uint64_t names_synced;          // the names of files up to this number survive a power loss
+    uint64_t power_draws;
     struct model_file **files;      // visible ones, in the order in which they appeared
     uint32_t n_files;
     uint32_t files_capacity;

@@ -49,7 +49,8 @@ enum model_stream {
     MODEL_STREAM_LATENCY_TO_MASTER = 11, // entity worker, n-th message
     MODEL_STREAM_LATENCY_TO_WORKER = 12, // entity worker, n-th message
     MODEL_STREAM_LATENCY_HA = 13,        // entity 0
-    MODEL_STREAM_STORAGE = 14,           // entity operation kind, n-th of that kind
+    MODEL_STREAM_STORAGE = 14,           // entity operation kind, n-th of that kind; entity
+                                         // MODEL_STORAGE_OPS: n-th draw of a power loss
     MODEL_STREAM_FAULT = 15,             // entity fault index * 2^32 + target, n-th strike
     MODEL_STREAM_FAULT_TARGET = 16,      // entity fault index, n-th strike
     MODEL_STREAM_HEARTBEAT = 17, // phase of a worker's heartbeats: entity worker, n = registration

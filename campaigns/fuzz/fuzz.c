@@ -8,6 +8,9 @@
 
 #include "util/memory_limit.h"
 
+#define SMALL_STAGES_MAX 3u
+#define SMALL_FAULTS_MAX 3u
+
 static bool fail(struct fuzz *fuzz, const char *message)
 {
     (void)snprintf(fuzz->message, sizeof(fuzz->message), "%s", message);
@@ -113,12 +116,32 @@ static struct fuzz_group *group_of(struct fuzz *fuzz, const struct fuzz_failure 
     memmove(&groups[i + 1], &groups[i], (fuzz->n_groups - i) * sizeof(*groups));
     groups[i] = (struct fuzz_group){.failure = *failure,
                                     .first_run = UINT64_MAX,
-                                    .example_size = UINT32_MAX,
                                     .is_pending = true,
                                     .needs_isolation = strcmp(failure->invariant, FUZZ_ABORT) == 0};
     fuzz->groups = groups;
     fuzz->n_groups++;
     return &groups[i];
+}
+
+// Keeps the smallest examples in order. Returns whether this one is now the first.
+static bool add_example(struct fuzz_group *group, struct fuzz_example example)
+{
+    uint32_t at = group->n_examples;
+    for (; at > 0; at--) {
+        const struct fuzz_example *other = &group->examples[at - 1];
+        if (other->size < example.size ||
+            (other->size == example.size && other->run < example.run)) {
+            break;
+        }
+        if (at < FUZZ_EXAMPLES_MAX) {
+            group->examples[at] = *other;
+        }
+    }
+    if (at < FUZZ_EXAMPLES_MAX) {
+        group->examples[at] = example;
+    }
+    group->n_examples += group->n_examples < FUZZ_EXAMPLES_MAX ? 1 : 0;
+    return at == 0;
 }
 
 // Runs end in any order, so everything here is a sum or a minimum.
@@ -152,10 +175,8 @@ static bool search_done(void *context, uint64_t run, const struct campaign_outco
         }
         group->runs++;
         group->first_run = run < group->first_run ? run : group->first_run;
-        if (size < group->example_size || (size == group->example_size && run < group->example)) {
+        if (add_example(group, (struct fuzz_example){run, size})) {
             group->failure = verdict->failures[i];
-            group->example = run;
-            group->example_size = size;
         }
     }
     return true;
@@ -209,26 +230,50 @@ bool fuzz_search(struct fuzz *fuzz)
 
 // --- shrinking -----------------------------------------------------------------------------------
 
+// The shrinker can get stuck, for example where the time of a fault depends on an earlier stage.
+// Another example is then more promising than more edits, unless the job is expensive to simulate.
+static bool is_worth_another_example(const struct fuzz_shrunk *shrunk)
+{
+    return shrunk->is_minimal &&
+           (shrunk->n_stages > SMALL_STAGES_MAX || shrunk->n_faults > SMALL_FAULTS_MAX);
+}
+
 // The reply is a struct fuzz_shrunk and the body, or empty if the failure was not reproduced.
 static void shrink_work(void *context, void *worker, uint64_t item, struct campaign_reply *reply)
 {
     struct fuzz *fuzz = context;
     const struct fuzz_group *group = &fuzz->groups[item];
-    struct scenario scenario = {0};
-    struct results_text body = {0};
-    struct fuzz_shrunk shrunk;
-    struct fuzz_draw draw;
+    struct results_text best_body = {0};
+    struct fuzz_shrunk best;
+    bool has_best = false;
+    bool is_done = false;
     (void)worker;
-    memset(&shrunk, 0, sizeof(shrunk));
-    if (draw_run(fuzz, group->example, &draw, &scenario) == SCENARIO_OK &&
-        fuzz_shrink(&scenario, &group->failure, group->needs_isolation, &fuzz->arena, &shrunk,
-                    &body)) {
-        campaign_reply_add(reply, &shrunk, sizeof(shrunk));
-        campaign_reply_text(reply, results_text_string(&body));
+    for (uint32_t i = 0; i < group->n_examples && !is_done; i++) {
+        struct scenario scenario = {0};
+        struct results_text body = {0};
+        struct fuzz_shrunk shrunk;
+        struct fuzz_draw draw;
+        memset(&shrunk, 0, sizeof(shrunk));
+        bool is_shrunk = draw_run(fuzz, group->examples[i].run, &draw, &scenario) == SCENARIO_OK &&
+                         fuzz_shrink(&scenario, &group->failure, group->needs_isolation,
+                                     &fuzz->arena, &shrunk, &body);
+        is_done = is_shrunk && !is_worth_another_example(&shrunk);
+        if (is_shrunk && (!has_best || (is_done && shrunk.is_minimal) ||
+                          shrunk.n_stages + shrunk.n_faults < best.n_stages + best.n_faults)) {
+            memcpy(&best, &shrunk, sizeof(best));
+            results_text_clear(&best_body);
+            results_text_add(&best_body, results_text_string(&body));
+            has_best = true;
+        }
+        reply->failed = reply->failed || body.failed || best_body.failed;
+        results_text_release(&body);
+        scenario_release(&scenario);
     }
-    reply->failed = reply->failed || body.failed;
-    results_text_release(&body);
-    scenario_release(&scenario);
+    if (has_best) {
+        campaign_reply_add(reply, &best, sizeof(best));
+        campaign_reply_text(reply, results_text_string(&best_body));
+    }
+    results_text_release(&best_body);
 }
 
 static bool shrink_next(void *context, uint64_t *item)
@@ -268,7 +313,7 @@ static void identify(const struct fuzz *fuzz, struct fuzz_group *group)
     struct fuzz_draw draw;
     int status = SCENARIO_ENOMEM;
     if (fuzz->given != NULL || group->body == NULL) {
-        status = draw_run(fuzz, group->example, &draw, &scenario);
+        status = draw_run(fuzz, group->examples[0].run, &draw, &scenario);
     } else {
         results_text_format(&text, "version: 1\nname: fuzz\n%s", group->body);
         const char *string = results_text_string(&text);

@@ -10,13 +10,20 @@
 #include "flink/hazards/catalogue.h"
 #include "results/run/cost.h"
 
+#define FUZZ_EXAMPLES_MAX 8u
+
+struct fuzz_example {
+    uint64_t run;
+    uint32_t size; // its stages and faults
+};
+
 struct fuzz_group { // the runs with one failure
     struct fuzz_failure failure;
     uint64_t runs, first_run;
-    uint64_t example;      // the run with the fewest stages and faults, which is shrunk
-    uint32_t example_size; // their number
-    bool needs_isolation;  // it aborts, or a candidate of the shrinker does
-    bool is_pending;       // it has yet to be shrunk
+    struct fuzz_example examples[FUZZ_EXAMPLES_MAX]; // the smallest runs, in ascending order
+    uint32_t n_examples;
+    bool needs_isolation; // it aborts, or a candidate of the shrinker does
+    bool is_pending;      // it has yet to be shrunk
     struct fuzz_shrunk shrunk;
     char *body;                  // of the shrunk scenario; NULL if there is none
     const struct hazard *hazard; // NULL: unexplained, or not in the catalogue
@@ -57,7 +64,7 @@ struct fuzz {
 bool fuzz_open(struct fuzz *fuzz);
 // Makes runs until a limit is reached or `events.drain` returns true.
 bool fuzz_search(struct fuzz *fuzz);
-// Shrinks one example of each group.
+// Shrinks the examples of each group until one is small, and keeps the smallest result.
 bool fuzz_shrink_all(struct fuzz *fuzz);
 // Writes the shrunk scenarios. A file with other content is kept, and the new one gets a suffix.
 bool fuzz_write(struct fuzz *fuzz);

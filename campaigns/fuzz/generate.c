@@ -11,32 +11,35 @@
 #define NS_PER_MS 1000000
 #define COUNT(array) ((uint32_t)(sizeof(array) / sizeof((array)[0])))
 #define SPAN "<1|5|14|30|45|70|200|400> s"
-#define TARGET "<|||, target: 0>"
+#define TARGET "<|||||, target: 0|, target: 0|, target: each>"
 
 static const struct fuzz_kind kinds[] = {
     {"kill master", MODEL_FAULT_KILL, 6, true, "kill: master"},
     {"kill worker", MODEL_FAULT_KILL, 3, false, "kill: worker" TARGET},
-    {"terminate master", MODEL_FAULT_TERMINATE, 2, true, "terminate: master, grace: <1|30> s"},
+    {"terminate master", MODEL_FAULT_TERMINATE, 2, true, "terminate: master, grace: <0|1|30> s"},
     {"terminate worker", MODEL_FAULT_TERMINATE, 1, false, "terminate: worker" TARGET},
     {"node loss", MODEL_FAULT_KILL, 1, false, "node-loss: master, workers: <0|1>"},
+    {"power loss", MODEL_FAULT_KILL, 2, true, "power-loss: master, workers: <0|0|1>"},
     {"partition master", MODEL_FAULT_PARTITION, 1, true, "partition: master, for: " SPAN},
     {"HA unreachable", MODEL_FAULT_UNREACHABLE, 1, true, "partition: master, heals-after: " SPAN},
     {"freeze master", MODEL_FAULT_FREEZE, 1, false, "freeze: master, for: " SPAN},
     {"freeze worker", MODEL_FAULT_FREEZE, 1, false, "freeze: worker, for: " SPAN TARGET},
     {"restart ZooKeeper", MODEL_FAULT_RESTART, 1, false, "restart: zookeeper, for: " SPAN},
     {"store error", MODEL_FAULT_STORE_ERROR, 2, true,
-     "fail: <EIO|ENOSPC|EACCES|ETIMEDOUT>, count: <1|1|2|5>"},
+     "fail: <EIO|ENOSPC|EACCES|ETIMEDOUT>, count: <1|1|2|5|20>"},
 };
 _Static_assert(COUNT(kinds) == FUZZ_KINDS, "FUZZ_KINDS is the number of rows");
 
 // Each is drawn for a quarter of the scenarios.
 static const char *const options[] = {
-    "execution.batch.job-recovery.previous-worker.recovery.timeout: <1 s|2 min>",
-    "job-event.store.write-buffer.size: <64 b|4 kb>",
-    "job-event.store.write-buffer.flush-interval: <100 ms|20 s>",
-    "taskmanager.registration.timeout: <1 min|1 h>",
+    "execution.batch.job-recovery.previous-worker.recovery.timeout: <0 s|1 s|2 min>",
+    "job-event.store.write-buffer.size: <1 b|64 b|300 b|4 kb>",
+    "job-event.store.write-buffer.flush-interval: <7 ms|100 ms|20 s>",
+    "taskmanager.registration.timeout: <5 s|1 min|1 h>",
     "cluster.registration.initial-timeout: 10 s",
-    "heartbeat.timeout: <20 s|3 min>",
+    "heartbeat.timeout: <20 s|3 min|5 s\n  heartbeat.interval: 1 s>",
+    "taskmanager.slot.timeout: <1 ms|100 s>",
+    "execution.batch.adaptive.auto-parallelism.avg-data-volume-per-task: <1 kb|1 mb>",
     "heartbeat.rpc-failure-threshold: <-1|1>",
     "jobmanager.partition.release-during-job-execution: false",
     "high-availability.zookeeper.client.tolerate-suspended-connections: true",
@@ -94,8 +97,12 @@ static void add_trigger(struct generator *g, const struct fuzz_kind *kind, uint6
     bool is_error = kind->kind == MODEL_FAULT_STORE_ERROR;
     if (is_error || (kind->can_follow_store && chance(g, 20))) {
         add(g, "on: store.<mkdir|list|create|append|append|flush|sync|close|read|remove>, "
-               "nth: <1|1|2|3|6>");
+               "nth: <1|1|2|3|6|11|22>");
         add(g, is_error ? "" : ", moment: <before|mid|after>");
+    } else if (chance(g, 10)) {
+        add(g, "every: <20 s|90 s|{exponential: {mean: 1 min}}>, count: <2|3|5>");
+    } else if (chance(g, 5)) {
+        add(g, "at: {uniform: <{from: 0%, to: 100%}|{from: 0 s, to: 2 min}>}");
     } else if (chance(g, 25)) {
         results_text_format(g->text, "at: %" PRIu64 "%%", 1 + below(g, 99));
     } else if (chance(g, 30)) {
@@ -162,7 +169,7 @@ static void add_inputs(struct generator *g, uint32_t stage)
 
 static void add_stage(struct generator *g, uint32_t stage)
 {
-    static const char *const durations[] = {"<1|3|10|30|90|400> s", "<1|3|10|30|90> s",
+    static const char *const durations[] = {"<1|3|10|30|90|400> s", "<0|1|3|10|30|90> s",
                                             "{uniform: {from: 0 s, to: <3|30|90|400> s}}",
                                             "{lognormal: {median: <3|10|30|90> s, sigma: 0.6}}"};
     bool has_inputs = stage > 0 && chance(g, 85);
@@ -178,30 +185,66 @@ static void add_stage(struct generator *g, uint32_t stage)
         add(g, ", source: {connector: input-format, splits: <7|40>}");
     } else if (is_source) {
         add(g, ", source: {batch-snapshot: <true|true|false>, splits: <0|1|7|40>, "
-               "assignment: <pull|fixed>}");
+               "assignment: <pull|fixed>}<|||, coordinator: {state: 100 kb}>");
     } else if (chance(g, 20)) {
-        add(g, ", coordinator: {batch-snapshot: <true|false>, state: 1 kb}");
+        add(g, ", coordinator: {batch-snapshot: <true|false>, state: <1|1|40|270> kb}");
     }
     add(g, "<||, rerun: fresh><|||, reading: 1 s|, reading: 1 h>");
     add(g, stage + 1 == g->n_stages ? "<|||||, commits: true>}\n" : "}\n");
 }
 
-static void add_environment(struct generator *g)
+// Appends `pattern` for a share of the scenarios.
+static void add_sometimes(struct generator *g, uint32_t percent, const char *pattern)
 {
-    g->has_zookeeper = chance(g, 50);
+    if (chance(g, percent)) {
+        add(g, pattern);
+    }
+}
+
+static void add_storage(struct generator *g)
+{
+    static const char *const operations[] = {"mkdir", "list",  "create", "append", "flush",
+                                             "sync",  "close", "read",   "remove"};
+    static const char *const latencies[] = {"0 s", "50 ms", "2 s",
+                                            "{uniform: {from: 0 s, to: 300 ms}}"};
+    add(g, "storage: {profile: <hdfs|s3|gcs|posix|nfs|ideal>");
+    const char *latency = chance(g, 20) ? latencies[below(g, COUNT(latencies))] : NULL;
+    for (uint32_t i = 0; latency != NULL && i < COUNT(operations); i++) {
+        results_text_format(g->text, ", %s: %s", operations[i], latency);
+    }
+    add_sometimes(g, 10, ", bandwidth: <10 kb/s|1 mb/s>");
+    add(g, "}\n");
+}
+
+// Lost processes always come back, so that a job that never ends is a failure.
+static void add_cluster(struct generator *g)
+{
+    g->has_zookeeper = chance(g, 45);
     add(g, g->has_zookeeper ? "preset: <yarn|standalone>-zookeeper\n"
                             : "preset: kubernetes<|-standby>\n");
-    add(g, "storage: <hdfs|s3|gcs|posix|nfs|ideal>\n"
-           "cluster: {workers: <1|2|3|6>, slots: <1|2|4>, restart: 10 s"
-           "<||||, asked: once|, asked: twice>}\n"
-           "master: {restart: 5 s, replace: <30|350> s}\n"
-           "config:\n"
-           "  execution.batch.job-recovery.enabled: true\n"
-           "  execution.batch.job-recovery.snapshot.min-pause: <0 s|0 s|5 s|1 min|3 min>\n"
+    add_sometimes(g, g->has_zookeeper ? 0 : 25,
+                  "ha: <{detect: 0 s}|{detect: 2 s}|{detect: 2 s}|{detect: 1 min}|none>\n");
+    add(g, "cluster: {workers: <1|2|3|6>, slots: <1|2|4>, restart: <10|10|10|0|60> s"
+           "<||||, asked: once|, asked: twice>");
+    add_sometimes(g, 20, ", deploy: <0 s|3 s|{uniform: {from: 0 s, to: 1 s}}>");
+    add_sometimes(g, 20, ", reconnect: <100 ms|3 s|35 s|{uniform: {from: 0 s, to: 1 min}}>");
+    add(g, "}\nmaster: {restart: <5|5|0|30> s, replace: <30|350> s<||||, start: 0 s|, start: 8 s>"
+           "}\n");
+    add_sometimes(g, 20, "network: {latency: <0 s|1 s|{uniform: {from: 0 s, to: 20 ms}}>}\n");
+}
+
+static void add_environment(struct generator *g)
+{
+    add_cluster(g);
+    add_storage(g);
+    add(g, "config:\n  execution.batch.job-recovery.enabled: ");
+    add(g, chance(g, 95) ? "true\n" : "false\n");
+    add(g, "  execution.batch.job-recovery.snapshot.min-pause: <0 s|0 s|5 s|1 min|3 min>\n"
            "  execution.batch.adaptive.auto-parallelism.max-parallelism: 12\n"
-           "  restart-strategy.type: fixed-delay\n"
-           "  restart-strategy.fixed-delay.attempts: 1000\n"
-           "  yarn.application-attempts: 100\n");
+           "  yarn.application-attempts: 100\n"
+           "  restart-strategy.type: ");
+    add(g, chance(g, 80) ? "fixed-delay\n  restart-strategy.fixed-delay.attempts: 1000000\n"
+                         : "<none|fixed-delay|failure-rate|exponential-delay>\n");
     for (uint32_t i = 0; i < COUNT(options); i++) {
         if (chance(g, 25)) {
             add(g, "  ");

@@ -66,7 +66,7 @@ static void add_group(const struct fuzz *fuzz, const struct fuzz_group *group,
         results_text_add(page->text, "    No file: a self-contained copy did not reproduce it.\n");
     }
     if (fuzz->given != NULL) {
-        add_original(fuzz, group->example, page->text);
+        add_original(fuzz, group->examples[0].run, page->text);
     }
 }
 

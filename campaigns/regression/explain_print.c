@@ -76,6 +76,8 @@ static void put_fault(const struct campaign_explain *e, const struct campaign_en
         results_text_add(text, "An operation of the job event store fails");
     } else if (kind == MODEL_FAULT_RESTART) {
         results_text_add(text, "ZooKeeper restarts");
+    } else if (e->scenario->config.faults[strike->fault].loses_power) {
+        results_text_add(text, "The JobManager's node loses power");
     } else if (strike->worker == UINT32_MAX) {
         results_text_format(text, "The JobManager %s", verbs[kind]);
     } else if (entry->count == 1) {

@@ -76,7 +76,7 @@ static bool comparable(const struct model_world *w)
 
 // --- S1, S2: the store ---------------------------------------------------------------------------
 
-// Only kills happen here, which the storage model settles exactly: no missing sync excuses a loss.
+// A power loss takes only what is not durable, which no policy acknowledges: H5 excuses nothing.
 static const char *lost_hazard(const struct model_world *w)
 {
     SIM_ASSERT(comparable(w));
@@ -131,7 +131,8 @@ static void check_readable(struct model_world *w)
         tally_report(w, &lost, "S5", lost_hazard(w),
                      "were acknowledged as durable, and nobody is told that they are lost");
     }
-    tally_report(w, &hole, "S2", "H9", "are missing in the log before later events of one master");
+    // They run again, while later finishes that consumed their first attempts may still count.
+    note_phantom(w, &hole, "S2", "H9", "are missing in the log before later events of one master");
     SIM_ASSERT(lost.n <= w->n_subtasks);
 }
 

@@ -107,6 +107,15 @@ static void protection_returns(struct model_world *w)
     SIM_ASSERT(!own->lost);
 }
 
+static const char *refusal_hazard(const struct model_world *w, int error)
+{
+    if (!storage_is_damaged(w)) {
+        return "";
+    }
+    // Otherwise replay has skipped a torn record on which later files depend.
+    return error == RECOUP_EGAP ? "H5" : error == RECOUP_ECORRUPT ? "H11" : "H9";
+}
+
 // R6: one recovery, one outcome, and failure never after success.
 static void recovery_fails(struct model_world *w, const struct recoup_action *action)
 {
@@ -117,12 +126,12 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
         invariants_report(w, "R6", "H25", "master %u reports a failed recovery after it had %s",
                           w->master.incarnation, own->recovered ? "recovered" : "failed already");
     }
-    // S7: nothing but an operation that fails can make a log unreadable here, since no fault
-    // changes bytes. A storage that takes too long says nothing about the log.
+    // S7: only an operation that fails can make a log unreadable, or a power loss under policies
+    // that do not prepare for it. A storage that takes too long says nothing about the log.
     if (action->recovery_failed.error != RECOUP_ETIMEDOUT &&
         (action->recovery_failed.error == RECOUP_EGAP ? !file_error_fired(w)
                                                       : !store_error_fired(w))) {
-        invariants_report(w, "S7", "",
+        invariants_report(w, "S7", refusal_hazard(w, action->recovery_failed.error),
                           "master %u refuses the log that masters before it wrote (%s)",
                           w->master.incarnation, recoup_error_name(action->recovery_failed.error));
     }

@@ -121,6 +121,7 @@ struct model_file *storage_name_create(struct model_world *w, const char *name,
     *file = (struct model_file){.incarnation = incarnation, .open = true, .next = s->open};
     SIM_ASSERT(strlen(name) < sizeof(file->name));
     memcpy(file->name, name, strlen(name) + 1);
+    file->number = ++s->names_created;
     s->open = file;
     if (!s->object_store) {
         show(w, file);

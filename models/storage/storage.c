@@ -13,6 +13,7 @@
 #include "recovery/log/padding.h"
 #include "sim/time_units.h"
 
+#include "models/storage/power_loss.h"
 #include "models/storage/requests.h"
 #include "sim/banned.h"
 
@@ -46,6 +47,8 @@ int storage_init(struct model_world *w)
     SIM_ASSERT(w->arena != NULL);
     *s = (struct model_storage_state){.keep = keep_of(config)};
     s->object_store = config->kind == MODEL_STORAGE_S3 || config->kind == MODEL_STORAGE_GCS;
+    s->has_cache = (config->kind == MODEL_STORAGE_POSIX || config->kind == MODEL_STORAGE_NFS) &&
+                   s->keep != MODEL_KEEP_CLOSED;
     model_file_pool_init(&s->pool, w->arena);
     SIM_ASSERT(SIM_ERGO(s->object_store, s->keep != MODEL_KEEP_APPENDED));
     return 0;
@@ -473,6 +476,8 @@ void storage_complete(struct model_world *w, uint32_t serial, uint32_t incarnati
     s->done[operation.op] += event.io.error == 0 ? 1 : 0;
     if (event.io.error != 0) {
         invariants_io_failed(w, &operation.action, incarnation);
+    } else {
+        storage_note_durable(w, &operation, event.io.size);
     }
     sim_fingerprint_u64(&w->fingerprint, SIM_LAYER_IO, (uint64_t)(int64_t)event.io.error);
     trace(w, &operation, event.io.error);
@@ -514,11 +519,17 @@ static void tear(struct model_world *w, const struct model_storage_operation *op
     }
 }
 
+void storage_lose_power(struct model_world *w)
+{
+    SIM_ASSERT(w->master.alive);
+    w->storage.loses_power = true;
+}
+
 void storage_client_died(struct model_world *w, uint32_t incarnation)
 {
     struct model_storage_state *s = &w->storage;
     struct model_storage_operation *operation = operation_of(w, incarnation);
-    struct model_file *file = s->open;
+    struct model_file *file;
 
     if (operation->busy && operation->incarnation == incarnation) {
         if (operation->torn) {
@@ -526,8 +537,12 @@ void storage_client_died(struct model_world *w, uint32_t incarnation)
         }
         trace(w, operation, RECOUP_EIO);
         operation->busy = false;
-        file = s->open;
     }
+    if (s->loses_power && incarnation == w->master.incarnation) {
+        s->loses_power = false;
+        storage_lose_cache(w, incarnation);
+    }
+    file = s->open;
     while (file != NULL) {
         struct model_file *next = file->next;
 
@@ -548,6 +563,11 @@ uint64_t storage_durable_event(const struct model_world *w, uint32_t incarnation
 
     SIM_ASSERT(SIM_ERGO(s->durable_capacity > 0, s->durable != NULL));
     return incarnation < s->durable_capacity ? s->durable[incarnation] : 0;
+}
+
+bool storage_is_damaged(const struct model_world *w)
+{
+    return w->storage.is_damaged;
 }
 
 uint32_t storage_file_count(const struct model_world *w)

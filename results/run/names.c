@@ -21,7 +21,7 @@ const char *results_fault_kind_name(const struct model_fault *fault)
 {
     switch (fault->kind) {
     case MODEL_FAULT_KILL:
-        return fault->loses_node ? "node-loss" : "kill";
+        return fault->loses_power ? "power-loss" : fault->loses_node ? "node-loss" : "kill";
     case MODEL_FAULT_TERMINATE:
         return "terminate";
     case MODEL_FAULT_STORE_ERROR:

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// faults: exactly one trigger (at, every, when, on) and one effect (kill, terminate, partition,
-// freeze, restart, fail) each.
+// faults: exactly one trigger (at, every, when, on) and one effect (kill, terminate, node-loss,
+// power-loss, partition, freeze, restart, fail) each.
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -187,7 +187,7 @@ static void bind_count(const struct fault_binding *b)
     const struct scenario_node *node = field(b, "count");
     int64_t value = 1;
     if (node == NULL) {
-        b->fault->count = 1;
+        b->fault->count = b->fault->trigger == MODEL_TRIGGER_EVERY ? 0 : 1;
         return;
     }
     const char *text = node->kind == SCENARIO_NODE_SCALAR ? node->text : "";
@@ -249,10 +249,11 @@ static void bind_restart(const struct fault_binding *b, const struct scenario_no
 
 static void bind_effect(const struct fault_binding *b)
 {
-    static const char *const keys[] = {"kill",   "terminate", "node-loss", "partition",
-                                       "freeze", "restart",   "fail",      NULL};
+    static const char *const keys[] = {"kill",      "terminate", "node-loss", "power-loss",
+                                       "partition", "freeze",    "restart",   "fail",       NULL};
     const struct scenario_node *node = exactly_one(
-        b, keys, "effect", "kill, terminate, node-loss, partition, freeze, restart or fail");
+        b, keys, "effect",
+        "kill, terminate, node-loss, power-loss, partition, freeze, restart or fail");
     if (node == NULL) {
         return;
     }
@@ -265,7 +266,8 @@ static void bind_effect(const struct fault_binding *b)
         bind_restart(b, node);
         return;
     }
-    b->fault->loses_node = strcmp(node->key, "node-loss") == 0;
+    b->fault->loses_power = strcmp(node->key, "power-loss") == 0;
+    b->fault->loses_node = b->fault->loses_power || strcmp(node->key, "node-loss") == 0;
     b->fault->node_workers = b->fault->loses_node ? 1 : 0;
     b->fault->kind = strcmp(node->key, "kill") == 0        ? MODEL_FAULT_KILL
                      : b->fault->loses_node                ? MODEL_FAULT_KILL
@@ -295,14 +297,14 @@ static void check_combination(const struct fault_binding *b)
         b->fault->kind != MODEL_FAULT_STORE_ERROR && b->fault->process == MODEL_PROCESS_WORKER;
     refuse(b, "nth", on, "it counts operations, with 'on'");
     refuse(b, "moment", on && !fail, "it goes with 'on' and kill, terminate or partition");
-    refuse(b, "count", fail, "it goes with 'fail'");
+    refuse(b, "count", fail || field(b, "every") != NULL, "it goes with 'fail' and 'every'");
     refuse(b, "grace", field(b, "terminate") != NULL, "it goes with 'terminate'");
     refuse(b, "heals-after", field(b, "partition") != NULL, "it goes with 'partition'");
     refuse(b, "for",
            field(b, "freeze") != NULL || field(b, "restart") != NULL ||
                (field(b, "partition") != NULL && field(b, "heals-after") == NULL),
            "it goes with 'freeze' and 'restart', and with 'partition' alone");
-    refuse(b, "workers", b->fault->loses_node, "it goes with 'node-loss'");
+    refuse(b, "workers", b->fault->loses_node, "it goes with 'node-loss' and 'power-loss'");
     if (field(b, "workers") != NULL &&
         b->fault->node_workers > b->loader->draft.config.cluster.workers) {
         scenario_error(b->loader, field(b, "workers")->place,

@@ -370,9 +370,15 @@ static const struct scenario_option rows[] = {
      "Effect: its node fails without notice. Without a standby, the next one starts after "
      "master.replace.",
      NULL},
+    {SCENARIO_SECTION_FAULT, "power-loss", SCENARIO_CHOICE, "master|jobmanager", 0, 0, NULL, 0,
+     NONE, NONE,
+     "Effect: like node-loss. On posix and nfs storage, writes that are not yet durable are also "
+     "lost or torn at random.",
+     NULL},
     {SCENARIO_SECTION_FAULT, "workers", SCENARIO_COUNT32, NULL, 0, MODEL_WORKERS_MAX, "1", 0,
      MODEL(fault, node_workers), NONE,
-     "With node-loss: how many workers, chosen at random, run on that node and fail with it.",
+     "With node-loss and power-loss: how many workers, chosen at random, run on that node and "
+     "fail with it.",
      ASSUMPTION},
     {SCENARIO_SECTION_FAULT, "partition", SCENARIO_CHOICE, "master|jobmanager", 0, 0, NULL, 0,
      NONE, NONE,
@@ -396,8 +402,11 @@ static const struct scenario_option rows[] = {
      "With partition: only the leader election is out of its reach, and for so long.", NULL},
     {SCENARIO_SECTION_FAULT, "fail", SCENARIO_CHOICE, "EIO|ENOSPC|EACCES|ETIMEDOUT", 0, 0, NULL, 0,
      NONE, NONE, "Effect, with on: the operation reports this error and has no effect.", NULL},
-    {SCENARIO_SECTION_FAULT, "count", SCENARIO_SPECIAL, "integer or all", 1, INT64_MAX, "1", 0,
-     NONE, NONE, "With fail: how many operations of the kind fail, from the nth on.", NULL},
+    {SCENARIO_SECTION_FAULT, "count", SCENARIO_SPECIAL, "integer or all", 1, INT64_MAX, NULL, 0,
+     NONE, NONE,
+     "With fail: how many operations of the kind fail, from the nth on (default 1). With every: "
+     "how many times the fault is injected (default all).",
+     NULL},
     {SCENARIO_SECTION_FAULT, "target", SCENARIO_SPECIAL, "random, each or a worker's number from 0",
      0, 0, "random", 0, NONE, NONE,
      "With a worker: one process over all workers alive, one per worker, or that worker.", NULL},

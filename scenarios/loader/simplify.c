@@ -154,6 +154,9 @@ static bool is_omitted(struct writer *w, const struct scenario_node *parent,
     if (is_key(node, "inputs") && node->count == 1 && is_dangling(w, node, node->first)) {
         return true;
     }
+    if (is_key(node, "count") && scenario_node_find(parent, "every") != NULL) {
+        return false; // the faults must stop
+    }
     // Without its limits, a slow run could pass for a hung one.
     return node->key != NULL &&
            !is_key(node, "stop-at|events-max|profile|job|stages|faults|name|from|to") &&

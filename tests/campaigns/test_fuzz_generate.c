@@ -19,9 +19,8 @@ static void assert_every_key_is_drawn(const char *faults)
         const struct scenario_option *row = scenario_options_at(i);
         char first[64];
         char later[64];
-        // A name has no effect, and the faults of `every` never stop.
-        if (row->section != SCENARIO_SECTION_FAULT || strcmp(row->key, "name") == 0 ||
-            strcmp(row->key, "every") == 0) {
+        // A name has no effect.
+        if (row->section != SCENARIO_SECTION_FAULT || strcmp(row->key, "name") == 0) {
             continue;
         }
         (void)snprintf(first, sizeof(first), "{%s: ", row->key);
@@ -36,6 +35,7 @@ static void every_kind_is_drawn(void **state)
 {
     struct results_text faults = {0};
     bool is_drawn[FUZZ_KINDS] = {false};
+    uint32_t triggers = 0;
     (void)state;
     for (uint32_t run = 0; run < RUNS; run++) {
         struct results_text text = {0};
@@ -45,7 +45,10 @@ static void every_kind_is_drawn(void **state)
         assert_int_equal(scenario_parse(&scenario, "a.yaml", text.data, text.size, NULL), 0);
         assert_int_equal(scenario.config.n_faults, draw.n_faults);
         for (uint32_t i = 0; i < draw.n_faults; i++) {
-            assert_int_equal(scenario.config.faults[i].kind, fuzz_kind_at(draw.kinds[i])->kind);
+            const struct model_fault *fault = &scenario.config.faults[i];
+            assert_int_equal(fault->kind, fuzz_kind_at(draw.kinds[i])->kind);
+            assert_true(fault->count > 0); // the faults stop
+            triggers |= 1u << fault->trigger;
             is_drawn[draw.kinds[i]] = true;
         }
         results_text_add(&faults, strstr(results_text_string(&text), "faults:"));
@@ -57,6 +60,7 @@ static void every_kind_is_drawn(void **state)
             fail_msg("'%s' is never drawn", fuzz_kind_at(k)->name);
         }
     }
+    assert_int_equal(triggers, (2u << MODEL_TRIGGER_ON) - 1);
     assert_every_key_is_drawn(results_text_string(&faults));
     results_text_release(&faults);
 }

@@ -3,3 +3,5 @@
 # Combinations of faults that once caused an abort or an unexplained invariant violation.
 add_test(NAME models.combined_faults COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/models/test_combined_faults.py $<TARGET_FILE:recoup>)
+# Its worlds come from the generator of `recoup fuzz`.
+target_link_libraries(models_test_properties PRIVATE campaigns)

@@ -17,8 +17,8 @@ def run(name, *options, command="run", env=None):
 
 
 class CombinedFaults(unittest.TestCase):
-    def result(self, name):
-        done = run(name, "--format", "json")
+    def result(self, name, *options):
+        done = run(name, "--format", "json", *options)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assertEqual(done.stderr, "")  # a fault that is not injected causes a warning
         return json.loads(done.stdout)
@@ -90,6 +90,41 @@ class CombinedFaults(unittest.TestCase):
                    for byte in ("0", "1", "85", "254")}
         self.assertEqual(len(results), 1)
         self.assertIn("FINISHED", results.pop())
+
+    def forgotten(self, *sets):
+        """Finished subtasks that are not recovered in power-loss.yaml, for several seeds."""
+        options = [word for assignment in sets for word in ("--set", assignment)]
+        results = (self.result("power-loss", "--seed", str(seed), *options) for seed in range(8))
+        return {result["job"]["finished_forgotten"] for result in results}
+
+    def test_power_loss_takes_only_what_is_cached(self):
+        node_loss = "faults=[{when: {stage: b, finished: 80%}, node-loss: master, workers: 0}]"
+        for storage in "storage=posix", "storage=nfs":
+            lost = self.forgotten(storage)
+            self.assertGreater(len(lost), 1)  # files are torn at different places
+            self.assertEqual(max(lost), 160)  # all of stage b, but stage a was synced
+            self.assertLessEqual(max(self.forgotten(storage, node_loss)), 10)
+        for storage in ("storage=hdfs", "storage=s3",
+                        "storage={profile: posix, durable-at: flush}"):
+            self.assertEqual(self.forgotten(storage), self.forgotten(storage, node_loss))
+
+    def test_power_loss_tears_initialization(self):
+        self.assertIn(("S7", "H9"), self.violations("power-loss-tears-initialization"))
+
+    def test_power_loss_leaves_hole(self):
+        self.assertLessEqual({("S2", "H9"), ("T10", "H9")},
+                             self.violations("power-loss-leaves-hole"))
+
+    def test_incomplete_checkpoint_then_empty_one(self):
+        self.assertEqual(self.violations("incomplete-checkpoint-then-empty-one"), set())
+
+    def test_adoption_strands_split(self):
+        self.assertEqual(self.violations("adoption-strands-split"), set())
+        self.assertEqual(self.violations("adoption-strands-returned-split"), set())
+
+    def test_count_limits_a_repeating_fault(self):
+        result = self.result("power-loss", "--set", "faults=[{every: 5 s, count: 3, kill: master}]")
+        self.assertEqual(len(result["failovers"]), 3)
 
     def test_all_kinds(self):
         # Known issues can hang a job under flink-1.20, which gives exit code 1.

@@ -9,27 +9,37 @@
 //
 //     models_test_properties [FILTER] [worlds=N] [from=N]
 //
-// runs N worlds of each kind from the given one on. A world that breaks a property is shrunk, in
-// child processes, since it may also break an assertion.
-#include "models/support_tape.h"
+// runs N worlds of each kind from the given one on. The generator of `recoup fuzz` draws them. A
+// world that breaks a property or an assertion is printed as a scenario.
+#include "models/support_model.h"
 
 #include <signal.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
+#include "campaigns/fuzz/generate.h"
 #include "check.h"
+#include "scenarios/loader/scenario.h"
+#include "sim/random.h"
 
 #if defined(__SANITIZE_ADDRESS__)
-#define WORLDS 100u
+#define WORLDS 150u
 #else
-#define WORLDS 300u
+#define WORLDS 500u
 #endif
-#define SHRINK_TRIES 3000u
 #define REPORTS_MAX 5u
-#define SCALE 4 // M2: divides the bandwidths of the tape
+#define SCALE 4 // M2: divides the bandwidths of the generator
+#define POLICIES (RECOUP_POLICY_COUNT + 3u) // with those of the workers
 
 static uint32_t worlds = WORLDS, first_world = 1;
-static volatile sig_atomic_t at_work; // the world under test, for whoever reads the core
+
+// Which policies take the value of the other profile.
+enum turn { TURN_NONE, TURN_FEW, TURN_HALF };
+
+struct drawn {
+    struct results_text text;
+    struct scenario scenario;
+    int64_t accept_ns; // a limit of the library that scenarios cannot set
+    bool is_hardened;  // every policy is
+};
 
 struct failure {
     char property[24]; // "" if none
@@ -49,6 +59,124 @@ static void fail_with(struct failure *f, const char *property, const char *forma
     va_start(arguments, format);
     vsnprintf(f->text, sizeof(f->text), format, arguments);
     va_end(arguments);
+}
+
+// --- drawing ------------------------------------------------------------------------------------
+
+static uint64_t below(uint32_t world, uint64_t n, uint64_t limit)
+{
+    uint64_t value = 0;
+
+    sim_random_peek(world, 0, 0, n, &value);
+    return value % limit;
+}
+
+static void turn_policy(struct results_text *text, uint32_t policy, bool to_hardened)
+{
+    static const char *const of_workers[][3] = {{"retention", "by-notice", "by-job"},
+                                                {"retention-timer", "one-shot", "keyed"},
+                                                {"recovery-enabled", "false", "false"}};
+
+    if (policy >= RECOUP_POLICY_COUNT) {
+        const char *const *row = of_workers[policy - RECOUP_POLICY_COUNT];
+        results_text_format(text, "recoup.worker.%s: %s\n", row[0], row[to_hardened ? 2 : 1]);
+        return;
+    }
+    const struct recoup_policy_info *info = recoup_policy_info((enum recoup_policy)policy);
+    int64_t value = to_hardened ? info->hardened : info->flink;
+    results_text_format(text, "recoup.%s: ", info->key);
+    if (info->kind == RECOUP_POLICY_DURATION)
+        results_text_format(text, "%lld ms\n", (long long)(value / MILLI));
+    else if (info->kind == RECOUP_POLICY_BOOLEAN)
+        results_text_add(text, value != 0 ? "true\n" : "false\n");
+    else
+        results_text_format(text, "%s\n", info->choices[value]);
+}
+
+static void draw(struct drawn *d, uint32_t world, bool hardened, enum turn turn)
+{
+    static const int64_t accepts[] = {300 * SECOND, 300 * SECOND, 20 * SECOND, SECOND};
+    struct fuzz_draw faults;
+
+    *d = (struct drawn){.accept_ns = accepts[below(world, POLICIES, 4)], .is_hardened = hardened};
+    fuzz_draw_scenario(2u * turn + hardened, world, hardened ? "hardened" : "flink-1.20", &faults,
+                       &d->text);
+    for (uint32_t i = 0; turn != TURN_NONE && i < POLICIES; i++)
+        if (below(world, i, turn == TURN_HALF ? 2 : POLICIES / 2) == 0) {
+            turn_policy(&d->text, i, !hardened);
+            d->is_hardened = false;
+        }
+    if (scenario_parse(&d->scenario, "world.yaml", d->text.data, d->text.size, NULL) != 0)
+        fail_msg("%s\n%s", d->scenario.errors[0].text, results_text_string(&d->text));
+}
+
+static void drawn_drop(struct drawn *d)
+{
+    scenario_release(&d->scenario);
+    results_text_release(&d->text);
+}
+
+// A copy of the world that a property may change; dropped by world_drop.
+static void build(const struct drawn *d, struct model_test *t)
+{
+    const struct model_config *c = &d->scenario.config;
+
+    world_of(t, 1, 1);
+    t->config = *c;
+    t->config.stages = memcpy(t->stages, c->stages, c->n_stages * sizeof(*c->stages));
+    t->config.faults = memcpy(t->faults, c->faults, c->n_faults * sizeof(*c->faults));
+    t->config.accept_ns = d->accept_ns;
+}
+
+static void make_constant(struct sim_law *law)
+{
+    *law = constant(sim_law_mean_approximate(law));
+}
+
+// Faults whose effects depend on times that no setting gives become kills.
+static void make_fault_constant(struct model_fault *fault)
+{
+    if (fault->kind == MODEL_FAULT_STORE_ERROR || fault->kind == MODEL_FAULT_UNREACHABLE ||
+        fault->kind == MODEL_FAULT_RESTART ||
+        (fault->kind == MODEL_FAULT_FREEZE && fault->process == MODEL_PROCESS_MASTER))
+        fault->kind = MODEL_FAULT_KILL;
+    make_constant(&fault->law);
+    if (fault->trigger == MODEL_TRIGGER_AT_SHARE) {
+        fault->trigger = MODEL_TRIGGER_AT;
+        fault->law.a *= 100;
+    }
+}
+
+// The same without what is random or not given by the config: laws, the phases of an election,
+// shares of the makespan, back-off, compaction that is retried, and files closed by their age.
+static void build_constant(const struct drawn *d, struct model_test *t)
+{
+    struct model_config *c = &t->config;
+    struct sim_law *const laws[] = {&c->cluster.deploy, &c->cluster.restart, &c->cluster.reconnect,
+                                    &c->master.start,   &c->master.restart,  &c->master.replace,
+                                    &c->network_latency};
+
+    build(d, t);
+    for (size_t i = 0; i < sizeof(laws) / sizeof(laws[0]); i++)
+        make_constant(laws[i]);
+    for (int op = 0; op < MODEL_STORAGE_OPS; op++)
+        make_constant(&c->storage.latency[op]);
+    for (uint32_t s = 0; s < c->n_stages; s++)
+        make_constant(&t->stages[s].duration);
+    for (uint32_t i = 0; i < c->n_faults; i++)
+        make_fault_constant(&t->faults[i]);
+    if (c->ha.kind != MODEL_HA_FIXED && c->ha.kind != MODEL_HA_NONE)
+        c->ha = (struct model_ha){.kind = MODEL_HA_FIXED, .detect = constant(15 * SECOND)};
+    if (c->storage.durable_at == RECOUP_DURABLE_AT_CLOSE) {
+        c->storage.kind = MODEL_STORAGE_HDFS;
+        c->storage.durable_at = RECOUP_DURABLE_AT_FLUSH;
+    }
+    c->storage.bandwidth -= c->storage.bandwidth % SCALE;
+    c->cluster.reconnect_given = true;
+    c->master.boot = constant(0);
+    c->master.backoff = false;
+    c->jar_bytes = 0;
+    c->options.policy[RECOUP_POLICY_COMPACTION] = 0;
 }
 
 // --- properties of one result -------------------------------------------------------------------
@@ -77,13 +205,13 @@ static void check_ledgers(const struct model_test *t, struct failure *f)
         fail_with(f, "ledgers", "recording and unprotected are more than the makespan");
 }
 
-static void check_findings(const struct tape *tape, const struct model_test *t, struct failure *f)
+static void check_findings(const struct drawn *d, const struct model_test *t, struct failure *f)
 {
-    bool none = tape->knob[TAPE_PROFILE] == 0 && !tape_is_flipped(tape);
-
     for (uint32_t i = 0; i < t->result.n_findings; i++) {
         const struct model_finding *finding = &t->result.findings[i];
-        if (none || finding->hazard == NULL)
+        // No policy removes the hazards of connectors.
+        if (finding->hazard == NULL || (d->is_hardened && strcmp(finding->hazard, "H38") != 0 &&
+                                        strcmp(finding->hazard, "H39") != 0))
             fail_with(f, finding->invariant, "%s (%s) at %.9f s: %s", finding->invariant,
                       finding->hazard != NULL ? finding->hazard : "unexplained",
                       (double)finding->at_ns * 1e-9, finding->message);
@@ -94,12 +222,11 @@ static void check_findings(const struct tape *tape, const struct model_test *t, 
 struct struck {
     uint64_t masters, workers, store_errors;
     uint64_t cut_off; // of the masters
-    bool for_ever;    // some fault never ceases
 };
 
 static struct struck what_struck(const struct model_test *t)
 {
-    struct struck all = {0, 0, 0, 0, false};
+    struct struck all = {0, 0, 0, 0};
 
     for (uint32_t i = 0; i < t->result.n_fired; i++) {
         const struct model_fault *fault = &t->faults[i];
@@ -111,7 +238,7 @@ static struct struck what_struck(const struct model_test *t)
         else
             all.workers += times;
         all.cut_off += fault->kind == MODEL_FAULT_PARTITION ? times : 0;
-        all.for_ever = all.for_ever || fault->trigger == MODEL_TRIGGER_EVERY;
+        all.workers += times * fault->node_workers;
     }
     return all;
 }
@@ -141,19 +268,17 @@ static bool is_explained(const struct model_test *t)
                            // does when the log cannot be opened or read
         return (all.masters > 0 && c->ha.kind == MODEL_HA_NONE) ||
                (limited && (all.workers > 0 || all.store_errors > 0 || waited_in_vain(t)));
-    case MODEL_JOB_SUSPENDED:
-        return all.masters > 0 && !c->master.standby && c->master.restart_never;
+    case MODEL_JOB_SUSPENDED: // the faults stop, and lost processes come back
     case MODEL_JOB_TIMEOUT:
-        return all.for_ever || (c->cluster.restart_never && all.workers >= c->cluster.workers);
     case MODEL_JOB_RUNNING:
         break;
     }
     return false;
 }
 
-static void check_end(const struct tape *tape, const struct model_test *t, struct failure *f)
+static void check_end(const struct drawn *d, const struct model_test *t, struct failure *f)
 {
-    bool hardened = tape->knob[TAPE_PROFILE] == 0 && !tape_is_flipped(tape);
+    bool hardened = d->is_hardened;
     bool excused = t->result.n_findings > 0;
 
     if (t->result.state == MODEL_JOB_RUNNING)
@@ -164,11 +289,11 @@ static void check_end(const struct tape *tape, const struct model_test *t, struc
                   model_job_state_name(t->result.state), (double)t->result.makespan_ns * 1e-9);
 }
 
-static void check_result(const struct tape *tape, const struct model_test *t, struct failure *f)
+static void check_result(const struct drawn *d, const struct model_test *t, struct failure *f)
 {
     check_ledgers(t, f);
-    check_findings(tape, t, f);
-    check_end(tape, t, f);
+    check_findings(d, t, f);
+    check_end(d, t, f);
 }
 
 // --- comparing results --------------------------------------------------------------------------
@@ -234,7 +359,7 @@ static void check_again(const struct model_test *t, int64_t faultless_ns,
 }
 
 // Ties in another order: another history, in which the same must hold.
-static void check_ties(const struct tape *tape, int64_t faultless_ns, uint64_t tie_seed,
+static void check_ties(const struct drawn *d, int64_t faultless_ns, uint64_t tie_seed,
                        struct failure *f)
 {
     struct model_run_options options = {.faultless_makespan_ns = faultless_ns,
@@ -242,10 +367,10 @@ static void check_ties(const struct tape *tape, int64_t faultless_ns, uint64_t t
     struct failure found = {{0}, {0}};
     struct model_test t;
 
-    tape_build(tape, &t);
+    build(d, &t);
     must_run(model_run(&t.config, &options, &t.arena, &t.result), &found);
     if (found.property[0] == '\0')
-        check_result(tape, &t, &found);
+        check_result(d, &t, &found);
     if (found.property[0] != '\0')
         fail_with(f, found.property, "with ties permuted by %llu: %.300s",
                   (unsigned long long)tie_seed, found.text);
@@ -264,12 +389,12 @@ static void run_twin(struct model_test *t, bool without_faults, int64_t faultles
 }
 
 // M1: without faults, recovery only costs I/O; the first master looks for a log before it starts.
-static void check_recovery_is_free(const struct tape *tape, struct failure *f)
+static void check_recovery_is_free(const struct drawn *d, struct failure *f)
 {
     struct model_test on, off;
 
-    tape_build(tape, &on);
-    tape_build(tape, &off);
+    build(d, &on);
+    build(d, &off);
     off.config.options.recovery_enabled = false;
     off.config.worker_policy.recovery_enabled = false;
     on.config.storage.latency[MODEL_STORAGE_MKDIR] = constant(0);
@@ -314,10 +439,11 @@ static void scale_config(struct model_test *t)
                               &c->restart.delay_max_ns,
                               &c->restart.reset_threshold_ns,
                               &c->accept_ns,
+                              &c->master.attempts_interval_ns,
                               &c->stop_at_ns};
     struct sim_law *const laws[] = {&c->cluster.deploy, &c->cluster.restart, &c->cluster.reconnect,
                                     &c->master.start,   &c->master.restart,  &c->ha.detect,
-                                    &c->network_latency};
+                                    &c->master.replace, &c->network_latency};
 
     for (size_t i = 0; i < sizeof(times) / sizeof(times[0]); i++)
         *times[i] *= SCALE;
@@ -325,12 +451,15 @@ static void scale_config(struct model_test *t)
         scale_law(laws[i]);
     for (int op = 0; op < MODEL_STORAGE_OPS; op++)
         scale_law(&c->storage.latency[op]);
-    for (uint32_t s = 0; s < c->n_stages; s++)
+    for (uint32_t s = 0; s < c->n_stages; s++) {
         scale_law(&t->stages[s].duration);
+        t->stages[s].reading_ns *= SCALE;
+    }
     for (uint32_t i = 0; i < c->n_faults; i++) {
         scale_law(&t->faults[i].law);
         t->faults[i].grace_ns *= SCALE;
         t->faults[i].unaware_ns *= SCALE;
+        t->faults[i].lasts_ns *= SCALE;
     }
     c->storage.bandwidth /= SCALE;
 }
@@ -347,14 +476,12 @@ static int64_t rounded_ns(const struct model_test *small)
 }
 
 // M2: what is random or fixed in time is taken out of the world first.
-static void check_scale(const struct tape *tape, struct failure *f)
+static void check_scale(const struct drawn *d, struct failure *f)
 {
-    struct tape fixed = *tape;
     struct model_test small, large;
 
-    tape_make_constant(&fixed);
-    tape_build(&fixed, &small);
-    tape_build(&fixed, &large);
+    build_constant(d, &small);
+    build_constant(d, &large);
     scale_config(&large);
     run_twin(&small, false, 0, f);
     run_twin(&large, false, 0, f);
@@ -368,18 +495,16 @@ static void check_scale(const struct tape *tape, struct failure *f)
 }
 
 // M4: with as many slots as there can be attempts, the last worker is never used.
-static void check_idle_worker(const struct tape *tape, struct failure *f)
+static void check_idle_worker(const struct drawn *d, struct failure *f)
 {
-    struct tape fixed = *tape;
     struct model_test few, more;
 
-    tape_make_constant(&fixed);
-    tape_build(&fixed, &few);
-    tape_build(&fixed, &more);
+    build_constant(d, &few);
+    build_constant(d, &more);
     few.config.cluster.slots = more.config.cluster.slots = 200;
     more.config.cluster.workers++;
     for (uint32_t i = 0; i < few.config.n_faults; i++)
-        if (few.faults[i].process == MODEL_PROCESS_WORKER)
+        if (few.faults[i].process == MODEL_PROCESS_WORKER || few.faults[i].node_workers > 0)
             few.config.n_faults = more.config.n_faults = 0;
     run_twin(&few, false, 0, f);
     run_twin(&more, false, 0, f);
@@ -396,11 +521,12 @@ static void check_idle_worker(const struct tape *tape, struct failure *f)
 // True if leaving out a fault before it would change the draws of this one.
 static bool draws(const struct model_fault *fault)
 {
-    return fault->law.kind != SIM_LAW_CONSTANT || fault->target == MODEL_TARGET_RANDOM;
+    return fault->law.kind != SIM_LAW_CONSTANT || fault->node_workers > 0 ||
+           (fault->process == MODEL_PROCESS_WORKER && fault->target == MODEL_TARGET_RANDOM);
 }
 
 // M9: the first fault that did not fire is left out.
-static void check_idle_fault(const struct tape *tape, const struct model_test *t,
+static void check_idle_fault(const struct drawn *d, const struct model_test *t,
                              int64_t faultless_ns, struct failure *f)
 {
     struct model_test without;
@@ -413,7 +539,7 @@ static void check_idle_fault(const struct tape *tape, const struct model_test *t
     for (uint32_t i = idle + 1; i < t->config.n_faults; i++)
         if (draws(&t->faults[i]))
             return;
-    tape_build(tape, &without);
+    build(d, &without);
     without.config.n_faults--;
     for (uint32_t i = idle; i < without.config.n_faults; i++)
         without.faults[i] = without.faults[i + 1];
@@ -429,26 +555,26 @@ static void check_idle_fault(const struct tape *tape, const struct model_test *t
 
 // --- one world ----------------------------------------------------------------------------------
 
-static void check_world(const struct tape *tape, struct failure *f)
+static void check_world(const struct drawn *d, struct failure *f)
 {
     struct model_run_options options = {.invariants = MODEL_INVARIANTS_ON};
     struct model_test t;
 
     memset(f, 0, sizeof(*f));
-    tape_build(tape, &t);
+    build(d, &t);
     must_run(model_run_pair(&t.config, &options, &t.arena, &t.result, &t.faultless_ns), f);
     if (t.faultless_ns == 0)
         t.faultless_ns = 1; // known to be nothing, as model_run_pair has it
     if (f->property[0] == '\0')
-        check_result(tape, &t, f);
+        check_result(d, &t, f);
     if (f->property[0] == '\0') {
         check_again(&t, t.faultless_ns, MODEL_INVARIANTS_ON, "again", f);
         check_again(&t, t.faultless_ns, MODEL_INVARIANTS_OFF, "invariants-off", f);
-        check_ties(tape, t.faultless_ns, t.config.seed, f);
-        check_recovery_is_free(tape, f);
-        check_scale(tape, f);
-        check_idle_worker(tape, f);
-        check_idle_fault(tape, &t, t.faultless_ns, f);
+        check_ties(d, t.faultless_ns, t.config.seed, f);
+        check_recovery_is_free(d, f);
+        check_scale(d, f);
+        check_idle_worker(d, f);
+        check_idle_fault(d, &t, t.faultless_ns, f);
     }
     world_drop(&t);
 }
@@ -459,83 +585,37 @@ static void check_world(const struct tape *tape, struct failure *f)
 static const int signals[] = {SIGABRT, SIGILL, SIGTRAP};
 #define SIGNALS (sizeof(signals) / sizeof(signals[0]))
 
-// Exit code of a child that found the property that the parent looks for.
-enum { CHILD_GOOD, CHILD_BAD = 3, CHILD_OTHER };
+static struct drawn at_work;
 
-// True if the world breaks the property of `context`, or an assertion if that names none.
-static bool still_bad(const struct tape *tape, void *context)
+static void print_world(void)
 {
-    const struct failure *wanted = context;
-    int status = 0;
-    pid_t child = fork();
-
-    if (child == 0) {
-        struct failure found;
-        if (wanted->property[0] == '\0')
-            (void)!freopen("/dev/null", "w", stderr);
-        for (size_t i = 0; i < SIGNALS; i++)
-            signal(signals[i], SIG_DFL);
-        check_world(tape, &found);
-        _exit(found.property[0] == '\0'                       ? CHILD_GOOD
-              : strcmp(found.property, wanted->property) == 0 ? CHILD_BAD
-                                                              : CHILD_OTHER);
-    }
-    assert_true(child > 0 && waitpid(child, &status, 0) == child);
-    if (wanted->property[0] == '\0')
-        return WIFSIGNALED(status) || WEXITSTATUS(status) == 1; // abort, or the sanitizer
-    return WIFEXITED(status) && WEXITSTATUS(status) == CHILD_BAD;
+    fprintf(stderr, "%s# accept_ns: %lld\n", results_text_string(&at_work.text),
+            (long long)at_work.accept_ns);
 }
-
-static void report(const struct tape *tape, uint32_t seed, const struct failure *f)
-{
-    struct tape small = *tape;
-    struct failure found = *f;
-    struct model_test t;
-    char line[2048];
-
-    tape_build(tape, &t);
-    tape_describe(tape, &t, line, sizeof(line));
-    world_drop(&t);
-    print_error("world %u: %s: %s\n  drawn:  %s\n", (unsigned)seed,
-                f->property[0] != '\0' ? f->property : "assertion", f->text, line);
-    tape_shrink(&small, still_bad, &found, SHRINK_TRIES);
-    if (f->property[0] != '\0')
-        check_world(&small, &found);
-    tape_build(&small, &t);
-    tape_describe(&small, &t, line, sizeof(line));
-    world_drop(&t);
-    print_error("  shrunk: %s\n  there:  %s\n", line, found.text);
-}
-
-// An assertion of the program failed: says in which world, and shrinks it, before the end.
-static struct tape tape_at_work;
 
 static void aborted(int number)
 {
-    struct failure none = {{0}, {0}};
-
     signal(number, SIG_DFL);
-    report(&tape_at_work, (uint32_t)at_work, &none);
+    print_world();
     raise(number);
 }
 
-static void many(uint8_t profile, void (*turn)(struct tape *tape, uint64_t seed))
+static void many(bool hardened, enum turn turn)
 {
     uint32_t bad = 0;
 
     for (size_t i = 0; i < SIGNALS; i++)
         signal(signals[i], aborted);
-    for (uint32_t seed = first_world; seed - first_world < worlds && bad < REPORTS_MAX; seed++) {
+    for (uint32_t world = first_world; world - first_world < worlds && bad < REPORTS_MAX; world++) {
         struct failure f;
-        at_work = (sig_atomic_t)seed;
-        tape_generate(&tape_at_work, seed, profile);
-        if (turn != NULL)
-            turn(&tape_at_work, seed);
-        check_world(&tape_at_work, &f);
-        if (f.property[0] == '\0')
-            continue;
-        report(&tape_at_work, seed, &f);
-        bad++;
+        draw(&at_work, world, hardened, turn);
+        check_world(&at_work, &f);
+        if (f.property[0] != '\0') {
+            print_error("world %u: %s: %s\n", (unsigned)world, f.property, f.text);
+            print_world();
+            bad++;
+        }
+        drawn_drop(&at_work);
     }
     for (size_t i = 0; i < SIGNALS; i++)
         signal(signals[i], SIG_DFL);
@@ -545,46 +625,46 @@ static void many(uint8_t profile, void (*turn)(struct tape *tape, uint64_t seed)
 static void HardenedWorldsBreakNothing(void **state)
 {
     (void)state;
-    many(0, NULL);
+    many(true, TURN_NONE);
 }
 
 static void FindingsUnderFlinkHaveHazards(void **state)
 {
     (void)state;
-    many(1, NULL);
+    many(false, TURN_NONE);
 }
 
 static void HardenedWorldsWithPoliciesTurnedOff(void **state)
 {
     (void)state;
-    many(0, tape_flip);
+    many(true, TURN_FEW);
 }
 
 static void FlinkWorldsWithPoliciesTurnedOn(void **state)
 {
     (void)state;
-    many(1, tape_flip);
+    many(false, TURN_FEW);
 }
 
 // A user may take any policy from either profile.
 static void AnyMixOfPolicies(void **state)
 {
     (void)state;
-    many(0, tape_mix);
+    many(true, TURN_HALF);
 }
 
 // The generator reaches what it is there for; else the tests above would mean little.
 static void TheWorldsAreOfAllKinds(void **state)
 {
-    struct struck all = {0, 0, 0, 0, false};
+    struct struck all = {0, 0, 0, 0};
     uint32_t states[MODEL_JOB_TIMEOUT + 1] = {0}, failovers = 0, again = 0;
 
     (void)state;
-    for (uint32_t seed = 1; seed <= 90; seed++) {
-        struct tape tape;
+    for (uint32_t seed = 1; seed <= 200; seed++) {
+        struct drawn d;
         struct model_test t;
-        tape_generate(&tape, seed, 0);
-        tape_build(&tape, &t);
+        draw(&d, seed, true, TURN_NONE);
+        build(&d, &t);
         run(&t);
         struct struck here = what_struck(&t);
         all.masters += here.masters;
@@ -595,6 +675,7 @@ static void TheWorldsAreOfAllKinds(void **state)
         failovers += t.result.n_failovers;
         again += t.result.tasks_rerun > 0 ? 1u : 0u;
         world_drop(&t);
+        drawn_drop(&d);
     }
     assert_true(all.cut_off > 10);
     assert_true(all.masters > 30 && all.workers > 30 && all.store_errors > 10);
@@ -657,17 +738,32 @@ static void ARecoveryThatIsNotConcludedLeavesNoMarks(void **state)
 // created: that is not the file which it had while it led.
 static void AFileThatAZombieCannotCreateIsNotTheLeaders(void **state)
 {
-    struct tape tape;
-    struct failure f;
+    struct model_test t;
+    struct model_fault *f;
 
     (void)state;
-    for (uint32_t flipped = 0; flipped < 2; flipped++) {
-        tape_generate(&tape, 50221, 1);
-        if (flipped == 1)
-            tape_flip(&tape, 50221);
-        check_world(&tape, &f);
-        assert_text(f.property, "");
-    }
+    world_of(&t, 1, 1);
+    t.config.storage.latency[MODEL_STORAGE_CLOSE] = constant(SECOND);
+    t.config.ha.detect = constant(5 * SECOND);
+    stage(&t, "map", 1, constant(SECOND));
+    reads(&t, stage(&t, "reduce", 0, constant(SECOND)), 0, RECOUP_ALL_TO_ALL);
+    f = kill_master_at(&t, 1500 * MILLI);
+    f->kind = MODEL_FAULT_PARTITION;
+    f->unaware_ns = 30 * SECOND;
+    f = kill_master_at(&t, 0);
+    f->kind = MODEL_FAULT_STORE_ERROR;
+    f->trigger = MODEL_TRIGGER_ON;
+    f->op = MODEL_STORAGE_CREATE;
+    f->nth = 2;
+    f->error = RECOUP_EIO;
+    f->count = 1;
+    t.config.stop_at_ns = 100 * SECOND;
+    run(&t);
+    assert_true(t.result.fired[1].fired);
+    assert_time_ns(t.result.fired[1].at_ns, 2 * SECOND); // before a successor leads
+    for (uint32_t i = 0; i < t.result.n_findings; i++)
+        assert_non_null(t.result.findings[i].hazard);
+    world_drop(&t);
 }
 
 // Hardened, with coordinators whose snapshots soon make the log long enough for a compaction.

@@ -161,11 +161,14 @@ static const struct {
      "SIGTERM at a share of the fault-free makespan, and SIGKILL after the grace period."},
     {"{at: 50%, node-loss: master, workers: 2}",
      "The master's node fails without notice, with two workers on it."},
+    {"{on: store.sync, nth: 3, power-loss: master, workers: 0}",
+     "The master's node loses power. On posix and nfs storage, writes that are not yet durable "
+     "are lost or torn."},
     {"{when: {stage: join, finished: 50%}, kill: master}",
      "Once, when the master's count of finished subtasks first reaches the share."},
     {"{every: {exponential: {mean: 1 h}}, kill: worker, target: random}",
      "Again and again: one process over all workers alive (random), one per worker (each), or one "
-     "worker."},
+     "worker. With count, only so many times."},
     {"{on: store.flush, nth: 3, moment: mid, kill: master}",
      "Before, in the middle of or after the n-th operation of a kind of the event store."},
     {"{on: store.append, nth: 3, fail: EIO, count: 2}",

@@ -41,3 +41,4 @@ faults:
   - {at: {uniform: {from: 1 s, to: 5 min}}, freeze: worker, for: 80 s}
   - {at: {uniform: {from: 1 s, to: 5 min}}, restart: zookeeper, for: 10 s}
   - {on: store.append, nth: 9, fail: ENOSPC}
+  - {at: {uniform: {from: 1 s, to: 5 min}}, power-loss: master}
