@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: H19-R2
 about: "Invariant R2 is violated: master 3: 1 subtasks are finished again that an earlier recovery had taken back; the first is s0[9], attempt 9."

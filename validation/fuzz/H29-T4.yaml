@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: H29-T4
 about: "Invariant T4 is violated: s1[0]: an input was taken back or made again while attempt 6 ran."

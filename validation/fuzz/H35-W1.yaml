@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: H35-W1
 about: "Invariant W1 is violated: worker 0 drops 1 output that master 2 counts on; the first is attempt 0 of s0[0]."

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: H7-L4
 about: "Invariant L4 is violated: the job hangs: 1 of 2 stages are initialized, 0 of their subtasks are not finished, nothing runs and workers wait."
