@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: crash-after-stage-end
-about: What is lost when the master dies just after the end of a stage has reached the store?
+about: What is lost if the JobManager crashes just after a stage's end is persisted?
 faults:
   - {on: store.close, nth: 2, moment: after, kill: master}  # the cut at the join's last finish
 # The last finish of a stage is always a recovery point: one subtask later than in

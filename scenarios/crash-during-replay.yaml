@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: crash-during-replay
-about: Is anything more lost when the new master dies while it reads the log?
+about: Is more lost if the new JobManager crashes while it replays the log?
 faults:
   - {name: first, when: {stage: join, finished: 20%}, kill: master}
   - {name: in-replay, on: store.read, nth: 1, moment: mid, kill: master}

@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: defaults-hardened
-about: What does the same crash in the second stage cost under the hardened profile?
+about: What does a crash in the second stage cost under the hardened profile?
 profile: hardened
 faults:
   - {when: {stage: join, finished: 20%}, kill: master}

@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: kubernetes-new-leader-first
-about: Does recovery help under Kubernetes, where workers may meet the new leader before they miss the old one?
+about: Does recovery help on Kubernetes, where TaskManagers can find the new leader before the old one times out?
 preset: kubernetes-standby
 ha: {old-address: replaced}
 faults:

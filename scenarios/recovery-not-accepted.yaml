@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: recovery-not-accepted
-about: What does a crash cost when the storage had filled up before, and stays full?
+about: What does a crash cost if the storage is full?
 profile: hardened
 config:
   restart-strategy.type: fixed-delay

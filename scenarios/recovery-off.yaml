@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: recovery-off
-about: What does a crash of the master half-way cost when recovery is off, as it is by default?
+about: What does a JobManager crash half-way cost when recovery is off, as it is by default?
 config: {execution.batch.job-recovery.enabled: false}
 faults:
   - {at: 50%, kill: master}

@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: source-half-done-fixed
-about: What comes back of a half-read source that gives each subtask its share of the splits?
+about: How much of a half-read source is recovered if each subtask has a fixed share of the splits?
 config: {execution.batch.job-recovery.snapshot.min-pause: 2 s}
 job:
   stages:

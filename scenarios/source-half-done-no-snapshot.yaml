@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: source-half-done-no-snapshot
-about: What comes back of a half-read source whose connector cannot snapshot its splits?
+about: How much of a half-read source is recovered if its connector cannot snapshot its splits?
 config: {execution.batch.job-recovery.snapshot.min-pause: 2 s}
 job:
   stages:

@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: source-half-done
-about: What comes back of a half-read source, as most of Flink's sources are?
+about: How much of a half-read source is recovered if its subtasks request splits, as in most Flink sources?
 config: {execution.batch.job-recovery.snapshot.min-pause: 0 s}
 faults:
   - {at: 12 s, kill: master}

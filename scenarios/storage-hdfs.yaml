@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: storage-hdfs
-about: How much of a half-done stage does an event log on HDFS keep?
+about: How much of a half-finished stage is recovered from an event log on HDFS?
 config: {execution.batch.job-recovery.snapshot.min-pause: 2 s}
 storage: hdfs
 faults:

@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: storage-s3
-about: How much of a half-done stage does the same event log keep on S3?
+about: How much of a half-finished stage is recovered from an event log on S3?
 config: {execution.batch.job-recovery.snapshot.min-pause: 2 s}
 storage: s3
 faults:

@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: trim-in-long-stage
-about: How much of a long stage is forgotten when the master dies between two snapshots?
+about: How much of a long stage is lost if the JobManager crashes between two snapshots?
 job:
   stages:
     - name: map

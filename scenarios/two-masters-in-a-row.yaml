@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: two-masters-in-a-row
-about: Does the second recovery build on the first when two masters die one after the other?
+about: Does a second failover keep what the first one recovered?
 profile: hardened
 faults:
   - {name: first, when: {stage: join, finished: 30%}, kill: master}

@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: worker-never-back
-about: What does it cost when a worker with needed data dies together with the master?
+about: What is lost if a TaskManager with needed partitions fails together with the JobManager?
 cluster: {restart: never}
 faults:
   - {name: master, when: {stage: join, finished: 20%}, kill: master}

@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: worker-too-late-adopted
-about: What comes back when outputs that are reported after the wait may count again?
+about: How much is recovered if partitions that are reported late can still be used?
 config:
   recoup.recovery.late-worker: ask
   recoup.recovery.late-report: adopt

@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: worker-too-late
-about: What is made again although it still exists, when workers register after the wait is over?
+about: Which subtasks run again if TaskManagers register after the recovery timeout?
 cluster:
   reconnect: {uniform: {from: 20 s, to: 45 s}}
 job:

@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: workers-asked-twice
-about: What does a crash cost when the new master answers the workers too slowly, so that they register twice?
+about: What does a crash cost if a slow JobManager makes the TaskManagers register twice?
 cluster: {asked: twice}
 faults:
   - {when: {stage: join, finished: 20%}, kill: master}

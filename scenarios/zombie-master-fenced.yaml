@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: zombie-master-fenced
-about: And where each master writes files of its own, of which its successor says how far they count?
+about: Does fencing protect the event log from a deposed JobManager that keeps writing?
 profile: hardened
 config:
   execution.batch.job-recovery.snapshot.min-pause: 0 s

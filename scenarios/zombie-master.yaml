@@ -2,7 +2,7 @@
 version: 1
 base: base.yaml
 name: zombie-master
-about: What does a master do that was deposed, does not know it, and writes what was in its buffer?
+about: What happens if a deposed JobManager keeps writing to the event log?
 profile: flink-1.20
 config:
   execution.batch.job-recovery.snapshot.min-pause: 0 s

@@ -297,7 +297,7 @@ static int check_second(const struct sim_law *law, const char **message)
     case SIM_LAW_TRACE:
     case SIM_LAW_MIXTURE:
     default:
-        return wrong(message, "unknown kind of law");
+        return wrong(message, "unknown type of distribution");
     }
 }
 
@@ -329,10 +329,10 @@ static int check_quantiles(const struct sim_law *law, const char **message)
     }
     for (uint32_t i = 1; i < law->count; i++) {
         if (law->points[i].p_nano <= law->points[i - 1].p_nano) {
-            return wrong(message, "quantiles: probabilities must rise");
+            return wrong(message, "quantiles: probabilities must increase");
         }
         if (law->points[i].value < law->points[i - 1].value) {
-            return wrong(message, "quantiles: values must not fall");
+            return wrong(message, "quantiles: values must not decrease");
         }
     }
     return 0;
@@ -348,7 +348,7 @@ static int check_simple(const struct sim_law *law, const char **message)
         return check_values(law, message);
     }
     if (!in_range(law->a, 0, SIM_LAW_MAX)) {
-        return wrong(message, "a law's value must not be negative or larger than 2^61");
+        return wrong(message, "a distribution's value must not be negative or larger than 2^61");
     }
     return check_second(law, message);
 }

@@ -116,7 +116,8 @@ static void find_base(struct advise_job *job, const struct scenario *original)
         hazard_overrides_add(&job->base, "profile=hardened");
     }
     if (scenario_flink_recovers_nothing(stated)) {
-        (void)snprintf(job->note, sizeof(job->note), "Flink %.10s recovers no batch job.", stated);
+        (void)snprintf(job->note, sizeof(job->note), "Flink %.10s has no batch job recovery.",
+                                                     stated);
     }
 }
 

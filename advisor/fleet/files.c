@@ -51,8 +51,9 @@ static bool add_file(struct walk *walk, char *name, const struct stat *status)
         free(name);
         return fail(walk, fleet->options.folder,
                     fleet->n_jobs < CAMPAIGN_FLEET_FILES_MAX ? "out of memory"
-                                                             : "more than 100000 files; name "
-                                                               "folders below it one by one");
+                                                             : "the folder has more than 100000 "
+                                                               "files; process its subfolders "
+                                                               "separately");
     }
     memset(&fleet->jobs[fleet->n_jobs], 0, sizeof(*fleet->jobs));
     fleet->jobs[fleet->n_jobs++] = (struct fleet_job){

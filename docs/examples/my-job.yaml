@@ -1,17 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: my-job
-about: What does my job lose when its JobManager dies at 70 %?
-profile: flink-1.20            # the recovery of Flink 1.20, as it is
+about: What does my job lose when its JobManager crashes at 70%?
+profile: flink-1.20            # simulate Flink 1.20's recovery
 preset: kubernetes             # or kubernetes-standby, yarn-zookeeper, standalone-zookeeper
-config:                        # Flink's own keys; or config-file: PATH, in whatever file you keep them
+config:                        # Flink options; or use config-file: PATH
   execution.batch.job-recovery.enabled: true
   high-availability.kubernetes.leader-election.lease-duration: 75 s
   cluster.registration.initial-timeout: 10 s
   taskmanager.registration.timeout: 1 d
   resourcemanager.taskmanager-registration.timeout: 5 min
 job:
-  stages:                      # of each: how many subtasks, how long one takes, what it writes
+  stages:                      # duration and output are per subtask
     - name: scan
       parallelism: 400
       duration: {lognormal: {median: 3 min, sigma: 0.4}}
@@ -23,6 +23,6 @@ job:
       inputs: [{from: scan, exchange: all-to-all}]
 cluster: {workers: 25, slots: 8}
 faults:
-  - {at: 70%, kill: jobmanager}  # terminate: jobmanager is a drain or an upgrade
+  - {at: 70%, kill: jobmanager}  # or terminate: jobmanager, for a graceful shutdown
 expect:
   lost-work: {at-most: 20 h}

@@ -75,20 +75,20 @@ static void refuse(struct results_database *database, const char *sweep,
     }
     if (found->n_single + found->n_sweeps == 0) {
         results_text_format(message,
-                            "%s: the database is empty; recoup run --db or recoup sweep "
-                            "fills it",
+                            "%s: the database is empty; add results with recoup sweep or recoup "
+                            "run --db",
                             path);
     } else if (sweep != NULL && found->n_matching == 0) {
-        results_text_format(message, "%s: there is no sweep '%s'; the database holds%s", path,
+        results_text_format(message, "%s: unknown sweep '%s'; the database contains%s", path,
                             sweep, results_text_string(list));
     } else if (sweep != NULL) {
         results_text_format(message,
-                            "%s: '%s' may mean %" PRIu32 " sweeps; give the beginning of "
-                            "a key, --sweep KEY%s",
+                            "%s: '%s' matches %" PRIu32 " sweeps; select one by the start of its "
+                            "key, --sweep KEY%s",
                             path, sweep, found->n_matching, results_text_string(list));
     } else {
         results_text_format(
-            message, "%s: the database holds %s; choose one with --sweep NAME%s", path,
+            message, "%s: the database contains %s; select one with --sweep NAME%s", path,
             found->n_sweeps > 0 ? "several sweeps" : "single runs of several scenarios",
             results_text_string(list));
     }

@@ -61,12 +61,12 @@ void results_database_fail(struct results_database *database, int code)
     switch (code & 0xff) {
     case SQLITE_BUSY:
     case SQLITE_LOCKED:
-        results_text_add(message, "the database is locked by another program; try again when that "
-                                  "is done, or use another file");
+        results_text_add(message, "the database is locked by another program; try again later, or "
+                                  "use another file");
         break;
     case SQLITE_NOTADB:
         database->refused = true;
-        results_text_add(message, "the file is no SQLite database; use another file");
+        results_text_add(message, "the file is not a SQLite database; use another file");
         break;
     case SQLITE_CORRUPT:
         results_text_add(message, "the database is damaged; restore it, or use another file");
@@ -77,14 +77,14 @@ void results_database_fail(struct results_database *database, int code)
         break;
     case SQLITE_FULL:
         results_text_add(message,
-                         "the disk is full; what was stored before is kept: make room, and "
-                         "run the same command again");
+                         "the disk is full; earlier results are kept; free some space and repeat "
+                         "the command");
         break;
     case SQLITE_CANTOPEN:
     case SQLITE_IOERR:
         if (writes_elsewhere(database)) {
             results_text_format(message,
-                                "reading it takes a temporary file, which cannot be written: %s",
+                                "reading it needs a temporary file, which cannot be written: %s",
                                 system_reason(database));
             break;
         }
@@ -174,8 +174,8 @@ static bool refuse(struct results_database *database, int64_t application, int64
     } else {
         results_text_format(
             message,
-            "%s: the database has version %" PRId64 ", this program "
-            "knows versions up to %d; use another file, or the program that made it",
+            "%s: the database has version %" PRId64 ", but this Recoup supports versions up to %d; "
+            "upgrade Recoup, or use another file",
             database->path, version, RESULTS_DATABASE_VERSION);
     }
     return false;
@@ -199,8 +199,8 @@ bool results_database_has_tables(struct results_database *database, int64_t vers
         if (results_statement_release(&s) == SQLITE_OK && !present) {
             database->refused = true;
             results_text_format(&database->message,
-                                "%s: the database lacks the table '%s', so recoup did not make it, "
-                                "or it is damaged; restore it, or use another file",
+                                "%s: the database lacks the table '%s', so it is damaged or not a "
+                                "Recoup database; restore it, or use another file",
                                 database->path, tables[i]);
             return false;
         }

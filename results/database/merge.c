@@ -136,7 +136,7 @@ static int find_conflict(struct results_database *database, const char *sql, con
     results_statement_init(&s, database->connection, sql);
     *found = results_statement_row(&s) && sqlite3_column_int64(s.statement, 1) > 0;
     if (*found) {
-        results_text_format(&database->message, "%s and %s hold %s %s", database->path, path,
+        results_text_format(&database->message, "%s and %s contain %s %s", database->path, path,
                             results_column_text(s.statement, 0), sentence);
     }
     return results_statement_release(&s);
@@ -154,8 +154,8 @@ static enum results_merge_status merge_in_transaction(struct results_database *d
                           " JOIN main.run AS h ON h.run_key = o.run_key"
                           " WHERE h.fingerprint <> o.fingerprint",
                           path,
-                          "with different fingerprints: they are not from the same program, or it "
-                          "is not deterministic; nothing was changed",
+                          "with different fingerprints, so they come from different builds or the "
+                          "simulation is not deterministic; nothing was changed",
                           &found);
     if (found) {
         return RESULTS_MERGE_DIFFERS;
@@ -166,8 +166,8 @@ static enum results_merge_status merge_in_transaction(struct results_database *d
                               " FROM source.sweep AS o JOIN main.sweep AS h"
                               " ON h.sweep_key = o.sweep_key WHERE h.definition <> o.definition",
                               path,
-                              "with different definitions: their sweep files differ; nothing was "
-                              "changed",
+                              "with different definitions, because their sweep files differ; "
+                              "nothing was changed",
                               &found);
     }
     if (*code == SQLITE_OK && !found) {
@@ -177,7 +177,7 @@ static enum results_merge_status merge_in_transaction(struct results_database *d
                               " FROM source.sweep AS o JOIN main.sweep AS h"
                               " ON h.sweep_key = o.sweep_key WHERE h.model <> o.model",
                               path,
-                              "of the program, which give different results; merge them into two "
+                              "of Recoup, which give different results; keep them in separate "
                               "files; nothing was changed",
                               &found);
     }

@@ -118,8 +118,8 @@ static void compare_scenarios(const struct scenario *scenario, const char *then,
 
         if (other == NULL || (size_t)(line_end(other) - other) != size ||
             memcmp(line, other, size) != 0) {
-            results_text_format(difference, "'%.*s' then, ", (int)strcspn(line, "\n"), line);
-            results_text_format(difference, other != NULL ? "'%.*s' now" : "nothing of it now",
+            results_text_format(difference, "'%.*s' before, ", (int)strcspn(line, "\n"), line);
+            results_text_format(difference, other != NULL ? "'%.*s' now" : "removed now",
                                 other != NULL ? (int)strcspn(other, "\n") : 0, other);
             return;
         }
@@ -230,7 +230,7 @@ static int compare_axes(const struct results_plan *plan, struct results_database
         const char *then = results_column_text(s.statement, 0);
 
         if (strcmp(then, results_text_string(&now)) != 0) {
-            results_text_format(difference, "its axes were %s, and are %s now", then,
+            results_text_format(difference, "its axes changed from %s to %s", then,
                                 results_text_string(&now));
         }
     }
@@ -247,10 +247,10 @@ static int refuse_model(const struct results_plan *plan, struct results_database
     results_text_init(&program);
     code = read_program(database, held->sweep_id, &program);
     results_text_format(&database->message,
-                        "%s: the database holds the sweep '%s' as recoup %s made it, with version "
-                        "%" PRIu32 " of the model; this program has version %" PRIu32
-                        ", which gives other results. Finish it with recoup %s, or start anew: "
-                        "use another database, or give the sweep another name",
+                        "%s: the sweep '%s' was started by Recoup %s with model version "
+                        "%" PRIu32 ", but this program has model version %" PRIu32 ", which gives "
+                        "different results. Finish it with Recoup %s, or run it again with another "
+                        "database or sweep name",
                         database->path, plan->sweep->name, results_text_string(&program),
                         held->model, plan->options.model, results_text_string(&program));
     results_text_release(&program);
@@ -265,14 +265,14 @@ static void refuse_points(const struct results_plan *plan, struct results_databa
     struct results_text *message = &database->message;
 
     results_text_format(message,
-                        "%s: the database holds a sweep '%s' with %" PRId64 " points that this "
-                        "file no longer has: ",
+                        "%s: the database has a sweep '%s' with %" PRId64 " points that this file "
+                        "no longer has: ",
                         database->path, sweep->name, held->points);
     if (held->seed != sweep->seed) {
-        results_text_format(message, "its seed was %" PRIu64 ", and is %" PRIu64 " now", held->seed,
+        results_text_format(message, "its seed changed from %" PRIu64 " to %" PRIu64, held->seed,
                             sweep->seed);
     } else if (strcmp(held->random_numbers, scenario_sweep_random_numbers(sweep)) != 0) {
-        results_text_format(message, "its random numbers were %s, and are %s now",
+        results_text_format(message, "its random-numbers changed from %s to %s",
                             held->random_numbers, scenario_sweep_random_numbers(sweep));
     } else if (held->measure_delay != sweep->measure_delay) {
         results_text_format(message, "it %s 'measure: [delay]'",
@@ -283,10 +283,9 @@ static void refuse_points(const struct results_plan *plan, struct results_databa
     } else if (axes->size > 0) {
         results_text_add(message, results_text_string(axes));
     } else {
-        results_text_add(message, "values were taken out");
+        results_text_add(message, "values were removed");
     }
-    results_text_add(message, "; put that back to go on, or use another database, or give the "
-                              "sweep another name");
+    results_text_add(message, "; undo the change to resume, or use another database or sweep name");
 }
 
 bool results_plan_match(struct results_plan *plan, struct results_database *database, int *code)

@@ -22,7 +22,8 @@ static bool is_file(struct results_database *database)
         return false;
     }
     if (!S_ISREG(facts.st_mode)) {
-        results_text_format(&database->message, "%s: the database is no file", database->path);
+        results_text_format(&database->message, "%s: the database is not a regular file",
+                                                database->path);
         return false;
     }
     return true;
@@ -155,7 +156,8 @@ static enum results_reading judge(struct results_database *database, const struc
     if (facts->objects == 0 && (facts->application == 0 || facts->version == 0)) {
         database->empty = true;
         results_text_format(
-            message, "%s: the database is empty; recoup run --db or recoup sweep fills it", path);
+            message, "%s: the database is empty; add results with recoup sweep or recoup run --db",
+                     path);
     } else if (facts->application != RESULTS_DATABASE_APPLICATION_ID) {
         results_text_format(message,
                             "%s: the database belongs to another program (application id "
@@ -163,8 +165,8 @@ static enum results_reading judge(struct results_database *database, const struc
                             path, facts->application);
     } else if (facts->version > RESULTS_DATABASE_VERSION) {
         results_text_format(message,
-                            "%s: the database has version %" PRId64 ", this program reads versions "
-                            "up to %d; use the program that made it",
+                            "%s: the database has version %" PRId64 ", but this Recoup supports "
+                            "versions up to %d; upgrade Recoup",
                             path, facts->version, RESULTS_DATABASE_VERSION);
     } else {
         return RESULTS_READING;
@@ -179,9 +181,8 @@ static enum results_reading fail(struct results_database *database, int code)
 
     if (code == SQLITE_READONLY_ROLLBACK) {
         results_text_format(&database->message,
-                            "%s: a program died while it wrote into the database; what undoes that "
-                            "stands in %s-journal. Copy both to where they may be written, and "
-                            "read the copy",
+                            "%s: a write to the database was interrupted, and %s-journal must be "
+                            "rolled back. Copy both files to a writable folder and read the copy",
                             database->path, database->path);
     } else if ((code & 0xff) == SQLITE_IOERR && error != 0) {
         results_text_format(&database->message, "%s: the database cannot be read: %s",
@@ -258,8 +259,8 @@ bool results_database_has_its_log(struct results_database *database)
     }
     database->refused = true;
     results_text_format(&database->message,
-                        "%s: the database is empty without its log: what a sweep that was killed "
-                        "had stored stands in %s-wal, which is not here; copy it, too",
+                        "%s: the database is empty because %s-wal is missing, which contains the "
+                        "results of an interrupted sweep; copy that file too",
                         database->path, database->path);
     return false;
 }

@@ -188,7 +188,7 @@ static bool run(const struct scenario *scenario, const char *fingerprint,
     error = model_run_pair(&scenario->config, &options, &arena, result, NULL);
     sim_arena_release(&arena);
     if (error != 0) {
-        results_text_add(why, "The run could not be made again.");
+        results_text_add(why, "The run could not be simulated again.");
         return false;
     }
     for (uint32_t i = 0; i < sizeof(result->fingerprint); i++) {
@@ -196,8 +196,8 @@ static bool run(const struct scenario *scenario, const char *fingerprint,
 
         if (fingerprint[2 * i] != digits[result->fingerprint[i] >> 4] ||
             fingerprint[2 * i + 1] != digits[result->fingerprint[i] & 15]) {
-            results_text_add(why, "The run, made again with this version, has another fingerprint "
-                                  "than the one recorded, so it is not drawn.");
+            results_text_add(why, "The run is not drawn, because this version simulates it with a "
+                                  "different result.");
             return false;
         }
     }
@@ -216,11 +216,11 @@ bool results_rerun(const char *canonical, uint64_t seed, const char *fingerprint
     results_text_init(&yaml);
     memset(&scenario, 0, sizeof(scenario));
     if (strstr(canonical, "{trace: ") != NULL) {
-        results_text_add(why, "The scenario takes values from a file, which the database does not "
-                              "hold, so its run cannot be made again.");
+        results_text_add(why, "The run cannot be simulated again, because its scenario reads a "
+                              "file that is not in the database.");
     } else if (strlen(fingerprint) != 2 * sizeof(result->fingerprint) ||
                !results_rerun_scenario(canonical, &yaml)) {
-        results_text_add(why, "The database does not hold the scenario of the run.");
+        results_text_add(why, "The database does not contain the run's scenario.");
     } else if (scenario_parse(&scenario, "the recorded scenario", yaml.data, yaml.size,
                               &overrides) != SCENARIO_OK) {
         results_text_format(why, "The recorded scenario cannot be read again%s%s.",

@@ -113,12 +113,12 @@ static int find_run(struct results_database *database, const struct results_reco
         bool same = strcmp(held, results_text_string(&hex)) == 0;
 
         *status = same ? RESULTS_DATABASE_PRESENT : RESULTS_DATABASE_DIFFERS;
-        results_text_format(&database->message, "%s: run %s is there already%s", database->path,
+        results_text_format(&database->message, "%s: run %s is already stored%s", database->path,
                             key, same ? "; nothing was changed" : " with another fingerprint: ");
         if (!same) {
             results_text_format(&database->message,
-                                "%s then, %s now. Either the program has "
-                                "changed since, or it is not deterministic; nothing was changed",
+                                "%s before, %s now. Either Recoup has changed, or the simulation "
+                                "is not deterministic; nothing was changed",
                                 held, results_text_string(&hex));
         }
     }

@@ -168,13 +168,13 @@ void results_crash_curve_svg(const struct results_crash_curve *curve, struct res
     results_scale_span(&p.delay, p.bottom[0], p.top[0]);
     results_scale_span(&p.lost, p.bottom[1], p.top[1]);
     results_text_format(&label,
-                        "Delay and lost work by cause against the moment of the master's death in "
+                        "Delay and lost work by cause against the time of the JobManager crash in "
                         "%s (%s), %" PRIu32 " crashes",
                         curve->scenario->name,
                         results_profile_name(curve->scenario->config.profile), curve->n);
     drawing_begin(&p.drawing, p.bottom[1] + 48, results_text_string(&label));
     results_text_clear(&label);
-    results_text_format(&label, "%s (%s): one death of the master, by its moment",
+    results_text_format(&label, "%s (%s): the cost of one JobManager crash, by its time",
                         curve->scenario->name,
                         results_profile_name(curve->scenario->config.profile));
     drawing_text_cut(&p.drawing, "title", 0, 16, DRAWING_START, results_text_string(&label), 100);
@@ -183,7 +183,7 @@ void results_crash_curve_svg(const struct results_crash_curve *curve, struct res
     draw_delay(&p);
     draw_unfinished(&p);
     draw_legend(&p);
-    drawing_axis_x(&p.drawing, &p.x, p.top[1], p.bottom[1], "moment of the master's death");
+    drawing_axis_x(&p.drawing, &p.x, p.top[1], p.bottom[1], "time of the JobManager crash");
     drawing_axis_y(&p.drawing, &p.lost, LEFT, DRAWING_WIDE - RIGHT, "lost work (slot time)");
     draw_lost(&p);
     drawing_end(&p.drawing);

@@ -25,7 +25,7 @@ bool config_answer_read(struct config_reader *reader, const struct config_docume
         uint32_t value = config_node_value(document, node->items[i], "value");
         if (key == UINT32_MAX || value == UINT32_MAX) {
             config_complain(reader, false, document->nodes[node->items[i]].line, 1,
-                            "this entry has no key or no value, and is left out");
+                            "this entry has no key or no value and is skipped");
             continue;
         }
         const struct config_node *at = &document->nodes[key];

@@ -127,8 +127,8 @@ static void override(struct config_reader *reader, struct config_cluster *cluste
         if (block->wrapper == CONFIG_WRAPPER_VALUES && old->block != setting->block &&
             role == block->role && strcmp(old->value, setting->value) != 0) {
             config_complain(reader, true, setting->line, setting->column,
-                            "'%s' is set here and at line %u, and which one counts is up to the "
-                            "chart; keep one, or give the file that the chart makes of them",
+                            "'%s' is set here and at line %u, and the chart decides which applies; "
+                            "keep one, or use the output of helm template",
                             setting->key, (unsigned)old->line);
         }
         old->overridden = role == CONFIG_ALL || role == block->role;
@@ -193,15 +193,15 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
         setting = for_client(reader, cluster, setting);
     } else if (of_job && is_of_processes(setting->key)) {
         config_complain(reader, false, setting->line, setting->column,
-                        "'%s' has no effect in a session's job, and is left out: write it where "
-                        "the session itself is configured",
+                        "'%s' has no effect in a session job and is ignored; set it in the session "
+                        "cluster's configuration",
                         setting->key);
         return;
     }
     if (strstr(setting->value, "{{") != NULL || strstr(setting->value, "${") != NULL) {
         config_complain(reader, false, setting->line, setting->column,
-                        "the value of '%s' is filled in later, and left out here; give the file in "
-                        "which it stands (helm template, docker compose config)",
+                        "the value of '%s' is a template and is skipped; use the rendered file "
+                        "(helm template, docker compose config)",
                         setting->key);
         to->later_keys = grow(reader->memory, to->later_keys, to->config.n_later_keys,
                               &to->later_capacity, sizeof(*to->later_keys));

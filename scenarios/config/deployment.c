@@ -173,16 +173,16 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
             !session_job && job != UINT32_MAX ? CONFIG_MODE_APPLICATION : CONFIG_MODE_SESSION;
         if (session_job && !reader->is_layer) {
             config_complain(reader, false, document->nodes[map].line, document->nodes[map].column,
-                            "the session '%s' of this job is not in this file, and what it sets is "
-                            "not seen: give both files",
+                            "this job's session cluster '%s' is not in this file, so its options "
+                            "are unknown; specify both files",
                             config_node_text(document, spec, "deploymentName"));
         }
     }
     if (session_job && config_node_value(document, spec, "flinkConfiguration") != UINT32_MAX &&
         reader->clusters[cluster].session_jobs++ == 1) {
         config_complain(reader, false, document->nodes[map].line, document->nodes[map].column,
-                        "the settings of all jobs of session '%s' are taken together, and the last "
-                        "one counts; to tell them apart, give each a file with the session",
+                        "the options of all jobs of session '%s' are merged, and the last value "
+                        "wins; to check a job alone, put it in a file with the session",
                         reader->clusters[cluster].config.name);
     }
     uint32_t block = reader->clusters[cluster].config.n_blocks;

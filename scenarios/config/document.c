@@ -102,19 +102,19 @@ static void explain(struct scenario_memory *memory, const struct composer *compo
     const yaml_parser_t *parser = &composer->parser;
     place(text, parser->problem_mark, line, column);
     if (parser->error == YAML_READER_ERROR) {
-        *fault = "it is not UTF-8; save it so";
+        *fault = "it is not UTF-8; save it as UTF-8";
         return;
     }
     if (is_indented_by_tab(text, parser->problem_mark.line)) {
-        *fault = "a tab, where YAML wants blanks";
+        *fault = "a tab instead of spaces";
         return;
     }
     if (strstr(text->text, "{{") != NULL) {
-        *fault = "a template; give the file that is made of it (helm template)";
+        *fault = "it is a template; use the rendered file (helm template)";
         return;
     }
     if (text->size > 3 && strncmp(text->text, "```", 3) == 0) {
-        *fault = "``` begins a block of Markdown; leave its first and last line out";
+        *fault = "``` starts a Markdown code block; remove the block's first and last line";
         return;
     }
     uint32_t blank_line = 0;
@@ -122,11 +122,11 @@ static void explain(struct scenario_memory *memory, const struct composer *compo
     if (text->exact && scenario_strange_blank(text->text, text->size, &blank_line, &blank_column)) {
         *line = text->line + blank_line - 1;
         *column = text->indent + blank_column;
-        *fault = "a no-break space, which YAML takes for a letter; write a usual blank";
+        *fault = "YAML treats a no-break space as a letter; use an ordinary space";
         return;
     }
     *fault = scenario_print(
-        memory, "%s%s%s", parser->problem != NULL ? parser->problem : "this is no YAML",
+        memory, "%s%s%s", parser->problem != NULL ? parser->problem : "this is not valid YAML",
         parser->context != NULL ? ", " : "", parser->context != NULL ? parser->context : "");
 }
 

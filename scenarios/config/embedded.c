@@ -49,7 +49,8 @@ void config_embedded_read(struct config_reader *reader, uint32_t cluster,
     struct config_document *document =
         yaml ? config_documents(reader->memory, &text, &fault, &line, &column) : NULL;
     if (fault != NULL) {
-        config_complain(reader, true, line, column, "%s is no YAML, and Flink refuses it: %s", name,
+        config_complain(reader, true, line, column, "%s is not valid YAML, and Flink rejects it: "
+                                                    "%s", name,
                         fault);
     } else if (document != NULL && document->nodes[document->root].kind == CONFIG_NODE_MAP) {
         config_map_read(reader, cluster, index, document, document->root, true);

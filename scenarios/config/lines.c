@@ -91,12 +91,12 @@ static void complain_half(struct config_reader *reader, const struct line *line,
     size_t size = line->key_end - line->key;
     bool no_break = !line->split && size > 0 && memchr(from, 0xc2, size) != NULL;
     const char *colon = !line->split && size > 0 ? memchr(from, ':', size) : NULL;
-    const char *why = no_break ? " (a no-break space is no blank)"
+    const char *why = no_break ? " (a no-break space does not count as a space)"
                       : colon != NULL && colon + 1 < from + size
-                          ? " (Flink wants a blank behind the colon)"
+                          ? " (Flink needs a space after the colon)"
                           : "";
     config_complain(reader, false, number, column,
-                    "this line is no 'key: value' and is left out, as Flink does%s", why);
+                    "this line is not 'key: value' and is skipped, as in Flink%s", why);
 }
 
 void config_lines_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
@@ -130,8 +130,8 @@ void config_lines_read(struct config_reader *reader, uint32_t cluster, uint32_t 
             if (config->settings[i].block == block && !config->settings[i].overridden &&
                 strcmp(config->settings[i].key, setting.key) == 0) {
                 config_complain(reader, false, number, column,
-                                "key '%s' is there already, at line %u; the last one counts, as "
-                                "in Flink",
+                                "duplicate key '%s' (see line %u); the last value wins, as in "
+                                "Flink",
                                 setting.key, (unsigned)config->settings[i].line);
             }
         }

@@ -75,7 +75,7 @@ void config_document_merge(struct config_reader *reader, struct config_document 
                 compared += ((uint64_t)from->n + 1) * ((uint64_t)map->n + 1);
                 if (step == STEPS_MAX || compared > COMPARED_MAX) {
                     config_complain(reader, true, map->line, map->column,
-                                    "this map takes over too much by '<<'");
+                                    "this map inherits too many values through '<<'");
                     return;
                 }
                 if (from->kind == CONFIG_NODE_MAP) {

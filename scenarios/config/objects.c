@@ -132,8 +132,8 @@ static void read_list(struct config_reader *reader, struct config_document *firs
     for (struct config_document *document = first; document != NULL; document = document->next) {
         if (is_job_answer(document)) {
             config_complain(reader, true, document->line, 1,
-                            "this is Flink's answer about a job (/jobs/ID), no configuration; "
-                            "/jobmanager/config answers that, and recoup import reads jobs");
+                            "this is a job (/jobs/ID), not a configuration; use the response of "
+                            "/jobmanager/config, or read this file with recoup import");
             return;
         }
         if (reader->visits >= reader->visits_max) {

@@ -91,8 +91,8 @@ void config_patch_warn(struct config_reader *reader, const struct config_node *n
 {
     if (!reader->has_patch && !reader->is_layer) {
         config_complain(reader, false, node->line, node->column,
-                        "a patch: what the manifest below it sets is not seen here, and taken for "
-                        "missing; give it as --overlay over that manifest");
+                        "this is a patch, so options in the manifest that it modifies appear to be "
+                        "missing; pass that manifest, and this file as --overlay");
     }
     reader->has_patch = true;
 }

@@ -168,8 +168,8 @@ static uint32_t cluster_of(struct config_reader *reader, const struct config_nod
 {
     if (reader->n_clusters > 1) {
         config_complain(reader, true, node->line, node->column,
-                        "the file has %u configurations, and it does not say which one this "
-                        "process uses; give them in files of their own",
+                        "the file has %u configurations and does not show which one this process "
+                        "uses; put them in separate files",
                         (unsigned)reader->n_clusters);
         return UINT32_MAX;
     }

@@ -11,8 +11,8 @@
 #include "util/input/input.h"
 
 #define WHERE                                                                                      \
-    "Flink's configuration stands in conf/config.yaml, under spec.flinkConfiguration of a "        \
-    "FlinkDeployment, under data of a ConfigMap, or is what /jobmanager/config answers"
+    "Expected conf/config.yaml, a FlinkDeployment with spec.flinkConfiguration, a ConfigMap, "     \
+    "or the response of /jobmanager/config"
 
 static struct config_text whole(const struct config_file *file)
 {
@@ -138,11 +138,11 @@ static void read_any(struct config_reader *reader)
     } else if (fault != NULL && known > other &&
                !config_ends_with(config_base_name(reader->file->path), "config.yaml")) {
         config_complain(reader, false, line, column,
-                        "this is no YAML (%s); read by the rules of flink-conf.yaml", fault);
+                        "this is not valid YAML (%s), so it is read as flink-conf.yaml", fault);
         read_lines(reader);
     } else if (fault != NULL) {
         reader->file->is_foreign = known == 0;
-        config_complain(reader, true, line, column, "this is no YAML: %s", fault);
+        config_complain(reader, true, line, column, "this is not valid YAML: %s", fault);
     } else if (document == NULL) {
         read_lines(reader); // nothing but comments: every key has Flink's default
     } else {
@@ -201,7 +201,8 @@ static bool allowance_read(struct config_reader *reader, const char *at, const c
         out->until = word_take(reader, &at, end);
         if (!date_is_written(out->until)) {
             config_complain(reader, false, line, 1,
-                            "'%.40s' is no date such as 2027-03-01; this comment accepts nothing",
+                            "'%.40s' is not a date such as 2027-03-01, so this comment suppresses "
+                            "nothing",
                             out->until);
             return false;
         }
@@ -366,12 +367,12 @@ static int parse_into(struct config_file *file, struct scenario_memory *memory, 
     file->path = scenario_copy_text(memory, path);
     file->text = scenario_decode(memory, text, size, &file->size);
     if (size > CONFIG_FILE_BYTES_MAX) {
-        config_complain(reader, true, 0, 0, "larger than %zu MiB, the limit of a configuration",
+        config_complain(reader, true, 0, 0, "the file exceeds the size limit of %zu MiB",
                         CONFIG_FILE_BYTES_MAX >> 20);
         return CONFIG_INVALID;
     }
     if (strlen(file->text) != file->size) {
-        config_complain(reader, true, 0, 0, "the file holds a zero byte, so it is no text");
+        config_complain(reader, true, 0, 0, "the file contains a zero byte, so it is not text");
         return CONFIG_INVALID;
     }
     if (!is_layer && file->text[strspn(file->text, " \t\r\n")] == '\0') {
@@ -382,8 +383,8 @@ static int parse_into(struct config_file *file, struct scenario_memory *memory, 
     if (file->is_log) {
         file->is_foreign = true;
         config_complain(reader, true, 0, 0,
-                        "this is a log, no configuration; `recoup postmortem` reads those of "
-                        "Flink. " WHERE);
+                        "this is a log, not a configuration; analyse it with `recoup postmortem`. "
+                        WHERE);
         return CONFIG_INVALID;
     }
     reader->visits_max = CONFIG_VISITS_FREE + (uint32_t)file->size;
@@ -397,7 +398,7 @@ static int parse_into(struct config_file *file, struct scenario_memory *memory, 
         (void)config_cluster_add(reader, "", 1);
     } else if (reader->n_errors == 0 && !is_layer && !any_is_flink(reader)) {
         file->is_foreign = true;
-        config_complain(reader, true, 0, 0, "none of its keys is Flink's. " WHERE);
+        config_complain(reader, true, 0, 0, "the file has no Flink options. " WHERE);
     }
     publish(reader);
     return reader->n_errors == 0 ? CONFIG_OK : CONFIG_INVALID;

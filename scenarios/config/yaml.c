@@ -102,8 +102,7 @@ static bool refuse_twins(struct config_reader *reader, const struct config_docum
                 const struct config_node *before = &document->nodes[map->items[m]];
                 if (strcmp(before->text, key->text) == 0) {
                     config_complain(reader, true, key->line, key->column,
-                                    "key '%s' is there already, at line %u; Flink refuses such a "
-                                    "file",
+                                    "duplicate key '%s' (see line %u); Flink rejects such a file",
                                     key->text, (unsigned)before->line);
                     found = true;
                     break;
@@ -138,8 +137,8 @@ void config_map_read(struct config_reader *reader, uint32_t cluster, uint32_t bl
         if (config_node_is_null(value)) {
             struct config *config = &reader->clusters[cluster].config;
             config_complain(reader, false, key_node->line, key_node->column,
-                            "key '%s' has no value and is left out%s", key,
-                            strict ? "; Flink refuses such a file" : "");
+                            "key '%s' has no value and is skipped%s", key,
+                            strict ? "; Flink rejects such a file" : "");
             if (strict && config->empty_key == NULL) {
                 config->empty_key = key;
                 config->empty_line = key_node->line;
@@ -148,7 +147,7 @@ void config_map_read(struct config_reader *reader, uint32_t cluster, uint32_t bl
         }
         if (line != 0) {
             config_complain(reader, false, key_node->line, key_node->column,
-                            "key '%s' is there already, at line %u; the last one counts", key,
+                            "duplicate key '%s' (see line %u); the last value wins", key,
                             (unsigned)line);
         }
         struct config_setting setting = {

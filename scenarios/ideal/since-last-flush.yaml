@@ -8,7 +8,7 @@
 version: 1
 base: base.yaml
 name: ideal-since-last-flush
-about: Are exactly the finishes since the last flush forgotten?
+about: Are exactly the subtasks that finished after the last flush lost?
 config:
   execution.batch.job-recovery.enabled: true
   execution.batch.job-recovery.snapshot.min-pause: 0 s

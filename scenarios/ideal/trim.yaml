@@ -8,7 +8,7 @@
 version: 1
 base: base.yaml
 name: ideal-trim
-about: Which finishes does the trim drop under a min-pause of 10 s?
+about: Which finished subtasks are lost with a snapshot pause of 10 s?
 config:
   execution.batch.job-recovery.enabled: true
   execution.batch.job-recovery.snapshot.min-pause: 10 s

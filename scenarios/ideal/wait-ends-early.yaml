@@ -7,7 +7,7 @@
 version: 1
 base: base.yaml
 name: ideal-wait-ends-early
-about: Does the wait for the workers end as soon as all needed data is reported?
+about: Does the wait for TaskManagers end as soon as all needed partitions are reported?
 config: {execution.batch.job-recovery.enabled: true}
 cluster: {reconnect: 4 s}
 job:

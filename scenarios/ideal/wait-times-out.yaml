@@ -9,7 +9,7 @@
 version: 1
 base: base.yaml
 name: ideal-wait-times-out
-about: Which producers run again when the wait for the workers runs into its timeout?
+about: Which producers run again if the wait for TaskManagers times out?
 config:
   execution.batch.job-recovery.enabled: true
   execution.batch.job-recovery.previous-worker.recovery.timeout: 30 s

@@ -7,7 +7,7 @@
 version: 1
 base: base.yaml
 name: ideal-waves-recovered
-about: What does a crash inside wave 4 of 6 cost when every finished wave comes back?
+about: What does a crash in wave 4 of 6 cost if all finished waves are recovered?
 config: {execution.batch.job-recovery.enabled: true}
 job:
   stages:

@@ -5,7 +5,7 @@
 version: 1
 base: base.yaml
 name: ideal-waves-recovery-off
-about: What does the same crash cost when the master does not record what has finished?
+about: What does a crash in wave 4 of 6 cost without job recovery?
 config: {execution.batch.job-recovery.enabled: false}
 job:
   stages:

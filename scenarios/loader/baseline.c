@@ -75,7 +75,7 @@ static int64_t integer(struct reader *r, const struct scenario_node *node, int64
                                    SCENARIO_UNITS_OK;
     value = negative ? -value : value;
     if (!good || value < min) {
-        scenario_error(r->loader, node->place, "expected an integer from %lld on, found %s%s%s",
+        scenario_error(r->loader, node->place, "expected an integer of at least %lld, found %s%s%s",
                        (long long)min, scalar_node ? "'" : "",
                        scalar_node ? scenario_quote(r->loader, node->text)
                                    : scenario_node_kind_text(node),
@@ -121,7 +121,7 @@ static const struct scenario_node *list_of(struct reader *r, const struct scenar
         return NULL;
     }
     if (node->count > max) {
-        scenario_error(r->loader, node->place, "%s may hold %u elements at most, found %u", key,
+        scenario_error(r->loader, node->place, "%s can have at most %u elements, found %u", key,
                        (unsigned)max, (unsigned)node->count);
         return NULL;
     }
@@ -244,7 +244,7 @@ static void read_runs(struct reader *r, const struct scenario_node *root)
         return;
     }
     if (list->count == 0) {
-        scenario_error(r->loader, list->place, "runs must hold at least one run");
+        scenario_error(r->loader, list->place, "runs must contain at least one run");
         return;
     }
     struct scenario_baseline_run *runs =
@@ -269,7 +269,7 @@ static const int64_t *read_values(struct reader *r, const struct scenario_node *
         return NULL;
     }
     if (list->count != r->baseline->n_runs) {
-        scenario_error(r->loader, list->place, "expected one value a run, %u, found %u",
+        scenario_error(r->loader, list->place, "expected one value per run (%u), found %u",
                        (unsigned)r->baseline->n_runs, (unsigned)list->count);
         return NULL;
     }
@@ -439,7 +439,7 @@ static void read_statistics(struct reader *r, const struct scenario_node *root)
         return;
     }
     if (list->count < SCENARIO_BASELINE_CRASHES_MIN) {
-        scenario_error(r->loader, list->place, "crashes must hold at least %u runs",
+        scenario_error(r->loader, list->place, "crashes must contain at least %u runs",
                        SCENARIO_BASELINE_CRASHES_MIN);
         return;
     }
@@ -478,7 +478,7 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
     uint32_t n_keys = is_statistical ? 10 : format == 1 ? 7 : 8;
     if (format > SCENARIO_BASELINE_VERSION_STATISTICAL) {
         scenario_error(r->loader, version->place,
-                       "version must be 1 to %d; a newer recoup may have written this",
+                       "version must be 1 to %d; a newer Recoup may have written this file",
                        SCENARIO_BASELINE_VERSION_STATISTICAL);
         return;
     }

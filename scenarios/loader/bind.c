@@ -192,7 +192,8 @@ void scenario_type_error(struct scenario_loader *loader, const struct scenario_n
     const char *text = scenario_quote(loader, node->text);
     if (has_comma(node->text)) {
         scenario_error(loader, node->place,
-                       "'%s' has a comma; write 1.5 for one and a half, 1500 for thousands", text);
+                       "'%s' contains a comma; write 1.5 for a fraction, or 1500 without a "
+                       "separator", text);
         return;
     }
     switch (why) {
@@ -206,7 +207,7 @@ void scenario_type_error(struct scenario_loader *loader, const struct scenario_n
         break;
     case SCENARIO_UNITS_NOT_WHOLE:
         scenario_error(loader, node->place,
-                       flink ? "'%s' is no whole number, as Flink wants it; expected %s"
+                       flink ? "'%s' is not a whole number, which Flink requires; expected %s"
                              : "'%s' is finer than the smallest unit; expected %s",
                        text, example(type, flink));
         break;
@@ -237,7 +238,7 @@ static void choice_error(struct scenario_loader *loader, const struct scenario_o
         scenario_buffer_print(&loader->memory, &list, "%s%s", list.size == 0 ? "" : ", ", copy);
         word += size + (word[size] == '|' ? 1 : 0);
     }
-    scenario_error(loader, node->place, "'%s' is no %s; expected one of %s%s",
+    scenario_error(loader, node->place, "'%s' is not a valid %s; expected one of %s%s",
                    scenario_quote(loader, node->text), row->key, list.text,
                    scenario_nearest_text(loader, &nearest));
 }
@@ -490,7 +491,8 @@ static bool bind_text(struct scenario_loader *loader, const struct scenario_opti
     }
     if (row->type == SCENARIO_NAME && !scenario_name_is_legal(node->text)) {
         scenario_error(loader, node->place,
-                       "'%s' is no name: up to %u letters, digits, '-' and '_', not digits alone",
+                       "'%s' is not a valid name; use up to %u letters, digits, '-' and '_', and "
+                       "not only digits",
                        scenario_quote(loader, node->text), SCENARIO_NAME_BYTES_MAX);
         return false;
     }

@@ -68,7 +68,7 @@ static void bind_ha_detect(struct scenario_loader *loader, const struct scenario
     struct scenario_law law;
     const struct scenario_node *type = scenario_node_find(map, "type");
     if (type != NULL) {
-        scenario_error(loader, type->key_place, "ha has 'detect' or 'type', not both");
+        scenario_error(loader, type->key_place, "ha takes either 'detect' or 'type', not both");
         return;
     }
     if (scenario_law_parse(loader, detect, SCENARIO_LAW_NS, &law)) {
@@ -86,7 +86,7 @@ static void bind_old_address(struct scenario_loader *loader, const struct scenar
         return;
     }
     if (loader->draft.config.ha.kind != MODEL_HA_KUBERNETES) {
-        scenario_error(loader, node->key_place, "'old-address' goes with 'type: kubernetes'");
+        scenario_error(loader, node->key_place, "'old-address' requires 'type: kubernetes'");
     } else if (scenario_bind_scalar(loader,
                                     scenario_options_find(SCENARIO_SECTION_HA, "old-address"), node,
                                     &choice, &canonical)) {
@@ -122,7 +122,7 @@ static void bind_ha(struct scenario_loader *loader)
         scenario_bind_section(loader, SCENARIO_SECTION_HA, map, "ha", &loader->draft);
     } else if (granted != NULL) {
         scenario_error(loader, granted->key_place,
-                       "'session-granted-max' goes with 'type: zookeeper'");
+                       "'session-granted-max' requires 'type: zookeeper'");
     }
 }
 
@@ -244,7 +244,7 @@ static void bind_latency(struct scenario_loader *loader,
     const struct scenario_node *other =
         op == MODEL_STORAGE_CREATE ? scenario_node_find(map, "open") : NULL;
     if (node != NULL && other != NULL) {
-        scenario_error(loader, other->key_place, "open and create are the same; leave one out");
+        scenario_error(loader, other->key_place, "open is an alias of create; remove one of them");
     }
     node = node != NULL ? node : other;
     struct scenario_law law;
@@ -293,7 +293,7 @@ static void bind_durable_at(struct scenario_loader *loader,
     if (node == NULL) {
         struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
         note->detail = scenario_print(&loader->memory, "storage %s", profile->name);
-        note->source = "what the profile means";
+        note->source = "definition of the storage type";
         scenario_record(loader, "storage.durable-at", canonical,
                         scenario_node_default(loader, canonical, SCENARIO_DEFAULT, note));
     } else if (scenario_bind_scalar(loader, row, node, &value, &canonical)) {

@@ -55,7 +55,7 @@ static void bind_findings(struct scenario_loader *loader, const struct scenario_
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
         if (item->kind != SCENARIO_NODE_SCALAR || !is_invariant(item->text)) {
             scenario_error(loader, item->place,
-                           "'%s' is no invariant; `recoup list invariants` shows them",
+                           "'%s' is not an invariant; see `recoup list invariants`",
                            scenario_quote(loader, item->text));
             continue;
         }
@@ -133,7 +133,7 @@ static bool bound_pair(struct scenario_loader *loader, const struct scenario_met
         return false;
     }
     if (out->a > out->b) {
-        scenario_error(loader, node->place, "between takes the lesser value first");
+        scenario_error(loader, node->place, "between takes the smaller value first");
         return false;
     }
     out->text = scenario_print(&loader->memory, "[%s, %s]", node->first->text, node->last->text);

@@ -34,7 +34,8 @@ static const struct scenario_node *exactly_one(const struct fault_binding *b,
     for (; *keys != NULL; keys++) {
         const struct scenario_node *node = field(b, *keys);
         if (node != NULL && found != NULL) {
-            scenario_error(b->loader, node->key_place, "a second %s; '%s' is there already", what,
+            scenario_error(b->loader, node->key_place,
+                           "a fault takes only one %s, and this one already has '%s'", what,
                            found->key);
             return NULL;
         }
@@ -82,7 +83,7 @@ static void bind_every(const struct fault_binding *b, const struct scenario_node
                           scenario_key_path(b->loader, b->path, "every"), b->fault)
         && sim_law_mean_approximate(&b->fault->law) == 0) {
         scenario_error(b->loader, node->place,
-                       "every must be more than 0, or the target would never live");
+                       "every must be more than 0");
     }
 }
 
@@ -127,8 +128,8 @@ static void bind_on(const struct fault_binding *b, const struct scenario_node *n
         }
         scenario_error(
             b->loader, node->place,
-            "'%s' is no operation; expected store.mkdir, list, create, append, flush, sync, close, "
-            "read or remove%s",
+            "'%s' is not an operation; expected store.mkdir, list, create, append, flush, sync, "
+            "close, read or remove%s",
             scenario_quote(b->loader, text), scenario_nearest_text(b->loader, &nearest));
         return;
     }
@@ -215,12 +216,12 @@ static void bind_target(const struct fault_binding *b)
         b->fault->target = (enum model_fault_target)choice;
     } else if (scenario_units_integer(text, &number) != SCENARIO_UNITS_OK) {
         scenario_error(b->loader, node->place,
-                       "target must be random, each or a worker's number, not '%s'",
+                       "target must be random, each or a TaskManager's index, not '%s'",
                        scenario_quote(b->loader, text));
         return;
     } else if (number >= (int64_t)b->loader->draft.config.cluster.workers) {
         scenario_error(b->loader, node->place,
-                       "there is no worker %s; workers count from 0, and there are %u", text,
+                       "there is no TaskManager %s; indices start at 0, and there are %u", text,
                        (unsigned)b->loader->draft.config.cluster.workers);
         return;
     } else {
@@ -242,8 +243,8 @@ static void bind_restart(const struct fault_binding *b, const struct scenario_no
     record(b, "restart", canonical, node);
     if (b->loader->draft.config.ha.kind != MODEL_HA_ZOOKEEPER) {
         scenario_error(b->loader, node->key_place,
-                       "this cluster elects its leader without ZooKeeper; 'partition: master' with "
-                       "'heals-after' is a break of another service");
+                       "this cluster does not use ZooKeeper; to interrupt another HA service, use "
+                       "'partition: master' with 'heals-after'");
     }
 }
 
@@ -285,7 +286,7 @@ static void refuse(const struct fault_binding *b, const char *key, bool allowed,
 {
     const struct scenario_node *node = field(b, key);
     if (node != NULL && !allowed) {
-        scenario_error(b->loader, node->key_place, "'%s' has no meaning here: %s", key, why);
+        scenario_error(b->loader, node->key_place, "'%s' is not allowed here: %s", key, why);
     }
 }
 
@@ -295,23 +296,23 @@ static void check_combination(const struct fault_binding *b)
     bool fail = field(b, "fail") != NULL;
     bool worker =
         b->fault->kind != MODEL_FAULT_STORE_ERROR && b->fault->process == MODEL_PROCESS_WORKER;
-    refuse(b, "nth", on, "it counts operations, with 'on'");
-    refuse(b, "moment", on && !fail, "it goes with 'on' and kill, terminate or partition");
-    refuse(b, "count", fail || field(b, "every") != NULL, "it goes with 'fail' and 'every'");
-    refuse(b, "grace", field(b, "terminate") != NULL, "it goes with 'terminate'");
-    refuse(b, "heals-after", field(b, "partition") != NULL, "it goes with 'partition'");
+    refuse(b, "nth", on, "it requires 'on'");
+    refuse(b, "moment", on && !fail, "it requires 'on' with kill, terminate or partition");
+    refuse(b, "count", fail || field(b, "every") != NULL, "it requires 'fail' or 'every'");
+    refuse(b, "grace", field(b, "terminate") != NULL, "it requires 'terminate'");
+    refuse(b, "heals-after", field(b, "partition") != NULL, "it requires 'partition'");
     refuse(b, "for",
            field(b, "freeze") != NULL || field(b, "restart") != NULL ||
                (field(b, "partition") != NULL && field(b, "heals-after") == NULL),
-           "it goes with 'freeze' and 'restart', and with 'partition' alone");
-    refuse(b, "workers", b->fault->loses_node, "it goes with 'node-loss' and 'power-loss'");
+           "it requires 'freeze', 'restart', or 'partition' without 'heals-after'");
+    refuse(b, "workers", b->fault->loses_node, "it requires 'node-loss' or 'power-loss'");
     if (field(b, "workers") != NULL &&
         b->fault->node_workers > b->loader->draft.config.cluster.workers) {
         scenario_error(b->loader, field(b, "workers")->place,
                        "workers must be at most cluster.workers (%" PRIu32 ")",
                        b->loader->draft.config.cluster.workers);
     }
-    refuse(b, "target", worker, "it chooses a worker");
+    refuse(b, "target", worker, "it requires a TaskManager fault");
 }
 
 // `for` is easily taken for the length of the break, which begins where a short one is over.
@@ -325,8 +326,8 @@ static void warn_short_partition(const struct fault_binding *b)
     if (node != NULL && b->fault->kind == MODEL_FAULT_PARTITION &&
         b->fault->unaware_ns < claim_ns) {
         scenario_warning(b->loader, node->key_place,
-                         "'for' counts from the loss of its leadership; 'heals-after: %s' is a "
-                         "break of the election that is over after that time",
+                         "'for' starts when the JobManager loses leadership; for a temporary loss "
+                         "of the HA service, write 'heals-after: %s'",
                          scenario_quote(b->loader, node->text));
     }
 }
@@ -352,7 +353,7 @@ static void set_name(const struct fault_binding *b, const struct model_fault *fa
         const struct scenario_node *node = field(b, "name");
         if (name[0] != '\0' && strcmp(faults[i].name, name) == 0) {
             scenario_error(b->loader, node != NULL ? node->place : b->map->place,
-                           "fault '%s' is there already", name);
+                           "duplicate fault name '%s'", name);
         }
     }
     (void)snprintf(b->fault->name, sizeof(b->fault->name), "%s", name);

@@ -52,7 +52,7 @@ static void unknown_stage(struct scenario_loader *loader, const struct scenario_
     for (uint32_t i = 0; i < count; i++) {
         scenario_nearest_offer(&nearest, stages[i].name);
     }
-    scenario_error(loader, node->place, "no stage is called '%s'%s",
+    scenario_error(loader, node->place, "unknown stage '%s'%s",
                    scenario_quote(loader, node->text), scenario_nearest_text(loader, &nearest));
 }
 
@@ -99,7 +99,7 @@ static bool input_is_new(struct scenario_loader *loader, const struct scenario_n
 {
     for (uint32_t i = 0; i < n; i++) {
         if (inputs[i].stage == inputs[n].stage) {
-            scenario_error(loader, from->place, "'%s' is an input already", from->text);
+            scenario_error(loader, from->place, "'%s' is already an input", from->text);
             return false;
         }
     }
@@ -180,9 +180,9 @@ static const struct scenario_connector *connector_of(struct scenario_loader *loa
         scenario_nearest_offer(&nearest, scenario_connectors_at(i)->name);
     }
     scenario_error(
-        loader, node->place, "no connector is called '%s'%s", scenario_quote(loader, text),
+        loader, node->place, "unknown connector '%s'%s", scenario_quote(loader, text),
         nearest.best != NULL ? scenario_nearest_text(loader, &nearest)
-                             : "; `recoup list connectors` shows them, or say batch-snapshot");
+                             : "; see `recoup list connectors`, or set batch-snapshot instead");
     return NULL;
 }
 
@@ -233,7 +233,7 @@ static void bind_source(struct scenario_loader *loader, const struct scenario_no
     }
     if (named != NULL && given != NULL) {
         scenario_error(loader, given->key_place,
-                       "the connector decides batch-snapshot; leave one of the two out");
+                       "the connector determines batch-snapshot; remove one of the two");
     } else if (named != NULL) {
         const struct scenario_connector *connector = connector_of(loader, named);
         stage->coordinator.batch_snapshot = connector != NULL && connector->batch_snapshot;
@@ -266,7 +266,7 @@ static void bind_coordinator(struct scenario_loader *loader, const struct scenar
     if (given != NULL && stage->source.present) {
         scenario_error(
             loader, given->key_place,
-            "the source decides batch-snapshot; a source's coordinator takes only 'state'");
+            "the source determines batch-snapshot; a source's coordinator takes only 'state'");
     } else if (given != NULL) {
         (void)bind_boolean(loader, SCENARIO_SECTION_COORDINATOR, "batch-snapshot", given, path,
                            &stage->coordinator.batch_snapshot);
@@ -315,7 +315,7 @@ static void bind_name(struct scenario_loader *loader, struct names *names,
     }
     uint32_t *slot = name_slot(names, name->text);
     if (*slot != 0) {
-        scenario_error(loader, name->place, "stage '%s' is there already", name->text);
+        scenario_error(loader, name->place, "duplicate stage name '%s'", name->text);
         return;
     }
     memcpy(stage->name, name->text, strlen(name->text) + 1);

@@ -86,13 +86,13 @@ static void check_flink_values(struct scenario_loader *loader)
     bool exponential = draft->restart_kind == MODEL_RESTART_EXPONENTIAL_DELAY;
     if (exponential && draft->exponential_multiplier_nano <= SIM_LAW_NANO) {
         scenario_error(loader, key_place(loader, EXPONENTIAL "backoff-multiplier"),
-                       "backoff-multiplier must be more than 1, as Flink wants it");
+                       "Flink requires a backoff-multiplier above 1");
     }
     if (exponential && draft->exponential_initial_ns > draft->exponential_max_ns) {
         scenario_error(loader,
                        key_place_either(loader, EXPONENTIAL "initial-backoff",
                                         EXPONENTIAL "max-backoff"),
-                       "initial-backoff is more than max-backoff, which Flink refuses");
+                       "Flink rejects an initial-backoff above max-backoff");
     }
     if (draft->config.profile != RECOUP_PROFILE_FLINK_1_20) {
         return;
@@ -103,7 +103,7 @@ static void check_flink_values(struct scenario_loader *loader)
     }
     if (draft->config.options.flush_interval_ns < NS_PER_MS) {
         scenario_error(loader, key_place(loader, STORE "flush-interval"),
-                       "flush-interval must be at least 1 ms, as Flink wants it");
+                       "Flink requires a flush-interval of at least 1 ms");
     }
 }
 
@@ -122,7 +122,7 @@ static void refuse_size(struct scenario_loader *loader, const char *what, uint64
     const struct scenario_node *job = scenario_node_find(loader->root, "job");
     uint64_t gigabytes = n * bytes_each >> 30;
     scenario_error(loader, job != NULL ? job->place : scenario_no_place(),
-                   "the job has %llu %s, the limit is %llu; a run would take about %llu gb of "
+                   "the job has %llu %s, but the limit is %llu; a run would need about %llu gb of "
                    "memory",
                    (unsigned long long)n, what, (unsigned long long)limit,
                    (unsigned long long)gigabytes);
@@ -164,8 +164,8 @@ static void check_snapshots(struct scenario_loader *loader)
         }
         const struct scenario_node *job = scenario_node_find(loader->root, "job");
         scenario_error(loader, job != NULL ? job->place : scenario_no_place(),
-                       "a snapshot of the coordinator of stage '%s' would take %llu mb (%llu "
-                       "splits); a record of the event store holds at most %llu mb",
+                       "the coordinator snapshot of stage '%s' would take %llu mb (%llu splits), "
+                       "but an event can have at most %llu mb",
                        stage->name, (unsigned long long)(bytes >> 20), (unsigned long long)splits,
                        (unsigned long long)(SNAPSHOT_BYTES_MAX >> 20));
     }
@@ -231,14 +231,14 @@ static void warn_storage(struct scenario_loader *loader)
                       scenario_flink_ha_is_managed(type->text);
     if (directory == NULL && config != NULL && config->cluster != NULL && !is_managed) {
         scenario_warning(loader, config->place,
-                         "high-availability.storageDir is missing: with recovery on, Flink fails "
-                         "every job at its start; simulated as if it were there");
+                         "high-availability.storageDir is missing, so Flink fails every job at its "
+                         "start when recovery is on; the simulation assumes that it is set");
     }
     if (directory != NULL && is_local(directory) && election &&
         scenario_node_find(loader->root, "storage") == NULL) {
         scenario_warning(loader, key_place(loader, "high-availability.storageDir"),
-                         "all JobManagers must see this directory, or the next finds nothing to "
-                         "recover; 'storage: nfs' says that it is mounted");
+                         "recovery works only if all JobManagers share this directory; if it is a "
+                         "network mount, set 'storage: nfs'");
     }
 }
 
@@ -263,8 +263,8 @@ static void warn_name(struct scenario_loader *loader)
     const struct scenario_node *base = scenario_node_find(loader->root, "base");
     if (name != NULL && base != NULL && name->origin == SCENARIO_BASE) {
         scenario_warning(loader, base->place,
-                         "this scenario has no 'name': results and baselines call it '%s', as "
-                         "its base, and every other that has none",
+                         "this scenario has no 'name', so results and baselines use its base's "
+                         "name '%s'; add a unique name",
                          loader->draft.name);
     }
 }

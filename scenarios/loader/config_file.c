@@ -85,7 +85,7 @@ static const struct config *choose(struct scenario_loader *loader, const struct 
     }
     if (config == NULL) {
         scenario_error(loader, node->place,
-                       "the file has %u configurations: %s; name one behind '#', as in '%s#%s'",
+                       "the file has %u configurations: %s; select one with '#', as in '%s#%s'",
                        (unsigned)read->n_configs, names.text, scenario_quote(loader, read->path),
                        scenario_quote(loader, read->configs[0].name));
     }
@@ -213,7 +213,7 @@ static struct scenario_node *config_file_read(struct scenario_loader *loader,
     const struct config *config = choose(loader, node, read, name);
     if (config != NULL && scenario_flink_recovers_nothing(config->version)) {
         scenario_warning(loader, scenario_file_place(&layers[0].file),
-                         "Flink %.10s recovers no batch job; that needs 1.20 or later",
+                         "Flink %.10s has no batch job recovery; it needs 1.20 or later",
                          config->version);
     }
     return config != NULL ? config_nodes(loader, layers, config, origin) : NULL;
@@ -322,8 +322,8 @@ void scenario_config_file_apply(struct scenario_loader *loader, const struct sce
     }
     if (dropped) {
         scenario_warning(loader, named->place,
-                         "this configuration counts as a whole: what the scenario says of Flink's "
-                         "keys, of election and of storage is left aside");
+                         "this configuration replaces the scenario's Flink options, HA service and "
+                         "storage");
     }
 }
 

@@ -34,23 +34,26 @@ static const struct worker_policy worker_policies[] = {
      1,
      offsetof(struct model_worker_policy, retention_by_job),
      {"recoup.worker.retention", "one of by-notice, by-job", "by-notice", "by-job", "H35",
-      "Keep partitions of a lost master whatever way the loss is learned; costs disk until the "
-      "timeout."}},
+      "Keeps partitions however a TaskManager learns that its JobManager is lost. Costs disk space "
+      "until the timeout."}},
     {"recoup.worker.retention-timer",
      "one-shot|keyed",
      0,
      1,
      offsetof(struct model_worker_policy, retention_timer_keyed),
      {"recoup.worker.retention-timer", "one of one-shot, keyed", "one-shot", "keyed", "H36",
-      "Tie the retention timer to one disconnect and cancel it on re-registration."}},
+      "Cancels the retention timer when the TaskManager registers again."}},
     {"recoup.worker.recovery-enabled",
      "false|true",
      -1,
      -1,
      offsetof(struct model_worker_policy, recovery_enabled),
-     {"recoup.worker.recovery-enabled", "true or false", "the master switch", "the master switch",
+     {"recoup.worker.recovery-enabled", "true or false", "the JobManager's value",
+                                                         "the JobManager's "
+                                                                              "value",
       "H37",
-      "The workers' own copy of execution.batch.job-recovery.enabled; off, they keep nothing."}},
+      "The TaskManagers' value of execution.batch.job-recovery.enabled. If false, they keep no "
+      "partitions."}},
 };
 #define WORKER_POLICIES (sizeof(worker_policies) / sizeof(worker_policies[0]))
 
@@ -129,7 +132,7 @@ static void unknown_config_key(struct scenario_loader *loader, const struct scen
     offer_all(loader, &nearest);
     scenario_error(loader, node->key_place, "unknown key '%s'%s", scenario_quote(loader, node->key),
                    nearest.best != NULL ? scenario_nearest_text(loader, &nearest)
-                                        : "; `recoup list options` shows the keys of config");
+                                        : "; see `recoup list options`");
 }
 
 // Whether a key that is not modelled has Flink's default anyway.
@@ -160,7 +163,7 @@ void scenario_not_modelled(struct scenario_loader *loader, const struct scenario
         list->capacity = capacity;
     }
     list->items[list->count++] = node->key;
-    scenario_warning(loader, node->key_place, "'%s' changes recovery, but Recoup does not model it",
+    scenario_warning(loader, node->key_place, "'%s' affects recovery, but Recoup does not model it",
                      scenario_quote(loader, node->key));
 }
 
@@ -174,7 +177,7 @@ static bool ignored(struct scenario_loader *loader, const struct scenario_node *
         return false;
     }
     scenario_warning(loader, node->key_place, "'%s' %s Flink %s; %s ignores it", node->key,
-                     loader->flink < key->since ? "came with" : "is gone since",
+                     loader->flink < key->since ? "was added in" : "was removed in",
                      scenario_flink_version_text(loader->flink < key->since ? key->since
                                                                             : key->until),
                      scenario_flink_version_text(loader->flink));
@@ -235,7 +238,8 @@ static void warn_older(struct scenario_loader *loader, const struct scenario_nod
         if (child != node && scenario_choice_index(key->old, child->key, false) >= 0 &&
             scenario_flink_keys_find(child->key) == key) {
             scenario_warning(loader, child->key_place,
-                             "'%s' is an older name of '%s'; as in Flink, '%s' counts", child->key,
+                             "'%s' is an older name of '%s'; as in Flink, '%s' takes precedence",
+                             child->key,
                              key->option.key, node->key);
         }
     }
@@ -264,7 +268,8 @@ static void bind_flink_key(struct scenario_loader *loader, const struct scenario
     }
     if (node != NULL && row->type == SCENARIO_SIZE && node->kind == SCENARIO_NODE_SCALAR
         && scenario_units_flink_refuses(node->text)) {
-        scenario_warning(loader, node->place, "Flink refuses '%s'; its units are b kb mb gb tb",
+        scenario_warning(loader, node->place, "Flink rejects '%s'; use the unit b, kb, mb, gb or "
+                                              "tb",
                          scenario_quote(loader, node->text));
     }
     if (node != NULL && key->bind != NULL) {
@@ -292,7 +297,7 @@ static void apply_no_recovery(struct scenario_loader *loader)
     if (loader->no_recovery != NULL && options->recovery_enabled) {
         options->recovery_enabled = false;
         scenario_warning(loader, loader->no_recovery->place,
-                         "with this Flink recovers no batch job: %s", loader->no_recovery_why);
+                         "this disables job recovery: %s", loader->no_recovery_why);
     }
     if (loader->starts_over) {
         options->recovery_enabled = false;
@@ -445,8 +450,8 @@ static void check_profile(struct scenario_loader *loader, const struct scenario_
         if (!starts_with(node->key, POLICY_PREFIX)) {
             scenario_error(
                 loader, node->key_place,
-                "config holds Flink's '%s', but 'profile' is missing; write 'profile: "
-                "flink-1.20' for Flink's behaviour, hazards included, or 'profile: hardened'",
+                "config has the Flink option '%s', but 'profile' is missing; add 'profile: "
+                "flink-1.20' to simulate Flink, or 'profile: hardened'",
                 scenario_quote(loader, node->key));
             return;
         }
@@ -496,7 +501,8 @@ void scenario_bind_config(struct scenario_loader *loader, const struct scenario_
         loader->draft.config.timeouts.heartbeat_timeout_ns;
     if (loader->other_keys != 0) {
         scenario_warning(loader, map != NULL ? map->key_place : scenario_no_place(),
-                         "%u other key%s of config %s no effect here", (unsigned)loader->other_keys,
+                         "%u other option%s in config %s no effect on the simulation",
+                         (unsigned)loader->other_keys,
                          loader->other_keys == 1 ? "" : "s",
                          loader->other_keys == 1 ? "has" : "have");
     }

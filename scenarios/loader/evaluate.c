@@ -149,7 +149,8 @@ static void judge_finding(const char *invariant, const struct model_result *resu
     out->computed = true;
     out->value = (int64_t)findings_of(result, invariant, &explained);
     out->ok = out->value > 0;
-    (void)snprintf(out->text, sizeof(out->text), "finding %.16s was expected and %s", invariant,
+    (void)snprintf(out->text, sizeof(out->text), "a violation of %.16s was expected and %s",
+                                                 invariant,
                    out->ok ? "occurred" : "did not occur");
 }
 
@@ -183,9 +184,9 @@ static void judge_unexpected(const struct model_result *result, uint32_t at,
     out->computed = true;
     out->value = (int64_t)findings_of(result, finding->invariant, &out->explained);
     (void)snprintf(out->text, sizeof(out->text),
-                   "%" PRId64 " finding%s of %.16s (%.40s), none expected", out->value,
+                   "%" PRId64 " unexpected violation%s of %.16s (%.40s)", out->value,
                    out->value == 1 ? "" : "s", finding->invariant,
-                   finding->hazard != NULL ? finding->hazard : "explained by no active policy");
+                   finding->hazard != NULL ? finding->hazard : "no known cause");
 }
 
 // Whether a finding fails the scenario, once for each invariant. Without `expect` nobody said what

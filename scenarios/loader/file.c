@@ -16,7 +16,7 @@ struct scenario_file *scenario_file_read(struct scenario_loader *loader, const c
     size_t size;
     const char *text = util_input_load(&loader->memory, path, limit, &size, &status);
     if (status.error == UTIL_INPUT_TOO_LARGE) {
-        scenario_error(loader, place, "'%s' is larger than %zu MiB, the limit of such a file",
+        scenario_error(loader, place, "'%s' exceeds the size limit of %zu MiB",
                        scenario_quote(loader, written), limit >> 20);
         return NULL;
     }

@@ -43,7 +43,7 @@ void scenario_flink_bind_ha_type(struct scenario_loader *loader, const struct sc
     if (type < 0) {
         scenario_error(
             loader, node->place,
-            "'%s' is no high-availability.type that Recoup models; expected NONE, zookeeper, "
+            "Recoup does not model the high-availability.type '%s'; expected NONE, zookeeper, "
             "kubernetes or their factory class",
             scenario_quote(loader, node->text));
         return;
@@ -51,7 +51,7 @@ void scenario_flink_bind_ha_type(struct scenario_loader *loader, const struct sc
     loader->draft.ha_type = node->origin == SCENARIO_DEFAULT ? -1 : type;
     static const struct scenario_note managed = {
         .detail = "vvp-kubernetes",
-        .source = "Ververica Platform's HA is taken as Kubernetes HA on the platform's storage",
+        .source = "Ververica Platform's HA is simulated as Kubernetes HA on the platform's storage",
         .assumed = true};
     struct scenario_node recorded = *node;
     recorded.note = scenario_flink_ha_is_managed(node->text) ? &managed : node->note;
@@ -88,8 +88,8 @@ void scenario_flink_bind_restart_type(struct scenario_loader *loader,
     }
     scenario_error(
         loader, node->place,
-        "'%s' is no restart-strategy.type; expected one of none, fixed-delay, failure-rate, "
-        "exponential-delay",
+        "'%s' is not a valid restart-strategy.type; expected one of none, fixed-delay, "
+        "failure-rate, exponential-delay",
         scenario_quote(loader, text));
 }
 
@@ -101,12 +101,12 @@ void scenario_flink_bind_attempts(struct scenario_loader *loader, const struct s
     if (!infinite &&
         (node->kind != SCENARIO_NODE_SCALAR ||
          scenario_units_integer(node->text, &value) != SCENARIO_UNITS_OK || value > INT32_MAX)) {
-        scenario_error(loader, node->place, "'%s' is not an integer, or infinite",
+        scenario_error(loader, node->place, "'%s' must be an integer or infinite",
                        scenario_quote(loader, node->text));
         return;
     }
     if (!infinite && value == 0) {
-        scenario_error(loader, node->place, "%s must be at least 1, as Flink wants it, or infinite",
+        scenario_error(loader, node->place, "Flink requires %s to be at least 1, or infinite",
                        row->key);
         return;
     }
@@ -214,11 +214,11 @@ void scenario_flink_bind_scheduler(struct scenario_loader *loader,
     int scheduler = text != NULL ? scenario_choice_index(schedulers, text, true) : 2;
     if (scheduler < 0) {
         scenario_error(loader, node->place,
-                       "'%s' is no jobmanager.scheduler; expected AdaptiveBatch, Adaptive or "
-                       "Default",
+                       "'%s' is not a valid jobmanager.scheduler; expected AdaptiveBatch, Adaptive "
+                       "or Default",
                        scenario_quote(loader, text));
     } else if (scheduler < 2) {
-        no_recovery(loader, node, "the scheduler Default records nothing; leave the key out");
+        no_recovery(loader, node, "the Default scheduler logs no events; remove this option");
     }
 }
 
@@ -232,8 +232,8 @@ void scenario_flink_bind_shuffle_mode(struct scenario_loader *loader,
     int mode = text != NULL ? scenario_choice_index(modes, text, true) : 0;
     if (mode < 0) {
         scenario_error(loader, node->place,
-                       "'%s' is no execution.batch-shuffle-mode; expected ALL_EXCHANGES_ and "
-                       "BLOCKING, PIPELINED, HYBRID_FULL or HYBRID_SELECTIVE",
+                       "'%s' is not a valid execution.batch-shuffle-mode; expected ALL_EXCHANGES_ "
+                       "followed by BLOCKING, PIPELINED, HYBRID_FULL or HYBRID_SELECTIVE",
                        scenario_quote(loader, text));
     } else if (mode == 1) {
         no_recovery(loader, node,

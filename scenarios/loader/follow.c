@@ -29,17 +29,17 @@ static void follow_no_election(struct scenario_loader *loader, const struct scen
     struct scenario_place place = config->place;
     if (config->cluster->mode == CONFIG_MODE_APPLICATION) {
         (void)follow(loader, "ha", "{detect: 0 s}", "config-file: no high-availability",
-                     "an application's master is started again by its platform");
+                     "the platform restarts an application's JobManager");
         loader->starts_over = true;
         scenario_warning(loader, place,
-                         "no %s, so Flink's default holds: after each failure of its JobManager "
-                         "the application starts from zero",
+                         "%s is not set, so the application restarts from the beginning after each "
+                         "JobManager failure",
                          key);
     } else {
         (void)follow(loader, "ha", "none", "config-file: no high-availability",
                      "Flink's default, NONE");
         scenario_warning(loader, place,
-                         "no %s, so Flink's default holds: the job dies with its JobManager", key);
+                         "%s is not set, so a JobManager failure ends the job", key);
     }
 }
 

@@ -14,8 +14,8 @@ static const struct scenario_law_syntax syntaxes[SCENARIO_LAW_SYNTAXES] = {
     {"lognormal", SIM_LAW_LOGNORMAL, "median", "sigma", true,
      "lognormal, by its median and the standard deviation of its logarithm"},
     {"weibull", SIM_LAW_WEIBULL, "scale", "shape", true,
-     "Weibull; a shape below 1 is a falling hazard"},
-    {"pareto", SIM_LAW_PARETO, "min", "alpha", true, "Pareto, by its least value and its exponent"},
+     "Weibull; a shape below 1 gives a decreasing failure rate"},
+    {"pareto", SIM_LAW_PARETO, "min", "alpha", true, "Pareto, by its minimum and its exponent"},
 };
 
 #define LAW_KINDS                                                                                  \
@@ -303,10 +303,11 @@ static void unknown_law(struct scenario_loader *loader, const struct scenario_no
     scenario_nearest_offer(&nearest, "trace");
     scenario_nearest_offer(&nearest, "mixture");
     if (nearest.best != NULL) {
-        scenario_error(loader, child->key_place, "unknown law '%s'%s",
+        scenario_error(loader, child->key_place, "unknown distribution '%s'%s",
                        scenario_quote(loader, child->key), scenario_nearest_text(loader, &nearest));
     } else {
-        scenario_error(loader, child->key_place, "unknown law '%s'; laws are " LAW_KINDS,
+        scenario_error(loader, child->key_place,
+                       "unknown distribution '%s'; expected one of " LAW_KINDS,
                        scenario_quote(loader, child->key));
     }
 }
@@ -331,12 +332,13 @@ static bool parse_plain(struct scenario_loader *loader, const struct scenario_no
     }
     if (is_bare_range(node)) {
         scenario_error(loader, node->place,
-                       "a range is written {uniform: {from: ..., to: ...}}, both with a unit");
+                       "write a range as {uniform: {from: ..., to: ...}}, with a unit on both "
+                       "values");
         return false;
     }
     if (node->kind != SCENARIO_NODE_MAP || node->count == 0) {
         scenario_error(loader, node->place,
-                       "expected a value or a law such as {exponential: {mean: ...}}");
+                       "expected a value or a distribution such as {exponential: {mean: ...}}");
         return false;
     }
     if (scenario_node_find(node, "trace") != NULL) {
@@ -344,7 +346,7 @@ static bool parse_plain(struct scenario_loader *loader, const struct scenario_no
     }
     if (node->count != 1) {
         scenario_error(loader, node->first->next->key_place,
-                       "a law has one key, its kind; '%s' is a second one",
+                       "a distribution has only one key, its type; remove '%s'",
                        scenario_quote(loader, node->first->next->key));
         return false;
     }
@@ -371,7 +373,7 @@ static bool parse_mixture(struct scenario_loader *loader, const struct scenario_
                           enum scenario_law_unit unit, struct scenario_law *out)
 {
     if (list->kind != SCENARIO_NODE_LIST || list->count == 0) {
-        scenario_error(loader, list->place, "expected a list of pairs [weight, law]");
+        scenario_error(loader, list->place, "expected a list of pairs [weight, distribution]");
         return false;
     }
     struct sim_law *parts = scenario_allocate_array(&loader->memory, list->count, sizeof(*parts));
@@ -382,7 +384,8 @@ static bool parse_mixture(struct scenario_loader *loader, const struct scenario_
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next, i++) {
         struct scenario_law part = {.unit = unit};
         char weight[SCENARIO_UNITS_TEXT];
-        if (!pair(loader, item, "[weight, law]") || !law_number(loader, item->first, &weights[i])
+        if (!pair(loader, item, "[weight, distribution]")
+            || !law_number(loader, item->first, &weights[i])
             || !parse_plain(loader, item->last, unit, &part)) {
             good = false;
             continue;
@@ -416,7 +419,7 @@ bool scenario_law_parse(struct scenario_loader *loader, const struct scenario_no
                                                     : parse_plain(loader, node, unit, out);
     const char *problem = NULL;
     if (good && sim_law_check(&out->law, &problem) != 0) {
-        scenario_error(loader, node->place, "this law cannot be drawn from: %s", problem);
+        scenario_error(loader, node->place, "invalid distribution: %s", problem);
         good = false;
     }
     if (good && out->text == NULL) {

@@ -15,7 +15,8 @@ static void flat_put(struct scenario_loader *loader, struct scenario_node *flat,
 {
     const struct scenario_node *first = scenario_node_find(flat, key);
     if (first != NULL) {
-        scenario_error(loader, node->key_place, "key '%s' is there already, at line %u, column %u",
+        scenario_error(loader, node->key_place, "duplicate key '%s'; it first appears at line %u, "
+                                                "column %u",
                        scenario_quote(loader, key), (unsigned)first->key_place.line,
                        (unsigned)first->key_place.column);
         return;
@@ -108,7 +109,7 @@ static void adopt_flink_keys(struct scenario_loader *loader, struct scenario_nod
             scenario_node_append(root, config);
         }
         scenario_warning(loader, child->key_place,
-                         "'%s' is Flink's and taken as if it stood below 'config:'",
+                         "'%s' is a Flink option and is treated as part of 'config'",
                          scenario_quote(loader, child->key));
         scenario_node_append(config, child);
     }

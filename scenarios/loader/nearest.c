@@ -105,7 +105,7 @@ void scenario_unknown_key(struct scenario_loader *loader, const struct scenario_
         scenario_error(loader, child->key_place, "unknown key '%s'%s", quoted,
                        scenario_nearest_text(loader, nearest));
     } else {
-        scenario_error(loader, child->key_place, "unknown key '%s'%s%s; known are %s", quoted,
+        scenario_error(loader, child->key_place, "unknown key '%s'%s%s; expected one of %s", quoted,
                        path[0] != '\0' ? " in " : "", path, known);
     }
 }

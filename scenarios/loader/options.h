@@ -18,16 +18,16 @@
     X(SCENARIO_SECTION_INPUT, "job.stages[].inputs[]", "One input of a stage")                     \
     X(SCENARIO_SECTION_SOURCE, "job.stages[].source", "The source that a stage reads")             \
     X(SCENARIO_SECTION_COORDINATOR, "job.stages[].coordinator", "The coordinator of a stage")      \
-    X(SCENARIO_SECTION_CLUSTER, "cluster", "The workers")                                          \
-    X(SCENARIO_SECTION_MASTER, "master", "The masters")                                            \
+    X(SCENARIO_SECTION_CLUSTER, "cluster", "The TaskManagers")                                     \
+    X(SCENARIO_SECTION_MASTER, "master", "The JobManagers")                                        \
     X(SCENARIO_SECTION_HA, "ha", "Leader election, when written as a map")                         \
-    X(SCENARIO_SECTION_STORAGE, "storage", "The event store's file system, written as a map")      \
-    X(SCENARIO_SECTION_PRICE, "storage.price", "What one request costs")                           \
+    X(SCENARIO_SECTION_STORAGE, "storage", "Storage of the event log, written as a map")           \
+    X(SCENARIO_SECTION_PRICE, "storage.price", "The price of one request")                         \
     X(SCENARIO_SECTION_NETWORK, "network", "The network")                                          \
     X(SCENARIO_SECTION_ESTIMATES, "estimates", "Values that are estimated from few real runs")     \
     X(SCENARIO_SECTION_FAULT, "faults[]", "One fault")                                             \
     X(SCENARIO_SECTION_WHEN, "faults[].when", "A state of the job that triggers a fault")          \
-    X(SCENARIO_SECTION_EXPECT, "expect", "What must hold at the end")                              \
+    X(SCENARIO_SECTION_EXPECT, "expect", "The expected result")                                    \
     X(SCENARIO_SECTION_BOUND, "expect.METRIC", "The bound of one metric")                          \
     X(SCENARIO_SECTION_CONFIG, "config", "Flink's own option keys")
 
@@ -52,9 +52,9 @@ enum scenario_section {
     X(SCENARIO_DECIMAL, "decimal number")                  /* int64_t, 1e-9 */                     \
     X(SCENARIO_SHARE, "percentage")                        /* int64_t, 1e-9 */                     \
     X(SCENARIO_CHOICE, "one of")                           /* int, index of the choice */          \
-    X(SCENARIO_LAW, "law of durations")                    /* struct sim_law */                    \
-    X(SCENARIO_LAW_OR_NEVER, "law of durations or never")  /* struct sim_law, and a bool */        \
-    X(SCENARIO_LAW_SIZE, "law of sizes")                   /* struct sim_law */                    \
+    X(SCENARIO_LAW, "duration distribution") /* struct sim_law */                                  \
+    X(SCENARIO_LAW_OR_NEVER, "duration distribution or never") /* struct sim_law, and a bool */    \
+    X(SCENARIO_LAW_SIZE, "size distribution") /* struct sim_law */                                 \
     X(SCENARIO_TEXT, "text")                               /* const char * */                      \
     X(SCENARIO_NAME, "name")                               /* const char * */                      \
     X(SCENARIO_MAP, "map")                                                                         \

@@ -114,7 +114,7 @@ static struct scenario_node *list_item(const struct path *path, uint32_t i,
         scenario_error(path->loader, segment_place(path, i), "no item %s; '%s' has %u", name,
                        i > 0 ? path->segments[i - 1] : "", (unsigned)list->count);
     } else {
-        scenario_error(path->loader, segment_place(path, i), "nothing in '%s' is called '%s'%s",
+        scenario_error(path->loader, segment_place(path, i), "'%s' has no item named '%s'%s",
                        i > 0 ? path->segments[i - 1] : "", scenario_quote(path->loader, name),
                        scenario_nearest_text(path->loader, &nearest));
     }
@@ -189,7 +189,7 @@ static void path_apply(const struct path *path, struct scenario_node *value)
         struct scenario_node *before = NULL;
         if (at->kind == SCENARIO_NODE_SCALAR) {
             scenario_error(path->loader, segment_place(path, i),
-                           "'%s' is a single value; nothing is below it",
+                           "'%s' is a single value and has no keys",
                            i > 0 ? path->segments[i - 1] : "");
             return;
         }
@@ -245,7 +245,7 @@ static bool path_check(struct path *path, const char *text, size_t size, const c
         return false;
     }
     if (path->count == 1 && strcmp(path->segments[0], "config") == 0) {
-        scenario_error(path->loader, segment_place(path, 0), "name one key: %s", config_hint);
+        scenario_error(path->loader, segment_place(path, 0), "specify one key: %s", config_hint);
         return false;
     }
     return true;

@@ -14,7 +14,7 @@
 #define LAW_START "{uniform: {from: 5 s, to: 15 s}}"
 #define LAW_EVICTION "{uniform: {from: 345 s, to: 355 s}}"
 #define EVICTION "Kubernetes defaults: node monitor 40 to 50 s, toleration 300 s; pod start 5 s"
-#define DEFINED "what the preset means"
+#define DEFINED "definition of the preset"
 
 static const struct scenario_preset_row rows[] = {
     {"kubernetes", "cluster.deploy", "250 ms", SAMPLES, true},
@@ -53,13 +53,13 @@ static const struct scenario_preset_row rows[] = {
 
     {"standalone-zookeeper", "cluster.deploy", "250 ms", SAMPLES, true},
     {"standalone-zookeeper", "cluster.restart", "never",
-     "assumption: nothing restarts a standalone worker", true},
+     "assumption: nothing restarts a standalone TaskManager", true},
     {"standalone-zookeeper", "master.start", LAW_LOAD, START, true},
     {"standalone-zookeeper", "master.standby", "true", DEFINED, false},
     {"standalone-zookeeper", "master.restart", "never",
-     "assumption: nothing restarts a standalone master", true},
+     "assumption: nothing restarts a standalone JobManager", true},
     {"standalone-zookeeper", "master.replace", "never",
-     "assumption: nothing replaces a standalone master", true},
+     "assumption: nothing replaces a standalone JobManager", true},
     {"standalone-zookeeper", "network.latency", "500 us", ASSUMED, true},
     {"standalone-zookeeper", "ha", "zookeeper", DEFINED, false},
     {"standalone-zookeeper", "storage", "nfs", "assumption: a mounted directory", true},

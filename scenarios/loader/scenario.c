@@ -47,7 +47,7 @@ static void bind_tags(struct scenario_loader *loader, const struct scenario_node
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
         if (item->kind != SCENARIO_NODE_SCALAR || !scenario_name_is_legal(item->text)) {
             scenario_error(loader, item->place,
-                           "a tag must be letters, digits, '-' and '_', at most %u, found %s",
+                           "a tag must have at most %u letters, digits, '-' and '_', found %s",
                            SCENARIO_NAME_BYTES_MAX,
                            item->kind == SCENARIO_NODE_SCALAR
                                ? scenario_print(&loader->memory, "'%s'",
@@ -133,7 +133,7 @@ static void load(struct scenario_loader *loader, const char *path, const char *t
         file = scenario_file_read(loader, path, path, SCENARIO_FILE_BYTES_MAX, scenario_no_place());
     } else if (size > SCENARIO_FILE_BYTES_MAX) {
         scenario_error(loader, scenario_no_place(),
-                       "'%s' is larger than %zu MiB, the limit of such a file",
+                       "'%s' exceeds the size limit of %zu MiB",
                        scenario_quote(loader, path), SCENARIO_FILE_BYTES_MAX >> 20);
         return;
     } else {

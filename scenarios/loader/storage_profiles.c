@@ -35,7 +35,7 @@ static const struct scenario_storage_profile
             [MODEL_STORAGE_IDEAL] =
                 {
                     .name = "ideal",
-                    .about = "Costs no time and loses nothing that was flushed.",
+                    .about = "Has no latency and keeps everything that was flushed.",
                     .storage = {.kind = MODEL_STORAGE_IDEAL, .durable_at = RECOUP_DURABLE_AT_FLUSH},
                     .source = {IDEAL, IDEAL, IDEAL, IDEAL, IDEAL, IDEAL, IDEAL, IDEAL, IDEAL},
                     .bandwidth_source = IDEAL,
@@ -44,7 +44,7 @@ static const struct scenario_storage_profile
             [MODEL_STORAGE_HDFS] =
                 {
                     .name = "hdfs",
-                    .about = "A flush is an hflush: it survives the writer and its host.",
+                    .about = "A flush (hflush) survives a crash of the writer or its host.",
                     .storage =
                         {
                             .kind = MODEL_STORAGE_HDFS,
@@ -66,7 +66,8 @@ static const struct scenario_storage_profile
                                 },
                             .bandwidth = 100 * MIB,
                         },
-                    .source = {ASSUMED, ASSUMED, ASSUMED, "the client buffers; a flush pays", HBASE,
+                    .source = {ASSUMED, ASSUMED, ASSUMED, "buffered in the client until a flush",
+                                                          HBASE,
                                ASSUMED, ASSUMED, ASSUMED, ASSUMED},
                     .bandwidth_source = ASSUMED,
                     .price_source = "own cluster",
@@ -74,7 +75,7 @@ static const struct scenario_storage_profile
             [MODEL_STORAGE_S3] =
                 {
                     .name = "s3",
-                    .about = "Nothing exists before close, which puts the object.",
+                    .about = "A file exists only once it is closed.",
                     .storage =
                         {
                             .kind = MODEL_STORAGE_S3,
@@ -115,7 +116,7 @@ static const struct scenario_storage_profile
             [MODEL_STORAGE_GCS] =
                 {
                     .name = "gcs",
-                    .about = "Nothing exists before close, which puts the object.",
+                    .about = "A file exists only once it is closed.",
                     .storage =
                         {
                             .kind = MODEL_STORAGE_GCS,
@@ -153,8 +154,8 @@ static const struct scenario_storage_profile
             [MODEL_STORAGE_POSIX] =
                 {
                     .name = "posix",
-                    .about = "A local disk: a flush reaches the page cache, which survives the "
-                             "process but not the host.",
+                    .about = "A local disk. A flush survives a process crash, but not a host "
+                             "crash.",
                     .storage =
                         {
                             .kind = MODEL_STORAGE_POSIX,
@@ -181,8 +182,7 @@ static const struct scenario_storage_profile
             [MODEL_STORAGE_NFS] =
                 {
                     .name = "nfs",
-                    .about = "A mounted server: close-to-open caching, durable on the server after "
-                             "a sync.",
+                    .about = "A network mount. Data is durable after a sync.",
                     .storage =
                         {
                             .kind = MODEL_STORAGE_NFS,
@@ -219,7 +219,7 @@ const struct scenario_storage_profile *scenario_storage_profile(enum model_stora
     "flush: {lognormal: {median: 30 ms, sigma: 0.6}}, "                                            \
     "close: {lognormal: {median: 30 ms, sigma: 0.6}}, "                                            \
     "read: {lognormal: {median: 20 ms, sigma: 0.6}}}"
-#define ABFS_SOURCE "assumption: Azure keeps what was flushed, and takes as long as S3"
+#define ABFS_SOURCE "assumption: Azure keeps flushed data and is as fast as S3"
 
 static const struct scenario_storage_scheme schemes[] = {
     {"hdfs", MODEL_STORAGE_HDFS, "hdfs", NULL},
@@ -230,9 +230,11 @@ static const struct scenario_storage_scheme schemes[] = {
     {"s3p", MODEL_STORAGE_S3, "s3", NULL},
     {"s3n", MODEL_STORAGE_S3, "s3", NULL},
     {"gs", MODEL_STORAGE_GCS, "gcs", NULL},
-    {"oss", MODEL_STORAGE_S3, "s3", "assumption: Alibaba's object store behaves and costs as S3"},
-    {"wasb", MODEL_STORAGE_S3, "s3", "assumption: Azure's blobs behave and cost as S3"},
-    {"wasbs", MODEL_STORAGE_S3, "s3", "assumption: Azure's blobs behave and cost as S3"},
+    {"oss", MODEL_STORAGE_S3, "s3", "assumption: Alibaba OSS has the behaviour and prices of S3"},
+    {"wasb", MODEL_STORAGE_S3, "s3", "assumption: Azure Blob Storage has the behaviour and prices "
+                                     "of S3"},
+    {"wasbs", MODEL_STORAGE_S3, "s3", "assumption: Azure Blob Storage has the behaviour and prices "
+                                      "of S3"},
     {"abfs", MODEL_STORAGE_HDFS, ABFS, ABFS_SOURCE},
     {"abfss", MODEL_STORAGE_HDFS, ABFS, ABFS_SOURCE},
     {"file", MODEL_STORAGE_POSIX, "posix", NULL},

@@ -137,8 +137,8 @@ bool scenario_table_number(struct scenario_loader *loader, const struct scenario
 {
     if (util_csv_is_ambiguous(cell->text, table->separator, table->decimal)) {
         scenario_error(loader, cell->place,
-                       "'%s' may be a fraction or thousands, and no other row tells; write it "
-                       "without its mark, or with another digit (12.3450)",
+                       "'%s' is ambiguous between a fraction and thousands; remove the separator, "
+                       "or add a digit (12.3450)",
                        scenario_quote(loader, cell->text));
         return false;
     }
@@ -190,7 +190,7 @@ static bool survey(struct scenario_loader *loader, struct scenario_table *table)
             int decimal = i == table->column ? util_csv_decimal_mark(cell.text) : '\0';
             if (decimal != '\0' && shown != '\0' && decimal != shown) {
                 scenario_error(loader, (struct scenario_place){table->file, line, 1},
-                               "'%s' has its decimals behind a '%c', rows above behind a '%c'",
+                               "'%s' uses the decimal separator '%c', but earlier rows use '%c'",
                                scenario_quote(loader, cell.text), decimal, shown);
                 return false;
             }
@@ -245,12 +245,13 @@ enum scenario_row scenario_table_row(struct scenario_loader *loader,
         return SCENARIO_ROW_EMPTY;
     }
     if (row.open_quote) {
-        scenario_error(loader, place, "the quote of this cell does not end in its row");
+        scenario_error(loader, place, "this cell's quote is not closed in its row");
         return SCENARIO_ROW_WRONG;
     }
     if (!found || n != table->n_columns) {
         if (found) {
-            scenario_error(loader, place, "this row has %u cells, the first row %u", (unsigned)n,
+            scenario_error(loader, place, "this row has %u cells, but the header has %u",
+                                          (unsigned)n,
                            (unsigned)table->n_columns);
         } else {
             scenario_error(loader, place, "this row has no column '%s'",

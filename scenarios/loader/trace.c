@@ -68,7 +68,8 @@ static bool cell_value(struct scenario_loader *loader, const struct scenario_tab
     if (status == SCENARIO_UNITS_NO_UNIT) {
         scenario_error(
             loader, cell->place,
-            "'%s' has no unit; say 'unit: ...' beside 'column', or end the column's name in it",
+            "'%s' has no unit; add 'unit: ...' next to 'column', or end the column's name with the "
+            "unit",
             scenario_quote(loader, written));
     } else if (status != SCENARIO_UNITS_OK && strchr(written, ':') != NULL) {
         scenario_error(loader, cell->place,
@@ -113,7 +114,7 @@ static bool is_total(const struct scenario_trace_column *column, int64_t value, 
 
 static void leave_out(struct scenario_loader *loader, struct scenario_place place)
 {
-    scenario_warning(loader, place, "this row is a total of the rows above, and is left out");
+    scenario_warning(loader, place, "this row is a total of the earlier rows and is skipped");
 }
 
 // A row of units below the names, as measuring programs write it: ",ms,".
@@ -126,7 +127,8 @@ static bool is_unit_row(struct scenario_loader *loader, struct scenario_trace_co
     const char *unit = scenario_copy_text(&loader->memory, cell->text);
     if (column->unit != NULL && scenario_choice_index(column->unit, unit, true) != 0) {
         scenario_error(loader, cell->place,
-                       "this row gives '%s' in %s, but its name or 'unit' says %s", column->column,
+                       "this row gives '%s' in %s, but its name or 'unit' specifies %s",
+                       column->column,
                        unit, column->unit);
         *good = false;
     }
@@ -197,7 +199,8 @@ const struct scenario_trace_column *scenario_trace_read(struct scenario_loader *
     const struct scenario_trace_column *known = NULL;
     unit = unit != NULL ? unit : column_unit(loader, column, law);
     if (law == SCENARIO_LAW_SHARE) {
-        scenario_error(loader, node->place, "a trace gives durations or sizes, no percentages");
+        scenario_error(loader, node->place, "a trace must contain durations or sizes, not "
+                                            "percentages");
         return NULL;
     }
     known = known_column(loader, name, column, unit, law);

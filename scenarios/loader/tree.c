@@ -33,7 +33,7 @@ struct reader {
 static const char *character_fault(uint32_t code, bool before_newline)
 {
     if (code == '\t') {
-        return "a tab; indent and separate with spaces";
+        return "tabs are not allowed; use spaces";
     }
     if (code == '\r') {
         return before_newline ? NULL : "a carriage return without a line feed";
@@ -59,7 +59,7 @@ bool scenario_file_check(struct scenario_loader *loader, const struct scenario_f
         uint32_t code = 0;
         size_t n = scenario_utf8_read(text + i, file->size - i, &code);
         if (n == 0) {
-            scenario_error(loader, place, "the file is not UTF-8: byte 0x%02x cannot stand here",
+            scenario_error(loader, place, "the file is not UTF-8: invalid byte 0x%02x",
                            text[i]);
             return false;
         }
@@ -250,10 +250,10 @@ static const char *syntax_advice(const char *problem, bool first)
         bool first;
     } rows[] = {
         {"mapping values are not allowed",
-         "; indent the line like those it belongs to, or put a text with ': ' in quotes", false},
+         "; check the indentation, or quote text that contains ': '", false},
         {"did not find expected '-' indicator",
-         "; the keys of a list's item stand below its first one, not below its '-'", true},
-        {"did not find expected key", "; the keys of one map stand below each other", true},
+         "; align the keys of a list item with its first key, not with its '-'", true},
+        {"did not find expected key", "; align all keys of a map", true},
         {"cannot start any token", "; put the value in quotes", false},
     };
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
@@ -300,7 +300,7 @@ static void library_error(struct reader *r, struct scenario_place place)
     }
     if (key.line != 0) {
         scenario_error(r->loader, key,
-                       "not valid YAML: a key ends with a colon and a blank, as in 'name: value'");
+                       "not valid YAML: a key ends with a colon and a space, as in 'name: value'");
     } else if (p->context != NULL && p->context_mark.line != p->problem_mark.line) {
         scenario_error(r->loader, place, "not valid YAML: %s (%s at %zu:%zu)%s", problem,
                        p->context, p->context_mark.line + 1, p->context_mark.column + 1, advice);
@@ -322,13 +322,13 @@ static void syntax_error(struct reader *r)
     }
     if (scenario_strange_blank(r->file->text, r->file->size, &blank.line, &blank.column)) {
         scenario_error(r->loader, blank,
-                       "a no-break space, which YAML takes for a letter; write a usual blank");
+                       "YAML treats a no-break space as a letter; use an ordinary space");
     } else if (strncmp(r->file->text, "```", 3) == 0) {
         scenario_error(r->loader, place,
-                       "``` begins a block of Markdown; leave its first and last line out");
+                       "``` starts a Markdown code block; remove the block's first and last line");
     } else if (mark.line != 0) {
         scenario_error(r->loader, mark,
-                       "a merge left its marks; keep one side, without the lines that begin with "
+                       "unresolved merge conflict; keep one side, and remove the lines with "
                        "<<<<<<<, ======= and >>>>>>>");
     } else {
         library_error(r, place);
@@ -352,7 +352,8 @@ static void check_duplicate(struct reader *r, const struct scenario_node *map, c
     }
     const struct scenario_node *first = scenario_node_find(map, key);
     if (first != NULL) {
-        scenario_error(r->loader, place, "key '%s' is there already, at line %u, column %u",
+        scenario_error(r->loader, place, "duplicate key '%s'; it first appears at line %u, column "
+                                         "%u",
                        scenario_quote(r->loader, key), (unsigned)first->key_place.line,
                        (unsigned)first->key_place.column);
     }
@@ -398,7 +399,7 @@ static void on_key(struct reader *r, const char *text, struct scenario_place pla
 {
     if (strncmp(text, "\xc2\xa0", 2) == 0) {
         scenario_error(r->loader, place,
-                       "a no-break space, which YAML takes for a letter; write a usual blank");
+                       "YAML treats a no-break space as a letter; use an ordinary space");
     }
     if (text[0] == '\0') {
         scenario_error(r->loader, place, "a key is missing here");
@@ -427,11 +428,11 @@ static void refuse_null(struct reader *r, struct scenario_node *node)
         scenario_error(r->loader, r->key_place, "key '%s' has no value%s",
                        scenario_quote(r->loader, r->key),
                        node->text[0] == '\0' && holds_more(r->key)
-                           ? "; indent what belongs to it, or leave the key out"
+                           ? "; indent its content, or remove the key"
                            : "");
     } else if (r->depth == 0 && r->kind == SCENARIO_TREE_BASELINE) {
         scenario_error(r->loader, (struct scenario_place){r->file, 1, 1},
-                       "the baseline is empty; remove the file, and recoup bless makes it again");
+                       "the baseline is empty; remove the file and run recoup bless");
     } else if (r->depth == 0 && r->kind != SCENARIO_TREE_VALUE) {
         scenario_error(r->loader, (struct scenario_place){r->file, 1, 1},
                        "the file is empty; a %s starts with 'version: 1'",
@@ -508,7 +509,7 @@ static void on_document(struct reader *r)
         scenario_error(r->loader, place, "YAML directives are not accepted");
     }
     if (++r->documents > 1) {
-        scenario_error(r->loader, place, "a second document; a file holds one %s",
+        scenario_error(r->loader, place, "a second YAML document; a file can contain only one %s",
                        r->kind == SCENARIO_TREE_SWEEP ? "sweep" : "scenario");
         r->stop = true;
     }

@@ -40,7 +40,8 @@ bool scenario_trial_run(const struct scenario_trial *trial, struct model_result 
     if (error != 0) {
         struct scenario_message message = {.file = trial->path,
                                            .text = error == SIM_ENOMEM
-                                                       ? "the scenario is too large to be run here"
+                                                       ? "the scenario is too large to simulate on "
+                                                         "this machine"
                                                        : sim_strerror(error)};
 
         results_message(errors, &message, NULL);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: object-store-price
-about: What does protection cost in requests on object stores, and what does it buy?
+about: What do the requests of the event log cost on object stores, and how much work do they save?
 scenario: jobs/etl.yaml
 axes:
   - {path: storage, values: [s3, gcs], name: store}

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: pause-and-flush
-about: Which pause between snapshots and which flush interval does a long stage want?
+about: Which snapshot pause and flush interval suit a long stage?
 scenario: jobs/long-stage.yaml
 axes:
   - path: config.execution.batch.job-recovery.snapshot.min-pause

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: profiles
-about: What does the hardened profile keep that Flink 1.20 loses, failure by failure?
+about: How much work does the hardened profile save over Flink 1.20, by failure type?
 scenario: jobs/q72.yaml
 axes:
   - {path: profile, values: [flink-1.20, hardened]}

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: worker-timeout-kubernetes
-about: How long should a new master wait for former workers, under Kubernetes?
+about: How long should a new JobManager wait for TaskManagers on Kubernetes?
 scenario: jobs/q72-kubernetes.yaml
 axes:
   - path: config.execution.batch.job-recovery.previous-worker.recovery.timeout

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: worker-timeout-zookeeper
-about: How long should a new master wait for former workers, under ZooKeeper?
+about: How long should a new JobManager wait for TaskManagers with ZooKeeper?
 scenario: jobs/q72.yaml
 axes:
   - path: config.execution.batch.job-recovery.previous-worker.recovery.timeout

@@ -2,7 +2,7 @@
 version: 1
 base: q72-base.yaml
 name: q72-defaults
-about: What does the same crash cost with recovery on and Flink's default settings?
+about: What does a crash half-way through TPC-DS query 72 cost with recovery on and Flink's defaults?
 cluster: {asked: once} # as mostly; ../workers-asked-twice.yaml tells of the others
 config:
   execution.batch.job-recovery.enabled: true

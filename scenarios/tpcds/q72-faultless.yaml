@@ -2,7 +2,7 @@
 version: 1
 base: q72-base.yaml
 name: q72-faultless
-about: How long does TPC-DS query 72 take without a crash? (Measured on Spark - 70.2 s.)
+about: How long does TPC-DS query 72 take without a crash? It took 70.2 s on Spark.
 config:
   execution.batch.job-recovery.enabled: true
 expect:

@@ -2,7 +2,7 @@
 version: 1
 base: q72-base.yaml
 name: q72-recovery-off
-about: What does a master crash half-way through TPC-DS query 72 cost without recovery?
+about: What does a JobManager crash half-way through TPC-DS query 72 cost without recovery?
 faults:
   - {at: 50%, kill: master}
 # The three big scans had finished: about 44 min of slot time.

@@ -2,7 +2,7 @@
 version: 1
 base: q72-base.yaml
 name: q72-tuned
-about: What does the same crash cost with a short ZooKeeper session, a standby master and frequent snapshots?
+about: What do a short ZooKeeper session, a standby JobManager and frequent snapshots gain for query 72?
 cluster: {asked: once} # as mostly; ../workers-asked-twice.yaml tells of the others
 config:
   execution.batch.job-recovery.enabled: true

@@ -2,7 +2,7 @@
 version: 1
 base: q88-base.yaml
 name: q88-defaults
-about: What does the same crash cost with recovery on and Flink's default settings?
+about: What does a crash half-way through TPC-DS query 88 cost with recovery on and Flink's defaults?
 cluster: {asked: once} # as mostly; ../workers-asked-twice.yaml tells of the others
 config:
   execution.batch.job-recovery.enabled: true

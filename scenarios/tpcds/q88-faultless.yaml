@@ -2,7 +2,7 @@
 version: 1
 base: q88-base.yaml
 name: q88-faultless
-about: How long does TPC-DS query 88 take without a crash? (Measured on Spark - 248.7 s.)
+about: How long does TPC-DS query 88 take without a crash? It took 248.7 s on Spark.
 config:
   execution.batch.job-recovery.enabled: true
 expect:

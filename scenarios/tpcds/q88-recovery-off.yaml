@@ -2,7 +2,7 @@
 version: 1
 base: q88-base.yaml
 name: q88-recovery-off
-about: What does a master crash half-way through TPC-DS query 88 cost without recovery?
+about: What does a JobManager crash half-way through TPC-DS query 88 cost without recovery?
 faults:
   - {at: 50%, kill: master}
 expect:

@@ -2,7 +2,7 @@
 version: 1
 base: q88-base.yaml
 name: q88-tuned
-about: What do a short ZooKeeper session, a standby master and frequent snapshots gain for query 88?
+about: What do a short ZooKeeper session, a standby JobManager and frequent snapshots gain for query 88?
 cluster: {asked: once} # as mostly; ../workers-asked-twice.yaml tells of the others
 config:
   execution.batch.job-recovery.enabled: true

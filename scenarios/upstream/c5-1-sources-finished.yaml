@@ -5,7 +5,7 @@
 version: 1
 base: base.yaml
 name: c5-1-sources-finished
-about: Do finished sources keep their attempts and data while the running middles start again?
+about: Do finished sources keep their partitions while their running consumers restart?
 faults:
   - {at: 15 s, kill: master}
 expect:

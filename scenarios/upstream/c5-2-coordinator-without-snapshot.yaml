@@ -9,7 +9,7 @@
 version: 1
 base: base.yaml
 name: c5-2-coordinator-without-snapshot
-about: Is a half-done stage reset as a whole when its coordinator cannot snapshot, and is a missing input made again?
+about: Is a half-finished stage reset completely if its coordinator has no snapshots, and is a missing input produced again?
 config: {execution.batch.job-recovery.snapshot.min-pause: 0 s}
 job:
   stages:

@@ -8,7 +8,7 @@
 version: 1
 base: base.yaml
 name: c5-3-time-bomb
-about: Does a finished stage whose coordinator was not recovered run again as a whole when one of its partitions is lost later?
+about: Does a finished stage with an unrecovered coordinator restart completely if it later loses a partition?
 config: {heartbeat.interval: 500 ms, heartbeat.timeout: 1 s} # noticed while the other middles run
 cluster: {restart: 1 s}
 job:

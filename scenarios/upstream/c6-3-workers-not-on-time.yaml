@@ -5,7 +5,7 @@
 version: 1
 base: failover-base.yaml
 name: c6-3-workers-not-on-time
-about: Does the job stay correct when no worker registers in time?
+about: Does the job stay correct when no TaskManager registers in time?
 config: {execution.batch.job-recovery.previous-worker.recovery.timeout: 0 s}
 network: {latency: 1 ms}
 faults:

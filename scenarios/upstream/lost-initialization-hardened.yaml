@@ -5,7 +5,7 @@
 version: 1
 base: base.yaml
 name: lost-initialization-hardened
-about: Does the hardened profile go on where Flink's behaviour hangs?
+about: Does the hardened profile finish a job that hangs on Flink?
 profile: hardened
 faults:
   - {on: store.flush, nth: 5, moment: after, kill: master}  # the one after the last middle's finish

@@ -7,7 +7,7 @@
 version: 1
 base: base.yaml
 name: lost-initialization
-about: Does a job hang when the master dies between a stage's last finish and the next stage's initialization?
+about: Does a job hang if the JobManager crashes between a stage's end and the next stage's initialization?
 faults:
   - {on: store.flush, nth: 3, moment: after, kill: master}
 expect:

@@ -179,7 +179,7 @@ static void all_runs_enter_the_database(void **state)
     support_program_release(&p);
     support_program_call(&p, CALL("run", SHIPPED, "--db", file));
     assert_code(&p, 0);
-    assert_has(p.err, "is there already; nothing was changed");
+    assert_has(p.err, "is already stored; nothing was changed");
     support_program_release(&p);
     (void)snprintf(command, sizeof(command),
                    "sqlite3 '%s' 'SELECT count(*), count(DISTINCT point_id), count(DISTINCT seed) "

@@ -107,7 +107,7 @@ static void what_was_meant(void **state)
     support_write(support_file(path, "jobmanager.log"),
                   "2026-12-18 13:00:00,000 INFO  a.B [] -     -Dheartbeat.timeout=10s\n");
     assert_usage(CALL("advise", "--job", path), "a log, no scenario: recoup postmortem ");
-    assert_usage(CALL("advise", "--config", path), "this is a log, no configuration");
+    assert_usage(CALL("advise", "--config", path), "this is a log, not a configuration");
     assert_usage(CALL("lint", "--config", SUPPORT_SCENARIOS "tiny.yaml"),
                  "a scenario, no configuration of Flink: recoup advise ");
 }

@@ -117,7 +117,8 @@ static void wrong_questions_are_exit_code_2(void **state)
     support_program_call(&p,
                          CALL("recommend", path, "--minimize", "lost-work", "--sweep", "other"));
     assert_code(&p, 2);
-    assert_has(p.err, "there is no sweep 'other'; the database holds\n  recommend (sweep, ");
+    assert_has(p.err, "unknown sweep 'other'; the database contains\n"
+                      "  recommend (sweep, ");
     support_program_release(&p);
     support_program_call(
         &p, CALL("recommend", path, "--minimize", "lost-work", "--profile", "hardened"));
@@ -126,7 +127,7 @@ static void wrong_questions_are_exit_code_2(void **state)
     support_program_release(&p);
     support_program_call(&p, CALL("recommend", SWEEP, "--minimize", "lost-work"));
     assert_code(&p, 2);
-    assert_has(p.err, "no SQLite database");
+    assert_has(p.err, "not a SQLite database");
     support_program_release(&p);
     support_program_call(&p, CALL("recommend", "/no/such.db", "--minimize", "lost-work"));
     assert_code(&p, 7);

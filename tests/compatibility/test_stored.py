@@ -105,7 +105,7 @@ class Stored(unittest.TestCase):
             self.expect(0, 'sweep', sweep, '--db', name, words=words)
             self.assertEqual(self.expect(0, 'sweep', '--hash', name), digest)
             return
-        told = ['Finish it with recoup ' + self.facts['recoup'],
+        told = ['Finish it with Recoup ' + self.facts['recoup'],
                 'version %d of the model' % self.facts['model']]
         self.expect(2, 'sweep', sweep, '--db', name, words=told)
         self.expect(2, 'sweep', sweep, '--db', name, '--dry-run', words=told)
@@ -140,7 +140,7 @@ class Stored(unittest.TestCase):
         os.remove(self.path('killed.db-wal'))
         for command in (['report', 'killed.db'], ['recommend', 'killed.db', '--minimize', 'delay'],
                         ['sweep', '--hash', 'killed.db'], ['merge', 'finished.db', 'killed.db']):
-            self.expect(2, *command, words=['killed.db-wal', 'copy it, too'])
+            self.expect(2, *command, words=['killed.db-wal', 'copy that file too'])
         # Nothing of the sweep is there, so it begins anew, whatever the model.
         self.expect(0, 'sweep', 'slow-sweep.yaml', '--db', 'killed.db', words=['Now: 40 run'])
 

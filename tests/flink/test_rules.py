@@ -97,7 +97,7 @@ class Configurations(unittest.TestCase):
         for scheduler, expected in (('AdaptiveBatch', 12), ('Adaptive', 12), ('Default', 0)):
             settings = {'jobmanager.scheduler': scheduler}
             self.assertEqual(kept(run('crash', settings))[0], expected, scheduler)
-            warned = 'records nothing' in recoup('run', 'crash', settings).stderr
+            warned = 'logs no events' in recoup('run', 'crash', settings).stderr
             self.assertEqual(warned, expected == 0, scheduler)
 
     def test_recovery_needs_a_directory(self):  # seen

@@ -483,7 +483,7 @@ class Report(unittest.TestCase):
         connection.commit()
         connection.close()
         page, _ = self.page(path)
-        self.assertIn('has another fingerprint than the one recorded', page.text())
+        self.assertIn('with a different result', page.text())
         self.refuse(2, "no figure 'timeline'", path, '--format', 'svg', '--figure', 'timeline')
 
     def test_a_sample(self):
@@ -566,14 +566,14 @@ class Report(unittest.TestCase):
 
     def test_bad_databases(self):
         self.refuse(7, 'cannot be read: No such file', 'nothing.db')
-        self.refuse(7, 'is no file', self.folder)
+        self.refuse(7, 'is not a regular file', self.folder)
         empty = os.path.join(self.folder, 'empty.db')
         open(empty, 'w').close()
         self.refuse(2, 'the database is empty', empty)
         words = os.path.join(self.folder, 'words.db')
         with open(words, 'w') as stream:
             stream.write('This is no database at all, but it is long enough to be read. ' * 20)
-        self.refuse(2, 'no SQLite database', words)
+        self.refuse(2, 'not a SQLite database', words)
         foreign = os.path.join(self.folder, 'foreign.db')
         connection = sqlite3.connect(foreign)
         connection.execute('CREATE TABLE t(x)')
@@ -600,9 +600,9 @@ class Report(unittest.TestCase):
                            "('feedbeef00', 'sweep', 'beta', '', '')")
         connection.commit()
         connection.close()
-        message = self.refuse(2, 'several sweeps; choose one with --sweep NAME', path)
+        message = self.refuse(2, 'several sweeps; select one with --sweep NAME', path)
         self.assertIn('alpha (sweep, 2 points, key', message)
-        self.refuse(2, "there is no sweep 'gamma'", path, '--sweep', 'gamma')
+        self.refuse(2, "unknown sweep 'gamma'", path, '--sweep', 'gamma')
         self.refuse(2, "'beta' has no run yet", path, '--sweep', 'feedbeef')
         connection = sqlite3.connect(path)
         connection.execute("UPDATE sweep SET name = 'alpha'")

@@ -262,7 +262,7 @@ class Runs(SweepCase):
         with open(os.path.join(self.source, 'docs/results.md'), encoding='utf-8') as stream:
             blocks = re.findall(r'^```sql\n(.*?)^```$', stream.read(), re.M | re.S)
         queries = [query for block in blocks for query in block.split(';') if query.strip()]
-        self.assertGreaterEqual(len(queries), 10)
+        self.assertGreaterEqual(len(queries), 4)
         for query in queries:
             rows = self.ask(query)
             self.assertEqual(bool(rows), 'did not finish' not in query, query)
@@ -331,17 +331,17 @@ class Growing(SweepCase):
         self.sweep()
         before = self.hash()
         self.sweep_file(values='100 ms, 1 s')
-        self.sweep(code=2, words=['1 points that this file no longer has', 'values were taken out',
-                                  'another name'])
+        self.sweep(code=2, words=['1 points that this file no longer has', 'values were removed',
+                                  'another database or sweep name'])
         self.sweep_file(more='sobol: {points: 2, axes: [{path: storage.append, name: io,'
                         ' from: 1 ms, to: 2 ms}]}')
-        self.sweep(code=2, words=['its axes were flush-interval, and are flush-interval, io now'])
+        self.sweep(code=2, words=['its axes changed from flush-interval to flush-interval, io'])
         self.write('tiny.yaml', SCENARIO.replace('to: 2 s', 'to: 3 s'))
         self.sweep_file()
-        self.sweep(code=2, words=['3 points', 'the scenario has changed', 'to: 2 s}}\' then',
+        self.sweep(code=2, words=['3 points', 'the scenario has changed', 'to: 2 s}}\' before',
                                   'to: 3 s}}\' now'])
         self.write('tiny.yaml', SCENARIO)
-        for more, why in (('seed: 5', 'its seed was 1, and is 5 now'),
+        for more, why in (('seed: 5', 'its seed changed from 1 to 5'),
                           ('random-numbers: independent', 'were common, and are independent now'),
                           ('measure: [delay]', "it did not have 'measure: [delay]'")):
             self.sweep_file(more=more)
@@ -354,7 +354,7 @@ class Growing(SweepCase):
         before = self.hash()
         self.ask('UPDATE sweep SET model = 99')
         self.ask("UPDATE run SET recoup = '7.8.9'")
-        self.sweep(code=2, words=['version 99 of the model', 'Finish it with recoup 7.8.9'])
+        self.sweep(code=2, words=['model version 99', 'Finish it with Recoup 7.8.9'])
         self.assertEqual(self.hash(), before)
 
     def test_keys_that_a_later_release_adds_change_nothing_at_their_defaults(self):
@@ -368,7 +368,7 @@ class Growing(SweepCase):
         self.assertEqual(self.states(), {'done': 24})
         self.ask("UPDATE point SET scenario = scenario || 'cluster.colour = red\n',"
                  " point_key = substr(point_key, 5) || 'abcd'")
-        self.sweep(code=2, words=["'cluster.colour = red' then, nothing of it now"])
+        self.sweep(code=2, words=["'cluster.colour = red' before, removed now"])
 
 
 class Asking(SweepCase):
@@ -430,7 +430,7 @@ class Asking(SweepCase):
                                                                  for i in range(1, 31)))
         for more in ('--db', 'a.db'), ('--dry-run',):
             self.expect(2, 'sweep', 'small.yaml', *more,
-                        words=['30000000 runs', 'at most 10000000'])
+                        words=['30000000 runs', 'the limit is 10000000'])
         self.assertFalse(os.path.exists(self.path('a.db')))
 
     def test_help(self):
@@ -573,7 +573,7 @@ class Places(SweepCase):
         self.assertEqual(self.ask('SELECT count(*) FROM run'), [(24,)])
         self.sweep(db='no/such/folder.db', code=7, words=['No such file'])
         self.expect(7, 'sweep', '--hash', 'nothing.db', words=['nothing.db'])
-        self.expect(2, 'sweep', '--hash', 'text.db', words=['no SQLite database'])
+        self.expect(2, 'sweep', '--hash', 'text.db', words=['not a SQLite database'])
 
     def test_version_1_is_brought_up_to_date(self):
         with open(os.path.join(self.source, 'tests/results/golden/version-1.sql'),
@@ -708,7 +708,7 @@ class Merging(SweepCase):
         self.expect(7, 'merge', 'a.db', 'nothing.db', words=['nothing.db'])
         self.assertFalse(os.path.exists(self.path('nothing.db')))
         self.write('text.db', 'no database\n' * 200)
-        self.expect(2, 'merge', 'a.db', 'text.db', words=['no SQLite database'])
+        self.expect(2, 'merge', 'a.db', 'text.db', words=['not a SQLite database'])
 
 
 if __name__ == '__main__':

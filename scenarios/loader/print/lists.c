@@ -156,24 +156,24 @@ int scenario_list_connectors(FILE *out, enum scenario_format format)
 static const struct {
     const char *form, *meaning;
 } fault_forms[] = {
-    {"{at: 95 s, kill: master}", "The process dies at a time, or at a law of it."},
+    {"{at: 95 s, kill: master}", "A process crash at a fixed or random time."},
     {"{at: 50%, terminate: master, grace: 30 s}",
-     "SIGTERM at a share of the fault-free makespan, and SIGKILL after the grace period."},
+     "SIGTERM at a share of the fault-free duration, and SIGKILL after the grace period."},
     {"{at: 50%, node-loss: master, workers: 2}",
-     "The master's node fails without notice, with two workers on it."},
+     "The JobManager's node fails, with two TaskManagers on it."},
     {"{on: store.sync, nth: 3, power-loss: master, workers: 0}",
-     "The master's node loses power. On posix and nfs storage, writes that are not yet durable "
+     "The JobManager's node loses power. On posix and nfs storage, writes that are not yet durable "
      "are lost or torn."},
     {"{when: {stage: join, finished: 50%}, kill: master}",
-     "Once, when the master's count of finished subtasks first reaches the share."},
+     "A crash when that share of a stage's subtasks has finished."},
     {"{every: {exponential: {mean: 1 h}}, kill: worker, target: random}",
-     "Again and again: one process over all workers alive (random), one per worker (each), or one "
-     "worker. With count, only so many times."},
+     "Repeated crashes of a random TaskManager, of each one independently, or of a given one. "
+     "count limits their number."},
     {"{on: store.flush, nth: 3, moment: mid, kill: master}",
-     "Before, in the middle of or after the n-th operation of a kind of the event store."},
+     "A crash before, during or after the n-th storage operation of a type."},
     {"{on: store.append, nth: 3, fail: EIO, count: 2}",
-     "Operations of the event store fail, from the n-th on: EIO, ENOSPC, EACCES or ETIMEDOUT; "
-     "count: all."},
+     "Storage operations fail from the n-th on, with EIO, ENOSPC, EACCES or ETIMEDOUT. count may "
+     "be all."},
 };
 #define FAULT_FORMS (sizeof(fault_forms) / sizeof(fault_forms[0]))
 

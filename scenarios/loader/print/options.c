@@ -160,20 +160,20 @@ static void code_cell(FILE *out, const char *text)
 
 static const char *doc_of(struct scenario_loader *loader, const struct scenario_option *row)
 {
-    if (row->source == NULL || row->fallback == NULL) {
+    if (row->source == NULL || row->fallback == NULL || row->section == SCENARIO_SECTION_CONFIG) {
         return row->doc;
     }
     return scenario_print(&loader->memory, "%s Source: %s.", row->doc, row->source);
 }
 
-// "Without it Flink reads a, b. From Flink 2.2 on." behind the meaning of a key of Flink.
+// "Fallback: a, b. Since Flink 2.2.", to follow the description of a Flink option.
 static const char *names_of(struct scenario_loader *loader, const struct scenario_option *row)
 {
     const struct scenario_flink_key *key =
         row->section == SCENARIO_SECTION_CONFIG ? scenario_flink_keys_find(row->key) : NULL;
     struct scenario_buffer text = {0};
     if (key != NULL && key->old != NULL) {
-        scenario_buffer_print(&loader->memory, &text, " Without it Flink reads ");
+        scenario_buffer_print(&loader->memory, &text, " Fallback: ");
         for (const char *old = key->old; *old != '\0'; old++) {
             bool between = *old == '|';
             scenario_buffer_append(&loader->memory, &text, between ? ", " : old, between ? 2 : 1);
@@ -181,11 +181,11 @@ static const char *names_of(struct scenario_loader *loader, const struct scenari
         scenario_buffer_print(&loader->memory, &text, ".");
     }
     if (key != NULL && key->since > FLINK_1_20) {
-        scenario_buffer_print(&loader->memory, &text, " From Flink %s on.",
+        scenario_buffer_print(&loader->memory, &text, " Since Flink %s.",
                               scenario_flink_version_text(key->since));
     }
     if (key != NULL && key->until != FLINK_OLDER) {
-        scenario_buffer_print(&loader->memory, &text, " Gone in Flink %s.",
+        scenario_buffer_print(&loader->memory, &text, " Removed in Flink %s.",
                               scenario_flink_version_text(key->until));
     }
     return text.text != NULL ? text.text : "";
@@ -229,27 +229,26 @@ static void markdown_sections(struct scenario_loader *loader, FILE *out)
 
 static void markdown_config(struct scenario_loader *loader, FILE *out)
 {
-    fputs("\n## `config`: Flink's option keys\n\nFlat or nested, in Flink's own value syntax: a "
-          "bare number is in "
-          "milliseconds or bytes. Every key below a prefix that Recoup models must be known; any "
-          "other key is "
-          "accepted, and those of the scenario itself are counted once.\n",
+    fputs("\n## Flink options\n\n"
+          "Write them under `config`, flat or nested. As in Flink, a bare number is in "
+          "milliseconds or bytes. An unknown option is an error if Recoup models its prefix, and "
+          "is otherwise ignored. The defaults are those of Flink 1.20.\n",
           out);
     markdown_section(loader, out, SCENARIO_SECTION_CONFIG, 0,
                      SCENARIO_NOT_MODELLED | SCENARIO_NO_EFFECT);
-    fputs("\n### Not modelled\n\nThese change recovery, but Recoup does not model them: a value "
-          "other than the "
-          "default is warned about and listed in the result under `not_modelled`.\n",
+    fputs("\n### Options that are not modelled\n\n"
+          "These options affect recovery, but are not simulated. A value other than the default "
+          "gives a warning.\n",
           out);
     markdown_section(loader, out, SCENARIO_SECTION_CONFIG, SCENARIO_NOT_MODELLED, 0);
 }
 
 static void markdown_policies(struct scenario_loader *loader, FILE *out)
 {
-    fputs("\n## `config`: policies\n\nEvery place where Flink 1.20 and a safer behaviour differ. "
-          "`profile` sets "
-          "them all; each can be set alone.\n\n| key | value | flink-1.20 | hardened | hazards | "
-          "meaning |\n"
+    fputs("\n## Policies\n\n"
+          "Each policy is one difference between Flink and `hardened`. `profile` sets them all, "
+          "and `config` can override each. The description refers to the hardened value.\n\n"
+          "| key | value | flink-1.20 | hardened | hazards | meaning |\n"
           "|---|---|---|---|---|---|\n",
           out);
     for (int p = 0; p < RECOUP_POLICY_COUNT; p++) {
@@ -277,8 +276,10 @@ static void markdown_policies(struct scenario_loader *loader, FILE *out)
 
 static void markdown_laws(FILE *out)
 {
-    fputs("\n## Laws\n\nA law is a constant (`12 s`) or one of these.\n\n| law | meaning "
-          "|\n|---|---|\n",
+    fputs("\n## Distributions\n\n"
+          "A distribution is a constant (`12 s`) or one of these.\n\n"
+          "| syntax | meaning |\n"
+          "|---|---|\n",
           out);
     for (uint32_t i = 0; i < SCENARIO_LAW_SYNTAXES; i++) {
         const struct scenario_law_syntax *syntax = scenario_law_syntax_at(i);
@@ -289,83 +290,32 @@ static void markdown_laws(FILE *out)
         fprintf(out, "}}` | %s |\n", syntax->doc);
     }
     fputs("| `{quantiles: [[0, VALUE], ..., [1, VALUE]]}` | linear between the points |\n"
-          "| `{values: [VALUE, [COUNT, VALUE], ...]}` | one value per subtask, in order, like a "
-          "trace; a pair repeats its value |\n"
-          "| `{trace: FILE.csv, column: NAME, unit: UNIT}` | subtask i takes row i modulo rows; "
-          "cells carry a unit, "
-          "or `unit`, or the column's name ends in it (`run_ms`) |\n"
-          "| `{mixture: [[WEIGHT, LAW], ...]}` | one of several laws, by weights that add up to 1 "
-          "|\n",
+          "| `{values: [VALUE, [COUNT, VALUE], ...]}` | one value per subtask, in order; a pair "
+          "repeats its value |\n"
+          "| `{trace: FILE.csv, column: NAME, unit: UNIT}` | subtask i uses row i, modulo the "
+          "number of rows; the unit comes from the cell, `unit` or the column's name (`run_ms`) |\n"
+          "| `{mixture: [[WEIGHT, DISTRIBUTION], ...]}` | one of several distributions, with "
+          "weights that add up to 1 |\n",
           out);
-}
-
-static void markdown_presets(FILE *out)
-{
-    fputs("\n## Presets\n\n| preset | path | value | source |\n|---|---|---|---|\n", out);
-    for (uint32_t i = 0; i < scenario_preset_rows_count(); i++) {
-        const struct scenario_preset_row *row = scenario_preset_rows_at(i);
-        fprintf(out, "| %s | `%s` | `%s` | %s |\n", row->preset, row->path, row->text, row->source);
-    }
-}
-
-static void markdown_storage(struct scenario_loader *loader, FILE *out)
-{
-    fputs("\n## Storage profiles\n", out);
-    for (int k = 0; k < MODEL_STORAGE_KINDS; k++) {
-        const struct scenario_storage_profile *profile =
-            scenario_storage_profile((enum model_storage_kind)k);
-        char bandwidth[SCENARIO_UNITS_TEXT];
-        scenario_units_size_text((int64_t)profile->storage.bandwidth, bandwidth);
-        fprintf(out, "\n### %s\n\n%s Durable at %s. Bandwidth: %s%s (%s). Prices: %s.\n\n",
-                profile->name, profile->about,
-                scenario_choice_text(loader, "flush|sync|close", profile->storage.durable_at),
-                profile->storage.bandwidth == 0 ? "unlimited" : bandwidth,
-                profile->storage.bandwidth == 0 ? "" : "/s",
-                profile->bandwidth_source, profile->price_source);
-        fputs("| operation | latency | price | source |\n|---|---|---|---|\n", out);
-        for (uint32_t op = 0; op < MODEL_STORAGE_OPS; op++) {
-            fprintf(out, "| %s | `%s` | %" PRIu64 " nano-usd | %s |\n",
-                    scenario_choice_text(
-                        loader, "mkdir|list|create|append|flush|sync|close|read|remove", op),
-                    scenario_law_text(loader, &profile->storage.latency[op], SCENARIO_LAW_NS),
-                    profile->storage.price_nanousd[op], profile->source[op]);
-        }
-    }
-}
-
-static void markdown_rest(FILE *out)
-{
-    fputs("\n## Connectors\n\n| connector | batch-snapshot | source |\n|---|---|---|\n", out);
-    for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
-        const struct scenario_connector *connector = scenario_connectors_at(i);
-        fprintf(out, "| %s | %s | %s |\n", connector->name,
-                connector->batch_snapshot ? "true" : "false", connector->source);
-    }
-    fputs("\n## Metrics\n\n| metric | unit | better | definition |\n|---|---|---|---|\n", out);
-    for (uint32_t i = 0; i < scenario_metric_count(); i++) {
-        const struct scenario_metric *metric = scenario_metric_at(i);
-        fprintf(out, "| `%s` | %s | %s | %s |\n", metric->name, metric->unit, metric->better,
-                metric->definition);
-    }
 }
 
 static void markdown_body(struct scenario_loader *loader, FILE *out)
 {
-    fputs("# Scenario reference\n\nGenerated by `recoup list options --format markdown` from the "
-          "option table; do "
-          "not edit.\n\nEvery scalar is text until the table types it. Durations (`250 ms`, "
-          "`1 min 30 s`; ns us ms s min h d, or as Flink writes them: `20 sec`) and sizes "
-          "(`64 mb`, `64 MiB`; b kb mb gb tb, powers of 1024) carry a unit. Unknown keys, "
-          "duplicate keys and keys without a value are errors; a key of Flink at the top is taken "
-          "as if it stood below `config`. A job has at most 4,096 stages.\n",
+    fputs("# Scenario reference\n\n"
+          "Generated by `recoup list options --format markdown`.\n\n"
+          "Durations need a unit (`250 ms`, `1 min 30 s`; ns, us, ms, s, min, h, d, or Flink's "
+          "names), and so do sizes (`64 mb`; b, kb, mb, gb, tb, in powers of 1024). Unknown, "
+          "duplicate and empty keys are errors. A Flink option at the top level is treated as part "
+          "of `config`.\n",
           out);
     markdown_sections(loader, out);
     markdown_laws(out);
     markdown_config(loader, out);
     markdown_policies(loader, out);
-    markdown_presets(out);
-    markdown_storage(loader, out);
-    markdown_rest(out);
+    fputs("\n## Presets, storage types and connectors\n\n"
+          "`recoup list presets`, `recoup list storage` and `recoup list connectors` show their "
+          "values and sources. [Metrics](metrics.md) lists the names for `expect`.\n",
+          out);
 }
 
 int scenario_options_print_markdown(FILE *out)

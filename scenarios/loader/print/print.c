@@ -101,7 +101,7 @@ const char *scenario_row_default_text(const struct scenario_option *row)
         return "required";
     }
     if ((row->flags & SCENARIO_PRESET_ROW) != 0) {
-        return "the preset's";
+        return "from the preset";
     }
     return row->fallback != NULL ? row->fallback : "";
 }

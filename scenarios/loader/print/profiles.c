@@ -29,9 +29,9 @@ static struct profile profile_at(struct scenario_loader *loader, int index)
     profile.version = scenario_flink_version_read(profile.name);
     profile.about =
         profile.version == FLINK_OLDER
-            ? "the safer choice wherever Flink has a hazard: librecoup as a master should use it"
+            ? "avoids Flink's known issues; the profile for engines that embed librecoup"
         : profile.version == FLINK_1_20
-            ? "recovery as it is in Flink 1.20, hazards included"
+            ? "recovery as in Flink 1.20, including its known issues"
             : "as 1.20, but recovery disables adaptive joins, and hybrid shuffle recovers nothing";
     return profile;
 }

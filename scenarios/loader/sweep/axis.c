@@ -69,11 +69,11 @@ static bool path_may_vary(struct sweep_reader *reader, const struct scenario_nod
         const char *path, *why;
     } fixed[] = {
         {"seed", "seeds come from 'replications' and the sweep's own 'seed'"},
-        {"name", "it changes nothing"},
-        {"about", "it changes nothing"},
+        {"name", "it does not affect the result"},
+        {"about", "it does not affect the result"},
         {"base", "vary whole files with the path 'scenario'"},
         {"config-file", "vary whole files with the path 'scenario'"},
-        {"version", "there is one"},
+        {"version", "it has only one value"},
     };
     for (size_t i = 0; i < sizeof(fixed) / sizeof(fixed[0]); i++) {
         if (strcmp(node->text, fixed[i].path) == 0) {
@@ -84,7 +84,7 @@ static bool path_may_vary(struct sweep_reader *reader, const struct scenario_nod
     }
     if (scenario_path_is_secret(node->text)) {
         scenario_error(&reader->loader, node->place,
-                       "this path looks like that of a secret, which no result may show");
+                       "this path may contain a secret, which results must not show");
         return false;
     }
     struct scenario_change change = {node->text, sweep_place_inside(node, 0), NULL};
@@ -163,7 +163,8 @@ static void read_axis_name(struct sweep_reader *reader, struct sweep_axis *axis)
         const struct sweep_axis *other = &reader->axes[i];
         if (other != axis && strcmp(other->name, axis->name) == 0) {
             scenario_error(&reader->loader, axis->name_place,
-                           "an axis is called '%s' already, at line %u; give one of them a 'name'",
+                           "the axis name '%s' is already used at line %u; give one of the axes a "
+                           "'name'",
                            axis->name, (unsigned)other->name_place.line);
             return;
         }
@@ -194,7 +195,7 @@ static const struct scenario_node *read_value(struct sweep_reader *reader,
     *label = sweep_text(reader, item, "label");
     if (*label != NULL && !label_is_legal(*label)) {
         scenario_error(&reader->loader, scenario_node_find(item, "label")->place,
-                       "'%s' is no label: up to %u letters, digits and . _ + %% -",
+                       "'%s' is not a valid label; use up to %u letters, digits and . _ + %% -",
                        scenario_quote(&reader->loader, *label), LABEL_BYTES_MAX);
     }
     return scenario_node_find(item, "value");
@@ -278,7 +279,8 @@ static uint32_t read_values(struct sweep_reader *reader, const struct scenario_n
         const struct scenario_node *node = scenario_node_find(map, ways[i]);
         if (node != NULL && found != NULL) {
             scenario_error(&reader->loader, node->key_place,
-                           "both '%s' and '%s'; an axis has one of values, range and log",
+                           "both '%s' and '%s' are set; an axis takes only one of values, range "
+                           "and log",
                            found->key, ways[i]);
             return 0;
         }
@@ -342,7 +344,8 @@ static bool read_with(struct sweep_reader *reader, struct sweep_axis *axis,
             return false;
         }
         if (found != count) {
-            scenario_error(loader, map->place, "%u values move with an axis of %u", (unsigned)found,
+            scenario_error(loader, map->place, "this path has %u values, but its axis has %u",
+                                               (unsigned)found,
                            (unsigned)count);
             return false;
         }
@@ -358,7 +361,7 @@ static void check_paths(struct sweep_reader *reader, const struct scenario_node 
         for (uint32_t k = 0; k < i; k++) {
             if (strcmp(paths[k]->text, paths[i]->text) == 0) {
                 scenario_error(&reader->loader, paths[i]->place,
-                               "this path moves already, at line %u",
+                               "this path is already varied at line %u",
                                (unsigned)paths[k]->place.line);
             }
         }
@@ -368,7 +371,7 @@ static void check_paths(struct sweep_reader *reader, const struct scenario_node 
                 const struct scenario_change *change = axis->values[0].changes[c];
                 if (strcmp(change->path, paths[i]->text) == 0) {
                     scenario_error(&reader->loader, paths[i]->place,
-                                   "this path is an axis already, at line %u",
+                                   "this path is already an axis at line %u",
                                    (unsigned)change->place.line);
                 }
             }
@@ -420,7 +423,8 @@ static void read_axis(struct sweep_reader *reader, const struct scenario_node *m
     if (axis->files) {
         const struct scenario_node *with = scenario_node_find(map, "with");
         if (with != NULL) {
-            scenario_error(&reader->loader, with->key_place, "nothing moves with whole files");
+            scenario_error(&reader->loader, with->key_place, "'with' cannot be used on an axis of "
+                                                             "scenario files");
         }
         read_file_values(reader, axis, (const struct scenario_node *const *)columns[0],
                          (const char *const *)labels, count);
@@ -454,11 +458,10 @@ void sweep_read_axes(struct sweep_reader *reader, const struct scenario_node *li
         const struct sweep_axis *axis = &reader->axes[before];
         if (axis->n_listed == 0 && !points) {
             scenario_error(&reader->loader, map->place,
-                           "this axis has no values; give it values, range or log, or name single "
-                           "'points'");
+                           "this axis has no values; add values, range or log, or list 'points'");
         } else if ((axis->n_listed > 0) != (reader->axes[0].n_listed > 0)) {
             scenario_error(&reader->loader, map->place,
-                           "either all axes have values or none has, and 'points' names them");
+                           "give values to all axes, or to none and list 'points'");
         }
     }
 }
@@ -509,7 +512,7 @@ void sweep_read_sobol(struct sweep_reader *reader, const struct scenario_node *m
         return;
     }
     if (scenario_node_find(reader->root, "points") != NULL) {
-        scenario_error(&reader->loader, map->key_place, "a sample and single 'points' together");
+        scenario_error(&reader->loader, map->key_place, "'sobol' and 'points' cannot be combined");
     }
     for (const struct scenario_node *axis = list != NULL ? list->first : NULL; axis != NULL;
          axis = axis->next) {
@@ -576,7 +579,7 @@ static void check_label(struct sweep_reader *reader, const struct sweep_axis *ax
     }
     for (const struct sweep_value *other = axis->values; !axis->sampled && other < value; other++) {
         if (strcmp(other->label, value->label) == 0) {
-            scenario_error(&reader->loader, place, "'%s' is a value of '%s' already, at line %u",
+            scenario_error(&reader->loader, place, "'%s' is already a value of '%s' at line %u",
                            scenario_quote(&reader->loader, value->label), axis->name,
                            (unsigned)other->node->place.line);
             return;
@@ -700,7 +703,8 @@ uint32_t sweep_value_find(struct sweep_reader *reader, struct sweep_axis *axis,
     }
     if (axis->n_with > 0 || axis->n_values == SCENARIO_SWEEP_VALUES_MAX) {
         scenario_error(&reader->loader, given->place,
-                       axis->n_with > 0 ? "'%s' has no such value, and others move with it"
+                       axis->n_with > 0 ? "'%s' has no such value, and an axis with 'with' cannot "
+                                          "get new values"
                                         : "'%s' has too many values",
                        axis->name);
         return 0;
@@ -752,7 +756,7 @@ static void read_point(struct sweep_reader *reader, const struct scenario_node *
             scenario_nearest_offer(&nearest, reader->axes[a].name);
         }
         if (!known) {
-            scenario_error(loader, child->key_place, "no axis is called '%s'%s",
+            scenario_error(loader, child->key_place, "unknown axis '%s'%s",
                            scenario_quote(loader, child->key),
                            scenario_nearest_text(loader, &nearest));
         }
@@ -765,7 +769,7 @@ static void read_point(struct sweep_reader *reader, const struct scenario_node *
             continue;
         }
         if (value == NULL) {
-            scenario_error(loader, map->place, "this point says nothing of the axis '%s'",
+            scenario_error(loader, map->place, "this point has no value for the axis '%s'",
                            axis->name);
         } else {
             point->values[a % reader->n_axes] = sweep_value_find(reader, axis, value);
@@ -781,7 +785,7 @@ void sweep_read_points(struct sweep_reader *reader, const struct scenario_node *
         return;
     }
     if (reader->n_axes == 0) {
-        scenario_error(loader, list->key_place, "points need axes: name their paths in 'axes'");
+        scenario_error(loader, list->key_place, "points need axes; list their paths under 'axes'");
         return;
     }
     reader->explicits =

@@ -244,7 +244,7 @@ static void add_explicit(struct combinations *c)
         if (c->n_points == before) {
             char why[512];
             (void)sweep_where_explain(reader->where, reader, point->values, why, sizeof(why));
-            scenario_error(&reader->loader, point->map->place, "'where' leaves out this point: %s",
+            scenario_error(&reader->loader, point->map->place, "'where' excludes this point: %s",
                            why);
         }
     }
@@ -340,7 +340,7 @@ static void report_equal(struct combinations *c, const struct scenario_point *fi
     if (differ == 0) {
         uint32_t from = c->n_points - reader->n_explicits;
         scenario_error(loader, reader->explicits[index - from].map->place,
-                       "the point %s is there already", second->label);
+                       "duplicate point %s", second->label);
         return;
     }
     const struct sweep_value *value = &reader->axes[axis].values[second->values[axis]];
@@ -440,7 +440,8 @@ static void check_runs(struct sweep_reader *reader, uint32_t n_points)
     uint64_t runs = (uint64_t)n_points * reader->sweep->replications.at_most;
     if (runs > RUNS_MAX) {
         scenario_error(&reader->loader, node != NULL ? node->place : reader->root->place,
-                       "%u points and %u replications are %" PRIu64 " runs; at most %" PRIu64,
+                       "%u points with %u replications make %" PRIu64 " runs; the limit is "
+                       "%" PRIu64,
                        (unsigned)n_points, (unsigned)reader->sweep->replications.at_most, runs,
                        RUNS_MAX);
     }
@@ -457,7 +458,7 @@ void sweep_expand(struct sweep_reader *reader)
     add_explicit(&c);
     if (c.n_points == 0 && loader->errors_total == 0) {
         scenario_error(loader, scenario_node_find(reader->root, "where")->place,
-                       "no point is left: this is false for all %u combinations",
+                       "no point is left, because this condition is false for all %u combinations",
                        (unsigned)c.n_excluded);
     }
     if (loader->errors_total != 0) {

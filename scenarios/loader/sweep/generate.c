@@ -106,8 +106,8 @@ static bool quantity_of(struct sweep_reader *reader, const struct scenario_node 
     *quantity = sweep_quantity_parse(text);
     if (quantity->unit == SWEEP_UNIT_TEXT) {
         scenario_error(&reader->loader, scenario_node_find(map, key)->place,
-                       "'%s' is no number; expected one such as 30 s, 64 mb, 100 mb/s, 50%%, 0.4 "
-                       "or 12",
+                       "'%s' is not a number; expected a value such as 30 s, 64 mb, 100 mb/s, "
+                       "50%%, 0.4 or 12",
                        scenario_quote(&reader->loader, text));
         return false;
     }
@@ -151,7 +151,7 @@ bool sweep_bounds(struct sweep_reader *reader, const struct scenario_node *map, 
     }
     if (log && from->number == 0) {
         scenario_error(&reader->loader, scenario_node_find(map, "from")->place,
-                       "from must be more than 0: equal ratios never leave 0");
+                       "from must be more than 0 on a logarithmic scale");
         return false;
     }
     return true;
@@ -194,7 +194,8 @@ uint32_t sweep_generate_range(struct sweep_reader *reader, const struct scenario
             struct sweep_quantity last = to;
             last.number -= (to.number - from.number) % step.number;
             hint = scenario_print(&loader->memory,
-                                  "steps of %s do not end at to; the last before it is %s",
+                                  "steps of %s do not reach 'to' exactly; the last value before it "
+                                  "is %s",
                                   place->text, sweep_quantity_text(reader, last));
         }
         scenario_error(loader, place->place, "%s", hint);
@@ -202,7 +203,8 @@ uint32_t sweep_generate_range(struct sweep_reader *reader, const struct scenario
     }
     int64_t count = (to.number - from.number) / step.number + 1;
     if (count > SCENARIO_SWEEP_VALUES_MAX) {
-        scenario_error(loader, place->place, "that is %" PRId64 " values; an axis has at most %u",
+        scenario_error(loader, place->place, "this gives %" PRId64 " values, but an axis can have "
+                                             "at most %u",
                        count, SCENARIO_SWEEP_VALUES_MAX);
         return 0;
     }
@@ -308,7 +310,7 @@ uint32_t sweep_generate_log(struct sweep_reader *reader, const struct scenario_n
     }
     if (precision == PRECISIONS) {
         scenario_error(loader, map->place,
-                       "there are no %" PRId64 " different values between %s and %s", count,
+                       "there are fewer than %" PRId64 " distinct values between %s and %s", count,
                        sweep_quantity_text(reader, from), sweep_quantity_text(reader, to));
         return 0;
     }

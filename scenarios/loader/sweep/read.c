@@ -123,7 +123,8 @@ static void read_names(struct sweep_reader *reader)
     const char *about = sweep_text(reader, reader->root, "about");
     if (name != NULL && !scenario_name_is_legal(name)) {
         scenario_error(&reader->loader, scenario_node_find(reader->root, "name")->place,
-                       "'%s' is no name: up to %u letters, digits, '-' and '_', not digits alone",
+                       "'%s' is not a valid name; use up to %u letters, digits, '-' and '_', and "
+                       "not only digits",
                        scenario_quote(&reader->loader, name), SCENARIO_NAME_BYTES_MAX);
     }
     reader->sweep->name = name != NULL ? name : "";
@@ -151,7 +152,7 @@ static void read_scenario(struct sweep_reader *reader)
     bool files = has_axis_of_files(reader);
     if (node != NULL && files) {
         scenario_error(&reader->loader, node->key_place,
-                       "an axis has the path 'scenario'; leave this key out, or that axis");
+                       "an axis has the path 'scenario'; remove either this key or that axis");
         return;
     }
     if (node == NULL && !files) {
@@ -202,8 +203,8 @@ static void read_half_width(struct sweep_reader *reader, const struct scenario_n
     }
     if (r->half_width == 0) {
         scenario_error(&reader->loader, node->place,
-                       "'%s' is no half-width of %s; expected a share of the mean such as '2%%', "
-                       "or a value such as '%s', more than 0",
+                       "'%s' is not a valid half-width for %s; expected a positive share of the "
+                       "mean such as '2%%', or a value such as '%s'",
                        scenario_quote(&reader->loader, node->text), metric->name, example);
     }
 }
@@ -275,7 +276,7 @@ static void read_sequential(struct sweep_reader *reader, const struct scenario_n
     if (bounded && at_most < at_least) {
         scenario_error(&reader->loader, scenario_node_find(map, "at-most")->place,
                        "at-most is less than at-least, which is %" PRId64 "%s", at_least,
-                       given ? "" : " where it is not given");
+                       given ? "" : " by default");
     }
     int64_t batch = at_least;
     (void)sweep_scalar(reader, SWEEP_REPLICATIONS, map, "batch", &batch);
@@ -398,7 +399,7 @@ static const struct scenario_node *list_of(struct sweep_reader *reader, const ch
         return NULL;
     }
     if (list != NULL && list->count == 0) {
-        scenario_error(&reader->loader, list->place, "%s is empty; leave the key out", key);
+        scenario_error(&reader->loader, list->place, "%s is empty; remove the key", key);
     }
     return list;
 }

@@ -19,7 +19,7 @@ static void load(struct sweep_reader *reader, const char *path, const char *text
             scenario_file_text(loader, path, scenario_folder_of(loader, path), text, size);
     } else {
         scenario_error(loader, scenario_no_place(),
-                       "'%s' is larger than %zu MiB, the limit of such a file",
+                       "'%s' exceeds the size limit of %zu MiB",
                        scenario_quote(loader, path), SCENARIO_FILE_BYTES_MAX >> 20);
     }
     if (reader->file == NULL) {

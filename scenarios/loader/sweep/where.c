@@ -180,7 +180,7 @@ static void compare_sign(struct parser *p)
         }
     }
     fail(p, p->next,
-         text[0] == '=' ? "one '=' is no comparison; write '=='"
+         text[0] == '=' ? "'=' is not a comparison; write '=='"
                         : "expected an axis, a value, a comparison (== != < <= > >=), and, or, not "
                           "or a parenthesis");
     p->token.kind = TOKEN_ERROR;
@@ -271,7 +271,7 @@ static bool word_check(struct parser *p, const struct operand *axis, const struc
         }
     }
     scenario_error(p->loader, sweep_place_inside(p->node, word->at),
-                   "'%s' is no value of %s, which has %s%s%s",
+                   "'%s' is not a value of %s, which has %s%s%s",
                    scenario_quote(p->loader, word->text), a->name, list.text,
                    a->n_values > 8 ? ", ..." : "", scenario_nearest_text(p->loader, &nearest));
     return false;
@@ -288,7 +288,7 @@ static bool unknown_axis(struct parser *p, const struct operand *operand)
                               p->reader->axes[i].name);
     }
     scenario_error(p->loader, sweep_place_inside(p->node, operand->at),
-                   "no axis is called '%s'; there %s %s%s",
+                   "unknown axis '%s'; there %s %s%s",
                    scenario_quote(p->loader, operand->text), p->reader->n_axes == 1 ? "is" : "are",
                    list.text != NULL ? list.text : "none",
                    scenario_nearest_text(p->loader, &nearest));
@@ -318,7 +318,7 @@ static bool comparison_check(struct parser *p, const struct comparison *c, size_
     enum sweep_unit unit = unit_of(p, axis);
     enum sweep_unit other_unit = unit_of(p, other);
     if (!axis->is_axis && !is_letter(axis->text[0]) && !is_letter(other->text[0])) {
-        fail(p, axis->at, "nothing in this comparison is an axis");
+        fail(p, axis->at, "this comparison needs an axis");
         return false;
     }
     if (!axis->is_axis) {

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: etl-any-moment
-about: What does a crash of the master at any moment of an ETL job of some hours cost?
+about: What does a JobManager crash at a random time cost an ETL job of several hours?
 profile: flink-1.20
 preset: yarn-zookeeper
 config:

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: long-stage
-about: A stage of ten minutes and a short one behind it; the master dies once, at any moment.
+about: What does a JobManager crash at a random time cost a job with a stage of ten minutes?
 profile: flink-1.20
 config:
   execution.batch.job-recovery.enabled: true

@@ -2,7 +2,7 @@
 version: 1
 base: ../../tpcds/q72-base.yaml
 name: q72-any-moment
-about: What does a crash of the master at any moment of query 72 of TPC-DS cost?
+about: What does a JobManager crash at a random time cost TPC-DS query 72?
 cluster: {asked: once}
 config:
   execution.batch.job-recovery.enabled: true

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: short-tasks-any-moment
-about: What does a crash of the master cost a job of very many very short tasks?
+about: What does a JobManager crash cost a job with many short subtasks?
 profile: flink-1.20
 preset: yarn-zookeeper
 config:

@@ -4,7 +4,7 @@
 # the shortest expected time is Daly's optimum, printed as 9.1 min.
 version: 1
 name: validation-daly-15min
-about: How long should a segment be when the master fails every 15 min, R = 10 min, d = 5 min?
+about: How long should a segment be when the JobManager fails every 15 min, R = 10 min, d = 5 min?
 scenario: jobs/daly-15min.yaml
 axes:
   - path: job.stages.segments.duration

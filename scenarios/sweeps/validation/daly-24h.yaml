@@ -4,7 +4,7 @@
 # the shortest expected time is Daly's optimum, printed as 117 min.
 version: 1
 name: validation-daly-24h
-about: How long should a segment be when the master fails every 24 h, R = 10 min, d = 5 min?
+about: How long should a segment be when the JobManager fails every 24 h, R = 10 min, d = 5 min?
 scenario: jobs/daly-24h.yaml
 axes:
   - path: job.stages.segments.duration

@@ -4,7 +4,7 @@
 # the shortest expected time is Daly's optimum, printed as 57 min.
 version: 1
 name: validation-daly-6h
-about: How long should a segment be when the master fails every 6 h, R = 10 min, d = 5 min?
+about: How long should a segment be when the JobManager fails every 6 h, R = 10 min, d = 5 min?
 scenario: jobs/daly-6h.yaml
 axes:
   - path: job.stages.segments.duration

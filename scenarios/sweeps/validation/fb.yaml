@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: validation-fb
-about: Besides the flush each second, a full buffer of n = 10, 50, 104 events is written at once.
+about: A full buffer of n = 10, 50 or 104 events is written immediately, in addition to the flush every second.
 scenario: jobs/fb.yaml
 axes:
   - path: config.job-event.store.write-buffer.size

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: validation-snf
-about: Only finishes up to the last durable snapshot survive; SN + l D / 2 are forgotten.
+about: Only subtasks up to the last durable snapshot are recovered, so SN + l D / 2 are lost.
 scenario: jobs/sn.yaml
 axes:
   - {path: config.execution.batch.job-recovery.snapshot.min-pause, values: [180 s, 500 s]}

@@ -189,10 +189,10 @@ static void what_would_run_again(void **state)
     assert_recovery(folder, NULL, RESULTS_FLINK_NOT_RECOVERED, "JobManager rejects the log and "
                                                                "reruns");
     save_log(folder, "events.0", bytes, 11000);
-    assert_recovery(folder, NULL, RESULTS_FLINK_DAMAGED, "\nthe log is damaged, and what ");
+    assert_recovery(folder, NULL, RESULTS_FLINK_DAMAGED, "\nthe log is damaged, so unreadable ");
     save_log(folder, "events.0", bytes, 100);
     assert_true(results_flink_log_is(folder));
-    assert_recovery(folder, NULL, RESULTS_FLINK_NOT_RECOVERED, "it would hang");
+    assert_recovery(folder, NULL, RESULTS_FLINK_NOT_RECOVERED, "it hangs");
 }
 
 // Any byte may be another one: the log is read or refused, and the sanitizers watch.

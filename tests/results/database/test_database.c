@@ -386,7 +386,7 @@ static void other_files_are_refused_and_left_alone(void **state)
         assert_true(fputs("this is no database at all\n", file) >= 0);
     }
     assert_i64(fclose(file), 0);
-    assert_refused(path, "no SQLite database");
+    assert_refused(path, "not a SQLite database");
     content = support_read(path);
     assert_non_null(content);
     assert_u64(strlen(content), 2700);

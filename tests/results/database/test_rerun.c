@@ -113,7 +113,7 @@ static void another_fingerprint_is_told(void **state)
                SCENARIO_OK);
     assert_false(results_rerun(scenario.canonical, 1, "00000000000000000000000000000000", NULL,
                                &result, &why));
-    assert_non_null(strstr(results_text_string(&why), "another fingerprint"));
+    assert_non_null(strstr(results_text_string(&why), "a different result"));
     model_result_release(&result);
     scenario_release(&scenario);
     results_text_release(&why);

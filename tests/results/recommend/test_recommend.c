@@ -619,7 +619,8 @@ static void what_cannot_be_answered(void **state)
     make_sweep(path, "recommend-refused.db", "flink-1.20", 2);
     question.sweep = "pausen";
     assert_refused(path, &question, RECOMMEND_USAGE,
-                   "there is no sweep 'pausen'; the database holds\n  pauses (sweep, ");
+                   "unknown sweep 'pausen'; the database contains\n"
+                   "  pauses (sweep, ");
     question.sweep = "0123456";
     question.profile = "hardened";
     assert_refused(path, &question, RECOMMEND_USAGE, "no runs of the profile hardened");
@@ -630,10 +631,10 @@ static void what_cannot_be_answered(void **state)
     assert_refused(path, &question, RECOMMEND_USAGE, "add `measure: [delay]`");
     question.sweep = NULL;
     assert_refused(path, &question, RECOMMEND_USAGE,
-                   "several sweeps; choose one with --sweep NAME");
+                   "several sweeps; select one with --sweep NAME");
     change(path, "UPDATE sweep SET kind = 'run'");
     assert_refused(path, &question, RECOMMEND_USAGE,
-                   "single runs of several scenarios; choose one with --sweep NAME");
+                   "single runs of several scenarios; select one with --sweep NAME");
     change(path, "PRAGMA user_version = 77");
     assert_refused(path, &question, RECOMMEND_USAGE, "version 77");
 }

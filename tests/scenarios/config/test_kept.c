@@ -138,7 +138,8 @@ static void a_fence_of_markdown_is_named(void **state)
     struct config_file file;
     (void)state;
     assert_int_equal(config_parse(&file, "deployment.yaml", text, strlen(text)), CONFIG_INVALID);
-    assert_non_null(strstr(file.problems[0].text, "``` begins a block of Markdown"));
+    assert_non_null(strstr(file.problems[0].text, "``` starts a Markdown code block; remove the "
+                                                  "block's"));
     config_release(&file);
 }
 

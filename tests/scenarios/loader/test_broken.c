@@ -61,7 +61,7 @@ static void UnreadableFilesAreMessages(void **state)
     memset(text, ' ', size);
     assert_i64(scenario_parse(&scenario, "large.yaml", text, size, NULL), SCENARIO_INVALID);
     assert_text(scenario.errors[0].text,
-                "'large.yaml' is larger than 16 MiB, the limit of such a file");
+                "'large.yaml' exceeds the size limit of 16 MiB");
     scenario_release(&scenario);
     free(text);
 }

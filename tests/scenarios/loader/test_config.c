@@ -44,7 +44,7 @@ static void LegacyFile(void **state)
         strstr(support_value(&s, "config.heartbeat.timeout")->origin_detail, "flink-conf.yaml:4"));
     assert_int_equal(support_value(&s, "config.heartbeat.interval")->origin, SCENARIO_GIVEN);
     assert_false(mentions(&s, "no effect here"));
-    assert_true(mentions(&s, "this line is no 'key: value'"));
+    assert_true(mentions(&s, "this line is not 'key: value'"));
     assert_false(mentions(&s, "hunter2"));
     scenario_release(&s);
 }
@@ -59,7 +59,7 @@ static void NestedFile(void **state)
     assert_i64(s.config.timeouts.heartbeat_timeout_ns, 40 * SECOND);
     assert_int_equal(s.config.ha.kind, MODEL_HA_KUBERNETES);
     assert_int_equal(s.config.storage.kind, MODEL_STORAGE_S3);
-    assert_true(mentions(&s, "key 'jobmanager.memory' has no value and is left out"));
+    assert_true(mentions(&s, "key 'jobmanager.memory' has no value and is skipped"));
     scenario_release(&s);
 }
 
@@ -70,8 +70,8 @@ static void ProfileMustBeChosen(void **state)
     (void)state;
     support_refused_more(
         "config-file: config.yaml\n",
-        "config holds Flink's 'jobmanager.rpc.address', but 'profile' is missing; write "
-        "'profile: flink-1.20' for Flink's behaviour, hazards included, or 'profile: hardened'");
+        "config has the Flink option 'jobmanager.rpc.address', but 'profile' is missing; add "
+        "'profile: flink-1.20' to simulate Flink, or 'profile: hardened'");
     support_load_more(&s, "config: {recoup.recovery.trim: all}\n");
     assert_int_equal(s.config.profile, RECOUP_PROFILE_HARDENED);
     assert_false(s.profile_given);
@@ -240,16 +240,16 @@ static void SizesHaveLimits(void **state)
 {
     (void)state;
     refused("job.stages.0.source={splits: 4000000000, split-state: 0 b, batch-snapshot: false}",
-            "the job has 4000000000 splits, the limit is 200000000; a run would take about 48 gb "
-            "of memory");
+            "the job has 4000000000 splits, but the limit is 200000000; a run would need about 48 "
+            "gb of memory");
     refused("job.stages=[{name: a, parallelism: 16000000, duration: 1 s}, {name: b, parallelism: "
             "16000000, duration: 1 s}, {name: c, parallelism: 16000000, duration: 1 s}, {name: d, "
             "parallelism: 16000000, duration: 1 s}]",
-            "the job has 64000000 subtasks, the limit is 50000000; a run would take about 13 gb "
-            "of memory");
+            "the job has 64000000 subtasks, but the limit is 50000000; a run would need about 13 "
+            "gb of memory");
     refused("job.stages.0.source={splits: 400000, split-state: 200 b, batch-snapshot: true}",
-            "a snapshot of the coordinator of stage 'scan' would take 76 mb (400000 splits); a "
-            "record of the event store holds at most 63 mb");
+            "the coordinator snapshot of stage 'scan' would take 76 mb (400000 splits), but an "
+            "event can have at most 63 mb");
 }
 
 // Of two names of one key Flink takes the newer, and says nothing; Recoup says which.
@@ -278,20 +278,21 @@ static void ValuesAreFlinks(void **state)
     (void)state;
     support_refused_more("profile: flink-1.20\nconfig: {restart-strategy.exponential-delay."
                          "attempts-before-reset-backoff: 0}\n",
-                         "restart-strategy.exponential-delay.attempts-before-reset-backoff must be "
-                         "at least 1, as Flink wants it, or infinite");
+                         "Flink requires "
+                         "restart-strategy.exponential-delay.attempts-before-reset-backoff to be "
+                         "at least 1, or infinite");
     support_refused_more("profile: flink-1.20\nconfig: {restart-strategy: exponential-delay, "
                          "restart-strategy.exponential-delay.backoff-multiplier: 1}\n",
-                         "backoff-multiplier must be more than 1, as Flink wants it");
+                         "Flink requires a backoff-multiplier above 1");
     support_refused_more("profile: flink-1.20\nconfig: {restart-strategy: exponential-delay, "
                          "restart-strategy.exponential-delay.initial-backoff: 5 min}\n",
-                         "initial-backoff is more than max-backoff, which Flink refuses");
+                         "Flink rejects an initial-backoff above max-backoff");
     support_refused_more(
         "profile: flink-1.20\nconfig: {job-event.store.write-buffer.size: 2 gb}\n",
         "Flink records nothing with a write buffer of 2 gb or more");
     support_refused_more(
         "profile: flink-1.20\nconfig: {job-event.store.write-buffer.flush-interval: 10 us}\n",
-        "flush-interval must be at least 1 ms, as Flink wants it");
+        "Flink requires a flush-interval of at least 1 ms");
     support_load_more(&s, "profile: flink-1.20\nconfig: {heartbeat.interval: 50 s}\n");
     assert_i64(s.config.timeouts.heartbeat_interval_ns, s.config.timeouts.heartbeat_timeout_ns);
     scenario_release(&s);
@@ -334,7 +335,7 @@ static void AttemptsOfTheMaster(void **state)
                           "config: {yarn.application-attempts: 1}\n");
     assert_u64(s.config.master.attempts, 0);
     assert_true(s.config.master.backoff);
-    assert_true(mentions(&s, "1 other key of config has no effect here"));
+    assert_true(mentions(&s, "1 other option in config has no effect on the simulation"));
     scenario_release(&s);
 }
 
@@ -357,7 +358,7 @@ static void SomeSettingsRecoverNothing(void **state)
                        i < 3 ? off[i] : on[i - 3]);
         support_load_more(&s, more);
         assert_int_equal(s.config.options.recovery_enabled, i >= 3);
-        assert_int_equal(mentions(&s, "Flink recovers no batch job"), i < 3);
+        assert_int_equal(mentions(&s, "disables job recovery:"), i < 3);
         assert_u64(s.n_not_modelled, 0);
         scenario_release(&s);
     }
@@ -376,12 +377,13 @@ static void AWholeFileHasFlinksDefaults(void **state)
                           "config: {execution.batch.job-recovery.enabled: true}\n");
     assert_int_equal(s.config.ha.kind, MODEL_HA_FIXED);
     assert_false(s.config.options.recovery_enabled);
-    assert_true(mentions(&s, "the application starts from zero"));
+    assert_true(mentions(&s, "is not set, so the application restarts from the beginning after "
+                             "each JobManager failure"));
     scenario_release(&s);
     support_refused_more("profile: flink-1.20\n"
                          "config-file: ../config/kept/two-deployments.yaml\n",
-                         "the file has 2 configurations: hourly (line 2), nightly (line 11); name "
-                         "one behind '#', as in '../config/kept/two-deployments.yaml#hourly'");
+                         "the file has 2 configurations: hourly (line 2), nightly (line 11); "
+                         "select one with '#', as in '../config/kept/two-deployments.yaml#hourly'");
     support_load_more(&s, "profile: flink-1.20\nconfig: {heartbeat.timeout: 20 s}\n");
     assert_int_equal(s.config.ha.kind, MODEL_HA_KUBERNETES);
     scenario_release(&s);
@@ -410,7 +412,7 @@ static void PrefixesMustBeKnown(void **state)
     }
     support_load_more(&s, "profile: hardened\n"
                           "config: {rest.port: 1, web.submit.enable: false, my.own.key: [a]}\n");
-    assert_true(mentions(&s, "3 other keys"));
+    assert_true(mentions(&s, "3 other options"));
     scenario_release(&s);
 }
 
@@ -420,13 +422,13 @@ static void VersionsHaveTheirKeys(void **state)
     static const struct {
         const char *key, *profile, *warning; // NULL: none
     } rows[] = {
-        {"high-availability.zookeeper.path.applications", "flink-1.20", "came with Flink 2.3"},
-        {"high-availability.zookeeper.path.applications", "flink-2.2", "came with Flink 2.3"},
+        {"high-availability.zookeeper.path.applications", "flink-1.20", "was added in Flink 2.3"},
+        {"high-availability.zookeeper.path.applications", "flink-2.2", "was added in Flink 2.3"},
         {"high-availability.zookeeper.path.applications", "flink-2.3", NULL},
         {"high-availability.zookeeper.path.applications", "hardened", NULL},
         {"high-availability.job.delay", "flink-1.20", NULL},
-        {"high-availability.job.delay", "flink-2.0", "is gone since Flink 2.0; 2.0 ignores it"},
-        {"high-availability.job.delay", "flink-2.1", "is gone since Flink 2.0; 2.1 ignores it"},
+        {"high-availability.job.delay", "flink-2.0", "was removed in Flink 2.0; 2.0 ignores it"},
+        {"high-availability.job.delay", "flink-2.1", "was removed in Flink 2.0; 2.1 ignores it"},
         {"high-availability.zookeeper.path.jobgraphs", "flink-2.1", NULL}, // now execution-plans
     };
     (void)state;

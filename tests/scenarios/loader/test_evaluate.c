@@ -182,9 +182,10 @@ static void Findings(void **state)
     assert_u64(v.n_outcomes, 4);
     assert_true(outcome(&v, "findings", 0)->ok);
     assert_i64(outcome(&v, "findings", 0)->value, 2);
-    assert_text(outcome(&v, "findings", 1)->text, "finding T1 was expected and did not occur");
+    assert_text(outcome(&v, "findings", 1)->text, "a violation of T1 was expected and did not "
+                                                  "occur");
     assert_int_equal(outcome(&v, "findings", 2)->kind, SCENARIO_OUTCOME_UNEXPECTED);
-    assert_text(outcome(&v, "findings", 2)->text, "1 finding of T9 (H19), none expected");
+    assert_text(outcome(&v, "findings", 2)->text, "1 unexpected violation of T9 (H19)");
     assert_true(outcome(&v, "findings", 2)->explained);
     scenario_verdict_release(&v);
     scenario_release(&s);

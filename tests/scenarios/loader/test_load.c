@@ -208,12 +208,12 @@ static void WordsOfFlink(void **state)
     support_refused_more("job-manager: {start: 1 s}\n",
                          "unknown key 'job-manager'; did you mean 'master'?");
     support_refused_more("faults: [{at: 1 s, kill: TaskManager}]\n",
-                         "'TaskManager' is no kill; expected one of master, worker, jobmanager, "
-                         "taskmanager; did you mean 'taskmanager'?");
+                         "'TaskManager' is not a valid kill; expected one of master, worker, "
+                         "jobmanager, taskmanager; did you mean 'taskmanager'?");
     support_refused("```yaml\nversion: 1\n```\n", NULL, 0,
-                    "``` begins a block of Markdown; leave its first and last line out");
+                    "``` starts a Markdown code block; remove the block's first and last line");
     support_load_more(&s, short_break);
-    assert_non_null(strstr(s.warnings[0].text, "'heals-after: 3 s' is a break"));
+    assert_non_null(strstr(s.warnings[0].text, "write 'heals-after: 3 s'"));
     scenario_release(&s);
 }
 
@@ -489,9 +489,9 @@ static void TagsAreNamesAndChangeNothing(void **state)
     support_refused_more("tags: nightly\n",
                          "tags must be a list such as [nightly, s3], found a single value");
     support_refused_more("tags: [a b]\n",
-                         "a tag must be letters, digits, '-' and '_', at most 63, found 'a b'");
+                         "a tag must have at most 63 letters, digits, '-' and '_', found 'a b'");
     support_refused_more("tags: [{a: b}]\n",
-                         "a tag must be letters, digits, '-' and '_', at most 63, found a map");
+                         "a tag must have at most 63 letters, digits, '-' and '_', found a map");
 }
 
 int main(int argc, char **argv)

@@ -86,7 +86,7 @@ static void WrongPathsAreErrors(void **state)
     (void)state;
     check_refused("cluster.worker=5", "unknown key 'worker'; did you mean 'workers'?");
     check_refused("job.stages.scna.parallelism=5",
-                  "nothing in 'stages' is called 'scna'; did you mean 'scan'?");
+                  "'stages' has no item named 'scna'; did you mean 'scan'?");
     check_refused("faults.2.at=5 s", "no item 2; 'faults' has 2");
     check_refused("seed.low=5", "seed must be an integer, found a map");
 }
@@ -107,8 +107,8 @@ static void WrongValuesAreErrors(void **state)
     check_refused("cluster.deploy={exponential: {mean: 1}}",
                   "'1' has no unit; expected a duration such as '30 s' (units ns us ms s min h d)");
     check_refused("base=x.yaml", "'base' cannot be set here; change the file");
-    check_refused("config={a: b}", "name one key: config.KEY=VALUE");
-    check_refused("name.x=1", "'name' is a single value; nothing is below it");
+    check_refused("config={a: b}", "specify one key: config.KEY=VALUE");
+    check_refused("name.x=1", "'name' is a single value and has no keys");
 }
 
 // A message about an option shows the option, with a caret below the value.

@@ -88,9 +88,11 @@ static void NumbersAreThoseOfTheirCountry(void **state)
     VALUES("a,t_s\nx,1.234\ny,\"1,234.5\"\n", "t_s", 1234, 1234500);
     VALUES("a,t_s\nx,98.50000000000001\n", "t_s", 98500);
     VALUES("a,t\nx,2 min\ny,30\xc2\xa0sec\n", "t", 120000, 30000);
-    check_refused("a;t_s\nx;1,234\ny;2,345\n", "t_s", "may be a fraction or thousands");
-    check_refused("a,t_s\nx,\"1,234\"\n", "t_s", "may be a fraction or thousands");
-    check_refused("a;t_s\nx;12,5\ny;13.5\n", "t_s", "has its decimals behind a '.'");
+    check_refused("a;t_s\nx;1,234\ny;2,345\n", "t_s", "is ambiguous between a fraction and "
+                                                      "thousands; remove the separator, or add a");
+    check_refused("a,t_s\nx,\"1,234\"\n", "t_s", "is ambiguous between a fraction and thousands; "
+                                                 "remove the separator, or add a");
+    check_refused("a;t_s\nx;12,5\ny;13.5\n", "t_s", "uses the decimal separator '.'");
 }
 
 static void TotalsAreNoValues(void **state)

@@ -2,7 +2,7 @@
 version: 1
 base: daly.yaml
 name: segments-mtbf-15min
-about: The job of Daly's model; the master fails every 15 min.
+about: The job of Daly's model; the JobManager fails every 15 min.
 # By itself with the segments of Daly's optimum; those of 2 h would hardly ever end.
 job:
   stages:

@@ -2,6 +2,6 @@
 version: 1
 base: daly.yaml
 name: segments-mtbf-6h
-about: The job of Daly's model; the master fails every 6 h.
+about: The job of Daly's model; the JobManager fails every 6 h.
 faults:
   - {every: {exponential: {mean: 6 h}}, kill: master}

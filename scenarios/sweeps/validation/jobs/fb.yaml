@@ -3,7 +3,7 @@
 # An event is 3337 bytes here, as in Flink, so a buffer of n * 3337 b holds n of them.
 version: 1
 name: poisson-buffer
-about: Finishes are a Poisson process of 100 a second; how many wait in a write buffer of n at a crash?
+about: Subtasks finish as a Poisson process at 100 per second. How many are in a write buffer of size n at a crash?
 profile: flink-1.20
 config:
   execution.batch.job-recovery.enabled: true

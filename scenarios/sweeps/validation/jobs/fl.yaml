@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: poisson-flush
-about: Finishes are a Poisson process of 10 a second; how many wait for the flush at a crash?
+about: Subtasks finish as a Poisson process at 10 per second. How many are not yet flushed at a crash?
 profile: flink-1.20
 config:
   execution.batch.job-recovery.enabled: true

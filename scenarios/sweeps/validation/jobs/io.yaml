@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: poisson-requests
-about: Finishes are a Poisson process of one in 2 s; what do their flushes cost in an hour?
+about: Subtasks finish as a Poisson process, one per 2 s. What do their flushes cost per hour?
 profile: flink-1.20
 config:
   execution.batch.job-recovery.enabled: true

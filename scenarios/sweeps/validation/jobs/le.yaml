@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: lease-runs-out
-about: A leader dies at a random phase of its lease; how long until another one leads?
+about: A leader crashes at a random point of its lease. How long does the election take?
 profile: flink-1.20
 preset: kubernetes-standby
 config:

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: workers-come-back
-about: A hundred workers come back after an exponential time of 5 s each; how long is the wait?
+about: 100 TaskManagers reconnect after an exponential time with a mean of 5 s. How long is the wait?
 profile: flink-1.20
 config:
   execution.batch.job-recovery.enabled: true

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 1
 name: poisson-snapshots
-about: Finishes are a Poisson process of one in 10 s; how many lie behind the last recovery point?
+about: Subtasks finish as a Poisson process, one per 10 s. How many follow the last recovery point?
 profile: flink-1.20
 config:
   execution.batch.job-recovery.enabled: true

@@ -129,7 +129,7 @@ static void check_contains(int (*print)(FILE *), const char *word)
 static void ListsNameTheirThings(void **state)
 {
     (void)state;
-    check_contains(storage_text, "hdfs: A flush is an hflush");
+    check_contains(storage_text, "hdfs: A flush (hflush)");
     check_contains(presets_text, "standalone-zookeeper");
     check_contains(profiles_text, "hardened: ");
     check_contains(profiles_text,

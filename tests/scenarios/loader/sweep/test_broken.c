@@ -51,7 +51,7 @@ static void UnreadableSweepsAreMessages(void **state)
     memset(text, ' ', size);
     assert_i64(scenario_sweep_parse(&sweep, "large.yaml", text, size), SCENARIO_INVALID);
     assert_text(sweep.errors[0].text,
-                "'large.yaml' is larger than 16 MiB, the limit of such a file");
+                "'large.yaml' exceeds the size limit of 16 MiB");
     scenario_sweep_release(&sweep);
     free(text);
 }

@@ -203,9 +203,9 @@ static void AxesAndMessages(void **state)
         {"deploy < workers", "--where:1:10: 'workers' is an integer and cannot be compared with "
                              "deploy, a duration\n"},
         {"deploy == 'x", "--where:1:11: this quote is not closed\n"},
-        {"storage == 5", "--where:1:12: '5' is no value of storage, which has hdfs, s3\n"},
-        {"depoy == 5 s", "--where:1:1: no axis is called 'depoy'; there are deploy, workers, "
-                         "storage, output, factor; did you mean 'deploy'?\n"},
+        {"storage == 5", "--where:1:12: '5' is not a value of storage, which has hdfs, s3\n"},
+        {"depoy == 5 s", "--where:1:1: unknown axis 'depoy'; there are deploy, workers, storage, "
+                         "output, factor; did you mean 'deploy'?\n"},
         {"deploy == 5 s && workers == 3",
          "--where:1:15: expected an axis, a value, a comparison (== != < <= > >=), and, or, not or "
          "a parenthesis\n"},
