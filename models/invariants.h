@@ -103,12 +103,18 @@ void invariants_recovery_void(struct model_world *w);
 void invariants_recovered(struct model_world *w);
 // After each step, before its actions are carried out (L5, R6, S2, S9, S11, W3, W5).
 void invariants_update(struct model_world *w, const struct recoup_update *update);
+// Just before invariants_update, with the event of the step (N1, W2).
+void invariants_event(struct model_world *w, const struct recoup_event *event,
+                      const struct recoup_update *update);
 // Before an I/O operation is issued (R4, R10, S12, S13, S15).
 void invariants_io(struct model_world *w, const struct recoup_action *action, uint32_t incarnation);
 // The same of a master that is cut off (R10, S12).
 struct model_zombie;
 void invariants_zombie_io(struct model_world *w, const struct recoup_action *action,
                           struct model_zombie *zombie);
+// An operation of a master that is cut off has ended (R10).
+void invariants_zombie_io_done(struct model_world *w, const struct recoup_event *event,
+                               struct model_zombie *zombie);
 // A master that is cut off resets subtasks, and may remove their records (S1).
 void invariants_zombie_reset(struct model_world *w, const struct recoup_action *action,
                              uint32_t incarnation);

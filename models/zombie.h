@@ -39,6 +39,7 @@ struct model_zombie {
     uint64_t timer;
     int64_t thaws_ns; // end of a freeze that began before it was cut off; its timer waits for it
     bool told; // R10 has been reported about it
+    bool saw_successor; // a listing has shown it a file of a later master
     struct model_storage_operation operation;
     int64_t wakes_ns; // it hangs until then; 0: it never did, and no report reaches it
     bool heard;       // its operation ended while it hung: `ended` says how

@@ -34,6 +34,7 @@ struct invariant_taking {
     uint32_t incarnation; // whose decision it was
     uint32_t event;       // last event that this incarnation had accepted by then
     uint32_t how;         // enum invariant_how
+    uint32_t rerun_event; // its last event when it ran the subtask again, 0: it has not
 };
 
 struct invariant_incarnation {
@@ -48,6 +49,8 @@ struct invariant_incarnation {
     bool recovered;
     bool failed;
     bool told; // that records of the log are lost
+    bool has_snapshot;
+    int64_t snapshot_ns; // time of its last snapshot
 };
 
 struct model_invariant_private {
@@ -58,6 +61,7 @@ struct model_invariant_private {
     struct sim_chunks incarnations;
     uint64_t takings_first; // of the present incarnation's recovery
     uint32_t *slots;        // by slot: the last attempt to start there, until it is seen ended
+    uint32_t *lost_by;      // by worker: the master that lost it after its last report, 0: none
     uint32_t *parallelism;  // by stage: with which attempts of it last started
     uint8_t *stage_recovered; // W4, at the end: 0 not looked up, 1 no subtask recovered, 2 some
     uint32_t *cursor;       // by edge: the producer that is looked at next
@@ -172,6 +176,11 @@ void invariants_check_release(struct model_world *w, const struct recoup_partiti
 void invariants_check_missing(struct model_world *w, const struct recoup_range *range);
 void invariants_check_retention(struct model_world *w); // W1
 void invariants_check_leaks(struct model_world *w);     // W4
+
+// snapshots.c
+// N1, after the step that reported a finish of `stage`.
+void invariants_check_snapshot(struct model_world *w, uint32_t stage,
+                               const struct recoup_update *update);
 
 // invariants_store.c
 void invariants_check_store(struct model_world *w); // S16, at the end

@@ -146,6 +146,7 @@ int invariants_init(struct model_world *w)
     SIM_ASSERT(config->cluster.workers <= UINT32_MAX / config->cluster.slots);
     own->held = array_of(w, w->n_subtasks, MODEL_NONE);
     own->slots = array_of(w, config->cluster.workers * config->cluster.slots, MODEL_NONE);
+    own->lost_by = array_of(w, config->cluster.workers, 0);
     own->parallelism = array_of(w, config->n_stages, 0);
     own->stage_recovered = world_alloc(w, config->n_stages, 1);
     own->limits = array_of(w, config->n_stages, 0);
@@ -317,6 +318,19 @@ static const char *phantom_hazard(const struct model_world *w)
     return w->invariants.own->phantom != NULL ? w->invariants.own->phantom : "";
 }
 
+// A master records a reset before it runs the subtask again, whatever its policies.
+static void note_rerun(struct model_world *w, uint32_t attempt)
+{
+    uint32_t index = invariant_shadow_of(w, attempt)->taking;
+    struct invariant_taking *taking =
+        index != 0 ? sim_chunks_at(&w->invariants.own->takings, index - 1) : NULL;
+
+    if (taking != NULL && taking->incarnation == w->master.incarnation &&
+        taking->rerun_event == 0) {
+        taking->rerun_event = (uint32_t)invariant_incarnation_of(w, taking->incarnation)->accepted;
+    }
+}
+
 // T9: whoever runs again was taken back, for a reason.
 static void check_rerun(struct model_world *w, uint32_t attempt)
 {
@@ -329,6 +343,7 @@ static void check_rerun(struct model_world *w, uint32_t attempt)
         return;
     }
     SIM_ASSERT(before < w->n_attempts);
+    note_rerun(w, before);
     if (before == held) {
         invariants_report(w, "T9", phantom_hazard(w),
                           "%s[%u] runs again (attempt %u) although attempt %u is held as finished",

@@ -211,6 +211,7 @@ enum phantom {
     PHANTOM_ZOMBIE,
     PHANTOM_RECOVERY,
     PHANTOM_RUNNING,
+    PHANTOM_RERUN,
     PHANTOM_UNPROTECTED,
     PHANTOMS
 };
@@ -278,7 +279,14 @@ static enum phantom phantom_of(struct model_world *w, uint32_t attempt)
     if (!contradicted(w, taking)) {
         return PHANTOM_NONE;
     }
-    return taking->how == INVARIANT_RUNNING ? PHANTOM_RUNNING : PHANTOM_RECOVERY;
+    if (taking->how != INVARIANT_RUNNING) {
+        return PHANTOM_RECOVERY;
+    }
+    // H21 only delays the record of a reset: it precedes every event after the restart.
+    return taking->rerun_event != 0 && comparable(w) &&
+                   reference_readable_event(w, taking->incarnation) > taking->rerun_event
+               ? PHANTOM_RERUN
+               : PHANTOM_RUNNING;
 }
 
 static void check_history(struct model_world *w)
@@ -311,6 +319,10 @@ static void check_history(struct model_world *w)
                  "are finished by records written after a successor of their master read the log");
     note_phantom(w, &tallies[PHANTOM_RUNNING], "T9", "H21",
                  "are finished again although an earlier master had reset them");
+    if (tallies[PHANTOM_RERUN].n > 0) {
+        note_phantom(w, &tallies[PHANTOM_RERUN], "T9", lost_hazard(w),
+                     "are finished again although the log continues after their restart");
+    }
     note_phantom(w, &tallies[PHANTOM_UNPROTECTED], "R1", "H2",
                  "are finished again although they were reset while recording was off");
 }

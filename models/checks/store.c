@@ -161,6 +161,27 @@ static void check_track(struct model_world *w, const struct recoup_partition *pa
     }
 }
 
+// W2, W5: a recovered partition is on the worker that produced and reported it.
+static void check_location(struct model_world *w, const struct recoup_partition *partition)
+{
+    uint32_t attempt = (uint32_t)partition->attempt;
+    const struct model_attempt *a = world_attempt(w, attempt);
+    bool is_reported =
+        w->master.running || invariant_shadow_of(w, attempt)->reported == w->master.incarnation;
+
+    if (partition->worker != a->worker || !is_reported) {
+        invariants_report(w, "W5", NULL,
+                          "master %u tracks attempt %u of %s[%u] on worker %u, which has not "
+                          "reported it",
+                          w->master.incarnation, attempt, invariant_stage_name(w, a->gid),
+                          partition->subtask, partition->worker);
+    } else if (w->invariants.own->lost_by[a->worker] == w->master.incarnation) {
+        invariants_report(w, "W2", NULL, "master %u tracks attempt %u of %s[%u] on lost worker %u",
+                          w->master.incarnation, attempt, invariant_stage_name(w, a->gid),
+                          partition->subtask, a->worker);
+    }
+}
+
 static void check_partitions(struct model_world *w, const struct recoup_action *action)
 {
     struct invariant_consumed consumed = {.stage = MODEL_NONE};
@@ -174,6 +195,7 @@ static void check_partitions(struct model_world *w, const struct recoup_action *
                               (uint32_t)partition->attempt);
         } else if (action->type == RECOUP_ACTION_TRACK) {
             check_track(w, partition);
+            check_location(w, partition);
         } else {
             invariants_check_release(w, partition, &consumed);
         }
@@ -306,6 +328,23 @@ static void check_waiting(struct model_world *w, const struct recoup_update *upd
         own->idle_since_ns = w->now_ns;
     }
     SIM_ASSERT(own->idle_since_ns <= w->now_ns);
+}
+
+void invariants_event(struct model_world *w, const struct recoup_event *event,
+                      const struct recoup_update *update)
+{
+    if (!w->invariants.on || !invariants_reserve(w)) {
+        return;
+    }
+    if (event->type == RECOUP_EVENT_SUBTASK_FINISHED) {
+        invariants_check_snapshot(w, event->subtask_finished.stage, update);
+    } else if (event->type == RECOUP_EVENT_WORKER_LOST) {
+        SIM_ASSERT(event->worker_lost.worker < w->config->cluster.workers);
+        w->invariants.own->lost_by[event->worker_lost.worker] = w->master.incarnation;
+    } else if (event->type == RECOUP_EVENT_WORKER_REPORT) {
+        SIM_ASSERT(event->worker_report.worker < w->config->cluster.workers);
+        w->invariants.own->lost_by[event->worker_report.worker] = 0;
+    }
 }
 
 void invariants_update(struct model_world *w, const struct recoup_update *update)
@@ -452,11 +491,31 @@ void invariants_zombie_io(struct model_world *w, const struct recoup_action *act
         invariants_report(w, "S12", "", "master %u writes to file %s, whose epoch is not its own",
                           zombie->incarnation, action->io.file);
     }
+    if (fencing && zombie->saw_successor &&
+        (action->type == RECOUP_ACTION_CREATE || action->type == RECOUP_ACTION_REMOVE)) {
+        invariants_report(w, "R10", "",
+                          "master %u creates or removes file %s after listing a successor's file",
+                          zombie->incarnation, action->io.file);
+    }
     if (!fencing && w->master.started && !zombie->told) {
         zombie->told = true;
         invariants_report(w, "R10", "H16",
                           "master %u writes to file %s of the store, and master %u leads",
                           zombie->incarnation, action->io.file, w->master.incarnation);
+    }
+}
+
+void invariants_zombie_io_done(struct model_world *w, const struct recoup_event *event,
+                               struct model_zombie *zombie)
+{
+    for (uint32_t i = 0; w->invariants.on && event->io.error == 0 && i < event->io.n_names; i++) {
+        uint64_t epoch = 0;
+        uint64_t index = 0;
+
+        if (reference_file_name(w, event->io.names[i], &epoch, &index) &&
+            epoch > zombie->incarnation) {
+            zombie->saw_successor = true;
+        }
     }
 }
 

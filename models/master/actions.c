@@ -374,6 +374,7 @@ uint64_t master_step(struct model_world *w, const struct recoup_event *event)
     }
     m->stepping = true;
     m->step_event = (uint32_t)update.event;
+    invariants_event(w, event, &update);
     invariants_update(w, &update);
     for (uint32_t i = 0; i < update.n_actions; i++)
         master_action(w, &update.actions[i]);

@@ -328,6 +328,7 @@ void zombie_io(struct model_world *w, uint32_t incarnation, const struct recoup_
 
     SIM_ASSERT(event->type == RECOUP_EVENT_IO);
     SIM_ASSERT(z != NULL);
+    invariants_zombie_io_done(w, event, z);
     if (w->now_ns < z->wakes_ns) {
         SIM_ASSERT(!z->heard && event->io.data == NULL);
         z->heard = true;

@@ -654,6 +654,24 @@ static void R2_T9_R1_phantoms(void **state)
     phantom(RECOUP_PROFILE_HARDENED, INVARIANT_RUNNING, "T9", NULL);
 }
 
+static void T9_H21_explains_no_reset_that_is_missing_after_the_restart(void **state)
+{
+    struct oracle o;
+    struct invariant_taking *taking;
+
+    (void)state;
+    begin_waiting(&o, RECOUP_PROFILE_FLINK_1_20);
+    invariants_attempt_reset(o.w, 0);
+    taking = sim_chunks_at(&o.w->invariants.own->takings, 0);
+    *taking = (struct invariant_taking){
+        .incarnation = 1, .event = 1, .how = INVARIANT_RUNNING, .rerun_event = 1};
+    mark(&o, 0, 0);
+    mark(&o, 1, 1);
+    invariants_replayed(o.w);
+    found(&o, "T9", 1);
+    oracle_end(&o);
+}
+
 // The same log recovered once more gives the same state: no phantom as long as nothing follows it.
 static void the_same_log_again_is_no_phantom(void **state)
 {
@@ -715,11 +733,80 @@ static void W3_W5_partitions_are_released_or_adopted_wrongly(void **state)
     step_update(&o, &action);
     assert_u64(o.w->invariants.total, 0);
     partition.attempt = UINT64_C(1) << 32 | 1;
+    partition.worker = world_attempt(o.w, 1)->worker;
     step_update(&o, &action);
     found(&o, "W5", 1);
     partition.attempt = UINT64_C(1) << 32 | 1000;
     step_update(&o, &action);
     found(&o, "W5", 1);
+    oracle_end(&o);
+}
+
+static void W2_W5_a_partition_is_tracked_where_it_is_not(void **state)
+{
+    struct recoup_partition partition = {0, 0, UINT64_C(1) << 32, 1024, 0};
+    struct recoup_action track = {.type = RECOUP_ACTION_TRACK, .partitions = {&partition, 1}};
+    struct recoup_event lost = {.type = RECOUP_EVENT_WORKER_LOST};
+    struct recoup_event report = {.type = RECOUP_EVENT_WORKER_REPORT};
+    struct recoup_update empty = {0};
+    struct oracle o;
+
+    (void)state;
+    begin_waiting(&o, RECOUP_PROFILE_FLINK_1_20);
+    step_update(&o, &track);
+    found(&o, "W5", 1); // not reported yet
+    invariants_worker_report(o.w, 0, &partition, 1);
+    invariants_event(o.w, &lost, &empty);
+    step_update(&o, &track);
+    found(&o, "W2", 1);
+    invariants_event(o.w, &report, &empty);
+    step_update(&o, &track);
+    assert_u64(o.w->invariants.total, 0);
+    partition.worker = 1;
+    step_update(&o, &track);
+    found(&o, "W5", 1);
+    oracle_end(&o);
+}
+
+static void N1_a_snapshot_is_skipped_or_early(void **state)
+{
+    struct recoup_event finish = {.type = RECOUP_EVENT_SUBTASK_FINISHED};
+    struct recoup_action take = {.type = RECOUP_ACTION_TAKE_SNAPSHOT};
+    struct recoup_update with = {&take, 1, 0}, without = {0};
+    struct oracle o;
+
+    (void)state;
+    begin(&o, RECOUP_PROFILE_FLINK_1_20, 1500 * MILLI);
+    o.test.config.options.snapshot_min_pause_ns = 60 * SECOND;
+    invariants_event(o.w, &finish, &without); // stage 0 is complete
+    found(&o, "N1", 1);
+    invariants_event(o.w, &finish, &with);
+    finish.subtask_finished.stage = 1;
+    invariants_event(o.w, &finish, &without);
+    assert_u64(o.w->invariants.total, 0);
+    invariants_event(o.w, &finish, &with);
+    found(&o, "N1", 1);
+    oracle_end(&o);
+}
+
+static void R10_a_zombie_ignores_its_successor(void **state)
+{
+    const char *names[] = {"events.0000000000000001.000000", "events.0000000000000002.000000"};
+    struct recoup_event listing = {.type = RECOUP_EVENT_IO, .io = {.names = names, .n_names = 1}};
+    struct recoup_action create = {.type = RECOUP_ACTION_CREATE,
+                                   .io = {.file = "events.0000000000000001.000001"}};
+    struct model_zombie zombie = {.incarnation = 1};
+    struct oracle o;
+
+    (void)state;
+    begin_waiting(&o, RECOUP_PROFILE_HARDENED);
+    invariants_zombie_io_done(o.w, &listing, &zombie);
+    invariants_zombie_io(o.w, &create, &zombie);
+    assert_u64(o.w->invariants.total, 0);
+    listing.io.n_names = 2;
+    invariants_zombie_io_done(o.w, &listing, &zombie);
+    invariants_zombie_io(o.w, &create, &zombie);
+    found(&o, "R10", 1);
     oracle_end(&o);
 }
 
@@ -865,9 +952,13 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(R5_a_freeze_extends_the_wait_only_by_its_length),
     cmocka_unit_test(R1_a_finish_counts_behind_the_last_point),
     cmocka_unit_test(R2_T9_R1_phantoms),
+    cmocka_unit_test(T9_H21_explains_no_reset_that_is_missing_after_the_restart),
     cmocka_unit_test(the_same_log_again_is_no_phantom),
     cmocka_unit_test(R5_R7_T6_R1_recovered_wrongly),
     cmocka_unit_test(W3_W5_partitions_are_released_or_adopted_wrongly),
+    cmocka_unit_test(W2_W5_a_partition_is_tracked_where_it_is_not),
+    cmocka_unit_test(N1_a_snapshot_is_skipped_or_early),
+    cmocka_unit_test(R10_a_zombie_ignores_its_successor),
     cmocka_unit_test(W3_a_reported_output_counts_as_missing),
     cmocka_unit_test(W1_workers_drop_what_they_promised_to_keep),
     cmocka_unit_test(W4_outputs_are_left_behind),
