@@ -45,6 +45,9 @@ add_test(NAME cli.statistical COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_statistical.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
 add_test(NAME cli.config_layers COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_config_layers.py $<TARGET_FILE:recoup>)
+add_test(NAME cli.fuzz_patches_apply COMMAND Python3::Interpreter
+    ${PROJECT_SOURCE_DIR}/scripts/fuzz-planted --check)
+set_tests_properties(cli.fuzz_patches_apply PROPERTIES SKIP_RETURN_CODE 77)
 # Seeded campaigns of `recoup fuzz`, and the files that they write.
 add_test(NAME cli.fuzz COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_fuzz.py $<TARGET_FILE:recoup>

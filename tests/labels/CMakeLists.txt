@@ -8,7 +8,7 @@ set(source_tests
     "lint\\..*" tidy.files docs.links
     ".*\\.finds_planted_sins" scenarios.schema install.old_sqlite_is_refused
     campaign.script_fails_when_it_should validation.targets_fail_when_they_should
-    flink.fails_when_it_should)
+    flink.fails_when_it_should cli.fuzz_patches_apply)
 # These start first, roughly longest first, so that no core idles at the end of a run.
 set(slow_tests
     lint.c docs.commands "packages\\..*" play.page install.release_of_gcc validation.targets
