@@ -282,8 +282,10 @@ static enum phantom phantom_of(struct model_world *w, uint32_t attempt)
     if (taking->how != INVARIANT_RUNNING) {
         return PHANTOM_RECOVERY;
     }
-    // H21 only delays the record of a reset: it precedes every event after the restart.
+    // H21 only delays the record of a reset: it precedes every event after the restart, unless
+    // recording stopped in between.
     return taking->rerun_event != 0 && comparable(w) &&
+                   !invariant_incarnation_of(w, taking->incarnation)->lost &&
                    reference_readable_event(w, taking->incarnation) > taking->rerun_event
                ? PHANTOM_RERUN
                : PHANTOM_RUNNING;
@@ -320,7 +322,10 @@ static void check_history(struct model_world *w)
     note_phantom(w, &tallies[PHANTOM_RUNNING], "T9", "H21",
                  "are finished again although an earlier master had reset them");
     if (tallies[PHANTOM_RERUN].n > 0) {
-        note_phantom(w, &tallies[PHANTOM_RERUN], "T9", lost_hazard(w),
+        // A power loss can destroy the record of the reset and leave later files intact.
+        bool is_hole = storage_is_damaged(w) && invariants_hazard_active(w, "H9");
+
+        note_phantom(w, &tallies[PHANTOM_RERUN], "T9", is_hole ? "H9" : lost_hazard(w),
                      "are finished again although the log continues after their restart");
     }
     note_phantom(w, &tallies[PHANTOM_UNPROTECTED], "R1", "H2",

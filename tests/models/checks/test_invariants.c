@@ -669,6 +669,14 @@ static void T9_H21_explains_no_reset_that_is_missing_after_the_restart(void **st
     mark(&o, 1, 1);
     invariants_replayed(o.w);
     found(&o, "T9", 1);
+    o.w->storage.is_damaged = true;
+    invariant_shadow_change(o.w, 0)->taking = 1;
+    invariants_replayed(o.w);
+    assert_string_equal(oracle_hazard(&o, "T9"), "H9");
+    invariant_incarnation_of(o.w, 1)->lost = true;
+    invariant_shadow_change(o.w, 0)->taking = 1;
+    invariants_replayed(o.w);
+    assert_string_equal(oracle_hazard(&o, "T9"), "H21");
     oracle_end(&o);
 }
 
