@@ -70,7 +70,6 @@ struct model_invariant_private {
     bool gap_seen;       // a replay ended at a missing file
     const char *phantom; // hazard of the first phantom of the run
     bool wiping;         // a master has begun to remove the log (H11)
-    bool overwritten;    // without fencing, two masters have used one file name (H16)
     bool adopting;       // the update at hand adopts: its hook looks at what it tracks
     bool stage_only;     // a stage was restarted without what had consumed it (H29)
 

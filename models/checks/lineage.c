@@ -33,6 +33,10 @@ const char *invariant_mixing_hazard(const struct model_world *w)
     if (own->phantom != NULL) {
         return own->phantom;
     }
+    // A replaced file takes events from the middle of the log, so consumers outlive producers.
+    if (w->zombies.replaced && invariants_hazard_active(w, "H16")) {
+        return "H16";
+    }
     return own->stage_only ? "H29" : "";
 }
 

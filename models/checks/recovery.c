@@ -83,7 +83,7 @@ static const char *lost_hazard(const struct model_world *w)
     if (w->invariants.reference->gap) {
         return "H12";
     }
-    if (w->invariants.own->overwritten && invariants_hazard_active(w, "H16")) {
+    if (w->zombies.replaced && invariants_hazard_active(w, "H16")) {
         return "H16";
     }
     // A master died while it removed a log that it could not read: what it left is a shorter log.

@@ -563,7 +563,6 @@ void invariants_name_taken(struct model_world *w, uint32_t incarnation,
         return;
     }
     SIM_ASSERT(taken->name[0] != '\0');
-    w->invariants.own->overwritten = true;
     invariants_report(w, "S12", "H16", "masters %u and %u both want file %s", taken->incarnation,
                       incarnation, taken->name);
 }

@@ -595,12 +595,11 @@ static uint64_t shown(const struct model_world *w, const struct model_file *file
 bool storage_file_hidden(const struct model_world *w, uint32_t file)
 {
     const struct model_file *found = w->storage.files[file];
-    // An object that replaces a listed one is read without having been listed itself.
-    bool seen = found->listed == w->storage.view || found->reader == w->storage.view;
 
     SIM_ASSERT(file < w->storage.n_files);
     return w->storage.view != 0 && (found->incarnation == w->storage.view ||
-                                    (found->incarnation <= w->zombies.newest && !seen));
+                                    (found->incarnation <= w->zombies.newest &&
+                                     found->listed != w->storage.view));
 }
 
 uint32_t storage_file_writer(const struct model_world *w, uint32_t file)

@@ -70,6 +70,16 @@ class CombinedFaults(unittest.TestCase):
         self.assertEqual({hazard for _, hazard in
                           self.violations("woken-master-replaces-listed-file")}, {"H16"})
 
+    def test_woken_master_replaces_read_file(self):
+        self.assertIn(("S12", "H16"), self.violations("woken-master-replaces-read-file"))
+
+    def test_replaced_file_loses_producer(self):
+        self.assertIn(("T10", "H16"), self.violations("replaced-file-loses-producer"))
+
+    def test_lost_reset_records(self):
+        self.assertIn(("T9", "H9"), self.violations("power-loss-takes-reset"))
+        self.assertIn("T9", dict(self.violations("write-error-takes-reset")))
+
     def test_only_resets_after_recovery(self):
         self.assertLessEqual({("R2", "H19"), ("T10", "H19")},
                              self.violations("only-resets-after-recovery"))

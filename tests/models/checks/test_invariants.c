@@ -571,7 +571,7 @@ static void S1_a_shared_file_name_excuses_nothing_with_fencing(void **state)
 
     (void)state;
     begin_waiting(&o, RECOUP_PROFILE_HARDENED);
-    o.w->invariants.own->overwritten = true;
+    o.w->zombies.replaced = true;
     replay_without_a_record(&o);
     assert_u64(oracle_found(&o, "S1"), 1);
     assert_null(oracle_hazard(&o, "S1"));
