@@ -17,56 +17,69 @@ struct kind_row {
 #define OTHER MODEL_ENTITY_OTHER
 
 static const struct kind_row kinds[MODEL_EVENT_KINDS] = {
-    [MODEL_EVENT_FAULT] = {"FAULT", "a fault strikes", OTHER},
-    [MODEL_EVENT_GRACE_END] = {"GRACE_END", "a terminated process's grace is over", OTHER},
-    [MODEL_EVENT_ATTEMPT_START] = {"ATTEMPT_START", "the attempt starts on its worker", ATTEMPT},
-    [MODEL_EVENT_ATTEMPT_END] = {"ATTEMPT_END", "the attempt finishes on its worker", ATTEMPT},
-    [MODEL_EVENT_FAILURE_REPORT] = {"FAILURE_REPORT", "the master learns that the attempt failed",
+    [MODEL_EVENT_FAULT] = {"FAULT", "a fault is injected", OTHER},
+    [MODEL_EVENT_GRACE_END] = {"GRACE_END", "the grace period of a terminated process ends", OTHER},
+    [MODEL_EVENT_ATTEMPT_START] = {"ATTEMPT_START", "the attempt starts on its TaskManager",
+                                                    ATTEMPT},
+    [MODEL_EVENT_ATTEMPT_END] = {"ATTEMPT_END", "the attempt finishes on its TaskManager", ATTEMPT},
+    [MODEL_EVENT_FAILURE_REPORT] = {"FAILURE_REPORT", "the JobManager learns that the attempt "
+                                                      "failed",
                                     ATTEMPT},
-    [MODEL_EVENT_FINISH_REPORT] = {"FINISH_REPORT", "the master learns that the attempt finished",
+    [MODEL_EVENT_FINISH_REPORT] = {"FINISH_REPORT", "the JobManager learns that the attempt "
+                                                    "finished",
                                    ATTEMPT},
-    [MODEL_EVENT_IO_DONE] = {"IO_DONE", "an operation of the event store completes", OTHER},
-    [MODEL_EVENT_MASTER_TIMER] = {"MASTER_TIMER", "the timer of the recovery code is due", OTHER},
+    [MODEL_EVENT_IO_DONE] = {"IO_DONE", "a storage operation completes", OTHER},
+    [MODEL_EVENT_MASTER_TIMER] = {"MASTER_TIMER", "a timer of the recovery code expires", OTHER},
     [MODEL_EVENT_SNAPSHOT_DONE] = {"SNAPSHOT_DONE", "a coordinator delivers its snapshot", OTHER},
     [MODEL_EVENT_CANCELED] = {"CANCELED", "every attempt of a reset is cancelled", OTHER},
     [MODEL_EVENT_PUBLISHED] = {"PUBLISHED", "the job's output is published", OTHER},
-    [MODEL_EVENT_RESTART_DELAY] = {"RESTART_DELAY", "the back-off of a reset is over", OTHER},
-    [MODEL_EVENT_LEADERSHIP_LOST] = {"LEADERSHIP_LOST", "the old leader's claim is gone", OTHER},
-    [MODEL_EVENT_WORKERS_TOLD] = {"WORKERS_TOLD", "the workers learn that there is no leader",
+    [MODEL_EVENT_RESTART_DELAY] = {"RESTART_DELAY", "the restart delay ends", OTHER},
+    [MODEL_EVENT_LEADERSHIP_LOST] = {"LEADERSHIP_LOST", "the old leader's lease or session expires",
+                                                        OTHER},
+    [MODEL_EVENT_WORKERS_TOLD] = {"WORKERS_TOLD", "the TaskManagers learn that there is no leader",
                                   OTHER},
     [MODEL_EVENT_LEADERSHIP_GRANTED] = {"LEADERSHIP_GRANTED", "a contender becomes the leader",
                                         OTHER},
-    [MODEL_EVENT_MASTER_START] = {"MASTER_START", "the new master has loaded the job", OTHER},
-    [MODEL_EVENT_WORKER_REGISTER] = {"WORKER_REGISTER", "a registration reaches the master",
+    [MODEL_EVENT_MASTER_START] = {"MASTER_START", "the new JobManager has loaded the job", OTHER},
+    [MODEL_EVENT_WORKER_REGISTER] = {"WORKER_REGISTER", "a registration reaches the JobManager",
                                      WORKER},
-    [MODEL_EVENT_WORKER_ASKED] = {"WORKER_ASKED", "the worker is asked for its partitions", WORKER},
-    [MODEL_EVENT_WORKER_REPORT] = {"WORKER_REPORT", "the worker's answer reaches the master",
+    [MODEL_EVENT_WORKER_ASKED] = {"WORKER_ASKED", "the TaskManager is asked for its partitions",
+                                                  WORKER},
+    [MODEL_EVENT_WORKER_REPORT] = {"WORKER_REPORT", "the TaskManager's report reaches the "
+                                                    "JobManager",
                                    WORKER},
-    [MODEL_EVENT_WORKER_NOTICE] = {"WORKER_NOTICE", "the worker notices that its master is gone",
+    [MODEL_EVENT_WORKER_NOTICE] = {"WORKER_NOTICE", "the TaskManager notices that its JobManager "
+                                                    "is lost",
                                    WORKER},
-    [MODEL_EVENT_WORKER_SLOTS_READY] = {"WORKER_SLOTS_READY", "slots asked for anew are offered",
+    [MODEL_EVENT_WORKER_SLOTS_READY] = {"WORKER_SLOTS_READY", "newly requested slots are offered",
                                         WORKER},
-    [MODEL_EVENT_WORKER_RETENTION] = {"WORKER_RETENTION", "the worker drops orphaned partitions",
+    [MODEL_EVENT_WORKER_RETENTION] = {"WORKER_RETENTION", "the TaskManager releases orphaned "
+                                                          "partitions",
                                       WORKER},
-    [MODEL_EVENT_WORKER_CANCEL] = {"WORKER_CANCEL", "the worker is told to cancel the attempt",
+    [MODEL_EVENT_WORKER_CANCEL] = {"WORKER_CANCEL", "the TaskManager is told to cancel the attempt",
                                    ATTEMPT},
-    [MODEL_EVENT_MASTER_GOODBYE] = {"MASTER_GOODBYE", "the end of its master reaches the worker",
+    [MODEL_EVENT_MASTER_GOODBYE] = {"MASTER_GOODBYE", "the JobManager's disconnect reaches the "
+                                                      "TaskManager",
                                     WORKER},
-    [MODEL_EVENT_WORKER_GOODBYE] = {"WORKER_GOODBYE", "the end of a worker reaches its master",
+    [MODEL_EVENT_WORKER_GOODBYE] = {"WORKER_GOODBYE", "a TaskManager's disconnect reaches the "
+                                                      "JobManager",
                                     WORKER},
-    [MODEL_EVENT_WORKER_BACK] = {"WORKER_BACK", "a killed worker is back", WORKER},
-    [MODEL_EVENT_WORKER_DEAD_NOTICED] = {"WORKER_DEAD_NOTICED", "the master notices a dead worker",
+    [MODEL_EVENT_WORKER_BACK] = {"WORKER_BACK", "a killed TaskManager is replaced", WORKER},
+    [MODEL_EVENT_WORKER_DEAD_NOTICED] = {"WORKER_DEAD_NOTICED", "the JobManager notices a lost "
+                                                                "TaskManager",
                                          WORKER},
-    [MODEL_EVENT_STOP_AT] = {"STOP_AT", "the run's limit of virtual time is reached", OTHER},
-    [MODEL_EVENT_ZOMBIE_TIMER] = {"ZOMBIE_TIMER", "a timer of a master that is cut off", OTHER},
-    [MODEL_EVENT_ZOMBIE_END] = {"ZOMBIE_END", "a master notices that it leads no more", OTHER},
-    [MODEL_EVENT_SPLIT_REQUEST] = {"SPLIT_REQUEST", "the attempt asks for its next split", ATTEMPT},
-    [MODEL_EVENT_THAW] = {"THAW", "a frozen worker goes on", WORKER},
-    [MODEL_EVENT_STEPS_DOWN] = {"STEPS_DOWN", "a master that cannot renew its claim steps down",
+    [MODEL_EVENT_STOP_AT] = {"STOP_AT", "the run reaches its time limit", OTHER},
+    [MODEL_EVENT_ZOMBIE_TIMER] = {"ZOMBIE_TIMER", "a timer of a deposed JobManager expires", OTHER},
+    [MODEL_EVENT_ZOMBIE_END] = {"ZOMBIE_END", "a JobManager notices that it has lost leadership",
+                                              OTHER},
+    [MODEL_EVENT_SPLIT_REQUEST] = {"SPLIT_REQUEST", "the attempt requests its next split", ATTEMPT},
+    [MODEL_EVENT_THAW] = {"THAW", "a frozen TaskManager resumes", WORKER},
+    [MODEL_EVENT_STEPS_DOWN] = {"STEPS_DOWN", "a JobManager that cannot renew its lease steps down",
                                 OTHER},
-    [MODEL_EVENT_MASTER_WAKES] = {"MASTER_WAKES", "a master wakes up that leads no more", OTHER},
-    [MODEL_EVENT_SAVE] = {"SAVE", "the run is saved", OTHER},
-    [MODEL_EVENT_INPUT_MISSING] = {"INPUT_MISSING", "the attempt gives up asking for an input",
+    [MODEL_EVENT_MASTER_WAKES] = {"MASTER_WAKES", "a deposed JobManager resumes after a freeze",
+                                                  OTHER},
+    [MODEL_EVENT_SAVE] = {"SAVE", "the simulation state is saved", OTHER},
+    [MODEL_EVENT_INPUT_MISSING] = {"INPUT_MISSING", "the attempt's request for an input times out",
                                    ATTEMPT},
 };
 
@@ -83,7 +96,7 @@ const char *model_event_meaning(uint32_t kind)
 {
     SIM_ASSERT(kinds[MODEL_EVENT_STOP_AT].meaning != NULL);
     if (kind >= MODEL_EVENT_KINDS)
-        return "an event of a kind that this build does not know";
+        return "an unknown type of event";
     SIM_ASSERT(kinds[kind].meaning != NULL);
     return kinds[kind].meaning;
 }

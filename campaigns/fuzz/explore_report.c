@@ -106,7 +106,8 @@ static void add_windows(const struct timeline *t, uint32_t crashes, uint8_t outc
 static void add_findings(const struct explore *e, struct results_page *page)
 {
     struct hazard_context context = hazard_context_of_scenario(e->scenario);
-    results_text_add(page->text, e->n_findings > 0 ? "\nFindings\n" : "\nNo findings.\n");
+    results_text_add(page->text, e->n_findings > 0 ? "\nFindings\n" : "\nNo invariant was "
+                                                                      "violated.\n");
     for (uint32_t i = 0; i < e->n_findings; i++) {
         const struct explore_finding *finding = &e->findings[i];
         const char *number = finding->failure.hazard;
@@ -152,9 +153,9 @@ void explore_report(const struct explore *e, const struct results_style *style,
     }
     results_page_paragraph(&page, "", 0, RESULTS_PLAIN, &words);
     for (uint32_t crashes = 1; crashes <= e->depth; crashes++) {
-        results_text_add(text, crashes == 1 ? "\nOne crash, by its time\n"
-                                            : "\nA second crash during the recovery, by the time "
-                                              "of the first\n");
+        results_text_add(text, crashes == 1 ? "\nOutcome of one crash, by its time\n"
+                                            : "\nOutcome of a second crash during the recovery, by "
+                                              "the time of the first\n");
         for (int outcome = MODEL_OUTCOME_FINISHED + 1; outcome < MODEL_OUTCOME_COUNT; outcome++) {
             add_windows(&t, crashes, (uint8_t)outcome, text);
         }

@@ -22,7 +22,7 @@ static void add_heading(const struct fuzz_group *group, struct results_page *pag
                             group->hazard->title);
     } else {
         results_text_add(&words, is_known ? group->failure.hazard
-                                          : "UNEXPLAINED: no known hazard accounts for these");
+                                          : "UNEXPLAINED: these failures match no known issue");
     }
     results_page_line(page);
     results_page_paragraph(page, "", 0, is_known ? RESULTS_YELLOW : RESULTS_RED, &words);
@@ -111,8 +111,8 @@ void fuzz_report(const struct fuzz *fuzz, const struct results_style *style,
                         plural(fuzz->runs), fuzz->seed);
     results_outcomes_describe(&fuzz->outcomes, &words);
     results_text_add(&words, fuzz->outcomes.bad > 0
-                                 ? "; this includes outcomes that the configuration prescribes, "
-                                   "which are not findings."
+                                 ? "; this includes failures that the configuration prescribes, "
+                                   "which are not listed."
                                  : ".");
     if (fuzz->runs_incomplete > 0) {
         results_text_format(&words,

@@ -184,7 +184,7 @@ void fuzz_verdict_receive(const struct campaign_outcome *outcome, struct fuzz_ve
         add_failure(verdict, FUZZ_ABORT, NULL, "");
         find_site(outcome->errors, failure);
         (void)snprintf(failure->message, sizeof(failure->message), "the simulator %s %d%s%s",
-                       outcome->signal != 0 ? "dies of signal" : "exits with code",
+                       outcome->signal != 0 ? "is killed by signal" : "exits with code",
                        outcome->signal != 0 ? outcome->signal : outcome->exit_code,
                        failure->site[0] != '\0' ? " at " : "", failure->site);
     }

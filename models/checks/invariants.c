@@ -277,13 +277,14 @@ static void check_slot(struct model_world *w, uint32_t attempt)
     SIM_ASSERT(a->slot < w->config->cluster.slots);
     if (other != NULL && before != attempt && runs(other)) {
         invariants_report(w, "W6", NULL,
-                          "attempt %u starts in slot %u of worker %u while attempt %u still runs "
-                          "there",
+                          "attempt %u starts in slot %u of TaskManager %u while attempt %u still "
+                          "runs there",
                           attempt, a->slot, a->worker, before);
     }
     if (!w->workers.list[a->worker].alive || w->workers.slot_attempt[slot] != attempt) {
         invariants_report(w, "W6", NULL,
-                          "attempt %u starts in slot %u of worker %u, which it does not occupy",
+                          "attempt %u starts in slot %u of TaskManager %u, which it does not "
+                          "occupy",
                           attempt, a->slot, a->worker);
     }
     w->invariants.own->slots[slot] = attempt;
@@ -346,11 +347,11 @@ static void check_rerun(struct model_world *w, uint32_t attempt)
     note_rerun(w, before);
     if (before == held) {
         invariants_report(w, "T9", phantom_hazard(w),
-                          "%s[%u] runs again (attempt %u) although attempt %u is held as finished",
+                          "%s[%u] runs again (attempt %u) although attempt %u counts as finished",
                           invariant_stage_name(w, gid), invariant_index(w, gid), attempt, before);
     } else if (world_attempt(w, before)->cause == MODEL_CAUSE_COUNT) {
         invariants_report(w, "T9", phantom_hazard(w),
-                          "%s[%u] runs again (attempt %u), and attempt %u was lost for no cause",
+                          "%s[%u] runs again (attempt %u), but attempt %u has no cause of loss",
                           invariant_stage_name(w, gid), invariant_index(w, gid), attempt, before);
     }
 }
@@ -382,7 +383,7 @@ static void check_finish(struct model_world *w, uint32_t attempt)
     SIM_ASSERT(a->incarnation > 0);
     if (held != MODEL_NONE) {
         invariants_report(w, "T1", phantom_hazard(w),
-                          "%s[%u] finishes with attempt %u while attempt %u is held as finished",
+                          "%s[%u] finishes with attempt %u while attempt %u counts as finished",
                           invariant_stage_name(w, a->gid), invariant_index(w, a->gid), attempt,
                           held);
     }
@@ -392,7 +393,7 @@ static void check_finish(struct model_world *w, uint32_t attempt)
     }
     if (a->incarnation != w->master.incarnation) {
         invariants_report(w, "R9", NULL,
-                          "master %u accepts the finish of attempt %u, which master %u started",
+                          "JobManager %u accepts attempt %u, which JobManager %u started",
                           w->master.incarnation, attempt, a->incarnation);
     }
     a->checks |= INVARIANT_FINISHED;
@@ -419,7 +420,7 @@ void invariants_attempt_finished(struct model_world *w, uint32_t attempt)
     check_finish(w, attempt);
     if (*invariant_lineage(w, attempt) != invariant_inputs_lineage(w, a->stage, a->gid)) {
         invariants_report(w, "T4", invariant_mixing_hazard(w),
-                          "%s[%u]: an input was taken back or made again while attempt %u ran",
+                          "%s[%u]: an input was reset or produced again while attempt %u ran",
                           invariant_stage_name(w, a->gid), invariant_index(w, a->gid), attempt);
     }
     held = invariant_held(w, a->gid);
@@ -441,8 +442,8 @@ void invariants_attempt_adopted(struct model_world *w, uint32_t attempt, uint32_
     }
     if (invariant_held(w, a->gid) != MODEL_NONE || (a->checks & INVARIANT_FINISHED) == 0) {
         invariants_report(w, "T1", phantom_hazard(w),
-                          "%s[%u] is finished again by attempt %u, which never finished, or while "
-                          "another is held",
+                          "%s[%u] is restored with attempt %u, which never finished or competes "
+                          "with another attempt",
                           invariant_stage_name(w, a->gid), invariant_index(w, a->gid), attempt);
         return;
     }
@@ -466,8 +467,7 @@ void invariants_check_adopted(struct model_world *w, uint32_t attempt)
     SIM_ASSERT(invariant_held(w, gid) != MODEL_NONE);
     if (*invariant_lineage(w, attempt) != invariant_inputs_lineage(w, a->stage, gid)) {
         invariants_report(w, "T4", invariant_mixing_hazard(w),
-                          "%s[%u] is finished again by attempt %u, which consumed other attempts "
-                          "than those held",
+                          "%s[%u] is restored with attempt %u, whose inputs have been replaced",
                           invariant_stage_name(w, gid), invariant_index(w, gid), attempt);
     }
 }
@@ -557,8 +557,8 @@ static void check_hang(struct model_world *w, const struct model_result *result)
     }
     hazard = hang_hazard(w, &initialized, &unfinished);
     invariants_report(w, sim_queue_count(&w->queue) == 0 ? "L4" : "L1", hazard,
-                      "the job hangs: %u of %u stages are initialized, %u of their subtasks are "
-                      "not finished, nothing runs and workers wait",
+                      "the job hangs with %u of %u stages initialized; their unfinished subtasks: "
+                      "%u; nothing is running",
                       initialized, w->config->n_stages, unfinished);
 }
 

@@ -109,7 +109,7 @@ static void check_input(struct model_world *w, uint32_t attempt, uint32_t produc
                           invariant_stage_name(w, producer), invariant_index(w, producer));
     } else if (world_attempt(w, held)->partition != MODEL_PARTITION_HELD) {
         invariants_report(w, "T3", NULL,
-                          "%s[%u] starts (attempt %u) although the output of %s[%u] is gone",
+                          "%s[%u] starts (attempt %u) although the partition of %s[%u] is gone",
                           invariant_stage_name(w, a->gid), invariant_index(w, a->gid), attempt,
                           invariant_stage_name(w, producer), invariant_index(w, producer));
     }
@@ -197,10 +197,11 @@ static void check_stage(struct model_world *w, uint32_t s)
     if (bad > 0) {
         SIM_ASSERT(first_bad != MODEL_NONE);
         invariants_report(w, "T10", invariant_mixing_hazard(w),
-                          "%u subtasks of stage %s consumed other attempts than those held at the "
-                          "end; the first is %s[%u], attempt %u",
-                          bad, w->config->stages[s].name, w->config->stages[s].name,
-                          first_bad - stage->gid_first, invariant_held(w, first_bad));
+                          "%u subtask%s of stage %s read inputs that were later replaced; the "
+                          "first is %s[%u], attempt %u",
+                          bad, bad == 1 ? "" : "s", w->config->stages[s].name,
+                          w->config->stages[s].name, first_bad - stage->gid_first,
+                          invariant_held(w, first_bad));
     }
 }
 
@@ -242,14 +243,14 @@ static void check_splits(struct model_world *w, const struct model_coordinator_s
     SIM_ASSERT(counts[0] + counts[1] + counts[2] == coordinator->splits);
     if (counts[0] > 0) {
         invariants_report(w, "T10", invariant_mixing_hazard(w),
-                          "%u of %u splits of source %s were read by no held attempt; the first is "
+                          "%u of %u splits of source %s are missing from the result; the first is "
                           "split %u",
                           counts[0], coordinator->splits,
                           w->config->stages[coordinator->stage].name, first[0]);
     }
     if (counts[2] > 0) {
         invariants_report(w, "T10", invariant_mixing_hazard(w),
-                          "%u of %u splits of source %s were read by several held attempts; the "
+                          "%u of %u splits of source %s are in the result more than once; the "
                           "first is split %u",
                           counts[2], coordinator->splits,
                           w->config->stages[coordinator->stage].name, first[2]);

@@ -36,9 +36,10 @@ static void tally_report(struct model_world *w, const struct tally *tally, const
         return;
     }
     SIM_ASSERT(tally->gid < w->n_subtasks);
-    invariants_report(w, invariant, prefer, "master %u: %u subtasks %s; the first is %s[%u]%s%d",
-                      w->master.incarnation, tally->n, what, invariant_stage_name(w, tally->gid),
-                      invariant_index(w, tally->gid),
+    invariants_report(w, invariant, prefer, "JobManager %u: %u subtask%s %s; the first is "
+                                            "%s[%u]%s%d",
+                      w->master.incarnation, tally->n, tally->n == 1 ? "" : "s", what,
+                      invariant_stage_name(w, tally->gid), invariant_index(w, tally->gid),
                       tally->attempt != MODEL_NONE ? ", attempt " : ", no attempt ",
                       tally->attempt != MODEL_NONE ? (int)tally->attempt : -1);
 }
@@ -125,14 +126,14 @@ static void check_readable(struct model_world *w)
         }
     }
     tally_report(w, &lost, "S1", lost_hazard(w),
-                 "were acknowledged as durable, and their records are gone");
+                 "acknowledged as durable but missing from the log");
     // A master that refuses the log has said more than that.
     if (!invariant_incarnation_of(w, w->master.incarnation)->told) {
         tally_report(w, &lost, "S5", lost_hazard(w),
-                     "were acknowledged as durable, and nobody is told that they are lost");
+                     "acknowledged as durable and then lost without a report");
     }
     // They run again, while later finishes that consumed their first attempts may still count.
-    note_phantom(w, &hole, "S2", "H9", "are missing in the log before later events of one master");
+    note_phantom(w, &hole, "S2", "H9", "missing from the middle of a JobManager's log");
     SIM_ASSERT(lost.n <= w->n_subtasks);
 }
 
@@ -161,7 +162,7 @@ static void check_cover(struct model_world *w)
         }
     }
     note_phantom(w, &bare, "R1", "H20",
-                 "count as finished, and the snapshot that covered them was forgotten");
+                 "restored without the covering snapshot");
     SIM_ASSERT(bare.n <= w->n_subtasks);
 }
 
@@ -190,17 +191,17 @@ static void check_reference(struct model_world *w)
             }
         }
     }
-    note_phantom(w, &order, "R1", "H20", "count as finished behind the last recovery point");
+    note_phantom(w, &order, "R1", "H20", "restored from after the last recovery point");
     // Divergence: the policies are those of the reference model, too, so they explain nothing.
     if (more.n + other.n > 0) {
         const struct tally *first = more.n > 0 ? &more : &other;
 
         invariants_report(w, "S3", "",
-                          "divergence: master %u replays %u subtasks otherwise than the reference "
-                          "model; the first is %s[%u], attempt %u, which is %s",
+                          "JobManager %u and the reference model disagree about %u of the "
+                          "subtasks; the first is %s[%u], attempt %u, which is %s",
                           w->master.incarnation, more.n + other.n,
                           invariant_stage_name(w, first->gid), invariant_index(w, first->gid),
-                          first->attempt, more.n > 0 ? "held" : "forgotten");
+                          first->attempt, more.n > 0 ? "restored" : "not restored");
     }
 }
 
@@ -311,25 +312,25 @@ static void check_history(struct model_world *w)
             tally_add(&tallies[phantom_of(w, is)], gid, is);
         }
     }
-    tally_report(w, &invented, "S2", "", "are finished by attempts that never finished");
+    tally_report(w, &invented, "S2", "", "restored from an attempt that never finished");
     // A log that was taken for shorter than it is may come to light again.
     note_phantom(w, &tallies[PHANTOM_RECOVERY], "R2", w->invariants.own->gap_seen ? "H12" : "H19",
-                 "are finished again that an earlier recovery had taken back");
+                 "restored despite a reset by an earlier recovery");
     // Or the successor went on before it had said durably how much of the log counts.
     note_phantom(w, &tallies[PHANTOM_ZOMBIE], "S12",
                  invariants_hazard_active(w, "H16") ? "H16" : "H19",
-                 "are finished by records written after a successor of their master read the log");
+                 "restored from a deposed JobManager's late writes");
     note_phantom(w, &tallies[PHANTOM_RUNNING], "T9", "H21",
-                 "are finished again although an earlier master had reset them");
+                 "restored despite a reset by an earlier JobManager");
     if (tallies[PHANTOM_RERUN].n > 0) {
         // A power loss can destroy the record of the reset and leave later files intact.
         bool is_hole = storage_is_damaged(w) && invariants_hazard_active(w, "H9");
 
         note_phantom(w, &tallies[PHANTOM_RERUN], "T9", is_hole ? "H9" : lost_hazard(w),
-                     "are finished again although the log continues after their restart");
+                     "restored although the log continues after the restart");
     }
     note_phantom(w, &tallies[PHANTOM_UNPROTECTED], "R1", "H2",
-                 "are finished again although they were reset while recording was off");
+                 "restored despite a reset while logging was off");
 }
 
 // The shadow state follows the replay.
@@ -368,13 +369,13 @@ void invariants_replayed(struct model_world *w)
         check_cover(w);
     } else if (comparable(w)) {
         invariants_report(w, "S3", "",
-                          "divergence: master %u replays a log that the reference model refuses",
+                          "JobManager %u replays a log that the reference model rejects",
                           w->master.incarnation);
     }
     if (comparable(w) && w->invariants.reference->gap) {
         w->invariants.own->gap_seen = true;
         invariants_report(w, "S13", "H12",
-                          "master %u reads a log in which a file is missing as if it ended there",
+                          "JobManager %u treats a missing file as the end of the log",
                           w->master.incarnation);
     }
     check_history(w);
@@ -412,7 +413,7 @@ static void check_clean_start(struct model_world *w)
         }
     }
     SIM_ASSERT(kept.n <= w->n_subtasks);
-    tally_report(w, &kept, "R7", "", "are finished although the job starts over");
+    tally_report(w, &kept, "R7", "", "restored although the job restarts from the beginning");
 }
 
 // R1: the library and the world agree on who is finished.
@@ -436,7 +437,7 @@ static void check_agreement(struct model_world *w)
         }
     }
     SIM_ASSERT(differ.n <= w->n_subtasks);
-    tally_report(w, &differ, "R1", "", "are held otherwise by the library and by the world");
+    tally_report(w, &differ, "R1", "", "in different states in the library and the simulation");
 }
 
 // R5: the wait for workers is bounded by its timeout, or by how long a worker may be unaware.
@@ -456,7 +457,8 @@ static void check_wait(struct model_world *w)
     waited_ns = w->outage.failovers[w->outage.n_failovers - 1].phase_ns[MODEL_PHASE_WAIT_WORKERS];
     SIM_ASSERT(waited_ns >= 0);
     if (waited_ns - w->master.frozen_ns > limit_ns) { // no timer fires in a frozen process
-        invariants_report(w, "R5", NULL, "master %u waited %lld ns for workers, %lld are allowed",
+        invariants_report(w, "R5", NULL, "JobManager %u waited %lld ns for TaskManagers, but the "
+                                         "limit is %lld ns",
                           w->master.incarnation, (long long)waited_ns, (long long)limit_ns);
     }
 }
@@ -475,8 +477,8 @@ static void check_acceptance(struct model_world *w)
     SIM_ASSERT(waited_ns >= 0);
     if (waited_ns - w->master.frozen_ns > limit_ns) { // no timer fires in a frozen process
         invariants_report(w, "R5", NULL,
-                          "master %u waited %lld ns for its first records to be durable, %lld are "
-                          "allowed",
+                          "JobManager %u waited %lld ns for its first records to be durable, but "
+                          "the limit is %lld ns",
                           w->master.incarnation, (long long)waited_ns, (long long)limit_ns);
     }
 }
@@ -519,7 +521,7 @@ void invariants_recovered(struct model_world *w)
     check_parallelism(w);
     invariants_check_retention(w);
     if (incarnation->recovered) {
-        invariants_report(w, "R6", NULL, "master %u reports that it recovered for the second time",
+        invariants_report(w, "R6", NULL, "JobManager %u reports a second recovery",
                           w->master.incarnation);
     }
     incarnation->recovered = true;

@@ -28,18 +28,19 @@ void invariants_durable(struct model_world *w, uint32_t incarnation, uint64_t ev
         bool cached = w->config->storage.durable_at == RECOUP_DURABLE_AT_SYNC;
 
         invariants_report(w, "S1", cached ? "H5" : "",
-                          "master %u takes event %llu for durable, and the store keeps them up to "
-                          "%llu",
+                          "JobManager %u treats event %llu as durable, but the storage has events "
+                          "only up to %llu",
                           incarnation, (unsigned long long)event, (unsigned long long)kept);
     }
     if (event < own->acked) {
         invariants_report(w, "S10", NULL,
-                          "master %u: the durable event goes back from %llu to %llu", incarnation,
+                          "JobManager %u: the last durable event decreases from %llu to %llu",
+                          incarnation,
                           (unsigned long long)own->acked, (unsigned long long)event);
     }
     if (own->lost && event > own->lost_at) {
         invariants_report(w, "S11", NULL,
-                          "master %u: event %llu is durable although recording stopped at event "
+                          "JobManager %u: event %llu is durable although logging stopped at event "
                           "%llu",
                           incarnation, (unsigned long long)event, (unsigned long long)own->lost_at);
     }
@@ -89,8 +90,7 @@ static void protection_ends(struct model_world *w, const struct recoup_action *a
     own->lost_at = own->accepted;
     if (w->config->options.policy[RECOUP_POLICY_ON_ERROR] == 0) {
         invariants_report(w, "S11", hazard,
-                          "master %u records nothing more from event %llu on (%s), and nobody is "
-                          "told",
+                          "JobManager %u silently stops logging after event %llu (%s)",
                           w->master.incarnation, (unsigned long long)own->lost_at,
                           recoup_error_name(action->protection_lost.error));
     }
@@ -123,7 +123,7 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
 
     SIM_ASSERT(w->master.incarnation > 0);
     if (own->failed || own->recovered) {
-        invariants_report(w, "R6", "H25", "master %u reports a failed recovery after it had %s",
+        invariants_report(w, "R6", "H25", "JobManager %u reports a failed recovery after it had %s",
                           w->master.incarnation, own->recovered ? "recovered" : "failed already");
     }
     // S7: only an operation that fails can make a log unreadable, or a power loss under policies
@@ -132,7 +132,7 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
         (action->recovery_failed.error == RECOUP_EGAP ? !file_error_fired(w)
                                                       : !store_error_fired(w))) {
         invariants_report(w, "S7", refusal_hazard(w, action->recovery_failed.error),
-                          "master %u refuses the log that masters before it wrote (%s)",
+                          "JobManager %u rejects the log of its predecessors (%s)",
                           w->master.incarnation, recoup_error_name(action->recovery_failed.error));
     }
     own->failed = true;
@@ -155,7 +155,8 @@ static void check_track(struct model_world *w, const struct recoup_partition *pa
     }
     if (held != (uint32_t)partition->attempt) {
         invariants_report(w, "W5", NULL,
-                          "master %u adopts attempt %u of %s[%u], which is not the one it holds",
+                          "JobManager %u adopts attempt %u of %s[%u], which is not the finished "
+                          "attempt",
                           w->master.incarnation, (uint32_t)partition->attempt,
                           invariant_stage_name(w, gid), partition->subtask);
     }
@@ -171,12 +172,13 @@ static void check_location(struct model_world *w, const struct recoup_partition 
 
     if (partition->worker != a->worker || !is_reported) {
         invariants_report(w, "W5", NULL,
-                          "master %u tracks attempt %u of %s[%u] on worker %u, which has not "
-                          "reported it",
+                          "JobManager %u tracks attempt %u of %s[%u] on TaskManager %u, which has "
+                          "not reported it",
                           w->master.incarnation, attempt, invariant_stage_name(w, a->gid),
                           partition->subtask, partition->worker);
     } else if (w->invariants.own->lost_by[a->worker] == w->master.incarnation) {
-        invariants_report(w, "W2", NULL, "master %u tracks attempt %u of %s[%u] on lost worker %u",
+        invariants_report(w, "W2", NULL, "JobManager %u tracks attempt %u of %s[%u] on the lost "
+                                         "TaskManager %u",
                           w->master.incarnation, attempt, invariant_stage_name(w, a->gid),
                           partition->subtask, a->worker);
     }
@@ -191,7 +193,7 @@ static void check_partitions(struct model_world *w, const struct recoup_action *
         const struct recoup_partition *partition = &action->partitions.partitions[i];
 
         if ((uint32_t)partition->attempt >= w->n_attempts) {
-            invariants_report(w, "W5", NULL, "an action names attempt %u, which never was",
+            invariants_report(w, "W5", NULL, "an action refers to attempt %u, which does not exist",
                               (uint32_t)partition->attempt);
         } else if (action->type == RECOUP_ACTION_TRACK) {
             check_track(w, partition);
@@ -285,7 +287,7 @@ static void check_age(struct model_world *w)
     recoup_stats(w->master.job, &stats);
     SIM_ASSERT(stats.oldest_not_durable_ns >= 0);
     if (stats.bytes_waiting > WAITING_BYTES_MAX + RECOUP_EVENT_SIZE_MAX) {
-        invariants_report(w, "S8", NULL, "master %u lets %llu bytes wait to be written",
+        invariants_report(w, "S8", NULL, "JobManager %u has %llu bytes waiting to be written",
                           w->master.incarnation, (unsigned long long)stats.bytes_waiting);
     }
     if (w->config->storage.durable_at != RECOUP_DURABLE_AT_FLUSH || !stats.protected_now ||
@@ -297,8 +299,8 @@ static void check_age(struct model_world *w)
     due_ns = w->master.thaws_ns > due_ns ? w->master.thaws_ns : due_ns;
     if (w->now_ns > due_ns && own->idle_since_ns <= due_ns && !store_error_fired(w)) {
         invariants_report(w, "S9", "H14",
-                          "master %u: an event accepted at %lld ns is not durable at %lld ns, and "
-                          "the store was idle since %lld ns",
+                          "JobManager %u: an event accepted at %lld ns is not durable at %lld ns, "
+                          "although the storage has been idle since %lld ns",
                           w->master.incarnation, (long long)stats.oldest_not_durable_ns,
                           (long long)w->now_ns, (long long)own->idle_since_ns);
     }
@@ -357,7 +359,7 @@ void invariants_update(struct model_world *w, const struct recoup_update *update
     own = invariant_incarnation_of(w, w->master.incarnation);
     SIM_ASSERT(update->n_actions == 0 || update->actions != NULL);
     if (update->event != 0 && update->event <= own->accepted) {
-        invariants_report(w, "S2", "", "master %u gives number %llu after number %llu",
+        invariants_report(w, "S2", "", "JobManager %u assigns event number %llu after %llu",
                           w->master.incarnation, (unsigned long long)update->event,
                           (unsigned long long)own->accepted);
     } else if (update->event != 0) {
@@ -392,12 +394,13 @@ static void check_create(struct model_world *w, const char *name, uint32_t incar
     bool known = reference_file_name(w, name, &epoch, &index);
 
     if (!known || (w->config->options.policy[RECOUP_POLICY_FENCING] != 0 && epoch != incarnation)) {
-        invariants_report(w, "S15", NULL, "master %u creates file %s, which is no name of its log",
+        invariants_report(w, "S15", NULL, "JobManager %u creates file %s, which is not a valid log "
+                                          "file name",
                           incarnation, name);
     }
     if (known && own->file[0] != '\0' && own->file_incarnation == incarnation &&
         (index < own->file_index || (index == own->file_index && !own->file_failed))) {
-        invariants_report(w, "S13", "", "master %u creates file %s after file %s", incarnation,
+        invariants_report(w, "S13", "", "JobManager %u creates file %s after file %s", incarnation,
                           name, own->file);
     }
     SIM_ASSERT(strlen(name) < sizeof(own->file));
@@ -418,10 +421,11 @@ static void check_write(struct model_world *w, const struct recoup_action *actio
     SIM_ASSERT(action->type != RECOUP_ACTION_CREATE);
     SIM_ASSERT(action->type != RECOUP_ACTION_REMOVE);
     if (!own_file) {
-        invariants_report(w, "R4", NULL, "master %u writes to file %s, which is not its open file",
+        invariants_report(w, "R4", NULL, "JobManager %u writes to file %s, which is not its open "
+                                         "file",
                           incarnation, action->io.file);
     } else if (!own->file_open) {
-        invariants_report(w, "S15", NULL, "master %u writes to file %s after closing it",
+        invariants_report(w, "S15", NULL, "JobManager %u writes to file %s after closing it",
                           incarnation, action->io.file);
     }
     if (action->type == RECOUP_ACTION_APPEND) {
@@ -441,17 +445,19 @@ void invariants_io(struct model_world *w, const struct recoup_action *action, ui
     SIM_ASSERT(incarnation > 0);
     if (w->storage.operation.busy) {
         invariants_report(w, "S15", NULL,
-                          "master %u issues a second operation while one is under way",
+                          "JobManager %u starts a second operation while one is pending",
                           incarnation);
     }
     if (writes(action->type) && (!w->master.alive || incarnation != w->master.incarnation ||
                                  incarnation != w->election.incarnation)) {
-        invariants_report(w, "R10", "H16", "master %u writes to the store, and master %u leads",
+        invariants_report(w, "R10", "H16", "JobManager %u writes to the log while JobManager %u "
+                                           "leads",
                           incarnation, w->election.incarnation);
     }
     if (action->type == RECOUP_ACTION_SYNC && (w->config->storage.kind == MODEL_STORAGE_S3 ||
                                                w->config->storage.kind == MODEL_STORAGE_GCS)) {
-        invariants_report(w, "S15", NULL, "master %u syncs file %s on an object store", incarnation,
+        invariants_report(w, "S15", NULL, "JobManager %u syncs file %s on an object store",
+                                          incarnation,
                           action->io.file);
     }
     if (action->type == RECOUP_ACTION_REMOVE && w->master.job != NULL &&
@@ -488,19 +494,20 @@ void invariants_zombie_io(struct model_world *w, const struct recoup_action *act
     if (fencing && action->type != RECOUP_ACTION_REMOVE &&
         (!reference_file_name(w, action->io.file, &epoch, &index) ||
          epoch != zombie->incarnation)) {
-        invariants_report(w, "S12", "", "master %u writes to file %s, whose epoch is not its own",
+        invariants_report(w, "S12", "", "JobManager %u writes to file %s, which has another epoch",
                           zombie->incarnation, action->io.file);
     }
     if (fencing && zombie->saw_successor &&
         (action->type == RECOUP_ACTION_CREATE || action->type == RECOUP_ACTION_REMOVE)) {
         invariants_report(w, "R10", "",
-                          "master %u creates or removes file %s after listing a successor's file",
+                          "JobManager %u creates or removes file %s after listing a successor's "
+                          "file",
                           zombie->incarnation, action->io.file);
     }
     if (!fencing && w->master.started && !zombie->told) {
         zombie->told = true;
         invariants_report(w, "R10", "H16",
-                          "master %u writes to file %s of the store, and master %u leads",
+                          "JobManager %u writes to file %s while JobManager %u leads",
                           zombie->incarnation, action->io.file, w->master.incarnation);
     }
 }
@@ -563,7 +570,8 @@ void invariants_name_taken(struct model_world *w, uint32_t incarnation,
         return;
     }
     SIM_ASSERT(taken->name[0] != '\0');
-    invariants_report(w, "S12", "H16", "masters %u and %u both want file %s", taken->incarnation,
+    invariants_report(w, "S12", "H16", "JobManagers %u and %u both use the file name %s",
+                                       taken->incarnation,
                       incarnation, taken->name);
 }
 
@@ -608,7 +616,8 @@ void invariants_master_died(struct model_world *w, uint32_t incarnation)
     if (stats.events_durable > stats.events_accepted || stats.events_durable > own->acked) {
         invariants_report(
             w, "S10", NULL,
-            "master %u counts %llu durable events of %llu accepted, and reported %llu", incarnation,
+            "JobManager %u counts %llu durable events of %llu accepted, but reported %llu",
+            incarnation,
             (unsigned long long)stats.events_durable, (unsigned long long)stats.events_accepted,
             (unsigned long long)own->acked);
     }
@@ -624,11 +633,11 @@ void invariants_check_store(struct model_world *w)
     SIM_ASSERT(w->ended);
     if (appended != rest) {
         invariants_report(w, "S16", NULL,
-                          "%llu bytes were appended, and %llu are held, lost or removed",
+                          "%llu bytes were appended, but %llu are stored, lost or removed",
                           (unsigned long long)appended, (unsigned long long)rest);
     }
     if (appended > w->invariants.own->appended) {
-        invariants_report(w, "S16", NULL, "the store took %llu bytes, and %llu were written",
+        invariants_report(w, "S16", NULL, "the storage received %llu bytes, but %llu were written",
                           (unsigned long long)appended,
                           (unsigned long long)w->invariants.own->appended);
     }

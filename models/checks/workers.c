@@ -53,8 +53,8 @@ void invariants_check_missing(struct model_world *w, const struct recoup_range *
         if (held != MODEL_NONE && holds(w, held) &&
             invariant_shadow_of(w, held)->reported == w->master.incarnation) {
             invariants_report(w, "W3", "H33",
-                              "master %u takes %s[%u] back as missing, and worker %u has reported "
-                              "attempt %u in time",
+                              "JobManager %u resets %s[%u] as missing, although TaskManager %u "
+                              "reported attempt %u in time",
                               w->master.incarnation, invariant_stage_name(w, gid), i,
                               world_attempt(w, held)->worker, held);
         }
@@ -185,14 +185,14 @@ void invariants_check_release(struct model_world *w, const struct recoup_partiti
     }
     if (held && holds_it && !known->wholly && !consumed(w, a->gid)) {
         invariants_report(w, "W3", NULL,
-                          "the output of %s[%u] (attempt %u) is released before all its consumers "
-                          "are finished",
+                          "the partition of %s[%u] (attempt %u) is released before all its "
+                          "consumers have finished",
                           invariant_stage_name(w, a->gid), partition->subtask, attempt);
     } else if (!holds_it && still_wanted(w, attempt)) {
         // No other hazard of W3 excuses it.
         invariants_report(w, "W3", invariants_hazard_active(w, "H30") ? "H30" : "",
-                          "worker %u reports the output of %s[%u] late, and is told to drop it "
-                          "although nobody has begun to make it anew",
+                          "TaskManager %u reports the partition of %s[%u] late and must release "
+                          "it, although no rerun has started",
                           a->worker, invariant_stage_name(w, a->gid), partition->subtask);
     }
 }
@@ -244,8 +244,8 @@ void invariants_check_retention(struct model_world *w)
     if (n > 0) {
         SIM_ASSERT(first != MODEL_NONE);
         invariants_report(w, "W1", drop_hazard(w, first),
-                          "%u output%s dropped by workers that came back in time; the first is "
-                          "attempt %u on worker %u",
+                          "%u partition%s released by TaskManagers that reconnected in time; the "
+                          "first is attempt %u on TaskManager %u",
                           n, n == 1 ? " was" : "s were", first, world_attempt(w, first)->worker);
     }
 }
@@ -274,8 +274,8 @@ void invariants_worker_drops(struct model_world *w, uint32_t worker, const char 
     if (n > 0) {
         SIM_ASSERT(first != MODEL_NONE);
         invariants_report(w, "W1", hazard,
-                          "worker %u drops %u output%s that master %u counts on; the first is "
-                          "attempt %u of %s[%u]",
+                          "TaskManager %u releases %u partition%s that JobManager %u needs; the "
+                          "first is attempt %u of %s[%u]",
                           worker, n, n == 1 ? "" : "s", w->master.incarnation, first,
                           invariant_stage_name(w, world_attempt(w, first)->gid),
                           invariant_index(w, world_attempt(w, first)->gid));
@@ -416,8 +416,8 @@ void invariants_check_leaks(struct model_world *w)
     if (n > 0) {
         SIM_ASSERT(first != MODEL_NONE);
         invariants_report(w, "W4", prefer,
-                          "%u output%s left on workers at the job's end; the first is attempt %u "
-                          "of %s[%u] on worker %u",
+                          "%u partition%s left on TaskManagers at the job's end; the first is "
+                          "attempt %u of %s[%u] on TaskManager %u",
                           n, n == 1 ? " is" : "s are", first,
                           invariant_stage_name(w, world_attempt(w, first)->gid),
                           invariant_index(w, world_attempt(w, first)->gid),
