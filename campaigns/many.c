@@ -228,13 +228,13 @@ static char *failure_text(const struct campaign_outcome *outcome)
 
     if (outcome->end == CAMPAIGN_LIMITED) {
         (void)snprintf(text, sizeof(text),
-                       "the run needs more memory than a worker may take; try "
-                       "fewer (-j 1)");
+                       "the run exceeded the memory limit of one process; use fewer processes (-j "
+                       "1)");
     } else if (outcome->signal != 0) {
-        (void)snprintf(text, sizeof(text), "its process died of signal %d%s%.400s", outcome->signal,
-                       outcome->errors[0] != '\0' ? ": " : "", outcome->errors);
+        (void)snprintf(text, sizeof(text), "its process was killed by signal %d%s%.400s",
+                       outcome->signal, outcome->errors[0] != '\0' ? ": " : "", outcome->errors);
     } else {
-        (void)snprintf(text, sizeof(text), "its process left with exit code %d%s%.400s",
+        (void)snprintf(text, sizeof(text), "its process exited with code %d%s%.400s",
                        outcome->exit_code, outcome->errors[0] != '\0' ? ": " : "", outcome->errors);
     }
     return strdup(text);

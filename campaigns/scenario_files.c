@@ -234,7 +234,7 @@ static bool visit(struct campaign_files *files, struct level *levels, uint32_t *
     }
     if (lstat(path, &status) == 0 && S_ISDIR(status.st_mode)) {
         if (*depth == CAMPAIGN_DEPTH_MAX) {
-            bool failed = fail(files, path, "more than 32 folders in one another");
+            bool failed = fail(files, path, "folders are nested more than 32 levels deep");
 
             free(path);
             return failed;

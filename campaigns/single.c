@@ -47,11 +47,11 @@ enum campaign_single_status campaign_single_open(struct campaign_single *single)
 
         if (error == ENOTEMPTY) {
             single->print_message(
-                "%s: the folder is not empty; --store-out wants a new or an empty one",
+                "%s: the folder is not empty; --store-out requires a new or empty folder",
                 single->store_path);
             return CAMPAIGN_SINGLE_REJECTED;
         }
-        if (!succeeded(single, error, single->store_path, "the folder cannot be made")) {
+        if (!succeeded(single, error, single->store_path, "the folder cannot be created")) {
             return CAMPAIGN_SINGLE_SYSTEM_ERROR;
         }
         single->options.store_piece = results_store_export_piece;
@@ -124,7 +124,7 @@ enum campaign_single_status campaign_single_write(struct campaign_single *single
     bool trace = single->trace_path == NULL || write_trace(single);
     bool trail = single->trail_path == NULL || write_trail(single);
     bool store = succeeded(single, results_store_export_close(&single->store), single->store_path,
-                           "the event store could not be written");
+                           "the event log could not be written");
 
     if (single->database_path != NULL) {
         status = results_database_append(&single->database, &single->run, &execution);

@@ -18,26 +18,30 @@
 #define SEEDS_OF_MANY 20u // of each job of a folder
 
 static const struct cli_option advise_options[] = {
-    {"config", "FILE", CLI_TEXT, false, "Flink's configuration, in whatever file it is kept"},
+    {"config", "FILE", CLI_TEXT, false, "Flink configuration, in any format that lint reads"},
     CLI_OVERLAY_OPTION,
     {"job", "FILE", CLI_TEXT, false, "the same as JOB"},
-    {"jobs", "DIR", CLI_TEXT, false, "a folder of recorded jobs and scenarios, instead of one job"},
-    {"crashes", "RATE", CLI_TEXT, false, "with --jobs: 'each JobManager 0.2 a month'"},
+    {"jobs", "DIR", CLI_TEXT, false, "rank all recorded jobs and scenarios in this folder"},
+    {"crashes", "RATE", CLI_TEXT, false,
+     "with --jobs: crash rate, such as 'each JobManager 0.2 a "
+     "month'"},
     {"period", "TIME", CLI_TEXT, false,
-     "with --jobs: in which they ran once, as '7 days' (recorded)"},
-    {"db", "FILE", CLI_TEXT, false, "with --jobs: the SQLite file that takes the results (DIR.db)"},
+     "with --jobs: period that the jobs cover, such as '7 days' (as recorded)"},
+    {"db", "FILE", CLI_TEXT, false, "with --jobs: SQLite file for the results (DIR.db)"},
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
      "number of runs per failure type (40; with --jobs: 20)"},
-    {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
-    {"set", "PATH=VALUE", CLI_TEXT, true, "change one value of the job's scenario"},
+    {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value, such as cluster.workers=50"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
-     "worker processes (one per processor)"},
+     "number of processes (one per processor)"},
     {"no-tune", NULL, CLI_FLAG, false, "only fix known issues, which takes far fewer runs"},
-    {"drill", NULL, CLI_FLAG, false, "print the steps to try a crash on a staging cluster"},
-    {"show", "TOPIC", CLI_CHOICE("drain"), false, "drain: how to protect a job from node drains"},
-    {"format", "text|json", CLI_CHOICE("text|json"), false, "how the answer is printed (text)"},
+    {"drill", NULL, CLI_FLAG, false, "print the steps to test a crash on a staging cluster"},
+    {"show", "TOPIC", CLI_CHOICE("drain"), false,
+     "drain: show how to protect a job from node "
+     "drains"},
+    {"format", "text|json", CLI_CHOICE("text|json"), false, "output format (text)"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
-     "colours (auto; NO_COLOR counts)"},
+     "use colours (auto, which respects NO_COLOR)"},
 };
 
 struct advise_command {
@@ -77,12 +81,12 @@ static int check_fleet(const struct cli_arguments *arguments)
 
     for (size_t i = 0; !fleet && i < sizeof(options) / sizeof(options[0]); i++) {
         if (cli_arguments_value(arguments, options[i]) != NULL) {
-            cli_complain("--%s belongs to --jobs DIR, a folder of jobs", options[i]);
+            cli_complain("--%s requires --jobs DIR", options[i]);
             return CLI_USAGE;
         }
     }
     if (fleet && cli_arguments_value(arguments, "drill") != NULL) {
-        cli_complain("--drill is for one job; leave --jobs out");
+        cli_complain("--drill applies to one job and cannot be combined with --jobs");
         return CLI_USAGE;
     }
     return CLI_DONE;
@@ -95,16 +99,15 @@ static int check_job(const struct cli_arguments *arguments, const char *job)
     struct stat status;
 
     if (option != NULL && word != NULL) {
-        cli_complain("--job and %s are two jobs; name one", word);
+        cli_complain("both --job and %s name a job; specify only one", word);
         return CLI_USAGE;
     }
     if (job == NULL && cli_arguments_value(arguments, "config") == NULL) {
-        cli_complain("nothing to advise on: recoup advise --config FILE --job SCENARIO, or one of "
-                     "them");
+        cli_complain("specify a job, a configuration or both: recoup advise JOB --config FILE");
         return CLI_USAGE;
     }
     if (job != NULL && stat(job, &status) == 0 && S_ISDIR(status.st_mode)) {
-        cli_complain("%s is a folder: --jobs %s ranks all jobs in it", job, job);
+        cli_complain("%s is a folder; to rank the jobs in it, use --jobs %s", job, job);
         return CLI_USAGE;
     }
     return CLI_DONE;
@@ -170,7 +173,7 @@ static int advise_execute(const struct cli_program *program, const struct cli_ar
 const struct cli_command cli_advise = {
     .name = "advise",
     .usage = "[JOB] [--config FILE] [OPTION]...",
-    .summary = "Recommends configuration changes for a job.",
+    .summary = "Recommend configuration changes for a job",
     .about = "Simulates JobManager failures with the current configuration and with the fixes for "
              "its known issues, tunes job recovery as `recoup sweep JOB` does, and prints the "
              "options to paste. JOB is a scenario or a recorded job. FILE can be any format that "
@@ -187,8 +190,8 @@ const struct cli_command cli_advise = {
     .takes_shipped = true,
     .takes_scenario = true,
     .job = CLI_ADVISES_JOB,
-    .examples = "recoup advise tpcds/q72-defaults  # which options should change?\n"
-                "recoup advise --jobs jobs --config f.yaml --crashes 'each JobManager 1 a year'  "
-                "# which jobs lose most?\n",
+    .examples = "recoup advise my-job.yaml --config hdfs.yaml --no-tune  # fix the known issues\n"
+                "recoup advise nightly-etl.json  # also tune job recovery, for a recorded job\n"
+                "recoup advise --config deployment.yaml  # without a job\n",
     .execute = advise_execute,
 };

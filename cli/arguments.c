@@ -75,7 +75,7 @@ static void unknown_option(const struct cli_command *command, const char *name, 
     cli_nearest_offer(&nearest, "help");
     results_text_format(errors, "unknown option '--%s'", typed);
     if (strcmp(typed, "config") == 0 && option_find(command, "set", 3) < command->n_options) {
-        results_text_add(errors, "; Flink's configuration comes as --set config-file=FILE\n");
+        results_text_add(errors, "; to use a Flink configuration, add --set config-file=FILE\n");
     } else if (nearest.best != NULL) {
         results_text_format(errors, "; did you mean '--%s'?\n", nearest.best);
     } else {
@@ -100,8 +100,8 @@ static void option_add(struct cli_arguments *arguments, uint32_t index, const ch
     uint64_t number = 0;
 
     if (!option->repeats && already_given(arguments, index)) {
-        results_text_format(errors, "option '%s%s' is given twice; once is enough\n",
-                            dashes(option->name), option->name);
+        results_text_format(errors, "option '%s%s' can be given only once\n", dashes(option->name),
+                            option->name);
         return;
     }
     if (option->type.kind == CLI_TYPE_CHOICE && !is_choice(option->type.choices, value)) {
@@ -211,7 +211,7 @@ bool cli_arguments_parse(struct cli_arguments *arguments, const struct cli_comma
     memset(arguments, 0, sizeof(*arguments));
     arguments->command = command;
     if (argc < 0 || (uint32_t)argc > CLI_ARGUMENTS_MAX) {
-        results_text_format(errors, "more than %u arguments\n", CLI_ARGUMENTS_MAX);
+        results_text_format(errors, "too many arguments; the limit is %u\n", CLI_ARGUMENTS_MAX);
         return false;
     }
     arguments->words = calloc((size_t)argc + 1, sizeof(*arguments->words));

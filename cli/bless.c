@@ -17,17 +17,17 @@
 #include "util/shown.h"
 
 static const struct cli_option bless_options[] = {
-    {"why", "TEXT", CLI_TEXT, false, "the reason, one line; it is kept in the baseline"},
+    {"why", "TEXT", CLI_TEXT, false, "one-line reason, which is stored in the baseline"},
     {"runs", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
      "record a statistical baseline of N crashes; use 200"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
-     "processes for those runs (one per processor)"},
-    {"order-only", NULL, CLI_FLAG, false, "refuse where more than the order of events changed"},
+     "number of processes (one per processor)"},
+    {"order-only", NULL, CLI_FLAG, false, "reject any change except in the order of events"},
     {"dry-run", NULL, CLI_FLAG, false, "show what would change, and write nothing"},
-    {"name", "GLOB", CLI_TEXT, false, "only scenarios whose name or path matches"},
-    {"tag", "TAG", CLI_TEXT, false, "only scenarios with this tag"},
-    {"seed", "N", CLI_SEED, true, "a seed to cover (those covered, and the scenario's own)"},
-    {"baselines", "DIR", CLI_TEXT, false, "the folder of the baselines"},
+    {"name", "GLOB", CLI_TEXT, false, "select scenarios whose name or path matches"},
+    {"tag", "TAG", CLI_TEXT, false, "select scenarios with this tag"},
+    {"seed", "N", CLI_SEED, true, "seed to record (the recorded seeds and the scenario's own)"},
+    {"baselines", "DIR", CLI_TEXT, false, "folder of the baselines"},
 };
 
 struct bless_command {
@@ -50,13 +50,14 @@ static int read_seeds(struct bless_command *c)
             continue;
         }
         if (c->bless.n_seeds == SCENARIO_BASELINE_RUNS_MAX) {
-            cli_complain("--seed: a baseline covers %u seeds at most", SCENARIO_BASELINE_RUNS_MAX);
+            cli_complain("--seed: a baseline can record at most %u seeds",
+                         SCENARIO_BASELINE_RUNS_MAX);
             return CLI_USAGE;
         }
         c->seeds[c->bless.n_seeds] = given->number;
         for (uint32_t k = 0; k < c->bless.n_seeds; k++) {
             if (c->seeds[k] == c->seeds[c->bless.n_seeds]) {
-                cli_complain("--seed: %s is given twice; once is enough", given->value);
+                cli_complain("--seed: %s is given twice", given->value);
                 return CLI_USAGE;
             }
         }
@@ -87,7 +88,7 @@ static int read_options(struct bless_command *c)
         return CLI_USAGE;
     }
     if (c->bless.why == NULL && !c->bless.dry_run) {
-        cli_complain("no reason given: recoup bless PATH --why TEXT says why the change is right");
+        cli_complain("no reason given; add --why TEXT to record why the change is intended");
         return CLI_USAGE;
     }
     if (c->bless.why != NULL && !results_baseline_why_is_good(c->bless.why, &problem)) {
@@ -114,7 +115,8 @@ static int prepare(struct bless_command *c, const struct cli_program *program)
         return CLI_USAGE;
     }
     if (c->check.count == 0) {
-        cli_complain("no scenario is there; recoup check --help says which files are scenarios");
+        cli_complain("found no scenario; recoup check --help explains which files count as "
+                     "scenarios");
         return CLI_USAGE;
     }
     return CLI_DONE;
@@ -143,13 +145,13 @@ static int bless_item(struct bless_command *c, struct campaign_check_item *item)
         results_text_add(&text, "      out of memory\n");
     } else if (!item->loaded) {
         cli_complain_input(item->scenario.errors, item->scenario.n_errors, NULL);
-        results_text_add(&text, "      the file is no valid scenario\n");
+        results_text_add(&text, "      the file is not a valid scenario\n");
     } else if (!item->has_baseline && item->baseline.holder.n_errors > 0) {
         // Nothing is overwritten that somebody may want to mend.
         cli_complain_input(item->baseline.holder.errors, item->baseline.holder.n_errors, NULL);
         results_text_add(&text, "      ");
         results_shown(&text, item->baseline_path);
-        results_text_add(&text, " cannot be read; mend or remove it\n");
+        results_text_add(&text, " cannot be read; fix or remove it\n");
     } else {
         status = campaign_bless_one(&c->bless, item, &text);
         cli_many_close_line(&c->progress);
@@ -181,7 +183,7 @@ static int bless_all(struct bless_command *c)
         code = cli_worse(code, cli_signals_exit(&c->progress.signals));
     }
     results_text_init(&total);
-    results_text_format(&total, "%" PRIu32 " %s, %" PRIu32 " unchanged, %" PRIu32 " refused",
+    results_text_format(&total, "%" PRIu32 " %s, %" PRIu32 " unchanged, %" PRIu32 " rejected",
                         c->written, c->bless.dry_run ? "would be accepted" : "accepted",
                         c->unchanged, c->refused);
     if (c->failed > 0) {
@@ -220,18 +222,20 @@ static int bless_execute(const struct cli_program *program, const struct cli_arg
 const struct cli_command cli_bless = {
     .name = "bless",
     .usage = "PATH... --why TEXT [OPTION]...",
-    .summary = "Accepts what scenarios do now as their baselines.",
+    .summary = "Save the current results as baselines",
     .about =
-        "With --runs N, the baseline is statistical. It records N JobManager crashes spread over\n"
-        "the job, also if some of them fail it, and keeps N when it is updated. Use this form to\n"
-        "guard a Flink configuration. Otherwise the baseline records single runs exactly, and a\n"
-        "scenario that fails its expectations is refused.\n"
-        "Changes are shown first. Reasons, tolerances and leading comments are kept.\n"
-        "Exit code 1: a scenario was refused.\n\n",
+        "With --runs N, the baseline is statistical. It records N JobManager crashes spread over "
+        "the job, including any that fail the job. Later updates keep N. Use this form to guard a "
+        "Flink configuration.\n\n"
+        "Otherwise the baseline records single runs exactly, and a scenario that fails its "
+        "expectations is rejected with exit code 1.\n\n"
+        "Changes are shown first. Reasons, tolerances and leading comments are kept.\n\n",
     .options = bless_options,
     .n_options = sizeof(bless_options) / sizeof(bless_options[0]),
     .words_min = 1,
     .words_max = CLI_ARGUMENTS_MAX,
     .missing = "no path given: recoup bless PATH --why TEXT",
+    .examples = "recoup bless my-job.yaml --runs 200 --why 'first baseline'"
+                "  # record a statistical baseline\n",
     .execute = bless_execute,
 };

@@ -18,21 +18,20 @@
 #define WORKERS_MAX 4096u
 
 static const struct cli_option check_options[] = {
-    {"j", "N", CLI_NUMBER(1, WORKERS_MAX), false,
-     "worker processes (as many as there are processors)"},
-    {"name", "GLOB", CLI_TEXT, false, "only scenarios whose name or path matches"},
-    {"tag", "TAG", CLI_TEXT, false, "only scenarios with this tag"},
+    {"j", "N", CLI_NUMBER(1, WORKERS_MAX), false, "number of processes (one per processor)"},
+    {"name", "GLOB", CLI_TEXT, false, "select scenarios whose name or path matches"},
+    {"tag", "TAG", CLI_TEXT, false, "select scenarios with this tag"},
     {"changed-since", "DIR", CLI_TEXT, false,
-     "only what differs from the baselines in this folder"},
-    {"baselines", "DIR", CLI_TEXT, false, "the folder of the baselines"},
+     "run only scenarios that differ from the baselines in this folder"},
+    {"baselines", "DIR", CLI_TEXT, false, "folder of the baselines"},
     {"runs", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
      "require statistical baselines and repeat N of their runs"},
-    {"strict", NULL, CLI_FLAG, false, "every difference fails, and so does a missing baseline"},
-    {"format", "text|json", CLI_CHOICE("text|json"), false, "how the results are printed (text)"},
+    {"strict", NULL, CLI_FLAG, false, "fail on any difference and on a missing baseline"},
+    {"format", "text|json", CLI_CHOICE("text|json"), false, "output format (text)"},
     {"tap", NULL, CLI_FLAG, false, "print the results in the Test Anything Protocol"},
     {"junit", "FILE", CLI_TEXT, false, "also write the results as JUnit XML"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
-     "colours (auto; NO_COLOR counts)"},
+     "use colours (auto, which respects NO_COLOR)"},
 };
 
 struct check_command {
@@ -125,7 +124,7 @@ static bool drain(void *context)
 
     if (came && !c->told) {
         erase_progress(c);
-        cli_complain("interrupted: what runs is waited for; interrupt again to end at once");
+        cli_complain("interrupted: waiting for the current runs; interrupt again to stop at once");
         c->told = true;
     }
     return came;
@@ -146,7 +145,7 @@ static int read_options(struct check_command *c)
     bool tap = cli_arguments_value(c->arguments, "tap") != NULL;
 
     if (tap && format != NULL) {
-        cli_complain("--tap and --format are two ways to print the same results; choose one");
+        cli_complain("--tap and --format cannot be combined; choose one");
         return CLI_USAGE;
     }
     c->workers = (uint32_t)cli_arguments_number(c->arguments, "j", campaign_pool_default_workers());
@@ -165,7 +164,7 @@ static bool is_folder(const char *path, const char *option)
     if (path == NULL || (stat(path, &status) == 0 && S_ISDIR(status.st_mode))) {
         return true;
     }
-    cli_complain("--%s: %s is no folder", option, path);
+    cli_complain("--%s: %s is not a folder", option, path);
     return false;
 }
 
@@ -176,8 +175,8 @@ static void tell_what_does_not_count(const struct check_command *c)
     uint32_t bare = 0;
 
     if (serving > 0) {
-        cli_complain("%u file%s others, as a base or as the job of a sweep", (unsigned)serving,
-                     serving == 1 ? " only serves" : "s only serve");
+        cli_complain("skipped %u file%s as a base or as the job of a sweep", (unsigned)serving,
+                     serving == 1 ? " that is only used" : "s that are only used");
     }
     for (uint32_t i = 0; i < c->check.count; i++) {
         const struct campaign_check_item *item = &c->check.items[i];
@@ -188,8 +187,8 @@ static void tell_what_does_not_count(const struct check_command *c)
                     : 0;
     }
     if (bare > 0 && !c->check.options.strict && c->check.options.runs == 0) {
-        cli_complain("%u without a baseline, judged by expectations alone; recoup bless PATH "
-                     "--runs 200 --why TEXT makes one",
+        cli_complain("%u without a baseline, so only expectations were checked; to record one: "
+                     "recoup bless PATH --runs 200 --why TEXT",
                      (unsigned)bare);
     }
 }
@@ -221,13 +220,13 @@ static int prepare(struct check_command *c, const struct cli_program *program)
         selected += c->check.items[i].report.status == CAMPAIGN_CHECK_OPEN ? 1 : 0;
     }
     if (c->check.count == 0) {
-        cli_complain("found no scenario, which is a file with the key 'version' and with 'job' or "
-                     "'base' (%u other YAML or JSON files were ignored)",
+        cli_complain("found no scenario; a scenario has the key 'version' and either 'job' or "
+                     "'base' (other YAML or JSON files: %u)",
                      (unsigned)c->check.files.n_other);
         return CLI_USAGE;
     }
     if (selected == 0 && options.changed_since == NULL) {
-        cli_complain("none of %u scenarios is selected by --name or --tag",
+        cli_complain("--name or --tag selects no scenario (scenarios found: %u)",
                      (unsigned)c->check.count);
         return CLI_USAGE;
     }
@@ -327,7 +326,8 @@ static int run(struct check_command *c)
         return CLI_OUTSIDE;
     }
     if (result == CAMPAIGN_CODE_INCOMPLETE) {
-        cli_complain("what ran is reported, the rest is not; run it again");
+        cli_complain("the check is incomplete and reports only the scenarios that ran; run it "
+                     "again");
     }
     if (cli_signals_exit(&c->signals) == CLI_TERMINATED) {
         return cli_worse(report(c), CLI_TERMINATED);
@@ -359,22 +359,24 @@ static int check_execute(const struct cli_program *program, const struct cli_arg
 const struct cli_command cli_check = {
     .name = "check",
     .usage = "PATH... [OPTION]...",
-    .summary = "Runs every scenario below the paths against its baseline.",
+    .summary = "Compare scenarios with their baselines",
     .about =
-        "A file below a folder is a scenario if it has lines that begin with 'version:' and with\n"
-        "'job:' or 'base:'. Baselines are NAME.yaml in the nearest folder 'baselines' or\n"
-        "'results/baselines' upwards; `recoup bless` records them.\n"
-        "A statistical baseline fails on a clear regression in failed runs, delay, lost work or\n"
-        "I/O, or if recovery is disabled. A baseline of single seeds fails if a metric exceeds\n"
-        "its tolerance, or if the run changed although the scenario and the model did not.\n"
-        "Exit code 1: a scenario failed; 3: an invariant was violated that no active policy\n"
-        "explains; 4: interrupted by SIGINT.\n\n",
+        "PATH is a scenario or a folder. In a folder, a file is a scenario if it has the key "
+        "'version' and either 'job' or 'base'. Its baseline is NAME.yaml in the nearest folder "
+        "named 'baselines' or 'results/baselines', searching upwards. `recoup bless` records "
+        "baselines.\n\n"
+        "A statistical baseline fails on a clear regression in failed runs, delay, lost work or "
+        "I/O, or if recovery is disabled. A baseline of single seeds fails if a metric exceeds its "
+        "tolerance, or if the run changed although the scenario and the model did not. The exit "
+        "code is 1 if a scenario fails.\n\n",
     .options = check_options,
     .n_options = sizeof(check_options) / sizeof(check_options[0]),
     .words_min = 1,
     .words_max = CLI_ARGUMENTS_MAX,
     .missing = "no path given: recoup check PATH...",
     .takes_shipped = true,
-    .examples = "recoup check tpcds --junit junit.xml  # all of a folder, for a CI system\n",
+    .examples = "recoup bless my-job.yaml --runs 20 --why 'first baseline'  # record a baseline\n"
+                "recoup check my-job.yaml --junit junit.xml  # check it and write a report for "
+                "CI\n",
     .execute = check_execute,
 };

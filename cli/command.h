@@ -67,7 +67,7 @@ enum cli_job_use {
 struct cli_command {
     const char *name;
     const char *usage;   // behind the name: "SCENARIO [OPTION]..."
-    const char *summary; // one line
+    const char *summary; // one line, without a full stop
     const char *about;   // paragraphs for --help
     const struct cli_option *options;
     uint32_t n_options;
@@ -101,6 +101,8 @@ struct cli_arguments {
 
 // All commands, in the order of `recoup --help`; NULL ends the list.
 const struct cli_command *const *cli_commands(void);
+// Returns the heading of the group that this command opens in `recoup --help`, or NULL.
+const char *cli_command_heading(const struct cli_command *command);
 // By name; NULL if there is none.
 const struct cli_command *cli_command_find(const char *name);
 

@@ -16,15 +16,14 @@ static const struct cli_option curve_options[] = {
     CLI_CONFIG_OPTION,
     CLI_OVERLAY_OPTION,
     {"points", "N", CLI_NUMBER(1, POINTS_MAX), false,
-     "how many crashes, spread over the job's time (40)"},
-    {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
-    {"set", "PATH=VALUE", CLI_TEXT, true, "change one value: cluster.workers=50"},
+     "number of crash times, spread over the job (40)"},
+    {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value, such as cluster.workers=50"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
-     "worker processes (one per processor)"},
-    {"format", "text|svg|json|csv", CLI_CHOICE("text|svg|json|csv"), false,
-     "how it is printed (text)"},
+     "number of processes (one per processor)"},
+    {"format", "text|svg|json|csv", CLI_CHOICE("text|svg|json|csv"), false, "output format (text)"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
-     "colours (auto; NO_COLOR counts)"},
+     "use colours (auto, which respects NO_COLOR)"},
 };
 
 struct curve_command {
@@ -76,7 +75,7 @@ static int run_alone(struct curve_command *c)
         (void)results_record_cost(record, RESULTS_COST_MAKESPAN, &makespan);
         c->curve.result.faultless_ns = makespan;
         if (record->facts.state != MODEL_JOB_FINISHED) {
-            cli_complain("without faults the job ends as %s after all; there is no curve",
+            cli_complain("cannot compute a curve, because the job ends as %s even without faults",
                          model_job_state_name((enum model_job_state)record->facts.state));
             code = CLI_FAILED;
         }
@@ -177,12 +176,12 @@ static int curve_execute(const struct cli_program *program, const struct cli_arg
 const struct cli_command cli_curve = {
     .name = "curve",
     .usage = "JOB [OPTION]...",
-    .summary = "Shows what the death of the master costs, by its moment.",
-    .about = "The scenario's own faults are replaced: it is run once without any, and then once\n"
-             "per point with a single death of the master, all with the same seed. The master is\n"
-             "killed, or stopped where the scenario's own fault is 'terminate: master'. Exit code\n"
-             "3: an invariant was broken that no active policy explains; 4: interrupted, and what\n"
-             "was run until then is shown.\n\n",
+    .summary = "Show how the cost of a crash depends on its time",
+    .about = "Runs the job once without faults, and then once for each crash time with a single "
+             "JobManager crash. All runs use the same seed. The scenario's own faults are ignored, "
+             "except that 'terminate: jobmanager' selects a graceful shutdown instead of a "
+             "crash.\n\n"
+             "After SIGINT, the completed points are shown and the exit code is 4.\n\n",
     .options = curve_options,
     .n_options = sizeof(curve_options) / sizeof(curve_options[0]),
     .words_min = 1,
@@ -191,6 +190,6 @@ const struct cli_command cli_curve = {
     .takes_shipped = true,
     .takes_scenario = true,
     .job = CLI_SIMULATES_JOB,
-    .examples = "recoup curve tpcds/q72-defaults --points 10  # what does the moment matter?\n",
+    .examples = "recoup curve my-job.yaml --points 10  # compare ten crash times\n",
     .execute = curve_execute,
 };

@@ -10,13 +10,15 @@
 #include "cli/signals.h"
 
 static const struct cli_option diff_options[] = {
-    {"with", "PROGRAM", CLI_TEXT, false, "B is A's scenario, run by this other build of recoup"},
-    {"seed", "N", CLI_SEED, false, "seed of both runs, as of recoup run"},
-    {"set", "PATH=VALUE", CLI_TEXT, true, "change one value in both runs"},
+    {"with", "PROGRAM", CLI_TEXT, false,
+     "run A with this other build of recoup, and use that run "
+     "as B"},
+    {"seed", "N", CLI_SEED, false, "random seed of both runs"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value in both runs"},
     {"fault", "'{...}'", CLI_TEXT, true, "add a fault to both runs"},
-    {"seed-b", "N", CLI_SEED, false, "seed of B alone"},
-    {"set-b", "PATH=VALUE", CLI_TEXT, true, "change one value in B alone"},
-    {"tie-seed-b", "N", CLI_SEED, false, "serve events of one instant in another order in B alone"},
+    {"seed-b", "N", CLI_SEED, false, "random seed of B only"},
+    {"set-b", "PATH=VALUE", CLI_TEXT, true, "override a scenario value in B only"},
+    {"tie-seed-b", "N", CLI_SEED, false, "reorder simultaneous events in B only"},
 };
 
 struct diff_command {
@@ -60,13 +62,12 @@ static int choose(struct diff_command *c, const struct cli_arguments *arguments)
     const char *program = cli_arguments_value(arguments, "with");
 
     if (program == NULL && arguments->n_words != 2) {
-        cli_complain("one run given; name a second one, or another build: recoup diff A B, recoup "
-                     "diff --with PROGRAM A");
+        cli_complain("only one run given; add a second run (recoup diff A B) or another build "
+                     "(recoup diff --with PROGRAM A)");
         return CLI_USAGE;
     }
     if (program != NULL && (arguments->n_words != 1 || c->sides[1].tie_seed != 0)) {
-        cli_complain("--with runs the one scenario that is given with another build; it takes no "
-                     "second one and no --tie-seed-b");
+        cli_complain("--with takes exactly one scenario and cannot be combined with --tie-seed-b");
         return CLI_USAGE;
     }
     c->sides[0].path = arguments->words[0];
@@ -94,7 +95,7 @@ static int side_code(const struct diff_command *c, struct campaign_side *side,
     case CAMPAIGN_SIDE_INVALID:
         return CLI_USAGE;
     case CAMPAIGN_SIDE_INTERRUPTED:
-        cli_complain("interrupted; nothing is known about the difference");
+        cli_complain("interrupted before the runs were compared");
         return cli_signals_exit(&c->signals);
     case CAMPAIGN_SIDE_FIXED:
     case CAMPAIGN_SIDE_OUTSIDE:
@@ -152,17 +153,20 @@ static int diff_execute(const struct cli_program *program, const struct cli_argu
 const struct cli_command cli_diff = {
     .name = "diff",
     .usage = "A B [OPTION]... | --with PROGRAM A [OPTION]...",
-    .summary = "Finds the first event in which two runs differ, and its causes.",
+    .summary = "Find the first difference between two runs",
     .about =
-        "A and B are scenarios, or trails that `recoup run --trail FILE` recorded, perhaps with\n"
-        "another build or on another machine. Exit code 0: the runs are equal; 1: they differ; 5:\n"
-        "they differ although scenario, settings, seed and version are the same.\n\n",
+        "Prints the first event that differs and the events that caused it. A and B are scenarios, "
+        "or trails from `recoup run --trail FILE`. A trail can come from another build or "
+        "machine.\n\n"
+        "The exit code is 0 if the runs are equal and 1 if they differ. It is 5 if they differ "
+        "although the scenario, settings, seed and version are the same.\n\n",
     .options = diff_options,
     .n_options = sizeof(diff_options) / sizeof(diff_options[0]),
     .words_min = 1,
     .words_max = 2,
     .missing = "no run given: recoup diff A B",
     .takes_shipped = true,
-    .examples = "recoup diff tpcds/q72-defaults tpcds/q72-tuned  # where do two runs part?\n",
+    .examples = "recoup diff my-job.yaml my-job.yaml --set-b cluster.workers=30  # see where more "
+                "TaskManagers change the run (exit code 1)\n",
     .execute = diff_execute,
 };

@@ -49,7 +49,7 @@ static int examples_execute(const struct cli_program *program,
 const struct cli_command cli_examples = {
     .name = "examples",
     .usage = "[DIR]",
-    .summary = "Copy the example files to a folder.",
+    .summary = "Copy the example files to a folder",
     .about = "The examples in the manual and in --help use these files. DIR must be new or\n"
              "empty. The default is recoup-examples.\n\n",
     .words_max = 1,

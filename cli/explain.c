@@ -23,9 +23,9 @@ static const struct cli_option explain_options[] = {
     {"event", "N", CLI_NUMBER(1, INT64_MAX), false, "show the events that led to event N"},
     {"verbose", NULL, CLI_FLAG, false, "also print raw simulation events"},
     {"trace", "FILE", CLI_TEXT, false, "write the chain of events for ui.perfetto.dev"},
-    {"seed", "N", CLI_SEED, false, "random seed"},
-    {"set", "PATH=VALUE", CLI_TEXT, true, "override a value of the scenario"},
-    {"fault", "'{...}'", CLI_TEXT, true, "add a fault"},
+    {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value, such as cluster.workers=50"},
+    {"fault", "'{...}'", CLI_TEXT, true, "add a fault, such as '{at: 95 s, kill: jobmanager}'"},
 };
 
 struct explain_command {
@@ -225,7 +225,7 @@ static int explain_execute(const struct cli_program *program, const struct cli_a
 const struct cli_command cli_explain = {
     .name = "explain",
     .usage = "SCENARIO [--finding N | --lost STAGE[SUBTASK] | --event N] [OPTION]...",
-    .summary = "Shows why a simulated job failed or lost work.",
+    .summary = "Show why a simulated job failed or lost work",
     .about = "Simulates the scenario once and prints the job's outcome and a timeline of faults, "
              "failovers and lost work. Each known issue appears with its rule name and its fix. "
              "The exit code does not depend on the job's outcome. It is 1 if the selected loss, "
@@ -237,6 +237,7 @@ const struct cli_command cli_explain = {
     .missing = "no scenario given: recoup explain SCENARIO",
     .takes_shipped = true,
     .takes_scenario = true,
-    .examples = "recoup explain tpcds/q72-defaults  # the timeline of a crash\n",
+    .examples = "recoup explain worker-timer.yaml  # show why this job fails\n"
+                "recoup explain my-job.yaml --lost join  # trace the largest loss of a stage\n",
     .execute = explain_execute,
 };

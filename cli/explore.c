@@ -9,11 +9,11 @@
 
 static const struct cli_option explore_options[] = {
     {"depth", "N", CLI_NUMBER(1, 2), false, "2 adds a crash in each phase of the recovery (1)"},
-    {"seed", "N", CLI_SEED, false, "seed of all runs (the scenario's)"},
+    {"seed", "N", CLI_SEED, false, "random seed of all runs (the scenario's)"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
-     "worker processes (one per processor)"},
+     "number of processes (one per processor)"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
-     "colours (auto; NO_COLOR counts)"},
+     "use colours (auto, which respects NO_COLOR)"},
 };
 
 static int exit_code(const struct explore *explore)
@@ -76,10 +76,11 @@ static int explore_execute(const struct cli_program *program, const struct cli_a
 const struct cli_command cli_explore = {
     .name = "explore",
     .usage = "SCENARIO [OPTION]...",
-    .summary = "Shows when a crash fails the job, hangs it or corrupts its output.",
-    .about = "Replaces the scenario's faults with a JobManager crash before, during and after\n"
-             "every store operation, and at 100 evenly spaced times. Exit code 0: nothing\n"
-             "found; 1: known hazards; 3: an unexplained violation or an abort.\n\n",
+    .summary = "Find the crash times that fail, hang or corrupt a job",
+    .about = "Replaces the scenario's faults with a JobManager crash before, during and after "
+             "every operation of the job event store, and at 100 evenly spaced times.\n\n"
+             "The exit code is 1 if it finds a known issue, and 3 if it finds an unexplained "
+             "invariant violation or a run aborts.\n\n",
     .options = explore_options,
     .n_options = sizeof(explore_options) / sizeof(explore_options[0]),
     .words_min = 1,
@@ -87,6 +88,6 @@ const struct cli_command cli_explore = {
     .missing = "no scenario given: recoup explore SCENARIO",
     .takes_shipped = true,
     .takes_scenario = true,
-    .examples = "recoup explore defaults  # when is a crash dangerous?\n",
+    .examples = "recoup explore worker-timer.yaml  # find the dangerous times (exit code 1)\n",
     .execute = explore_execute,
 };

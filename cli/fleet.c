@@ -31,12 +31,13 @@ static int read_options(struct fleet_command *c)
         return CLI_USAGE;
     }
     if (c->input->config == NULL) {
-        cli_complain("--config FILE is missing: which configuration do the jobs run with?");
+        cli_complain("--jobs requires --config FILE, the Flink configuration that the jobs run "
+                     "with");
         return CLI_USAGE;
     }
     if (c->answer.crashes == NULL) {
-        cli_complain("--crashes RATE is missing: how often does a JobManager crash? For example "
-                     "--crashes 'each JobManager 0.2 a month'");
+        cli_complain("--jobs requires --crashes RATE, for example --crashes 'each JobManager 0.2 a "
+                     "month'");
         return CLI_USAGE;
     }
     if (!fleet_read_crashes(c->answer.crashes, &c->answer.crashes_a_month)) {

@@ -13,16 +13,16 @@
 #define SECONDS_DEFAULT 60
 
 static const struct cli_option fuzz_options[] = {
-    {"for", "TIME", CLI_TEXT, false, "how long to search: 30s, 5min, 2h (60s)"},
-    {"runs", "N", CLI_NUMBER(1, UINT32_MAX), false, "make N runs instead; repeatable"},
-    {"seed", "N", CLI_SEED, false, "seed of the search (1)"},
+    {"for", "TIME", CLI_TEXT, false, "search time, such as 30s, 5min or 2h (60s)"},
+    {"runs", "N", CLI_NUMBER(1, UINT32_MAX), false, "make N runs instead, which is repeatable"},
+    {"seed", "N", CLI_SEED, false, "random seed of the search (1)"},
     {"profile", "P", CLI_CHOICE(SCENARIO_PROFILES), false,
-     "profile (the scenario's, or flink-1.20)"},
-    {"o", "DIR", CLI_TEXT, false, "folder for the shrunk scenarios (fuzz-findings)"},
+     "profile to test (the scenario's, or flink-1.20)"},
+    {"o", "DIR", CLI_TEXT, false, "folder for the minimized scenarios (fuzz-findings)"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
-     "worker processes (one per processor)"},
+     "number of processes (one per processor)"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
-     "colours (auto; NO_COLOR counts)"},
+     "use colours (auto, which respects NO_COLOR)"},
 };
 
 static int read_options(struct fuzz *fuzz, const struct cli_arguments *arguments)
@@ -32,7 +32,7 @@ static int read_options(struct fuzz *fuzz, const struct cli_arguments *arguments
     bool has_runs = cli_arguments_value(arguments, "runs") != NULL;
     int64_t limit_ns = SECONDS_DEFAULT * NS_PER_S;
     if (limit != NULL && has_runs) {
-        cli_complain("--for and --runs exclude each other; give one of them");
+        cli_complain("--for and --runs cannot be combined; choose one");
         return CLI_USAGE;
     }
     if (limit != NULL &&
@@ -134,16 +134,17 @@ static int fuzz_execute(const struct cli_program *program, const struct cli_argu
 const struct cli_command cli_fuzz = {
     .name = "fuzz",
     .usage = "[SCENARIO] [OPTION]...",
-    .summary = "Searches for recovery failures with random faults.",
-    .about = "Without a scenario, it draws jobs, clusters, settings and faults. With one, it\n"
-             "keeps the job and configuration and replaces the faults. Each distinct failure\n"
-             "is shrunk and written to DIR as a scenario; no file is overwritten. Exit code\n"
-             "0: nothing found; 1: known hazards; 3: an unexplained violation or an abort.\n\n",
+    .summary = "Search for recovery failures with random faults",
+    .about = "Without a scenario, it generates random jobs, clusters, settings and faults. With a "
+             "scenario, it keeps the job and configuration and replaces the faults. Each distinct "
+             "failure is minimized and written to DIR as a scenario. No file is overwritten.\n\n"
+             "The exit code is 1 if it finds a known issue, and 3 if it finds an unexplained "
+             "invariant violation or a run aborts.\n\n",
     .options = fuzz_options,
     .n_options = sizeof(fuzz_options) / sizeof(fuzz_options[0]),
     .words_max = 1,
     .takes_shipped = true,
     .takes_scenario = true,
-    .examples = "recoup fuzz defaults --runs 20  # what can still go wrong for this job?\n",
+    .examples = "recoup fuzz my-job.yaml --runs 10  # find what can still go wrong (exit code 1)\n",
     .execute = fuzz_execute,
 };

@@ -13,41 +13,89 @@
 #define HELP_COLUMN 26u
 #define HELP_WIDTH 80u
 
+static const struct cli_exit_code exit_codes[] = {
+    {CLI_DONE,
+     "Success.",
+     {"`advise`, `explain`, `postmortem`: also if the job fails or no JobManager takes over.",
+      "`lint`: also if there are warnings, or known issues in a scenario.",
+      "`sweep`: instead of 1 and 3 with `--exit-zero`."}},
+    {CLI_FAILED,
+     "A check failed.",
+     {("`run`, `sweep` of a sweep file: a run failed the scenario's expectations. With `--runs`, "
+       "the worst run counts."),
+      "`lint`: a Flink configuration has an error.",
+      "`check`: a scenario failed, or it or its baseline is invalid.",
+      "`bless`: a scenario was rejected.",
+      "`recommend --minimize`: no point meets the bounds and finishes every run.",
+      "`diff`: the runs differ.",
+      "`explain`: the selected loss, violation or event does not exist.",
+      "`fuzz`, `explore`: a known issue was found.",
+      ("`store`: the log is damaged or recovery fails; a recording is truncated, damaged or of "
+       "another format.")}},
+    {CLI_USAGE,
+     "The command line or an input is invalid.",
+     {"`import`: a file is not a recorded job. The other files are imported.",
+      "`advise --jobs`: the folder contains no job.",
+      "`postmortem`: a file cannot be read, or no file is a log.",
+      "`recommend`: the sweep has no runs or lacks the metric, or `--sweep` is needed."}},
+    {CLI_BUG,
+     "A run violated an invariant, and no known issue explains it. This is a bug in Recoup.",
+     {"`fuzz`, `explore`: also if a run aborts."}},
+    {CLI_INCOMPLETE,
+     "The result is incomplete: a run reached its event limit or a sweep's wall-clock limit.",
+     {("`sweep`, `check`, `curve`, `fuzz`, `explore`: interrupted by SIGINT. The completed runs "
+       "are reported."),
+      "`recommend`: the sweep is incomplete."}},
+    {CLI_NOT_DETERMINISTIC,
+     "The same run gave different results.",
+     {"`sweep`: a repeated run differs.",
+      "`run --db`, `merge`: the database has the same run with another fingerprint.",
+      "`diff`: the runs differ although scenario, settings, seed and version are the same.",
+      "`store replay`: the library behaves differently from the recording."}},
+    {CLI_OUTSIDE,
+     "A system error occurred, such as a failed write or a lack of memory.",
+     {"`sweep`: the process of a run crashed.", "`recommend`: the database cannot be read.",
+      "`store`: the directory cannot be read or contains no event log.",
+      "`play`: this build has no browser simulator."}},
+    {CLI_INTERNAL, "An internal error occurred. Please report it with the scenario.", {NULL}},
+    {CLI_INTERRUPTED, "Interrupted by SIGINT, except where code 4 applies.", {NULL}},
+    {CLI_TERMINATED,
+     "Terminated by SIGTERM or SIGHUP.",
+     {"`fuzz` and `explore` return 4 instead."}},
+    {0, NULL, {NULL}}};
+
+const struct cli_exit_code *cli_exit_codes(void)
+{
+    return exit_codes;
+}
+
 void cli_help_program(struct results_text *text)
 {
-    const struct results_style style = {.width = HELP_WIDTH};
-    struct results_page page;
-
-    results_text_add(
-        text, "Usage: recoup COMMAND [ARGUMENT]...\n"
-              "\n"
-              "When the JobManager of a long Flink batch job dies, how much finished work comes\n"
-              "back, and which lines of your configuration change that? Start with\n"
-              "\n"
-              "  recoup advise --config YOUR-FLINK.yaml\n"
-              "\n"
-              "Commands:\n");
-    results_page_init(&page, text, &style);
+    results_text_add(text, CLI_DESCRIPTION "\n\nUsage: recoup COMMAND [OPTIONS]\n");
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
+        if (cli_command_heading(*c) != NULL) {
+            results_text_format(text, "\n%s:\n", cli_command_heading(*c));
+        }
+        results_text_format(text, "  %-11s %s\n", (*c)->name, (*c)->summary);
+    }
+    results_text_add(text, "\nExample: recoup lint --config config.yaml\n"
+                           "See also: recoup COMMAND --help, recoup help exit-codes, "
+                           "recoup --version\n");
+}
+
+static void print_exit_codes(struct results_page *page)
+{
+    for (const struct cli_exit_code *row = cli_exit_codes(); row->meaning != NULL; row++) {
         char label[16];
 
-        (void)snprintf(label, sizeof(label), "  %s", (*c)->name);
-        results_page_wrap(&page, label, 13, RESULTS_PLAIN, (*c)->summary);
+        (void)snprintf(label, sizeof(label), "%3d", row->code);
+        results_page_wrap(page, label, 5, RESULTS_PLAIN, row->meaning);
+        for (const char *const *special = row->special; *special != NULL; special++) {
+            results_page_wrap(page, "     -", 7, RESULTS_PLAIN, *special);
+        }
     }
-    results_text_add(
-        text, "\n"
-              "Options:\n"
-              "  --help     this text; recoup COMMAND --help says more about one command\n"
-              "  --version  the version, also -V\n"
-              "\n"
-              "Exit codes:\n"
-              "   0  done, expectations met           5  not deterministic: equal runs differ\n"
-              "   1  an expectation was not met       7  a file, disk or pipe failed\n"
-              "   2  usage or invalid input; no run  70  internal error\n"
-              "   3  an invariant was broken that   130  ended by SIGINT\n"
-              "      no active policy explains      143  ended by SIGTERM or SIGHUP\n"
-              "   4  cut short at a limit\n"
-              "When several apply, the first of 70, 5, 3, 1, 7, 4 wins.\n");
+    results_page_line(page);
+    results_page_wrap(page, "", 0, RESULTS_PLAIN, CLI_EXIT_CODES_ORDER);
 }
 
 static void option_line(struct results_page *page, const char *left, const char *help)
@@ -119,9 +167,9 @@ void cli_help_command(const struct cli_command *command, struct results_text *te
     results_text_format(&words, "recoup %s %s", command->name, command->usage);
     results_page_wrap(&page, "Usage: ", 7, RESULTS_PLAIN, results_text_string(&words));
     results_text_release(&words);
-    results_text_format(text, "\n%s\n\n", command->summary);
+    results_text_format(text, "\n%s.\n\n", command->summary);
     put_about(&page, command->about);
-    results_text_add(text, "Options:\n");
+    results_text_add(text, "Options (defaults in parentheses):\n");
     for (uint32_t i = 0; i < command->n_options; i++) {
         const struct cli_option *option = &command->options[i];
         char left[96];
@@ -132,7 +180,7 @@ void cli_help_command(const struct cli_command *command, struct results_text *te
                        option->repeats ? " ..." : "");
         option_line(&page, left, option->help);
     }
-    option_line(&page, "--help", "this text");
+    option_line(&page, "--help", "show this help");
     if (command->examples != NULL) {
         results_text_add(text, "\nExamples:\n");
         put_examples(text, command->examples);
@@ -145,14 +193,17 @@ static int unknown_topic(const char *word)
     struct cli_nearest nearest;
 
     cli_nearest_init(&nearest, word);
+    cli_nearest_offer(&nearest, "exit-codes");
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
         cli_nearest_offer(&nearest, (*c)->name);
     }
     for (uint32_t i = 0; i < hazard_count(); i++) {
         cli_nearest_offer(&nearest, hazard_at(i)->name);
     }
-    cli_complain("there is no command '%s'%s%s%s", word,
-                 nearest.best != NULL ? "; did you mean '" : "; recoup --help lists them",
+    cli_complain("there is no command or help topic '%s'%s%s%s", word,
+                 nearest.best != NULL ? "; did you mean '"
+                                      : "; see recoup --help or recoup help "
+                                        "rules",
                  nearest.best != NULL ? nearest.best : "", nearest.best != NULL ? "'?" : "");
     return CLI_USAGE;
 }
@@ -179,6 +230,8 @@ static int help_execute(const struct cli_program *program, const struct cli_argu
         cli_help_program(&text);
     } else if (command != NULL) {
         cli_help_command(command, &text);
+    } else if (strcmp(word, "exit-codes") == 0) {
+        print_exit_codes(&page);
     } else if (is_markdown) {
         hazard_print_manual(&text);
     } else if (is_index) {
@@ -199,14 +252,15 @@ static const struct cli_option help_options[] = {
 
 const struct cli_command cli_help = {
     .name = "help",
-    .usage = "[COMMAND | NAME | rules]",
-    .summary = "Shows help for a command, a rule or another identifier.",
-    .about = "NAME is a rule, an H-number, an invariant, a fingerprint layer, a metric, a cause of "
-             "lost work or a Flink option.\n\n",
+    .usage = "[COMMAND | NAME | rules | exit-codes]",
+    .summary = "Show help for a command or a lint rule",
+    .about = "NAME is a rule, a metric, a cause of lost work, a Flink option, or an identifier "
+             "from --verbose or JSON output, such as W4, H34 or F2.\n\n",
     .options = help_options,
     .n_options = sizeof(help_options) / sizeof(help_options[0]),
     .words_max = 1,
     .examples = "recoup help rules  # list the known issues\n"
-                "recoup help K8S-RACE  # explain one of them\n",
+                "recoup help K8S-RACE  # explain one of them\n"
+                "recoup help exit-codes  # list the exit codes of all commands\n",
     .execute = help_execute,
 };

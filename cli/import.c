@@ -13,11 +13,12 @@
 #define SPLITS_MAX 100000000
 
 static const struct cli_option import_options[] = {
-    {"o", "DIR", CLI_TEXT, false, "the folder that takes the scenarios (the working directory)"},
-    {"config", "FILE", CLI_TEXT, false, "the Flink configuration that the scenarios follow"},
+    {"o", "DIR", CLI_TEXT, false,
+     "output folder, or a .yaml file for one job (the working "
+     "directory)"},
+    {"config", "FILE", CLI_TEXT, false, "Flink configuration that the scenarios refer to"},
     CLI_OVERLAY_OPTION,
-    {"exact", NULL, CLI_FLAG, false,
-     "write all subtask times to a CSV file next to the scenario"},
+    {"exact", NULL, CLI_FLAG, false, "write all subtask times to a CSV file next to the scenario"},
     {"splits", "N", CLI_NUMBER(1, SPLITS_MAX), false,
      "number of splits (files) of the largest source"},
 };
@@ -89,28 +90,31 @@ static int import_execute(const struct cli_program *program, const struct cli_ar
 const struct cli_command cli_import = {
     .name = "import",
     .usage = "[KIND] FILE... [--config FILE] [-o DIR]",
-    .summary = "Writes scenarios of jobs that ran on Flink or Spark.",
+    .summary = "Create a scenario from a completed Flink or Spark job",
     .about =
-        "What a file is, its content says; KIND (flink, spark, wfcommons, csv) refuses others:\n"
-        "  flink      archives of the history server; answers of the REST API from /jobs/ID,\n"
-        "             with those of /jobs/ID/vertices/ID and /subtasktimes for exact times\n"
-        "  spark      event logs, and the folders of rolled ones\n"
-        "  wfcommons  workflows in WfFormat 1.5 and later\n"
-        "  csv        a table with a row a task, and one with a row a stage\n"
-        "All may be compressed by zstd, gzip, LZ4 or Snappy. Streaming jobs are refused.\n"
-        "The scenario is run without faults, and its time is compared with the recorded one. What\n"
-        "the file does not tell is marked '# assumed'. Without --splits, event log bytes are a\n"
-        "lower bound. An archive's Flink version and recovery options are kept; SQL, host names,\n"
-        "paths and secrets are not. FILE may be an archive directory of Flink 2.3. Nothing is\n"
-        "overwritten. Exit code 2: a file is no recorded job; the others are imported.\n"
-        "With --config, the scenario refers to that file instead of the archive's options, so\n"
-        "`recoup check` notices changes to it.\n\n",
+        "The format is detected automatically. Specify KIND to require one format:\n\n"
+        "  flink      History Server archives, or REST responses from /jobs/ID. For exact\n"
+        "             times, add /jobs/ID/vertices/ID and its /subtasktimes.\n"
+        "  spark      Event logs, or folders of rolled event logs.\n"
+        "  wfcommons  Workflows in WfFormat 1.5 or later.\n"
+        "  csv        A table with one row per task, and one with one row per stage.\n\n"
+        "Files can be compressed with zstd, gzip, LZ4 or Snappy. FILE can also be an archive "
+        "directory of Flink 2.3. Streaming jobs are rejected.\n\n"
+        "Each scenario is simulated without faults and compared with the recorded duration. Values "
+        "that the file does not contain are marked '# assumed'. Without --splits, event log bytes "
+        "are a lower bound.\n\n"
+        "An archive's Flink version and recovery options are kept. SQL, host names, paths and "
+        "secrets are not. With --config, the scenario refers to that file instead of the archive's "
+        "options, so `recoup check` notices changes to it.\n\n"
+        "No file is overwritten. If a file is not a recorded job, the others are still imported "
+        "and the exit code is 2.\n\n",
     .options = import_options,
     .n_options = sizeof(import_options) / sizeof(import_options[0]),
     .words_min = 1,
     .words_max = CLI_ARGUMENTS_MAX,
     .missing = "no file given: recoup import FILE...",
-    .examples = "recoup import nightly-etl.json  # an archive of Flink's history server\n"
-                "recoup import spark eventlog.zstd -o jobs  # into the folder jobs\n",
+    .examples = "recoup import nightly-etl.json  # write nightly-etl.yaml\n"
+                "recoup import nightly-etl.json --config hdfs.yaml -o jobs  # use your "
+                "configuration, and write to the folder jobs\n",
     .execute = import_execute,
 };

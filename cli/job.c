@@ -36,8 +36,8 @@ static bool keep_copy(struct cli_job *job)
         error = errno;
     }
     if (error != 0) {
-        cli_complain("cannot keep the configuration in a file below %s: %s; give a file instead of "
-                     "a pipe",
+        cli_complain("cannot copy the configuration to a temporary file in %s: %s; specify a file "
+                     "instead of a pipe",
                      folder, strerror(error));
     }
     return error == 0;
@@ -71,7 +71,7 @@ static char *path_for_scenario(const struct cli_job *job, const char *path, cons
         found = whole.failed ? NULL : strdup(results_text_string(&whole));
     }
     if (found == NULL) {
-        cli_complain("cannot find %s again: %s", path, strerror(errno));
+        cli_complain("cannot resolve the path %s: %s", path, strerror(errno));
     }
     results_text_release(&whole);
     free(file);
@@ -94,7 +94,8 @@ static int apply_overlays(struct cli_job *job)
     for (uint32_t i = 0; code == CLI_DONE && i < job->overlays.n; i++) {
         const struct config_file *overlay = &job->overlays.files[i];
         if (!can_be_reopened(overlay->path)) {
-            cli_complain("--overlay %s: each run reads it again; save it as a file", overlay->path);
+            cli_complain("--overlay %s: a pipe cannot be read once per run; save it as a file",
+                         overlay->path);
             return CLI_USAGE;
         }
         char *path = path_for_scenario(job, overlay->path, "");
@@ -124,9 +125,8 @@ static int read_config(struct cli_job *job, const char *given)
     if (job->config != NULL) {
         code = find_path(job, path, name != NULL ? name : "") ? CLI_DONE : CLI_OUTSIDE;
     } else if (error == CONFIG_OK) {
-        cli_complain("%s describes several clusters, or none of that name: --config FILE#NAME, as "
-                     "in %s#%s",
-                     path, path, job->file.configs[0].name);
+        cli_complain("cannot select a cluster in %s; use --config FILE#NAME, as in %s#%s", path,
+                     path, job->file.configs[0].name);
     }
     free(path);
     return code;

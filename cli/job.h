@@ -16,7 +16,7 @@
 
 #define CLI_OVERLAY_OPTION                                                                         \
     {                                                                                              \
-        "overlay", "FILE", CLI_TEXT, true, "lay a file over --config; the last one wins"           \
+        "overlay", "FILE", CLI_TEXT, true, "merge a file into --config; the last one wins"         \
     }
 
 struct cli_job {

@@ -19,9 +19,9 @@
 static const struct cli_option lint_options[] = {
     {"config", "FILE", CLI_TEXT, true, "treat this and all other files as Flink configurations"},
     CLI_OVERLAY_OPTION,
-    {"seed", "N", CLI_SEED, false, "random seed of a scenario"},
-    {"set", "PATH=VALUE", CLI_TEXT, true, "override a value of a scenario"},
-    {"fault", "'{...}'", CLI_TEXT, true, "add a fault to a scenario"},
+    {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value, such as cluster.workers=50"},
+    {"fault", "'{...}'", CLI_TEXT, true, "add a fault, such as '{at: 95 s, kill: jobmanager}'"},
     {"format", "text|json|sarif|github", CLI_CHOICE("text|json|sarif|github"), false,
      "output format (text); sarif and github are for Flink configurations"},
     {"given", NULL, CLI_FLAG, false, "print only the values that you set"},
@@ -270,7 +270,7 @@ static int lint_execute(const struct cli_program *program, const struct cli_argu
 const struct cli_command cli_lint = {
     .name = "lint",
     .usage = "FILE... [OPTION]...",
-    .summary = "Checks Flink configurations, scenarios and sweeps for problems.",
+    .summary = "Check a Flink configuration or a scenario for problems",
     .about =
         "The type of each file is detected from its content.\n\n"
         "For a Flink configuration, lint reports the known issues, each with a fix and its cost. "
@@ -286,5 +286,7 @@ const struct cli_command cli_lint = {
     .words_min = 0,
     .words_max = CLI_ARGUMENTS_MAX,
     .missing = "nothing given",
+    .examples = "recoup lint deployment.yaml  # check a FlinkDeployment with errors (exit code 1)\n"
+                "recoup lint my-job.yaml --assumed  # list a scenario's assumed values\n",
     .execute = lint_execute,
 };

@@ -82,7 +82,7 @@ int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments 
         }
     }
     if (overlays->n > 0 && cli_arguments_value(arguments, "config") == NULL) {
-        cli_complain("--overlay needs --config FILE, the configuration below it");
+        cli_complain("--overlay requires --config FILE");
         return CLI_USAGE;
     }
     return code;

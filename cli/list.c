@@ -89,7 +89,7 @@ static const struct list_kind *kind_find(const char *name)
     if (nearest.best != NULL) {
         cli_complain("there is no list of '%s'; did you mean '%s'?", name, nearest.best);
     } else {
-        cli_complain("there is no list of '%s'; recoup list --help names them", name);
+        cli_complain("there is no list of '%s'; see recoup list --help", name);
     }
     return NULL;
 }
@@ -116,7 +116,8 @@ static int list_execute(const struct cli_program *program, const struct cli_argu
         return CLI_USAGE;
     }
     if ((kind->formats & (1u << format)) == 0) {
-        cli_complain("the list of %s has no format '%s'", kind->name, format_names[format]);
+        cli_complain("the list of %s is not available in the format '%s'", kind->name,
+                     format_names[format]);
         return CLI_USAGE;
     }
     if (strcmp(kind->name, "scenarios") == 0) {
@@ -127,30 +128,31 @@ static int list_execute(const struct cli_program *program, const struct cli_argu
 
 static const struct cli_option list_options[] = {
     {"format", "text|json|markdown|schema", CLI_CHOICE("text|json|markdown|schema"), false,
-     "how it is printed (text); markdown and schema: some of the lists"},
+     "output format (text); only some lists support markdown and schema"},
 };
 
 const struct cli_command cli_list = {
     .name = "list",
     .usage = "WHAT [OPTION]...",
-    .summary = "Lists what may stand in a scenario and what a run is judged by.",
-    .about = "  options     every key of a scenario file: type, bounds, default, source\n"
-             "  sweep       every key of a sweep file\n"
-             "  faults      kinds of faults and what triggers them\n"
-             "  invariants  what must hold in every run, with the hazards that may break it\n"
-             "  metrics     what a run measures, for `expect` and the database\n"
-             "  storage     profiles of file systems\n"
-             "  connectors  sources by name\n"
-             "  presets     named surroundings: deploy, restart, election, network\n"
-             "  profiles    what each version of Flink has, and the safer choices\n"
-             "  scenarios   those that are installed with the program, to start from\n\n",
+    .summary = "List options, metrics, presets or example scenarios",
+    .about = "WHAT is one of:\n\n"
+             "  options     Keys of a scenario file, with type, range, default and source\n"
+             "  sweep       Keys of a sweep file\n"
+             "  faults      Fault types and their triggers\n"
+             "  invariants  Properties that are checked in every run\n"
+             "  metrics     Measurements of a run, for `expect` and the database\n"
+             "  storage     File system profiles\n"
+             "  connectors  Known source connectors\n"
+             "  presets     Deployment presets: restart, leader election and network\n"
+             "  profiles    Flink versions and the hardened profile\n"
+             "  scenarios   Bundled scenarios, which commands accept by name\n\n",
     .options = list_options,
     .n_options = sizeof(list_options) / sizeof(list_options[0]),
     .words_min = 1,
     .words_max = 1,
-    .missing = "nothing to list: recoup list options|sweep|faults|invariants|metrics|storage|"
+    .missing = "specify a list: recoup list options|sweep|faults|invariants|metrics|storage|"
                "connectors|presets|profiles|scenarios",
-    .examples = "recoup list scenarios  # what to start from\n"
-                "recoup list options  # every key of a scenario, with its default\n",
+    .examples = "recoup list scenarios  # list the bundled scenarios\n"
+                "recoup list options  # list all scenario keys with their defaults\n",
     .execute = list_execute,
 };

@@ -30,8 +30,7 @@ int cli_many_init(struct cli_many *many, const struct cli_program *program,
     memset(many, 0, sizeof(*many));
     if (arguments->n_words > 0 && arguments->command != &cli_sweep &&
         (strcmp(arguments->words[0], "-") == 0 || cli_pipes_is(arguments->words[0]))) {
-        cli_complain("%s can be read once, and many runs read the scenario again: save it as a "
-                     "file",
+        cli_complain("%s can be read only once, but each run reads the scenario; save it as a file",
                      arguments->words[0][0] == '-' ? "standard input" : arguments->words[0]);
         return CLI_USAGE;
     }
@@ -100,7 +99,8 @@ static void tick(void *context, uint64_t ended, uint64_t wanted)
     if (cli_signals_came(&many->signals)) {
         cli_many_close_line(many);
         if (!many->waiting) {
-            cli_complain("interrupted: what runs is waited for; a second signal stops at once");
+            cli_complain("interrupted: waiting for the current runs; interrupt again to stop at "
+                         "once");
         }
         many->waiting = true;
     } else {
@@ -143,7 +143,8 @@ int cli_many_execute(struct cli_many *many, struct campaign_many *campaign, uint
         return code != CLI_DONE ? code : CLI_INCOMPLETE;
     }
     if (result == CAMPAIGN_MANY_DRAINED) {
-        cli_complain("interrupted after %" PRIu64 " of %" PRIu64 " runs; the result is of these",
+        cli_complain("interrupted after %" PRIu64 " of %" PRIu64 " runs; the result covers only "
+                     "these runs",
                      campaign->ended, (uint64_t)(campaign->n_cases - first) * campaign->n_seeds);
         many->drained = true;
     }
@@ -176,7 +177,7 @@ int cli_many_judge(const struct campaign_many *campaign, uint32_t one, bool expe
         code = cli_worse(code, facts->limited ? CLI_INCOMPLETE : CLI_DONE);
     }
     if (shown > FAILURES_SHOWN) {
-        cli_complain("and %" PRIu32 " more runs without a result", shown - FAILURES_SHOWN);
+        cli_complain("more runs without a result: %" PRIu32, shown - FAILURES_SHOWN);
     }
     return code;
 }

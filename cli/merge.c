@@ -28,7 +28,7 @@ static int merge_one(struct results_database *database, const char *path)
 
     switch (results_merge(database, path, &counts)) {
     case RESULTS_MERGE_DONE:
-        cli_complain("%s: %" PRId64 " runs added to %s, %" PRId64 " were there", path,
+        cli_complain("%s: %" PRId64 " runs added to %s, %" PRId64 " already present", path,
                      counts.runs_added, database->path, counts.runs_present);
         return CLI_DONE;
     case RESULTS_MERGE_DIFFERS:
@@ -96,7 +96,7 @@ static int merge_execute(const struct cli_program *program, const struct cli_arg
     }
     for (uint32_t i = 1; i < arguments->n_words; i++) {
         if (is_same_file(arguments->words[0], arguments->words[i])) {
-            cli_complain("%s is both the result and an input; name another result",
+            cli_complain("%s is both the output and an input; choose another output file",
                          arguments->words[i]);
             return CLI_USAGE;
         }
@@ -110,13 +110,18 @@ static int merge_execute(const struct cli_program *program, const struct cli_arg
 const struct cli_command cli_merge = {
     .name = "merge",
     .usage = "OUT.db IN.db...",
-    .summary = "Puts databases of shards or machines together.",
-    .about = "OUT.db is created, or gets what it has not yet; the inputs stay as they are. Order\n"
-             "does not matter, nor how often. A run that two files hold with different\n"
-             "fingerprints is exit code 5.\n\n",
+    .summary = "Merge result databases",
+    .about = "Copies the runs of the inputs, such as the shards of a sweep, to OUT.db. OUT.db is "
+             "created if necessary, and the inputs are not changed. The order of the inputs does "
+             "not matter, and repeating a merge changes nothing.\n\n"
+             "The exit code is 5 if two files contain the same run with different "
+             "fingerprints.\n\n",
     .words_min = 2,
     .words_max = CLI_ARGUMENTS_MAX,
-    .missing = "expected the result and at least one input: recoup merge OUT.db IN.db...",
-    .examples = "recoup merge all.db flush.db  # once more changes nothing\n",
+    .missing = "expected an output and at least one input: recoup merge OUT.db IN.db...",
+    .examples = "recoup sweep sweeps/flush-interval --shard 1/2 --db a.db  # run one half of a "
+                "sweep\n"
+                "recoup sweep sweeps/flush-interval --shard 2/2 --db b.db  # run the other half\n"
+                "recoup merge all.db a.db b.db  # combine them\n",
     .execute = merge_execute,
 };

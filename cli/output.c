@@ -215,7 +215,7 @@ int cli_complain_scenario(const struct scenario *scenario, int error)
 {
     cli_complain_input(scenario->errors, scenario->n_errors, NULL);
     if (scenario->errors_cut) {
-        cli_complain("more errors follow; mend these first");
+        cli_complain("there are more errors; fix these first");
     }
     cli_complain_input(scenario->warnings, scenario->n_warnings, "warning");
     if (error == SCENARIO_ENOMEM) {

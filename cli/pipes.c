@@ -86,7 +86,8 @@ static int keep(const char *path)
     // The path names the file from now on, and each who opens it reads it from its start.
     kept = file != NULL && copy(descriptor, file) && dup2(fileno(file), descriptor) == descriptor;
     if (!kept) {
-        cli_complain("cannot keep what %s gives: %s; save it as a file", path, strerror(errno));
+        cli_complain("cannot buffer the input from %s: %s; save it as a file", path,
+                     strerror(errno));
     }
     if (file != NULL) {
         (void)fclose(file);

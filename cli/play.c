@@ -19,10 +19,10 @@
 static const struct cli_option play_options[] = {
     CLI_CONFIG_OPTION,
     CLI_OVERLAY_OPTION,
-    {"o", "FILE", CLI_TEXT, false, "where the page goes (the scenario's name with .html)"},
-    {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
-    {"no-tune", NULL, CLI_FLAG, false, "start from the fixes alone, which takes far fewer runs"},
-    {"set", "PATH=VALUE", CLI_TEXT, true, "change one value: cluster.workers=50"},
+    {"o", "FILE", CLI_TEXT, false, "output file (the scenario's name with .html)"},
+    {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
+    {"no-tune", NULL, CLI_FLAG, false, "only fix known issues, which takes far fewer runs"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value, such as cluster.workers=50"},
 };
 
 static bool read_module(struct results_text *module)
@@ -181,13 +181,11 @@ static int play_execute(const struct cli_program *program, const struct cli_argu
 const struct cli_command cli_play = {
     .name = "play",
     .usage = "JOB [OPTION]...",
-    .summary = "Writes a page that simulates the scenario, to look at and to change.",
+    .summary = "Create an interactive HTML simulation",
     .about =
-        "The page holds the simulator itself and works offline, on a phone, too. It shows the\n"
-        "job as it is and with your changes, tells what each decision did, and says the same\n"
-        "numbers as recoup run.\n\n",
-    .examples =
-        "recoup play tpcds/q72-defaults -o q72.html  # query 72 and its crash, to play with",
+        "The page contains the simulator and works offline. It shows the job with its current "
+        "settings and with your changes. Its results are the same as those of `recoup run`.\n\n",
+    .examples = "recoup play my-job.yaml --no-tune -o my-job.html  # then open it in a browser\n",
     .options = play_options,
     .n_options = sizeof(play_options) / sizeof(play_options[0]),
     .words_min = 1,

@@ -8,9 +8,8 @@
 #include "cli/program.h"
 
 static const struct cli_option postmortem_options[] = {
-    {"scenario", "FILE", CLI_TEXT, false,
-     "the job as a scenario: what it predicts, beside what was"},
-    {"format", "text|json", CLI_CHOICE("text|json"), false, "how the answer is printed (text)"},
+    {"scenario", "FILE", CLI_TEXT, false, "compare the logs with the prediction for this scenario"},
+    {"format", "text|json", CLI_CHOICE("text|json"), false, "output format (text)"},
 };
 
 static int postmortem_execute(const struct cli_program *program,
@@ -45,18 +44,18 @@ static int postmortem_execute(const struct cli_program *program,
 const struct cli_command cli_postmortem = {
     .name = "postmortem",
     .usage = "LOG... [OPTION]...",
-    .summary = "Says from Flink's logs what a dead JobManager cost, and why.",
+    .summary = "Analyse the Flink logs of a real failover",
     .about =
-        "LOG are the logs of the old and the new JobManager and of the TaskManagers, in any order\n"
-        "and layout, as long as lines begin with a time. For each failover: the outage by phase,\n"
-        "how many finished subtasks were kept, which known hazard took the others, and the lines\n"
-        "of configuration against it. Logs at INFO, Flink's default, are enough.\n"
-        "A job that hangs, or whose output may contain duplicate rows, is reported as such.\n\n",
+        "Specify the logs of the old and the new JobManager and of the TaskManagers, in any order. "
+        "Each line must begin with a timestamp. Flink's default log level, INFO, is sufficient.\n\n"
+        "For each failover, the report shows the outage by phase, the number of recovered "
+        "subtasks, the known issues that caused any loss, and their fixes. It also reports a job "
+        "that hangs or whose output may contain duplicate rows.\n\n",
     .options = postmortem_options,
     .n_options = sizeof(postmortem_options) / sizeof(postmortem_options[0]),
     .words_min = 1,
     .words_max = CLI_ARGUMENTS_MAX,
     .missing = "no log given: recoup postmortem LOG...",
-    .examples = "recoup postmortem jobmanager-*.log taskmanager-*.log  # why is it late?\n",
+    .examples = "recoup postmortem crash/*.log  # show what a failover cost, and why\n",
     .execute = postmortem_execute,
 };

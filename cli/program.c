@@ -13,8 +13,8 @@
 #include "importers/import.h"
 #include "models/version.h"
 #include "recoup_commit.h"
-#include "results/run/run.h"
 #include "scenarios/config/config.h"
+#include "scenarios/loader/loader.h"
 #include "util/nearest.h"
 #include "util/shell.h"
 
@@ -35,12 +35,30 @@ int64_t cli_clock_ns(void)
 const struct cli_command *const *cli_commands(void)
 {
     static const struct cli_command *const commands[] = {
-        &cli_advise,  &cli_import, &cli_postmortem, &cli_run,   &cli_curve, &cli_sweep,
-        &cli_merge,   &cli_report, &cli_recommend,  &cli_check, &cli_bless, &cli_diff,
-        &cli_explain, &cli_lint,   &cli_list,       &cli_store, &cli_play,  &cli_fuzz,
-        &cli_explore, &cli_examples, &cli_help, NULL};
+        &cli_lint,       &cli_import,  &cli_advise, &cli_examples, &cli_run,
+        &cli_curve,      &cli_play,    &cli_sweep,  &cli_report,   &cli_recommend,
+        &cli_merge,      &cli_check,   &cli_bless,  &cli_fuzz,     &cli_explore,
+        &cli_postmortem, &cli_explain, &cli_diff,   &cli_store,    &cli_list,
+        &cli_help,       NULL};
 
     return commands;
+}
+
+const char *cli_command_heading(const struct cli_command *command)
+{
+    static const struct {
+        const struct cli_command *first;
+        const char *heading;
+    } groups[] = {
+        {&cli_lint, "Get started"}, {&cli_run, "Simulate"},           {&cli_sweep, "Tune"},
+        {&cli_check, "Test in CI"}, {&cli_postmortem, "Investigate"}, {&cli_list, "Reference"}};
+
+    for (size_t i = 0; i < sizeof(groups) / sizeof(groups[0]); i++) {
+        if (groups[i].first == command) {
+            return groups[i].heading;
+        }
+    }
+    return NULL;
 }
 
 const struct cli_command *cli_command_find(const char *name)
@@ -81,10 +99,13 @@ static int print_text(void (*print)(struct results_text *text))
 
 static void print_version(struct results_text *text)
 {
-    results_text_format(
-        text, "recoup " RECOUP_VERSION "\ncommit " RECOUP_COMMIT "\nmodel %d\nprofiles %s, %s\n",
-        MODEL_VERSION, results_profile_name(RECOUP_PROFILE_FLINK_1_20),
-        results_profile_name(RECOUP_PROFILE_HARDENED));
+    results_text_format(text,
+                        "recoup " RECOUP_VERSION "\ncommit " RECOUP_COMMIT "\nmodel %d\nprofiles ",
+                        MODEL_VERSION);
+    for (const char *c = SCENARIO_PROFILES; *c != '\0'; c++) {
+        results_text_bytes(text, *c == '|' ? ", " : c, *c == '|' ? 2 : 1);
+    }
+    results_text_char(text, '\n');
 }
 
 static int unknown_command(const char *name)
@@ -111,8 +132,7 @@ static int unknown_command(const char *name)
         cli_complain("unknown %s '%s'; did you mean '%s'?", option ? "option" : "command", name,
                      nearest.best);
     } else {
-        cli_complain("unknown %s '%s'; recoup --help lists them", option ? "option" : "command",
-                     name);
+        cli_complain("unknown %s '%s'; see recoup --help", option ? "option" : "command", name);
     }
     return CLI_USAGE;
 }
@@ -124,7 +144,8 @@ static void complain_kind(const char *path, const char *what, const char *comman
 
     results_text_init(&word);
     results_shell_file(&word, path);
-    cli_complain("%s is %s: recoup %s %s%s", path, what, command, results_text_string(&word), rest);
+    cli_complain("%s is %s; use: recoup %s %s%s", path, what, command, results_text_string(&word),
+                 rest);
     results_text_release(&word);
 }
 
@@ -136,9 +157,9 @@ static bool is_configuration(const char *path, const char *command)
     bool found = config_read(&file, path) == CONFIG_OK && strstr(file.text, "\njob:") == NULL;
 
     if (found) {
-        complain_kind(path, "a configuration of Flink, no scenario", command, "");
+        complain_kind(path, "a Flink configuration, not a scenario", command, "");
     } else if (file.is_log) {
-        complain_kind(path, "a log, no scenario", "postmortem", "");
+        complain_kind(path, "a log, not a scenario", "postmortem", "");
         found = true;
     }
     config_release(&file);
@@ -163,13 +184,13 @@ static bool is_other_kind(const struct cli_arguments *arguments)
         kind == CAMPAIGN_KIND_OTHER ? results_import_what(path) : NULL;
 
     if (kind == CAMPAIGN_KIND_SWEEP && !sweep) {
-        complain_kind(path, "a sweep, many runs of one scenario", "sweep", "");
+        complain_kind(path, "a sweep file, not a scenario", "sweep", "");
         return true;
     }
     const char *config = cli_arguments_value(arguments, "config");
 
     if (config != NULL && campaign_kind_of(config) == CAMPAIGN_KIND_SCENARIO) {
-        complain_kind(config, "a scenario, no configuration of Flink", "advise", "");
+        complain_kind(config, "a scenario, not a Flink configuration", "advise", "");
         return true;
     }
     if (kind == CAMPAIGN_KIND_OTHER && !sweep && what == NULL && path[0] != '\0' &&
@@ -182,8 +203,8 @@ static bool is_other_kind(const struct cli_arguments *arguments)
         struct results_text words;
 
         results_text_init(&words);
-        results_text_format(&words, "%s, no scenario", what);
-        complain_kind(path, results_text_string(&words), "import", " writes one");
+        results_text_format(&words, "%s, not a scenario", what);
+        complain_kind(path, results_text_string(&words), "import", "");
         results_text_release(&words);
     }
     return what != NULL;
@@ -197,7 +218,7 @@ static void hint_shipped(const struct cli_arguments *arguments, int code)
     if (code == CLI_USAGE && arguments->command->takes_scenario && arguments->n_words > 0 &&
         strcmp(arguments->words[0], "-") != 0 && access(arguments->words[0], F_OK) != 0 &&
         cli_shipped_folder(folder)) {
-        cli_complain("recoup list scenarios names those that are installed");
+        cli_complain("to see the bundled scenarios, run: recoup list scenarios");
     }
 }
 
@@ -247,7 +268,7 @@ static int dispatch(const struct cli_program *program, int argc, char **argv)
     const struct cli_command *command;
 
     if (argc < 2) {
-        cli_complain("no command given; recoup --help lists them");
+        cli_complain("no command given; see recoup --help");
         return CLI_USAGE;
     }
     if (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0) {

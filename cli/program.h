@@ -8,6 +8,8 @@
 
 #include "cli/command.h"
 
+#define CLI_DESCRIPTION "Recoup simulates JobManager failures in Apache Flink batch jobs."
+
 int cli_main(int argc, char **argv);
 
 // The monotonic clock, in ns.
@@ -16,5 +18,22 @@ int64_t cli_clock_ns(void);
 // The texts of --help.
 void cli_help_program(struct results_text *text);
 void cli_help_command(const struct cli_command *command, struct results_text *text);
+
+// --- exit codes, for `recoup help exit-codes`, the man page and the manual -----------------------
+
+#define CLI_EXIT_SPECIAL_MAX 12u
+
+// The order of cli_worse().
+#define CLI_EXIT_CODES_ORDER                                                                       \
+    "If several codes apply, the first of 130, 143, 70, 5, 3, 1, 7, 4 and 2 is returned."
+
+struct cli_exit_code {
+    int code;
+    const char *meaning;
+    const char *special[CLI_EXIT_SPECIAL_MAX]; // meanings for single commands; ends with NULL
+};
+
+// Returns the codes in ascending order. A row without a meaning ends the table.
+const struct cli_exit_code *cli_exit_codes(void);
 
 #endif

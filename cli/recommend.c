@@ -9,18 +9,19 @@
 #include "results/database/parts.h"
 #include "results/recommend/recommend.h"
 #include "results/recommend/tradeoff.h"
+#include "scenarios/loader/loader.h"
 
 static const struct cli_option recommend_options[] = {
     {"at-most", "'METRIC [mean|max|pN] VALUE'", CLI_TEXT, true,
-     "a bound to keep: 'delay p95 5 min' (may be repeated)"},
+     "upper bound on a metric, such as 'delay p95 5 min'"},
     {"minimize", "METRIC|PRICE", CLI_TEXT, false,
-     "what should be least: the mean of a metric, or a price (see above)"},
-    {"sweep", "NAME", CLI_TEXT, false, "which sweep of the database (the only one)"},
-    {"profile", "flink-1.20|hardened", CLI_CHOICE("flink-1.20|hardened"), false,
-     "points of this profile alone"},
-    {"format", "text|json", CLI_CHOICE("text|json"), false, "how the answer is printed (text)"},
+     "metric whose mean is minimized, or a weighted sum of metrics"},
+    {"sweep", "NAME", CLI_TEXT, false, "sweep to use if the database contains several"},
+    {"profile", "NAME", CLI_CHOICE(SCENARIO_PROFILES), false,
+     "consider only the points with this profile"},
+    {"format", "text|json", CLI_CHOICE("text|json"), false, "output format (text)"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
-     "colours (auto; NO_COLOR counts)"},
+     "use colours (auto, which respects NO_COLOR)"},
 };
 
 static bool parse(const struct cli_arguments *arguments, struct recommend_question *question,
@@ -171,7 +172,7 @@ static int recommend_execute(const struct cli_program *program,
 const struct cli_command cli_recommend = {
     .name = "recommend",
     .usage = "DB [--minimize METRIC|PRICE [--at-most 'METRIC [mean|max|pN] VALUE']...]",
-    .summary = "Selects the best configuration from sweep results.",
+    .summary = "Select the best configuration from sweep results",
     .about =
         "Without --minimize, it compares the current setting, the one with the least lost work and "
         "a balanced one, and prints the options to paste.\n\n"
@@ -184,5 +185,9 @@ const struct cli_command cli_recommend = {
     .words_min = 1,
     .words_max = 1,
     .missing = "no database given: recoup recommend DB",
+    .examples = "recoup sweep sweeps/flush-interval --db flush.db  # create a database\n"
+                "recoup recommend flush.db  # balance lost work and I/O\n"
+                "recoup recommend flush.db --minimize bytes --at-most 'delay p95 1 h'"
+                "  # minimize I/O within a bound\n",
     .execute = recommend_execute,
 };

@@ -18,13 +18,15 @@
 static const struct cli_option report_options[] = {
     {"o", "FILE", CLI_TEXT, false, "output file, or - for standard output (DB with .html)"},
     {"format", "html|md|svg|csv|json", CLI_CHOICE("html|md|svg|csv|json"), false,
-     "page, table for a pull request, figure, or data (html)"},
+     "HTML page, Markdown table, SVG chart or data (html)"},
     {"figure", "NAME", CLI_CHOICE(OVERVIEW_FIGURE_CHOICES), false,
      "write this chart as SVG (pareto)"},
-    {"axis", "NAME", CLI_TEXT, false, "svg: of axis and heat (the axis that moves most)"},
+    {"axis", "NAME", CLI_TEXT, false,
+     "axis of the axis and heat charts (the one with the largest "
+     "effect)"},
     {"metric", "NAME", CLI_CHOICE(OVERVIEW_METRIC_CHOICES), false,
-     "svg: of axis, heat and curve (lost-work)"},
-    {"sweep", "NAME", CLI_TEXT, false, "which sweep, by its name or the beginning of its key"},
+     "metric of the axis, heat and curve charts (lost-work)"},
+    {"sweep", "NAME", CLI_TEXT, false, "sweep to use, by name or key prefix"},
 };
 
 struct report_command {
@@ -97,7 +99,7 @@ static int check(struct report_command *c)
     c->format = format != NULL ? format : c->format;
     for (size_t i = 0; i < sizeof(of_svg) / sizeof(of_svg[0]); i++) {
         if (cli_arguments_value(c->arguments, of_svg[i]) != NULL && strcmp(c->format, "svg") != 0) {
-            cli_complain("--%s goes with --format svg", of_svg[i]);
+            cli_complain("--%s requires --format svg", of_svg[i]);
             return CLI_USAGE;
         }
     }
@@ -119,8 +121,8 @@ static int read_database(struct report_command *c)
     if (status != SURVEY_OK) {
         cli_complain_lines(&c->survey.database.message);
     } else if (c->survey.database.log_missing && c->survey.n_broken[SURVEY_PLANNED] > 0) {
-        cli_complain("%s: warning: the sweep did not end in order, and its log %s-wal is not here: "
-                     "its last runs may be missing",
+        cli_complain("%s: warning: the latest runs may be missing, because the sweep did not exit "
+                     "cleanly and %s-wal was not found",
                      c->arguments->words[0], c->arguments->words[0]);
     }
     return status == SURVEY_OK ? CLI_DONE : status == SURVEY_USAGE ? CLI_USAGE : CLI_OUTSIDE;
@@ -183,7 +185,7 @@ static int make_figure(struct report_command *c)
         return CLI_USAGE;
     }
     if (!overview_svg(&c->overview, &choice, &c->report, &why)) {
-        cli_complain("%s: there is no figure '%s': %s", c->arguments->words[0],
+        cli_complain("%s: cannot draw the figure '%s': %s", c->arguments->words[0],
                      overview_figure_name(choice.figure), why);
         return CLI_USAGE;
     }
@@ -277,7 +279,7 @@ static int report_execute(const struct cli_program *program, const struct cli_ar
 const struct cli_command cli_report = {
     .name = "report",
     .usage = "DB [OPTION]...",
-    .summary = "Shows what the runs of a database say, as one page that opens offline.",
+    .summary = "Create an HTML report from sweep results",
     .about =
         "DB is a database from recoup sweep or recoup run --db. The page shows the current and\n"
         "the recommended settings, and is written next to DB. Other formats go to standard\n"
@@ -290,8 +292,9 @@ const struct cli_command cli_report = {
     .words_min = 1,
     .words_max = 1,
     .missing = "no database given: recoup report DB",
-    .examples = "recoup report flush.db -o flush.html  # its answer as a page\n"
-                "recoup report flush.db --format md  # for a pull request\n"
-                "recoup report flush.db --figure pareto -o chart.svg  # the trade-off chart\n",
+    .examples = "recoup sweep sweeps/flush-interval --db flush.db  # create a database\n"
+                "recoup report flush.db  # write flush.html\n"
+                "recoup report flush.db --format md  # print a table for a pull request\n"
+                "recoup report flush.db --figure pareto -o chart.svg  # draw the trade-off chart\n",
     .execute = report_execute,
 };

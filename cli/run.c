@@ -16,27 +16,25 @@
 static const struct cli_option run_options[] = {
     CLI_CONFIG_OPTION,
     CLI_OVERLAY_OPTION,
-    {"seed", "N", CLI_SEED, false, "seed of all chance, 0 to 2^63 - 1, decimal or 0x..."},
-    {"set", "PATH=VALUE", CLI_TEXT, true, "change one value: cluster.workers=50, faults.0.at=95s"},
-    {"fault", "'{...}'", CLI_TEXT, true, "add a fault: '{at: 95 s, kill: master}'"},
+    {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value, such as cluster.workers=50"},
+    {"fault", "'{...}'", CLI_TEXT, true, "add a fault, such as '{at: 95 s, kill: jobmanager}'"},
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
-     "run it N times, with seeds derived from the first"},
-    {"what-if", NULL, CLI_FLAG, false, "the same seeds again with one setting changed at a time"},
+     "make N runs with different seeds and show the distribution"},
+    {"what-if", NULL, CLI_FLAG, false, "change one setting at a time and compare the results"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
-     "worker processes for --runs and --what-if (one per processor)"},
-    {"format", "text|json", CLI_CHOICE("text|json"), false, "how the result is printed (text)"},
-    {"trace", "FILE", CLI_TEXT, false, "write what happened for ui.perfetto.dev"},
+     "number of processes (one per processor)"},
+    {"verbose", NULL, CLI_FLAG, false, "also show all phases, invariants and assumptions"},
+    {"format", "text|json", CLI_CHOICE("text|json"), false, "output format (text)"},
+    {"trace", "FILE", CLI_TEXT, false, "write a trace for ui.perfetto.dev"},
     {"db", "FILE", CLI_TEXT, false, "append the run to a SQLite file"},
-    {"trail", "FILE", CLI_TEXT, false,
-     "write rolling hashes and a window of events, for recoup diff"},
-    {"trail-at", "EVENT", CLI_NUMBER(1, INT64_MAX), false, "the first event of that window (1)"},
-    {"tie-seed", "N", CLI_NUMBER(1, INT64_MAX), false,
-     "serve events of one instant in another order (bug hunting)"},
-    {"store-out", "DIR", CLI_TEXT, false,
-     "write the event store's files at the end into a new folder"},
-    {"invariants", "on|off", CLI_CHOICE("on|off"), false, "look for broken invariants (on)"},
+    {"trail", "FILE", CLI_TEXT, false, "write hashes and a window of events for recoup diff"},
+    {"trail-at", "EVENT", CLI_NUMBER(1, INT64_MAX), false, "first event of that window (1)"},
+    {"tie-seed", "N", CLI_NUMBER(1, INT64_MAX), false, "reorder simultaneous events, to find bugs"},
+    {"store-out", "DIR", CLI_TEXT, false, "write the final event log to a new folder"},
+    {"invariants", "on|off", CLI_CHOICE("on|off"), false, "check invariants (on)"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
-     "colours (auto; NO_COLOR counts)"},
+     "use colours (auto, which respects NO_COLOR)"},
 };
 
 // One execution of the command: everything that is open, so that it is given back in one place.
@@ -67,7 +65,7 @@ static int explain_error(const struct run_command *c, int error)
         return CLI_OUTSIDE;
     }
     if (error == SIM_ENOMEM) {
-        cli_complain("out of memory: the run needs more than there is");
+        cli_complain("out of memory: the run needs more memory than is available");
         return CLI_OUTSIDE;
     }
     if (error == SIM_ELIMIT) {
@@ -95,7 +93,7 @@ static int judge(struct run_command *c)
         code = cli_worse(code, CLI_BUG);
     }
     if (c->single.result.limited) {
-        cli_complain("the run was cut short at its limit of %llu events",
+        cli_complain("the run stopped at its limit of %llu events; raise events-max",
                      (unsigned long long)c->scenario.config.events_max);
         code = cli_worse(code, CLI_INCOMPLETE);
     }
@@ -114,7 +112,7 @@ static void warn_not_fired(const struct run_command *c)
         }
         results_text_init(&why);
         results_why_not_fired(&c->scenario.config, &c->single.result, fired, &why);
-        cli_complain("warning: the fault '%s' never fired, %s",
+        cli_complain("warning: the fault '%s' was not injected, %s",
                      c->scenario.config.faults[fired->fault].name, results_text_string(&why));
         results_text_release(&why);
     }
@@ -160,6 +158,7 @@ static void read_options(struct run_command *c)
     cli_command_repeat(&c->command, c->program, c->arguments);
     cli_command_words(&c->words, c->arguments);
     single->run.scenario = &c->scenario;
+    single->run.is_verbose = cli_arguments_value(c->arguments, "verbose") != NULL;
     single->run.command = results_text_string(&c->command);
     single->run.words = results_text_string(&c->words);
 }
@@ -193,27 +192,29 @@ static int run_all(struct run_command *c)
 // Options that are about one run have no meaning for many, and the other way round.
 static int check_kind(const struct cli_arguments *arguments, const char *kind)
 {
-    static const char *const single[] = {"trace", "trail", "trail-at", "tie-seed", "store-out"};
+    static const char *const single[] = {"trace",    "trail",     "trail-at",
+                                         "tie-seed", "store-out", "verbose"};
 
     for (size_t i = 0; kind != NULL && i < sizeof(single) / sizeof(single[0]); i++) {
         if (cli_arguments_value(arguments, single[i]) != NULL) {
-            cli_complain("--%s is about one run, --%s about many; leave one of them out", single[i],
+            cli_complain("--%s applies to a single run and cannot be combined with --%s", single[i],
                          kind);
             return CLI_USAGE;
         }
     }
     if (cli_arguments_value(arguments, "trail-at") != NULL &&
         cli_arguments_value(arguments, "trail") == NULL) {
-        cli_complain("--trail-at says where the window of a trail begins; add --trail FILE");
+        cli_complain("--trail-at requires --trail FILE");
         return CLI_USAGE;
     }
     if (kind == NULL && cli_arguments_value(arguments, "j") != NULL) {
-        cli_complain("-j: one run is made by one process; add --runs N or --what-if");
+        cli_complain("-j requires --runs N or --what-if");
         return CLI_USAGE;
     }
     if (kind != NULL && strcmp(kind, "what-if") == 0 &&
         cli_arguments_value(arguments, "db") != NULL) {
-        cli_complain("--db takes the runs of one scenario; --what-if makes those of many");
+        cli_complain("--db cannot be combined with --what-if; to store several settings, use "
+                     "recoup sweep");
         return CLI_USAGE;
     }
     return CLI_DONE;
@@ -259,15 +260,13 @@ static int run_execute(const struct cli_program *program, const struct cli_argum
 const struct cli_command cli_run = {
     .name = "run",
     .usage = "JOB [OPTION]...",
-    .summary = "Runs a scenario and says what the faults cost, and why.",
+    .summary = "Simulate a scenario and report delay, lost work and I/O",
     .about =
-        "JOB is a scenario, - for a scenario on standard input, or a recorded job that `recoup "
-        "import` reads. It runs twice with the same seed: without its faults and with them. Exit "
-        "code 1: the job did not end as expected; 3: an invariant violation has no known cause.\n\n"
-        "With --runs N it is run with N seeds, and medians and ranges are told; the worst run "
-        "gives\n"
-        "the exit code. --what-if makes 20 runs (or --runs N) of the scenario and of each "
-        "change.\n\n",
+        "JOB is a scenario file, the name of a bundled scenario, a recorded job that `recoup "
+        "import` reads, or - for standard input. The job is simulated with and without its faults, "
+        "using the same seed. The exit code is 1 if the run fails the scenario's expectations.\n\n"
+        "With --runs N, the worst run determines the exit code. --what-if makes 20 runs (or --runs "
+        "N) of the scenario and of each change.\n\n",
     .options = run_options,
     .n_options = sizeof(run_options) / sizeof(run_options[0]),
     .words_min = 1,
@@ -276,10 +275,10 @@ const struct cli_command cli_run = {
     .takes_shipped = true,
     .takes_scenario = true,
     .job = CLI_SIMULATES_JOB,
-    .examples =
-        "recoup run tpcds/q72-defaults  # what a crash half-way costs query 72 of TPC-DS\n"
-        "recoup run tpcds/q72-defaults --config flink.yaml  # the same on your cluster\n"
-        "recoup run tpcds/q72-defaults --runs 20  # with 20 seeds: medians and ranges\n"
-        "recoup run tpcds/q72-defaults --runs 5 --what-if  # which setting would help?\n",
+    .examples = "recoup run my-job.yaml  # simulate one crash\n"
+                "recoup run my-job.yaml --runs 20  # show the distribution over 20 seeds\n"
+                "recoup run worker-timer.yaml --verbose  # a job that fails (exit code 1)\n"
+                "recoup run worker-timer.yaml --what-if --runs 5  # find a fix for it (exit code "
+                "1)\n",
     .execute = run_execute,
 };

@@ -164,9 +164,8 @@ static int store(struct many_command *c)
     if (!done) {
         return CLI_OUTSIDE;
     }
-    cli_complain("%s: %" PRIu32 " runs were added, %" PRIu32 " were there already",
-                 c->database.path, counts[RESULTS_DATABASE_ADDED],
-                 counts[RESULTS_DATABASE_PRESENT]);
+    cli_complain("%s: %" PRIu32 " runs added, %" PRIu32 " already present", c->database.path,
+                 counts[RESULTS_DATABASE_ADDED], counts[RESULTS_DATABASE_PRESENT]);
     return counts[RESULTS_DATABASE_DIFFERS] > 0 ? CLI_NOT_DETERMINISTIC : CLI_DONE;
 }
 

@@ -19,16 +19,16 @@
 #define PROGRESS_LINE_NS INT64_C(5000000000)
 
 static const struct cli_option store_options[] = {
-    {"format", "text|json", CLI_CHOICE("text|json"), false, "how the result is printed (text)"},
+    {"format", "text|json", CLI_CHOICE("text|json"), false, "output format (text)"},
     {"framing", "auto|hardened|flink", CLI_CHOICE("auto|hardened|flink"), false,
-     "the format of the files (auto: each tells by its first bytes)"},
+     "file format (auto detects it from the first bytes)"},
     {"scenario", "FILE", CLI_TEXT, false,
-     "recover: the scenario that wrote the log; gives the graph"},
+     "recover: take the job graph from the scenario that wrote the log"},
     {"profile", "flink-1.20|hardened", CLI_CHOICE("flink-1.20|hardened"), false,
-     "recover: the policies, without a scenario (that of the framing)"},
+     "recover: policies to use without a scenario (from the file format)"},
     {"workers", "all|none", CLI_CHOICE("all|none"), false,
-     "recover: who reports what it holds (all)"},
-    {"all", NULL, CLI_FLAG, false, "recover: name each finished subtask"},
+     "recover: TaskManagers that report their partitions (all)"},
+    {"all", NULL, CLI_FLAG, false, "recover: list each finished subtask"},
 };
 
 struct store_command {
@@ -55,8 +55,9 @@ static bool go_on(void *context, uint64_t done, uint64_t total)
         c->shown_ns = now_ns;
         c->shown = true;
         results_text_init(&line);
-        results_text_format(&line, c->terminal ? "\r%3u %%  %llu of %llu MB read "
-                                               : "recoup: %u %%, %llu of %llu MB read\n",
+        results_text_format(&line,
+                            c->terminal ? "\r%3u%%  %llu of %llu MB read "
+                                        : "recoup: %u%%, %llu of %llu MB read\n",
                             total == 0 ? 100 : (unsigned)(100.0 * (double)done / (double)total),
                             (unsigned long long)(done >> 20), (unsigned long long)(total >> 20));
         (void)results_text_write(&line, STDERR_FILENO);
@@ -152,7 +153,7 @@ static int load(struct store_command *c, const char *path, struct scenario *scen
         return CLI_USAGE;
     }
     if (scenario->config.profile != results_store_profile(&c->files) && c->files.n_files > 0) {
-        cli_complain("warning: the files are not in the framing that the scenario's profile has");
+        cli_complain("warning: the file format does not match the scenario's profile");
     }
     return CLI_DONE;
 }
@@ -237,9 +238,9 @@ static void warn_of_unheeded(const struct cli_arguments *arguments)
     static const struct {
         const char *option, *heeded, *instead;
     } unheeded[] = {
-        {"workers", "all", "the answer takes all outputs to be there"},
-        {"profile", "flink-1.20", "the answer is that of Flink's own rules"},
-        {"all", NULL, "recoup store dump names each finished subtask"},
+        {"workers", "all", "all partitions are assumed to be available"},
+        {"profile", "flink-1.20", "Flink's own recovery rules are used"},
+        {"all", NULL, "use recoup store dump to list the finished subtasks"},
     };
 
     for (size_t i = 0; i < sizeof unheeded / sizeof unheeded[0]; i++) {
@@ -247,7 +248,7 @@ static void warn_of_unheeded(const struct cli_arguments *arguments)
         const char *heeded = unheeded[i].heeded;
 
         if (value != NULL && (heeded == NULL || strcmp(value, heeded) != 0)) {
-            cli_complain("warning: --%s does not count for a log that Flink wrote: %s",
+            cli_complain("warning: --%s is ignored for a log that Flink wrote: %s",
                          unheeded[i].option, unheeded[i].instead);
         }
     }
@@ -330,18 +331,19 @@ static bool options_fit(const struct store_action *action, const struct cli_argu
 
     for (size_t i = 0; i < sizeof of_recover / sizeof of_recover[0]; i++) {
         if (action->execute != recover && cli_arguments_value(arguments, of_recover[i]) != NULL) {
-            cli_complain("--%s says nothing to store %s; it is for store recover", of_recover[i],
-                         action->name);
+            cli_complain("--%s does not apply to store %s; it is an option of store recover",
+                         of_recover[i], action->name);
             return false;
         }
     }
     if (action->execute == replay && cli_arguments_value(arguments, "framing") != NULL) {
-        cli_complain("--framing says nothing to store replay; a recording has its own format");
+        cli_complain("--framing does not apply to store replay; a recording has its own format");
         return false;
     }
     if (cli_arguments_value(arguments, "scenario") != NULL &&
         cli_arguments_value(arguments, "profile") != NULL) {
-        cli_complain("--profile and --scenario contradict each other; a scenario has a profile");
+        cli_complain("--profile and --scenario cannot be combined, because the scenario sets the "
+                     "profile");
         return false;
     }
     return true;
@@ -359,9 +361,9 @@ static const struct store_action *action_find(const char *name)
         cli_nearest_offer(&nearest, actions[i].name);
     }
     if (nearest.best != NULL) {
-        cli_complain("store cannot '%s'; did you mean '%s'?", name, nearest.best);
+        cli_complain("unknown store action '%s'; did you mean '%s'?", name, nearest.best);
     } else {
-        cli_complain("store cannot '%s'; recoup store --help says what it can", name);
+        cli_complain("unknown store action '%s'; see recoup store --help", name);
     }
     return NULL;
 }
@@ -374,10 +376,10 @@ static int complain_of_no_log(struct store_command *c)
 
     results_text_init(&path);
     if (results_store_files_below(directory, &path)) {
-        cli_complain("%s: there is no event log here; did you mean %s?", directory,
+        cli_complain("%s: found no event log; did you mean %s?", directory,
                      results_text_string(&path));
     } else {
-        cli_complain("%s: there is no event log here: no file is named events.N or events.EPOCH.N",
+        cli_complain("%s: found no event log: no file is named events.N or events.EPOCH.N",
                      directory);
     }
     results_text_release(&path);
@@ -427,22 +429,22 @@ static int store_execute(const struct cli_program *program, const struct cli_arg
 const struct cli_command cli_store = {
     .name = "store",
     .usage = "dump|verify|recover DIR [OPTION]... | replay RECORDING",
-    .summary = "Looks into the directory of an event store.",
-    .about = "dump     every record: file, offset, length, type, number, checksum, content\n"
-             "verify   what is wrong, where, and what a new master does about it\n"
-             "recover  what a new master rebuilds from it, and why each finished subtask is kept\n"
-             "         or forgotten\n"
-             "replay   steps a recording of a master through the library once\n"
-             "         more, and prints each event, each answer and the state at its end;\n"
-             "         with --format json as lines of JSON (docs/library/operations.md)\n\n"
-             "DIR may hold the log that Flink itself writes, the folder job-events of a job.\n"
-             "Nothing in it is ever changed. Exit code 1: something is damaged, or the recovery\n"
-             "fails, or the recording is truncated, damaged or none; 5: the library answers\n"
-             "otherwise than was recorded; 7: DIR cannot be read, or holds no log.\n\n",
+    .summary = "Inspect or verify an event log",
+    .about = "The actions are:\n\n"
+             "  dump     Print each record with its position, type, checksum and content.\n"
+             "  verify   Report any damage and its effect on recovery.\n"
+             "  recover  Show which finished subtasks would be recovered, and why.\n"
+             "  replay   Replay a librecoup recording and print each event and action.\n\n"
+             "DIR can be Flink's own job-events folder. It is only read. With --format json, "
+             "replay prints one JSON object per line.\n\n"
+             "The exit code is 1 if the log or recording is damaged or recovery fails, 5 if a "
+             "replay differs from the recording, and 7 if DIR contains no readable log.\n\n",
     .options = store_options,
     .n_options = sizeof(store_options) / sizeof(store_options[0]),
     .words_min = 2,
     .words_max = 2,
-    .missing = "an action and a directory are needed: recoup store dump|verify|recover DIR",
+    .missing = "expected an action and a directory: recoup store dump|verify|recover DIR",
+    .examples = "recoup store verify job-events  # check an event log for damage\n"
+                "recoup store dump job-events  # print its records\n",
     .execute = store_execute,
 };

@@ -22,13 +22,15 @@ static const struct cli_option sweep_options[] = {
     CLI_OVERLAY_OPTION,
     {"vary", "KEY=V1,V2,...", CLI_TEXT, true,
      "sweep this option or path instead of the default ones"},
-    {"set", "PATH=VALUE", CLI_TEXT, true, "change one value of the job: cluster.workers=50"},
+    {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value, such as cluster.workers=50"},
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
      "runs that select a setting (40); as many again confirm it"},
-    {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1, decimal or 0x..."},
+    {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"print-sweep", NULL, CLI_FLAG, false, "print the equivalent sweep file; run nothing"},
     {"db", "FILE", CLI_TEXT, false, "SQLite file for the results (the input's name with .db)"},
-    {"j", "N", CLI_NUMBER(1, CAMPAIGN_WORKERS_MAX), false, "worker processes (one per processor)"},
+    {"j", "N", CLI_NUMBER(1, CAMPAIGN_WORKERS_MAX), false,
+     "number of processes (one per "
+     "processor)"},
     {"dry-run", NULL, CLI_FLAG, false, "show points, runs, time and disk; run nothing"},
     {"where", "EXPR", CLI_TEXT, false, "run only the points that match: 'min-pause > 30 s'"},
     {"retry", "STATE", CLI_CHOICE("crashed|timeout|differs"), false,
@@ -36,7 +38,7 @@ static const struct cli_option sweep_options[] = {
     {"shard", "I/N", CLI_TEXT, false, "run only the I-th of N parts; recoup merge combines them"},
     {"exit-zero", NULL, CLI_FLAG, false, "exit with 0 even if runs miss their expectations"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
-     "colours (auto; NO_COLOR counts)"},
+     "use colours (auto, which respects NO_COLOR)"},
     {"hash", "DB", CLI_TEXT, false, "print the hash of a database's content; run nothing"},
 };
 
@@ -109,8 +111,8 @@ static void warn_of_no_point(const struct sweep_command *c)
             return;
         }
     }
-    cli_complain("warning: --where is false for all %" PRIu32 " points, so nothing runs; --dry-run "
-                 "without it shows them",
+    cli_complain("warning: nothing runs, because --where matches none of the %" PRIu32 " points; "
+                 "to list them, use --dry-run without --where",
                  c->sweep.n_points);
 }
 
@@ -277,8 +279,8 @@ static int run(struct sweep_command *c)
     describe_next_steps(c, code);
     code = cli_worse(code, cli_output_page(&c->screen));
     if (outcome->drained) {
-        cli_complain("interrupted after %" PRIu64 " runs; %" PRIu64 " are left: run the same "
-                     "command again to go on",
+        cli_complain("interrupted after %" PRIu64 " runs, with %" PRIu64 " left; run the same "
+                     "command again to resume",
                      outcome->ran, outcome->states[RESULTS_PLAN_PLANNED]);
         return cli_signals_exit(&c->advisor.shared.signals) == CLI_TERMINATED ? CLI_TERMINATED
                                                                               : code;
@@ -311,7 +313,7 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     int code;
 
     if (hashed != NULL && (arguments->n_words > 0 || arguments->n_given > 1)) {
-        cli_complain("--hash DB stands alone: recoup sweep --hash DB");
+        cli_complain("--hash takes no other arguments: recoup sweep --hash DB");
         return CLI_USAGE;
     }
     if (hashed != NULL) {
@@ -339,7 +341,7 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
 const struct cli_command cli_sweep = {
     .name = "sweep",
     .usage = "JOB|SWEEP [OPTION]...",
-    .summary = "Tunes job recovery, or runs a sweep file, and stores the results in SQLite.",
+    .summary = "Run a parameter sweep and store the results in SQLite",
     .about =
         "JOB is a scenario or a recorded job. Each run has one JobManager crash, and the crashes "
         "are spread over the whole job. Recoup fixes known issues, varies the snapshot pause, "
@@ -353,9 +355,9 @@ const struct cli_command cli_sweep = {
     .words_min = 0,
     .words_max = 1,
     .missing = "",
-    .examples = "recoup sweep tpcds/q72-defaults  # which settings balance lost work and I/O?\n"
-                "recoup sweep sweeps/flush-interval --db flush.db  # how long may events wait?\n"
-                "recoup sweep sweeps/flush-interval --dry-run  # what it would take\n",
+    .examples = "recoup sweep nightly-etl.json --config hdfs.yaml  # balance lost work and I/O\n"
+                "recoup sweep sweeps/flush-interval --dry-run  # estimate a bundled sweep\n"
+                "recoup sweep sweeps/flush-interval --db flush.db  # run it\n",
     .takes_shipped = true,
     .job = CLI_ADVISES_JOB,
     .execute = sweep_execute,

@@ -24,9 +24,9 @@ static const struct signature *signature_of(enum results_output kind)
                                   NULL},
         [RESULTS_OUTPUT_TRAIL] = {"a trail", "recoup-trail ", NULL},
         [RESULTS_OUTPUT_JUNIT] = {"a JUnit file", "<?xml ", "<testsuite name=\"recoup check\""},
-        [RESULTS_OUTPUT_HTML] = {"a page", "<!doctype html>",
+        [RESULTS_OUTPUT_HTML] = {"an HTML page", "<!doctype html>",
                                  "<meta name=\"generator\" content=\"recoup "},
-        [RESULTS_OUTPUT_MARKDOWN] = {"a table in Markdown", "### ", "\n| # | point | runs |"},
+        [RESULTS_OUTPUT_MARKDOWN] = {"a Markdown table", "### ", "\n| # | point | runs |"},
         [RESULTS_OUTPUT_SVG] = {"a figure", "<svg ", "svg.figure {"},
         [RESULTS_OUTPUT_CSV] = {"a CSV file", "point_number,", NULL},
         [RESULTS_OUTPUT_JSON] = {"a JSON file", "{\"schema\":1,", "\"recoup\":\""},
@@ -50,14 +50,14 @@ static void describe(const char *head, size_t size, struct results_text *message
     for (int kind = RESULTS_OUTPUT_TRACE; kind <= RESULTS_OUTPUT_DATABASE; kind++) {
         if (matches((enum results_output)kind, head)) {
             results_text_format(message, "%s%s", signature_of((enum results_output)kind)->name,
-                                kind == RESULTS_OUTPUT_DATABASE ? "" : " of recoup");
+                                kind == RESULTS_OUTPUT_DATABASE ? "" : " from recoup");
             return;
         }
     }
     if (strncmp(head, "version:", 8) == 0 || strstr(head, "\nversion:") != NULL) {
         results_text_add(message, "a scenario or a sweep");
     } else {
-        results_text_add(message, strlen(head) == size ? "a text that recoup did not write"
+        results_text_add(message, strlen(head) == size ? "a text file that recoup did not write"
                                                        : "a file that recoup did not write");
     }
 }
@@ -90,14 +90,14 @@ bool results_output_allowed(const char *path, enum results_output kind,
     ssize_t size;
 
     if (path[0] == '\0') {
-        results_text_add(message, "the name of the file is empty");
+        results_text_add(message, "the file name is empty");
         return false;
     }
     if (stat(path, &status) != 0) {
         return true; // nothing is there that could be lost; writing will tell what else is wrong
     }
     if (S_ISDIR(status.st_mode)) {
-        results_text_format(message, "%s is a folder; name a file in it", path);
+        results_text_format(message, "%s is a folder; specify a file name", path);
         return false;
     }
     if (!S_ISREG(status.st_mode) || status.st_size == 0) {
@@ -109,13 +109,13 @@ bool results_output_allowed(const char *path, enum results_output kind,
     }
     results_text_format(message, "%s is ", path);
     if (size < 0) {
-        results_text_add(message, "there and cannot be read");
+        results_text_add(message, "an existing file that cannot be read");
     } else {
         describe(head, (size_t)size, message);
     }
     results_text_format(message,
                         kind == RESULTS_OUTPUT_DATABASE
-                            ? ", no database; name another file"
-                            : ", which would be lost; name another file, or remove this one");
+                            ? ", not a database; choose another file"
+                            : " and would be overwritten; choose another file, or remove this one");
     return false;
 }

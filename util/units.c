@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "sim/time_units.h"
 #include "util/amount.h"
@@ -43,10 +44,8 @@ const char *results_slot_time(char buffer[RESULTS_UNITS_SIZE], int64_t ns)
 
     if (value > 0 && value < NS_PER_MS) {
         (void)snprintf(buffer, RESULTS_UNITS_SIZE, "<0.001 slot-seconds");
-    } else if (value < 120 * NS_PER_S) {
+    } else if (value < NS_PER_HOUR / 100) {
         units_with(buffer, value, NS_PER_S, "slot-seconds");
-    } else if (value < 7200 * NS_PER_S) {
-        units_with(buffer, value, 60 * NS_PER_S, "slot-minutes");
     } else {
         units_with(buffer, value, 3600 * NS_PER_S, "slot-hours");
     }
@@ -84,9 +83,10 @@ const char *results_percent(char buffer[RESULTS_UNITS_SIZE], uint64_t part, uint
     if (whole == 0) {
         (void)snprintf(buffer, RESULTS_UNITS_SIZE, "-");
     } else if (part > 0 && part < whole / 100000) {
-        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "<0.001 %%");
+        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "<0.001%%");
     } else {
-        units_with(buffer, part * 100, whole, "%");
+        units_with(buffer, part * 100, whole, "");
+        buffer[strlen(buffer) - 1] = '%'; // replaces the space before the unit
     }
     return buffer;
 }

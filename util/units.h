@@ -13,7 +13,7 @@
 // "0 s", "<1 us", "850 ms", "12.3 s", "1 min 35 s", "2 h 6 min", "76 h", "41 d 20 h"; "-" before a
 // negative one.
 const char *results_duration(char buffer[RESULTS_UNITS_SIZE], int64_t ns);
-// Slot time: "42.3 slot-seconds", "12.5 slot-minutes", "4.21 slot-hours".
+// Slot time: "4.21 slot-hours", or "12.5 slot-seconds" below 0.01 slot-hours.
 const char *results_slot_time(char buffer[RESULTS_UNITS_SIZE], int64_t ns);
 // "0 B", "1.23 MiB".
 const char *results_size(char buffer[RESULTS_UNITS_SIZE], uint64_t bytes);
@@ -21,7 +21,7 @@ const char *results_size(char buffer[RESULTS_UNITS_SIZE], uint64_t bytes);
 const char *results_count(char buffer[RESULTS_UNITS_SIZE], uint64_t count);
 // "0 USD", "0.00231 USD".
 const char *results_price(char buffer[RESULTS_UNITS_SIZE], uint64_t nanousd);
-// "12.3 %" of part / whole; "-" when whole is 0. Three digits.
+// "12.3%" of part / whole; "-" when whole is 0. Three digits.
 const char *results_percent(char buffer[RESULTS_UNITS_SIZE], uint64_t part, uint64_t whole);
 
 #endif

@@ -174,8 +174,7 @@ static bool start_worker(struct pool *pool, struct pool_worker *worker)
         worker->items = worker->answers = worker->errors = -1;
         worker->process = 0;
         (void)snprintf(pool->message, pool->message_size,
-                       "not all worker processes could be started: %s; ask for fewer",
-                       strerror(error));
+                       "cannot start all processes: %s; use a smaller -j", strerror(error));
         return false;
     }
     (void)fcntl(worker->answers, F_SETFL, O_NONBLOCK);
@@ -362,7 +361,7 @@ static void deliver_frames(struct pool *pool, struct pool_worker *worker)
 static bool make_room(struct pool *pool, struct pool_worker *worker)
 {
     if (!UTIL_ARRAY_RESERVE(worker->bytes, worker->capacity, worker->size + POOL_READ_BYTES)) {
-        break_off(pool, "out of memory for a worker's answer", "");
+        break_off(pool, "out of memory for the result of a child process", "");
         return false;
     }
     return true;
@@ -441,10 +440,10 @@ static void report_start_failure(struct pool *pool, int status, const char *word
     char what[96];
 
     if (WIFSIGNALED(status)) {
-        (void)snprintf(what, sizeof(what), "a worker process died at its start, by signal %d",
+        (void)snprintf(what, sizeof(what), "a child process was killed at startup by signal %d",
                        WTERMSIG(status));
     } else {
-        (void)snprintf(what, sizeof(what), "a worker process could not start (exit code %d)",
+        (void)snprintf(what, sizeof(what), "a child process could not start (exit code %d)",
                        WEXITSTATUS(status));
     }
     break_off(pool, what, words);
@@ -485,7 +484,7 @@ static void settle_hand(struct pool *pool, struct pool_worker *worker, int statu
         worker->answered = culprit;
         report_crash(pool, worker, status, words);
     } else if (++pool->deaths > POOL_DEATHS_MAX) {
-        break_off(pool, "worker processes die again and again without doing anything", words);
+        break_off(pool, "child processes keep crashing before they do any work", words);
     }
     worker->n_hand = 0;
 }
@@ -577,7 +576,7 @@ static void wait_and_serve(struct pool *pool)
     }
     if (poll(pool->polled, 2 * (nfds_t)workers, timeout_ms) < 0) {
         if (errno != EINTR) {
-            break_off(pool, "waiting for the workers failed", strerror(errno));
+            break_off(pool, "waiting for the child processes failed", strerror(errno));
         }
         return;
     }
@@ -645,7 +644,7 @@ static void dismiss(struct pool *pool, struct pool_worker *worker, int64_t until
     }
     last_words(worker, words);
     if (words[0] == '\0' && status != 0 && !open && !pool->stopped && !pool->broken) {
-        (void)snprintf(words, sizeof(words), "a worker process died as it left (status %d)\n",
+        (void)snprintf(words, sizeof(words), "a child process crashed while exiting (status %d)\n",
                        status);
     }
     if (words[0] != '\0' && pool->tasks->said != NULL) {
@@ -684,7 +683,7 @@ static bool set_up(struct pool *pool)
     pool->returned = calloc(n * (CAMPAIGN_AHEAD_MAX + 1), sizeof(*pool->returned));
     if (pool->progress == NULL || pool->workers == NULL || pool->polled == NULL ||
         pool->returned == NULL) {
-        break_off(pool, "out of memory for the workers", "");
+        break_off(pool, "out of memory for the child processes", "");
         return false;
     }
     for (size_t i = 0; i < n; i++) {
@@ -717,7 +716,7 @@ enum campaign_result campaign_pool_run(const struct campaign_pool_options *optio
 
     message[0] = '\0';
     if (options->workers < 1 || options->workers > CAMPAIGN_WORKERS_MAX) {
-        (void)snprintf(message, size, "the number of workers must be 1 to %u",
+        (void)snprintf(message, size, "the number of processes must be 1 to %u",
                        CAMPAIGN_WORKERS_MAX);
         return CAMPAIGN_OUTSIDE;
     }

@@ -171,7 +171,7 @@ static void tell_change(const struct results_baseline_change *change, uint32_t i
     if (change->within && change->before != change->after) {
         results_text_add(text, ", within its tolerance");
     } else if (change->direction > 0 && !change->fails) {
-        results_text_add(text, ", not gated");
+        results_text_add(text, ", not checked");
     }
     results_text_char(text, '\n');
 }
@@ -197,15 +197,15 @@ static void tell_reasons(const struct results_baseline_check *check,
     // Another release may know more keys, and so read more out of the same file.
     if (check->scenario_changed && !check->version_changed) {
         results_text_repeat(text, " ", indent);
-        results_text_add(text, "the scenario itself changed since its baseline was accepted\n");
+        results_text_add(text, "the scenario has changed since its baseline was recorded\n");
     }
     if (check->version_changed) {
         results_text_repeat(text, " ", indent);
         results_text_format(text,
-                            "the baseline is of model %" PRIu32 " (recoup %s), this is model %d "
-                            "(recoup %s)%s\n",
+                            "the baseline is from model %" PRIu32 " (recoup %s), but this is model "
+                            "%d (recoup %s)%s\n",
                             baseline->model, baseline->recoup, MODEL_VERSION, trail->version,
-                            check->scenario_changed ? "; the scenario may have changed, too" : "");
+                            check->scenario_changed ? "; the scenario may also have changed" : "");
     }
 }
 
@@ -241,7 +241,7 @@ void results_baseline_check_text(const struct results_baseline_check *check,
     }
     results_text_repeat(text, " ", indent);
     if (check->layers == 0 && !check->equal) {
-        results_text_add(text, "the values in the baseline contradict its own fingerprint");
+        results_text_add(text, "the values in the baseline do not match its fingerprint");
     } else {
         results_change_text(check->layers, text);
     }

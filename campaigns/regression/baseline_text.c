@@ -42,7 +42,7 @@ bool results_baseline_why_is_good(const char *why, const char **problem)
     if (why[strspn(why, " ")] == '\0') {
         *problem = "the reason is empty";
     } else if (strlen(why) > SCENARIO_BASELINE_WHY_MAX) {
-        *problem = "the reason is longer than 500 bytes; say the rest in the commit";
+        *problem = "the reason is longer than 500 bytes; put the details in the commit message";
     }
     for (const char *c = why; *c != '\0' && *problem == NULL; c++) {
         if ((unsigned char)*c < 0x20 || *c == 0x7f) {

@@ -71,8 +71,8 @@ static bool run_all(struct blessing *b, const uint64_t *seeds, uint32_t n,
                                 results_text_string(&details));
             *status = result ? CAMPAIGN_BLESS_REFUSED : CAMPAIGN_BLESS_FAILED;
             results_text_release(&details);
-            return refuse(b, "only what meets its expectations can be accepted; fix the scenario, "
-                             "or record a statistical baseline with --runs 200");
+            return refuse(b, "a scenario that fails its expectations cannot be accepted; fix the "
+                             "scenario, or record a statistical baseline with --runs 200");
         }
         results_text_release(&details);
     }
@@ -96,8 +96,7 @@ static void compare_run(struct blessing *b, const struct results_trail *trail)
 
     results_baseline_check(baseline, trail, true, &compared);
     if (!compared.seed_known) {
-        results_text_format(b->text, "      seed %" PRIu64 " is covered from now on\n",
-                            trail->seed);
+        results_text_format(b->text, "      seed %" PRIu64 " is added\n", trail->seed);
         b->changed = true;
         return;
     }
@@ -117,7 +116,7 @@ static void compare(struct blessing *b)
     const struct scenario_baseline *baseline = &b->item->baseline;
 
     if (!b->item->has_baseline) {
-        results_text_add(b->text, "      a first baseline\n");
+        results_text_add(b->text, "      new baseline\n");
         b->changed = true;
         return;
     }
@@ -126,7 +125,7 @@ static void compare(struct blessing *b)
     }
     for (uint32_t i = 0; i < baseline->n_runs; i++) {
         if (!has_seed(b, baseline->runs[i].seed)) {
-            results_text_format(b->text, "      seed %" PRIu64 " is no longer covered\n",
+            results_text_format(b->text, "      seed %" PRIu64 " is removed\n",
                                 baseline->runs[i].seed);
             b->changed = true;
         }
@@ -214,7 +213,7 @@ static enum campaign_bless_status bless_runs(struct blessing *b)
         seeds = own;
     }
     if (n > SCENARIO_BASELINE_RUNS_MAX) {
-        (void)refuse(b, "a baseline covers 64 seeds at most; name them with --seed");
+        (void)refuse(b, "a baseline can record at most 64 seeds; select them with --seed");
         return CAMPAIGN_BLESS_REFUSED;
     }
     if (!run_all(b, seeds, n, &status)) {
@@ -225,7 +224,7 @@ static enum campaign_bless_status bless_runs(struct blessing *b)
         return CAMPAIGN_BLESS_UNCHANGED;
     }
     if (b->bless->order_only && results_change_of(b->layers) == RESULTS_CHANGE_BEHAVIOUR) {
-        (void)refuse(b, "more than the order of events changed, and --order-only accepts no more");
+        (void)refuse(b, "--order-only is set, but more than the order of events changed");
         return CAMPAIGN_BLESS_REFUSED;
     }
     return b->bless->dry_run ? CAMPAIGN_BLESS_WRITTEN : write_baseline(b, NULL);

@@ -171,8 +171,8 @@ static bool names_differ(struct campaign_check *check)
         if (strcmp(a->baseline_path, b->baseline_path) == 0 &&
             (a->report.status == CAMPAIGN_CHECK_OPEN || b->report.status == CAMPAIGN_CHECK_OPEN)) {
             (void)snprintf(check->message, sizeof(check->message),
-                           "%.150s and %.150s are both named %s, and would share a baseline; "
-                           "give one another 'name' (a file without one goes by its base's)",
+                           "%.150s and %.150s are both named %s and would share a baseline; change "
+                           "the 'name' of one (a file without a name inherits that of its base)",
                            a->file->path, b->file->path, a->name);
             differ = false;
         }
@@ -304,13 +304,17 @@ static void tell_crash(struct campaign_check_item *item, const struct campaign_o
     results_text_clear(&report->details);
     results_text_clear(&report->json);
     if (outcome->end == CAMPAIGN_ANSWERED) {
-        results_text_add(&report->details, "the worker ran out of memory\n");
+        results_text_add(&report->details, "the process ran out of memory\n");
     } else if (outcome->signal != 0) {
-        results_text_format(&report->details, "the worker process died of signal %d\n%s%s",
+        results_text_format(&report->details,
+                            "the process was killed by signal %d\n"
+                            "%s%s",
                             outcome->signal, outcome->errors,
                             outcome->errors[0] != '\0' ? "\n" : "");
     } else {
-        results_text_format(&report->details, "the worker process left with exit code %d\n%s%s",
+        results_text_format(&report->details,
+                            "the process exited with code %d\n"
+                            "%s%s",
                             outcome->exit_code, outcome->errors,
                             outcome->errors[0] != '\0' ? "\n" : "");
     }

@@ -57,7 +57,8 @@ static void tell_not_fired(const struct campaign_check_item *item,
         if (result->fired[i].fired || fault->trigger == MODEL_TRIGGER_EVERY) {
             continue;
         }
-        (void)snprintf(head, sizeof(head), "warning: the fault '%s' never fired, ", fault->name);
+        (void)snprintf(head, sizeof(head), "warning: the fault '%s' was not injected, ",
+                       fault->name);
         if (strstr(results_text_string(warnings), head) == NULL) {
             results_text_add(warnings, head);
             results_why_not_fired(&item->scenario.config, result, &result->fired[i], warnings);
@@ -86,13 +87,15 @@ static uint32_t judge(const struct campaign_check_item *item, const struct model
         const struct model_finding *finding = &result->findings[i];
 
         if (finding->hazard == NULL) {
-            results_text_format(details, "%s is broken at event %" PRIu64 ", a bug: %s\n",
+            results_text_format(details,
+                                "invariant %s is violated at event %" PRIu64 ", which is "
+                                "a bug in Recoup: %s\n",
                                 finding->invariant, finding->event, finding->message);
             code = CAMPAIGN_CODE_BUG;
         }
     }
     if (result->limited) {
-        results_text_add(details, "the run was cut short at its limit of events\n");
+        results_text_add(details, "the run stopped at its event limit; raise events-max\n");
         code = worse(code, CAMPAIGN_CODE_INCOMPLETE);
     }
     scenario_verdict_release(&verdict);
@@ -207,14 +210,18 @@ static uint32_t check_seed(const struct campaign_check *check, struct campaign_c
         code = worse(code, compared.fails ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE);
     }
     if (code != CAMPAIGN_CODE_DONE) {
-        results_text_add(details, "repeat: ");
+        results_text_add(details, "reproduce: ");
         results_shell_word(details, check->options.program);
         results_text_add(details, " run ");
         results_shell_file(details, item->file->path);
         results_text_format(details, " --seed %" PRIu64 "\n", seed);
     }
     if (compare && (compared.fails || (compared.seed_known && !compared.equal))) {
-        tell_bless(check, item, compared.fails ? "accept: " : "passes; keep with: ", 0);
+        tell_bless(check, item,
+                   compared.fails ? "accept: "
+                                  : "passed; to update the "
+                                    "baseline: ",
+                   0);
     }
     if (compare && code == CAMPAIGN_CODE_DONE && compared.scenario_changed && !compared.equal &&
         item->baseline.n_runs == 1) {
@@ -252,7 +259,7 @@ static uint32_t check_runs(const struct campaign_check *check, struct campaign_c
     } else if (!item->has_baseline && check->options.strict) {
         results_text_add(&item->report.details, "no baseline: ");
         results_shown(&item->report.details, item->baseline_path);
-        results_text_add(&item->report.details, " is not there\n");
+        results_text_add(&item->report.details, " does not exist\n");
         code = worse(code, CAMPAIGN_CODE_FAILED);
     }
     // Behind what fails: a CI system shows the first line of a failure as its reason.

@@ -118,8 +118,7 @@ static void tell_draw(const char *label, const struct model_draw *draw, struct r
     if (draw->count == 0) {
         results_text_format(text, "%s none", label);
     } else {
-        results_text_format(text,
-                            "%s %" PRIu64 " draws, the last (%" PRIu64 ", %" PRIu64 ") = %" PRId64,
+        results_text_format(text, "%s draw %" PRIu64 " is (%" PRIu64 ", %" PRIu64 ") = %" PRId64,
                             label, draw->count, draw->entity, draw->n, draw->value);
     }
 }
@@ -170,8 +169,8 @@ static void tell_order(const struct trail_difference *d, struct results_text *te
         strcmp(a->kind, b->kind) == 0 && a->event.entity == b->event.entity &&
         a->event.arg == b->event.arg) {
         results_text_format(text,
-                            "  the same event, but A had scheduled %" PRIu64
-                            " others before it, and B %" PRIu64 "\n",
+                            "  the event is the same, but A had scheduled %" PRIu64 " others "
+                            "before it, and B %" PRIu64 "\n",
                             sim_event_sequence(&a->event), sim_event_sequence(&b->event));
     }
 }
@@ -181,7 +180,7 @@ static void tell_found(const struct campaign_diff *diff, const struct trail_diff
 {
     results_text_format(text, "first differing event: %" PRIu64, d->number);
     if (d->same_event) {
-        results_text_add(text, "; the event is the same, what it did is not: ");
+        results_text_add(text, "; the event is the same, but its effects differ: ");
         results_change_text(d->event_layers, text);
     }
     results_text_char(text, '\n');
@@ -193,8 +192,9 @@ static void tell_found(const struct campaign_diff *diff, const struct trail_diff
 
 static void tell_need(const struct campaign_diff *diff, uint64_t at, struct results_text *text)
 {
-    results_text_format(text, "the window that was recorded does not hold the event; record again "
-                              "and compare the new trails:\n  ");
+    results_text_format(text, "the event is outside the recorded window; record new trails and "
+                              "compare them:\n"
+                              "  ");
     campaign_side_command(diff->a, at, text);
     results_text_add(text, "\n  ");
     campaign_side_command(diff->b, at, text);
@@ -242,12 +242,13 @@ static enum campaign_diff_status tell_effects(struct campaign_diff *diff, uint64
         if (status != CAMPAIGN_DIFF_DIFFERENT) {
             return status;
         }
-        results_text_format(text, "first event with other effects: %" PRIu64 "\n", d.number);
+        results_text_format(text, "first event with different effects: %" PRIu64 "\n", d.number);
         tell_side("A", diff->a, d.number, d.a, text);
         tell_side("B", diff->b, d.number, d.b, text);
     } else if (status == CAMPAIGN_DIFF_DIFFERENT && d.need) {
         results_text_format(
-            text, "the first event with other effects is number %" PRIu64 " or later\n", d.need_at);
+            text, "the first event with different effects is number %" PRIu64 " or later\n",
+            d.need_at);
     }
     return status;
 }
@@ -281,7 +282,8 @@ static enum campaign_diff_status tell(struct campaign_diff *diff, struct trail_d
     } else if (d->need) {
         tell_need(diff, d->need_at, text);
     } else {
-        results_text_add(text, "no event differs; what differs was computed at the end\n");
+        results_text_add(text, "no event differs; the difference is in values computed at the end "
+                               "of the run\n");
     }
     tell_metrics(diff, text);
     return status;

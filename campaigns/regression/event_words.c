@@ -36,8 +36,8 @@ void results_subject_text(const struct model_subject *subject, char *const *stag
                             subject->attempt);
     }
     if (subject->worker != UINT32_MAX) {
-        results_text_format(text, "%sworker %" PRIu32, subject->stage != UINT32_MAX ? ", on " : "",
-                            subject->worker);
+        results_text_format(text, "%sTaskManager %" PRIu32,
+                            subject->stage != UINT32_MAX ? ", on " : "", subject->worker);
     }
 }
 

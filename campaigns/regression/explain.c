@@ -176,7 +176,7 @@ static bool choose(struct campaign_explain *e, uint64_t *number, struct results_
     case CAMPAIGN_EXPLAIN_FINDING:
         if (e->number == 0 || e->number > e->result.n_findings) {
             results_text_format(message,
-                                "there is no finding %" PRIu64 "; the run has %" PRIu32,
+                                "there is no invariant violation %" PRIu64 "; the run has %" PRIu32,
                                 e->number, e->result.n_findings);
             return false;
         }

@@ -53,7 +53,7 @@ static enum campaign_side_status load_trail(struct campaign_side *side, const ch
     results_trail_release(&side->trail);
     ok = results_trail_parse(&side->trail, text.data, text.size, &why);
     if (!ok) {
-        results_text_format(&side->message, "%s: this is no whole trail of a run: %s", path,
+        results_text_format(&side->message, "%s: the file is not a complete trail: %s", path,
                             results_text_string(&why));
     }
     results_text_release(&why);
@@ -131,7 +131,7 @@ static bool call(struct campaign_side *side, const char **words)
     } else if (WEXITSTATUS(status) != 0 && WEXITSTATUS(status) != 1 && WEXITSTATUS(status) != 3) {
         // A broken expectation or a finding is a result, too.
         results_text_format(&side->message,
-                            "%s: left with exit code %d (it must know 'run --trail')",
+                            "%s: exited with code %d (it must support 'run --trail')",
                             side->program, WEXITSTATUS(status));
     } else {
         return true;
@@ -154,7 +154,7 @@ static enum campaign_side_status record_program(struct campaign_side *side, uint
     if ((size_t)snprintf(file, sizeof(file), "%s/recoup-trail-XXXXXX",
                          folder != NULL && folder[0] != '\0' ? folder : "/tmp") >= sizeof(file) ||
         (fd = mkstemp(file)) < 0) {
-        results_text_format(&side->message, "no temporary file can be made for a trail: %s",
+        results_text_format(&side->message, "cannot create a temporary file for a trail: %s",
                             strerror(errno));
         return CAMPAIGN_SIDE_OUTSIDE;
     }
@@ -167,7 +167,7 @@ static enum campaign_side_status record_program(struct campaign_side *side, uint
         if (status != CAMPAIGN_SIDE_OK) {
             results_text_clear(&side->message);
             results_text_format(&side->message,
-                                "%s: left no whole trail (it must know 'run --trail')",
+                                "%s: wrote no complete trail (it must support 'run --trail')",
                                 side->program);
             status = CAMPAIGN_SIDE_OUTSIDE;
         }

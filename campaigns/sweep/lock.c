@@ -71,9 +71,9 @@ bool sweep_lock(struct sweep_campaign *campaign)
     campaign->network = on_network(campaign->lock);
     if (campaign->network && campaign->options->shards <= 1) {
         return lock_failed(campaign,
-                           "the database is on a network file system, where locks cannot be relied "
-                           "upon; use a local folder, or --shard I/N with a database for each "
-                           "shard, and recoup merge",
+                           "the database is on a network file system, where locks are unreliable; "
+                           "use a local folder, or give each shard (--shard I/N) its own database "
+                           "and combine them with recoup merge",
                            "");
     }
     if (flock(campaign->lock, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {

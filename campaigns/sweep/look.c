@@ -271,23 +271,23 @@ static void say_replications(const struct scenario_replications *r, struct resul
 
     if (r->tuning > 0) {
         results_text_format(text,
-                            "%" PRIu32 " replications of each point, and up to %" PRIu32
-                            " of those that do not clearly lose\n",
+                            "%" PRIu32 " runs per point, and up to %" PRIu32 " for points that are "
+                            "not ruled out early\n",
                             r->at_least, r->at_most);
         return;
     }
     if (!r->until) {
-        results_text_format(text, "%" PRIu32 " replications of each point\n", r->at_least);
+        results_text_format(text, "Runs per point: %" PRIu32 "\n", r->at_least);
         return;
     }
     if (r->relative) {
-        (void)snprintf(width, sizeof(width), "%g %%", (double)r->half_width / 1e7);
+        (void)snprintf(width, sizeof(width), "%g%%", (double)r->half_width / 1e7);
     } else {
         (void)snprintf(width, sizeof(width), "%" PRId64 " %s", r->half_width, r->metric->unit);
     }
     results_text_format(text,
-                        "%" PRIu32 " to %" PRIu32 " replications of each point: until the mean of "
-                        "%s is known to %s (%g %%)\n",
+                        "%" PRIu32 " to %" PRIu32 " runs per point, until the mean of %s is known "
+                        "to within %s (%g%% confidence)\n",
                         r->at_least, r->at_most, r->metric->name, width,
                         (double)r->confidence_nano / 1e7);
 }
@@ -298,14 +298,13 @@ static void say_runs(const struct sweep_campaign *campaign, struct results_text 
                                                      RESULTS_PLAN_DIFFERS};
     const uint64_t *n = campaign->outcome->states;
 
-    results_text_format(text, "%" PRIu64 " runs to do, %" PRIu64 " are done\n", campaign->total,
+    results_text_format(text, "Runs: %" PRIu64 " to do, %" PRIu64 " done\n", campaign->total,
                         n[RESULTS_PLAN_DONE] + n[RESULTS_PLAN_FINDING]);
     for (size_t i = 0; i < sizeof(states) / sizeof(states[0]); i++) {
         if (n[states[i]] > 0 && campaign->options->retry != states[i]) {
-            results_text_format(text,
-                                "%" PRIu64 " ended as %s and are left alone without --retry %s\n",
-                                n[states[i]], results_plan_state_name(states[i]),
-                                results_plan_state_name(states[i]));
+            results_text_format(
+                text, "%" PRIu64 " ended as %s; to run them again, add --retry %s\n", n[states[i]],
+                results_plan_state_name(states[i]), results_plan_state_name(states[i]));
         }
     }
     if (campaign->options->shards > 1) {
@@ -328,21 +327,21 @@ static void say_estimate(const struct sweep_campaign *campaign, const struct est
         return;
     }
     if (estimate->wall_ns <= 0) {
-        results_text_add(text, "no estimate: no trial run gave a result\n");
+        results_text_add(text, "No estimate, because no trial run produced a result\n");
         return;
     }
     workers = workers != 0 ? workers : campaign_pool_default_workers();
-    results_text_format(text, "about %s",
+    results_text_format(text, "Estimate: %s",
                         results_duration(time, (int64_t)(runs * estimate->wall_ns / workers)));
     if (most > runs) {
         results_text_format(text, " to %s",
                             results_duration(time, (int64_t)(most * estimate->wall_ns / workers)));
     }
     results_text_format(
-        text, " with %" PRIu32 " workers, and %s", workers,
+        text, " with -j %" PRIu32 ", and %s", workers,
         results_size(size, (uint64_t)(most * estimate->bytes + estimate->base_bytes +
                                       estimate->point_bytes * campaign->sweep->n_points)));
-    results_text_format(text, " of disk (from %" PRIu64 " %s runs)\n", estimate->from,
+    results_text_format(text, " of disk space (from %" PRIu64 " %s runs)\n", estimate->from,
                         estimate->tried ? "trial" : "earlier");
 }
 

@@ -95,7 +95,9 @@ void sweep_progress_say(struct sweep_campaign *campaign, int64_t now_ns, bool la
     results_text_format(&text, "[%" PRIu64 "/%" PRIu64 "] %" PRIu64 " running", campaign->ended,
                         campaign->total, states[RESULTS_PLAN_RUNNING]);
     say_eta(campaign, now_ns - campaign->started_ns, &text);
-    results_text_format(&text, ", %" PRIu64 " with findings, %" PRIu64 " crashed or too long",
+    results_text_format(&text,
+                        ", %" PRIu64 " with unexpected results, %" PRIu64 " crashed or "
+                        "timed out",
                         states[RESULTS_PLAN_FINDING], broken);
     if (states[RESULTS_PLAN_DIFFERS] > 0) {
         results_text_format(&text, ", %" PRIu64 " NOT DETERMINISTIC", states[RESULTS_PLAN_DIFFERS]);

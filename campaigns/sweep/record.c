@@ -317,7 +317,7 @@ static bool end_crashed(struct sweep_campaign *campaign, uint64_t item,
         return end_without(campaign, item, RESULTS_PLAN_CRASHED, 0, "out of memory");
     }
     if (outcome->end == CAMPAIGN_LIMITED) {
-        (void)snprintf(message, sizeof(message), "it took longer than the sweep's limit, %.3f s",
+        (void)snprintf(message, sizeof(message), "it exceeded the sweep's time limit of %.3f s",
                        (double)campaign->sweep->wall_time_ns / 1e9);
         return end_without(campaign, item, RESULTS_PLAN_TIMEOUT, 0, message);
     }

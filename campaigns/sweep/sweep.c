@@ -48,7 +48,7 @@ static bool drain(void *context)
 
 static void said(void *context, uint64_t process, const char *text)
 {
-    sweep_remark(context, "worker %" PRIu64 " said: %s", process, text);
+    sweep_remark(context, "process %" PRIu64 " printed: %s", process, text);
 }
 
 static bool work_off(struct sweep_campaign *campaign)
@@ -90,7 +90,9 @@ static bool work_off_rounds(struct sweep_campaign *campaign)
     }
     memset(continues, true, campaign->sweep->n_points * sizeof(*continues));
     if (campaign->exhausted > 0) {
-        sweep_remark(campaign, "%" PRIu64 " runs have been tried %u times and are left alone",
+        sweep_remark(campaign,
+                     "skipped runs: %" PRIu64 ", because they were already tried %u "
+                     "times",
                      campaign->exhausted, CAMPAIGN_ATTEMPTS_MAX);
     }
     campaign->started_ns = campaign->said_ns = campaign_clock_ns();

@@ -104,7 +104,7 @@ static void print_violations(const struct survey *survey, struct results_page *p
     if (point == NULL) {
         return;
     }
-    results_text_format(&lines, "Findings at the most affected point (%s):", point->label);
+    results_text_format(&lines, "Known issues at the most affected point (%s):", point->label);
     results_page_line(page);
     results_page_wrap(page, "", 0, RESULTS_PLAIN, results_text_string(&lines));
     results_text_clear(&lines);
@@ -163,7 +163,7 @@ void campaign_sweep_print_states(const struct campaign_sweep_outcome *outcome,
         enum results_plan_state state;
         const char *words;
     } states[] = {{RESULTS_PLAN_DONE, "as expected"},
-                  {RESULTS_PLAN_FINDING, "with findings or unmet expectations"},
+                  {RESULTS_PLAN_FINDING, "with unexpected results"},
                   {RESULTS_PLAN_CRASHED, "crashed (--retry crashed)"},
                   {RESULTS_PLAN_TIMEOUT, "took too long (--retry timeout)"},
                   {RESULTS_PLAN_DIFFERS, "NOT DETERMINISTIC"},
@@ -179,13 +179,17 @@ void campaign_sweep_print_states(const struct campaign_sweep_outcome *outcome,
             separator = ", ";
         }
     }
-    results_text_format(text, "%s.\nNow: %" PRIu64 " run, %" PRIu64 " repeated as a check.\n",
+    results_text_format(text,
+                        "%s.\n"
+                        "This invocation: %" PRIu64 " new, %" PRIu64 " repeated to check "
+                        "determinism.\n",
                         separator[0] == '\0' ? "none" : "", outcome->ran, outcome->repeated);
     if (outcome->bugs > 0) {
         results_text_format(text,
-                            "%" PRIu64 " runs broke an invariant that no active policy explains:\n"
-                            "  sqlite3 FILE \"SELECT DISTINCT point.command || ' --seed ' || seed"
-                            " FROM finding JOIN run ON run.id = run_id\n"
+                            "Runs that violated an invariant for no known reason, which is a bug "
+                            "in Recoup: %" PRIu64 ". To list them:\n"
+                            "  sqlite3 FILE \"SELECT DISTINCT point.command || ' --seed ' || seed "
+                            "FROM finding JOIN run ON run.id = run_id\n"
                             "    JOIN point ON point.id = point_id WHERE hazard IS NULL\"\n",
                             outcome->bugs);
     }

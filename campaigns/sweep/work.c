@@ -159,7 +159,7 @@ static struct work_scenario *find(struct sweep_worker *worker, uint32_t point)
 static void answer_load_error(const struct scenario *scenario, int error,
                               struct campaign_reply *reply)
 {
-    char text[2048] = "the scenario cannot be loaded any more";
+    char text[2048] = "the scenario can no longer be loaded";
 
     if (error == SCENARIO_ENOMEM) {
         reply->failed = true;
@@ -321,11 +321,11 @@ static void answer_memory(const struct sweep_campaign *campaign, struct campaign
         (void)snprintf(text, sizeof(text), "out of memory");
     } else if (campaign->sweep->memory_bytes > 0) {
         (void)snprintf(text, sizeof(text),
-                       "out of memory: it needs more than the sweep's limit, %s", size);
+                       "out of memory: the run exceeded the sweep's limit of %s", size);
     } else {
         (void)snprintf(text, sizeof(text),
-                       "out of memory: it needs more than %s, the share of one of %" PRIu32
-                       " workers; -j with fewer, or limits: {memory: ...}, allows more",
+                       "out of memory: the run exceeded %s, the share of each of %" PRIu32 " "
+                       "processes; use a smaller -j, or set limits: {memory: ...}",
                        size, campaign->workers);
     }
     answer_error(reply, text);

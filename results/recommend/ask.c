@@ -130,8 +130,8 @@ static bool parse_limit(const struct scenario_metric *metric, const char *value,
         example = "an integer";
     }
     if (units != SCENARIO_UNITS_OK) {
-        results_text_format(message, "'%s' is no limit of %s; expected %s", value, metric->name,
-                            example);
+        results_text_format(message, "'%s' is not a valid limit for %s; expected %s", value,
+                            metric->name, example);
     }
     return units == SCENARIO_UNITS_OK;
 }
@@ -156,8 +156,8 @@ bool recommend_parse_bound(const char *text, struct recommend_bound *bound,
     memset(bound, 0, sizeof(*bound));
     if (!split(text, false, &w) || w.n < 2) {
         results_text_format(message,
-                            "'%s' is no bound; expected 'METRIC [mean|max|pN] VALUE', such as "
-                            "'delay p95 5 min'",
+                            "'%s' is not a valid bound; expected 'METRIC [mean|max|pN] VALUE', "
+                            "such as 'delay p95 5 min'",
                             text);
         return false;
     }
@@ -166,7 +166,9 @@ bool recommend_parse_bound(const char *text, struct recommend_bound *bound,
         return false;
     }
     if (strcmp(bound->metric->better, "higher") == 0) {
-        results_text_format(message, "a higher %s is better; a bound from above makes no sense",
+        results_text_format(message,
+                            "%s cannot have an upper bound, because higher values are "
+                            "better",
                             bound->metric->name);
         return false;
     }
@@ -209,13 +211,13 @@ static bool parse_price_unit(const char *unit, const char *of, double *factor)
 static const char *price_example(const char *unit)
 {
     if (strcmp(unit, "ns") == 0) {
-        return "a price of time such as '0.05 usd/h' (s, min, h, d)";
+        return "a price per time, such as '0.05 usd/h' (s, min, h, d)";
     }
     if (strcmp(unit, "bytes") == 0) {
-        return "a price of bytes such as '0.02 usd/gb' (kb, mb, gb, tb)";
+        return "a price per size, such as '0.02 usd/gb' (kb, mb, gb, tb)";
     }
     if (strcmp(unit, "count") == 0) {
-        return "a price of pieces such as '0.005 usd/1000' (1, 1000, million)";
+        return "a price per count, such as '0.005 usd/1000' (1, 1000, million)";
     }
     return "a plain factor such as '1.2'";
 }
@@ -236,7 +238,7 @@ static bool parse_price(const struct words *w, uint32_t *next, struct recommend_
     }
     number = *next + 1 < w->n ? strtod(w->words[*next + 1], &end) : 0.0;
     if (end == NULL || end == w->words[*next + 1] || !(number >= 0.0 && number <= 1e12)) {
-        results_text_format(message, "expected a number behind '%s *'", term->metric->name);
+        results_text_format(message, "expected a number after '%s *'", term->metric->name);
         return false;
     }
     // The unit may follow at once, or behind a blank.
@@ -246,7 +248,7 @@ static bool parse_price(const struct words *w, uint32_t *next, struct recommend_
         unit = w->words[(*next)++];
     }
     if (money ? *unit != '\0' : !parse_price_unit(unit, term->metric->unit, &factor)) {
-        results_text_format(message, "'%s' is no price of %s; expected %s", unit,
+        results_text_format(message, "'%s' is not a valid price unit for %s; expected %s", unit,
                             term->metric->name, price_example(term->metric->unit));
         return false;
     }
@@ -260,7 +262,7 @@ static bool parse_term(const struct words *w, uint32_t *next, struct recommend_g
     struct recommend_term *term = &goal->terms[goal->n_terms];
 
     if (goal->n_terms == RECOMMEND_TERMS_MAX) {
-        results_text_format(message, "at most %u terms can be added up", RECOMMEND_TERMS_MAX);
+        results_text_format(message, "a sum can have at most %u terms", RECOMMEND_TERMS_MAX);
         return false;
     }
     term->metric = find_metric(w->words[(*next)++], message);
@@ -268,7 +270,7 @@ static bool parse_term(const struct words *w, uint32_t *next, struct recommend_g
         return false;
     }
     if (strcmp(term->metric->better, "higher") == 0) {
-        results_text_format(message, "a higher %s is better; it cannot be minimized",
+        results_text_format(message, "%s cannot be minimized, because higher values are better",
                             term->metric->name);
         return false;
     }
@@ -287,8 +289,8 @@ bool recommend_parse_goal(const char *text, struct recommend_goal *goal,
     memset(goal, 0, sizeof(*goal));
     if (!split(text, true, &w) || w.n == 0) {
         results_text_format(message,
-                            "'%s' is nothing to minimize; expected a metric, or a price "
-                            "such as 'io-cost-nanousd + lost-work * 0.05 usd/h'",
+                            "cannot minimize '%s'; expected a metric, or a sum such as "
+                            "'io-cost-nanousd + lost-work * 0.05 usd/h'",
                             text);
         return false;
     }
@@ -310,7 +312,7 @@ bool recommend_parse_goal(const char *text, struct recommend_goal *goal,
     }
     goal->priced = goal->priced || goal->n_terms > 1;
     if (goal->priced && bare != NULL) {
-        results_text_format(message, "%s needs a price to be added up: %s", bare,
+        results_text_format(message, "in a sum, %s must be multiplied by %s", bare,
                             price_example(scenario_metric_find(bare)->unit));
         return false;
     }

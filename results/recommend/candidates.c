@@ -46,6 +46,25 @@ static const char *label_of(const struct survey_point *point)
     return point->command[0] != '\0' ? results_label_of_command(point->command) : "all";
 }
 
+// The profile column says flink-1.20 for every version of Flink. The scenario has the version.
+static bool has_profile(const struct survey *survey, const struct survey_point *point,
+                        const char *profile, bool *failed)
+{
+    struct results_text lines = {0};
+    struct results_text wanted = {0};
+
+    results_text_char(&lines, '\n');
+    results_text_format(&wanted, "\nprofile = %s\n", profile);
+    *failed = survey_read_scenario(survey, point, &lines) != 0 || lines.failed || wanted.failed;
+    bool matches = strstr(results_text_string(&lines), "\nprofile = ") != NULL
+                       ? strstr(results_text_string(&lines), results_text_string(&wanted)) != NULL
+                       : strcmp(point->profile, profile) == 0;
+
+    results_text_release(&lines);
+    results_text_release(&wanted);
+    return matches;
+}
+
 static bool select_points(struct recommendation *r)
 {
     const char *profile = r->question->profile;
@@ -53,8 +72,13 @@ static bool select_points(struct recommendation *r)
     r->points = recommend_alloc(r, r->survey->n_points, sizeof(*r->points));
     for (uint32_t i = 0; r->points != NULL && i < r->survey->n_points; i++) {
         const struct survey_point *source = &r->survey->points[i];
+        bool failed = false;
+        bool is_selected = profile == NULL || has_profile(r->survey, source, profile, &failed);
 
-        if (source->is_stopped || (profile != NULL && strcmp(source->profile, profile) != 0)) {
+        if (failed) {
+            return false;
+        }
+        if (source->is_stopped || !is_selected) {
             continue;
         }
         if (source->n_runs == 0) {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/recommend/recommend.h"
 
+#include "results/run/loss_causes.h"
 #include <stdio.h>
 #include <string.h>
 
 #include "results/database/parts.h"
 #include "results/database/statement.h"
 #include "results/recommend/parts.h"
-#include "results/run/report.h"
 
 static void begin(struct recommendation *r, const struct survey *survey,
                   const struct recommend_question *question)
@@ -43,9 +43,8 @@ static bool check_answerable(struct recommendation *r)
     struct results_database *database = &r->opened.database;
 
     if (r->n_points == 0) {
-        results_text_format(&database->message,
-                            "%s: the sweep '%s' has no runs of the profile %s yet", database->path,
-                            r->sweep, r->question->profile);
+        results_text_format(&database->message, "%s: the sweep '%s' has no runs of the profile %s",
+                            database->path, r->sweep, r->question->profile);
         return false;
     }
     if (r->missing != NULL) {
@@ -111,8 +110,10 @@ const char *recommend_remedy(char text[HAZARD_TEXT_SIZE], enum model_cause cause
         (void)snprintf(text, HAZARD_TEXT_SIZE, "%s: %s; for remedies, run recoup help %s",
                        rule->name, rule->title, rule->name);
     } else {
-        (void)snprintf(text, HAZARD_TEXT_SIZE, "%s; to test changes, use recoup run --what-if",
-                       results_cause_meaning(cause));
+        (void)snprintf(text, HAZARD_TEXT_SIZE,
+                       "This work was %s. To test changes, use recoup run "
+                       "--what-if",
+                       results_loss_phrase(cause));
     }
     return text;
 }

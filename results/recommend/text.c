@@ -46,7 +46,9 @@ static void say(struct teller *t, const char *label, enum results_color color, c
 
 static void heading(struct teller *t, const char *title)
 {
-    results_page_line(&t->page);
+    if (t->page.text->size > 0) {
+        results_page_line(&t->page);
+    }
     results_page_color(&t->page, RESULTS_BOLD, title);
     results_page_line(&t->page);
 }
@@ -99,13 +101,13 @@ static const char *interval(struct span *span, const char *unit, const struct re
     } else if (isinf(i->low) && isinf(i->high)) {
         (void)snprintf(span->text, sizeof(span->text), "too few runs for an interval");
     } else if (isinf(i->high)) {
-        (void)snprintf(span->text, sizeof(span->text), "95 %%: at least %s",
+        (void)snprintf(span->text, sizeof(span->text), "95%% CI at least %s",
                        amount(low, unit, i->low, sign));
     } else if (isinf(i->low)) {
-        (void)snprintf(span->text, sizeof(span->text), "95 %%: at most %s",
+        (void)snprintf(span->text, sizeof(span->text), "95%% CI at most %s",
                        amount(high, unit, i->high, sign));
     } else {
-        (void)snprintf(span->text, sizeof(span->text), "95 %%: %s to %s",
+        (void)snprintf(span->text, sizeof(span->text), "95%% CI %s to %s",
                        amount(low, unit, i->low, sign), amount(high, unit, i->high, sign));
     }
     return span->text;
@@ -115,14 +117,14 @@ static void tell_asked(struct teller *t)
 {
     char limit[RESULTS_UNITS_SIZE + 2];
 
-    say(t, "sweep", RESULTS_PLAIN, "%s", t->r->sweep);
+    say(t, "Sweep", RESULTS_PLAIN, "%s", t->r->sweep);
     for (uint32_t b = 0; b < t->q->n_bounds; b++) {
         const struct recommend_bound *bound = &t->q->bounds[b];
 
-        say(t, b == 0 ? "at most" : "", RESULTS_PLAIN, "%s %s", bound->text,
+        say(t, b == 0 ? "At most" : "", RESULTS_PLAIN, "%s %s", bound->text,
             amount(limit, bound->metric->unit, (double)bound->limit, false));
     }
-    say(t, "minimize", RESULTS_PLAIN, "%s", t->q->goal.text);
+    say(t, "Minimize", RESULTS_PLAIN, "%s", t->q->goal.text);
     if (t->r->survey->tuning > 0) {
         say(t, "", RESULTS_DIM, "among the settings that the sweep did not rule out early");
     }
@@ -155,19 +157,20 @@ static void tell_point(struct teller *t, uint32_t index)
             point->bounds[b].meets ? "at most" : "more than",
             amount(limit, bound->metric->unit, (double)bound->limit, false));
     }
-    say(t, "", RESULTS_PLAIN, "a failure of a master hit %" PRIu32 " of %" PRIu32 " runs",
+    say(t, "", RESULTS_PLAIN, "The JobManager failed in %" PRIu32 " of %" PRIu32 " runs.",
         point->n_failed_over, point->n_runs);
     if (point->n_failed_over > 0 && point->n_failed_over < point->n_runs) {
-        say(t, "", RESULTS_PLAIN, "in those: %s (%s)",
+        say(t, "", RESULTS_PLAIN, "Mean of those runs: %s (%s)",
             amount(value, t->q->goal.unit, point->goal_hit.value, false),
             interval(&span, t->q->goal.unit, &point->goal_hit.interval, false));
     }
     if (point->command[0] != '\0') {
-        say(t, "", RESULTS_DIM, "recoup %s", point->command);
+        results_page_left(&t->page, "Reproduce", INDENT);
+        results_text_format(t->page.text, "recoup %s\n", point->command);
     }
     results_text_init(&summary);
     survey_describe_flags(t->r->survey, point->source, &summary);
-    results_violations_print(&t->page, "rules", INDENT, &summary);
+    results_violations_print(&t->page, "Rules", INDENT, &summary);
 }
 
 // --- the answer ----------------------------------------------------------------------------------
@@ -183,16 +186,15 @@ static void tell_difference(struct teller *t, const struct recommend_difference 
         interval(&by_t, unit, &d->t, true),
         d->clear || isnan(d->t.low) ? "" : ": not a clear difference");
     if (d->n > 0 && !isnan(d->bootstrap.low)) {
-        say(t, "", RESULTS_PLAIN, "by the bootstrap %s; Wilcoxon p %.2g",
+        say(t, "", RESULTS_PLAIN, "Bootstrap: %s. Wilcoxon test: p = %.2g.",
             interval(&by_bootstrap, unit, &d->bootstrap, true), d->wilcoxon);
     }
     if (d->n > 1 && d->runs_independent >= 1.0 && d->runs_independent < 1e12) {
         say(t, "", RESULTS_DIM,
-            "paired over %" PRIu64 " seeds; without common seeds it would take "
-            "%.0f runs of each",
+            "Paired over %" PRIu64 " seeds. Independent seeds would need %.0f runs per point.",
             d->n, d->runs_independent);
     } else if (d->n == 0) {
-        say(t, "", RESULTS_DIM, "the two share no seeds: Welch's interval, not paired");
+        say(t, "", RESULTS_DIM, "The points share no seeds, so this is Welch's unpaired interval.");
     }
 }
 
@@ -203,26 +205,25 @@ static void tell_confidence(struct teller *t)
     char wins[RESULTS_UNITS_SIZE];
     char kept[RESULTS_UNITS_SIZE];
 
-    say(t, "how sure", RESULTS_PLAIN,
-        "in %s of %u resamples of the seeds no other is better, in %s it keeps to what was asked",
+    say(t, "Confidence", RESULTS_PLAIN,
+        "This point is best in %s of %u bootstrap resamples, and meets the requirements in %s.",
         results_percent(wins, best->wins, RECOMMEND_RESAMPLES), RECOMMEND_RESAMPLES,
         results_percent(kept, best->kept, RECOMMEND_RESAMPLES));
     if (t->r->runner_up == RECOMMEND_NONE) {
-        say(t, "runner-up", RESULTS_PLAIN, "none: no other point keeps to what was asked");
+        say(t, "Runner-up", RESULTS_PLAIN, "None. No other point meets the requirements.");
         return;
     }
     if (equals > 0) {
         say(t, "", RESULTS_YELLOW,
-            "%" PRIu32 " other point%s exactly as good; of these this one writes least to the "
-            "event store",
+            "%" PRIu32 " other point%s equally good. The selected point writes the fewest bytes.",
             equals, equals == 1 ? " is" : "s are");
     }
-    say(t, "runner-up", RESULTS_PLAIN, "%s, none is better in %s",
+    say(t, "Runner-up", RESULTS_PLAIN, "%s (best in %s of the resamples)",
         t->r->points[t->r->runner_up].label,
         results_percent(wins, t->r->points[t->r->runner_up].wins, RECOMMEND_RESAMPLES));
     tell_difference(t, &t->r->runner_up_difference);
     if (t->r->points[t->r->runner_up].source->flagged != NULL) {
-        say(t, "", RESULTS_YELLOW, "not recommended because of %s",
+        say(t, "", RESULTS_YELLOW, "It is not recommended because of %s.",
             t->r->points[t->r->runner_up].source->flagged->name);
     }
 }
@@ -231,7 +232,8 @@ static void tell_best(struct teller *t)
 {
     const struct recommend_point *best = &t->r->points[t->r->best];
 
-    heading(t, best->source->flagged == NULL ? "Take" : "Best in these runs, but not recommended");
+    heading(t, best->source->flagged == NULL ? "Recommended"
+                                             : "Best in these runs, but not recommended");
     say(t, "", RESULTS_GREEN, "%s", best->label);
     tell_point(t, t->r->best);
     tell_confidence(t);
@@ -256,7 +258,7 @@ static void tell_binding(struct teller *t)
         char slot_time[RESULTS_UNITS_SIZE];
         char remedy[HAZARD_TEXT_SIZE];
 
-        say(t, "binding", RESULTS_YELLOW, "%s: %s lost a run, %.0f %% of all lost work",
+        say(t, "Main cause", RESULTS_YELLOW, "%s: %s lost per run (%.0f%% of all lost work)",
             model_cause_name(r->causes[0].cause),
             results_slot_time(slot_time, (int64_t)r->causes[0].ns),
             share_of(r->causes[0].ns, lost));
@@ -268,7 +270,7 @@ static void tell_binding(struct teller *t)
     if (r->outage > 0.0) {
         char outage[RESULTS_UNITS_SIZE];
 
-        say(t, "outage", RESULTS_PLAIN, "%s a run, %.0f %% of it %s",
+        say(t, "Outage", RESULTS_PLAIN, "%s per run, of which %.0f%% is %s",
             results_duration(outage, (int64_t)r->outage), share_of(r->phases[longest], r->outage),
             results_report_phase((enum model_phase)longest));
     }
@@ -278,13 +280,12 @@ static void tell_nearest(struct teller *t)
 {
     char met[RESULTS_UNITS_SIZE];
 
-    heading(t, t->q->n_bounds > 0 ? "No setting of this sweep reaches that. The nearest:"
-                                  : "With no setting does every run finish. The nearest:");
+    heading(t, t->q->n_bounds > 0 ? "No setting in this sweep meets the bounds. The closest is:"
+                                  : "Every setting has runs that do not finish. The closest is:");
     say(t, "", RESULTS_YELLOW, "%s", t->r->points[t->r->nearest].label);
     tell_point(t, t->r->nearest);
-    say(t, "how sure", RESULTS_PLAIN,
-        "in %s of %u resamples of the seeds some point would reach "
-        "it",
+    say(t, "Confidence", RESULTS_PLAIN,
+        "Some point meets the requirements in %s of %u bootstrap resamples.",
         results_percent(met, RECOMMEND_RESAMPLES - t->r->none_met, RECOMMEND_RESAMPLES),
         RECOMMEND_RESAMPLES);
     tell_binding(t);
@@ -299,7 +300,7 @@ static void tell_neighbours(struct teller *t)
     if (r->n_neighbours == 0) {
         return;
     }
-    heading(t, "Its neighbours");
+    heading(t, "Neighbouring settings, compared with this one");
     for (uint32_t i = 0; i < r->n_neighbours && i < NEIGHBOURS_MAX; i++) {
         const struct recommend_neighbour *n = &r->neighbours[i];
         const struct recommend_point *point = &r->points[n->point];
@@ -313,7 +314,7 @@ static void tell_neighbours(struct teller *t)
             label != NULL ? label : text, amount(mean, t->q->goal.unit, n->goal.mean, true),
             interval(&span, t->q->goal.unit, &n->goal.t, true),
             point->n_unfinished > 0          ? "; not every run finishes"
-            : !point->meets                  ? "; misses a bound"
+            : !point->meets                  ? "; exceeds a bound"
             : point->source->flagged != NULL ? "; has a known issue"
                                              : "");
     }
@@ -353,7 +354,7 @@ static const char *certainty_of(char text[48], double p)
     if (isnan(p)) {
         return "";
     }
-    (void)snprintf(text, 48, p < 1e-9 ? " (p < 1e-9)" : " (p %.2g)", p);
+    (void)snprintf(text, 48, p < 1e-9 ? " (p < 1e-9)" : " (p = %.2g)", p);
     return text;
 }
 
@@ -371,24 +372,24 @@ static void tell_effects(struct teller *t)
             break;
         }
         if (n == 0) {
-            heading(t, "What matters for it, by share of the variance");
+            heading(t, "Influence on the objective (share of variance)");
         }
         effect_name(r, &r->effects.effects[i], name);
-        say(t, "", RESULTS_PLAIN, "%s: %.1f %%%s", name, 100.0 * r->effects.effects[i].share,
+        say(t, "", RESULTS_PLAIN, "%s: %.1f%%%s", name, 100.0 * r->effects.effects[i].share,
             certainty_of(certainty, r->effects.effects[i].p));
     }
     if (r->too_large) {
-        heading(t, "What matters for it");
+        heading(t, "Influence on the objective");
         say(t, "", RESULTS_PLAIN,
-            "not analysed: %" PRIu32 " points with this many values are too "
-            "many for an analysis of variance",
+            "Not analysed: %" PRIu32 " points with this many values are too many for an analysis "
+            "of variance.",
             r->n_points);
     }
     for (uint32_t axis = 0; r->indices != NULL && axis < r->n_axes; axis++) {
         if (axis == 0) {
-            heading(t, "What matters for it, by Sobol's indices");
+            heading(t, "Influence on the objective (Sobol indices)");
         }
-        say(t, "", RESULTS_PLAIN, "%s: first %.2f, total %.2f", r->axes[axis].name,
+        say(t, "", RESULTS_PLAIN, "%s: first-order %.2f, total %.2f", r->axes[axis].name,
             r->indices[axis].first, r->indices[axis].total);
     }
 }
@@ -436,20 +437,24 @@ static void tell_conditions(struct teller *t)
 {
     const struct recommendation *r = t->r;
     char lines[1024];
+    char profile[64];
     uint32_t stages = count_stages(r->scenario);
 
-    heading(t, "It holds for");
     scenario_lines(r->scenario, "faults.", lines, sizeof(lines));
-    say(t, "failures", RESULTS_PLAIN, "%s", lines[0] != '\0' ? lines : "none");
-    say(t, "job", RESULTS_PLAIN, "%" PRIu32 " %s, profile %s%s%s", stages,
-        stages == 1 ? "stage" : "stages", r->points[recommend_answer(r)].profile,
+    say(t, "Faults", RESULTS_PLAIN, "%s", lines[0] != '\0' ? lines : "none");
+    // Unlike the point, the scenario distinguishes the versions of Flink.
+    scenario_lines(r->scenario, "profile = ", profile, sizeof(profile));
+    say(t, "Job", RESULTS_PLAIN, "%" PRIu32 " %s, profile %s%s%s", stages,
+        stages == 1 ? "stage" : "stages",
+        profile[0] != '\0' ? profile + strlen("profile = ")
+                           : r->points[recommend_answer(r)].profile,
         r->about[0] != '\0' ? "; " : "", r->about);
-    say(t, "seeds", RESULTS_PLAIN, "%" PRIu32 ", %" PRId64 " to %" PRId64 "%s", r->n_seeds,
+    say(t, "Seeds", RESULTS_PLAIN, "%" PRIu32 ", %" PRId64 " to %" PRId64 "%s", r->n_seeds,
         r->seeds[0], r->seeds[r->n_seeds - 1],
         r->n_points == 1 ? ""
-        : r->common      ? ", common to the points"
-                         : ", no two points share one");
-    say(t, "points", RESULTS_PLAIN, "%" PRIu32 " with runs%s; recoup %s", r->n_points,
+        : r->common      ? ", shared by all points"
+                         : ", different for each point");
+    say(t, "Points", RESULTS_PLAIN, "%" PRIu32 " with runs%s; recoup %s", r->n_points,
         r->n_without_runs > 0 ? ", others have none yet" : "", r->versions);
 }
 
@@ -460,7 +465,7 @@ static void tell_findings(struct teller *t)
     struct results_text lines = {0};
 
     survey_describe_violations(t->r->survey, answer, &lines);
-    results_violations_print(&t->page, "findings", INDENT, &lines);
+    results_violations_print(&t->page, "Problems", INDENT, &lines);
 }
 
 static void tell_warnings(struct teller *t)
@@ -478,28 +483,29 @@ static void tell_warnings(struct teller *t)
                               : 0;
 
         if (answer->n_runs < needed) {
-            say(t, "warning", RESULTS_YELLOW,
-                "fewer than %" PRIu64 " runs cannot bound %s: make more", needed, bound->text);
+            say(t, "Warning", RESULTS_YELLOW,
+                "At least %" PRIu64 " runs are needed for a confidence interval of %s. Increase "
+                "`replications`.",
+                needed, bound->text);
         }
     }
     for (unsigned id = 0; id < RESULTS_WARNING_COUNT; id++) {
         if ((warnings & 1u << id) != 0) {
-            say(t, "warning", RESULTS_YELLOW, "%s",
+            say(t, "Warning", RESULTS_YELLOW, "%s",
                 results_warning_sentence((enum results_warning_id)id));
         }
     }
     for (uint32_t i = 0; i < r->n_axes; i++) {
         if (results_axis_is_given(r->axes[i].path)) {
-            say(t, "warning", RESULTS_YELLOW,
-                "%s is given, and no setting to be chosen: the answer holds for the mildest",
+            say(t, "Warning", RESULTS_YELLOW,
+                "%s is a circumstance that you cannot choose. The result applies only to its most "
+                "favourable value.",
                 r->axes[i].name);
         }
     }
     if (r->n_without_runs > 0) {
-        say(t, "warning", RESULTS_YELLOW,
-            "%" PRIu32 " points of the sweep have no runs: it is not "
-            "complete",
-            r->n_without_runs);
+        say(t, "Warning", RESULTS_YELLOW,
+            "The sweep is incomplete. Points without runs: %" PRIu32 ".", r->n_without_runs);
     }
 }
 
@@ -527,17 +533,16 @@ static void tell_line(struct teller *t, const struct recommend_line *line)
     const char *key = scenario_flink_key_of_path(axis->path);
 
     if (line->flagged != NULL) {
-        say(t, "", RESULTS_YELLOW, "left out: %s = %s, because of %s", key, line->value,
+        say(t, "", RESULTS_YELLOW, "Omitted: %s = %s, because of %s", key, line->value,
             line->flagged->name);
     } else if (line->is_default) {
-        say(t, "", RESULTS_DIM, "left out: %s, since %s is Flink's default", key, line->value);
+        say(t, "", RESULTS_DIM, "Omitted: %s, because %s is Flink's default", key, line->value);
     } else if (line->because == NULL && line->reference == RECOMMEND_NONE) {
         say(t, "", RESULTS_DIM,
-            "left out: %s = %s, since the sweep has no point to compare it "
-            "with",
-            key, line->value);
+            "Omitted: %s = %s, because the sweep has no point to compare it with", key,
+            line->value);
     } else if (line->because == NULL) {
-        say(t, "", RESULTS_DIM, "left out: %s = %s, since it is not clearly better than %s", key,
+        say(t, "", RESULTS_DIM, "Omitted: %s = %s, because it is not clearly better than %s", key,
             line->value, reference_text(t->r, line, reference));
     }
 }
@@ -556,8 +561,8 @@ static void tell_needs(struct teller *t)
             told = r->lines[k].axis == i;
         }
         if (!told) {
-            say(t, "", RESULTS_PLAIN, "only with %s = %s, which is no key of Flink", axis->name,
-                axis->levels[best->levels[i]].text);
+            say(t, "", RESULTS_PLAIN, "This also requires %s = %s, which is not a Flink option.",
+                axis->name, axis->levels[best->levels[i]].text);
         }
     }
 }
@@ -594,21 +599,21 @@ static void tell_lines(struct teller *t)
     if (strcmp(r->points[r->best].profile, "flink-1.20") != 0) {
         heading(t, "No configuration to paste");
         say(t, "", RESULTS_PLAIN,
-            "the point has the profile %s, which is not Flink; --profile "
-            "flink-1.20 asks for the best of Flink's",
+            "This point uses the profile %s, which is not available in Flink. To select among "
+            "Flink's settings, add --profile with your version, such as flink-1.20.",
             r->points[r->best].profile);
         return;
     }
     for (uint32_t i = 0; i < r->n_lines; i++) {
         n += r->lines[i].because != NULL ? 1 : 0;
     }
-    heading(t, n > 0 ? "For Flink's config.yaml" : "No configuration to paste");
+    heading(t, n > 0 ? "Add to Flink's config.yaml" : "No configuration to paste");
     recommend_lines_text(r, t->page.text);
     for (uint32_t i = 0; i < r->n_lines; i++) {
         tell_line(t, &r->lines[i]);
     }
     if (r->n_lines == 0) {
-        say(t, "", RESULTS_PLAIN, "no axis of the sweep is a key of Flink");
+        say(t, "", RESULTS_PLAIN, "No axis of the sweep is a Flink option.");
     } else if (n > 0) {
         tell_needs(t);
     }
@@ -631,7 +636,6 @@ static void tell_failures(struct teller *t, const struct tradeoff *tradeoff)
     tradeoff_describe_failures(tradeoff, &context, &text);
     if (text.size > 0 || text.failed) {
         results_page_paragraph(&t->page, "", 0, RESULTS_BOLD, &text);
-        results_page_line(&t->page);
     }
 }
 
@@ -647,7 +651,6 @@ void recommend_text(const struct recommendation *r, const struct results_style *
         return;
     }
     tell_failures(&t, &tradeoff);
-    tell_asked(&t);
     if (r->best != RECOMMEND_NONE) {
         tell_best(&t);
     } else {
@@ -655,6 +658,8 @@ void recommend_text(const struct recommendation *r, const struct results_style *
     }
     tell_neighbours(&t);
     tell_effects(&t);
+    heading(&t, "Assumptions");
+    tell_asked(&t);
     tell_conditions(&t);
     tell_findings(&t);
     tell_warnings(&t);

@@ -375,6 +375,13 @@ static bool is_complete(const struct survey *survey)
     return true;
 }
 
+// A difference below the three digits that are shown does not justify a separate setting.
+static bool loses_as_little(const struct selection *s, uint32_t point, uint32_t least)
+{
+    return s->scores[point].is_candidate && s->scores[point].bad <= s->scores[least].bad &&
+           s->scores[point].lost_ns <= 1.001 * s->scores[least].lost_ns;
+}
+
 // A choice whose gain is not clear gives way to a simpler setting. If that one is outside the
 // margins, the next choice is tried, and in the end the setting with the least lost work.
 static int select_and_confirm(struct selection *s, struct tradeoff *t)
@@ -399,6 +406,7 @@ static int select_and_confirm(struct selection *s, struct tradeoff *t)
         double bytes_max = (1 + TRADEOFF_BYTES_MARGIN) * s->scores[s->choice].bytes;
         if ((is_near && s->scores[t->balanced].bytes <= bytes_max) || s->choice == t->least) {
             t->verdict = !is_near && t->verdict == TRADEOFF_KEEP ? TRADEOFF_UNCLEAR : t->verdict;
+            t->least = loses_as_little(s, t->balanced, t->least) ? t->balanced : t->least;
             return find_effects(t) ? SQLITE_OK : SQLITE_NOMEM;
         }
         s->scores[s->choice].is_passed_over = true;

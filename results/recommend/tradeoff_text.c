@@ -55,8 +55,9 @@ uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
 
 // --- failures ------------------------------------------------------------------------------------
 
-// Appends " (K8S-RACE, REG-TWICE)": the rules that can explain the point's bad outcomes.
-static void name_rules(const struct hazard_context *context, const struct survey_point *point,
+// Appends " (K8S-RACE, REG-TWICE)": the rules that can explain the point's bad outcomes. Returns
+// whether there are any.
+static bool name_rules(const struct hazard_context *context, const struct survey_point *point,
                        struct results_text *text)
 {
     uint32_t named = 0;
@@ -74,6 +75,25 @@ static void name_rules(const struct hazard_context *context, const struct survey
         }
     }
     results_text_add(text, named > 0 ? ")" : "");
+    return named > 0;
+}
+
+// A job can fail without violating an invariant. The errors that lint finds are then the suspects.
+static void name_suspects(const struct hazard_context *context, struct results_text *text)
+{
+    struct hazard_report report;
+    uint32_t named = 0;
+    text->failed = !hazard_lint(context, &report) || text->failed;
+    for (uint32_t i = 0; i < report.n_findings; i++) {
+        const struct hazard_finding *finding = &report.findings[i];
+        if (finding->severity == HAZARD_ERROR &&
+            hazard_report_find(&report, finding->hazard) == finding) {
+            results_text_format(text, "%s%s", named++ == 0 ? " (possibly because of " : " or ",
+                                finding->hazard->name);
+        }
+    }
+    results_text_add(text, named > 0 ? ")" : "");
+    hazard_report_release(&report);
 }
 
 static void describe_point(const struct survey *survey, const struct survey_point *point,
@@ -82,7 +102,13 @@ static void describe_point(const struct survey *survey, const struct survey_poin
     struct survey_review review;
     text->failed = survey_review_init(&review, survey, point) != 0 || text->failed;
     results_outcomes_describe(&point->outcomes, text);
-    name_rules(review.restored ? &review.context : fallback, point, text);
+    const struct hazard_context *context = review.restored ? &review.context : fallback;
+    // The fallback has the current settings, which the other points have changed.
+    bool is_current = survey->current != SURVEY_NONE && point == &survey->points[survey->current];
+    bool is_known = review.restored || (is_current && context->scenario != NULL);
+    if (!name_rules(context, point, text) && is_known) {
+        name_suspects(context, text);
+    }
     survey_review_release(&review);
 }
 
@@ -156,7 +182,7 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
         results_text_char(text, '.');
     }
     if (change->rescued > change->broken) {
-        results_text_format(text, " It prevents %" PRIu32 " bad outcome%s in %" PRIu32 " runs.",
+        results_text_format(text, " It prevents %" PRIu32 " failure%s in %" PRIu32 " runs.",
                             change->rescued - change->broken,
                             change->rescued - change->broken == 1 ? "" : "s", change->pairs);
     }

@@ -53,7 +53,7 @@ static void outcome_words(const struct results_comparison *c, struct results_tex
     if (c->bad.any) {
         uint32_t before = (uint32_t)llround(c->bad.baseline_mean * c->pairs);
 
-        results_text_format(words, "bad outcomes %" PRIu32 " -> %" PRIu32 " of %" PRIu32 "%s",
+        results_text_format(words, "unsuccessful runs %" PRIu32 " -> %" PRIu32 " of %" PRIu32 "%s",
                             before, before + c->broken - c->rescued, c->pairs,
                             c->bad.clear ? "" : " (not a clear difference)");
     }
@@ -78,7 +78,7 @@ static void outcome_lines(struct results_page *page, const struct results_what_i
     difference_words(words, outcome, RESULTS_COST_BYTES, "written");
     difference_words(words, outcome, RESULTS_COST_REQUESTS, "requests");
     if (words->size == 0) {
-        results_text_add(words, "less than a microsecond, byte or request, on average");
+        results_text_add(words, "the mean differences are below one microsecond, byte or request");
     }
     results_page_wrap(page, "", 6, RESULTS_PLAIN, results_text_string(words));
     results_text_clear(words);
@@ -120,7 +120,7 @@ static void group(struct results_page *page, const struct results_what_if *w,
         }
     }
     if (n > shown) {
-        results_text_format(page->text, "  and %" PRIu32 " more; --format json has them all\n",
+        results_text_format(page->text, "  and %" PRIu32 " more (--format json lists all)\n",
                             n - shown);
     }
 }
@@ -135,7 +135,7 @@ static void without_effect(struct results_page *page, const struct results_what_
     if (n == 0) {
         return;
     }
-    title_line(page, "Without any effect here", n, words);
+    title_line(page, "No effect", n, words);
     for (uint32_t i = 0; i < w->n_changes; i++) {
         const struct results_change *change = &w->changes[w->outcomes[i].change];
 
@@ -163,7 +163,7 @@ static void refused(struct results_page *page, const struct results_what_if *w,
     if (n == 0) {
         return;
     }
-    title_line(page, "Not possible", n, words);
+    title_line(page, "Invalid changes", n, words);
     for (uint32_t i = 0; i < w->n_changes; i++) {
         const struct results_change *change = &w->changes[w->outcomes[i].change];
 
@@ -199,18 +199,18 @@ static void how_it_was_compared(struct results_page *page, const struct results_
 
     pairs_range(w, &least, &most);
     results_report_plural(words, w->n_changes - count_effect(w, RESULTS_EFFECT_NOT_RUN), "change");
-    results_text_add(words, ", one at a time, each with the same ");
+    results_text_add(words, " tested one at a time, each with the same ");
     if (least < most) {
         results_text_format(words, "%" PRIu32 " to ", least);
     }
     results_report_plural(words, most, "seed");
-    results_text_add(words, "; differences from the scenario as it is");
+    results_text_add(words, ". Values are mean differences from the current settings");
     if (most > 1) {
-        results_text_format(words, ", with paired %.0f%% confidence intervals%s",
+        results_text_format(words, ", with paired %.0f%% confidence intervals%s.",
                             100 * w->confidence,
                             least < RESULTS_FEW_RUNS ? " (wide with so few runs)" : "");
     } else {
-        results_text_add(words, ". One run has no interval: give --runs");
+        results_text_add(words, ". For confidence intervals, increase --runs.");
     }
     results_page_wrap(page, "", 0, RESULTS_DIM, results_text_string(words));
     results_text_clear(words);
@@ -229,7 +229,7 @@ static void tell_undisturbed(struct results_page *page, const struct results_wha
         }
     }
     if (known > 0) {
-        results_text_format(words, "No %s died: these runs say nothing about recovery.",
+        results_text_format(words, "No %s failed, so these runs say nothing about recovery.",
                             results_master(w->scenario->config.profile));
         results_page_wrap(page, "", 0, RESULTS_YELLOW, results_text_string(words));
         results_text_clear(words);
@@ -246,9 +246,11 @@ static void heading(struct results_page *page, const struct results_what_if *w,
         w->made == w->asked;
 
     results_text_format(words, "%s (%s): ", w->scenario->name,
-                        results_profile_name(w->scenario->config.profile));
+                        results_scenario_profile(w->scenario));
     if (!judged) {
-        results_text_format(words, "at most 1 of %" PRIu32 " seeds each: too few to tell.",
+        results_text_format(words,
+                            "at most 1 of %" PRIu32 " runs per change completed, which is "
+                            "too few to compare.",
                             w->n_seeds);
     } else if (w->summary.outcomes.runs > 0) {
         results_summary_describe(&w->summary, words);
@@ -278,7 +280,7 @@ static void not_run(struct results_page *page, const struct results_what_if *w,
     uint32_t n = count_effect(w, RESULTS_EFFECT_NOT_RUN);
 
     if (n > 0) {
-        title_line(page, "Interrupted before anything could be said", n, words);
+        title_line(page, "Not compared because of the interruption", n, words);
     }
 }
 
@@ -301,7 +303,7 @@ static void paste(struct results_page *page, const struct config *cluster,
     results_page_left(page, "Paste", REPORT_INDENT);
     results_text_add(page->text, line);
     if (place != 0) {
-        results_text_format(page->text, "   (in place of the one in line %" PRIu32 ")", place);
+        results_text_format(page->text, "   (replaces line %" PRIu32 ")", place);
     }
     results_text_char(page->text, '\n');
 }
@@ -326,7 +328,7 @@ static void next_step(struct results_page *page, const struct results_what_if *w
         strncmp(change->set, "config.", 7) == 0 && strncmp(change->key, "recoup.", 7) != 0) {
         paste(page, w->scenario->cluster, change);
     }
-    results_page_left(page, "Try one", REPORT_INDENT);
+    results_page_left(page, "Reproduce", REPORT_INDENT);
     results_text_format(page->text, "%s --set ", w->command);
     scenario_set_quote(page->text, change->set);
     for (uint32_t i = 0; i < change->n_more_sets; i++) {
@@ -346,11 +348,11 @@ void results_what_if_report(const struct results_what_if *w, const struct result
     results_text_init(&words);
     results_report_interrupted(&page, w->made, w->asked, "run", &words);
     heading(&page, w, &words);
-    group(&page, w, RESULTS_EFFECT_RESCUES, "Fewer bad outcomes", &words);
-    group(&page, w, RESULTS_EFFECT_SOONER, "Ends sooner", &words);
-    group(&page, w, RESULTS_EFFECT_LATER, "Ends later", &words);
-    group(&page, w, RESULTS_EFFECT_UNCLEAR, "Ends neither clearly sooner nor later", &words);
-    group(&page, w, RESULTS_EFFECT_UNFINISHED, "More bad outcomes", &words);
+    group(&page, w, RESULTS_EFFECT_RESCUES, "Fewer failures", &words);
+    group(&page, w, RESULTS_EFFECT_SOONER, "Shorter delay", &words);
+    group(&page, w, RESULTS_EFFECT_LATER, "Longer delay", &words);
+    group(&page, w, RESULTS_EFFECT_UNCLEAR, "No clear effect on delay", &words);
+    group(&page, w, RESULTS_EFFECT_UNFINISHED, "More failures", &words);
     without_effect(&page, w, &words);
     refused(&page, w, &words);
     not_run(&page, w, &words);

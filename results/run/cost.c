@@ -168,6 +168,7 @@ double results_outcomes_bad_share(const struct results_outcomes *outcomes)
 void results_outcomes_describe(const struct results_outcomes *outcomes, struct results_text *text)
 {
     const char *runs = outcomes->runs == 1 ? "run" : "runs";
+    uint32_t left = outcomes->bad;
     bool first = true;
 
     if (outcomes->bad == 0) {
@@ -180,12 +181,13 @@ void results_outcomes_describe(const struct results_outcomes *outcomes, struct r
                                : model_outcome_name((enum model_outcome)i);
         uint32_t count = outcomes->counts[i];
 
+        left -= count;
         if (count > 0 && first) {
             results_text_format(text, "%" PRIu32 " of %" PRIu32 " %s %s", count, outcomes->runs,
                                 runs, name);
             first = false;
         } else if (count > 0) {
-            results_text_format(text, " and %" PRIu32 " %s", count, name);
+            results_text_format(text, "%s%" PRIu32 " %s", left > 0 ? ", " : " and ", count, name);
         }
     }
 }

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "results/run/report.h"
+#include "results/run/loss_causes.h"
 #include "results/run/report_parts.h"
 #include "scenarios/loader/loader.h"
 #include "util/json.h"
@@ -124,13 +124,13 @@ static uint64_t largest(const struct results_crash_curve *curve, enum results_co
 static void heading(struct results_page *page, const struct results_crash_curve *curve,
                     struct results_text *words)
 {
-    const char *noun = curve->death.stopped ? "stop" : "crash";
+    const char *noun = curve->death.stopped ? "shutdown" : "crash";
     char a[RESULTS_UNITS_SIZE];
 
     results_text_format(words, "%s (%s): ", curve->scenario->name,
-                        results_profile_name(curve->scenario->config.profile));
+                        results_scenario_profile(curve->scenario));
     if (curve->summary.outcomes.runs == 0) {
-        results_text_format(words, "no %s was run.", noun);
+        results_text_format(words, "no %s was simulated.", noun);
     } else {
         results_summary_describe(&curve->summary, words);
         results_text_format(
@@ -140,7 +140,7 @@ static void heading(struct results_page *page, const struct results_crash_curve 
     }
     results_page_wrap(page, "", 0, RESULTS_BOLD, results_text_string(words));
     results_text_clear(words);
-    results_text_format(words, "%" PRIu32 " %s%s, each alone%swithout faults %s%sseed %" PRIu64,
+    results_text_format(words, "%" PRIu32 " %s%s, one per run%s%s without faults%sseed %" PRIu64,
                         curve->n, noun,
                         curve->n == 1          ? ""
                         : curve->death.stopped ? "s"
@@ -157,7 +157,7 @@ static void crash_line(struct results_page *page, const struct results_crash_cur
     static const enum results_cost metrics[2] = {RESULTS_COST_EFFECTIVE_DELAY,
                                                  RESULTS_COST_LOST_WORK};
     const struct results_record *record = curve->records[i];
-    char time[RESULTS_UNITS_SIZE];
+    char time[RESULTS_PAGE_WIDTH_MIN];
     uint32_t cause;
 
     results_page_right(page, results_duration(time, curve->at_ns[i]), AT);
@@ -171,7 +171,10 @@ static void crash_line(struct results_page *page, const struct results_crash_cur
         results_text_add(page->text, "  ");
         results_page_bar(page, value > 0 ? (uint64_t)value : 0, most[m], room,
                          m == 0 ? RESULTS_CYAN : RESULTS_YELLOW);
-        results_page_right(page, results_duration(time, value), TIME);
+        results_page_right(page,
+                           m == 0 ? results_duration(time, value)
+                                  : results_slot_time_like(time, value, (int64_t)most[m]),
+                           TIME);
     }
     cause = main_cause(record);
     results_text_add(page->text, "  ");
@@ -195,7 +198,7 @@ static void causes_lines(struct results_page *page, const struct results_crash_c
     }
     for (uint32_t i = 0; i < n; i++) {
         results_text_format(words, "%s: %s", model_cause_name((enum model_cause)causes[i]),
-                            results_cause_meaning((enum model_cause)causes[i]));
+                            results_loss_phrase((enum model_cause)causes[i]));
         results_page_wrap(page, "", 2, RESULTS_DIM, results_text_string(words));
         results_text_clear(words);
     }
@@ -218,10 +221,10 @@ void results_crash_curve_report(const struct results_crash_curve *curve,
     heading(&page, curve, &words);
     if (curve->n > 0) {
         results_page_line(&page);
-        results_page_right(&page, curve->death.stopped ? "stop at" : "crash at", AT);
+        results_page_right(&page, curve->death.stopped ? "shutdown at" : "crash at", AT);
         results_page_right(&page, room > 1 ? "effective delay" : "eff. delay", 2 + room + TIME);
         results_page_right(&page, "lost work", 2 + room + TIME);
-        results_text_add(text, "  most of it\n");
+        results_text_add(text, "  main cause\n");
     }
     for (uint32_t i = 0; i < curve->n; i++) {
         crash_line(&page, curve, i, most, room);
@@ -232,7 +235,7 @@ void results_crash_curve_report(const struct results_crash_curve *curve,
     causes_lines(&page, curve, &words);
     if (curve->n > 0) {
         results_page_line(&page);
-        results_page_left(&page, "The worst", REPORT_INDENT);
+        results_page_left(&page, "Worst run", REPORT_INDENT);
         results_text_format(
             text, "%s --set '%s'\n", curve->command,
             results_crash_set(set, curve->at_ns[results_worst_run(curve->records, curve->n)],

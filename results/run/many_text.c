@@ -5,8 +5,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "results/run/loss_causes.h"
 #include "results/run/many.h"
-#include "results/run/report.h"
 #include "results/run/report_parts.h"
 #include "results/run/rules.h"
 #include "util/table.h"
@@ -32,7 +32,7 @@ static void verdict(struct results_page *page, const struct results_many *many,
                     const struct results_many_summary *s, struct results_text *words)
 {
     results_text_format(words, "%s (%s): ", many->scenario->name,
-                        results_profile_name(many->scenario->config.profile));
+                        results_scenario_profile(many->scenario));
     if (s->n == 0) {
         results_text_add(words, "no run produced a result.");
     } else {
@@ -53,11 +53,11 @@ static void facts(struct results_page *page, const struct results_many *many,
                                 model_job_state_name((enum model_job_state)i));
         }
     }
-    results_text_format(words, "%sa %s died in %" PRIu32 " of %" PRIu32,
+    results_text_format(words, "%sthe %s failed in %" PRIu32 " of %" PRIu32,
                         words->size > 0 ? results_report_dot(page) : "",
                         results_master(many->scenario->config.profile), s->hit, s->n);
     if (many->n > 0) {
-        results_text_format(words, "%sseeds from %" PRIu64, results_report_dot(page),
+        results_text_format(words, "%sfirst seed %" PRIu64, results_report_dot(page),
                             many->seeds[0]);
     }
     results_page_wrap(page, "", 0, RESULTS_DIM, results_text_string(words));
@@ -121,7 +121,7 @@ static uint32_t next_cause(const struct results_many_summary *s, const bool *sho
 static void causes(struct results_page *page, const struct results_many_summary *s,
                    struct results_text *words)
 {
-    enum { TIME = 12, COUNT = 22 };
+    enum { TIME = 13, COUNT = 22 };
     bool shown[MODEL_CAUSE_COUNT] = {false};
     uint32_t first = next_cause(s, shown);
     uint32_t room = results_report_bar_room(page, 2 + LABEL + 1 + TIME + COUNT);
@@ -130,11 +130,11 @@ static void causes(struct results_page *page, const struct results_many_summary 
         return;
     }
     results_page_line(page);
-    results_text_add(words, "by cause, mean of a run");
+    results_text_add(words, "mean per run, by cause");
     results_report_paragraph(page, "Lost work", RESULTS_BOLD, words);
     for (uint32_t c = first; c != MODEL_CAUSE_COUNT; c = next_cause(s, shown)) {
         const struct results_many_cause *cause = &s->causes[c];
-        char time[RESULTS_UNITS_SIZE];
+        char time[RESULTS_PAGE_WIDTH_MIN];
 
         shown[c] = true;
         results_text_add(page->text, "  ");
@@ -142,14 +142,17 @@ static void causes(struct results_page *page, const struct results_many_summary 
         results_page_bar(page, (uint64_t)cause->total_ns, (uint64_t)s->causes[first].total_ns, room,
                          RESULTS_YELLOW);
         results_text_add(page->text, room > 0 ? " " : "");
-        results_page_right(page, results_duration(time, cause->total_ns / (int64_t)s->n), TIME);
+        results_page_right(page,
+                           results_slot_time_like(time, cause->total_ns / (int64_t)s->n,
+                                                  s->causes[first].total_ns / (int64_t)s->n),
+                           TIME);
         results_text_format(words, "in %" PRIu32 " of %" PRIu32 " runs", cause->runs, s->n);
         results_page_right(page, results_text_string(words), COUNT);
         results_text_clear(words);
         results_page_line(page);
     }
     results_text_format(words, "%s: %s", model_cause_name((enum model_cause)first),
-                        results_cause_meaning((enum model_cause)first));
+                        results_loss_phrase((enum model_cause)first));
     results_page_wrap(page, "", 2, RESULTS_DIM, results_text_string(words));
     results_text_clear(words);
 }
@@ -158,7 +161,7 @@ static void causes(struct results_page *page, const struct results_many_summary 
 
 static void note(struct results_page *page, enum results_color color, struct results_text *words)
 {
-    results_report_paragraph(page, "", color, words);
+    results_report_paragraph(page, "Note", color, words);
 }
 
 static void findings(struct results_page *page, const struct results_many *many,
@@ -174,7 +177,7 @@ static void findings(struct results_page *page, const struct results_many *many,
         violations[i] = (struct results_violation){f->invariant, f->hazard, f->runs, f->seed, 0};
     }
     results_violations_describe(&context, violations, s->n_findings, s->n, &lines);
-    results_violations_print(page, "Findings", REPORT_INDENT, &lines);
+    results_violations_print(page, "Problems", REPORT_INDENT, &lines);
 }
 
 static void warnings(struct results_page *page, const struct results_many *many,
@@ -182,29 +185,29 @@ static void warnings(struct results_page *page, const struct results_many *many,
 {
     if (s->unmet > 0) {
         runs_text(words, s->unmet);
-        results_text_format(words,
-                            " did not end as the scenario expects; the first has seed %" PRIu64,
+        results_text_format(words, " failed the scenario's checks (first: seed %" PRIu64 ").",
                             s->unmet_seed);
         note(page, RESULTS_RED, words);
     }
     if (s->failed > 0) {
         runs_text(words, s->failed);
-        results_text_format(words, " left no result; the first has seed %" PRIu64, s->failed_seed);
+        results_text_format(words, " produced no result (first: seed %" PRIu64 ").",
+                            s->failed_seed);
         note(page, RESULTS_RED, words);
     }
     if (s->censored > 0) {
         runs_text(words, s->censored);
-        results_text_add(words, " reached the time limit or event limit and counted as hung");
+        results_text_add(words, " reached the time limit or event limit and counted as hung.");
         note(page, RESULTS_YELLOW, words);
     }
     if (s->n > 0 && s->hit == 0) {
-        results_text_format(words, "no %s died: these runs say nothing about recovery",
+        results_text_format(words, "No %s failed, so these runs say nothing about recovery.",
                             results_master(many->scenario->config.profile));
         note(page, RESULTS_YELLOW, words);
     }
     if (many->n < RANGE_RUNS) {
-        results_text_format(
-            words, "fewer than %u runs: the ranges are hardly more than what was seen", RANGE_RUNS);
+        results_text_format(words, "With fewer than %u runs, p95 is unreliable. Increase --runs.",
+                            RANGE_RUNS);
         note(page, RESULTS_DIM, words);
     }
 }

@@ -17,6 +17,12 @@ const char *results_profile_name(enum recoup_profile profile)
     return "";
 }
 
+const char *results_scenario_profile(const struct scenario *scenario)
+{
+    return scenario->profile != NULL ? scenario->profile
+                                     : results_profile_name(scenario->config.profile);
+}
+
 const char *results_fault_kind_name(const struct model_fault *fault)
 {
     switch (fault->kind) {

@@ -16,12 +16,13 @@ static void say_missed(const struct model_config *config, const struct model_fau
 
     (void)results_duration(time, at_ns);
     if (fault->process == MODEL_PROCESS_MASTER) {
-        results_text_format(text, "since no %s led at %s", results_master(config->profile), time);
+        results_text_format(text, "because no %s was the leader at %s",
+                            results_master(config->profile), time);
     } else if (fault->target == MODEL_TARGET_NUMBER) {
-        results_text_format(text, "since worker %" PRIu32 " was not alive at %s", fault->worker,
-                            time);
+        results_text_format(text, "because TaskManager %" PRIu32 " was not running at %s",
+                            fault->worker, time);
     } else {
-        results_text_format(text, "since no worker was alive at %s", time);
+        results_text_format(text, "because no TaskManager was running at %s", time);
     }
 }
 
@@ -38,20 +39,20 @@ void results_why_not_fired(const struct model_config *config, const struct model
     if (fired->missed) {
         say_missed(config, fault, fired->at_ns, text);
     } else if (too_few && requests == 0) {
-        results_text_format(text, "since the event store is never asked for a %s",
+        results_text_format(text, "because the job event store received no %s request",
                             model_storage_op_name(fault->op));
     } else if (too_few) {
-        results_text_format(text, "since store.%s happens only %" PRIu64 " time%s",
+        results_text_format(text, "because store.%s occurred only %" PRIu64 " time%s",
                             model_storage_op_name(fault->op), requests, requests == 1 ? "" : "s");
     } else if (result->state == MODEL_JOB_TIMEOUT) {
-        results_text_format(text, "since the run stops before, after %s", time);
+        results_text_format(text, "because the simulation stopped earlier, at %s", time);
     } else {
         // What waits for the last subtask to finish waits for the end of the job.
-        results_text_format(text, "since the job ends %s, after %s",
+        results_text_format(text, "because the job ended %s, at %s",
                             result->state == MODEL_JOB_FINISHED &&
                                     fault->trigger == MODEL_TRIGGER_WHEN
-                                ? "at that very instant"
-                                : "before",
+                                ? "at the same instant"
+                                : "earlier",
                             time);
     }
 }

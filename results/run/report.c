@@ -37,7 +37,7 @@ void results_report_interrupted(struct results_page *page, uint64_t made, uint64
     }
     results_text_format(words, "Interrupted after %" PRIu64 " of %" PRIu64 " %s%s%s.", made, asked,
                         noun, asked == 1 ? "" : "s",
-                        made > 0 ? "; what follows is of these alone" : "");
+                        made > 0 ? "; the results cover only these" : "");
     results_page_wrap(page, "", 0, RESULTS_YELLOW, results_text_string(words));
     results_text_clear(words);
 }
@@ -63,32 +63,66 @@ static enum results_color verdict_color(const struct results_run *run)
 static void report_verdict(struct results_page *page, const struct results_run *run,
                            struct results_text *words)
 {
-    const struct model_config *config = &run->scenario->config;
     const struct model_result *r = run->result;
     char time[RESULTS_UNITS_SIZE];
 
     results_run_verdict(run, words);
     results_page_wrap(page, "", 0, verdict_color(run), results_text_string(words));
     results_text_clear(words);
-    results_text_format(words, "%s after %s", model_job_state_name(r->state),
-                        results_duration(time, r->makespan_ns));
+    results_page_line(page);
+    results_text_add(words, results_duration(time, r->makespan_ns));
     if (run->faultless_known && run->faultless_makespan_ns != r->makespan_ns) {
-        results_text_format(words, ", without faults after %s",
+        results_text_format(words, " (%s without faults)",
                             results_duration(time, run->faultless_makespan_ns));
     }
-    results_text_add(words, results_report_dot(page));
-    if (r->tasks > 0) { // 0 where the run ends before a new master has got to know its stages
-        results_report_plural(words, r->tasks, "subtask");
-        results_text_add(words, " in ");
+    results_report_paragraph(page, "Duration", RESULTS_PLAIN, words);
+}
+
+static void report_size(struct results_page *page, const struct results_run *run,
+                        struct results_text *words)
+{
+    const struct model_config *config = &run->scenario->config;
+
+    if (run->result->tasks > 0) { // 0 if the run ends before a new master knows its stages
+        results_report_plural(words, run->result->tasks, "subtask");
+        results_text_add(words, ", ");
     }
-    results_report_plural(words, r->attempts, "attempt");
-    results_text_add(words, results_report_dot(page));
-    results_report_plural(words, config->cluster.workers, "worker");
-    results_text_add(words, " of ");
+    results_report_plural(words, run->result->attempts, "attempt");
+    results_text_add(words, ", ");
+    results_report_plural(words, config->cluster.workers, "TaskManager");
+    results_text_add(words, " with ");
     results_report_plural(words, config->cluster.slots, "slot");
-    results_text_format(words, "%sseed %" PRIu64, results_report_dot(page), config->seed);
-    results_page_wrap(page, "", 0, RESULTS_DIM, results_text_string(words));
-    results_text_clear(words);
+    results_report_paragraph(page, "Job", RESULTS_PLAIN, words);
+}
+
+static void report_recovered(struct results_page *page, const struct model_result *r,
+                             struct results_text *words)
+{
+    char number[RESULTS_UNITS_SIZE];
+    uint64_t recovered = 0;
+    uint64_t finished = 0;
+
+    for (uint32_t i = 0; i < r->n_failovers; i++) {
+        const struct model_failover *f = &r->failovers[i];
+        // The next failover reports on the same subtasks.
+        bool is_superseded = f->result == MODEL_FAILOVER_FAILED && f->finished_recovered == 0 &&
+                             i + 1 < r->n_failovers;
+
+        recovered += f->finished_recovered;
+        finished += is_superseded ? 0 : f->finished_recovered + f->finished_forgotten;
+    }
+    if (finished == 0) {
+        results_text_add(words, "nothing, because no subtask had finished yet");
+    } else {
+        results_text_format(words, "%s of ", results_count(number, recovered));
+        results_report_plural(words, finished, "finished subtask");
+    }
+    if (r->n_failovers > 1 && finished > 0) {
+        results_text_format(words, ", summed over %" PRIu32 " failovers", r->n_failovers);
+    } else if (r->n_failovers == 1 && r->failovers[0].result == MODEL_FAILOVER_RESTARTED) {
+        results_text_add(words, "; the job restarted from the beginning");
+    }
+    results_report_paragraph(page, "Recovered", RESULTS_PLAIN, words);
 }
 
 // --- outage --------------------------------------------------------------------------------------
@@ -97,19 +131,19 @@ const char *results_report_phase(enum model_phase phase)
 {
     switch (phase) {
     case MODEL_PHASE_DETECT:
-        return "detect";
+        return "detection";
     case MODEL_PHASE_ELECT:
-        return "elect";
+        return "leader election";
     case MODEL_PHASE_START:
-        return "start";
+        return "startup";
     case MODEL_PHASE_REPLAY:
         return "replay";
     case MODEL_PHASE_WAIT_WORKERS:
-        return "wait for workers";
+        return "TaskManager wait";
     case MODEL_PHASE_RECONCILE:
-        return "reconcile";
+        return "reconciliation";
     case MODEL_PHASE_REDEPLOY:
-        return "redeploy";
+        return "redeployment";
     case MODEL_PHASE_COUNT:
         break;
     }
@@ -129,7 +163,7 @@ static void idle_phases(struct results_page *page, const uint64_t sums[MODEL_PHA
 {
     for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
         if (sums[p] == 0) {
-            results_text_format(words, "%s%s", words->size > 0 ? ", " : "0 s: ",
+            results_text_format(words, "%s%s", words->size > 0 ? ", " : "No time spent on: ",
                                 results_report_phase((enum model_phase)p));
         }
     }
@@ -140,20 +174,16 @@ static void idle_phases(struct results_page *page, const uint64_t sums[MODEL_PHA
 }
 
 // A bar for each phase that took time.
-static void outage_bars(struct results_page *page, const struct model_result *r,
+static void outage_bars(struct results_page *page, const uint64_t sums[MODEL_PHASE_COUNT],
                         struct results_text *words)
 {
     enum { LABEL = 17, VALUE = 13 };
-    uint64_t sums[MODEL_PHASE_COUNT] = {0};
     uint64_t largest = 0;
     uint32_t room = results_report_bar_room(page, 2 + LABEL + VALUE + 1);
     char time[RESULTS_UNITS_SIZE];
 
-    for (uint32_t i = 0; i < r->n_failovers; i++) {
-        for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
-            sums[p] += (uint64_t)r->failovers[i].phase_ns[p];
-            largest = sums[p] > largest ? sums[p] : largest;
-        }
+    for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
+        largest = sums[p] > largest ? sums[p] : largest;
     }
     for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
         if (sums[p] == 0) {
@@ -178,7 +208,7 @@ static void failover_line(struct results_page *page, const struct model_failover
     results_text_add(page->text, "  at ");
     results_page_left(page, results_duration(at, f->at_ns), 14);
     results_page_right(page, results_duration(time, f->outage_ns), 13);
-    results_text_format(page->text, "  %-10s %s kept, %s forgotten",
+    results_text_format(page->text, "  %-10s %s kept, %s lost",
                         model_failover_result_name(f->result),
                         results_count(kept, f->finished_recovered),
                         results_count(forgotten, f->finished_forgotten));
@@ -189,31 +219,38 @@ static void report_outage(struct results_page *page, const struct results_run *r
                           const struct report_limits *limits, struct results_text *words)
 {
     const struct model_result *r = run->result;
+    uint64_t sums[MODEL_PHASE_COUNT] = {0};
+    const char *separator = ": ";
     char time[RESULTS_UNITS_SIZE];
 
-    if (r->n_failovers == 0) {
+    results_text_add(words, results_duration(time, r->outage_ns));
+    if (r->n_failovers > 1) {
+        results_text_format(words, " in %" PRIu32 " failovers", r->n_failovers);
+    }
+    for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
+        for (uint32_t i = 0; i < r->n_failovers; i++) {
+            sums[p] += (uint64_t)r->failovers[i].phase_ns[p];
+        }
+        // Phases below 1% of the outage are left to --verbose.
+        if (!run->is_verbose && sums[p] > (uint64_t)r->outage_ns / 100) {
+            results_text_format(words, "%s%s %s", separator,
+                                results_report_phase((enum model_phase)p),
+                                results_duration(time, (int64_t)sums[p]));
+            separator = ", ";
+        }
+    }
+    results_report_paragraph(page, "Failover", RESULTS_PLAIN, words);
+    if (!run->is_verbose) {
         return;
     }
-    results_text_format(words, "%s", results_duration(time, r->outage_ns));
-    if (r->n_failovers == 1) {
-        results_text_format(words, "; the %s was lost at %s%sresult: %s",
-                            results_master(run->scenario->config.profile),
-                            results_duration(time, r->failovers[0].at_ns), results_report_dot(page),
-                            model_failover_result_name(r->failovers[0].result));
-    } else {
-        results_text_format(words,
-                            " in %" PRIu32 " failovers, all together by phase:", r->n_failovers);
-    }
-    results_page_line(page);
-    results_report_paragraph(page, "Outage", RESULTS_BOLD, words);
     if (r->outage_ns > 0) {
-        outage_bars(page, r, words);
+        outage_bars(page, sums, words);
     }
-    for (uint32_t i = 0; r->n_failovers > 1 && i < r->n_failovers && i < limits->failovers; i++) {
+    for (uint32_t i = 0; i < r->n_failovers && i < limits->failovers; i++) {
         failover_line(page, &r->failovers[i]);
     }
-    if (r->n_failovers > 1 && r->n_failovers > limits->failovers) {
-        results_text_format(page->text, "  and %" PRIu32 " more (--format json lists them)\n",
+    if (r->n_failovers > limits->failovers) {
+        results_text_format(page->text, "  and %" PRIu32 " more (--format json lists all)\n",
                             r->n_failovers - limits->failovers);
     }
 }
@@ -259,28 +296,41 @@ static void finding_message(const char *message, struct results_text *words)
     }
 }
 
-static void finding_words(const struct hazard_context *context, const struct hazard *hazard,
-                          const struct model_finding *f, uint32_t count, struct results_text *words)
+static void describe_violation(const struct model_finding *f, uint32_t count,
+                               struct results_text *words)
 {
     char time[RESULTS_UNITS_SIZE];
 
-    if (hazard != NULL) {
-        results_text_format(words, "%s: %s. At ", hazard->name, hazard->title);
-    } else {
-        results_text_format(words, "%s at ", f->invariant);
-    }
-    results_text_add(words, results_duration(time, f->at_ns));
+    results_text_format(words, "Invariant %s was violated ", f->invariant);
     if (count > 1) {
-        results_text_format(words, ", %" PRIu32 " times in all", count);
+        results_text_format(words, "%" PRIu32 " times, first ", count);
     }
-    results_text_add(words, f->hazard == NULL ? " (A BUG, no active policy explains it): " : ": ");
+    results_text_format(words, "at %s (%s): ", results_duration(time, f->at_ns),
+                        f->hazard != NULL ? f->hazard : "A BUG in Recoup");
     finding_message(f->message, words);
-    if (hazard != NULL) {
-        struct hazard_finding remedy;
+    results_text_char(words, '.');
+}
 
-        hazard_remedy(context, hazard, &remedy);
-        results_text_add(words, ". ");
+static void print_finding(struct results_page *page, const struct results_run *run,
+                          const struct hazard *hazard, const struct model_finding *f,
+                          uint32_t count, struct results_text *words)
+{
+    const struct hazard_context context = hazard_context_of_scenario(run->scenario);
+    struct hazard_finding remedy;
+
+    if (hazard != NULL) {
+        results_text_format(words, "%s: %s.%s", hazard->name, hazard->title,
+                            run->is_verbose ? " " : "");
+    }
+    if (hazard == NULL || run->is_verbose) {
+        describe_violation(f, count, words);
+    }
+    results_report_paragraph(page, "Problem", f->hazard != NULL ? RESULTS_YELLOW : RESULTS_RED,
+                             words);
+    if (hazard != NULL) {
+        hazard_remedy(&context, hazard, &remedy);
         hazard_print_remedy(&remedy, words);
+        results_report_paragraph(page, "", RESULTS_PLAIN, words);
     }
 }
 
@@ -300,46 +350,45 @@ static void report_findings(struct results_page *page, const struct results_run 
     for (uint32_t i = 0; i < r->n_findings; i++) {
         causes[i] = hazard_identify(&context, r->findings[i].hazard);
     }
-    results_page_line(page);
     for (uint32_t i = 0; i < r->n_findings; i++) {
-        if (!finding_is_first(r, causes, i, &count)) {
-            continue;
-        }
-        // A bug is always told.
-        if (shown++ < limits->findings || r->findings[i].hazard == NULL) {
-            finding_words(&context, causes[i], &r->findings[i], count, words);
-            results_report_paragraph(page, shown == 1 ? "Findings" : "",
-                                     r->findings[i].hazard != NULL ? RESULTS_YELLOW : RESULTS_RED,
-                                     words);
+        // A bug is always shown.
+        if (finding_is_first(r, causes, i, &count) &&
+            (shown++ < limits->findings || r->findings[i].hazard == NULL)) {
+            print_finding(page, run, causes[i], &r->findings[i], count, words);
         }
     }
-    if (shown > limits->findings || r->findings_total > r->n_findings) {
-        results_text_format(words, "%" PRIu64 " findings of %" PRIu32 " kinds in all%s",
-                            r->findings_total, shown, "; --format json lists them");
+    if (shown > limits->findings) {
+        results_text_format(words, "The run has %" PRIu32 " problems. --verbose lists all.", shown);
+        results_report_paragraph(page, "", RESULTS_PLAIN, words);
+    }
+    if (r->findings_total > r->n_findings) {
+        results_text_format(words, "Only %" PRIu32 " of %" PRIu64 " violations were recorded.",
+                            r->n_findings, r->findings_total);
         results_report_paragraph(page, "", RESULTS_PLAIN, words);
     }
 }
 
-// "met: state, lost-work, findings T4, W4".
-static void expectations_met(const struct scenario_verdict *verdict, struct results_text *words)
+// Appends " (state, lost-work, findings)", with the invariants after "findings" if verbose.
+static void name_checks(const struct results_run *run, struct results_text *words)
 {
+    const struct scenario_verdict *verdict = run->verdict;
     const char *before = "";
+    uint32_t named = 0;
 
-    results_text_add(words, "met: ");
-    for (uint32_t i = 0; i < verdict->n_outcomes && i < REPORT_NAMES_MAX; i++) {
+    for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
         const struct scenario_outcome *outcome = &verdict->outcomes[i];
 
-        results_text_add(words, i > 0 ? ", " : "");
-        if (outcome->invariant == NULL || strcmp(before, outcome->metric) != 0) {
-            results_text_format(words, "%s%s", outcome->metric,
-                                outcome->invariant != NULL ? " " : "");
+        if (strcmp(before, outcome->metric) != 0 &&
+            (named++ < REPORT_NAMES_MAX || run->is_verbose)) {
+            results_text_format(words, "%s%s", i > 0 ? ", " : " (", outcome->metric);
         }
-        results_text_add(words, outcome->invariant != NULL ? outcome->invariant : "");
+        if (outcome->invariant != NULL && run->is_verbose) {
+            results_text_format(words, " %s", outcome->invariant);
+        }
         before = outcome->metric;
     }
-    if (verdict->n_outcomes > REPORT_NAMES_MAX) {
-        results_text_format(words, " and %" PRIu32 " more", verdict->n_outcomes - REPORT_NAMES_MAX);
-    }
+    results_text_add(words, named > REPORT_NAMES_MAX && !run->is_verbose ? " and others" : "");
+    results_text_add(words, named > 0 ? ")" : "");
 }
 
 static void report_expectations(struct results_page *page, const struct results_run *run,
@@ -352,22 +401,17 @@ static void report_expectations(struct results_page *page, const struct results_
     for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
         met += verdict->outcomes[i].ok;
     }
-    results_page_line(page);
+    results_text_format(words, "%" PRIu32 " of %" PRIu32 " passed", met, verdict->n_outcomes);
     if (met == verdict->n_outcomes) {
-        expectations_met(verdict, words);
-        results_report_paragraph(page, "Expected", RESULTS_GREEN, words);
-        return;
+        name_checks(run, words);
     }
-    for (uint32_t i = 0; i < verdict->n_outcomes && shown < REPORT_OUTCOMES_MAX; i++) {
-        if (!verdict->outcomes[i].ok) {
-            results_text_format(words, "NOT MET: %s", verdict->outcomes[i].text);
-            results_report_paragraph(page, shown++ == 0 ? "Expected" : "", RESULTS_RED, words);
+    results_report_paragraph(page, "Checks",
+                             met == verdict->n_outcomes ? RESULTS_GREEN : RESULTS_RED, words);
+    for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
+        if (!verdict->outcomes[i].ok && (shown++ < REPORT_OUTCOMES_MAX || run->is_verbose)) {
+            results_text_format(words, "FAILED: %s", verdict->outcomes[i].text);
+            results_report_paragraph(page, "", RESULTS_RED, words);
         }
-    }
-    if (met > 0 || verdict->n_outcomes - met > shown) {
-        results_text_format(words, "%" PRIu32 " of %" PRIu32 " expectations are met", met,
-                            verdict->n_outcomes);
-        results_report_paragraph(page, "", RESULTS_PLAIN, words);
     }
 }
 
@@ -383,12 +427,14 @@ static void report_not_fired(struct results_page *page, const struct results_run
     for (uint32_t i = 0; i < r->n_fired; i++) {
         if (!r->fired[i].fired && count++ < REPORT_NAMES_MAX) {
             last = &r->fired[i];
-            results_text_format(words, "%s%s", count > 1 ? ", " : "",
+            results_text_format(words, "%s'%s'", count > 1 ? ", " : "",
                                 run->scenario->config.faults[last->fault].name);
         }
     }
     if (count > 0) {
-        results_text_format(words, "%s never fired", count > REPORT_NAMES_MAX ? " and others" : "");
+        results_text_format(words, "%s %s not injected",
+                            count > REPORT_NAMES_MAX ? " and others" : "",
+                            count == 1 ? "was" : "were");
         if (count == 1) {
             results_text_add(words, ", ");
             results_why_not_fired(&run->scenario->config, r, last, words);
@@ -474,7 +520,7 @@ static void report_assumed(struct results_page *page, const struct results_run *
         results_text_format(words, "%s%" PRIu32 " more", words->size > 0 ? ", " : "", left);
     }
     if (any) {
-        results_text_add(words, "; recoup lint shows all");
+        results_text_add(words, ". To list all: recoup lint --assumed");
         results_report_paragraph(page, "Assumed", RESULTS_PLAIN, words);
     }
 }
@@ -492,8 +538,28 @@ static void report_not_modelled(struct results_page *page, const struct results_
                             scenario->n_not_modelled - REPORT_NAMES_MAX);
     }
     if (words->size > 0) {
-        results_report_paragraph(page, "Left out", RESULTS_YELLOW, words);
+        results_text_add(words, " (not modelled)");
+        results_report_paragraph(page, "Ignored", RESULTS_YELLOW, words);
     }
+}
+
+static void report_next_steps(struct results_page *page, const struct results_run *run,
+                              struct results_text *words)
+{
+    const char *profile = results_scenario_profile(run->scenario);
+    bool is_flink = strncmp(profile, "flink-", strlen("flink-")) == 0;
+
+    results_text_format(words, "This is one run (%s %s, seed %" PRIu64 "). ",
+                        is_flink ? "Flink" : "profile", profile + (is_flink ? strlen("flink-") : 0),
+                        run->scenario->config.seed);
+    results_text_format(words, "Use --runs 100 for a distribution%s.",
+                        run->is_verbose ? "" : ", or --verbose for all phases and assumptions");
+    if (run->result->state != MODEL_JOB_FINISHED) {
+        results_text_add(words, " To see why the job did not finish, use `recoup explain`.");
+    }
+    results_page_line(page);
+    results_page_wrap(page, "", 0, RESULTS_DIM, results_text_string(words));
+    results_text_clear(words);
 }
 
 static void report_page(const struct results_run *run, const struct results_style *style,
@@ -505,18 +571,25 @@ static void report_page(const struct results_run *run, const struct results_styl
     results_page_init(&page, text, style);
     results_text_init(&words);
     report_verdict(&page, run, &words);
-    report_outage(&page, run, limits, &words);
+    if (run->result->n_failovers > 0) {
+        report_recovered(&page, run->result, &words);
+        report_outage(&page, run, limits, &words);
+    }
     results_report_lost_work(&page, run, limits, &words);
-    results_report_protection(&page, run, &words);
+    results_report_event_log(&page, run, &words);
     report_findings(&page, run, limits, &words);
     report_expectations(&page, run, &words);
     report_not_fired(&page, run, &words);
-    report_assumed(&page, run, &words);
     report_not_modelled(&page, run, &words);
-    if (run->command != NULL) {
-        results_page_left(&page, "Repeat", REPORT_INDENT);
+    if (run->is_verbose) {
+        report_size(&page, run, &words);
+        report_assumed(&page, run, &words);
+    }
+    if (run->is_verbose && run->command != NULL) {
+        results_page_left(&page, "Reproduce", REPORT_INDENT);
         results_text_format(text, "%s\n", run->command);
     }
+    report_next_steps(&page, run, &words);
     text->failed = text->failed || words.failed;
     results_text_release(&words);
 }
@@ -535,18 +608,19 @@ static uint32_t lines_of(const struct results_text *text, size_t from)
 void results_run_report(const struct results_run *run, const struct results_style *style,
                         struct results_text *text)
 {
-    static const struct report_limits steps[] = {
-        {.failovers = 4, .lost_rows = 6, .meanings = 2, .findings = 4},
-        {.failovers = 4, .lost_rows = 6, .meanings = 1, .findings = 4},
-        {.failovers = 3, .lost_rows = 5, .meanings = 1, .findings = 4},
-        {.failovers = 3, .lost_rows = 4, .meanings = 1, .findings = 3},
-        {.failovers = 3, .lost_rows = 4, .meanings = 0, .findings = 3},
-        {.failovers = 2, .lost_rows = 3, .meanings = 0, .findings = 2},
-        {.failovers = 2, .lost_rows = 3, .meanings = 0, .findings = 1},
-    };
+    static const struct report_limits verbose = {
+        .failovers = 20, .lost_rows = REPORT_LOST_ROWS_MAX, .findings = MODEL_FINDINGS_MAX};
+    static const struct report_limits steps[] = {{.lost_rows = 4, .findings = 4},
+                                                 {.lost_rows = 3, .findings = 3},
+                                                 {.lost_rows = 3, .findings = 2},
+                                                 {.lost_rows = 2, .findings = 1}};
     const size_t n_steps = sizeof(steps) / sizeof(steps[0]);
     const size_t from = text->size;
 
+    if (run->is_verbose) {
+        report_page(run, style, &verbose, text);
+        return;
+    }
     for (size_t i = 0; i < n_steps; i++) {
         text->size = from;
         report_page(run, style, &steps[i], text);

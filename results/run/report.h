@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A run as a page for people, one screen for the usual scenario: the verdict, the outage by phase,
-// lost work by cause and stage, what protection cost, what was assumed, how to repeat it.
+// The text output of one run: the result, the failover, lost work by cause and stage, event log
+// I/O, problems and checks. The verbose form adds all phases, invariants and assumptions.
 #ifndef RECOUP_RESULTS_RUN_REPORT_H
 #define RECOUP_RESULTS_RUN_REPORT_H
 
@@ -10,15 +10,12 @@
 
 #define RESULTS_REPORT_LINES 35u // that a page aims at, on a terminal of 80 columns or more
 
-// Appends the page. Lists that would make it longer than RESULTS_REPORT_LINES are cut, with their
-// number told.
+// Appends the page. Lists that would make it longer than RESULTS_REPORT_LINES are cut, unless the
+// run is verbose.
 void results_run_report(const struct results_run *run, const struct results_style *style,
                         struct results_text *text);
 
 // The verdict alone, as sentences (also the first lines of the page).
 void results_run_verdict(const struct results_run *run, struct results_text *text);
-
-// What a cause of lost work means: "it had finished, but after the last recovery point".
-const char *results_cause_meaning(enum model_cause cause);
 
 #endif

@@ -21,6 +21,7 @@ struct results_run {
     bool faultless_known;
     int64_t faultless_makespan_ns;
     bool invariants_on;
+    bool is_verbose;     // of the text output
     const char *version; // of recoup: "0.1.0"
     const char *command; // that repeats the run; NULL: not printed
     const char *words;   // of that command, without program and seed: "run q72.yaml"; NULL: unknown
@@ -28,6 +29,8 @@ struct results_run {
 
 // "flink-1.20", "hardened".
 const char *results_profile_name(enum recoup_profile profile);
+// Returns the profile as the scenario names it, which can also be "flink-2.0" or later.
+const char *results_scenario_profile(const struct scenario *scenario);
 // What users call the process that leads the job: "JobManager" where the recovery is Flink's.
 const char *results_master(enum recoup_profile profile);
 // "kill", "terminate", "store-error".
@@ -44,7 +47,7 @@ enum results_failure {
 enum results_failure results_failure_of(const struct model_config *config,
                                         const struct model_result *result);
 
-// Appends why a fault never fired: "since the job ends before, after 35.6 s".
+// Appends why a fault never fired: "because the job ended earlier, at 35.6 s".
 void results_why_not_fired(const struct model_config *config, const struct model_result *result,
                            const struct model_fired *fired, struct results_text *text);
 

@@ -6,7 +6,7 @@
 
 #include "flink/hazards/print.h"
 #include "models/invariants.h"
-#include "results/run/report.h"
+#include "results/run/loss_causes.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/metrics.h"
 
@@ -107,8 +107,7 @@ bool results_print_topic(const char *name, struct results_page *page)
     }
     for (int cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
         if (strcmp(model_cause_name((enum model_cause)cause), name) == 0) {
-            define(page, name, "cause of lost work",
-                   results_cause_meaning((enum model_cause)cause));
+            define(page, name, "cause of lost work", results_loss_phrase((enum model_cause)cause));
         }
     }
     if (metric != NULL) {

@@ -1,20 +1,71 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The verdict of a run in a few sentences.
+// The headline of a run: how the job ended, and after which fault.
 #include "results/run/report.h"
+#include "results/run/report_parts.h"
 #include "util/units.h"
 
-static bool any_fired(const struct model_result *r)
+static void describe_fault(const struct results_run *run, const struct model_fault *fault,
+                           struct results_text *text)
 {
-    for (uint32_t i = 0; i < r->n_fired; i++) {
-        if (r->fired[i].fired) {
-            return true;
-        }
+    const char *process = fault->process == MODEL_PROCESS_MASTER
+                              ? results_master(run->scenario->config.profile)
+                              : "TaskManager";
+
+    switch (fault->kind) {
+    case MODEL_FAULT_KILL:
+        results_text_format(text, "a %s %s", process,
+                            fault->loses_power  ? "power loss"
+                            : fault->loses_node ? "node loss"
+                                                : "crash");
+        break;
+    case MODEL_FAULT_TERMINATE:
+        results_text_format(text, "a graceful %s shutdown", process);
+        break;
+    case MODEL_FAULT_FREEZE:
+        results_text_format(text, "a %s pause", process);
+        break;
+    case MODEL_FAULT_PARTITION:
+    case MODEL_FAULT_UNREACHABLE:
+        results_text_add(text, "a network partition");
+        break;
+    case MODEL_FAULT_STORE_ERROR:
+        results_text_add(text, "a storage error");
+        break;
+    case MODEL_FAULT_RESTART:
+        results_text_add(text, "a ZooKeeper restart");
+        break;
     }
-    return false;
 }
 
-static void say_delay(const struct results_run *run, struct results_text *text)
+// Appends " after a JobManager crash at 12 min 20 s", or the like.
+static void describe_faults(const struct results_run *run, struct results_text *text)
+{
+    const struct model_result *r = run->result;
+    const struct model_fired *first = NULL;
+    uint64_t count = 0;
+    char time[RESULTS_UNITS_SIZE];
+
+    for (uint32_t i = 0; i < r->n_fired; i++) {
+        if (r->fired[i].fired) {
+            count += r->fired[i].times;
+            first = first == NULL || r->fired[i].at_ns < first->at_ns ? &r->fired[i] : first;
+        }
+    }
+    if (first == NULL) {
+        results_text_add(text, ". No fault was injected");
+        return;
+    }
+    results_text_add(text, " after ");
+    if (count > 1) {
+        results_report_plural(text, count, "fault");
+        results_text_add(text, ", starting with ");
+    }
+    describe_fault(run, &run->scenario->config.faults[first->fault], text);
+    results_text_format(text, " at %s", results_duration(time, first->at_ns));
+}
+
+static void describe_finished(const struct results_run *run, struct results_text *text)
 {
     char time[RESULTS_UNITS_SIZE];
     char share[RESULTS_UNITS_SIZE];
@@ -22,73 +73,14 @@ static void say_delay(const struct results_run *run, struct results_text *text)
     uint64_t size = delay < 0 ? 0 - (uint64_t)delay : (uint64_t)delay;
 
     if (!run->faultless_known) {
-        results_text_format(text, "the job ends after %s",
+        results_text_format(text, "finished in %s",
                             results_duration(time, run->result->makespan_ns));
     } else if (delay == 0) {
-        results_text_add(text, "the job ends no later than without faults");
+        results_text_add(text, "finished on time");
     } else {
-        results_text_format(text, "the job ends %s %s than without faults (%s%s)",
-                            results_duration(time, (int64_t)size), delay < 0 ? "earlier" : "later",
-                            delay < 0 ? "-" : "+",
+        results_text_format(text, "finished %s %s (%s%s)", results_duration(time, (int64_t)size),
+                            delay < 0 ? "early" : "late", delay < 0 ? "-" : "+",
                             results_percent(share, size, (uint64_t)run->faultless_makespan_ns));
-    }
-}
-
-static void say_waste(const struct model_result *r, struct results_text *text)
-{
-    char time[RESULTS_UNITS_SIZE];
-    char share[RESULTS_UNITS_SIZE];
-
-    if (r->lost_ns <= 0) {
-        results_text_add(text, "no work is wasted");
-    } else {
-        results_text_format(text, "%s of work are wasted (%s of all)",
-                            results_slot_time(time, r->lost_ns),
-                            results_percent(share, (uint64_t)r->lost_ns, (uint64_t)r->busy_ns));
-    }
-}
-
-static void say_kept(const struct results_run *run, struct results_text *text)
-{
-    const struct model_result *r = run->result;
-    const char *master = results_master(run->scenario->config.profile);
-    char kept_text[RESULTS_UNITS_SIZE];
-    char held_text[RESULTS_UNITS_SIZE];
-    uint64_t kept = 0;
-    uint64_t held = 0;
-
-    for (uint32_t i = 0; i < r->n_failovers; i++) {
-        bool taken_over = r->failovers[i].result == MODEL_FAILOVER_FAILED &&
-                          r->failovers[i].finished_recovered == 0 && i + 1 < r->n_failovers;
-        if (taken_over) {
-            continue; // the next one tells what became of the same subtasks
-        }
-        kept += r->failovers[i].finished_recovered;
-        held += r->failovers[i].finished_recovered + r->failovers[i].finished_forgotten;
-    }
-    (void)results_count(kept_text, kept);
-    (void)results_count(held_text, held);
-    if (r->n_failovers == 0) {
-        if (any_fired(r)) {
-            results_text_format(text, "and no %s was lost", master);
-        }
-    } else if (held == 0) {
-        results_text_format(text, "and no subtask had finished yet when the %s was lost", master);
-    } else if (kept == 0) {
-        results_text_format(text, "and none of %s finished subtasks is kept", held_text);
-    } else if (kept == held && r->n_failovers > 1) {
-        results_text_format(text, "and all finished subtasks are kept in each of %s failovers",
-                            results_count(kept_text, r->n_failovers));
-        return;
-    } else if (kept == held && held > 1) {
-        results_text_format(text, "and all %s finished subtasks are kept", held_text);
-    } else {
-        results_text_format(text, "and %s of %s finished subtasks %s kept", kept_text, held_text,
-                            kept == 1 ? "is" : "are");
-    }
-    if (r->n_failovers > 1) {
-        results_text_format(text, ", summed over %s failovers",
-                            results_count(kept_text, r->n_failovers));
     }
 }
 
@@ -108,88 +100,45 @@ enum results_failure results_failure_of(const struct model_config *config,
                                                       : RESULTS_FAILURE_RESTARTS_USED;
 }
 
-static void say_failed(const struct results_run *run, const char *time, struct results_text *text)
+static const char *why_not_finished(const struct results_run *run)
 {
-    const struct model_config *config = &run->scenario->config;
-    enum results_failure failure = results_failure_of(config, run->result);
-
-    results_text_format(text, "the job FAILS after %s", time);
-    if (failure == RESULTS_FAILURE_NO_HA) {
-        results_text_format(text, ", with its %s, since ha is none",
-                            results_master(config->profile));
-    } else if (failure == RESULTS_FAILURE_YARN) {
-        results_text_format(text, ", since YARN starts no further %s (yarn.application-attempts)",
-                            results_master(config->profile));
-    } else if (failure == RESULTS_FAILURE_NO_RESTART) {
-        results_text_add(text, ", since restart-strategy.type is none");
-    } else {
-        results_text_add(text, ", since the restart strategy allows no more restarts");
-    }
-}
-
-static void say_not_finished(const struct results_run *run, struct results_text *text)
-{
+    static const char *const failures[] = {
+        [RESULTS_FAILURE_NO_HA] = "High availability is disabled, so the job cannot recover.",
+        [RESULTS_FAILURE_YARN] = "yarn.application-attempts allows no further JobManager.",
+        [RESULTS_FAILURE_NO_RESTART] = "The job cannot restart: restart-strategy.type is none.",
+        [RESULTS_FAILURE_RESTARTS_USED] = "The restart strategy allows no more restarts."};
     const struct model_result *r = run->result;
-    char time[RESULTS_UNITS_SIZE];
-    char lost[RESULTS_UNITS_SIZE];
 
-    (void)results_duration(time, r->makespan_ns);
     if (r->limited) {
-        results_text_format(text, "the run was cut short at its limit of events after %s", time);
-    } else if (r->state == MODEL_JOB_FAILED) {
-        say_failed(run, time, text);
-    } else if (r->state == MODEL_JOB_SUSPENDED) {
-        results_text_format(text, "the job is SUSPENDED after %s, since no %s will come back", time,
-                            results_master(run->scenario->config.profile));
-    } else {
-        results_text_format(text, "the job has NOT ENDED when the run stops, after %s", time);
+        return "The simulation stopped at its event limit.";
     }
-    results_text_format(text, "; all its work, %s, is lost", results_slot_time(lost, r->lost_ns));
-}
-
-// Nothing was lost, since no fault struck: a scenario without any, or one whose fault comes too
-// late.
-static void say_undisturbed(const struct results_run *run, struct results_text *text)
-{
-    const struct model_result *r = run->result;
-    const struct model_config *config = &run->scenario->config;
-    char time[RESULTS_UNITS_SIZE];
-
-    if (r->n_fired == 0) {
-        results_text_format(text, "nothing strikes; the job ends after %s, and no work is wasted",
-                            results_duration(time, r->makespan_ns));
-        return;
+    if (r->state == MODEL_JOB_FAILED) {
+        return failures[results_failure_of(&run->scenario->config, r)];
     }
-    results_text_format(text, "%s never strikes, ", config->faults[r->fired[0].fault].name);
-    results_why_not_fired(config, r, &r->fired[0], text);
+    return r->state == MODEL_JOB_SUSPENDED ? "No JobManager takes over the job."
+                                           : "The simulation stopped at its time limit.";
 }
 
 void results_run_verdict(const struct results_run *run, struct results_text *text)
 {
-    size_t before;
+    const struct model_result *r = run->result;
 
-    results_text_format(text, "%s: ", run->scenario->name);
-    if (run->result->tasks_duplicated > 0) {
-        char count[RESULTS_UNITS_SIZE];
-
-        results_text_format(text, "WRONG OUTPUT: the rows of %s subtask%s are duplicated; ",
-                            results_count(count, run->result->tasks_duplicated),
-                            run->result->tasks_duplicated == 1 ? "" : "s");
-    }
-    if (run->result->state != MODEL_JOB_FINISHED) {
-        say_not_finished(run, text);
-    } else if (!any_fired(run->result) && run->result->lost_ns == 0) {
-        say_undisturbed(run, text);
+    results_text_format(text, "%s ", run->scenario->name);
+    if (r->state == MODEL_JOB_FINISHED) {
+        describe_finished(run, text);
     } else {
-        say_delay(run, text);
-        results_text_add(text, ", ");
-        say_waste(run->result, text);
-        before = text->size;
-        results_text_add(text, ", ");
-        say_kept(run, text);
-        if (text->size == before + 2) {
-            text->size = before;
-        }
+        results_text_add(text, r->state == MODEL_JOB_FAILED      ? "FAILED"
+                               : r->state == MODEL_JOB_SUSPENDED ? "was SUSPENDED"
+                                                                 : "DID NOT FINISH");
     }
-    results_text_format(text, ". Profile %s.", results_profile_name(run->scenario->config.profile));
+    describe_faults(run, text);
+    results_text_char(text, '.');
+    if (r->state != MODEL_JOB_FINISHED) {
+        results_text_format(text, " %s", why_not_finished(run));
+    }
+    if (r->tasks_duplicated > 0) {
+        results_text_add(text, " WRONG OUTPUT: it has duplicate rows from ");
+        results_report_plural(text, r->tasks_duplicated, "subtask");
+        results_text_char(text, '.');
+    }
 }

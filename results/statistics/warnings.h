@@ -12,20 +12,22 @@
 
 // X(NAME, "name", "what it means and what to do")
 #define RESULTS_WARNINGS(X)                                                                        \
-    X(FEW_RUNS, "few-runs", "the interval of the mean rests on fewer than 10 runs: make more")     \
+    X(FEW_RUNS, "few-runs",                                                                        \
+      "The confidence interval is based on fewer than 10 runs. Increase `replications`.")          \
     X(SKEWED, "skewed",                                                                            \
-      "the runs are skewed, so the interval of the mean covers too seldom (n < 25 skewness^2): "   \
-      "make more, or read the quantiles")                                                          \
+      "The results are skewed, so the confidence interval may be too narrow. Increase "            \
+      "`replications`, or use the quantiles.")                                                     \
     X(HEAVY_TAIL, "heavy-tail",                                                                    \
-      "the largest runs have a tail without a variance (Hill's index below 2): no number of runs " \
-      "makes the interval of the mean honest, read the quantiles")                                 \
+      "Outliers dominate the mean, so its confidence interval is unreliable even with more "       \
+      "runs. Use the quantiles.")                                                                  \
     X(CENSORED, "censored",                                                                        \
-      "some runs were cut by a limit of time or events, so the truth is larger: raise the limit")  \
-    X(NO_FAILURE, "no-failure",                                                                    \
-      "no failure of a master hit any run: the numbers say nothing about recovery")                \
+      "Some runs stopped at a time or event limit, so the true values are larger. Raise the "      \
+      "limit.")                                                                                    \
+    X(NO_FAILURE, "no-failure", "No JobManager failed, so these runs say nothing about recovery.") \
     X(FEW_FOR_P95, "few-for-p95",                                                                  \
-      "fewer than 72 runs cannot bound the 95th percentile: make more")                            \
-    X(FEW_FOR_P99, "few-for-p99", "fewer than 368 runs cannot bound the 99th percentile: make more")
+      "A confidence interval for p95 needs at least 72 runs. Increase `replications`.")            \
+    X(FEW_FOR_P99, "few-for-p99",                                                                  \
+      "A confidence interval for p99 needs at least 368 runs. Increase `replications`.")
 
 enum results_warning_id {
 #define X(id, name, text) RESULTS_WARNING_ID_##id,

@@ -20,19 +20,18 @@ const struct survey_metric_fact *survey_metric_fact(enum survey_metric metric)
          RESULTS_QUANTITY_DURATION},
         {"effective-delay", "effective delay", "effective delay", "effective_delay_ns",
          RESULTS_QUANTITY_DURATION},
-        {"makespan", "makespan", "makespan of the job", "job_makespan_ns",
-         RESULTS_QUANTITY_DURATION},
+        {"makespan", "makespan", "job duration", "job_makespan_ns", RESULTS_QUANTITY_DURATION},
         {"outage", "outage", "outage per run", "job_outage_ns", RESULTS_QUANTITY_DURATION},
-        {"io-event-store-bytes", "bytes", "bytes written to the event store, per run",
-         "io_event_store_bytes", RESULTS_QUANTITY_SIZE},
-        {"requests", "requests", "requests to the storage server, per run",
+        {"io-event-store-bytes", "bytes", "event log bytes written per run", "io_event_store_bytes",
+         RESULTS_QUANTITY_SIZE},
+        {"requests", "requests", "storage requests per run",
          // Runs of earlier releases have only the number of operations.
          "coalesce(io_server_requests,"
          " io_requests_create + io_requests_append + io_requests_flush + io_requests_sync +"
          " io_requests_close + io_requests_read + io_requests_list + io_requests_remove +"
          " io_requests_mkdir)",
          RESULTS_QUANTITY_COUNT},
-        {"io-cost-nanousd", "price", "price of the requests, per run", "io_cost_nanousd",
+        {"io-cost-nanousd", "price", "price of the requests per run", "io_cost_nanousd",
          RESULTS_QUANTITY_PRICE},
     };
 
@@ -43,8 +42,8 @@ const struct survey_metric_fact *survey_metric_fact(enum survey_metric metric)
 const char *survey_broken_name(enum survey_broken broken)
 {
     static const char *const names[SURVEY_BROKEN] = {
-        "not run yet", "crashed", "cut at the limit of wall-clock time", "skipped",
-        "gave another result when repeated"};
+        "not run yet", "crashed", "stopped at the wall-clock time limit", "skipped",
+        "gave a different result when repeated"};
 
     SIM_ASSERT(broken < SURVEY_BROKEN);
     return names[broken];

@@ -179,7 +179,9 @@ static enum survey_status read_all(struct survey *survey, const char *path, cons
         return SURVEY_OUTSIDE;
     }
     if (survey->n_runs == 0) {
-        results_text_format(&survey->database.message, "%s: '%s' has no run yet; run it first",
+        results_text_format(&survey->database.message,
+                            "%s: '%s' has no runs yet; run the sweep "
+                            "first",
                             path, survey->name);
         return SURVEY_USAGE;
     }

@@ -321,9 +321,11 @@ void scenario_config_file_apply(struct scenario_loader *loader, const struct sce
         dropped = true;
     }
     if (dropped) {
-        scenario_warning(loader, named->place,
-                         "this configuration replaces the scenario's Flink options, HA service and "
-                         "storage");
+        // An override comes from --config, whose text the user never wrote as a setting.
+        scenario_warning(loader,
+                         origin == SCENARIO_OVERRIDE ? (struct scenario_place){0} : named->place,
+                         "the given configuration replaces the scenario's Flink options, HA "
+                         "service and storage");
     }
 }
 

@@ -201,6 +201,26 @@ expect: {lost-work: {at-most: 1 s}}
         few = self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=0s', '--runs', 5).stdout
         self.assertIn('the difference is not clear. Repeat the sweep with more runs.', prose(few))
 
+    def test_the_sweep_of_a_recorded_job_explains_itself(self):
+        done = self.user.run('sweep', shutil.copy(EXAMPLES / 'nightly-etl.json', self.user.folder),
+                             '--config', EXAMPLES / 'hdfs.yaml', '--runs', 10,
+                             '--vary', 'min-pause=2h')
+        self.assertRegex(prose(done.stdout), r'runs failed \([^)]*WORKER-TIMER')
+        self.assertRegex(done.stdout, r'\nmin-pause( +3 min)+\n')
+        self.assertIn('recoup: warning: the given configuration replaces', done.stderr)
+        self.assertNotIn('<default sweep>', done.stderr)
+
+    def test_recommend_selects_a_version_of_flink(self):
+        self.user.write('versions.yaml', f'version: 1\nname: versions\nreplications: 2\n'
+                        f'scenario: {EXAMPLES / "my-job.yaml"}\n'
+                        'axes: [{name: version, path: profile, values: [flink-1.20, flink-2.1]}]\n')
+        self.user.run('sweep', 'versions.yaml', '--exit-zero')
+        for profile in 'flink-1.20', 'flink-2.1':
+            screen = self.user.run('recommend', 'versions.db', '--minimize', 'bytes',
+                                   '--profile', profile).stdout
+            self.assertRegex(screen, rf'Recommended\s+version={profile}\n')
+            self.assertIn(f'profile {profile}', prose(screen))
+
     def test_a_sweep_file(self):
         user = self.user
         table = user.run('sweep', user.write('sweep.yaml', SWEEP)).stdout.splitlines()
@@ -215,7 +235,7 @@ expect: {lost-work: {at-most: 1 s}}
         self.assertRegex(least, 'Current +Least lost work +Balanced')
         fewest = user.run('recommend', 'sweep.db', '--minimize', 'io-event-store-bytes').stdout
         # A longer pause writes more here, because the subtasks that run again are logged again.
-        self.assertRegex(fewest, r'Take\s+min-pause=20s')
+        self.assertRegex(fewest, r'Recommended\s+min-pause=20s')
 
         user.write('flink.yaml', CLUSTER)
         user.run('sweep', 'sweep.yaml', '--db', 'failing.db', codes=(1,))

@@ -426,14 +426,14 @@ static void forks_that_fail(void **state)
     (void)state;
     assert_u64(run(&none, &options), CAMPAIGN_OUTSIDE);
     assert_u64(none.ended, 0);
-    assert_non_null(strstr(none.message, "could be started"));
+    assert_non_null(strstr(none.message, "cannot start all processes"));
 
     options.fork_process = fork_now_and_then;
     options.workers = 3;
     if (run(&some, &options) == CAMPAIGN_COMPLETE) {
         assert_all_once(&some);
     }
-    assert_non_null(strstr(some.message, "could be started"));
+    assert_non_null(strstr(some.message, "cannot start all processes"));
 }
 
 static void draining_waits_for_what_runs(void **state)
@@ -639,7 +639,7 @@ static void wrong_numbers_of_workers(void **state)
         struct campaign_pool_options options = {.workers = wrong[i]};
 
         assert_u64(run(&c, &options), CAMPAIGN_OUTSIDE);
-        assert_non_null(strstr(c.message, "number of workers"));
+        assert_non_null(strstr(c.message, "number of processes"));
     }
 }
 

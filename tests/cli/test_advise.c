@@ -418,9 +418,9 @@ static void what_cannot_be_advised_on(void **state)
     char path[512];
 
     (void)state;
-    assert_usage(CALL("advise"), "nothing to advise on");
-    assert_usage(CALL("advise", "--no-tune", JOB, "--job", JOB), "two jobs; name one");
-    assert_usage(CALL("advise", "."), "is a folder: --jobs . ranks all jobs in it");
+    assert_usage(CALL("advise"), "specify a job, a configuration or both");
+    assert_usage(CALL("advise", "--no-tune", JOB, "--job", JOB), "name a job; specify only one");
+    assert_usage(CALL("advise", "."), "is a folder; to rank the jobs in it, use --jobs .");
     assert_usage(CALL("advise", SUPPORT_SCENARIOS "broken.yaml"), "unknown key 'paralelism'");
     assert_usage(CALL("advise", "--config", "no-such.yaml"), "no-such.yaml");
     support_write(support_file(path, "other.yaml"), "services: {web: {image: nginx}}\n");

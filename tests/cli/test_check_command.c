@@ -127,12 +127,13 @@ static void scenarios_are_found_among_other_files(void **state)
     (void)state;
     run(&p, RECOUP "check .", 0);
     assert_text(p.out, "2 passed, 0 failed\n");
-    assert_text(p.err, "recoup: 1 file only serves others, as a base or as the job of a sweep\n"
-                       "recoup: 2 without a baseline, judged by expectations alone; recoup bless "
-                       "PATH --runs 200 --why TEXT makes one\n");
+    assert_text(p.err, "recoup: skipped 1 file that is only used as a base or as the job of a "
+                       "sweep\n"
+                       "recoup: 2 without a baseline, so only expectations were checked; to record "
+                       "one: recoup bless PATH --runs 200 --why TEXT\n");
     support_program_release(&p);
     run(&p, RECOUP "check recoup -j 1 --strict", 1);
-    assert_says(&p, p.out, "no baseline: recoup/baselines/crash.yaml is not there");
+    assert_says(&p, p.out, "no baseline: recoup/baselines/crash.yaml does not exist");
     assert_says(&p, p.out, "0 passed, 2 failed");
     support_program_release(&p);
     run(&p, RECOUP "check recoup/deep", 2);
@@ -188,18 +189,22 @@ static void a_fault_that_never_fires_is_told(void **state)
                                    "faults:\n  - {name: tardy, at: 1 h, kill: master}\n"
                                    "  - {name: rare, every: 1 d, kill: master}\n");
     run(&p, "GITHUB_ACTIONS=true " RECOUP "check recoup/late.yaml --junit out.xml", 0);
-    assert_says(&p, p.out, "warning: the fault 'tardy' never fired, since the job ends before, ");
+    assert_says(&p, p.out,
+                "warning: the fault 'tardy' was not injected, because the job ended earlier, ");
     assert_has_not(p.out, "rare");
     assert_says(&p, p.err, "::warning file=recoup/late.yaml,line=1,title=recoup check::warning: ");
     support_program_release(&p);
-    assert_junit("<system-out>warning: the fault 'tardy' never fired, since the job ends before, ");
+    assert_junit(
+        "<system-out>warning: the fault 'tardy' was not injected, because the job ended earlier, ");
     run(&p, RECOUP "bless recoup/late.yaml --why x", 0);
-    assert_says(&p, p.out, "      warning: the fault 'tardy' never fired, since the job ends ");
+    assert_says(&p, p.out,
+                "      warning: the fault 'tardy' was not injected, because the job ended ");
     support_program_release(&p);
     // A CI system shows the first line of a failure: that is what fails, and no warning.
     run_drop("sed -i '$a expect: {makespan: {at-most: 1 s}}' recoup/late.yaml", 0);
     run(&p, RECOUP "check recoup/late.yaml --junit out.xml", 1);
-    assert_says(&p, p.out, "      warning: the fault 'tardy' never fired, since the job ends ");
+    assert_says(&p, p.out,
+                "      warning: the fault 'tardy' was not injected, because the job ended ");
     support_program_release(&p);
     assert_junit("<failure message=\"makespan is ");
 }
@@ -225,15 +230,15 @@ static void two_of_one_name_are_refused(void **state)
     (void)state;
     run_drop("cp recoup/crash.yaml recoup/other.yaml", 0);
     run(&p, RECOUP "check recoup", 2);
-    assert_says(&p, p.err, "are both named crash, and would share a baseline");
+    assert_says(&p, p.err, "are both named crash and would share a baseline");
     support_program_release(&p);
     run_drop(RECOUP "check recoup --name recoup/other.yaml", 2);
     run_drop(RECOUP "check recoup --name calm", 0); // which they have nothing to do with
     write_file("recoup/other.yaml", "version: 1\nabout: x\nbase: ../site.yaml\n");
     run(&p, RECOUP "lint recoup/other.yaml", 0);
     assert_says(&p, p.err,
-                "recoup/other.yaml:3:7: warning: this scenario has no 'name': results "
-                "and baselines call it 'site', as its base");
+                "recoup/other.yaml:3:7: warning: this scenario has no 'name', so results "
+                "and baselines use its base's name 'site'");
     support_program_release(&p);
     run(&p, RECOUP "lint recoup/crash.yaml", 0);
     assert_has_not(p.err, "has no 'name'");
@@ -302,18 +307,18 @@ static void a_baseline_needs_a_reason(void **state)
     run_drop(RECOUP "bless recoup --why ' '", 2);
     run_drop(RECOUP "bless recoup --why \"$(printf 'a\\nb')\"", 2);
     run(&p, RECOUP "bless recoup --dry-run", 0);
-    assert_says(&p, p.out, "2 would be accepted, 0 unchanged, 0 refused");
+    assert_says(&p, p.out, "2 would be accepted, 0 unchanged, 0 rejected");
     support_program_release(&p);
     assert_null(content("recoup/baselines/crash.yaml"));
     run(&p, RECOUP "bless recoup --why \"It's the first: yes\"", 0);
-    assert_says(&p, p.out, "2 accepted, 0 unchanged, 0 refused");
+    assert_says(&p, p.out, "2 accepted, 0 unchanged, 0 rejected");
     support_program_release(&p);
     text = content("recoup/baselines/crash.yaml");
     assert_non_null(text);
     assert_non_null(strstr(text, "why: 'It''s the first: yes'}"));
     free(text);
     run(&p, RECOUP "bless recoup --why again", 0);
-    assert_says(&p, p.out, "0 accepted, 2 unchanged, 0 refused");
+    assert_says(&p, p.out, "0 accepted, 2 unchanged, 0 rejected");
     support_program_release(&p);
     run_drop(RECOUP "check recoup --strict", 0);
 }
@@ -331,7 +336,7 @@ static void only_what_is_named_is_touched(void **state)
         " -e '1i # Ours.' recoup/baselines/crash.yaml",
         0);
     run(&p, RECOUP "check recoup", 1);
-    assert_says(&p, p.out, "the values in the baseline contradict its own fingerprint");
+    assert_says(&p, p.out, "the values in the baseline do not match its fingerprint");
     support_program_release(&p);
     run_drop("sed -i 's/3 s/4 s/' site.yaml", 0);
     run_drop(RECOUP "bless recoup/crash.yaml --why 'Joins take longer.'", 0);
@@ -359,7 +364,7 @@ static void what_fails_is_not_accepted(void **state)
     run_drop("printf 'expect:\\n  makespan: {at-most: 1 s}\\n' >> recoup/crash.yaml", 0);
     run(&p, RECOUP "bless recoup --why x", 1);
     assert_says(&p, p.out, "REFUSED    recoup/crash.yaml");
-    assert_says(&p, p.out, "only what meets its expectations can be accepted");
+    assert_says(&p, p.out, "a scenario that fails its expectations cannot be accepted");
     support_program_release(&p);
 }
 
@@ -395,7 +400,7 @@ static void a_broken_baseline_is_an_error_with_a_place(void **state)
     assert_says(&p, p.out, "unknown key 'rnus'; did you mean 'runs'?");
     support_program_release(&p);
     run(&p, RECOUP "bless recoup --why x", 1);
-    assert_says(&p, p.out, "mend or remove it");
+    assert_says(&p, p.out, "fix or remove it");
     support_program_release(&p);
 }
 
@@ -429,10 +434,10 @@ static void a_costlier_crash_fails_a_cheaper_one_passes(void **state)
     assert_says(&p, p.out, "FAIL  recoup/crash.yaml\n      makespan: ");
     assert_junit("<failure message=\"makespan: ");
     assert_says(&p, p.out, "      the behaviour changed (F");
-    assert_says(&p, p.out, "the scenario itself changed since its baseline was accepted");
+    assert_says(&p, p.out, "the scenario has changed since its baseline was recorded");
     assert_says(&p, p.out, "      lost-work: ");
     assert_says(&p, p.out, ", worse\n");
-    assert_says(&p, p.out, "repeat: ");
+    assert_says(&p, p.out, "reproduce: ");
     support_program_release(&p);
     run_drop(RECOUP "bless recoup --why 'To see the way back.'", 0);
     run_drop("sed -i 's/min-pause: 20 s/min-pause: 1 s/' site.yaml", 0);
@@ -452,7 +457,7 @@ static void a_planted_change_of_behaviour_is_readable(void **state)
     assert_says(&p, p.out, "F3 I/O");
     assert_says(&p, p.out, ", first between event ");
     assert_says(&p, p.out, "      lost-work: ");
-    assert_has_not(p.out, "the scenario itself changed");
+    assert_has_not(p.out, "the scenario has changed");
     support_program_release(&p);
     run(&p, RECOUP "diff --with " BEHAVIOUR "recoup/crash.yaml", 5);
     assert_says(&p, p.out, "first differing event: ");
@@ -460,7 +465,7 @@ static void a_planted_change_of_behaviour_is_readable(void **state)
     assert_says(&p, p.out, "last draws of each stream");
     support_program_release(&p);
     run(&p, BEHAVIOUR "bless recoup --order-only --why x", 1);
-    assert_says(&p, p.out, "--order-only accepts no more");
+    assert_says(&p, p.out, "--order-only is set, but more than the order");
     support_program_release(&p);
 }
 
@@ -514,7 +519,7 @@ static void trails_of_two_machines_are_compared(void **state)
     run_drop(RECOUP "diff odd.trail odd.trail", 0);
     run_drop("head -c 1000 a.trail > cut.trail", 0);
     run(&p, RECOUP "diff cut.trail a.trail", 2);
-    assert_says(&p, p.err, "this is no whole trail of a run: line ");
+    assert_says(&p, p.err, "the file is not a complete trail: line ");
     support_program_release(&p);
     run_drop(RECOUP "diff a.trail", 2);
     run_drop(RECOUP "diff a.trail nowhere", 2);
@@ -593,7 +598,7 @@ static void a_signal_ends_a_check_in_order(void **state)
     support_program_call(&p, &call);
     assert_i64(p.code, 4);
     assert_text(p.out, "0 passed, 0 failed, 1 not run\n");
-    assert_says(&p, p.err, "interrupted: what runs is waited for");
+    assert_says(&p, p.err, "interrupted: waiting for the current runs");
     support_program_release(&p);
     call.signal_pending = SIGTERM;
     support_program_call(&p, &call);
@@ -608,8 +613,8 @@ static void a_worker_that_dies_fails_one_scenario(void **state)
     (void)state;
     run(&p, CRASHING "check recoup -j 1 --junit j.xml", 70);
     assert_says(&p, p.out,
-                "FAIL  recoup/crash.yaml\n      the worker process "
-                "died of signal 6\n");
+                "FAIL  recoup/crash.yaml\n      the process was "
+                "killed by signal 6\n");
     assert_says(&p, p.out, "1 passed, 1 failed\n");
     support_program_release(&p);
     run_drop(CRASHING "run recoup/crash.yaml", 70);
@@ -623,8 +628,9 @@ static void a_bug_has_an_exit_code_of_its_own(void **state)
     (void)state;
     run(&p, FINDING "check recoup", 3);
     assert_says(&p, p.out, "FAIL  recoup/crash.yaml\n");
-    assert_says(&p, p.out, "T8 is broken at event ");
-    assert_says(&p, p.out, ", a bug: a planted gap of 7 ns in the ledger, 0 attempts");
+    assert_says(&p, p.out, "T8 is violated at event ");
+    assert_says(&p, p.out,
+                ", which is a bug in Recoup: a planted gap of 7 ns in the ledger, 0 attempts");
     assert_says(&p, p.out, "1 passed, 1 failed\n");
     support_program_release(&p);
     run(&p, FINDING "explain recoup/crash.yaml --finding 1 --verbose", 0);
@@ -646,10 +652,11 @@ static void a_bug_without_faults_is_reported(void **state)
              "sed 's/^name: crash/name: twin/' recoup/crash.yaml > twin/twin.yaml",
              0);
     run(&p, FINDING "check twin", 3);
-    assert_says(&p, p.out, ", a bug: in the run without faults: a planted gap of 7 ns");
+    assert_says(&p, p.out,
+                ", which is a bug in Recoup: in the run without faults: a planted gap of 7 ns");
     support_program_release(&p);
     run(&p, FINDING "run twin/twin.yaml", 3);
-    assert_says(&p, p.out, "(A BUG, no active policy explains it): in the run");
+    assert_says(&p, p.out, "(A BUG in Recoup): in the run");
     assert_says(&p, p.out, "without faults: a planted gap of 7 ns in the ledger");
     support_program_release(&p);
     run(&p, FINDING "run twin/twin.yaml --invariants off", 0);

@@ -121,7 +121,7 @@ class Fuzz(unittest.TestCase):
         done = self.call('explore', job, '-j', 1, codes=(1,))
         self.assertEqual(done.stdout, self.call('explore', job, '-j', 3, codes=(1,)).stdout)
         self.assertRegex(done.stdout, rf'Made\s+{done.stderr.split()[1]}\sruns')
-        self.assertRegex(done.stdout, r'hung: .* %.*\n +0\.\d+ s to 1\.\d+ s')
+        self.assertRegex(done.stdout, r'hung: .*%.*\n +0\.\d+ s to 1\.\d+ s')
         repeat = re.search(r'hung:.*?recoup (.*?)\n', done.stdout, re.DOTALL).group(1)
         self.assertIn('"H18"', self.call(*shlex.split(repeat), '--format', 'json',
                                          codes=(1,)).stdout)
@@ -130,7 +130,7 @@ class Fuzz(unittest.TestCase):
 
     def test_explore_exit_codes(self):
         job = self.job(more='ha: none\n')
-        self.assertRegex(self.call('explore', job).stdout, r'failed: (100|99\.\d) %')
+        self.assertRegex(self.call('explore', job).stdout, r'failed: (100|99\.\d)%')
         self.assertIn('UNEXPLAINED', self.call('explore', job, codes=(3,), program=FINDING).stdout)
         self.call('explore', job, '--depth', 3, codes=(2,))
         self.call('explore', self.job(more='stop-at: 1 s\n'), codes=(2,))

@@ -126,7 +126,7 @@ class Interrupted(unittest.TestCase):
         code, out = self.interrupt('run', 'heavy.yaml', '--runs', str(RUNS), '-j', '2',
                                    number=signal.SIGTERM)
         self.assertEqual(code, 143)
-        found = re.match('Interrupted after ([0-9]+) of %d runs; what follows' % RUNS, out)
+        found = re.match('Interrupted after ([0-9]+) of %d runs; the results' % RUNS, out)
         self.assertIsNotNone(found, out)
         self.assertIn('heavy (flink-1.20): 0 of %s runs failed or hung' % found[1],
                       ' '.join(out.split()))
@@ -167,7 +167,7 @@ class Interrupted(unittest.TestCase):
         self.said = b''
         self.hear(master, rb'(?s)( runs.*){5}')
         process.send_signal(signal.SIGINT)
-        self.hear(master, rb'what runs is waited for')
+        self.hear(master, rb'waiting for the current runs')
         process.send_signal(signal.SIGINT)
         self.assertEqual(process.wait(), -signal.SIGINT)
         self.assertEqual(self.printed(), '')

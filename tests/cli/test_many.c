@@ -53,10 +53,10 @@ static void wrong_numbers_are_exit_code_2(void **state)
     assert_usage(CALL("run", TINY, "--runs", "many"), "--runs: expected a number");
     assert_usage(CALL("run", TINY, "--runs", "2", "-j", "0"),
                  "-j: expected a number from 1 to 1024, found '0'");
-    assert_usage(CALL("run", TINY, "-j", "2"), "-j: one run is made by one process");
+    assert_usage(CALL("run", TINY, "-j", "2"), "-j requires --runs N or --what-if");
     assert_usage(CALL("run", TINY, "--runs", "2", "--trace", "x"),
-                 "--trace is about one run, --runs about many");
-    assert_usage(CALL("run", TINY, "--runs", "2", "--db", ""), "--db: the name of the file is");
+                 "--trace applies to a single run and cannot be combined with --runs");
+    assert_usage(CALL("run", TINY, "--runs", "2", "--db", ""), "--db: the file name is");
     assert_usage(CALL("run", "nowhere.yaml", "--runs", "2"), "nowhere.yaml");
 }
 
@@ -129,7 +129,7 @@ static void the_page_tells_the_range(void **state)
     support_program_call(&p, CALL("run", SHIPPED, "--runs", "25", "--set", "cluster.workers=12"));
     assert_code(&p, 0);
     assert_has(p.out, "crash-before-stage-end (flink-1.20): 0 of 25 runs failed or hung.");
-    assert_has(p.out, "a JobManager died in 25 of 25");
+    assert_has(p.out, "the JobManager failed in 25 of 25");
     assert_has(p.out, "mean        median           p95       maximum\n");
     assert_has(p.out, "in 25 of 25 runs\n");
     assert_has(p.out, "--set cluster.workers=12 --seed ");
@@ -138,7 +138,7 @@ static void the_page_tells_the_range(void **state)
     support_program_call(&p, CALL("run", SHIPPED, "--runs", "2", "--set", "faults=[]", "--set",
                                   "expect={state: FINISHED}"));
     assert_code(&p, 0);
-    assert_has(p.out, "no JobManager died");
+    assert_has(p.out, "No JobManager failed");
     assert_has(p.out, "fewer than 20 runs");
     support_program_release(&p);
 }
@@ -152,7 +152,7 @@ static void unmet_expectations_are_exit_code_1(void **state)
     support_program_call(
         &p, CALL("run", SHIPPED, "--runs", "3", "--set", "expect={makespan: {at-most: 1 s}}"));
     assert_code(&p, 1);
-    assert_has(p.out, "3 runs did not end as the scenario expects; the first has seed 1");
+    assert_has(p.out, "3 runs failed the scenario's checks (first: seed 1)");
     support_program_release(&p);
     support_program_call(&p, CALL("run", SHIPPED, "--runs", "3", "--set", "events-max=100", "--set",
                                   "expect={state: TIMEOUT}"));
@@ -171,11 +171,11 @@ static void all_runs_enter_the_database(void **state)
     (void)state;
     support_program_call(&p, CALL("run", SHIPPED, "--runs", "5", "--db", file));
     assert_code(&p, 0);
-    assert_has(p.err, "5 runs were added, 0 were there already");
+    assert_has(p.err, "5 runs added, 0 already present");
     support_program_release(&p);
     support_program_call(&p, CALL("run", SHIPPED, "--runs", "8", "--db", file));
     assert_code(&p, 0);
-    assert_has(p.err, "3 runs were added, 5 were there already");
+    assert_has(p.err, "3 runs added, 5 already present");
     support_program_release(&p);
     support_program_call(&p, CALL("run", SHIPPED, "--db", file));
     assert_code(&p, 0);
@@ -298,17 +298,17 @@ static void the_page_of_what_if(void **state)
     support_program_call(&p, CALL("run", TINY, "--what-if", "--runs", "2"));
     assert_code(&p, 0);
     assert_has(p.out, "No recommended change clearly reduces failures or delay.");
-    assert_has(p.out, "Ends sooner (2)\n");
+    assert_has(p.out, "Shorter delay (2)\n");
     assert_has(p.out, "delay -2 s, lost work -3.00 slot-s");
-    assert_has(p.out, "Ends later (1)\n  master.standby: true -> false");
-    assert_has(p.out, "Without any effect here (");
+    assert_has(p.out, "Longer delay (1)\n  master.standby: true -> false");
+    assert_has(p.out, "No effect (");
     assert_has(p.out, "heartbeat.interval (5 s");
-    assert_has(p.out, "Not possible (1)");
+    assert_has(p.out, "Invalid changes (1)");
     assert_null(strstr(p.out, " \n"));
-    assert_null(strstr(p.out, "died: these runs say nothing"));
+    assert_null(strstr(p.out, "failed, so these runs say nothing"));
     support_program_release(&p);
     support_program_call(&p, CALL("run", TINY, "--what-if", "--runs", "2", "--set", "faults=[]"));
-    assert_has(p.out, "died: these runs say nothing about recovery.\n");
+    assert_has(p.out, "failed, so these runs say nothing about recovery.\n");
     support_program_release(&p);
     // What only the hardened profile has is not named first, however much it helps.
     support_program_call(
@@ -317,8 +317,9 @@ static void the_page_of_what_if(void **state)
     assert_has(p.out, "master.standby: false -> true helps most, mean effective delay -");
     assert_has(p.out, "--set master.standby=true\n");
     support_program_release(&p);
-    assert_usage(CALL("run", TINY, "--what-if", "--db", "x.db"), "--what-if makes those of many");
-    assert_usage(CALL("run", TINY, "--what-if", "--trail", "x"), "--trail is about one run");
+    assert_usage(CALL("run", TINY, "--what-if", "--db", "x.db"),
+                 "cannot be combined with --what-if");
+    assert_usage(CALL("run", TINY, "--what-if", "--trail", "x"), "--trail applies to a single run");
 }
 
 // The line to paste is one of the file that the configuration came from.
@@ -394,8 +395,8 @@ static void the_curve_keeps_the_kind_of_death(void **state)
     support_program_call(&p, CALL("curve", TINY, "--points", "2", "--set",
                                   "faults=[{at: 50%, terminate: master, grace: 30 s}]"));
     assert_code(&p, 0);
-    assert_has(p.out, "JobManager stop is 3 s");
-    assert_has(p.out, "stop at");
+    assert_has(p.out, "JobManager shutdown is 3 s");
+    assert_has(p.out, "shutdown at");
     assert_has(p.out, "faults=[{name: stop, at: 3 s, terminate: master, grace: 30 s}]");
     support_program_release(&p);
     support_program_call(&p, CALL("curve", TINY, "--points", "2"));
@@ -414,7 +415,7 @@ static void the_curve_in_every_format(void **state)
     assert_code(&p, 0);
     assert_text(p.out, other.out);
     assert_has(p.out, "tiny (flink-1.20): 2 of 8 runs hung. Mean per run: effective delay 4.38 s");
-    assert_has(p.out, "8 crashes, each alone");
+    assert_has(p.out, "8 crashes, one per run");
     assert_has(p.out, " run ");
     assert_has(p.out, " --set 'faults=[{name: crash, at: 250 ms, kill: master}]'\n");
     support_program_release(&p);

@@ -74,7 +74,7 @@ static void a_table_that_is_too_long_is_not_read(void **state)
     assert_int_equal(truncate(table, (off_t)1 << 30), 0);
     (void)snprintf(command, sizeof(command), "%s'" RECOUP_BINARY_DIR "/recoup' run '%s'", bound,
                    path);
-    expect(command, 2, "is larger than 64 MiB");
+    expect(command, 2, "exceeds the size limit of 64 MiB");
     (void)unlink(path);
     (void)unlink(table);
 }

@@ -11,7 +11,8 @@ import subprocess
 import sys
 
 LINES_MAX, COLUMNS_MAX = 36, 80
-PHASES = ['detect', 'elect', 'start', 'replay', 'wait for workers', 'reconcile', 'redeploy']
+PHASES = ['detection', 'leader election', 'startup', 'replay', 'TaskManager wait', 'reconciliation',
+          'redeployment']
 
 
 def is_scenario(path):
@@ -22,27 +23,25 @@ def is_scenario(path):
             and not re.search('^(axes|scenario|sobol):', text, re.MULTILINE))
 
 
-def mistakes(page):
+def mistakes(page, verbose):
     lines = page.splitlines()
     found = []
     if len(lines) > LINES_MAX:
         found.append('%d lines, at most %d' % (len(lines), LINES_MAX))
     for line in lines:
-        if len(line) > COLUMNS_MAX and not line.startswith('Repeat '):
+        if len(line) > COLUMNS_MAX:
             found.append('%d columns: %s' % (len(line), line))
-        if re.search(r'\d ns\b|\d\.\d{3,}|\d{6}', line.replace('0.00', '')):
+        if re.search(r'\d ns\b|[1-9]\.\d{3}|\.0*[1-9]\d{3}|\d{6}', line):
             found.append('more than three digits: ' + line)
     # Sentences are wrapped, so they are looked for without regard to lines.
     words = ' '.join(page.split())
-    if not re.search(r'Profile (flink-1\.20|hardened)\.', words):
+    if not re.search(r'This is one run \((Flink [12]\.\d+|profile hardened), seed', words):
         found.append('no profile')
-    if not re.search('of work are wasted|no work is wasted|all its work', words):
-        found.append('no verdict on the work')
-    for part in ('Protection', 'Expected', 'Assumed', 'Repeat'):
-        if not re.search('^%s ' % part, page, re.MULTILINE):
-            found.append('nothing under ' + part)
-    if re.search('^Outage +[1-9]', page, re.MULTILINE):
-        outage = page[page.index('\nOutage'):]
+    for text, parts in ((page, ('Duration', 'Lost work', 'Event log', 'Checks')),
+                        (verbose, ('Assumed', 'Reproduce'))):
+        found += ['nothing under ' + part for part in parts if f'\n{part} ' not in text]
+    if re.search('^Failover +[1-9]', page, re.MULTILINE):
+        outage = ' '.join(verbose[verbose.index('\nFailover'):].split())
         found += ['no phase ' + phase for phase in PHASES if phase not in outage]
     return found
 
@@ -58,7 +57,9 @@ def main():
         done = subprocess.run([recoup, 'run', path], stdout=subprocess.PIPE,
                               stderr=subprocess.PIPE, encoding='utf-8', env=environment,
                               check=False)
-        found = mistakes(done.stdout)
+        verbose = subprocess.run([recoup, 'run', path, '--verbose'], capture_output=True,
+                                 encoding='utf-8', env=environment, check=False)
+        found = mistakes(done.stdout, verbose.stdout)
         # 1: expectations that hold for a sweep's points need not hold for the job by itself.
         if done.returncode not in ((0, 1) if os.sep + 'sweeps' + os.sep in path else (0,)):
             found.append('exit code %d: %s' % (done.returncode, done.stderr))

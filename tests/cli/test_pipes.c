@@ -24,8 +24,8 @@ static void assert_ends(const char *arguments, int code, const char *out, const 
 static void a_pipe_is_read_as_often_as_a_file(void **state)
 {
     (void)state;
-    assert_ends("run /dev/stdin", 0, "tiny: ", "");
-    assert_ends("run /proc/self/fd/0", 0, "tiny: ", "");
+    assert_ends("run /dev/stdin", 0, "tiny finished ", "");
+    assert_ends("run /proc/self/fd/0", 0, "tiny finished ", "");
     assert_ends("run /dev/fd/0 --runs 3", 0, "0 of 3 runs", "");
     assert_ends("diff /dev/stdin '" TINY "'", 0, "equal: ", "");
     assert_ends("advise /dev/stdin", 0, "tiny: ", "");
@@ -45,13 +45,13 @@ static void a_named_pipe_is_left_to_the_command(void **state)
                    support_file(path, "pipe"), path, path);
     support_shell(&p, command);
     assert_code(&p, 0);
-    assert_has(p.out, "tiny: ");
+    assert_has(p.out, "tiny finished ");
     support_program_release(&p);
     (void)snprintf(command, sizeof(command),
                    "timeout 20 '" RECOUP_BINARY_DIR "/recoup' run --runs 3 '%s'", path);
     support_shell(&p, command);
     assert_code(&p, 2);
-    assert_has(p.err, "pipe can be read once, and many runs read the scenario again");
+    assert_has(p.err, "pipe can be read only once, but each run reads the scenario");
     support_program_release(&p);
 }
 
@@ -63,7 +63,7 @@ static void what_cannot_be_kept_is_told(void **state)
     support_shell(&p, "trap '' XFSZ; ulimit -f 100; "
                       "head -c 3000000 /dev/zero | '" RECOUP_BINARY_DIR "/recoup' run /dev/stdin");
     assert_code(&p, 7);
-    assert_has(p.err, "cannot keep what /dev/stdin gives: File too large; save it as a file");
+    assert_has(p.err, "cannot buffer the input from /dev/stdin: File too large; save it as a file");
     support_program_release(&p);
 }
 

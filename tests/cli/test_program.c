@@ -36,12 +36,13 @@ static void wrong_usage_is_exit_code_2(void **state)
     assert_usage(CALL("run", TINY, "--format="), "expected text or json, found ''");
     assert_usage(CALL("run", TINY, "--format"), "needs a value: --format text|json");
     assert_usage(CALL("run", TINY, "--trace", "--db"), "needs a value: --trace FILE");
-    assert_usage(CALL("run", TINY, "--format", "json", "--format", "text"), "given twice");
+    assert_usage(CALL("run", TINY, "--format", "json", "--format", "text"), "only once");
     assert_usage(CALL("run", TINY, "--invariants", "maybe"), "expected on or off");
     assert_usage(CALL("help", "rnu"), "did you mean 'run'?");
-    assert_usage(CALL("list"), "nothing to list");
+    assert_usage(CALL("list"), "specify a list");
     assert_usage(CALL("list", "metric"), "did you mean 'metrics'?");
-    assert_usage(CALL("list", "faults", "--format", "schema"), "has no format 'schema'");
+    assert_usage(CALL("list", "faults", "--format", "schema"),
+                 "is not available in the format 'schema'");
 }
 
 static void seeds_and_overrides_are_strict(void **state)
@@ -90,26 +91,27 @@ static void what_was_meant(void **state)
     support_program_release(&q);
     assert_usage(CALL("run", "-", "--runs", "2"), "save it as a file");
     assert_usage(CALL("run", RECOUP_SOURCE_DIR "/scenarios/sweeps/flush-interval.yaml"),
-                 "is a sweep, many runs of one scenario: recoup sweep ");
+                 "is a sweep file, not a scenario; use: recoup sweep ");
     assert_usage(CALL("init"), "\n  recoup import ");
-    assert_usage(CALL("init"), "\n  recoup list scenarios ");
+    assert_usage(CALL("init"), "\n  recoup examples ");
     assert_usage(CALL("init"), "\n  recoup sweep job.yaml ");
     support_write(
         support_file(path, "job.json"),
         "{\"jid\": \"0a1b\", \"name\": \"nightly\", \"state\": \"FINISHED\", \"vertices\": []}");
-    assert_usage(CALL("explain", path), "no scenario: recoup import ");
+    assert_usage(CALL("explain", path), "not a scenario; use: recoup import ");
     support_write(support_file(path, "deployment.yaml"),
                   "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\n"
                   "spec: {flinkConfiguration: {heartbeat.timeout: 20 s}}\n");
-    assert_usage(CALL("run", path), "a configuration of Flink, no scenario: recoup lint --config ");
-    assert_usage(CALL("advise", path), "no scenario: recoup advise --config ");
-    assert_usage(CALL(path), "no scenario: recoup lint --config ");
+    assert_usage(CALL("run", path),
+                 "a Flink configuration, not a scenario; use: recoup lint --config ");
+    assert_usage(CALL("advise", path), "not a scenario; use: recoup advise --config ");
+    assert_usage(CALL(path), "not a scenario; use: recoup lint --config ");
     support_write(support_file(path, "jobmanager.log"),
                   "2026-12-18 13:00:00,000 INFO  a.B [] -     -Dheartbeat.timeout=10s\n");
-    assert_usage(CALL("advise", "--job", path), "a log, no scenario: recoup postmortem ");
+    assert_usage(CALL("advise", "--job", path), "a log, not a scenario; use: recoup postmortem ");
     assert_usage(CALL("advise", "--config", path), "this is a log, not a configuration");
     assert_usage(CALL("lint", "--config", SUPPORT_SCENARIOS "tiny.yaml"),
-                 "a scenario, no configuration of Flink: recoup advise ");
+                 "a scenario, not a Flink configuration; use: recoup advise ");
 }
 
 // A program with scenarios beside it, as it is installed: they go by name, from any folder.
@@ -128,13 +130,13 @@ static void installed_scenarios_go_by_name(void **state)
                    tree, tree, tree, tree, tree, tree, tree);
     support_shell(&p, command);
     assert_code(&p, 0);
-    assert_has(p.out, "tiny: the job ends 4.5 s later");
+    assert_has(p.out, "tiny finished 4.5 s late");
     assert_has(p.out, "\none/tiny\n    Eight subtasks of 1 s on two slots");
     support_program_release(&p);
     (void)snprintf(command, sizeof(command), "'%s/bin/recoup' run one/tinny 2>&1; rm -rf '%s'",
                    tree, tree);
     support_shell(&p, command);
-    assert_has(p.out, "recoup list scenarios names those that are installed");
+    assert_has(p.out, "to see the bundled scenarios, run: recoup list scenarios");
     support_program_release(&p);
     assert_usage(CALL("run", "one/tiny"), "cannot read 'one/tiny'"); // none beside this one
 }
@@ -171,10 +173,10 @@ static void a_secret_is_not_repeated(void **state)
     struct support_program p;
 
     (void)state;
-    support_program_call(&p, CALL("run", SUPPORT_SCENARIOS "tiny.yaml", "--set",
-                                  "config.s3.secret-key=hunter2", "--set",
-                                  "config.high-availability.storageDir=hdfs://me:hunter2@nn/ha",
-                                  "--fault", "{name: token, at: 2500 ms, kill: master}"));
+    support_program_call(
+        &p, CALL("run", SUPPORT_SCENARIOS "tiny.yaml", "--set", "config.s3.secret-key=hunter2",
+                 "--set", "config.high-availability.storageDir=hdfs://me:hunter2@nn/ha", "--fault",
+                 "{name: token, at: 2500 ms, kill: master}", "--verbose"));
     assert_code(&p, 0);
     assert_has(p.out, "--set config.s3.secret-key=redacted --set "
                       "'config.high-availability.storageDir=hdfs://**********@nn/ha' --fault "
@@ -192,17 +194,20 @@ static void outputs_have_names_of_their_own(void **state)
 
     (void)state;
     support_file(path, "both.out");
-    assert_usage(CALL("run", scenario, "--trace", ""), "--trace: the name of the file is empty");
-    assert_usage(CALL("run", scenario, "--db", ""), "--db: the name of the file is empty");
+    assert_usage(CALL("run", scenario, "--trace", ""), "--trace: the file name is empty");
+    assert_usage(CALL("run", scenario, "--db", ""), "--db: the file name is empty");
     assert_usage(CALL("run", scenario, "--trace", scenario),
-                 "is a scenario or a sweep, which would");
+                 "is a scenario or a sweep and would be overwritten");
     assert_usage(CALL("run", scenario, "--trail", scenario),
-                 "is a scenario or a sweep, which would");
-    assert_usage(CALL("run", scenario, "--db", scenario), "is a scenario or a sweep, no database");
+                 "is a scenario or a sweep and would be overwritten");
+    assert_usage(CALL("run", scenario, "--db", scenario),
+                 "is a scenario or a sweep, not a database");
     assert_usage(CALL("run", scenario, "--runs", "2", "--db", scenario),
-                 "no database; name another");
-    assert_usage(CALL("check", scenario, "--junit", scenario), "is a scenario or a sweep, which");
-    assert_usage(CALL("explain", scenario, "--event", "1", "--trace", scenario), "which would be");
+                 "not a database; choose another");
+    assert_usage(CALL("check", scenario, "--junit", scenario),
+                 "is a scenario or a sweep and would be overwritten");
+    assert_usage(CALL("explain", scenario, "--event", "1", "--trace", scenario),
+                 "would be overwritten");
     assert_usage(CALL("run", scenario, "--db", path, "--trace", path), "name the same file");
 }
 
@@ -253,6 +258,12 @@ static void help_is_there_for_every_command(void **state)
     support_program_call(&p, CALL("--version"));
     assert_code(&p, 0);
     assert_i64(strncmp(p.out, "recoup ", 7), 0);
+    assert_has(p.out, "\nprofiles flink-1.20, hardened, flink-2.0, ");
+    support_program_release(&p);
+    support_program_call(&p, CALL("help", "exit-codes"));
+    assert_code(&p, 0);
+    assert_has(p.out, "\n130  Interrupted by SIGINT, except where code 4 applies.\n");
+    assert_narrow(p.out);
     support_program_release(&p);
 }
 
@@ -269,7 +280,7 @@ static void sweep_keys_print(void **state)
     assert_code(&p, 0);
     support_program_release(&p);
     assert_usage(CALL("list", "sweep", "--format", "json"),
-                 "the list of sweep has no format 'json'");
+                 "the list of sweep is not available in the format 'json'");
 }
 
 static void every_list_prints(void **state)
@@ -316,11 +327,11 @@ static void expectations_decide_between_0_and_1(void **state)
     support_program_call(&p, CALL("run", TINY));
     assert_code(&p, 0);
     assert_text(p.err, "");
-    assert_has(p.out, "Profile");
+    assert_has(p.out, "This is one run (Flink 1.20");
     support_program_release(&p);
     support_program_call(&p, CALL("run", SUPPORT_SCENARIOS "misses.yaml"));
     assert_code(&p, 1);
-    assert_has(p.out, "NOT MET: lost-work");
+    assert_has(p.out, "FAILED: lost-work");
     support_program_release(&p);
     support_program_call(&p, CALL("run", SUPPORT_SCENARIOS "fails.yaml", "--format", "json"));
     assert_code(&p, 1);
@@ -373,17 +384,18 @@ static void the_printed_command_repeats_the_run(void **state)
     support_program_call(&p, CALL("run", TINY, "--fault",
                                   "{name: second, at: 3 s, kill: worker, "
                                   "target: 0}",
-                                  "--set", "cluster.restart=2 s", "--seed", "5"));
+                                  "--set", "cluster.restart=2 s", "--seed", "5", "--verbose"));
     assert_true(p.code == 0 || p.code == 1);
-    line = strstr(p.out, "\nRepeat      recoup ");
+    line = strstr(p.out, "\nReproduce   recoup ");
     assert_non_null(line);
-    line += strlen("\nRepeat      recoup ");
+    line += strlen("\nReproduce   recoup ");
     (void)snprintf(command, sizeof(command), "env -i '%s/recoup' %s", RECOUP_BINARY_DIR, line);
-    command[strcspn(command, "\n")] = '\0';
+    line = command + strcspn(command, "\n");
+    (void)snprintf(line, sizeof(command) - (size_t)(line - command), " --verbose");
     support_shell(&q, command);
     assert_i64(q.code, p.code);
-    *strstr(p.out, "\nRepeat ") = '\0';
-    *strstr(q.out, "\nRepeat ") = '\0';
+    *strstr(p.out, "\nReproduce ") = '\0';
+    *strstr(q.out, "\nReproduce ") = '\0';
     assert_text(q.out, p.out);
     support_program_release(&p);
     support_program_release(&q);
@@ -456,7 +468,7 @@ static void traces_that_cannot_be_written(void **state)
     if (access("/dev/full", W_OK) == 0) {
         support_program_call(&p, CALL("run", TINY, "--trace", "/dev/full"));
         assert_code(&p, 7);
-        assert_has(p.out, "Profile");
+        assert_has(p.out, "This is one run (Flink 1.20");
         assert_has(p.err, "No space left");
         support_program_release(&p);
     }
@@ -484,7 +496,7 @@ static void databases(void **state)
     support_program_call(&p, CALL("run", TINY, "--db", path));
     assert_code(&p, 2);
     assert_text(p.out, "");
-    assert_has(p.err, "a text that recoup did not write, no database; name another file");
+    assert_has(p.err, "a text file that recoup did not write, not a database; choose another file");
     support_program_release(&p);
 }
 
@@ -537,17 +549,17 @@ static void colours_and_characters(void **state)
     struct support_program p;
 
     (void)state;
-    support_program_call(&p, CALL("run", TINY));
+    support_program_call(&p, CALL("run", TINY, "--verbose"));
     assert_null(strchr(p.out, '\033'));
     assert_null(strchr(p.out, '\xe2'));
     assert_has(p.out, "####");
     support_program_release(&p);
-    support_program_call(&p, &(const struct support_call){.arguments = {"run", TINY},
+    support_program_call(&p, &(const struct support_call){.arguments = {"run", TINY, "--verbose"},
                                                           .environment = {"LANG=C.UTF-8"}});
     assert_has(p.out, "\xe2\x96\x88");
     support_program_release(&p);
     support_program_call(&p,
-                         &(const struct support_call){.arguments = {"run", TINY},
+                         &(const struct support_call){.arguments = {"run", TINY, "--verbose"},
                                                       .environment = {"LANG=C.UTF-8", "LC_ALL=C"}});
     assert_null(strchr(p.out, '\xe2'));
     support_program_release(&p);
@@ -589,7 +601,7 @@ static void colours_on_a_terminal(void **state)
         page[size] = '\0';
         support_program_wait(&p, process);
         assert_code(&p, 0);
-        assert_has(page, "Profile");
+        assert_has(page, "This is one run (Flink 1.20");
         assert_true((i == 0) == (strchr(page, '\033') != NULL));
         (void)close(master);
         support_program_release(&p);
@@ -775,20 +787,21 @@ static void a_fault_that_never_fires_is_a_warning(void **state)
     (void)state;
     support_program_call(&p, CALL("run", TINY, "--fault", "{name: late, at: 1 h, kill: master}"));
     assert_code(&p, 0);
-    assert_has(p.out, "late never fired");
+    assert_has(p.out, "'late' was not injected");
     support_program_release(&p);
     support_program_call(&p, CALL("run", TINY, "--format", "json", "--fault",
                                   "{name: late, at: 1 h, kill: master}"));
     assert_code(&p, 0);
-    assert_has(p.err, "warning: the fault 'late' never fired, since the job ends before");
+    assert_has(p.err, "warning: the fault 'late' was not injected, because the job ended earlier");
     support_program_release(&p);
     support_program_call(
         &p, CALL("run", TINY, "--set", "faults=[{name: late, at: 1 h, kill: master}]"));
-    assert_has(p.out, "tiny: late never strikes, since the job ends before, after 4 s.");
+    assert_has(p.out, "tiny finished on time. No fault was injected.");
+    assert_has(p.out, "'late' was not injected, because the job ended earlier, at 4 s");
     support_program_release(&p);
     support_program_call(&p, CALL("run", TINY, "--set",
                                   "faults=[{when: {stage: work, finished: 100%}, kill: master}]"));
-    assert_has(p.out, "never strikes, since the job ends at that very instant");
+    assert_has(p.out, "was not injected, because the job ended at the same");
     support_program_release(&p);
 }
 

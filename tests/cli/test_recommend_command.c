@@ -36,15 +36,15 @@ static void an_answer(void **state)
                                   "--at-most=lost-work p95 2 h", "--minimize", "lost-work"));
     assert_code(&p, 0);
     assert_text(p.err, "");
-    assert_has(p.out, "Take\n");
+    assert_has(p.out, "Recommended\n");
     assert_has(p.out, "min-pause=0s, flush-interval=1s");
-    assert_has(p.out, "how sure");
-    assert_has(p.out, "resamples of the seeds no other is better");
-    assert_has(p.out, "Its neighbours");
+    assert_has(p.out, "Confidence");
+    assert_has(p.out, "bootstrap resamples");
+    assert_has(p.out, "Neighbouring settings");
     assert_has(p.out, "faults.0.kill");
     assert_has(p.out, "\nexecution.batch.job-recovery.snapshot.min-pause: 0 s # less lost-work "
                       "than 3 min\n");
-    assert_has(p.out, "fewer than 72 runs");
+    assert_has(p.out, "At least 72 runs");
     // The draws have a fixed seed: the same question has the same answer.
     support_program_call(&again, CALL("recommend", path, "--at-most", "delay mean 1 h",
                                       "--at-most=lost-work p95 2 h", "--minimize", "lost-work"));
@@ -81,8 +81,8 @@ static void no_answer_is_exit_code_1(void **state)
     support_program_call(
         &p, CALL("recommend", database(path), "--at-most", "delay 1 s", "--minimize", "lost-work"));
     assert_code(&p, 1);
-    assert_has(p.out, "No setting of this sweep reaches that");
-    assert_has(p.out, "binding");
+    assert_has(p.out, "No setting in this sweep meets the bounds");
+    assert_has(p.out, "Main cause");
     assert_null(strstr(p.out, "config.yaml"));
     support_program_release(&p);
     support_program_call(&p, CALL("recommend", path, "--at-most", "delay 1 s", "--minimize",
@@ -112,7 +112,7 @@ static void wrong_questions_are_exit_code_2(void **state)
     assert_code(&p, 2);
     assert_text(p.out, "");
     assert_has(p.err, "recoup: --minimize: unknown metric 'lost-wrok'; did you mean 'lost-work'?");
-    assert_has(p.err, "recoup: --at-most: '5' is no limit of delay; expected a duration");
+    assert_has(p.err, "recoup: --at-most: '5' is not a valid limit for delay; expected a duration");
     support_program_release(&p);
     support_program_call(&p,
                          CALL("recommend", path, "--minimize", "lost-work", "--sweep", "other"));

@@ -110,8 +110,8 @@ static void a_log_of_flink(void **state)
     support_program_release(&p);
     CALL(&p, "store", "recover", folder, "--workers", "none", "--profile", "flink-1.20");
     assert_i64(p.code, 0);
-    assert_text(p.err, "recoup: warning: --workers does not count for a log that Flink wrote: the "
-                       "answer takes all outputs to be there\n");
+    assert_text(p.err, "recoup: warning: --workers is ignored for a log that Flink wrote: all "
+                       "partitions are assumed to be available\n");
     support_program_release(&p);
     CALL(&p, "store", "recover", folder, "--scenario", SCENARIO);
     assert_i64(p.code, 2);
@@ -192,7 +192,7 @@ static void wrong_calls(void **state)
     (void)state;
     CALL(&p, "store", "verfy", ".");
     assert_i64(p.code, 2);
-    assert_text(p.err, "recoup: store cannot 'verfy'; did you mean 'verify'?\n");
+    assert_text(p.err, "recoup: unknown store action 'verfy'; did you mean 'verify'?\n");
     support_program_release(&p);
     CALL(&p, "store", "verify");
     assert_i64(p.code, 2);
@@ -247,7 +247,7 @@ static void a_folder_without_a_log(void **state)
         CALL(&p, "store", actions[i], path);
         assert_i64(p.code, 7);
         assert_text(p.out, "");
-        assert_non_null(strstr(p.err, ": there is no event log here; did you mean "));
+        assert_non_null(strstr(p.err, ": found no event log; did you mean "));
         assert_non_null(strstr(p.err, "/log?\n"));
         support_program_release(&p);
     }
@@ -259,7 +259,7 @@ static void a_folder_without_a_log(void **state)
     shell("rm -r '%s'/lab", path);
     CALL(&p, "store", "verify", path);
     assert_i64(p.code, 7);
-    assert_non_null(strstr(p.err, ": there is no event log here: no file is named events.N"));
+    assert_non_null(strstr(p.err, ": found no event log: no file is named events.N"));
     support_program_release(&p);
 }
 
@@ -281,7 +281,7 @@ static void an_export_that_fails(void **state)
     CALL(&p, "run", SCENARIO, "--set", "stop-at=60s", "--store-out", path);
     assert_i64(setrlimit(RLIMIT_FSIZE, &before), 0);
     assert_i64(p.code, 1); // TIMEOUT, which comes before
-    assert_non_null(strstr(p.err, "the event store could not be written: "));
+    assert_non_null(strstr(p.err, "the event log could not be written: "));
     support_program_release(&p);
     shell("rmdir '%s'", path);
     CALL(&p, "store", "verify", path);

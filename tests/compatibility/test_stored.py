@@ -106,7 +106,7 @@ class Stored(unittest.TestCase):
             self.assertEqual(self.expect(0, 'sweep', '--hash', name), digest)
             return
         told = ['Finish it with Recoup ' + self.facts['recoup'],
-                'version %d of the model' % self.facts['model']]
+                'with model version %d' % self.facts['model']]
         self.expect(2, 'sweep', sweep, '--db', name, words=told)
         self.expect(2, 'sweep', sweep, '--db', name, '--dry-run', words=told)
         self.assertEqual(self.expect(0, 'sweep', '--hash', name), before)
@@ -124,7 +124,7 @@ class Stored(unittest.TestCase):
                          [(self.facts['runs before the kill'] + 13,)])
 
     def test_a_finished_sweep_is_done(self):
-        self.go_on('finished.db', 'sweep.yaml', ['Now: 0 run'], self.facts['finished'])
+        self.go_on('finished.db', 'sweep.yaml', ['invocation: 0 new'], self.facts['finished'])
 
     def test_a_killed_sweep_goes_on(self):
         before = self.bytes('killed.db', 'killed.db-wal')
@@ -133,7 +133,7 @@ class Stored(unittest.TestCase):
         self.assertEqual(self.expect(0, 'sweep', '--hash', 'merged.db'), self.facts['killed'])
         self.assertEqual(self.bytes('killed.db', 'killed.db-wal'), before)
         left = 40 - self.facts['runs before the kill']
-        self.go_on('killed.db', 'slow-sweep.yaml', ['Now: %d run' % left],
+        self.go_on('killed.db', 'slow-sweep.yaml', ['invocation: %d new' % left],
                    self.facts['killed, then finished'])
 
     def test_a_killed_sweep_without_its_log(self):
@@ -142,7 +142,8 @@ class Stored(unittest.TestCase):
                         ['sweep', '--hash', 'killed.db'], ['merge', 'finished.db', 'killed.db']):
             self.expect(2, *command, words=['killed.db-wal', 'copy that file too'])
         # Nothing of the sweep is there, so it begins anew, whatever the model.
-        self.expect(0, 'sweep', 'slow-sweep.yaml', '--db', 'killed.db', words=['Now: 40 run'])
+        self.expect(0, 'sweep', 'slow-sweep.yaml', '--db', 'killed.db',
+                    words=['invocation: 40 new'])
 
     def test_what_cannot_be_written_is_read(self):
         shutil.copy(self.path('killed.db'), self.path('alone.db'))
@@ -184,7 +185,7 @@ class Stored(unittest.TestCase):
 
     def test_scenario_and_sweep_files_run(self):
         self.expect(0, 'run', 'tiny.yaml')
-        self.expect(0, 'sweep', 'sweep.yaml', '--db', 'new.db', words=['Now: 12 run'])
+        self.expect(0, 'sweep', 'sweep.yaml', '--db', 'new.db', words=['invocation: 12 new'])
 
     def test_fleet_tables_survive_and_accept_new_results(self):
         if self.facts['recoup'] == '0.1.0':
@@ -211,9 +212,9 @@ class Stored(unittest.TestCase):
         told = done.stdout
         self.assertIn(done.returncode, (0, 1), told)  # a new model need not change this scenario
         if done.returncode == 1:
-            self.assertIn('the baseline is of model %d' % self.facts['model'], told)
+            self.assertIn('the baseline is from model %d' % self.facts['model'], told)
             self.assertIn('recoup bless', told)
-        self.assertNotIn('the scenario itself changed', str(told))
+        self.assertNotIn('the scenario has changed', str(told))
         self.expect(0, 'bless', 'tiny.yaml', '--why', 'Another model.')
         self.expect(0, 'check', 'tiny.yaml', '--strict')
 

@@ -254,10 +254,10 @@ class Fleet(unittest.TestCase):
                           self.call(rate=rate, code=2).stderr)
         self.assertIn('--period', self.call('--period', '7', code=2).stderr)
         self.assertIn('remove one of them', self.call('--job', 'x.yaml', code=2).stderr)
-        self.assertIn('leave --jobs out', self.call('--drill', code=2).stderr)
+        self.assertIn('cannot be combined with --jobs', self.call('--drill', code=2).stderr)
         alone = subprocess.run([RECOUP, 'advise', '--config', 'flink.yaml', '--crashes', RATE],
                                cwd=self.folder, text=True, capture_output=True)
-        self.assertIn('--crashes belongs to --jobs', alone.stderr)
+        self.assertIn('--crashes requires --jobs', alone.stderr)
         self.write('notes.db', 'my notes')
         self.call('--db', 'notes.db', code=2)
         with open(self.path('notes.db'), encoding='utf-8') as stream:

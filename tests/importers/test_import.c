@@ -319,7 +319,7 @@ static void an_event_log_of_spark(void **state)
                            "        - {from: stage-0, exchange: all-to-all}\n"
                            "      duration: 1 s\n");
     assert_has(results_text_string(&i.page), "recorded 3.5 s");
-    assert_has(results_text_string(&i.page), "idle time in the recorded job: 14.3 % (not "
+    assert_has(results_text_string(&i.page), "idle time in the recorded job: 14.3% (not "
                                              "simulated)");
     assert_has(results_text_string(&i.page), "1 subtask ran more than once, after a failure");
     import_release(&i);

@@ -178,7 +178,7 @@ class Report(unittest.TestCase):
         for label in 'site: four.yaml', 'site: six.yaml', 'site: cluster.slots=1':
             self.assertIn(label, told)
         told = self.call('recommend', path, '--minimize', 'makespan').stdout.decode()
-        self.assertIn('Take\n             six.yaml\n', told)
+        self.assertIn('Recommended\n             six.yaml\n', told)
 
     def test_every_size_is_a_sound_page(self):
         for points, seeds, axes in ((1, 5, ()), (2, 3, ('min-pause',)), (3, 2, ('min-pause',)),
@@ -266,7 +266,7 @@ class Report(unittest.TestCase):
         page, _ = self.page(path)
         for words in ('1 of 24 runs failed and 1 hung', 'Means include failed and hung runs',
                       '1 runs violated an invariant', '2 planned runs have no result: crashed',
-                      'not run yet', 'gave another result', '2 crashed',
+                      'not run yet', 'gave a different result', '2 crashed',
                       '1 with bugs 1 with violations'):
             self.assertIn(words, page.text())
         self.change(path, "UPDATE run SET state = 'FAILED' WHERE id IN (2, 3)")
@@ -484,7 +484,8 @@ class Report(unittest.TestCase):
         connection.close()
         page, _ = self.page(path)
         self.assertIn('with a different result', page.text())
-        self.refuse(2, "no figure 'timeline'", path, '--format', 'svg', '--figure', 'timeline')
+        self.refuse(2, "cannot draw the figure 'timeline'", path, '--format', 'svg',
+                    '--figure', 'timeline')
 
     def test_a_sample(self):
         """Values of ten digits are for repeating a run; people write and read three."""
@@ -603,12 +604,12 @@ class Report(unittest.TestCase):
         message = self.refuse(2, 'several sweeps; select one with --sweep NAME', path)
         self.assertIn('alpha (sweep, 2 points, key', message)
         self.refuse(2, "unknown sweep 'gamma'", path, '--sweep', 'gamma')
-        self.refuse(2, "'beta' has no run yet", path, '--sweep', 'feedbeef')
+        self.refuse(2, "'beta' has no runs yet", path, '--sweep', 'feedbeef')
         connection = sqlite3.connect(path)
         connection.execute("UPDATE sweep SET name = 'alpha'")
         connection.commit()
         connection.close()
-        self.refuse(2, 'may mean 2 sweeps', path, '--sweep', 'alpha')
+        self.refuse(2, 'matches 2 sweeps', path, '--sweep', 'alpha')
         connection = sqlite3.connect(path)
         connection.execute("UPDATE sweep SET name = 'beta' WHERE sweep_key = 'feedbeef00'")
         connection.commit()
@@ -617,14 +618,14 @@ class Report(unittest.TestCase):
 
     def test_files_that_are_no_report_are_kept(self):
         path = self.copy('keep.db')
-        self.refuse(2, 'is a database, which would be lost', path, '-o', path)
+        self.refuse(2, 'is a database and would be overwritten', path, '-o', path)
         other = os.path.join(self.folder, 'notes.html')
         with open(other, 'w') as stream:
             stream.write('<html>mine</html>')
-        self.refuse(2, 'which would be lost', path, '-o', other)
+        self.refuse(2, 'and would be overwritten', path, '-o', other)
         self.assertEqual(content(other), b'<html>mine</html>')
         self.refuse(2, 'is a folder', path, '-o', self.folder)
-        self.refuse(2, '--figure goes with --format svg', path, '--figure', 'heat',
+        self.refuse(2, '--figure requires --format svg', path, '--figure', 'heat',
                     '--format', 'md')
         self.refuse(7, 'cannot be written', path, '-o', os.path.join(self.folder, 'no/x'))
         self.assertEqual(self.call('report', path).returncode, 0)

@@ -72,9 +72,9 @@ def check(recoup, submit, folder, environment):
         log = read(folder, OUT + '.shards/merge.log')
         if run([recoup, 'sweep', '--hash', OUT], folder, environment) != alone:
             raise SystemExit('the merged database differs:\n' + log)
-        if '0 runs to do, 60 are done' not in log:
+        if 'Runs: 0 to do, 60 done' not in log:
             raise SystemExit('the log of the merge does not end as it should:\n' + log)
-    if 'Now: 0 run' not in read(folder, OUT + '.shards/2.log'):
+    if 'invocation: 0 new' not in read(folder, OUT + '.shards/2.log'):
         raise SystemExit('shard 2 did its runs again:\n' + read(folder, OUT + '.shards/2.log'))
     run([submit, 'three', "it's a sweep.yaml", OUT], folder, environment, code=2)
     run([submit, '3', 'missing.yaml', OUT], folder, environment, code=2)

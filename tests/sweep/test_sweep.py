@@ -218,7 +218,7 @@ class Runs(SweepCase):
     def test_the_same_again_runs_nothing(self):
         self.sweep()
         before = self.hash()
-        self.sweep(words=['Now: 0 run, 0 repeated'])
+        self.sweep(words=['invocation: 0 new, 0 repeated'])
         self.assertEqual(self.hash(), before)
 
     def test_each_run_can_be_repeated_alone(self):
@@ -247,7 +247,7 @@ class Runs(SweepCase):
     def test_single_runs_may_stand_beside_it(self):
         self.sweep()
         self.expect(0, 'run', 'tiny.yaml', '--db', 'a.db', words=['was added'])
-        self.sweep(words=['Now: 0 run'])
+        self.sweep(words=['invocation: 0 new'])
         self.assertEqual(self.ask('SELECT kind FROM sweep ORDER BY 1'), [('run',), ('sweep',)])
 
     def test_two_sweeps_share_a_file(self):
@@ -269,14 +269,14 @@ class Runs(SweepCase):
 
     def test_unmet_expectations_are_findings(self):
         self.write('tiny.yaml', SCENARIO + 'expect:\n  lost-work: {at-most: 0 s}\n')
-        self.sweep(code=1, words=['24 with findings'])
+        self.sweep(code=1, words=['24 with unexpected results'])
         self.assertEqual(self.states(), {'finding': 24})
         self.sweep(code=1)
 
     def test_a_bug_is_exit_code_3(self):
         self.sweep()
         self.ask("INSERT INTO finding SELECT min(id), 0, 'T1', NULL, 0, 0, 'x' FROM run")
-        self.sweep(code=3, words=['no active policy explains'])
+        self.sweep(code=3, words=['violated an invariant for no known reason'])
 
     def test_until_an_interval_is_narrow(self):
         until = '{until: {metric: makespan, half-width: 4%}, at-least: 4, at-most: 200}'
@@ -310,7 +310,7 @@ class Growing(SweepCase):
     def test_more_values_and_replications_add_what_is_missing(self):
         self.sweep()
         self.sweep_file(values='100 ms, 500 ms, 1 s, 2 s', replications='10')
-        self.sweep(words=['Now: 16 run'])
+        self.sweep(words=['invocation: 16 new'])
         self.sweep(db='b.db')
         self.assertEqual(self.hash('a.db'), self.hash('b.db'))
 
@@ -324,7 +324,7 @@ class Growing(SweepCase):
         self.assertEqual(self.states(), {'done': 24})
 
     def test_a_condition_that_fits_nothing_is_told(self):
-        self.sweep('--where', 'flush-interval > 1 d', words=['false for all 3 points'])
+        self.sweep('--where', 'flush-interval > 1 d', words=['matches none of the 3 points'])
         self.assertNotIn('warning', self.sweep('--where', 'flush-interval == 1 s').stderr)
 
     def test_other_points_are_another_sweep(self):
@@ -342,7 +342,7 @@ class Growing(SweepCase):
                                   'to: 3 s}}\' now'])
         self.write('tiny.yaml', SCENARIO)
         for more, why in (('seed: 5', 'its seed changed from 1 to 5'),
-                          ('random-numbers: independent', 'were common, and are independent now'),
+                          ('random-numbers: independent', 'changed from common to independent'),
                           ('measure: [delay]', "it did not have 'measure: [delay]'")):
             self.sweep_file(more=more)
             self.sweep(code=2, words=[why])
@@ -363,8 +363,8 @@ class Growing(SweepCase):
         # As a release without that key had written it: the points had other keys.
         self.ask("UPDATE point SET scenario = replace(scenario, ?, ''),"
                  " point_key = substr(point_key, 5) || 'abcd'", 'a.db', key)
-        self.sweep('--dry-run', words=['16 runs to do, 8 are done'])
-        self.sweep(words=['Now: 16 run'])
+        self.sweep('--dry-run', words=['Runs: 16 to do, 8 done'])
+        self.sweep(words=['invocation: 16 new'])
         self.assertEqual(self.states(), {'done': 24})
         self.ask("UPDATE point SET scenario = scenario || 'cluster.colour = red\n',"
                  " point_key = substr(point_key, 5) || 'abcd'")
@@ -374,19 +374,19 @@ class Growing(SweepCase):
 class Asking(SweepCase):
     def test_a_dry_run_changes_nothing(self):
         self.expect(0, 'sweep', 'small.yaml', '--dry-run',
-                    words=['3 points', 'flush-interval=2s', '24 runs to do, 0 are done',
+                    words=['3 points', 'flush-interval=2s', 'Runs: 24 to do, 0 done',
                            'trial runs', 'of disk'])
         self.expect(0, 'sweep', 'small.yaml', '--dry-run', '--db', 'new.db')
         self.assertFalse(os.path.exists(self.path('new.db')))
         with open(self.path('empty.db'), 'wb'):
             pass
         self.expect(0, 'sweep', 'small.yaml', '--dry-run', '--db', 'empty.db',
-                    words=['24 runs to do, 0 are done'])
+                    words=['Runs: 24 to do, 0 done'])
         self.assertEqual(os.path.getsize(self.path('empty.db')), 0)
         self.sweep('--where', 'flush-interval == 1 s')
         before = self.hash()
         self.expect(0, 'sweep', 'small.yaml', '--dry-run', '--db', 'a.db',
-                    words=['16 runs to do, 8 are done'])
+                    words=['Runs: 16 to do, 8 done'])
         self.assertEqual(self.hash(), before)
         self.assertEqual(self.states(), {'done': 8, 'planned': 16})
 
@@ -398,12 +398,12 @@ class Asking(SweepCase):
     def test_a_condition_selects_points(self):
         self.sweep('--where', 'flush-interval <= 1 s', words=['16 as expected'])
         self.assertEqual(self.states(), {'done': 16, 'planned': 8})
-        self.sweep(words=['Now: 8 run'])
+        self.sweep(words=['invocation: 8 new'])
         self.sweep('--where', 'flush-intervall == 1 s', code=2, words=["did you mean"])
 
     def test_wrong_usage(self):
         for arguments, words in (
-                (['sweep', 'small.yaml', '--db', ''], 'name of the file is empty'),
+                (['sweep', 'small.yaml', '--db', ''], 'file name is empty'),
                 (['sweep'], 'no job or sweep file given'),
                 (['sweep', 'small.yaml', '--db', 'small.yaml'], 'a scenario or a sweep'),
                 (['merge', 'tiny.yaml', 'small.yaml'], 'a scenario or a sweep'),
@@ -412,7 +412,7 @@ class Asking(SweepCase):
                 (['sweep', 'small.yaml', '--db', 'x.db', '--shard', '3/2'], 'expected I/N'),
                 (['sweep', 'small.yaml', '--db', 'x.db', '--shard', '1'], 'expected I/N'),
                 (['sweep', 'small.yaml', '--db', 'x.db', '--retry', 'done'], '--retry: expected'),
-                (['sweep', 'small.yaml', '--hash', 'x.db'], 'stands alone'),
+                (['sweep', 'small.yaml', '--hash', 'x.db'], 'takes no other arguments'),
                 (['sweep', 'missing.yaml', '--db', 'x.db'], 'missing.yaml'),
                 (['merge', 'x.db'], 'at least one input'),
                 (['merge', 'x.db', 'x.db'], 'x.db')):
@@ -444,7 +444,7 @@ class Ends(SweepCase):
         process.send_signal(signal.SIGINT)
         err = process.communicate()[1]
         self.assertEqual(process.returncode, 4, err)
-        self.assertIn('run the same command again to go on', err)
+        self.assertIn('run the same command again to resume', err)
         self.assertEqual(set(self.states()), {'done', 'planned'})
         self.no_process_is_left(process.pid)
         self.goes_on()
@@ -484,7 +484,7 @@ class Ends(SweepCase):
     def test_what_a_dead_program_left_running_is_planned_again(self):
         self.sweep('--where', 'flush-interval == 1 s')
         self.ask("UPDATE plan SET state = 'running' WHERE state = 'planned'")
-        self.sweep(words=['24 as expected', 'Now: 16 run'])
+        self.sweep(words=['24 as expected', 'invocation: 16 new'])
 
     def test_a_crashed_run_is_recorded_and_the_rest_goes_on(self):
         self.slow_sweep(40)
@@ -506,12 +506,12 @@ class Ends(SweepCase):
         self.assertIn('recoup run slow.yaml', err)
         self.assertEqual(states, {'done': 39, 'crashed': 1})
         self.assertEqual(self.ask("SELECT signal FROM plan WHERE state = 'crashed'"), [(9,)])
-        self.sweep(name='slow-sweep.yaml', code=7, words=['1 crashed', 'Now: 0 run'])
+        self.sweep(name='slow-sweep.yaml', code=7, words=['1 crashed', 'invocation: 0 new'])
         self.expect(0, 'sweep', 'slow-sweep.yaml', '--dry-run', '--db', 'a.db',
                     words=['--retry crashed'])
         self.ask('UPDATE plan SET attempts = 5', 'a.db')
         self.sweep('--retry', 'crashed', name='slow-sweep.yaml', code=7,
-                   words=['1 runs have been tried 5 times'])
+                   words=['skipped runs: 1, because they were already tried 5 times'])
         self.ask('UPDATE plan SET attempts = 1', 'a.db')
         self.sweep('--retry', 'crashed', name='slow-sweep.yaml', words=['40 as expected'])
 
@@ -540,7 +540,7 @@ class Ends(SweepCase):
         self.write('both.yaml', BOTH % 'limits: {memory: 4 mb}')
         for workers, database in (('1', 'a.db'), ('2', 'b.db')):
             self.sweep('-j', workers, name='both.yaml', db=database, code=7,
-                       words=["it needs more than the sweep's limit, 4 MiB",
+                       words=["the run exceeded the sweep's limit of 4 MiB",
                               'recoup run long.yaml', '1 crashed'])
             self.assertEqual(self.states(database), {'done': 1, 'crashed': 1})
         self.assertEqual(self.hash('a.db'), self.hash('b.db'))
@@ -564,7 +564,7 @@ class Ends(SweepCase):
 class Places(SweepCase):
     def test_other_files_are_left_alone(self):
         self.write('text.db', 'no database\n' * 200)
-        self.sweep(db='text.db', code=2, words=['no database'])
+        self.sweep(db='text.db', code=2, words=['not a database'])
         self.ask('CREATE TABLE t(x)', 'other.db')
         self.sweep(db='other.db', code=2, words=['belongs to another program'])
         self.sweep()
@@ -669,7 +669,7 @@ class Merging(SweepCase):
         self.assertEqual(self.ask('SELECT sum("flush-interval") FROM v_run', 'm.db'),
                          self.ask('SELECT sum("flush-interval") FROM v_run', 'a.db'))
         # What is merged may go on.
-        self.sweep(db='m.db', words=['Now: 0 run'])
+        self.sweep(db='m.db', words=['invocation: 0 new'])
 
     def test_single_runs_merge_in_any_order(self):
         self.sweep()
@@ -704,7 +704,7 @@ class Merging(SweepCase):
         self.sweep_file(replications='9')
         self.sweep(db='b.db')
         self.expect(2, 'merge', 'a.db', 'b.db', words=['different definitions'])
-        self.expect(2, 'merge', 'a.db', 'a.db', words=['both the result and an input'])
+        self.expect(2, 'merge', 'a.db', 'a.db', words=['both the output and an input'])
         self.expect(7, 'merge', 'a.db', 'nothing.db', words=['nothing.db'])
         self.assertFalse(os.path.exists(self.path('nothing.db')))
         self.write('text.db', 'no database\n' * 200)

@@ -49,16 +49,16 @@ static void only_an_earlier_output_of_the_same_kind_is_replaced(void **state)
         const char *content;
         const char *name;
     } outputs[] = {
-        {RESULTS_OUTPUT_TRACE, TRACE, "a trace of recoup"},
-        {RESULTS_OUTPUT_TRAIL, "recoup-trail 1\nrecoup 0.1.0\n", "a trail of recoup"},
-        {RESULTS_OUTPUT_JUNIT, JUNIT, "a JUnit file of recoup"},
+        {RESULTS_OUTPUT_TRACE, TRACE, "a trace from recoup"},
+        {RESULTS_OUTPUT_TRAIL, "recoup-trail 1\nrecoup 0.1.0\n", "a trail from recoup"},
+        {RESULTS_OUTPUT_JUNIT, JUNIT, "a JUnit file from recoup"},
         {RESULTS_OUTPUT_HTML,
          "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta name=\"generator\" content=\"recoup "
          "0.1.0\">",
-         "a page of recoup"},
-        {RESULTS_OUTPUT_MARKDOWN, "### s\n\ntext\n\n| # | point | runs |\n", "a table in Markdown"},
+         "an HTML page from recoup"},
+        {RESULTS_OUTPUT_MARKDOWN, "### s\n\ntext\n\n| # | point | runs |\n", "a Markdown table"},
         {RESULTS_OUTPUT_SVG, "<svg xmlns=\"\">\n<style>\nsvg.figure { font: 12px }", "a figure"},
-        {RESULTS_OUTPUT_CSV, "point_number,sweep,point\n", "a CSV file of recoup"},
+        {RESULTS_OUTPUT_CSV, "point_number,sweep,point\n", "a CSV file from recoup"},
         {RESULTS_OUTPUT_JSON, "{\"schema\":1,\"sweep\":\"s\",\"recoup\":\"0.1.0\"}", "a JSON file"},
         {RESULTS_OUTPUT_DATABASE, "SQLite format 3", "a database"},
     };
@@ -71,7 +71,7 @@ static void only_an_earlier_output_of_the_same_kind_is_replaced(void **state)
         }
         assert_kind(outputs[i].kind, "", NULL);
         assert_kind(outputs[i].kind, "# mine\nversion: 1\nname: x\n", "a scenario or a sweep");
-        assert_kind(outputs[i].kind, "Dear diary,\n", "a text that recoup did not write");
+        assert_kind(outputs[i].kind, "Dear diary,\n", "a text file that recoup did not write");
     }
 }
 
@@ -80,11 +80,13 @@ static void files_of_other_programs_stay(void **state)
 {
     (void)state;
     assert_kind(RESULTS_OUTPUT_JUNIT, "<?xml version=\"1.0\"?>\n<testsuite name=\"pytest\">",
-                "lost");
-    assert_kind(RESULTS_OUTPUT_HTML, "<!doctype html>\n<html lang=\"en\">\n<head>\n", "lost");
-    assert_kind(RESULTS_OUTPUT_MARKDOWN, "### Notes\n", "lost");
-    assert_kind(RESULTS_OUTPUT_SVG, "<svg xmlns=\"http://www.w3.org/2000/svg\"><g/></svg>", "lost");
-    assert_kind(RESULTS_OUTPUT_JSON, "{\"schema\":1,\"mine\":2}", "lost");
+                "overwritten");
+    assert_kind(RESULTS_OUTPUT_HTML, "<!doctype html>\n<html lang=\"en\">\n<head>\n",
+                "overwritten");
+    assert_kind(RESULTS_OUTPUT_MARKDOWN, "### Notes\n", "overwritten");
+    assert_kind(RESULTS_OUTPUT_SVG, "<svg xmlns=\"http://www.w3.org/2000/svg\"><g/></svg>",
+                "overwritten");
+    assert_kind(RESULTS_OUTPUT_JSON, "{\"schema\":1,\"mine\":2}", "overwritten");
 }
 
 static void what_is_no_regular_file_is_written_and_a_folder_is_not(void **state)
@@ -100,10 +102,10 @@ static void what_is_no_regular_file_is_written_and_a_folder_is_not(void **state)
     assert_int_equal(unlink(path), 0);
     assert_text(results_text_string(&message), "");
     assert_false(results_output_allowed(RECOUP_BINARY_DIR, RESULTS_OUTPUT_TRACE, &message));
-    assert_non_null(strstr(results_text_string(&message), "is a folder; name a file in it"));
+    assert_non_null(strstr(results_text_string(&message), "is a folder; specify a file name"));
     results_text_clear(&message);
     assert_false(results_output_allowed("", RESULTS_OUTPUT_TRACE, &message));
-    assert_text(results_text_string(&message), "the name of the file is empty");
+    assert_text(results_text_string(&message), "the file name is empty");
     results_text_release(&message);
 }
 

@@ -70,14 +70,14 @@ static void counts_prices_and_shares(void **state)
     assert_text(results_price(buffer, 0), "0 USD");
     assert_text(results_price(buffer, 5125000), "0.00513 USD");
     assert_text(results_price(buffer, UINT64_C(12345000000)), "12.3 USD");
-    assert_text(results_percent(buffer, 1, 3), "33.3 %");
-    assert_text(results_percent(buffer, 0, 3), "0 %");
+    assert_text(results_percent(buffer, 1, 3), "33.3%");
+    assert_text(results_percent(buffer, 0, 3), "0%");
     assert_text(results_percent(buffer, 3, 0), "-");
-    assert_text(results_percent(buffer, UINT64_MAX, UINT64_MAX), "100 %");
-    assert_text(results_percent(buffer, 1, 800), "0.125 %");
-    assert_text(results_percent(buffer, 1, 99999), "0.001 %");
-    assert_text(results_percent(buffer, 1, 200000), "<0.001 %");
-    assert_text(results_percent(buffer, 123456, 1000), "12,346 %");
+    assert_text(results_percent(buffer, UINT64_MAX, UINT64_MAX), "100%");
+    assert_text(results_percent(buffer, 1, 800), "0.125%");
+    assert_text(results_percent(buffer, 1, 99999), "0.001%");
+    assert_text(results_percent(buffer, 1, 200000), "<0.001%");
+    assert_text(results_percent(buffer, 123456, 1000), "12,346%");
 }
 
 static void slot_time_takes_the_unit_that_fits(void **state)
@@ -86,8 +86,8 @@ static void slot_time_takes_the_unit_that_fits(void **state)
 
     (void)state;
     assert_text(results_slot_time(buffer, 0), "0 slot-seconds");
-    assert_text(results_slot_time(buffer, INT64_C(42345000000)), "42.3 slot-seconds");
-    assert_text(results_slot_time(buffer, INT64_C(750000000000)), "12.5 slot-minutes");
+    assert_text(results_slot_time(buffer, INT64_C(32345000000)), "32.3 slot-seconds");
+    assert_text(results_slot_time(buffer, INT64_C(750000000000)), "0.208 slot-hours");
     assert_text(results_slot_time(buffer, INT64_C(15156000000000)), "4.21 slot-hours");
     assert_text(results_slot_time(buffer, INT64_C(5000000000000000)), "1,389 slot-hours");
     assert_text(results_slot_time(buffer, 16), "<0.001 slot-seconds");

@@ -64,20 +64,23 @@ static void goals_are_metrics_or_prices(void **state)
     assert_goal("lost-work * 3.6 usd/h + io-event-store-bytes * 2 usd/gb", 2e9 / 0x1p30,
                 "nano-usd");
     assert_goal("io-requests-append * 0.005 usd/1000", 5000.0, "nano-usd");
-    assert_no_goal("", "nothing to minimize");
+    assert_no_goal("", "cannot minimize");
     assert_no_goal("lost-wrok", "did you mean 'lost-work'?");
-    assert_no_goal("protection-recording", "a higher protection-recording is better");
-    assert_no_goal("lost-work + io-cost-nanousd", "lost-work needs a price");
-    assert_no_goal("lost-work * 5 usd/gb", "'usd/gb' is no price of lost-work; expected a price of "
-                                           "time");
-    assert_no_goal("lost-work * 5", "expected a price of time");
+    assert_no_goal("protection-recording",
+                   "protection-recording cannot be minimized, because higher values are better");
+    assert_no_goal("lost-work + io-cost-nanousd",
+                   "in a sum, lost-work must be multiplied by a price");
+    assert_no_goal("lost-work * 5 usd/gb",
+                   "'usd/gb' is not a valid price unit for lost-work; expected a price per "
+                   "time");
+    assert_no_goal("lost-work * 5", "expected a price per time");
     assert_no_goal("io-cost-nanousd * 5 usd/h", "expected a plain factor");
-    assert_no_goal("lost-work * x usd/h", "expected a number behind 'lost-work *'");
+    assert_no_goal("lost-work * x usd/h", "expected a number after 'lost-work *'");
     assert_no_goal("lost-work * -1 usd/h", "expected a number");
     assert_no_goal("lost-work *", "expected a number");
     assert_no_goal("io-cost-nanousd +", "expected '+' and a metric");
     assert_no_goal("io-cost-nanousd makespan", "expected '+' and a metric at 'makespan'");
-    assert_no_goal("a b c d e f g h i j k l m n o p q r s t", "nothing to minimize");
+    assert_no_goal("a b c d e f g h i j k l m n o p q r s t", "cannot minimize");
 }
 
 static void assert_bound(const char *text, const char *name, int64_t limit)
@@ -115,13 +118,13 @@ static void bounds_have_a_metric_a_statistic_and_a_limit(void **state)
     assert_bound("tasks-rerun mean 12", "tasks-rerun mean", 12);
     assert_bound("io-cost-nanousd 0.002 usd", "io-cost-nanousd mean", 2000000);
     assert_bound("io-cost-nanousd 7 nano-usd", "io-cost-nanousd mean", 7);
-    assert_no_bound("delay", "'delay' is no bound");
+    assert_no_bound("delay", "'delay' is not a valid bound");
     assert_no_bound("delya p95 5 min", "unknown metric 'delya'; did you mean 'delay'?");
     assert_no_bound("delay p95", "has no limit");
-    assert_no_bound("delay p95 5", "'5' is no limit of delay; expected a duration");
-    assert_no_bound("delay p101 5 min", "'p101 5 min' is no limit");
+    assert_no_bound("delay p95 5", "'5' is not a valid limit for delay; expected a duration");
+    assert_no_bound("delay p101 5 min", "'p101 5 min' is not a valid limit");
     assert_no_bound("tasks-rerun 5 min", "expected an integer");
-    assert_no_bound("protection-recording 5 min", "makes no sense");
+    assert_no_bound("protection-recording 5 min", "cannot have an upper bound");
 }
 
 // --- sweeps made by hand -------------------------------------------------------------------------
@@ -341,7 +344,7 @@ static void lines_for_flink(void **state)
     assert_false(r.lines[0].is_default);
     assert_text(label_of(&r, r.lines[0].reference), "min-pause=180s, store=hdfs");
     assert_text(r.lines[0].because, "delay"); // it writes more than 3 min, for the bound's sake
-    assert_told(&r, "only with store = hdfs, which is no key of Flink\n");
+    assert_told(&r, "This also requires store = hdfs, which is not a Flink option.\n");
     recommendation_release(&r);
     question = ask("io-event-store-bytes", NULL);
     answer(&r, path, &question, RECOMMEND_FOUND);
@@ -404,9 +407,9 @@ static void no_point_and_the_nearest(void **state)
     assert_text(label_of(&r, r.nearest), "min-pause=0s, store=hdfs");
     assert_u64(r.none_met, RECOMMEND_RESAMPLES);
     tell(&r, &text);
-    assert_told(&r, "No setting of this sweep reaches that");
-    assert_told(&r, "not-recorded: 7 slot-seconds lost a run, "
-                    "78 % of all");
+    assert_told(&r, "No setting in this sweep meets the bounds");
+    assert_told(&r, "not-recorded: 7 slot-seconds lost per run "
+                    "(78% of all");
     assert_told(&r, "NOT-FLUSHED: ");
     assert_null(strstr(results_text_string(&text), "config.yaml"));
     results_text_release(&text);
@@ -423,7 +426,7 @@ static void of_points_that_miss_alike_the_better_is_nearest(void **state)
     (void)state;
     find(&r, &question, "io-event-store-bytes", NULL, SEEDS, one_fails, RECOMMEND_NO_POINT);
     assert_text(label_of(&r, r.nearest), "min-pause=180s, store=hdfs");
-    assert_told(&r, "With no setting does every run finish. The nearest:\n");
+    assert_told(&r, "Every setting has runs that do not finish. The closest is:\n");
     recommendation_release(&r);
     find(&r, &question, "io-event-store-bytes", "delay mean 30 s", SEEDS, one_fails,
          RECOMMEND_NO_POINT);
@@ -566,8 +569,8 @@ static void given_a_failure(void **state)
     assert_near(r.points[r.best].goal.value, 53e9 / 4.0, 1.0); // luck 33
     assert_near(r.points[r.best].goal_hit.value, 53e9, 1.0);
     assert_true(isnan(r.points[r.best].goal_hit.interval.low));
-    assert_told(&r, "hit 1 of 4 runs\n");
-    assert_told(&r, "in those: 53 s (no interval)");
+    assert_told(&r, "failed in 1 of 4 runs.\n");
+    assert_told(&r, "Mean of those runs: 53 s (no interval)");
     recommendation_release(&r);
 }
 
@@ -675,8 +678,8 @@ static void one_run_is_an_answer(void **state)
     answer(&r, path, &question, RECOMMEND_FOUND);
     assert_told(&r, "delay: 7 s (no interval), 1 run");
     assert_told(&r, "fewer than 10 runs");
-    assert_told(&r, "fewer than 72 runs cannot bound delay p95");
-    assert_told(&r, "none: no other point");
+    assert_told(&r, "At least 72 runs are needed for a confidence interval of delay p95");
+    assert_told(&r, "None. No other point");
     recommendation_release(&r);
 }
 

@@ -24,7 +24,7 @@ static void assert_fits(const char *page, uint32_t width, uint32_t lines_max)
 {
     uint32_t lines = 0;
     uint32_t columns = 0;
-    bool pasted = strncmp(page, "Repeat ", 7) == 0;
+    bool pasted = strncmp(page, "Reproduce ", 10) == 0;
 
     for (const char *c = page; *c != '\0'; c++) {
         if (*c == '\n') {
@@ -35,7 +35,7 @@ static void assert_fits(const char *page, uint32_t width, uint32_t lines_max)
             assert_true(c == page || c[-1] != ' ');
             lines++;
             columns = 0;
-            pasted = strncmp(c + 1, "Repeat ", 7) == 0;
+            pasted = strncmp(c + 1, "Reproduce ", 10) == 0;
         } else {
             columns += ((unsigned char)*c & 0xc0) != 0x80;
         }
@@ -59,7 +59,8 @@ static void assert_page(const struct support_run *s, const struct results_style 
     golden = support_read(path);
     assert_text(results_text_string(&text), golden);
     if (!style->color) {
-        assert_fits(results_text_string(&text), style->width, RESULTS_REPORT_LINES);
+        assert_fits(results_text_string(&text), style->width,
+                    s->run.is_verbose ? UINT32_MAX : RESULTS_REPORT_LINES);
     }
     free(golden);
     results_text_release(&text);
@@ -72,6 +73,8 @@ static void one_failover(void **state)
     (void)state;
     support_run_init(&s);
     assert_page(&s, &wide, "one-failover");
+    s.run.is_verbose = true;
+    assert_page(&s, &wide, "one-failover-verbose");
     assert_page(&s, &plain, "one-failover-ascii");
 }
 
@@ -107,6 +110,7 @@ static void several_failovers(void **state)
         support_fail_over(&s, (500 + 60 * (int64_t)i) * SUPPORT_S,
                           i == 2 ? MODEL_FAILOVER_FAILED : MODEL_FAILOVER_RESTARTED, 0, 12345);
     }
+    s.run.is_verbose = true;
     assert_page(&s, &wide, "several-failovers");
 }
 
@@ -162,26 +166,26 @@ static void why_a_fault_never_fired(void **state)
     support_run_init(&s);
     s.fired[1] = (struct model_fired){.fault = 1, .missed = true, .at_ns = 405 * SUPPORT_S};
     *fault = (struct model_fault){.process = MODEL_PROCESS_MASTER};
-    assert_why(&s, "since no JobManager led at 6 min 45 s");
+    assert_why(&s, "because no JobManager was the leader at 6 min 45 s");
     *fault = (struct model_fault){
         .process = MODEL_PROCESS_WORKER, .target = MODEL_TARGET_NUMBER, .worker = 3};
-    assert_why(&s, "since worker 3 was not alive at 6 min 45 s");
+    assert_why(&s, "because TaskManager 3 was not running at 6 min 45 s");
     fault->target = MODEL_TARGET_RANDOM;
-    assert_why(&s, "since no worker was alive at 6 min 45 s");
+    assert_why(&s, "because no TaskManager was running at 6 min 45 s");
     s.fired[1].missed = false;
-    assert_why(&s, "since the job ends before, after 15 min 50 s");
+    assert_why(&s, "because the job ended earlier, at 15 min 50 s");
     fault->trigger = MODEL_TRIGGER_WHEN;
-    assert_why(&s, "since the job ends at that very instant, after 15 min 50 s");
+    assert_why(&s, "because the job ended at the same instant, at 15 min 50 s");
     fault->trigger = MODEL_TRIGGER_ON;
     fault->op = MODEL_STORAGE_SYNC;
     fault->nth = 3;
     s.result.io.requests[MODEL_STORAGE_SYNC] = 0;
-    assert_why(&s, "since the event store is never asked for a sync");
+    assert_why(&s, "because the job event store received no sync request");
     s.result.io.requests[MODEL_STORAGE_SYNC] = 2;
-    assert_why(&s, "since store.sync happens only 2 times");
+    assert_why(&s, "because store.sync occurred only 2 times");
     fault->trigger = MODEL_TRIGGER_AT;
     s.result.state = MODEL_JOB_TIMEOUT;
-    assert_why(&s, "since the run stops before, after 15 min 50 s");
+    assert_why(&s, "because the simulation stopped earlier, at 15 min 50 s");
 }
 
 static void recovery_off_and_everything_lost(void **state)
@@ -222,6 +226,8 @@ static void the_job_fails_with_a_bug(void **state)
     s.verdict.unexplained = true;
     support_miss(&s, "state", "state is FAILED, expected FINISHED");
     assert_page(&s, &wide, "failed");
+    s.run.is_verbose = true;
+    assert_page(&s, &wide, "failed-verbose");
 }
 
 // A value above 0 always shows, the largest fills its bar, and a bar never leaves its columns.
@@ -247,17 +253,18 @@ static void a_job_that_does_not_finish_says_why(void **state)
     support_run_init(&s);
     s.result.state = MODEL_JOB_FAILED;
     config->ha.kind = MODEL_HA_NONE;
-    assert_verdict(&s, "FAILS after 15 min 50 s, with its JobManager, since ha is none;");
+    assert_verdict(&s,
+                   "FAILED after a JobManager crash at 6 min 40 s. High availability is disabled");
     s.result.n_failovers = 0;
     config->restart.kind = MODEL_RESTART_NONE;
-    assert_verdict(&s, "FAILS after 15 min 50 s, since restart-strategy.type is none; all");
+    assert_verdict(&s, "The job cannot restart: restart-strategy.type is none.");
     config->ha.kind = MODEL_HA_KUBERNETES;
     config->restart.kind = MODEL_RESTART_FIXED_DELAY;
-    assert_verdict(&s, "since the restart strategy allows no more restarts; all its work");
+    assert_verdict(&s, "The restart strategy allows no more restarts.");
     s.result.state = MODEL_JOB_TIMEOUT;
-    assert_verdict(&s, "the job has NOT ENDED when the run stops, after 15 min 50 s; all");
+    assert_verdict(&s, "DID NOT FINISH after a JobManager crash at 6 min 40 s. The simulation");
     s.result.state = MODEL_JOB_SUSPENDED;
-    assert_verdict(&s, "SUSPENDED after 15 min 50 s, since no JobManager will come back;");
+    assert_verdict(&s, "SUSPENDED after a JobManager crash at 6 min 40 s. No JobManager takes");
 }
 
 static void a_run_that_ends_without_a_master_has_no_subtasks(void **state)
@@ -269,10 +276,11 @@ static void a_run_that_ends_without_a_master_has_no_subtasks(void **state)
     support_run_init(&s);
     s.result.state = MODEL_JOB_TIMEOUT;
     s.result.tasks = 0;
+    s.run.is_verbose = true;
     results_text_init(&text);
     results_run_report(&s.run, &plain, &text);
-    assert_null(strstr(results_text_string(&text), ", 0 subtasks in"));
-    assert_non_null(strstr(results_text_string(&text), "after 13 min 20 s, 390 attempts"));
+    assert_null(strstr(results_text_string(&text), " 0 subtasks"));
+    assert_non_null(strstr(results_text_string(&text), "\nJob         390 attempts"));
     results_text_release(&text);
 }
 
