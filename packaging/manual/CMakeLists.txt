@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Man pages and completions. They are made whenever recoup is, so that it can be installed at once.
-add_executable(recoup_manual main.c pages.c words.c bash.c zsh.c fish.c)
+add_executable(recoup_manual main.c pages.c reference.c words.c bash.c zsh.c fish.c)
 set_target_properties(recoup_manual PROPERTIES
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 target_compile_definitions(recoup_manual PRIVATE _POSIX_C_SOURCE=200809L)
@@ -15,6 +15,11 @@ add_custom_command(OUTPUT ${folder}/recoup.1
     DEPENDS recoup_manual VERBATIM)
 add_custom_target(recoup_pages DEPENDS ${folder}/recoup.1)
 add_dependencies(recoup recoup_pages)
+# The test docs.cli_reference fails until the committed page is updated with this target.
+add_custom_target(update_cli_reference
+    COMMAND ${CMAKE_COMMAND} -E copy ${folder}/cli.md ${PROJECT_SOURCE_DIR}/docs/reference/cli.md
+    VERBATIM)
+add_dependencies(update_cli_reference recoup_pages)
 
 install(DIRECTORY ${folder}/ DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT program
     FILES_MATCHING PATTERN *.1)

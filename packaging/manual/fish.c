@@ -12,8 +12,8 @@ static const char *const script_head =
     "end\n"
     "\n"
     "complete -c recoup -f\n"
-    "complete -c recoup -n __fish_use_subcommand -l help -d 'How to use it'\n"
-    "complete -c recoup -n __fish_use_subcommand -l version -d 'The version'\n";
+    "complete -c recoup -n __fish_use_subcommand -l help -d 'Show help'\n"
+    "complete -c recoup -n __fish_use_subcommand -l version -d 'Print the version'\n";
 
 static void add_start(struct results_text *script, const struct cli_command *command)
 {

@@ -2,7 +2,7 @@
 //
 //     recoup_manual VERSION FOLDER
 //
-// Writes the man pages and completions into FOLDER, which exists. Run by the build.
+// Writes the man pages, cli.md and the completions into FOLDER, which exists. Run by the build.
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -39,8 +39,10 @@ static bool save_pages(struct results_text *text, const char *version, const cha
 {
     bool done;
 
+    manual_reference(text);
+    done = save(text, folder, "cli.md");
     manual_program(text, version);
-    done = save(text, folder, "recoup.1");
+    done = done && save(text, folder, "recoup.1");
     for (const struct cli_command *const *c = cli_commands(); *c != NULL && done; c++) {
         char name[64];
 

@@ -12,6 +12,9 @@ void manual_program(struct results_text *page, const char *version);
 void manual_command(struct results_text *page, const char *version,
                     const struct cli_command *command);
 
+// Appends docs/reference/cli.md.
+void manual_reference(struct results_text *page);
+
 // Scripts that bash, zsh and fish load by themselves from where they are installed.
 void manual_bash(struct results_text *script);
 void manual_zsh(struct results_text *script);

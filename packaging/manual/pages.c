@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Man pages. What --help prints is cut into sections, so that both say the same.
+// Man pages, generated from the same tables as --help.
 #include <string.h>
 
 #include "cli/program.h"
@@ -85,21 +85,19 @@ static void add_text(struct results_text *page, const char *text)
 
 static void add_head(struct results_text *page, const char *name, const char *version)
 {
-    results_text_add(page, ".\\\" Made from the table of commands, as --help is.\n.TH ");
+    results_text_add(page, ".\\\" Generated from the command table.\n"
+                           ".TH ");
     for (const char *c = name; *c != '\0'; c++) {
         results_text_char(page, *c >= 'a' && *c <= 'z' ? (char)(*c - 'a' + 'A') : *c);
     }
     results_text_format(page, " 1 \"\" \"recoup %s\" \"Recoup\"\n.SH NAME\n", version);
 }
 
-// "Runs a scenario." as the half sentence behind a name.
+// "Merge result databases" as the half sentence behind a name.
 static void add_summary(struct results_text *page, const char *summary)
 {
     size_t size = strlen(summary);
 
-    while (size > 0 && summary[size - 1] == '.') {
-        size--;
-    }
     if (size > 0) {
         char first = summary[0];
 
@@ -125,65 +123,48 @@ static void add_option(struct results_text *page, const char *name, const char *
     results_text_char(page, '\n');
 }
 
-// One section of recoup --help: a line "Commands:", and what follows up to a blank line.
-static void add_section(struct results_text *page, const char *heading, size_t size)
-{
-    results_text_add(page, ".SH ");
-    for (size_t i = 0; i < size; i++) {
-        char c = heading[i];
-
-        results_text_char(page, c >= 'a' && c <= 'z' ? (char)(c - 'a' + 'A') : c);
-    }
-    results_text_char(page, '\n');
-}
-
 static void add_commands(struct results_text *page)
 {
+    results_text_add(page, ".SH COMMANDS\n");
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
+        if (cli_command_heading(*c) != NULL) {
+            results_text_format(page, ".SS %s\n", cli_command_heading(*c));
+        }
         results_text_format(page, ".TP\n\\fBrecoup\\-%s\\fR(1)\n", (*c)->name);
         add_string(page, (*c)->summary);
-        results_text_char(page, '\n');
+        results_text_add(page, ".\n");
     }
 }
 
-// The text of recoup --help behind its first line, with its headings as sections.
-static void add_program_help(struct results_text *page, const char *text)
+static void add_exit_codes(struct results_text *page)
 {
-    while (*text != '\0') {
-        const char *end = strstr(text, "\n\n");
-        size_t size = end != NULL ? (size_t)(end - text) : strlen(text);
-        size_t line = strcspn(text, "\n");
-
-        if (line > 0 && text[line - 1] == ':' && text[0] != ' ') {
-            add_section(page, text, line - 1);
-            if (strncmp(text, "Commands:", line) == 0) {
-                add_commands(page);
-            } else if (size > line) {
-                add_paragraph(page, text + line + 1, size - line - 1);
-            }
-        } else if (size > 0) {
-            add_paragraph(page, text, size);
+    results_text_add(page, ".SH EXIT STATUS\n");
+    for (const struct cli_exit_code *row = cli_exit_codes(); row->meaning != NULL; row++) {
+        results_text_format(page, ".TP\n%d\n", row->code);
+        add_string(page, row->meaning);
+        for (const char *const *special = row->special; *special != NULL; special++) {
+            results_text_add(page, "\n.br\n");
+            add_string(page, *special);
         }
-        text = end != NULL ? end + 2 : "";
+        results_text_char(page, '\n');
     }
+    add_text(page, CLI_EXIT_CODES_ORDER);
 }
 
 void manual_program(struct results_text *page, const char *version)
 {
-    struct results_text help;
-    const char *text;
-
-    results_text_init(&help);
-    cli_help_program(&help);
-    text = results_text_string(&help);
     add_head(page, "recoup", version);
-    results_text_add(page, "recoup \\- what the death of its master costs a batch job\n"
-                           ".SH SYNOPSIS\n\\fBrecoup\\fR \\fICOMMAND\\fR [\\fIARGUMENT\\fR]...\n"
-                           ".SH DESCRIPTION\n");
-    text = strstr(text, "\n\n");
-    add_program_help(page, text != NULL ? text + 2 : "");
-    page->failed = page->failed || help.failed || text == NULL;
-    results_text_release(&help);
+    results_text_add(page, "recoup \\- simulate JobManager failures in Apache Flink batch jobs\n"
+                           ".SH SYNOPSIS\n\\fBrecoup\\fR \\fICOMMAND\\fR [\\fIOPTIONS\\fR]\n"
+                           ".SH DESCRIPTION\n" CLI_DESCRIPTION "\n");
+    add_text(page, "It estimates the delay and the lost work, and recommends settings that reduce "
+                   "them. The examples on these pages use the files that `recoup examples` "
+                   "copies.");
+    add_commands(page);
+    results_text_add(page, ".SH OPTIONS\n");
+    add_option(page, "help", NULL, "list the commands, or describe the given command", false);
+    add_option(page, "version", NULL, "print the version and the supported profiles", false);
+    add_exit_codes(page);
 }
 
 // Lines "COMMAND  # what it is for".
@@ -219,7 +200,7 @@ void manual_command(struct results_text *page, const char *version,
     add_string(page, command->usage);
     results_text_add(page, "\n.SH DESCRIPTION\n");
     add_string(page, command->summary);
-    results_text_char(page, '\n');
+    results_text_add(page, ".\n");
     add_text(page, command->about);
     results_text_add(page, ".SH OPTIONS\n");
     for (uint32_t i = 0; i < command->n_options; i++) {
@@ -227,7 +208,7 @@ void manual_command(struct results_text *page, const char *version,
 
         add_option(page, option->name, option->argument, option->help, option->repeats);
     }
-    add_option(page, "help", NULL, "the text of this page", false);
+    add_option(page, "help", NULL, "show this help", false);
     if (command->examples != NULL) {
         add_examples(page, command->examples);
     }

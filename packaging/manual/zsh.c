@@ -88,15 +88,15 @@ void manual_zsh(struct results_text *script)
         results_text_add(script, "'\n");
     }
     results_text_add(script, "    )\n"
-                             "    _arguments -C '--help[how to use it]' \\\n"
-                             "        '--version[the version]' \\\n"
+                             "    _arguments -C '--help[show help]' \\\n"
+                             "        '--version[print the version]' \\\n"
                              "        '1:command:->command' '*::argument:->argument'\n"
                              "    case $state in\n"
                              "    command) _describe command names ;;\n"
                              "    argument)\n"
                              "        case $line[1] in\n");
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
-        results_text_format(script, "        %s)\n            _arguments '--help[how to use it]'",
+        results_text_format(script, "        %s)\n            _arguments '--help[show help]'",
                             (*c)->name);
         for (uint32_t i = 0; i < (*c)->n_options; i++) {
             add_option(script, &(*c)->options[i]);

@@ -11,6 +11,9 @@ if(NOT RECOUP_SANITIZE)
         ${CMAKE_CURRENT_SOURCE_DIR}/commands.py --recoup $<TARGET_FILE:recoup> ${example}
         ${PROJECT_SOURCE_DIR})
 endif()
+# To update the page: cmake --build BUILD --target update_cli_reference
+add_test(NAME docs.cli_reference COMMAND diff -u ${PROJECT_SOURCE_DIR}/docs/reference/cli.md
+    ${PROJECT_BINARY_DIR}/packaging/manual/pages/cli.md)
 add_test(NAME docs.links COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/links.py
     ${PROJECT_SOURCE_DIR})
 add_test(NAME docs.queries COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/queries.py

@@ -78,8 +78,16 @@ def updated(lines, expected):
     return [*'\n\n'.join(paragraphs).split('\n'), '...']
 
 
+def is_skipped(command, done):
+    """The browser simulator is optional, and another test may not have built it yet."""
+    if done.returncode == 7 and 'this build has no browser simulator' in done.stderr:
+        print(f'skipped, because the browser simulator is not built: {command}')
+        return True
+    return False
+
+
 def wrong_exit(command, done, code):
-    if done.returncode == code:
+    if done.returncode == code or is_skipped(command, done):
         return []
     return [f'{command}\nexits with {done.returncode}, not {code}:\n{done.stdout}{done.stderr}']
 
@@ -94,6 +102,9 @@ def check_page(shell, path, update):
         for number, (command, expected) in enumerate(found, 1):
             done = shell.run(command)
             commands.append(command)
+            if is_skipped(command, done):
+                written += [f'$ {command}', *expected]
+                continue
             lines = done.stdout.splitlines()
             problems.extend(wrong_exit(command, done, int(block[1] or 0) * (number == len(found))))
             expected = updated(lines, expected) if update else expected
