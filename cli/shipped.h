@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Finds the files that are bundled with the program, in a build folder or in an installation.
+// Finds, lists and copies the files that are bundled with a build or an installation.
 // The name tpcds/q72-defaults stands for share/recoup/scenarios/tpcds/q72-defaults.yaml.
 #ifndef RECOUP_CLI_SHIPPED_H
 #define RECOUP_CLI_SHIPPED_H

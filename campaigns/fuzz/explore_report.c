@@ -106,15 +106,15 @@ static void add_windows(const struct timeline *t, uint32_t crashes, uint8_t outc
 static void add_findings(const struct explore *e, struct results_page *page)
 {
     struct hazard_context context = hazard_context_of_scenario(e->scenario);
-    results_text_add(page->text, e->n_findings > 0 ? "\nFindings\n" : "\nNo invariant was "
-                                                                      "violated.\n");
+    results_text_add(page->text, e->n_findings > 0 ? "\nInvariant violations\n"
+                                                   : "\nNo invariant was violated.\n");
     for (uint32_t i = 0; i < e->n_findings; i++) {
         const struct explore_finding *finding = &e->findings[i];
         const char *number = finding->failure.hazard;
         const struct hazard *hazard = hazard_identify(&context, number);
         struct results_text words = {0};
         if (hazard != NULL) {
-            results_text_format(&words, "%s (%s)", hazard->name, number);
+            results_text_add(&words, hazard->name);
         } else {
             results_text_add(&words, number[0] != '\0' ? number : "UNEXPLAINED");
         }

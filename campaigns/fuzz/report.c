@@ -18,8 +18,7 @@ static void add_heading(const struct fuzz_group *group, struct results_page *pag
     struct results_text words = {0};
     bool is_known = group->failure.hazard[0] != '\0';
     if (group->hazard != NULL) {
-        results_text_format(&words, "%s (%s): %s", group->hazard->name, group->failure.hazard,
-                            group->hazard->title);
+        results_text_format(&words, "%s: %s", group->hazard->name, group->hazard->title);
     } else {
         results_text_add(&words, is_known ? group->failure.hazard
                                           : "UNEXPLAINED: these failures match no known issue");
@@ -124,7 +123,8 @@ void fuzz_report(const struct fuzz *fuzz, const struct results_style *style,
     for (uint32_t i = 0; i < fuzz->n_groups; i++) {
         const struct fuzz_group *group = &fuzz->groups[i];
         if (i == 0 || group->hazard != group[-1].hazard ||
-            strcmp(group->failure.hazard, group[-1].failure.hazard) != 0) {
+            (group->hazard == NULL &&
+             strcmp(group->failure.hazard, group[-1].failure.hazard) != 0)) {
             add_heading(group, &page);
         }
         add_group(fuzz, group, &page);

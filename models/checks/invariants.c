@@ -369,7 +369,10 @@ void invariants_attempt_started(struct model_world *w, uint32_t attempt)
     SIM_ASSERT(w->stages[stage].parallelism > 0);
     check_slot(w, attempt);
     check_rerun(w, attempt);
-    invariants_check_inputs(w, attempt);
+    // A deployment can arrive before the cancellation that a reset of its inputs has sent after it.
+    if (w->subtasks[a->gid].state != MODEL_SUBTASK_CANCELING) {
+        invariants_check_inputs(w, attempt);
+    }
     w->invariants.own->parallelism[stage] = w->stages[stage].parallelism;
     *invariant_lineage(w, attempt) = invariant_inputs_lineage(w, a->stage, a->gid);
 }
@@ -557,9 +560,8 @@ static void check_hang(struct model_world *w, const struct model_result *result)
     }
     hazard = hang_hazard(w, &initialized, &unfinished);
     invariants_report(w, sim_queue_count(&w->queue) == 0 ? "L4" : "L1", hazard,
-                      "the job hangs with %u of %u stages initialized; their unfinished subtasks: "
-                      "%u; nothing is running",
-                      initialized, w->config->n_stages, unfinished);
+                      "the job hangs with %u of %u stages initialized and %u unfinished subtask%s",
+                      initialized, w->config->n_stages, unfinished, unfinished == 1 ? "" : "s");
 }
 
 // L5. Mostly time has moved on since the last look.

@@ -85,7 +85,8 @@ class Statistical(unittest.TestCase):
         self.baseline.write_text(text)
 
     def test_the_documented_recipe_catches_harmful_changes(self):
-        runs = re.search(r'bless \S+ --runs (\d+)', (SOURCE / 'docs/ci.md').read_text()).group(1)
+        tutorial = (SOURCE / 'docs/tutorial.md').read_text()
+        runs = re.search(r'bless \S+ --runs (\d+)', tutorial).group(1)
         self.bless(FIXED, runs)
         for change, cause in [({LEASE: None, INITIAL: None, TIMEOUT: None}, 'K8S-RACE'),
                               ({TIMEOUT: None}, 'WORKER-TIMER'),

@@ -41,8 +41,8 @@ def main():
     headline = page.headline(scores, runs)
     pages = {'README.md': filled('README.md', accuracy=headline),
              'docs/accuracy.md': filled('docs/accuracy.md', accuracy=headline,
-                                     blind=page.blind_summary(runs),
-                                     fitted=page.fitted_summary(scores, replayed, outages)),
+                                        blind=page.blind_summary(runs),
+                                        fitted=page.fitted_summary(scores, replayed, outages)),
              'validation/flink/results.md': page.results(scores, campaigns, known)}
     for name, text in pages.items():
         if arguments.update:

@@ -76,6 +76,9 @@ class CombinedFaults(unittest.TestCase):
     def test_replaced_file_loses_producer(self):
         self.assertIn(("T10", "H16"), self.violations("replaced-file-loses-producer"))
 
+    def test_deployment_overtakes_cancellation(self):
+        self.assertEqual(self.violations("deployment-overtakes-cancellation"), set())
+
     def test_lost_reset_records(self):
         self.assertIn(("T9", "H9"), self.violations("power-loss-takes-reset"))
         self.assertIn("T9", dict(self.violations("write-error-takes-reset")))

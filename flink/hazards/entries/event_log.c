@@ -269,7 +269,7 @@ static const struct hazard log_damage = {
     .remedy = "Keep " KEY_STORAGE_DIR
               " on replicated storage. `recoup store verify` examines a copy of the log.",
     .example = "scenarios/zombie-master.yaml",
-    .example_result = "master 1 writes to file events.1 of the store, and master 2 leads",
+    .example_result = "JobManager 1 writes to file events.1 while JobManager 2 leads",
 };
 
 static const struct hazard log_growth = {

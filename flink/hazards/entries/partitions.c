@@ -424,7 +424,7 @@ static const struct hazard left_overs = {
     .evidence = "Flink 1.20.5: 16 shuffle files instead of 8 in the last stage, in 2 of 2 crashes.",
     .remedy = "Provide disk space for the output of all stages at once.",
     .example = "scenarios/two-masters-in-a-row.yaml --set profile=flink-1.20",
-    .example_result = "outputs are left on workers at the job's end",
+    .example_result = "partitions are left on TaskManagers at the job's end",
 };
 
 const struct hazard *const hazards_of_partitions[] = {
