@@ -93,7 +93,8 @@ void hazard_print_manual(struct results_text *text)
               "[`recoup lint`](ci.md#lint-configurations) finds these issues in a "
               "configuration, and\n"
               "[`recoup advise`](tuning.md) computes the fixes for your job.\n"
-              "[The experiments on Flink](accuracy.md) have their own page.\n");
+              "[The experiments on Flink](accuracy.md) have their own page. Run the "
+              "commands under Reproduce in a clone of the repository.\n");
     for (unsigned group = 0; group < sizeof(groups) / sizeof(groups[0]); group++) {
         results_text_format(text, "\n## %s\n", groups[group]);
         for (uint32_t i = 0, n = hazard_count(); i < n; i++) {

@@ -90,8 +90,8 @@ def main():
         expect(sum(size for _, size in found) + 12 == len(whole), 'the entries fill the file')
         at, size = found[len(found) // 2]
         for content, wanted, words in [
-                (whole[:-1], 1, 'ends within'), (flipped(whole, at + 9), 1, 'has changed'),
-                (flipped(whole, at + size - 1), 1, 'has changed'),
+                (whole[:-1], 1, 'ends within'), (flipped(whole, at + 9), 1, 'was changed'),
+                (flipped(whole, at + size - 1), 1, 'was changed'),
                 (flipped(whole, at + 4), 1, 'an entry has an invalid kind or size;'),
                 (flipped(whole, found[-1][0] + 5), 1, ''),
                 (b'hello\n', 1, 'not a recording'), (b'', 1, 'ends within'),

@@ -99,10 +99,10 @@ class CombinedFaults(unittest.TestCase):
                                       for f in json.loads(done.stdout)["findings"]})
 
     def test_a_run_does_not_depend_on_old_memory(self):
-        results = {run("replay-reads-padding", env={"MALLOC_PERTURB_": byte}).stdout
+        results = {run("replay-reads-padding", "--verbose", env={"MALLOC_PERTURB_": byte}).stdout
                    for byte in ("0", "1", "85", "254")}
         self.assertEqual(len(results), 1)
-        self.assertIn("FINISHED", results.pop())
+        self.assertIn("padding finished", results.pop())
 
     def forgotten(self, *sets):
         """Finished subtasks that are not recovered in power-loss.yaml, for several seeds."""

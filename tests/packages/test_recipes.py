@@ -116,7 +116,7 @@ def container(job, folder):
     if os.geteuid() != 0:
         raise Skipped('only root may run a program in a root of its own')
     said = run(['chroot', root, entry, 'run', 'tpcds/q72-defaults'])
-    expect('the job ends' in said, said)
+    expect('q72-defaults finished' in said, said)
 
 
 def test(build, folder):

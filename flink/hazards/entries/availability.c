@@ -195,7 +195,7 @@ static const struct hazard no_ha = {
     .cost = "Needs shared storage, and ZooKeeper or permissions on Kubernetes ConfigMaps.",
     .caveat = "A job that takes a few minutes may be cheaper to resubmit.",
     .example = "scenarios/recovery-off.yaml --set high-availability.type=NONE --set ha=none",
-    .example_result = "the job FAILS",
+    .example_result = "FAILED after",
     .applies = no_ha_applies,
     .fix = no_ha_fix,
 };
@@ -272,7 +272,7 @@ static const struct hazard yarn_once = {
             "yarn.resourcemanager.am.max-attempts (default 2).",
     .example =
         "scenarios/recovery-off.yaml --set preset=yarn-zookeeper --set yarn.application-attempts=1",
-    .example_result = "the job FAILS",
+    .example_result = "FAILED after",
     .applies = yarn_once_applies,
     .fix = yarn_once_fix,
 };

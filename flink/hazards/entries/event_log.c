@@ -77,7 +77,7 @@ static const struct hazard store_hang = {
     .caveat = "A job that sets the parallelism of every stage is not affected.",
     .example = "scenarios/upstream/lost-initialization.yaml --set storage=s3 --set 'faults=[{at: "
                "32 s, kill: master}]'",
-    .example_result = "the job has NOT ENDED",
+    .example_result = "DID NOT FINISH",
     .is_verified = true,
     .has_policy = true,
     .applies = store_hang_applies,
@@ -158,7 +158,7 @@ static const struct hazard flush_long = {
     .cost = "Up to one flush per second in every run, as by default.",
     .example = "scenarios/defaults.yaml --set " KEY_FLUSH_INTERVAL
                "=1min --set 'faults=[{at: 5 s, kill: master}]'",
-    .example_result = "the job has NOT ENDED",
+    .example_result = "DID NOT FINISH",
     .is_verified = true,
     .is_partial = true,
     .has_policy = true,
@@ -190,7 +190,7 @@ static const struct hazard first_second = {
               " of 100 ms shortens the window.",
     .cost = "Up to ten flushes per second in every run.",
     .example = "scenarios/defaults.yaml --set 'faults=[{at: 500 ms, kill: master}]'",
-    .example_result = "the job has NOT ENDED",
+    .example_result = "DID NOT FINISH",
     .is_partial = true,
     .fix = shorter_flush_fix,
 };
@@ -252,7 +252,7 @@ static const struct hazard write_error = {
     .evidence = "Flink 1.20.5: 3 of 3.",
     .remedy = "Alert on the log message `Do not record events any more`.",
     .example = "scenarios/write-error.yaml",
-    .example_result = "none of 88 finished subtasks is kept",
+    .example_result = "Recovered 0 of 88 finished subtasks",
 };
 
 static const struct hazard log_damage = {
@@ -269,7 +269,7 @@ static const struct hazard log_damage = {
     .remedy = "Keep " KEY_STORAGE_DIR
               " on replicated storage. `recoup store verify` examines a copy of the log.",
     .example = "scenarios/zombie-master.yaml",
-    .example_result = "JobManager 1 writes to file events.1 while JobManager 2 leads",
+    .example_result = "LOG-DAMAGE",
 };
 
 static const struct hazard log_growth = {

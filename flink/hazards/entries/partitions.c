@@ -106,7 +106,7 @@ static const struct hazard race = {
     .estimate = "estimates.address-removed",
     .estimate_overrides = "ha.old-address",
     .example = "scenarios/kubernetes-new-leader-first.yaml",
-    .example_result = "the job FAILS",
+    .example_result = "FAILED after",
     .is_verified = true,
     .has_policy = true,
     .applies = race_applies,
@@ -155,7 +155,7 @@ static const struct hazard registration = {
     .estimate = "estimates.busy-master",
     .estimate_overrides = "cluster.asked|cluster.reconnect",
     .example = "scenarios/workers-asked-twice.yaml",
-    .example_result = "the job FAILS",
+    .example_result = "FAILED after",
     .is_verified = true,
     .has_policy = true,
     .applies = registration_applies,
@@ -234,7 +234,7 @@ static const struct hazard timer = {
             "can keep pods allocated.",
     .caveat = "The disks need room for the partitions of abandoned jobs.",
     .example = "validation/flink/observations/in-process/no-finish-timer.yaml",
-    .example_result = "the job FAILS",
+    .example_result = "FAILED after",
     .is_verified = true,
     .has_policy = true,
     .applies = timer_applies,
@@ -313,7 +313,7 @@ static const struct hazard wait_short = {
         " to more than the TaskManagers need to reconnect, and at least to the default of 30 s.",
     .cost = "A lost TaskManager delays a failover by the whole timeout.",
     .example = "scenarios/worker-too-late.yaml",
-    .example_result = "27 of 88 finished subtasks are kept",
+    .example_result = "Recovered 27 of 88 finished subtasks",
     .has_policy = true,
     .applies = wait_applies,
     .fix = wait_fix,
@@ -340,7 +340,7 @@ static const struct hazard master_wakes = {
     .remedy = "Kill a JobManager that freezes, and check its host, memory and GC logs. With a "
               "restart strategy the job survives, but finished work runs again.",
     .example = "validation/flink/observations/zookeeper/master-hangs-over-session.yaml",
-    .example_result = "the job FAILS",
+    .example_result = "FAILED after",
     .explains = wakes_explains,
 };
 
@@ -376,7 +376,7 @@ static const struct hazard gc_pause = {
     .remedy = "Keep heartbeat.timeout above the longest pause in your GC logs.",
     .example = "scenarios/tpcds/q72-faultless.yaml --set heartbeat.timeout=10s --set "
                "heartbeat.interval=2s --fault '{at: 50%, freeze: worker, for: 15 s}'",
-    .example_result = "the job FAILS",
+    .example_result = "FAILED after",
     .applies = gc_pause_applies,
 };
 
@@ -399,7 +399,7 @@ static const struct hazard zookeeper_break = {
             "the same time as its successor.",
     .example = "scenarios/tpcds/q72-faultless.yaml --set preset=standalone-zookeeper --fault '{at: "
                "50%, restart: zookeeper, for: 2 s}'",
-    .example_result = "finished subtasks are kept",
+    .example_result = "Recovered 1,057 of 1,057 finished subtasks",
     .fix = zookeeper_break_fix,
 };
 
@@ -424,7 +424,7 @@ static const struct hazard left_overs = {
     .evidence = "Flink 1.20.5: 16 shuffle files instead of 8 in the last stage, in 2 of 2 crashes.",
     .remedy = "Provide disk space for the output of all stages at once.",
     .example = "scenarios/two-masters-in-a-row.yaml --set profile=flink-1.20",
-    .example_result = "partitions are left on TaskManagers at the job's end",
+    .example_result = "LEFT-OVERS",
 };
 
 const struct hazard *const hazards_of_partitions[] = {

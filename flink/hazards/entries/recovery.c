@@ -84,7 +84,7 @@ static const struct hazard recovery_off = {
     .cost = "Every run writes an event log. " ADAPTIVE_JOIN_COST,
     .caveat = DUPLICATES_WARNING " Streaming jobs use checkpoints instead.",
     .example = "scenarios/recovery-off.yaml",
-    .example_result = "none of 80 finished subtasks is kept",
+    .example_result = "Recovered 0 of 80 finished subtasks",
     .applies = recovery_off_applies,
     .exemption = recovery_off_exemption,
     .fix = recovery_off_fix,
@@ -119,7 +119,7 @@ static const struct hazard workers_off = {
     .evidence = "Read in Flink's source; simulated.",
     .remedy = "Set " KEY_RECOVERY " to true on the TaskManagers.",
     .example = "scenarios/defaults.yaml --set config.recoup.worker.recovery-enabled=false",
-    .example_result = "none of 88 finished subtasks is kept",
+    .example_result = "Recovered 0 of 88 finished subtasks",
     .applies = workers_off_applies,
     .fix = workers_off_fix,
 };
@@ -191,7 +191,7 @@ static const struct hazard scheduler = {
     .cost = "Flink then chooses the parallelism of stages that have none. If streaming jobs share "
             "this configuration, remove the option instead.",
     .example = "scenarios/defaults.yaml --set jobmanager.scheduler=Default",
-    .example_result = "none of 88 finished subtasks is kept",
+    .example_result = "Recovered 0 of 88 finished subtasks",
     .applies = scheduler_applies,
     .fix = scheduler_fix,
 };
@@ -250,7 +250,7 @@ static const struct hazard shuffle = {
               "instead set " KEY_CONSTRAINT " to ALL_PRODUCERS_FINISHED.",
     .cost = "Stages no longer overlap, so every run may take longer.",
     .example = "scenarios/defaults.yaml --set execution.batch-shuffle-mode=ALL_EXCHANGES_PIPELINED",
-    .example_result = "none of 88 finished subtasks is kept",
+    .example_result = "Recovered 0 of 88 finished subtasks",
     .applies = shuffle_applies,
     .fix = shuffle_fix,
 };
@@ -283,7 +283,7 @@ static const struct hazard remote_shuffle = {
               ". Partitions are then stored on the TaskManagers and are lost with them.",
     .example = "scenarios/defaults.yaml --set "
                "config.shuffle-service-factory.class=RemoteShuffleServiceFactory",
-    .example_result = "none of 88 finished subtasks is kept",
+    .example_result = "Recovered 0 of 88 finished subtasks",
     .applies = remote_shuffle_applies,
 };
 
@@ -343,7 +343,7 @@ static const struct hazard no_restart = {
     .cost = "Use it only if the sinks tolerate retries. A job with a permanent error fails later.",
     .caveat = "Sinks that are neither transactional nor idempotent can write results twice.",
     .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, kill: worker}'",
-    .example_result = "the job FAILS",
+    .example_result = "FAILED after",
     .is_manual = true,
     .applies = no_restart_applies,
     .fix = no_restart_fix,
@@ -386,7 +386,7 @@ static const struct hazard twice = {
                 "after a restart, and 1 of 5 with a fixed order.",
     .remedy = "After a second failure, check the job's output or run the job again.",
     .example = "validation/flink/observations/in-process/twice-finished-with-outputs.yaml",
-    .example_result = "are finished again that an earlier recovery had taken back",
+    .example_result = "TWICE",
 };
 
 static const struct hazard accumulator = {
@@ -399,7 +399,7 @@ static const struct hazard accumulator = {
     .remedy = "Use Flink's built-in accumulators. With a restart strategy, the job restarts from "
               "the beginning instead of failing.",
     .example = "scenarios/upstream/c5-7-replay-fails.yaml --set restart-strategy.type=none",
-    .example_result = "the job FAILS",
+    .example_result = "FAILED after",
 };
 
 static const struct hazard source_restart = {

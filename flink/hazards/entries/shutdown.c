@@ -116,7 +116,7 @@ static const struct hazard stop = {
               "day), so shorten that option. Nothing protects against a change of the "
               "FlinkDeployment. On YARN, use a queue without preemption.",
     .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, terminate: master}'",
-    .example_result = "none of 1,057 finished subtasks is kept",
+    .example_result = "Recovered 0 of 1,057 finished subtasks",
     .is_verified = true,
     .is_advice_only = true,
     .has_policy = true,
