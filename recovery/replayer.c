@@ -122,7 +122,7 @@ static bool read_entry(struct recoup_replayer *replayer, struct entry *entry,
     out->offset = replayer->at;
     if (left < RECOUP__ENTRY_PREFIX) {
         return stop(replayer, out, RECOUP_REPLAY_TRUNCATED,
-                    "the recording ends inside an entry's header");
+                    "the recording ends within an entry's header");
     }
     head = recoup__get32(prefix + 1);
     entry->size = recoup__get32(prefix + 5);
@@ -290,7 +290,7 @@ static int open_recording(struct recoup_replayer *replayer, struct recoup_replay
         return RECOUP_EVERSION;
     }
     if (replayer->size < RECOUP__RECORDING_START) {
-        (void)stop(replayer, out, RECOUP_REPLAY_TRUNCATED, "the recording ends inside its header");
+        (void)stop(replayer, out, RECOUP_REPLAY_TRUNCATED, "the recording ends within its header");
         return RECOUP_ECORRUPT;
     }
     version = recoup__get32(replayer->bytes + 8);
