@@ -298,13 +298,15 @@ static bool is_accounted_for(const struct model_world *w, const struct model_att
             worker->reported_ns > w->master.granted_ns);
 }
 
-// True if the worker had reported to the running master, which has removed it since. A longer wait
-// for workers would not have kept its outputs.
+// True if the worker had reported to the master, which removed it after the wait for workers. A
+// longer wait would not have kept its outputs. The library resets them before it reports RECOVERED.
 static bool is_given_up(const struct model_world *w, const struct model_attempt *a)
 {
     const struct model_worker *worker = &w->workers.list[a->worker];
+    bool running = w->master.running ||
+                   (w->master.job != NULL && recoup_phase(w->master.job) == RECOUP_PHASE_RUNNING);
 
-    return w->master.running && worker->registered != w->master.incarnation &&
+    return running && worker->registered != w->master.incarnation &&
            worker->reported_ns > w->master.granted_ns;
 }
 

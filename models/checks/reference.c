@@ -417,7 +417,7 @@ static bool reference_read_heads(struct model_world *w, struct reference_log *sc
     return false;
 }
 
-// The oldest master's files have nothing before them to be limited, but a compaction that was not
+// The files of a sole master have nothing before them to be limited, but a compaction that was not
 // finished may have removed what they go on from. The first of them may be empty.
 static void reference_read_first(struct model_world *w, struct reference_log *scan)
 {
@@ -450,7 +450,7 @@ static void reference_find_limits(struct model_world *w, struct reference_log *s
         while (head > 0 && scan->files[head - 1].epoch == scan->files[head].epoch) {
             head--;
         }
-        if (head == 0) {
+        if (head == 0 && end == scan->n) {
             reference_read_first(w, scan);
             break;
         }

@@ -36,6 +36,11 @@ static const struct recoup__file *newest_visible(const struct recoup__store *sto
     return NULL;
 }
 
+bool recoup__fence_has_visible_file(const struct recoup__store *store)
+{
+    return newest_visible(store) != NULL;
+}
+
 int recoup__fence_judge(const struct recoup__store *store, const char *const *names,
                         uint32_t n_names)
 {

@@ -1046,7 +1046,11 @@ static enum recoup__reader_phase phase_after(struct recoup__store *store)
 
     RECOUP_ASSERT(phase < RECOUP__READER_LIST);
     if (phase == RECOUP__READER_MKDIR && policy(store, RECOUP_POLICY_FENCING)) {
-        return RECOUP__READER_CLAIM;
+        // A second claim whose close failed would leave an unused number, which reads as a gap.
+        bool claimed = store->storage.durable_at == RECOUP_DURABLE_AT_CLOSE
+                       && recoup__fence_has_visible_file(store);
+
+        return claimed ? RECOUP__READER_LIST : RECOUP__READER_CLAIM;
     }
     if (phase == RECOUP__READER_CLAIM && store->storage.durable_at == RECOUP_DURABLE_AT_CLOSE) {
         return RECOUP__READER_CLAIM_CLOSE;

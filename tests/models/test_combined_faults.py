@@ -135,6 +135,16 @@ class CombinedFaults(unittest.TestCase):
         self.assertEqual(self.violations("adoption-strands-split"), set())
         self.assertEqual(self.violations("adoption-strands-returned-split"), set())
 
+    def test_claim_close_fails(self):
+        self.assertEqual(self.violations("claim-close-fails"), set())
+        # With a gap, the second master would reject the log and record nothing for the third.
+        self.assertIn("8 of 14 finished subtasks", run("claim-close-fails").stdout)
+
+    def test_worker_lost_while_reconciling(self):
+        self.assertEqual(self.violations("worker-lost-while-reconciling"), set())
+        report = run("worker-lost-while-reconciling", command="explain").stdout
+        self.assertNotIn("WAIT-SHORT", report)
+
     def test_count_limits_a_repeating_fault(self):
         result = self.result("power-loss", "--set", "faults=[{every: 5 s, count: 3, kill: master}]")
         self.assertEqual(len(result["failovers"]), 3)
