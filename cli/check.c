@@ -187,9 +187,9 @@ static void tell_what_does_not_count(const struct check_command *c)
                     : 0;
     }
     if (bare > 0 && !c->check.options.strict && c->check.options.runs == 0) {
-        cli_complain("%u without a baseline, so only expectations were checked; to record one: "
+        cli_complain("%u %s no baseline, so only expectations were checked; to record one: "
                      "recoup bless PATH --runs 200 --why TEXT",
-                     (unsigned)bare);
+                     (unsigned)bare, bare == 1 ? "scenario has" : "scenarios have");
     }
 }
 

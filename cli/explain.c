@@ -16,6 +16,8 @@
 #include "util/replace_file.h"
 
 static const struct cli_option explain_options[] = {
+    CLI_CONFIG_OPTION,
+    CLI_OVERLAY_OPTION,
     {"lost", "STAGE[SUBTASK]", CLI_TEXT, false,
      "explain the largest loss of this subtask or stage"},
     {"finding", "N", CLI_NUMBER(1, INT64_MAX), false,
@@ -237,6 +239,7 @@ const struct cli_command cli_explain = {
     .missing = "no scenario given: recoup explain SCENARIO",
     .takes_shipped = true,
     .takes_scenario = true,
+    .job = CLI_SIMULATES_JOB,
     .examples = "recoup explain worker-timer.yaml  # show why this job fails\n"
                 "recoup explain my-job.yaml --lost join  # trace the largest loss of a stage\n",
     .execute = explain_execute,

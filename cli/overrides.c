@@ -134,6 +134,9 @@ static void repeat_words(struct results_text *text, const struct cli_arguments *
         const struct cli_given *given = &arguments->given[i];
         const struct cli_option *option = &arguments->command->options[given->option];
 
+        if (strcmp(command, "explain") == 0 && strcmp(option->name, "invariants") == 0) {
+            continue; // explain always checks them
+        }
         if (changes_result(option->name) && (with_seed || strcmp(option->name, "seed") != 0)) {
             results_text_format(text, " --%s ", option->name);
             if (strcmp(option->name, "set") == 0) {
@@ -168,6 +171,12 @@ void cli_command_but_seed(struct results_text *text, const struct cli_program *p
                           const struct cli_arguments *arguments)
 {
     repeat(text, program, arguments, arguments->command->name, false);
+}
+
+void cli_command_explain(struct results_text *text, const struct cli_program *program,
+                         const struct cli_arguments *arguments)
+{
+    repeat(text, program, arguments, "explain", true);
 }
 
 void cli_command_run(struct results_text *text, const struct cli_program *program,

@@ -46,6 +46,7 @@ struct run_command {
     struct campaign_single single;
     struct results_text command;
     struct results_text words;
+    struct results_text explain_command;
 };
 
 // The exit code for an error of the run, after a message.
@@ -157,6 +158,10 @@ static void read_options(struct run_command *c)
     single->options.interrupted_context = &c->signals;
     cli_command_repeat(&c->command, c->program, c->arguments);
     cli_command_words(&c->words, c->arguments);
+    if (single->options.tie_seed == 0) {
+        cli_command_explain(&c->explain_command, c->program, c->arguments);
+        single->run.explain_command = results_text_string(&c->explain_command);
+    }
     single->run.scenario = &c->scenario;
     single->run.is_verbose = cli_arguments_value(c->arguments, "verbose") != NULL;
     single->run.command = results_text_string(&c->command);
@@ -240,6 +245,7 @@ static int run_one(const struct cli_program *program, const struct cli_arguments
     scenario_release(&c.scenario);
     results_text_release(&c.command);
     results_text_release(&c.words);
+    results_text_release(&c.explain_command);
     return code;
 }
 

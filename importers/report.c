@@ -9,6 +9,7 @@
 #include "importers/write.h"
 #include "sim/time_units.h"
 #include "util/shell.h"
+#include "util/shown.h"
 #include "util/units.h"
 
 static double difference_percent(const struct import_report *r)
@@ -70,7 +71,9 @@ static void put_setup(struct results_text *page, const struct import_job *job)
     const char *profile = import_flink_profile(flink);
 
     if (job->config_file != NULL) {
-        results_text_add(page, "Config    the scenario reads its Flink options from --config\n");
+        results_text_add(page, "Config    the scenario reads its Flink options from ");
+        results_shown(page, job->config_file);
+        results_text_char(page, '\n');
     } else if (flink->is_rejected) {
         results_text_add(page, "Note      the archive's configuration was not used, because it "
                                "cannot be simulated;\n          uncomment it in the scenario and "
@@ -177,8 +180,9 @@ static void put_assumed(struct results_text *page, const struct import_report *r
         told++;
     }
     if (small > 0) {
-        results_text_format(page, "%s %" PRIu32 "%s that change%s the delay by less than %s\n",
-                            head, small, told > 0 ? " more" : "", small == 1 ? "s" : "",
+        results_text_format(page, "%s %" PRIu32 "%s %s the delay by less than %s\n", head, small,
+                            told > 0 ? " other" : "",
+                            small == 1 ? "assumption changes" : "assumptions each change",
                             results_duration(effect, telling_ns));
     }
 }

@@ -176,8 +176,8 @@ static void print_interpretation(const struct advice *advice, struct results_pag
         results_text_format(&text, " now, and %s with the changes",
                             mean_text(time, &crash->recommended, RESULTS_COST_FAULTLESS));
     }
-    results_text_format(&text, ". Node loss includes %s TaskManager.",
-                        advise_node_workers(&advice->job) > 0 ? "one" : "no");
+    results_text_format(&text, ". Node loss kills the JobManager %s TaskManager.",
+                        advise_node_workers(&advice->job) > 0 ? "and one" : "but no");
     for (uint32_t i = 0; crash->current.outcomes.counts[MODEL_OUTCOME_FAILED] > 0 &&
                          i < advice->findings.n_findings;
          i++) {

@@ -106,6 +106,7 @@ static void add_windows(const struct timeline *t, uint32_t crashes, uint8_t outc
 static void add_findings(const struct explore *e, struct results_page *page)
 {
     struct hazard_context context = hazard_context_of_scenario(e->scenario);
+    const struct hazard *first = NULL;
     results_text_add(page->text, e->n_findings > 0 ? "\nInvariant violations\n"
                                                    : "\nNo invariant was violated.\n");
     for (uint32_t i = 0; i < e->n_findings; i++) {
@@ -115,6 +116,7 @@ static void add_findings(const struct explore *e, struct results_page *page)
         struct results_text words = {0};
         if (hazard != NULL) {
             results_text_add(&words, hazard->name);
+            first = first != NULL ? first : hazard;
         } else {
             results_text_add(&words, number[0] != '\0' ? number : "UNEXPLAINED");
         }
@@ -122,6 +124,14 @@ static void add_findings(const struct explore *e, struct results_page *page)
         fuzz_failure_describe(&finding->failure, &words);
         results_page_paragraph(page, "", 2, RESULTS_PLAIN, &words);
         add_command(e, finding->example, page->text);
+    }
+    if (e->n_findings > 0) {
+        results_text_add(page->text, "\nTo see why a run fails, replace `run` with `explain` in "
+                                     "its command.\n");
+    }
+    if (first != NULL) {
+        results_text_format(page->text, "For the fix of a known issue: recoup help %s\n",
+                            first->name);
     }
 }
 

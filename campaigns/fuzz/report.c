@@ -93,6 +93,23 @@ static void add_coverage(const struct fuzz *fuzz, struct results_text *text)
     util_table_finish(&table, 2, text);
 }
 
+static void add_next_steps(const struct fuzz_group *group, struct results_text *text)
+{
+    if (group->path.size > 0) {
+        struct results_text path = {0};
+        results_text_bytes(&path, group->path.data, group->path.size);
+        results_text_add(text, "\nTo see why a run fails: recoup explain ");
+        results_shell_file(text, results_text_string(&path));
+        results_text_char(text, '\n');
+        text->failed = text->failed || path.failed;
+        results_text_release(&path);
+    }
+    if (group->hazard != NULL) {
+        results_text_format(text, "For the fix of a known issue: recoup help %s\n",
+                            group->hazard->name);
+    }
+}
+
 void fuzz_report(const struct fuzz *fuzz, const struct results_style *style,
                  struct results_text *text)
 {
@@ -110,8 +127,8 @@ void fuzz_report(const struct fuzz *fuzz, const struct results_style *style,
                         plural(fuzz->runs), fuzz->seed);
     results_outcomes_describe(&fuzz->outcomes, &words);
     results_text_add(&words, fuzz->outcomes.bad > 0
-                                 ? "; this includes failures that the configuration prescribes, "
-                                   "which are not listed."
+                                 ? "; this includes expected failures, such as a lost TaskManager "
+                                   "without a restart strategy, which are not listed."
                                  : ".");
     if (fuzz->runs_incomplete > 0) {
         results_text_format(&words,
@@ -130,4 +147,7 @@ void fuzz_report(const struct fuzz *fuzz, const struct results_style *style,
         add_group(fuzz, group, &page);
     }
     add_coverage(fuzz, text);
+    if (fuzz->n_groups > 0) {
+        add_next_steps(&fuzz->groups[0], text);
+    }
 }

@@ -8,6 +8,7 @@
 #include "campaigns/regression/metric_words.h"
 #include "campaigns/regression/trail_compare.h"
 #include "scenarios/loader/metrics.h"
+#include "util/units.h"
 
 #define DIFF_WINDOWS_MAX 100000u // windows recorded in search of one event
 
@@ -43,6 +44,30 @@ static enum campaign_diff_status search(struct campaign_diff *diff, uint32_t mas
 
 // --- telling -------------------------------------------------------------------------------------
 
+static void tell_outcome(const struct results_trail *a, const struct results_trail *b,
+                         struct results_text *text)
+{
+    char time_a[RESULTS_UNITS_SIZE];
+    char time_b[RESULTS_UNITS_SIZE];
+    char change[RESULTS_UNITS_SIZE];
+    bool is_longer = b->makespan_ns > a->makespan_ns;
+
+    (void)results_duration(time_a, a->makespan_ns);
+    (void)results_duration(time_b, b->makespan_ns);
+    if (a->state != MODEL_JOB_FINISHED || b->state != MODEL_JOB_FINISHED) {
+        results_text_format(text, "A: %s after %s. B: %s after %s.\n",
+                            model_job_state_name(a->state), time_a, model_job_state_name(b->state),
+                            time_b);
+    } else if (a->makespan_ns == b->makespan_ns) {
+        results_text_format(text, "A and B both finish in %s.\n", time_a);
+    } else {
+        results_text_format(text, "B finishes %s %s than A (%s instead of %s).\n",
+                            results_duration(change, is_longer ? b->makespan_ns - a->makespan_ns
+                                                               : a->makespan_ns - b->makespan_ns),
+                            is_longer ? "later" : "sooner", time_b, time_a);
+    }
+}
+
 static void tell_layers(const struct campaign_diff *diff, const struct trail_difference *d,
                         struct results_text *text)
 {
@@ -50,8 +75,8 @@ static void tell_layers(const struct campaign_diff *diff, const struct trail_dif
     for (uint32_t i = 0; i < SIM_LAYER_COUNT; i++) {
         bool differs = (d->layers >> i & 1) != 0;
 
-        results_text_format(text, "  F%" PRIu32 " %-9s %s", i + 1, results_layer_name(i),
-                            differs ? "differs" : "equal");
+        results_text_format(text, "  %-15s %s", results_layer_name(i),
+                            differs ? "different" : "equal");
         if (differs && i < RESULTS_TRAIL_LAYERS && d->brackets[i].differs) {
             results_text_format(text, ", first between event %" PRIu64 " and %" PRIu64,
                                 d->brackets[i].equal + 1, d->brackets[i].before);
@@ -118,8 +143,8 @@ static void tell_draw(const char *label, const struct model_draw *draw, struct r
     if (draw->count == 0) {
         results_text_format(text, "%s none", label);
     } else {
-        results_text_format(text, "%s draw %" PRIu64 " is (%" PRIu64 ", %" PRIu64 ") = %" PRId64,
-                            label, draw->count, draw->entity, draw->n, draw->value);
+        results_text_format(text, "%s %" PRIu64 " drawn, last %" PRId64 " (for item %" PRIu64 ")",
+                            label, draw->count, draw->value, draw->entity);
     }
 }
 
@@ -133,7 +158,7 @@ static void tell_draws(const struct campaign_diff *diff, uint64_t number, struct
     if (a->at != number || b->at != number || a->n_chain == 0 || b->n_chain == 0) {
         return;
     }
-    results_text_add(text, "last draws of each stream, as (entity, n) = value:");
+    results_text_add(text, "random numbers up to this event, by purpose:");
     before = text->size;
     results_text_char(text, '\n');
     for (uint32_t i = 0; i < MODEL_STREAMS; i++) {
@@ -260,6 +285,7 @@ static enum campaign_diff_status tell(struct campaign_diff *diff, struct trail_d
     const struct results_trail *a = &diff->a->trail;
     const struct results_trail *b = &diff->b->trail;
 
+    tell_outcome(a, b, text);
     results_change_text(d->layers, text);
     results_text_char(text, '\n');
     tell_layers(diff, d, text);

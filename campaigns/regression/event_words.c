@@ -82,8 +82,8 @@ void results_chain_text(const struct results_trail_event *links, uint32_t count,
 
 const char *results_layer_name(uint32_t layer)
 {
-    static const char *const names[SIM_LAYER_COUNT] = {"schedule", "draws", "I/O",
-                                                       "state",    "store", "result"};
+    static const char *const names[SIM_LAYER_COUNT] = {
+        "event order", "random numbers", "I/O", "job state", "event log", "result"};
 
     SIM_ALWAYS(layer < SIM_LAYER_COUNT);
     return names[layer];
@@ -116,8 +116,7 @@ void results_change_text(uint32_t layers, struct results_text *text)
     }
     for (uint32_t i = 0; i < SIM_LAYER_COUNT; i++) {
         if ((layers >> i & 1) != 0) {
-            results_text_format(text, "%sF%" PRIu32 " %s", first ? " (" : ", ", i + 1,
-                                results_layer_name(i));
+            results_text_format(text, "%s%s", first ? " (" : ", ", results_layer_name(i));
             first = false;
         }
     }

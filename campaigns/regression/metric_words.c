@@ -67,8 +67,10 @@ void results_metric_change(const struct scenario_metric *metric, int64_t before,
     results_text_format(text, "%s: %s -> %s, %s%s", metric->name, a, b, up ? "+" : "-",
                         results_metric_value(d, metric, shown));
     if (before > 0) {
-        results_text_format(text, " (%s%s)", up ? "+" : "-",
-                            results_percent(share, distance, (uint64_t)before));
+        const char *sign = up ? "+" : "-";
+
+        (void)results_percent(share, distance, (uint64_t)before);
+        results_text_format(text, " (%s%s)", share[0] == '<' ? "" : sign, share);
     }
     // One seed cannot show an improvement: the same change may make other runs fail.
     results_text_add(text, results_metric_direction(metric->better, before, after) > 0

@@ -124,11 +124,13 @@ static void put_causes(const struct campaign_paired *paired, struct results_text
         return;
     }
     bool is_observed = paired->causes[0].runs > 0;
-    results_text_add(text, is_observed ? "new failures show: " : "possible cause: ");
+    results_text_add(text,
+                     is_observed ? "known issues in the newly failing runs: " : "possible cause: ");
     for (uint32_t i = 0; i < paired->n_causes; i++) {
         results_text_format(text, "%s%s", i > 0 ? ", " : "", paired->causes[i].hazard->name);
         if (is_observed) {
-            results_text_format(text, " in %" PRIu32, paired->causes[i].runs);
+            results_text_format(text, " in %" PRIu32 " run%s", paired->causes[i].runs,
+                                paired->causes[i].runs == 1 ? "" : "s");
         }
     }
     results_text_format(text, " (recoup help %s)\n", paired->causes[0].hazard->name);

@@ -46,6 +46,7 @@ struct hazard {
     const char *example;        // arguments of `recoup run` that provoke it; may be NULL
     const char *example_result; // a phrase of that run's output
     const char *estimate;       // the scenario key on which its simulated rate rests; may be NULL
+    const char *estimate_event; // of which that key is the probability, as a clause
     const char *estimate_overrides; // keys ("a|b") with which a scenario replaces that estimate
     bool is_verified;               // the fix was seen to work on real Flink
     bool is_partial;                // the fix only makes it rarer or less harmful

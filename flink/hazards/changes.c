@@ -131,6 +131,23 @@ static void print_items(const struct printer *p, const struct config_block *bloc
     results_text_add(p->page->text, creates_json ? "},\n" : "\n");
 }
 
+// A scenario that has Flink options is invalid without a profile.
+static void print_missing_profile(const struct printer *p, const char *heading)
+{
+    const struct scenario *scenario = p->context->scenario;
+    char line[64];
+    if (scenario == NULL || scenario->cluster != NULL || !scenario->lacks_profile) {
+        return;
+    }
+    if (heading != NULL) {
+        results_text_add(p->page->text, heading);
+        results_shown(p->page->text, scenario->path);
+        results_text_add(p->page->text, ":\n\n");
+    }
+    (void)snprintf(line, sizeof(line), "profile: %s", scenario->profile);
+    print_line(p, 0, line);
+}
+
 static void print_additions(const struct printer *p, const struct config_block *block)
 {
     static const struct config_block config_yaml = {.path = ""};
@@ -138,11 +155,19 @@ static void print_additions(const struct printer *p, const struct config_block *
     struct results_text *text = p->page->text;
     bool is_absent = form->layout == CONFIG_LAYOUT_ABSENT;
     bool is_json = form->style == CONFIG_STYLE_JSON;
-    results_text_format(text, "\n%s", instruction_for(form));
-    hazard_print_place(p->context, block, text);
-    results_text_add(text, ":\n\n");
+    const char *dot = strrchr(form->path, '.');
+    if (is_absent && strcmp(form->path, "config") == 0) { // of a scenario
+        results_text_add(text, "\nAdd this section to ");
+        results_shown(text, hazard_path(p->context, block));
+        results_text_add(text, ":\n\n");
+        print_missing_profile(p, NULL);
+    } else {
+        print_missing_profile(p, "\nAdd at the end of ");
+        results_text_format(text, "\n%s", instruction_for(form));
+        hazard_print_place(p->context, block, text);
+        results_text_add(text, ":\n\n");
+    }
     if (is_absent) {
-        const char *dot = strrchr(form->path, '.');
         results_text_repeat(text, " ", form->indent - 2);
         results_text_format(text, is_json ? "\"%s\": {" : "%s:\n",
                             dot != NULL ? dot + 1 : form->path);
@@ -215,7 +240,7 @@ static void print_elsewhere(const struct printer *p, unsigned process, const cha
 
 static void print_costs(const struct printer *p)
 {
-    const char *heading = "\nReasons and costs:\n";
+    const char *heading = "\nReasons and costs, by rule name:\n";
     for (uint32_t i = 0; i < p->plan->n_findings; i++) {
         const struct hazard_finding *finding = &p->plan->findings[i];
         struct results_text sentence = {0};
@@ -229,9 +254,9 @@ static void print_costs(const struct printer *p)
         }
         results_text_add(p->page->text, heading);
         heading = "";
-        results_text_add(&sentence, "For the ");
+        results_text_add(&sentence, "The fix is for the ");
         hazard_print_processes(processes, &sentence);
-        results_text_format(&sentence, ". Without it, %s. %s", finding->hazard->title,
+        results_text_format(&sentence, ". Without this fix, %s. %s", finding->hazard->title,
                             finding->fix.cost);
         (void)snprintf(label, sizeof(label), "  %s", finding->hazard->name);
         results_page_paragraph(p->page, label, HAZARD_LABEL_COLUMNS, RESULTS_PLAIN, &sentence);

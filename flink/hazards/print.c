@@ -103,8 +103,9 @@ void hazard_print_estimate(const struct scenario *scenario, const struct hazard 
         }
     }
     if (estimate != NULL) {
-        results_text_format(text, " The rate of %s rests on %s = %s (%s).", hazard->name,
-                            estimate->path, estimate->value, estimate->source);
+        results_text_format(text, " For %s, Recoup assumes a probability of %s that %s (%s; %s).",
+                            hazard->name, estimate->value, hazard->estimate_event, estimate->path,
+                            estimate->source);
     }
 }
 

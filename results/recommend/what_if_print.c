@@ -65,7 +65,9 @@ static void outcome_lines(struct results_page *page, const struct results_what_i
     const struct results_change *change = &w->changes[outcome->change];
 
     results_text_format(words, "%s%s%s", change->what, results_report_dot(page),
-                        results_owner_words(change->owner));
+                        change->owner == RESULTS_OWNER_HARDENED
+                            ? "not available in Flink"
+                            : results_owner_words(change->owner));
     if (change->flagged != NULL) {
         results_text_format(words, "%snot recommended: %s", results_report_dot(page),
                             change->flagged);
@@ -103,18 +105,30 @@ static void title_line(struct results_page *page, const char *title, uint32_t n,
     results_text_clear(words);
 }
 
-static void group(struct results_page *page, const struct results_what_if *w,
-                  enum results_effect effect, const char *title, struct results_text *words)
+static bool saves_only_work(const struct results_outcome *outcome)
 {
-    uint32_t n = count_effect(w, effect);
+    const struct results_difference *lost = &outcome->comparison.costs[RESULTS_COST_LOST_WORK];
+
+    return outcome->effect == RESULTS_EFFECT_UNCLEAR && lost->clear && lost->mean < 0;
+}
+
+// Lists the changes with this effect for which saves_only_work equals `saves_work`.
+static void group(struct results_page *page, const struct results_what_if *w,
+                  enum results_effect effect, bool saves_work, const char *title,
+                  struct results_text *words)
+{
+    uint32_t n = 0;
     uint32_t shown = 0;
 
+    for (uint32_t i = 0; i < w->n_changes; i++) {
+        n += w->outcomes[i].effect == effect && saves_only_work(&w->outcomes[i]) == saves_work;
+    }
     if (n == 0) {
         return;
     }
     title_line(page, title, n, words);
     for (uint32_t i = 0; i < w->n_changes && shown < SHOWN_MAX; i++) {
-        if (w->outcomes[i].effect == effect) {
+        if (w->outcomes[i].effect == effect && saves_only_work(&w->outcomes[i]) == saves_work) {
             outcome_lines(page, w, &w->outcomes[i], words);
             shown++;
         }
@@ -155,26 +169,6 @@ static void without_effect(struct results_page *page, const struct results_what_
     results_text_clear(words);
 }
 
-static void refused(struct results_page *page, const struct results_what_if *w,
-                    struct results_text *words)
-{
-    uint32_t n = count_effect(w, RESULTS_EFFECT_REFUSED);
-
-    if (n == 0) {
-        return;
-    }
-    title_line(page, "Invalid changes", n, words);
-    for (uint32_t i = 0; i < w->n_changes; i++) {
-        const struct results_change *change = &w->changes[w->outcomes[i].change];
-
-        if (w->outcomes[i].effect == RESULTS_EFFECT_REFUSED) {
-            results_text_format(words, "%s: %s", change->set, change->refused);
-            results_page_wrap(page, "", 2, RESULTS_DIM, results_text_string(words));
-            results_text_clear(words);
-        }
-    }
-}
-
 // How many seeds the changes that are judged were run with.
 static void pairs_range(const struct results_what_if *w, uint32_t *least, uint32_t *most)
 {
@@ -198,7 +192,10 @@ static void how_it_was_compared(struct results_page *page, const struct results_
     uint32_t most;
 
     pairs_range(w, &least, &most);
-    results_report_plural(words, w->n_changes - count_effect(w, RESULTS_EFFECT_NOT_RUN), "change");
+    results_report_plural(words,
+                          w->n_changes - count_effect(w, RESULTS_EFFECT_NOT_RUN) -
+                              count_effect(w, RESULTS_EFFECT_REFUSED),
+                          "change");
     results_text_add(words, " tested one at a time, each with the same ");
     if (least < most) {
         results_text_format(words, "%" PRIu32 " to ", least);
@@ -348,13 +345,14 @@ void results_what_if_report(const struct results_what_if *w, const struct result
     results_text_init(&words);
     results_report_interrupted(&page, w->made, w->asked, "run", &words);
     heading(&page, w, &words);
-    group(&page, w, RESULTS_EFFECT_RESCUES, "Fewer failures", &words);
-    group(&page, w, RESULTS_EFFECT_SOONER, "Shorter delay", &words);
-    group(&page, w, RESULTS_EFFECT_LATER, "Longer delay", &words);
-    group(&page, w, RESULTS_EFFECT_UNCLEAR, "No clear effect on delay", &words);
-    group(&page, w, RESULTS_EFFECT_UNFINISHED, "More failures", &words);
+    results_report_default_profile(&page, w->scenario);
+    group(&page, w, RESULTS_EFFECT_RESCUES, false, "Fewer failures", &words);
+    group(&page, w, RESULTS_EFFECT_SOONER, false, "Shorter delay", &words);
+    group(&page, w, RESULTS_EFFECT_UNCLEAR, true, "Less lost work, similar delay", &words);
+    group(&page, w, RESULTS_EFFECT_LATER, false, "Longer delay", &words);
+    group(&page, w, RESULTS_EFFECT_UNCLEAR, false, "Small or uncertain effect on delay", &words);
+    group(&page, w, RESULTS_EFFECT_UNFINISHED, false, "More failures", &words);
     without_effect(&page, w, &words);
-    refused(&page, w, &words);
     not_run(&page, w, &words);
     next_step(&page, w);
     text->failed = text->failed || words.failed;

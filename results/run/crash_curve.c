@@ -219,6 +219,7 @@ void results_crash_curve_report(const struct results_crash_curve *curve,
     room = results_report_bar_room(&page, AT + 2 + TIME + 2 + TIME + 2 + CAUSE) / 2;
     results_report_interrupted(&page, curve->n, curve->asked, "point", &words);
     heading(&page, curve, &words);
+    results_report_default_profile(&page, curve->scenario);
     if (curve->n > 0) {
         results_page_line(&page);
         results_page_right(&page, curve->death.stopped ? "shutdown at" : "crash at", AT);

@@ -223,6 +223,7 @@ void results_many_report(const struct results_many *many,
     results_text_init(&words);
     results_report_interrupted(&page, many->n, many->asked, "run", &words);
     verdict(&page, many, summary, &words);
+    results_report_default_profile(&page, many->scenario);
     facts(&page, many, summary, &words);
     if (summary->n > 0) {
         metrics(&page, summary);

@@ -42,6 +42,15 @@ void results_report_interrupted(struct results_page *page, uint64_t made, uint64
     results_text_clear(words);
 }
 
+void results_report_default_profile(struct results_page *page, const struct scenario *scenario)
+{
+    if (!scenario->profile_given && scenario->config.profile == RECOUP_PROFILE_HARDENED) {
+        results_page_wrap(page, "", 0, RESULTS_YELLOW,
+                          "This is not Flink: the default profile is hardened. To simulate Flink, "
+                          "add `profile: flink-1.20` to the scenario.");
+    }
+}
+
 // One wrapped paragraph with a label, from words that are given up afterwards.
 void results_report_paragraph(struct results_page *page, const char *label,
                               enum results_color color, struct results_text *words)
@@ -69,6 +78,7 @@ static void report_verdict(struct results_page *page, const struct results_run *
     results_run_verdict(run, words);
     results_page_wrap(page, "", 0, verdict_color(run), results_text_string(words));
     results_text_clear(words);
+    results_report_default_profile(page, run->scenario);
     results_page_line(page);
     results_text_add(words, results_duration(time, r->makespan_ns));
     if (run->faultless_known && run->faultless_makespan_ns != r->makespan_ns) {
@@ -368,7 +378,7 @@ static void report_findings(struct results_page *page, const struct results_run 
     }
 }
 
-// Appends " (state, lost-work, findings)", with the invariants after "findings" if verbose.
+// Appends " (lost-work, findings)", with the invariants after "findings" if verbose.
 static void name_checks(const struct results_run *run, struct results_text *words)
 {
     const struct scenario_verdict *verdict = run->verdict;
@@ -380,7 +390,10 @@ static void name_checks(const struct results_run *run, struct results_text *word
 
         if (strcmp(before, outcome->metric) != 0 &&
             (named++ < REPORT_NAMES_MAX || run->is_verbose)) {
-            results_text_format(words, "%s%s", i > 0 ? ", " : " (", outcome->metric);
+            bool is_state = strcmp(outcome->metric, "state") == 0;
+
+            results_text_format(words, "%s%s", i > 0 ? ", " : " (",
+                                is_state ? "the job ended as expected" : outcome->metric);
         }
         if (outcome->invariant != NULL && run->is_verbose) {
             results_text_format(words, " %s", outcome->invariant);
@@ -554,12 +567,12 @@ static void report_next_steps(struct results_page *page, const struct results_ru
                         run->scenario->config.seed);
     results_text_format(words, "Use --runs 100 for a distribution%s.",
                         run->is_verbose ? "" : ", or --verbose for all phases and assumptions");
-    if (run->result->state != MODEL_JOB_FINISHED) {
-        results_text_add(words, " To see why the job did not finish, use `recoup explain`.");
-    }
     results_page_line(page);
     results_page_wrap(page, "", 0, RESULTS_DIM, results_text_string(words));
     results_text_clear(words);
+    if (run->result->state != MODEL_JOB_FINISHED && run->explain_command != NULL) {
+        results_text_format(page->text, "To see why: %s\n", run->explain_command);
+    }
 }
 
 static void report_page(const struct results_run *run, const struct results_style *style,

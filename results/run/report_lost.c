@@ -82,7 +82,7 @@ static void print_amount(struct results_page *page, int64_t ns, int64_t total_ns
 }
 
 static void describe_row(const struct results_run *run, const struct lost_row *row,
-                         struct results_text *words)
+                         const struct hazard *rule, struct results_text *words)
 {
     char count[RESULTS_UNITS_SIZE];
     // With several failovers, one subtask can be lost more than once.
@@ -94,12 +94,17 @@ static void describe_row(const struct results_run *run, const struct lost_row *r
     if (run->is_verbose) {
         results_text_format(words, " (%s)", model_cause_name(row->cause));
     }
+    if (rule != NULL) {
+        results_text_format(words, " (%s)", rule->name);
+    }
 }
 
 void results_report_lost_work(struct results_page *page, const struct results_run *run,
                               const struct report_limits *limits, struct results_text *words)
 {
     const struct model_result *r = run->result;
+    const struct hazard_context context = hazard_context_of_scenario(run->scenario);
+    struct hazard_report lint = {0};
     struct lost_rows rows;
     char time[RESULTS_UNITS_SIZE];
     char share[RESULTS_UNITS_SIZE];
@@ -112,10 +117,16 @@ void results_report_lost_work(struct results_page *page, const struct results_ru
                             results_percent(share, (uint64_t)r->lost_ns, (uint64_t)r->busy_ns));
     }
     results_report_paragraph(page, "Lost work", RESULTS_PLAIN, words);
-    for (uint32_t i = 0; i < rows.n_rows; i++) {
-        describe_row(run, &rows.rows[i], words);
-        print_amount(page, rows.rows[i].ns, r->lost_ns, words);
+    if (rows.n_rows > 0 && !hazard_lint(&context, &lint)) {
+        page->text->failed = true;
     }
+    for (uint32_t i = 0; i < rows.n_rows; i++) {
+        const struct lost_row *row = &rows.rows[i];
+
+        describe_row(run, row, results_loss_rule(&context, &lint, row->cause), words);
+        print_amount(page, row->ns, r->lost_ns, words);
+    }
+    hazard_report_release(&lint);
     if (rows.n_all > rows.n_rows) {
         results_text_format(words, "%" PRIu64 " more (see %s)", rows.n_all - rows.n_rows,
                             run->is_verbose ? "--format json" : "--verbose");

@@ -25,6 +25,8 @@ void results_report_plural(struct results_text *text, uint64_t count, const char
 // A line where fewer runs were made than asked for: "Interrupted after 7 of 100 runs; ...".
 void results_report_interrupted(struct results_page *page, uint64_t made, uint64_t asked,
                                 const char *noun, struct results_text *words);
+// A warning if the scenario names no profile, because the default is not Flink.
+void results_report_default_profile(struct results_page *page, const struct scenario *scenario);
 // A phase of an outage in words: "leader election".
 const char *results_report_phase(enum model_phase phase);
 // Between two facts of one line.

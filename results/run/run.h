@@ -25,6 +25,7 @@ struct results_run {
     const char *version; // of recoup: "0.1.0"
     const char *command; // that repeats the run; NULL: not printed
     const char *words;   // of that command, without program and seed: "run q72.yaml"; NULL: unknown
+    const char *explain_command; // that explains the run; NULL: not printed
 };
 
 // "flink-1.20", "hardened".

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The headline of a run: how the job ended, and after which fault.
+#include "flink/hazards/catalogue.h"
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
 #include "util/units.h"
@@ -78,9 +79,11 @@ static void describe_finished(const struct results_run *run, struct results_text
     } else if (delay == 0) {
         results_text_add(text, "finished on time");
     } else {
+        const char *sign = delay < 0 ? "-" : "+";
+
+        (void)results_percent(share, size, (uint64_t)run->faultless_makespan_ns);
         results_text_format(text, "finished %s %s (%s%s)", results_duration(time, (int64_t)size),
-                            delay < 0 ? "early" : "late", delay < 0 ? "-" : "+",
-                            results_percent(share, size, (uint64_t)run->faultless_makespan_ns));
+                            delay < 0 ? "early" : "late", share[0] == '<' ? "" : sign, share);
     }
 }
 
@@ -119,6 +122,30 @@ static const char *why_not_finished(const struct results_run *run)
                                            : "The simulation stopped at its time limit.";
 }
 
+// A missing or exhausted restart strategy ends a job only after something else has gone wrong.
+static void name_known_issue(const struct results_run *run, struct results_text *text)
+{
+    const struct model_result *r = run->result;
+    enum results_failure failure = results_failure_of(&run->scenario->config, r);
+    const struct hazard *worst = NULL;
+
+    if (r->state != MODEL_JOB_FAILED || failure == RESULTS_FAILURE_NO_HA ||
+        failure == RESULTS_FAILURE_YARN) {
+        return;
+    }
+    for (uint32_t i = 0; i < r->n_findings; i++) {
+        const struct hazard_context context = hazard_context_of_scenario(run->scenario);
+        const struct hazard *hazard = hazard_identify(&context, r->findings[i].hazard);
+
+        if (hazard != NULL && (worst == NULL || hazard->severity < worst->severity)) {
+            worst = hazard;
+        }
+    }
+    if (worst != NULL) {
+        results_text_format(text, " It hit the known issue %s: %s.", worst->name, worst->title);
+    }
+}
+
 void results_run_verdict(const struct results_run *run, struct results_text *text)
 {
     const struct model_result *r = run->result;
@@ -134,6 +161,7 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
     describe_faults(run, text);
     results_text_char(text, '.');
     if (r->state != MODEL_JOB_FINISHED) {
+        name_known_issue(run, text);
         results_text_format(text, " %s", why_not_finished(run));
     }
     if (r->tasks_duplicated > 0) {

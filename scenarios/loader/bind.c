@@ -238,7 +238,7 @@ static void choice_error(struct scenario_loader *loader, const struct scenario_o
         scenario_buffer_print(&loader->memory, &list, "%s%s", list.size == 0 ? "" : ", ", copy);
         word += size + (word[size] == '|' ? 1 : 0);
     }
-    scenario_error(loader, node->place, "'%s' is not a valid %s; expected one of %s%s",
+    scenario_error(loader, node->place, "invalid value '%s' for '%s'; expected one of %s%s",
                    scenario_quote(loader, node->text), row->key, list.text,
                    scenario_nearest_text(loader, &nearest));
 }
@@ -544,6 +544,28 @@ static const char *home_of_key(struct scenario_loader *loader, enum scenario_sec
     return n == 1 || n == 2 ? homes.text : NULL;
 }
 
+bool scenario_suggest_flink_option(struct scenario_loader *loader, const struct scenario_node *node)
+{
+    const char *found = NULL;
+    size_t size = strlen(node->key);
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < scenario_flink_keys_count(); i++) {
+        const char *key = scenario_flink_keys_at(i)->option.key;
+        size_t length = strlen(key);
+        if (length > size && key[length - size - 1] == '.' &&
+            strcmp(key + length - size, node->key) == 0) {
+            found = key;
+            n++;
+        }
+    }
+    if (n == 1) {
+        scenario_error(loader, node->key_place,
+                       "unknown key '%s'; did you mean the Flink option '%s'?",
+                       scenario_quote(loader, node->key), found);
+    }
+    return n == 1;
+}
+
 static void unknown_key(struct scenario_loader *loader, enum scenario_section section,
                         const struct scenario_node *child, const char *path)
 {
@@ -565,6 +587,10 @@ static void unknown_key(struct scenario_loader *loader, enum scenario_section se
         scenario_error(loader, child->key_place, "unknown key '%s'%s%s; it belongs %s",
                        scenario_quote(loader, child->key), path[0] != '\0' ? " in " : "", path,
                        home);
+        return;
+    }
+    if (nearest.best == NULL && section == SCENARIO_SECTION_ROOT &&
+        scenario_suggest_flink_option(loader, child)) {
         return;
     }
     scenario_unknown_key(loader, child, &nearest, known.text, path);

@@ -113,6 +113,11 @@ static void bind_input(struct scenario_loader *loader, const struct names *names
     char part[24];
     (void)snprintf(part, sizeof(part), "inputs.%" PRIu32, *n);
     const char *item_path = scenario_key_path(loader, path, part);
+    if (item->kind == SCENARIO_NODE_SCALAR) {
+        scenario_error(loader, item->place, "an input must be a map; write inputs: [{from: %s}]",
+                       scenario_quote(loader, item->text));
+        return;
+    }
     if (!scenario_bind_keys(loader, SCENARIO_SECTION_INPUT, item, item_path)) {
         return;
     }

@@ -121,6 +121,7 @@ struct scenario_draft {
 };
 
 struct scenario_loader {
+    bool lacked_profile; // before an override
     struct scenario_memory memory;
     struct scenario *scenario;
     struct scenario_draft draft;
@@ -408,6 +409,10 @@ void scenario_bind_environment(struct scenario_loader *loader);  // ha, storage
 void scenario_bind_faults(struct scenario_loader *loader, const struct scenario_node *list);
 void scenario_bind_expect(struct scenario_loader *loader, const struct scenario_node *map);
 void scenario_check(struct scenario_loader *loader);
+
+// Reports an unknown key that is the end of exactly one Flink option. False if it is not.
+bool scenario_suggest_flink_option(struct scenario_loader *loader,
+                                   const struct scenario_node *node);
 
 // The keys and rules of Flink's configuration (config_keys.c).
 bool scenario_config_key_is_modelled_prefix(const char *key);

@@ -66,7 +66,7 @@ static const struct row rows[] = {
       "Slot time of the attempts in the final result."},
      R(useful_ns)},
     {{"lost-work", "job_lost_work_ns", NS, LOW,
-      "Slot time of all other attempts: busy minus useful."},
+      "Slot time of the attempts that are not in the final result."},
      R(lost_ns)},
     {{"orphaned", "job_orphaned_ns", NS, LOW,
       "Slot time that TaskManagers spend on attempts after these were abandoned."},

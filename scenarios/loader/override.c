@@ -184,6 +184,7 @@ static void assume_flink(struct scenario_loader *loader, struct scenario_place p
 static void path_apply(const struct path *path, struct scenario_node *value)
 {
     struct scenario_node *at = path->loader->root;
+    path->loader->lacked_profile |= scenario_node_find(at, "profile") == NULL;
     for (uint32_t i = 0; i < path->count; i++) {
         bool last = i + 1 == path->count;
         struct scenario_node *before = NULL;

@@ -118,6 +118,7 @@ static void publish(struct scenario_loader *loader)
     scenario->preset = loader->preset != NULL ? loader->preset : "";
     scenario->profile = scenario_choice_text(loader, SCENARIO_PROFILES, loader->draft.profile);
     scenario->profile_given = scenario_node_find(loader->root, "profile") != NULL;
+    scenario->lacks_profile = loader->lacked_profile || !scenario->profile_given;
     scenario->values = loader->values;
     scenario->n_values = loader->n_values;
     scenario->not_modelled = loader->not_modelled.items;

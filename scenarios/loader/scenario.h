@@ -68,6 +68,7 @@ struct scenario {
     const char *preset;
     const char *profile;   // as given: "flink-2.1" has the policies of flink-1.20
     bool profile_given;
+    bool lacks_profile;    // its files have none, although an override may give one
     bool cluster_set;      // an override names `cluster`, so that it counts as a whole
     bool expects;          // `expect` is given
     bool expects_state;    // `expect.state` given: else the job must finish

@@ -129,8 +129,8 @@ static void scenarios_are_found_among_other_files(void **state)
     assert_text(p.out, "2 passed, 0 failed\n");
     assert_text(p.err, "recoup: skipped 1 file that is only used as a base or as the job of a "
                        "sweep\n"
-                       "recoup: 2 without a baseline, so only expectations were checked; to record "
-                       "one: recoup bless PATH --runs 200 --why TEXT\n");
+                       "recoup: 2 scenarios have no baseline, so only expectations were checked; "
+                       "to record one: recoup bless PATH --runs 200 --why TEXT\n");
     support_program_release(&p);
     run(&p, RECOUP "check recoup -j 1 --strict", 1);
     assert_says(&p, p.out, "no baseline: recoup/baselines/crash.yaml does not exist");
@@ -433,7 +433,7 @@ static void a_costlier_crash_fails_a_cheaper_one_passes(void **state)
     run(&p, RECOUP "check recoup --junit out.xml", 1);
     assert_says(&p, p.out, "FAIL  recoup/crash.yaml\n      makespan: ");
     assert_junit("<failure message=\"makespan: ");
-    assert_says(&p, p.out, "      the behaviour changed (F");
+    assert_says(&p, p.out, "      the behaviour changed (");
     assert_says(&p, p.out, "the scenario has changed since its baseline was recorded");
     assert_says(&p, p.out, "      lost-work: ");
     assert_says(&p, p.out, ", worse\n");
@@ -453,8 +453,8 @@ static void a_planted_change_of_behaviour_is_readable(void **state)
 
     (void)state;
     run(&p, BEHAVIOUR "check recoup", 1);
-    assert_says(&p, p.out, "FAIL  recoup/crash.yaml\n      the behaviour changed (F1 schedule");
-    assert_says(&p, p.out, "F3 I/O");
+    assert_says(&p, p.out, "FAIL  recoup/crash.yaml\n      the behaviour changed (event order");
+    assert_says(&p, p.out, "I/O");
     assert_says(&p, p.out, ", first between event ");
     assert_says(&p, p.out, "      lost-work: ");
     assert_has_not(p.out, "the scenario has changed");
@@ -462,7 +462,7 @@ static void a_planted_change_of_behaviour_is_readable(void **state)
     run(&p, RECOUP "diff --with " BEHAVIOUR "recoup/crash.yaml", 5);
     assert_says(&p, p.out, "first differing event: ");
     assert_says(&p, p.out, "<- the set-up at time 0");
-    assert_says(&p, p.out, "last draws of each stream");
+    assert_says(&p, p.out, "random numbers up to this event");
     support_program_release(&p);
     run(&p, BEHAVIOUR "bless recoup --order-only --why x", 1);
     assert_says(&p, p.out, "--order-only is set, but more than the order");
@@ -476,14 +476,14 @@ static void a_planted_reordering_is_shown_as_only_that(void **state)
     (void)state;
     run(&p, REORDERING "check recoup", 1);
     assert_says(&p, p.out,
-                "FAIL  recoup/crash.yaml\n      only the order of events changed (F1 "
-                "schedule), first between event ");
+                "FAIL  recoup/crash.yaml\n      only the order of events changed (event "
+                "order), first between event ");
     assert_has_not(p.out, "behaviour");
     assert_has_not(p.out, "->");
     support_program_release(&p);
     run(&p, RECOUP "diff --with " REORDERING "recoup/crash.yaml", 5);
-    assert_says(&p, p.out, "only the order of events changed (F1 schedule)\n");
-    assert_says(&p, p.out, "F3 I/O       equal");
+    assert_says(&p, p.out, "only the order of events changed (event order)\n");
+    assert_says(&p, p.out, "I/O             equal");
     assert_says(&p, p.out, "metrics: all equal");
     support_program_release(&p);
     run(&p, REORDERING "bless recoup --order-only --why 'Ties fall otherwise.'", 0);

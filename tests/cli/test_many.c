@@ -303,7 +303,7 @@ static void the_page_of_what_if(void **state)
     assert_has(p.out, "Longer delay (1)\n  master.standby: true -> false");
     assert_has(p.out, "No effect (");
     assert_has(p.out, "heartbeat.interval (5 s");
-    assert_has(p.out, "Invalid changes (1)");
+    assert_null(strstr(p.out, "Invalid changes"));
     assert_null(strstr(p.out, " \n"));
     assert_null(strstr(p.out, "failed, so these runs say nothing"));
     support_program_release(&p);

@@ -200,9 +200,10 @@ class Estimates(Case):
         self.assertAlmostEqual(outcomes(PLAIN, 200, *sets)['failed'], 178, delta=12)
         self.assertEqual(outcomes(PLAIN, 20, *sets, 'estimates.address-removed=100%')['failed'], 0)
         for command in (['run', '--runs', 10], ['advise']):
-            self.assertIn('rests on estimates.address-removed', prose(*command, PLAIN, sets=sets))
+            self.assertIn('avoids the issue (estimates.address-removed',
+                          prose(*command, PLAIN, sets=sets))
         pinned = [*sets, 'ha={type: kubernetes, old-address: replaced}']
-        self.assertNotIn('rests on', prose('run', PLAIN, '--runs', 10, sets=pinned))
+        self.assertNotIn('assumes a probability', prose('run', PLAIN, '--runs', 10, sets=pinned))
 
     def test_about_a_quarter_of_failovers_register_twice(self):
         sets = [CRASH, 'cluster.workers=3', 'config.cluster.registration.initial-timeout=100ms']

@@ -209,8 +209,9 @@ static void metrics_text(struct scenario_loader *loader, FILE *out)
     (void)loader;
     for (uint32_t i = 0; i < scenario_metric_count(); i++) {
         const struct scenario_metric *metric = scenario_metric_at(i);
-        fprintf(out, "%s (%s%s%s): %s\n", metric->name, metric->unit,
-                metric->better[0] != '\0' ? ", better " : "", metric->better, metric->definition);
+        bool is_rated = metric->better[0] != '\0';
+        fprintf(out, "%s (%s%s%s%s): %s\n", metric->name, metric->unit, is_rated ? ", " : "",
+                metric->better, is_rated ? " is better" : "", metric->definition);
     }
 }
 

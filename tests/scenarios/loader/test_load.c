@@ -208,7 +208,7 @@ static void WordsOfFlink(void **state)
     support_refused_more("job-manager: {start: 1 s}\n",
                          "unknown key 'job-manager'; did you mean 'master'?");
     support_refused_more("faults: [{at: 1 s, kill: TaskManager}]\n",
-                         "'TaskManager' is not a valid kill; expected one of master, worker, "
+                         "invalid value 'TaskManager' for 'kill'; expected one of master, worker, "
                          "jobmanager, taskmanager; did you mean 'taskmanager'?");
     support_refused("```yaml\nversion: 1\n```\n", NULL, 0,
                     "``` starts a Markdown code block; remove the block's first and last line");

@@ -1,0 +1,101 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the commands tell the author of a first scenario, which has no profile.
+
+    test_first_scenario.py PROGRAM
+"""
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+RECOUP = str(Path(sys.argv[1]).resolve())
+SCENARIO = '''version: 1
+name: etl
+job:
+  stages:
+    - {name: read, parallelism: 16, duration: 2 min}
+    - {name: agg, parallelism: 8, duration: 2 min, inputs: [{from: read, exchange: all-to-all}]}
+cluster: {workers: 2, slots: 4}
+faults:
+  - {at: 70%, kill: jobmanager}
+'''
+CONFIG = '''execution.runtime-mode: BATCH
+high-availability.type: kubernetes
+high-availability.storageDir: s3://b/ha
+execution.batch.job-recovery.enabled: true
+'''
+
+
+class FirstScenario(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+        self.scenario = self.folder / 'etl.yaml'
+        self.scenario.write_text(SCENARIO)
+        (self.folder / 'config.yaml').write_text(CONFIG)
+
+    def screen(self, command):
+        done = subprocess.run([RECOUP, *shlex.split(command)], cwd=self.folder, text=True,
+                              capture_output=True, check=False)
+        return done.stdout + done.stderr
+
+    def prose(self, command):
+        return ' '.join(self.screen(command).split())
+
+    def test_pasted_advice_keeps_the_scenario_valid(self):
+        for more, profiles in (('', 1), ('profile: flink-1.20\n', 0)):
+            self.scenario.write_text(SCENARIO + more)
+            snippet = re.search(r'(?s)Add this section to etl.yaml:\n\n(.*?\n)\n',
+                                self.screen('advise etl.yaml --runs 4'))[1]
+            self.assertEqual(snippet.count('profile: flink-1.20\n'), profiles)
+            self.scenario.write_text(SCENARIO + more + snippet)
+            self.assertIn('(Flink 1.20, seed', self.prose('run etl.yaml'))
+
+    def test_the_default_profile_is_pointed_out(self):
+        for command in ('run etl.yaml', 'run etl.yaml --runs 2', 'curve etl.yaml'):
+            self.assertIn('This is not Flink', self.prose(command))
+            self.assertNotIn('This is not Flink', self.prose(command + ' --set profile=hardened'))
+
+    def test_a_failed_run_names_its_cause_and_the_explain_command(self):
+        command = 'run etl.yaml --config config.yaml --invariants on'
+        self.assertRegex(self.prose(command), 'known issue K8S-RACE.*The job cannot restart')
+        explain = re.search(r'To see why: .* (explain .*)', self.screen(command))[1]
+        self.assertEqual(explain, 'explain etl.yaml --config config.yaml')
+        self.assertIn('(K8S-RACE)', self.prose(explain))
+
+    def test_lost_work_names_its_rule(self):
+        self.assertIn('in the event log (OPEN-FILE)', self.prose('run my-job.yaml'))
+
+    def test_what_if_lists_savings_of_work_separately(self):
+        text = self.prose('run my-job.yaml --what-if --runs 4')
+        self.assertRegex(text, r'Less lost work[^(]*\(\d+\) .*? lost work -')
+        self.assertIn('not available in Flink', text)
+
+    def test_help_says_that_lint_omits_a_rule(self):
+        self.assertIn('never reports', self.prose('help STOP'))
+        self.assertNotIn('To suppress', self.prose('help STOP'))
+        self.assertNotIn('never reports', self.prose('help K8S-RACE'))
+
+    def test_diff_opens_with_the_outcome(self):
+        self.assertRegex(self.prose('diff etl.yaml etl.yaml --set-b cluster.workers=4'),
+                         r'^B finishes [^()]* sooner than A')
+
+    def test_errors_show_the_correct_form(self):
+        for key in ('min-pause', 'config.min-pause'):
+            self.assertIn("'execution.batch.job-recovery.snapshot.min-pause'",
+                          self.prose(f'run etl.yaml --set {key}=10s'))
+        self.assertIn('inputs: [{from: read}]',
+                      self.prose('run etl.yaml --set job.stages.agg.inputs=[read]'))
+
+    def test_searches_end_with_a_next_step(self):
+        for command in ('fuzz worker-timer.yaml --runs 2', 'explore worker-timer.yaml'):
+            self.assertRegex(self.prose(command), 'To see why a run fails.*recoup help [A-Z]')
+
+
+if __name__ == '__main__':
+    unittest.main(argv=sys.argv[:1])
