@@ -117,7 +117,7 @@ void results_report_lost_work(struct results_page *page, const struct results_ru
                             results_percent(share, (uint64_t)r->lost_ns, (uint64_t)r->busy_ns));
     }
     results_report_paragraph(page, "Lost work", RESULTS_PLAIN, words);
-    if (rows.n_rows > 0 && !hazard_lint(&context, &lint)) {
+    if (rows.n_rows > 0 && run->scenario->flink != NULL && !hazard_lint(&context, &lint)) {
         page->text->failed = true;
     }
     for (uint32_t i = 0; i < rows.n_rows; i++) {

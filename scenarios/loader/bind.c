@@ -544,7 +544,8 @@ static const char *home_of_key(struct scenario_loader *loader, enum scenario_sec
     return n == 1 || n == 2 ? homes.text : NULL;
 }
 
-bool scenario_suggest_flink_option(struct scenario_loader *loader, const struct scenario_node *node)
+// Reports an unknown key that is the end of exactly one Flink option. False if it is not.
+static bool suggest_flink_option(struct scenario_loader *loader, const struct scenario_node *node)
 {
     const char *found = NULL;
     size_t size = strlen(node->key);
@@ -590,7 +591,7 @@ static void unknown_key(struct scenario_loader *loader, enum scenario_section se
         return;
     }
     if (nearest.best == NULL && section == SCENARIO_SECTION_ROOT &&
-        scenario_suggest_flink_option(loader, child)) {
+        suggest_flink_option(loader, child)) {
         return;
     }
     scenario_unknown_key(loader, child, &nearest, known.text, path);

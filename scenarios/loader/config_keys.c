@@ -130,9 +130,6 @@ static void unknown_config_key(struct scenario_loader *loader, const struct scen
     struct scenario_nearest nearest;
     scenario_nearest_init(&nearest, node->key);
     offer_all(loader, &nearest);
-    if (nearest.best == NULL && scenario_suggest_flink_option(loader, node)) {
-        return;
-    }
     scenario_error(loader, node->key_place, "unknown key '%s'%s", scenario_quote(loader, node->key),
                    nearest.best != NULL ? scenario_nearest_text(loader, &nearest)
                                         : "; see `recoup list options`");

@@ -410,10 +410,6 @@ void scenario_bind_faults(struct scenario_loader *loader, const struct scenario_
 void scenario_bind_expect(struct scenario_loader *loader, const struct scenario_node *map);
 void scenario_check(struct scenario_loader *loader);
 
-// Reports an unknown key that is the end of exactly one Flink option. False if it is not.
-bool scenario_suggest_flink_option(struct scenario_loader *loader,
-                                   const struct scenario_node *node);
-
 // The keys and rules of Flink's configuration (config_keys.c).
 bool scenario_config_key_is_modelled_prefix(const char *key);
 const struct scenario_option *scenario_config_find(const char *key);  // older names, too

@@ -39,7 +39,8 @@ add_test(NAME cli.drill COMMAND Python3::Interpreter
 add_test(NAME cli.explain COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_explain.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
 add_test(NAME cli.first_scenario COMMAND Python3::Interpreter
-    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_first_scenario.py $<TARGET_FILE:recoup>)
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_first_scenario.py $<TARGET_FILE:recoup>
+    ${PROJECT_SOURCE_DIR})
 add_test(NAME cli.lint_files COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_lint_files.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
 # Statistical baselines, from the import of a job to a failed check.

@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the commands tell the author of a first scenario, which has no profile.
 
-    test_first_scenario.py PROGRAM
+    test_first_scenario.py PROGRAM ROOT
 """
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -13,6 +14,7 @@ import unittest
 from pathlib import Path
 
 RECOUP = str(Path(sys.argv[1]).resolve())
+EXAMPLES = Path(sys.argv[2]) / 'docs/examples'
 SCENARIO = '''version: 1
 name: etl
 job:
@@ -35,6 +37,7 @@ class FirstScenario(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
+        shutil.copytree(EXAMPLES, self.folder, dirs_exist_ok=True)
         self.scenario = self.folder / 'etl.yaml'
         self.scenario.write_text(SCENARIO)
         (self.folder / 'config.yaml').write_text(CONFIG)
@@ -51,7 +54,7 @@ class FirstScenario(unittest.TestCase):
         for more, profiles in (('', 1), ('profile: flink-1.20\n', 0)):
             self.scenario.write_text(SCENARIO + more)
             snippet = re.search(r'(?s)Add this section to etl.yaml:\n\n(.*?\n)\n',
-                                self.screen('advise etl.yaml --runs 4'))[1]
+                                self.screen('advise etl.yaml --no-tune'))[1]
             self.assertEqual(snippet.count('profile: flink-1.20\n'), profiles)
             self.scenario.write_text(SCENARIO + more + snippet)
             self.assertIn('(Flink 1.20, seed', self.prose('run etl.yaml'))
@@ -86,9 +89,8 @@ class FirstScenario(unittest.TestCase):
                          r'^B finishes [^()]* sooner than A')
 
     def test_errors_show_the_correct_form(self):
-        for key in ('min-pause', 'config.min-pause'):
-            self.assertIn("'execution.batch.job-recovery.snapshot.min-pause'",
-                          self.prose(f'run etl.yaml --set {key}=10s'))
+        self.assertIn("'execution.batch.job-recovery.snapshot.min-pause'",
+                      self.prose('run etl.yaml --set min-pause=10s'))
         self.assertIn('inputs: [{from: read}]',
                       self.prose('run etl.yaml --set job.stages.agg.inputs=[read]'))
 

@@ -29,6 +29,8 @@ def mistakes(page, verbose):
     if len(lines) > LINES_MAX:
         found.append('%d lines, at most %d' % (len(lines), LINES_MAX))
     for line in lines:
+        if line.startswith('To see why: '):  # a command is not wrapped
+            continue
         if len(line) > COLUMNS_MAX:
             found.append('%d columns: %s' % (len(line), line))
         if re.search(r'\d ns\b|[1-9]\.\d{3}|\.0*[1-9]\d{3}|\d{6}', line):
