@@ -95,7 +95,7 @@ class FirstScenario(unittest.TestCase):
                       self.prose('run etl.yaml --set job.stages.agg.inputs=[read]'))
 
     def test_searches_end_with_a_next_step(self):
-        for command in ('fuzz worker-timer.yaml --runs 2', 'explore worker-timer.yaml'):
+        for command in ('fuzz my-job.yaml --runs 10', 'explore worker-timer.yaml'):
             self.assertRegex(self.prose(command), 'To see why a run fails.*recoup help [A-Z]')
 
 
