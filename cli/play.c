@@ -126,8 +126,8 @@ static int deliver(const char *path, const struct results_text *html)
         cli_complain("%s: the page cannot be written: %s", path, strerror(error));
         return CLI_OUTSIDE;
     }
-    cli_complain("%s: %.1f MB; open it in a browser, it works offline", path,
-                 (double)html->size / 1e6);
+    (void)fprintf(stderr, "Wrote %s (%.1f MB). Open it in a browser; it works offline.\n", path,
+                  (double)html->size / 1e6);
     return CLI_DONE;
 }
 
@@ -137,8 +137,8 @@ static int allowed(const char *path)
     int code = CLI_DONE;
 
     results_text_init(&message);
-    if (!results_output_allowed(path, RESULTS_OUTPUT_HTML, &message)) {
-        cli_complain("-o: %s", results_text_string(&message));
+    if (!results_output_allowed(path, RESULTS_OUTPUT_PLAY, &message)) {
+        cli_complain("-o: %s (-o FILE sets the name)", results_text_string(&message));
         code = CLI_USAGE;
     }
     results_text_release(&message);

@@ -2,6 +2,7 @@
 //
 // `recoup report`: what the runs of a database say, as a page, Markdown, a figure or data.
 #define _XOPEN_SOURCE 700
+#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -83,7 +84,7 @@ static int check_target(struct report_command *c)
     results_text_init(&message);
     allowed = results_output_allowed(path, output_kind(c->format), &message);
     if (!allowed) {
-        cli_complain("-o: %s", results_text_string(&message));
+        cli_complain("-o: %s (-o FILE sets the name)", results_text_string(&message));
     }
     results_text_release(&message);
     return allowed ? CLI_DONE : CLI_USAGE;
@@ -244,8 +245,9 @@ static int deliver(struct report_command *c)
         cli_complain("%s: the report cannot be written: %s", path, strerror(error));
         return CLI_OUTSIDE;
     }
-    cli_complain("%s: %llu runs at %u points", path, (unsigned long long)c->survey.n_runs,
-                 c->survey.n_points);
+    (void)fprintf(stderr, "Wrote %s: %llu runs of %u settings.%s\n", path,
+                  (unsigned long long)c->survey.n_runs, c->survey.n_points,
+                  strcmp(c->format, "html") == 0 ? " Open it in a browser." : "");
     return cli_signals_exit(&signals);
 }
 

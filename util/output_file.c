@@ -26,6 +26,8 @@ static const struct signature *signature_of(enum results_output kind)
         [RESULTS_OUTPUT_JUNIT] = {"a JUnit file", "<?xml ", "<testsuite name=\"recoup check\""},
         [RESULTS_OUTPUT_HTML] = {"an HTML page", "<!doctype html>",
                                  "<meta name=\"generator\" content=\"recoup "},
+        [RESULTS_OUTPUT_PLAY] = {"an interactive simulation", "<!doctype html>",
+                                 "<meta name=\"generator\" content=\"recoup play\""},
         [RESULTS_OUTPUT_MARKDOWN] = {"a Markdown table", "### ", "\n| # | point | runs |"},
         [RESULTS_OUTPUT_SVG] = {"a figure", "<svg ", "svg.figure {"},
         [RESULTS_OUTPUT_CSV] = {"a CSV file", "point_number,", NULL},
@@ -40,6 +42,9 @@ static bool matches(enum results_output kind, const char *head)
 {
     const struct signature *s = signature_of(kind);
 
+    if (kind == RESULTS_OUTPUT_HTML && matches(RESULTS_OUTPUT_PLAY, head)) {
+        return false; // its mark begins like a report's
+    }
     return strncmp(head, s->start, strlen(s->start)) == 0 &&
            (s->mark == NULL || strstr(head, s->mark) != NULL);
 }

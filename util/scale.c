@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "sim/assert.h"
+#include "sim/time_units.h"
 
 #define SPREAD_MIN 30.0 // high over low from which a logarithmic scale shows more
 #define STEPS_MAX 400   // round values looked at, at most
@@ -21,6 +22,11 @@ static double round_step(enum results_quantity quantity, double least)
 {
     double step = 1;
 
+    if (quantity == RESULTS_QUANTITY_SLOT_TIME) {
+        double hour = (double)NS_PER_HOUR;
+
+        return round_step(RESULTS_QUANTITY_PLAIN, least / hour) * hour;
+    }
     if (quantity == RESULTS_QUANTITY_DURATION) {
         for (size_t i = 0; i < sizeof(duration_steps) / sizeof(duration_steps[0]); i++) {
             if (duration_steps[i] >= least) {
@@ -162,6 +168,11 @@ const char *results_quantity(char buffer[RESULTS_UNITS_SIZE], enum results_quant
     }
     if (quantity == RESULTS_QUANTITY_SIZE) {
         (void)results_size(positive, whole);
+    } else if (quantity == RESULTS_QUANTITY_SLOT_TIME) {
+        double hours = size / (double)NS_PER_HOUR;
+
+        (void)snprintf(positive, sizeof(positive), hours < 100 ? "%.3g slot-h" : "%.0f slot-h",
+                       hours);
     } else if (quantity == RESULTS_QUANTITY_PRICE) {
         (void)results_price(positive, whole);
     } else if (quantity == RESULTS_QUANTITY_COUNT && size >= 100) {

@@ -19,6 +19,7 @@
 struct bars {
     struct drawing *drawing;
     const struct survey *survey;
+    enum results_quantity quantity; // a duration unless set
     const char *title; // of the scale
     const char *about; // for those who do not see it
     uint32_t n_parts;
@@ -103,7 +104,7 @@ static void draw_bar(const struct bars *b, const struct survey_point *point, dou
         from += value;
         results_text_init(&title);
         results_text_format(&title, "%s %s: %s %s", point->short_name, point->label, b->names[i],
-                            results_duration(amount, llround(value)));
+                            results_quantity(amount, b->x.quantity, value));
         drawing_box(b->drawing, drawing_class(class, i < OTHER ? i : OTHER, "bar"), left, y,
                     results_scale_place(&b->x, from) - left, size, results_text_string(&title));
         results_text_release(&title);
@@ -182,7 +183,7 @@ static bool bars_draw(struct bars *b)
     }
     drawn = drawn && most > 0;
     if (drawn) {
-        results_scale_init(&b->x, RESULTS_QUANTITY_DURATION, 0, most, false,
+        results_scale_init(&b->x, b->quantity, 0, most, false,
                            b->drawing->width > 500 ? 6 : 4);
         draw(b);
     }
@@ -195,6 +196,7 @@ bool figure_causes(struct drawing *drawing, const struct survey *survey)
     struct bars b = {.drawing = drawing,
                      .survey = survey,
                      .title = "mean lost work per run (slot time)",
+                     .quantity = RESULTS_QUANTITY_SLOT_TIME,
                      .about = "Mean lost work per run by cause, one bar per setting",
                      .n_parts = survey->n_causes,
                      .values = causes_of};

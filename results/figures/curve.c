@@ -91,7 +91,7 @@ static uint32_t measure(struct crash_curve *c)
     c->n_bins = c->last > c->first ? c->n_bins : 0;
     results_scale_init(&c->x, RESULTS_QUANTITY_DURATION, c->first, c->last, false,
                        c->drawing->width > 500 ? 8 : 4);
-    results_scale_init(&c->y, RESULTS_QUANTITY_DURATION, least, most, false, 6);
+    results_scale_init(&c->y, survey_metric_fact(c->metric)->quantity, least, most, false, 6);
     return n;
 }
 

@@ -69,7 +69,7 @@ static void measure(struct differences *d)
         low = fmin(low, d->estimates[i].low);
         high = fmax(high, d->estimates[i].high);
     }
-    results_scale_init(&d->x, RESULTS_QUANTITY_DURATION, low, high, false,
+    results_scale_init(&d->x, RESULTS_QUANTITY_SLOT_TIME, low, high, false,
                        d->drawing->width > 500 ? 6 : 4);
 }
 
@@ -91,9 +91,9 @@ static void draw_row(const struct differences *d, uint32_t i, double y)
                      (uint32_t)((d->drawing->width - d->left - 6) / 6.2));
     drawing_line(d->drawing, sure ? "s0 error" : "s1 error", low, middle, high, middle);
     results_text_format(&label, ": %s (95%% CI %s to %s)",
-                        results_quantity(words[0], RESULTS_QUANTITY_DURATION, e->mean),
-                        results_quantity(words[1], RESULTS_QUANTITY_DURATION, e->low),
-                        results_quantity(words[2], RESULTS_QUANTITY_DURATION, e->high));
+                        results_quantity(words[0], RESULTS_QUANTITY_SLOT_TIME, e->mean),
+                        results_quantity(words[1], RESULTS_QUANTITY_SLOT_TIME, e->low),
+                        results_quantity(words[2], RESULTS_QUANTITY_SLOT_TIME, e->high));
     drawing_marker(d->drawing, sure ? 0 : 3, sure ? "s0 mark" : "s1 hollow",
                    results_scale_place(&d->x, e->mean), middle, 8, results_text_string(&label));
     results_text_release(&label);

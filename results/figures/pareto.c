@@ -52,7 +52,8 @@ static bool scale_logarithmic(struct results_scale *scale, enum results_quantity
     bool is_time = quantity == RESULTS_QUANTITY_DURATION;
     size_t n_steps =
         is_time ? sizeof(time_steps) / sizeof(*time_steps) : sizeof(steps) / sizeof(*steps);
-    double unit = is_time ? 1e9 : 1;
+    double microhour_ns = 3.6e6;
+    double unit = is_time ? 1e9 : quantity == RESULTS_QUANTITY_SLOT_TIME ? microhour_ns : 1;
     if (low < unit || high < LOG_RATIO_MIN * low || high > LOG_RATIO_MAX * low) {
         return false;
     }
@@ -100,8 +101,8 @@ static bool measure(struct pareto *p)
                            p->drawing->width > 500 ? 7 : 4);
     }
     if (top < 3 * LOG_RATIO_MIN * bottom ||
-        !scale_logarithmic(&p->y, RESULTS_QUANTITY_DURATION, bottom / 1.2, top)) {
-        results_scale_init(&p->y, RESULTS_QUANTITY_DURATION, 0, top, false, 6);
+        !scale_logarithmic(&p->y, RESULTS_QUANTITY_SLOT_TIME, bottom / 1.2, top)) {
+        results_scale_init(&p->y, RESULTS_QUANTITY_SLOT_TIME, 0, top, false, 6);
     }
     return isfinite(low);
 }

@@ -70,8 +70,7 @@ function duration(ns) {
   return `${Math.floor(minutes / 60)} h` + (minutes % 60 ? ` ${minutes % 60} min` : '');
 }
 function slots(ns) {
-  const [size, unit] = ns >= 3600e9 ? [3600e9, 'hours'] : ns >= 60e9 ? [60e9, 'minutes'] : [1e9, 'seconds'];
-  return `${Number((ns / size).toPrecision(3))} slot-${unit}`;
+  return `${Number((ns / 3600e9).toPrecision(3))} slot-hours`;
 }
 function bytes(value) {
   let unit = 0;
@@ -351,7 +350,8 @@ function numbers() {
       }
     }
   }
-  byId('fingerprints').textContent = `Fingerprints: ${today.result.fingerprint}` +
+  byId('fingerprints').textContent =
+    `Checksum of the run, which recoup run reports as its fingerprint: ${today.result.fingerprint}` +
     (changed === today ? '.' : `, and with the changes ${changed.result.fingerprint}.`);
 }
 
@@ -415,12 +415,15 @@ async function seeds(turn) {
       found[name].push(run.result.job);
     }
     for (const name in cells) cells[name].textContent = bad(name);
-    byId('seeds').textContent = `The first row covers ${seed} of ${many} seeds; the other rows ` +
-      `describe the run shown. Means over these seeds: ${say('today')}.` +
+    byId('seeds').textContent = `${seed} of ${many} runs are done. They have different random ` +
+      'seeds, but all use the failure time selected above, whereas recoup advise spreads failures ' +
+      'over the whole job. The first row counts these runs; the other rows describe the run ' +
+      `shown. Means per run: ${say('today')}.` +
       (changes().length ? ` With the changes: ${say('changed')}.` : '');
   }
   if (turn !== state.turn) return;
   byId('verdict').textContent = `${bad('today')} runs failed, hung or had wrong output` +
+    ' with the selected failure time' +
     (changes().length ? `; with the changes, ${bad('changed')}` : '') + `. ${single}`;
 }
 

@@ -6,11 +6,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "flink/hazards/catalogue.h"
 #include "results/database/statement.h"
 #include "results/recommend/parts.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/options.h"
+#include "scenarios/loader/sweep/sweep.h"
 #include "sim/assert.h"
 
 // The row of the option table when an axis is a key that Flink has; else NULL.
@@ -176,6 +178,15 @@ static bool judge_line(struct recommendation *r, struct recommend_line *line,
             return false;
         }
     }
+    // A tuning sweep stops most points early, so the best one may have no neighbour on this axis.
+    for (uint32_t i = 0; line->reference == RECOMMEND_NONE && i < r->n_points; i++) {
+        uint32_t level = r->points[i].levels[line->axis];
+
+        if (r->survey->tuning > 0 && r->points[i].source - r->survey->points == r->survey->fixed &&
+            level != RECOMMEND_NONE && level != r->points[r->best].levels[line->axis]) {
+            return is_better(r, line, i);
+        }
+    }
     return true;
 }
 
@@ -230,10 +241,42 @@ static bool is_listed(const struct recommendation *r, const char *key)
     return false;
 }
 
+static bool has_fixes(const struct recommendation *r)
+{
+    for (uint32_t a = 0; r->lines != NULL && a < r->n_axes; a++) {
+        uint32_t level = r->points[r->best].levels[a];
+
+        if (strcmp(r->axes[a].path, SCENARIO_SWEEP_FIXES_AXIS) == 0 && level != RECOMMEND_NONE) {
+            return strcmp(r->axes[a].levels[level].text, "applied") == 0;
+        }
+    }
+    return false;
+}
+
+// `set` is PATH=VALUE. Returns false when out of memory.
+static bool add_fix(struct recommendation *r, const char *set)
+{
+    size_t length = strcspn(set, "=");
+    char *path = recommend_alloc(r, length + 1, 1);
+
+    if (path == NULL) {
+        return false;
+    }
+    memcpy(path, set, length);
+    struct hazard_option option = {.key = scenario_flink_key_of_path(path)};
+    if (option.key != NULL && set[length] != '\0' && !is_listed(r, option.key)) {
+        (void)snprintf(option.value, sizeof(option.value), "%s", set + length + 1);
+        r->companions[r->n_companions++] = (struct recommend_companion){NULL, option};
+    }
+    return true;
+}
+
 int recommend_find_companions(struct recommendation *r)
 {
     struct hazard_report needed = {0};
-    int code = SQLITE_OK;
+    struct hazard_overrides fixes = {0};
+    int code =
+        has_fixes(r) ? recommend_read_origin(r->survey, "$.origin.fixes", &fixes) : SQLITE_OK;
 
     for (uint32_t i = 0; code == SQLITE_OK && i < r->n_lines; i++) {
         struct recommend_line *line = &r->lines[i];
@@ -243,9 +286,13 @@ int recommend_find_companions(struct recommendation *r)
                 survey_review_value(&r->review, r->axes[line->axis].path, &line->flagged, &needed);
         }
     }
-    r->companions =
-        recommend_alloc(r, (size_t)needed.n_findings * HAZARD_OPTIONS_MAX, sizeof(*r->companions));
+    r->companions = recommend_alloc(
+        r, (size_t)needed.n_findings * HAZARD_OPTIONS_MAX + fixes.n_sets, sizeof(*r->companions));
     code = r->companions == NULL ? SQLITE_NOMEM : code;
+    for (uint32_t i = 0; code == SQLITE_OK && i < fixes.n_sets; i++) {
+        code = add_fix(r, fixes.sets[i]) ? SQLITE_OK : SQLITE_NOMEM;
+    }
+    hazard_overrides_release(&fixes);
     for (uint32_t i = 0; code == SQLITE_OK && i < needed.n_findings; i++) {
         const struct hazard_finding *finding = &needed.findings[i];
 

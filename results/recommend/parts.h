@@ -32,7 +32,12 @@ bool recommend_find_lines(struct recommendation *r);
 // Writes a stored value of a Flink option in Flink's syntax. A sampled value is rounded.
 void recommend_flink_value(const char *key, const char *text, bool is_sampled,
                            char value[RECOMMEND_TEXT]);
-// Adds the options without which those lines would cause a known issue. Returns a SQLite code.
+// Reads a member of the sweep's origin: a list of texts, or one text. Returns a SQLite code.
+struct hazard_overrides;
+int recommend_read_origin(const struct survey *survey, const char *path,
+                          struct hazard_overrides *list);
+// Adds the sweep's fixes if the best point has them, and the options without which the lines would
+// cause a known issue. Returns a SQLite code.
 int recommend_find_companions(struct recommendation *r);
 
 // The point that differs from `point` only by having `level` on `axis`; RECOMMEND_NONE.

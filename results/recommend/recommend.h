@@ -139,7 +139,7 @@ struct recommend_line { // an axis that is a key of Flink
 };
 
 struct recommend_companion { // an option that a recommended line needs
-    const struct hazard *rule;
+    const struct hazard *rule; // NULL: it is one of the sweep's fixes
     struct hazard_option option;
 };
 

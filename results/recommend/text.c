@@ -15,6 +15,7 @@
 #include "results/run/report_parts.h"
 #include "results/statistics/warnings.h"
 #include "scenarios/loader/loader.h"
+#include "scenarios/loader/sweep/sweep.h"
 #include "util/label.h"
 #include "util/units.h"
 
@@ -53,6 +54,19 @@ static void heading(struct teller *t, const char *title)
     results_page_line(&t->page);
 }
 
+// Lost work is stored in ns, like a duration, but is shown in slot-hours.
+static const char *metric_unit(const struct scenario_metric *metric)
+{
+    return strncmp(metric->name, "lost-work", 9) == 0 && strcmp(metric->unit, "ns") == 0
+               ? "slot-ns"
+               : metric->unit;
+}
+
+static const char *goal_unit(const struct teller *t)
+{
+    return t->q->goal.priced ? t->q->goal.unit : metric_unit(t->q->goal.terms[0].metric);
+}
+
 // A number in its unit, with its sign where `sign`. "?" where it is not known.
 static const char *amount(char buffer[RESULTS_UNITS_SIZE + 2], const char *unit, double value,
                           bool sign)
@@ -68,6 +82,8 @@ static const char *amount(char buffer[RESULTS_UNITS_SIZE + 2], const char *unit,
     whole = size >= 9.2e18 ? INT64_MAX : (uint64_t)(size + 0.5);
     if (strcmp(unit, "ns") == 0) {
         (void)results_duration(text, (int64_t)whole);
+    } else if (strcmp(unit, "slot-ns") == 0) {
+        (void)results_quantity(text, RESULTS_QUANTITY_SLOT_TIME, size);
     } else if (strcmp(unit, "bytes") == 0) {
         (void)results_size(text, whole);
     } else if (strcmp(unit, "nano-usd") == 0) {
@@ -122,7 +138,7 @@ static void tell_asked(struct teller *t)
         const struct recommend_bound *bound = &t->q->bounds[b];
 
         say(t, b == 0 ? "At most" : "", RESULTS_PLAIN, "%s %s", bound->text,
-            amount(limit, bound->metric->unit, (double)bound->limit, false));
+            amount(limit, metric_unit(bound->metric), (double)bound->limit, false));
     }
     say(t, "Minimize", RESULTS_PLAIN, "%s", t->q->goal.text);
     if (t->r->survey->tuning > 0) {
@@ -145,24 +161,25 @@ static void tell_point(struct teller *t, uint32_t index)
     t->page.text->failed = t->page.text->failed || summary.failed;
     results_text_release(&summary);
     say(t, "", RESULTS_PLAIN, "%s: %s (%s), %" PRIu32 " %s", t->q->goal.text,
-        amount(value, t->q->goal.unit, point->goal.value, false),
-        interval(&span, t->q->goal.unit, &point->goal.interval, false), point->n_runs,
+        amount(value, goal_unit(t), point->goal.value, false),
+        interval(&span, goal_unit(t), &point->goal.interval, false), point->n_runs,
         point->n_runs == 1 ? "run" : "runs");
     for (uint32_t b = 0; b < t->q->n_bounds; b++) {
         const struct recommend_bound *bound = &t->q->bounds[b];
+        const char *unit = metric_unit(bound->metric);
 
         say(t, "", point->bounds[b].meets ? RESULTS_PLAIN : RESULTS_RED, "%s: %s (%s); %s %s",
-            bound->text, amount(value, bound->metric->unit, point->bounds[b].value, false),
-            interval(&span, bound->metric->unit, &point->bounds[b].interval, false),
+            bound->text, amount(value, unit, point->bounds[b].value, false),
+            interval(&span, unit, &point->bounds[b].interval, false),
             point->bounds[b].meets ? "at most" : "more than",
-            amount(limit, bound->metric->unit, (double)bound->limit, false));
+            amount(limit, unit, (double)bound->limit, false));
     }
     say(t, "", RESULTS_PLAIN, "The JobManager failed in %" PRIu32 " of %" PRIu32 " runs.",
         point->n_failed_over, point->n_runs);
     if (point->n_failed_over > 0 && point->n_failed_over < point->n_runs) {
         say(t, "", RESULTS_PLAIN, "Mean of those runs: %s (%s)",
-            amount(value, t->q->goal.unit, point->goal_hit.value, false),
-            interval(&span, t->q->goal.unit, &point->goal_hit.interval, false));
+            amount(value, goal_unit(t), point->goal_hit.value, false),
+            interval(&span, goal_unit(t), &point->goal_hit.interval, false));
     }
     if (point->command[0] != '\0') {
         results_page_left(&t->page, "Reproduce", INDENT);
@@ -180,11 +197,17 @@ static void tell_difference(struct teller *t, const struct recommend_difference 
     char mean[RESULTS_UNITS_SIZE + 2];
     struct span by_t;
     struct span by_bootstrap;
-    const char *unit = t->q->goal.unit;
+    const char *unit = goal_unit(t);
+    char verdict[64] = "";
 
+    if (!d->clear && (d->t.low > 0.0 || d->t.high < 0.0)) {
+        (void)snprintf(verdict, sizeof(verdict), ": measurable, but under the %.0f%% threshold",
+                       100 * RESULTS_CLEAR_SHARE);
+    } else if (!d->clear && !isnan(d->t.low)) {
+        (void)snprintf(verdict, sizeof(verdict), ": not a clear difference");
+    }
     say(t, "", RESULTS_PLAIN, "%s (%s)%s", amount(mean, unit, d->mean, true),
-        interval(&by_t, unit, &d->t, true),
-        d->clear || isnan(d->t.low) ? "" : ": not a clear difference");
+        interval(&by_t, unit, &d->t, true), verdict);
     if (d->n > 0 && !isnan(d->bootstrap.low)) {
         say(t, "", RESULTS_PLAIN, "Bootstrap: %s. Wilcoxon test: p = %.2g.",
             interval(&by_bootstrap, unit, &d->bootstrap, true), d->wilcoxon);
@@ -285,9 +308,8 @@ static void tell_nearest(struct teller *t)
     say(t, "", RESULTS_YELLOW, "%s", t->r->points[t->r->nearest].label);
     tell_point(t, t->r->nearest);
     say(t, "Confidence", RESULTS_PLAIN,
-        "Some point meets the requirements in %s of %u bootstrap resamples.",
-        results_percent(met, RECOMMEND_RESAMPLES - t->r->none_met, RECOMMEND_RESAMPLES),
-        RECOMMEND_RESAMPLES);
+        "No setting meets the requirements in %s of %u bootstrap resamples of the runs.",
+        results_percent(met, t->r->none_met, RECOMMEND_RESAMPLES), RECOMMEND_RESAMPLES);
     tell_binding(t);
 }
 
@@ -311,8 +333,8 @@ static void tell_neighbours(struct teller *t)
         struct span span;
 
         say(t, "", RESULTS_PLAIN, "%s=%.*s: %s (%s)%s", r->axes[n->axis].name, (int)size,
-            label != NULL ? label : text, amount(mean, t->q->goal.unit, n->goal.mean, true),
-            interval(&span, t->q->goal.unit, &n->goal.t, true),
+            label != NULL ? label : text, amount(mean, goal_unit(t), n->goal.mean, true),
+            interval(&span, goal_unit(t), &n->goal.t, true),
             point->n_unfinished > 0          ? "; not every run finishes"
             : !point->meets                  ? "; exceeds a bound"
             : point->source->flagged != NULL ? "; has a known issue"
@@ -484,8 +506,8 @@ static void tell_warnings(struct teller *t)
 
         if (answer->n_runs < needed) {
             say(t, "Warning", RESULTS_YELLOW,
-                "At least %" PRIu64 " runs are needed for a confidence interval of %s. Increase "
-                "`replications`.",
+                "At least %" PRIu64 " runs are needed for a confidence interval of %s. Add runs "
+                "(--runs, or `replications` in a sweep file).",
                 needed, bound->text);
         }
     }
@@ -532,6 +554,18 @@ static void tell_line(struct teller *t, const struct recommend_line *line)
     char reference[SCENARIO_UNITS_TEXT];
     const char *key = scenario_flink_key_of_path(axis->path);
 
+    for (uint32_t i = 0; i < t->r->n_companions; i++) {
+        const struct hazard_option *option = &t->r->companions[i].option;
+
+        if (strcmp(option->key, key) == 0) {
+            if (strcmp(option->value, line->value) != 0) {
+                say(t, "", RESULTS_YELLOW,
+                    "The selected point has %s = %s, but a known issue needs %s.", key, line->value,
+                    option->value);
+            }
+            return;
+        }
+    }
     if (line->flagged != NULL) {
         say(t, "", RESULTS_YELLOW, "Omitted: %s = %s, because of %s", key, line->value,
             line->flagged->name);
@@ -555,7 +589,8 @@ static void tell_needs(struct teller *t)
 
     for (uint32_t i = 0; i < r->n_axes; i++) {
         const struct recommend_axis *axis = &r->axes[i];
-        bool told = strcmp(axis->path, "profile") == 0 || best->levels[i] == RECOMMEND_NONE;
+        bool told = strcmp(axis->path, "profile") == 0 || best->levels[i] == RECOMMEND_NONE ||
+                    strcmp(axis->path, SCENARIO_SWEEP_FIXES_AXIS) == 0;
 
         for (uint32_t k = 0; k < r->n_lines && !told; k++) {
             told = r->lines[k].axis == i;
@@ -583,6 +618,11 @@ static void recommend_lines_text(const struct recommendation *r, struct results_
     for (uint32_t i = 0; i < r->n_companions; i++) {
         const struct recommend_companion *companion = &r->companions[i];
 
+        if (companion->rule == NULL) {
+            results_text_format(text, "%s: %s # fixes a known issue\n", companion->option.key,
+                                companion->option.value);
+            continue;
+        }
         results_text_format(text, "%s: %s # prevents %s; not tested by this sweep\n",
                             companion->option.key, companion->option.value, companion->rule->name);
     }
@@ -591,7 +631,7 @@ static void recommend_lines_text(const struct recommendation *r, struct results_
 static void tell_lines(struct teller *t)
 {
     const struct recommendation *r = t->r;
-    uint32_t n = 0;
+    uint32_t n = r->n_companions;
 
     if (r->best == RECOMMEND_NONE) {
         return;
@@ -659,6 +699,7 @@ void recommend_text(const struct recommendation *r, const struct results_style *
     tell_neighbours(&t);
     tell_effects(&t);
     heading(&t, "Assumptions");
+    say(&t, "", RESULTS_DIM, "The result applies to this sweep, objective and job:");
     tell_asked(&t);
     tell_conditions(&t);
     tell_findings(&t);

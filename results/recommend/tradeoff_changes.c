@@ -72,7 +72,11 @@ static bool add_option(const struct hazard_context *context, struct hazard_repor
     bool extends = last != NULL && last->hazard == rule &&
                    last->fix.n_options + PLACES_MAX <= HAZARD_OPTIONS_MAX;
     struct hazard_fix *fix = extends ? &last->fix : &added.fix;
-    hazard_fix_set(context, fix, option->processes, option->key, option->value);
+    if (context->scenario != NULL) {
+        hazard_fix_set(context, fix, option->processes, option->key, option->value);
+    } else { // the user's values are unknown, so no option can be omitted as already set
+        fix->options[fix->n_options++] = *option;
+    }
     (void)snprintf(fix->cost, sizeof(fix->cost), "%s", cost);
     return extends || fix->n_options == 0 || hazard_report_add(plan, &added);
 }
@@ -136,8 +140,8 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_co
 
 // --- the origin of the sweep ---------------------------------------------------------------------
 
-// Reads a member of the sweep's origin: a list of texts, or one text.
-static int read_origin(const struct survey *survey, const char *path, struct hazard_overrides *list)
+int recommend_read_origin(const struct survey *survey, const char *path,
+                          struct hazard_overrides *list)
 {
     struct results_statement s;
     results_statement_init(&s, survey->database.connection,
@@ -167,9 +171,9 @@ static int load_original(const struct survey *survey, struct scenario *scenario)
     struct results_text imported = {0};
     struct results_text errors = {0};
     char key[SCENARIO_SWEEP_KEY_SIZE] = "";
-    int code = read_origin(survey, "$.origin.scenario", &names);
-    code = code == SQLITE_OK ? read_origin(survey, "$.origin.key", &names) : code;
-    code = code == SQLITE_OK ? read_origin(survey, "$.origin.set", &sets) : code;
+    int code = recommend_read_origin(survey, "$.origin.scenario", &names);
+    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.key", &names) : code;
+    code = code == SQLITE_OK ? recommend_read_origin(survey, "$.origin.set", &sets) : code;
     if (code == SQLITE_OK && names.n_sets == 2 && is_regular_file(names.sets[0])) {
         results_import_scenario(names.sets[0], &imported, &errors);
         const struct scenario_overrides overrides = {
@@ -210,14 +214,14 @@ static bool adopt_fix(const struct hazard_context *context, struct hazard_report
     }
     option.processes = planned != NULL ? planned->processes : processes_of(option.key);
     remove_option(plan, option.key);
-    return add_option(context, plan, hazard_find("TUNING"), &option, "It is a fix of the sweep.");
+    return add_option(context, plan, hazard_find("TUNING"), &option, "It fixes a known issue.");
 }
 
 static int plan_fixes(const struct survey *survey, struct tradeoff_changes *changes)
 {
     struct hazard_overrides fixes = {0};
     const struct hazard *skipped = hazard_find("RECOVERY-OFF");
-    int code = read_origin(survey, "$.origin.fixes", &fixes);
+    int code = recommend_read_origin(survey, "$.origin.fixes", &fixes);
     bool ok = true;
     for (uint32_t i = 0; i < fixes.n_sets; i++) {
         skipped = strstr(fixes.sets[i], KEY_RECOVERY "=true") != NULL ? NULL : skipped;

@@ -125,7 +125,7 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff,
         describe_point(survey, current, context, text);
         results_text_char(text, '.');
         if (fixes_matter(survey)) {
-            results_text_add(text, " The other settings include the fixes below.");
+            results_text_add(text, " The other columns include the fixes below.");
         }
     }
     if (balanced->outcomes.bad == 0) {
@@ -239,7 +239,11 @@ static bool is_fixes_axis(const struct survey_axis *axis)
 
 static bool is_ineffective(const struct tradeoff *t, uint32_t a)
 {
-    return t->has_no_effect[a] && !is_fixes_axis(&t->survey->axes[a]);
+    const struct survey *survey = t->survey;
+    // A fix may change the option against a failure that is too rare to show in these runs.
+    bool is_changed = survey->current != SURVEY_NONE && survey->points[survey->current].values[a] !=
+                                                            survey->points[t->balanced].values[a];
+    return t->has_no_effect[a] && !is_changed && !is_fixes_axis(&survey->axes[a]);
 }
 
 static bool is_held(const struct tradeoff *t, uint32_t a)

@@ -213,7 +213,7 @@ static void row(const struct overview *overview, uint32_t index, const bool *sho
         number_cell(text, point->n_failover, results_count(words, point->n_failover));
         estimate_cell(
             text, point->is_stopped ? &(struct survey_estimate){0} : &point->hit[SURVEY_LOST_WORK],
-            RESULTS_QUANTITY_DURATION, false);
+            RESULTS_QUANTITY_SLOT_TIME, false);
     }
     trouble_cell(point, text);
     command_cell(overview, index, text);

@@ -13,7 +13,7 @@
 
 static const char *unit_of(enum results_quantity quantity)
 {
-    static const char *const units[] = {"ns", "bytes", "count", "nano-usd", "plain"};
+    static const char *const units[] = {"ns", "bytes", "count", "nano-usd", "plain", "slot-ns"};
 
     return units[quantity];
 }
@@ -99,7 +99,7 @@ void overview_plot_pareto(const struct survey *survey, enum survey_metric io,
     results_json_init(&json, &data);
     begin(&json, "pareto", false);
     put_scale(&json, "x", fact->axis, fact->quantity, true);
-    put_scale(&json, "y", survey_metric_fact(SURVEY_LOST_WORK)->axis, RESULTS_QUANTITY_DURATION,
+    put_scale(&json, "y", survey_metric_fact(SURVEY_LOST_WORK)->axis, RESULTS_QUANTITY_SLOT_TIME,
               false);
     results_json_key(&json, "series");
     results_json_array(&json);
@@ -211,7 +211,8 @@ void overview_plot_curve(const struct survey *survey, enum survey_metric metric,
     results_json_init(&json, &data);
     begin(&json, "curve", false);
     put_scale(&json, "x", "time of the JobManager failure", RESULTS_QUANTITY_DURATION, false);
-    put_scale(&json, "y", survey_metric_fact(metric)->axis, RESULTS_QUANTITY_DURATION, false);
+    put_scale(&json, "y", survey_metric_fact(metric)->axis, survey_metric_fact(metric)->quantity,
+              false);
     results_json_key(&json, "series");
     results_json_array(&json);
     if (every > 1) {

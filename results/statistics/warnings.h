@@ -13,10 +13,10 @@
 // X(NAME, "name", "what it means and what to do")
 #define RESULTS_WARNINGS(X)                                                                        \
     X(FEW_RUNS, "few-runs",                                                                        \
-      "The confidence interval is based on fewer than 10 runs. Increase `replications`.")          \
+      "The confidence interval is based on fewer than 10 runs. Increase --runs.")                  \
     X(SKEWED, "skewed",                                                                            \
       "The results are skewed, so the confidence interval may be too narrow. Increase "            \
-      "`replications`, or use the quantiles.")                                                     \
+      "--runs (`replications` in a sweep file), or use the quantiles.")                            \
     X(HEAVY_TAIL, "heavy-tail",                                                                    \
       "Outliers dominate the mean, so its confidence interval is unreliable even with more "       \
       "runs. Use the quantiles.")                                                                  \
@@ -25,9 +25,9 @@
       "limit.")                                                                                    \
     X(NO_FAILURE, "no-failure", "No JobManager failed, so these runs say nothing about recovery.") \
     X(FEW_FOR_P95, "few-for-p95",                                                                  \
-      "A confidence interval for p95 needs at least 72 runs. Increase `replications`.")            \
+      "A confidence interval for p95 needs at least 72 runs. Increase --runs.")                    \
     X(FEW_FOR_P99, "few-for-p99",                                                                  \
-      "A confidence interval for p99 needs at least 368 runs. Increase `replications`.")
+      "A confidence interval for p99 needs at least 368 runs. Increase --runs.")
 
 enum results_warning_id {
 #define X(id, name, text) RESULTS_WARNING_ID_##id,

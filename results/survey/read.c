@@ -17,7 +17,7 @@ const struct survey_metric_fact *survey_metric_fact(enum survey_metric metric)
 {
     static const struct survey_metric_fact facts[SURVEY_METRICS] = {
         {"lost-work", "lost work", "lost work per run (slot time)", "job_lost_work_ns",
-         RESULTS_QUANTITY_DURATION},
+         RESULTS_QUANTITY_SLOT_TIME},
         {"effective-delay", "effective delay", "effective delay", "effective_delay_ns",
          RESULTS_QUANTITY_DURATION},
         {"makespan", "makespan", "job duration", "job_makespan_ns", RESULTS_QUANTITY_DURATION},

@@ -169,8 +169,8 @@ void survey_describe_flags(const struct survey *survey, const struct survey_poin
     }
     if (chosen->unchecked) {
         results_text_add(lines,
-                         "The options were not checked for known issues, because the database does "
-                         "not contain the whole scenario. Check them with recoup lint.\n");
+                         "After you apply the changes, run `recoup lint` on the job to check the "
+                         "new values.\n");
     }
     for (uint32_t h = 0, count = hazard_count(); h < count; h++) {
         const struct hazard *rule = hazard_at(h);

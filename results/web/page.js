@@ -120,6 +120,7 @@
   function words(unit, value) {
     if (value === null || value === undefined) { return "\u2013"; }
     if (unit === "ns") { return duration(value); }
+    if (unit === "slot-ns") { return Number((value / 3600e9).toPrecision(3)) + " slot-h"; }
     if (unit === "bytes") { return bytes(value); }
     if (unit === "nano-usd") { return digits(value / 1e9) + " USD"; }
     return digits(value);

@@ -129,6 +129,26 @@ class Tuning(unittest.TestCase):
         self.assertIn('The current values are balanced', again)
         self.assertIn('job-2.db', again)
 
+    def test_every_answer_includes_the_fixes(self):
+        user = self.user
+        user.write('flink.yaml', CLUSTER)
+        # The database stores only a digest of listed values.
+        user.write('job.yaml', JOB.replace('duration: 1 min', 'duration: {values: [[8, 1 min]]}'))
+        screen, result = self.sweep(*FEW)
+        fixes = {key: value for key, value in options(result).items() if key != PAUSE}
+        self.assertEqual(fixes['env.java.opts.jobmanager'], '-Xrs')
+        self.assertIn('run `recoup lint` on the job', prose(screen))
+        for goal in ('bytes', 'lost-work'):
+            question = ('recommend', 'new.db', '--minimize', goal)
+            self.assertLessEqual(fixes.items(), user.json(*question)['configuration'].items())
+            text = user.run(*question).stdout
+            for key, value in fixes.items():
+                self.assertIn(f'\n{key}: {value} #', text)
+            self.assertNotIn('not a Flink option', prose(text))
+        self.assertRegex(text, r'lost-work: [\d.]+ slot-h')
+        user.paste(screen, 'flink.yaml')
+        self.assertEqual(options(user.json('recommend', 'new.db')), options(result))
+
     def test_shards_workers_and_the_printed_file_give_one_content(self):
         user = self.user
         user.write('flink.yaml', CLUSTER)

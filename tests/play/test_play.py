@@ -129,7 +129,7 @@ class Play(unittest.TestCase):
 
     def test_it_asks_nobody_and_names_everything(self):
         self.page('defaults')
-        self.browser.wait('/covers ([3-9]|..) of/.test(document.getElementById("seeds").innerText)')
+        self.browser.wait('/^([3-9]|..) of/.test(document.getElementById("seeds").innerText)')
         self.assertEqual(self.browser.requests(), [])
         self.assertEqual(self.browser.errors(), [])
         unnamed = self.browser.run('''return [...document.querySelectorAll("input, select")]

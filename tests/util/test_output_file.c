@@ -56,6 +56,8 @@ static void only_an_earlier_output_of_the_same_kind_is_replaced(void **state)
          "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta name=\"generator\" content=\"recoup "
          "0.1.0\">",
          "an HTML page from recoup"},
+        {RESULTS_OUTPUT_PLAY, "<!doctype html>\n<meta name=\"generator\" content=\"recoup play\">",
+         "an interactive simulation from recoup"},
         {RESULTS_OUTPUT_MARKDOWN, "### s\n\ntext\n\n| # | point | runs |\n", "a Markdown table"},
         {RESULTS_OUTPUT_SVG, "<svg xmlns=\"\">\n<style>\nsvg.figure { font: 12px }", "a figure"},
         {RESULTS_OUTPUT_CSV, "point_number,sweep,point\n", "a CSV file from recoup"},

@@ -656,7 +656,7 @@ static void findings_are_told(void **state)
     answer(&r, path, &question, RECOMMEND_FOUND);
     assert_u64(r.n_findings, 2);
     assert_told(&r, "A violation in 3 of 4 runs");
-    assert_told(&r, "not checked for known issues");
+    assert_told(&r, "run `recoup lint`");
     assert_told(&r, "invariant L1 is violated");
     recommendation_release(&r);
 }
