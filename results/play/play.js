@@ -351,7 +351,7 @@ function numbers() {
     }
   }
   byId('fingerprints').textContent =
-    `Checksum of the run, which recoup run reports as its fingerprint: ${today.result.fingerprint}` +
+    `Checksum of the run (its fingerprint in recoup run): ${today.result.fingerprint}` +
     (changed === today ? '.' : `, and with the changes ${changed.result.fingerprint}.`);
 }
 
@@ -416,7 +416,7 @@ async function seeds(turn) {
     }
     for (const name in cells) cells[name].textContent = bad(name);
     byId('seeds').textContent = `${seed} of ${many} runs are done. They have different random ` +
-      'seeds, but all use the failure time selected above, whereas recoup advise spreads failures ' +
+      'seeds, but all use the failure time selected above. recoup advise spreads failures ' +
       'over the whole job. The first row counts these runs; the other rows describe the run ' +
       `shown. Means per run: ${say('today')}.` +
       (changes().length ? ` With the changes: ${say('changed')}.` : '');

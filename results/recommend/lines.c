@@ -253,19 +253,38 @@ static bool has_fixes(const struct recommendation *r)
     return false;
 }
 
-// `set` is PATH=VALUE. Returns false when out of memory.
-static bool add_fix(struct recommendation *r, const char *set)
+bool recommend_parse_fix(struct sim_arena *arena, const char *set, struct hazard_option *option)
 {
+    static const char prefix[] = "config.";
     size_t length = strcspn(set, "=");
-    char *path = recommend_alloc(r, length + 1, 1);
+    char *path = SIM_ARENA_NEW(arena, char, length + 1);
 
+    *option = (struct hazard_option){0};
     if (path == NULL) {
         return false;
     }
     memcpy(path, set, length);
-    struct hazard_option option = {.key = scenario_flink_key_of_path(path)};
-    if (option.key != NULL && set[length] != '\0' && !is_listed(r, option.key)) {
-        (void)snprintf(option.value, sizeof(option.value), "%s", set + length + 1);
+    path[length] = '\0';
+    if (set[length] == '=') {
+        option->key = scenario_flink_key_of_path(path);
+        // JVM options are not in the option table.
+        if (option->key == NULL && strncmp(path, prefix, strlen(prefix)) == 0) {
+            option->key = path + strlen(prefix);
+        }
+        (void)snprintf(option->value, sizeof(option->value), "%s", set + length + 1);
+    }
+    return true;
+}
+
+// Returns false when out of memory.
+static bool add_fix(struct recommendation *r, const char *set)
+{
+    struct hazard_option option;
+
+    if (!recommend_parse_fix(&r->arena, set, &option)) {
+        return false;
+    }
+    if (option.key != NULL && !is_listed(r, option.key)) {
         r->companions[r->n_companions++] = (struct recommend_companion){NULL, option};
     }
     return true;

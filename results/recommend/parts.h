@@ -33,9 +33,11 @@ bool recommend_find_lines(struct recommendation *r);
 void recommend_flink_value(const char *key, const char *text, bool is_sampled,
                            char value[RECOMMEND_TEXT]);
 // Reads a member of the sweep's origin: a list of texts, or one text. Returns a SQLite code.
-struct hazard_overrides;
 int recommend_read_origin(const struct survey *survey, const char *path,
                           struct hazard_overrides *list);
+// Reads one of the origin's fixes, PATH=VALUE. The key may be stored in `arena`, and is NULL if the
+// path is not a Flink option. Returns false when out of memory.
+bool recommend_parse_fix(struct sim_arena *arena, const char *set, struct hazard_option *option);
 // Adds the sweep's fixes if the best point has them, and the options without which the lines would
 // cause a known issue. Returns a SQLite code.
 int recommend_find_companions(struct recommendation *r);

@@ -65,6 +65,7 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_co
 struct tradeoff_changes {        // must not be moved
     struct scenario original;    // from the user's files, if these have not changed since the sweep
     struct survey_review stored; // otherwise from the database
+    struct sim_arena arena;      // owns keys of the plan
     struct hazard_context context;
     struct hazard_report plan; // the sweep's fixes, then the tuned options
 };

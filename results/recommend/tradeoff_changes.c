@@ -72,11 +72,7 @@ static bool add_option(const struct hazard_context *context, struct hazard_repor
     bool extends = last != NULL && last->hazard == rule &&
                    last->fix.n_options + PLACES_MAX <= HAZARD_OPTIONS_MAX;
     struct hazard_fix *fix = extends ? &last->fix : &added.fix;
-    if (context->scenario != NULL) {
-        hazard_fix_set(context, fix, option->processes, option->key, option->value);
-    } else { // the user's values are unknown, so no option can be omitted as already set
-        fix->options[fix->n_options++] = *option;
-    }
+    hazard_fix_set(context, fix, option->processes, option->key, option->value);
     (void)snprintf(fix->cost, sizeof(fix->cost), "%s", cost);
     return extends || fix->n_options == 0 || hazard_report_add(plan, &added);
 }
@@ -195,18 +191,18 @@ static int load_original(const struct survey *survey, struct scenario *scenario)
 }
 
 // The simulated values take precedence over those that the catalogue computes now.
-static bool adopt_fix(const struct hazard_context *context, struct hazard_report *plan,
-                      const char *set)
+static bool adopt_fix(struct tradeoff_changes *changes, const char *set)
 {
-    char path[HAZARD_VALUE_SIZE];
-    size_t length = strcspn(set, "=");
-    (void)snprintf(path, sizeof(path), "%.*s", (int)length, set);
-    struct hazard_option option = {.key = scenario_flink_key_of_path(path)};
-    if (option.key == NULL || set[length] == '\0') {
+    const struct hazard_context *context = &changes->context;
+    struct hazard_report *plan = &changes->plan;
+    struct hazard_option option;
+    if (!recommend_parse_fix(&changes->arena, set, &option)) {
+        return false;
+    }
+    if (option.key == NULL) {
         return true;
     }
     const struct hazard_option *planned = find_option(plan, option.key);
-    (void)snprintf(option.value, sizeof(option.value), "%s", set + length + 1);
     int64_t number = scenario_flink_value_parse(option.key, option.value).number;
     if (planned != NULL &&
         scenario_flink_value_parse(option.key, planned->value).number == number) {
@@ -230,7 +226,7 @@ static int plan_fixes(const struct survey *survey, struct tradeoff_changes *chan
         ok = hazard_plan(&changes->context, skipped, &changes->plan);
     }
     for (uint32_t i = 0; ok && i < fixes.n_sets; i++) {
-        ok = adopt_fix(&changes->context, &changes->plan, fixes.sets[i]);
+        ok = adopt_fix(changes, fixes.sets[i]);
     }
     hazard_overrides_release(&fixes);
     return ok ? code : SQLITE_NOMEM;
@@ -252,6 +248,7 @@ int tradeoff_changes_init(struct tradeoff_changes *changes, const struct tradeof
 {
     const struct survey *survey = tradeoff->survey;
     *changes = (struct tradeoff_changes){.context = hazard_context_of_config(NULL)};
+    sim_arena_init(&changes->arena, 0);
     int code = load_original(survey, &changes->original);
     bool has_files = changes->original.canonical != NULL;
     if (has_files) {
@@ -278,4 +275,5 @@ void tradeoff_changes_release(struct tradeoff_changes *changes)
     hazard_report_release(&changes->plan);
     survey_review_release(&changes->stored);
     scenario_release(&changes->original);
+    sim_arena_release(&changes->arena);
 }

@@ -13,7 +13,8 @@
 // X(NAME, "name", "what it means and what to do")
 #define RESULTS_WARNINGS(X)                                                                        \
     X(FEW_RUNS, "few-runs",                                                                        \
-      "The confidence interval is based on fewer than 10 runs. Increase --runs.")                  \
+      "The confidence interval is based on fewer than 10 runs. Increase --runs "                   \
+      "(`replications` in a sweep file).")                                                         \
     X(SKEWED, "skewed",                                                                            \
       "The results are skewed, so the confidence interval may be too narrow. Increase "            \
       "--runs (`replications` in a sweep file), or use the quantiles.")                            \
@@ -25,9 +26,11 @@
       "limit.")                                                                                    \
     X(NO_FAILURE, "no-failure", "No JobManager failed, so these runs say nothing about recovery.") \
     X(FEW_FOR_P95, "few-for-p95",                                                                  \
-      "A confidence interval for p95 needs at least 72 runs. Increase --runs.")                    \
+      "A confidence interval for p95 needs at least 72 runs. Increase --runs "                     \
+      "(`replications` in a sweep file).")                                                         \
     X(FEW_FOR_P99, "few-for-p99",                                                                  \
-      "A confidence interval for p99 needs at least 368 runs. Increase --runs.")
+      "A confidence interval for p99 needs at least 368 runs. Increase --runs "                    \
+      "(`replications` in a sweep file).")
 
 enum results_warning_id {
 #define X(id, name, text) RESULTS_WARNING_ID_##id,
