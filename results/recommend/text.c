@@ -619,8 +619,11 @@ static void recommend_lines_text(const struct recommendation *r, struct results_
         const struct recommend_companion *companion = &r->companions[i];
 
         if (companion->rule == NULL) {
-            results_text_format(text, "%s: %s # fixes a known issue\n", companion->option.key,
-                                companion->option.value);
+            results_text_format(text, "%s: %s # %s\n", companion->option.key,
+                                companion->option.value,
+                                scenario_flink_has_xrs(companion->option.value)
+                                    ? "a fix; keep your other JVM options"
+                                    : "fixes a known issue");
             continue;
         }
         results_text_format(text, "%s: %s # prevents %s; not tested by this sweep\n",

@@ -208,6 +208,11 @@ static bool adopt_fix(struct tradeoff_changes *changes, const char *set)
         scenario_flink_value_parse(option.key, planned->value).number == number) {
         return true;
     }
+    if (scenario_flink_has_xrs(option.value)) { // the database lacks the user's other JVM options
+        option.processes = HAZARD_JOBMANAGER;
+        return add_option(context, plan, hazard_find("STOP"), &option,
+                          "Keep any JVM options that you already set.");
+    }
     option.processes = planned != NULL ? planned->processes : processes_of(option.key);
     remove_option(plan, option.key);
     return add_option(context, plan, hazard_find("TUNING"), &option, "It fixes a known issue.");

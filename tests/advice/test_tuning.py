@@ -149,6 +149,14 @@ class Tuning(unittest.TestCase):
         user.paste(screen, 'flink.yaml')
         self.assertEqual(options(user.json('recommend', 'new.db')), options(result))
 
+    def test_an_option_that_a_fix_changes_is_not_called_ineffective(self):
+        self.user.write('flink.yaml', CLUSTER)
+        short = JOB.replace('splits: 400', 'splits: 8').replace('2 min', '20 s')
+        self.user.write('job.yaml', short)
+        screen, result = self.sweep('--vary', 'flush-interval=100ms,1s')
+        self.assertEqual(options(result)[FLUSH], '100 ms')
+        self.assertNotRegex(prose(screen), 'No clear effect [^.]*flush-interval')
+
     def test_shards_workers_and_the_printed_file_give_one_content(self):
         user = self.user
         user.write('flink.yaml', CLUSTER)

@@ -661,6 +661,21 @@ static void findings_are_told(void **state)
     recommendation_release(&r);
 }
 
+// Every run of the runner-up writes 0.1% more.
+static void a_small_difference_is_called_measurable(void **state)
+{
+    struct recommend_question question = ask("io-event-store-bytes", NULL);
+    struct recommendation r;
+    char path[512];
+
+    (void)state;
+    make_sweep(path, "recommend-small.db", "flink-1.20", 4);
+    change(path, "UPDATE run SET io_event_store_bytes = 1000000 + 1000 * point_id + seed");
+    answer(&r, path, &question, RECOMMEND_FOUND);
+    assert_told(&r, "measurable");
+    recommendation_release(&r);
+}
+
 // One run of one point is an answer, with warnings instead of intervals.
 static void one_run_is_an_answer(void **state)
 {
@@ -911,6 +926,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(the_largest_run_may_be_bounded),
         cmocka_unit_test(what_cannot_be_answered),
         cmocka_unit_test(findings_are_told),
+        cmocka_unit_test(a_small_difference_is_called_measurable),
         cmocka_unit_test(one_run_is_an_answer),
         cmocka_unit_test(edges_of_statistics),
         cmocka_unit_test(json_says_the_same),
