@@ -108,6 +108,7 @@ static void draw_legend(const struct heat *h)
 {
     enum results_quantity quantity = survey_metric_fact(h->metric)->quantity;
     char value[RESULTS_UNITS_SIZE];
+    double step = h->drawing->width > 500 ? 18 : 9;
     double x = 0;
 
     (void)results_quantity(value, quantity, h->low);
@@ -117,9 +118,9 @@ static void draw_legend(const struct heat *h)
         char class[16];
 
         (void)snprintf(class, sizeof(class), "h%u", s);
-        drawing_box(h->drawing, class, x + s * 18.0, 2, 18, 12, NULL);
+        drawing_box(h->drawing, class, x + s * step, 2, step, 12, NULL);
     }
-    x += SHADES * 18 + 8;
+    x += SHADES * step + 8;
     (void)results_quantity(value, quantity, h->high);
     drawing_text(h->drawing, "legend", x, 12, DRAWING_START, value);
     x += (double)strlen(value) * DRAWING_CHARACTER + 22;
