@@ -145,7 +145,7 @@ static int bless_item(struct bless_command *c, struct campaign_check_item *item)
         results_text_add(&text, "      out of memory\n");
     } else if (!item->loaded) {
         cli_complain_input(item->scenario.errors, item->scenario.n_errors, NULL);
-        results_text_add(&text, "      the file is not a valid scenario\n");
+        results_text_add(&text, "      the scenario, or a file that it reads, has an error\n");
     } else if (!item->has_baseline && item->baseline.holder.n_errors > 0) {
         // Nothing is overwritten that somebody may want to mend.
         cli_complain_input(item->baseline.holder.errors, item->baseline.holder.n_errors, NULL);

@@ -16,14 +16,7 @@ static int load(struct scenario_sweep *sweep, const char *path, const struct res
 {
     int code = cli_complain_sweep(
         sweep, scenario_sweep_import(sweep, path, text, results_import_scenario));
-    for (uint32_t i = 0; i < sweep->n_warnings; i++) {
-        struct scenario_message warning = sweep->warnings[i];
-        // The user never sees the generated sweep file, so a position in it is useless.
-        if (text != NULL && warning.file != NULL && strcmp(warning.file, path) == 0) {
-            warning = (struct scenario_message){.file = "recoup", .text = warning.text};
-        }
-        cli_complain_input(&warning, 1, "warning");
-    }
+    cli_complain_sweep_messages(sweep->warnings, sweep->n_warnings, "warning");
     return code;
 }
 

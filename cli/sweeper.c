@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/sweeper.h"
 
+#include <string.h>
+
+#include "advisor/advise/tuning.h"
 #include "cli/output.h"
 
 static void show_progress(void *context, const char *line, int64_t now_ns)
@@ -62,9 +65,22 @@ int cli_sweeper_fail(struct cli_sweeper *sweeper)
     return sweeper->outcome.refused ? CLI_USAGE : CLI_OUTSIDE;
 }
 
+void cli_complain_sweep_messages(const struct scenario_message *messages, uint32_t n_messages,
+                                 const char *severity)
+{
+    for (uint32_t i = 0; i < n_messages; i++) {
+        struct scenario_message message = messages[i];
+        // The user never sees the generated sweep file, so a position in it is useless.
+        if (message.file != NULL && strcmp(message.file, ADVICE_SWEEP_NAME) == 0) {
+            message = (struct scenario_message){.file = "recoup", .text = message.text};
+        }
+        cli_complain_input(&message, 1, severity);
+    }
+}
+
 int cli_complain_sweep(const struct scenario_sweep *sweep, int error)
 {
-    cli_complain_input(sweep->errors, sweep->n_errors, NULL);
+    cli_complain_sweep_messages(sweep->errors, sweep->n_errors, NULL);
     if (sweep->errors_cut) {
         cli_complain("there are more errors; fix these first");
     }

@@ -24,5 +24,8 @@ bool cli_sweeper_run(struct cli_sweeper *sweeper);
 int cli_sweeper_fail(struct cli_sweeper *sweeper);
 // Prints the errors of a sweep that was loaded with this status. Returns the exit code.
 int cli_complain_sweep(const struct scenario_sweep *sweep, int error);
+// Prints a sweep's errors or warnings, as cli_complain_input does.
+void cli_complain_sweep_messages(const struct scenario_message *messages, uint32_t n_messages,
+                                 const char *severity);
 
 #endif

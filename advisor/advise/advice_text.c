@@ -28,6 +28,13 @@ static bool is_blocking(const struct hazard_finding *risk)
 
 void advice_print_warnings(const struct advice *advice, struct results_page *page)
 {
+    const struct scenario_overrides *overrides = advice->job.input.overrides;
+    if (overrides != NULL && overrides->text != NULL && advice->job.scenario.cluster == NULL) {
+        results_page_wrap(page, "", 0, RESULTS_YELLOW,
+                          "Only the Flink options in the recorded job are known. For advice on "
+                          "your cluster's configuration, pass it with --config FILE.");
+        results_page_line(page);
+    }
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
         if (is_blocking(&advice->risks.findings[i])) {
             results_text_add(page->text, "Correct this first; the changes below do not fix it.\n");

@@ -45,6 +45,11 @@ static void place(const struct config *config, enum config_role role, struct haz
     option.replaces = scenario_flink_value(config, reader, option.key).setting;
     option.block = option.replaces != NULL ? &config->blocks[option.replaces->block]
                                            : config_target(config, reader);
+    if (option.block != NULL && option.block->wrapper == CONFIG_WRAPPER_SCENARIO &&
+        !option.block->writable) { // a recorded job: its options came from the cluster
+        option.replaces = NULL;
+        option.block = config_target(config, reader);
+    }
     option.processes = hazard_process_of(role);
     option.elsewhere = reads(config, role, option.block) ? 0 : option.processes;
     add_option(fix, &option);

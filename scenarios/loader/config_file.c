@@ -321,9 +321,8 @@ void scenario_config_file_apply(struct scenario_loader *loader, const struct sce
         dropped = true;
     }
     if (dropped) {
-        // An override comes from --config, whose text the user never wrote as a setting.
-        scenario_warning(loader,
-                         origin == SCENARIO_OVERRIDE ? (struct scenario_place){0} : named->place,
+        // The setting may come from --config, so its place would quote what nobody wrote.
+        scenario_warning(loader, scenario_no_place(),
                          "the given configuration replaces the scenario's Flink options, HA "
                          "service and storage");
     }
@@ -366,13 +365,16 @@ const struct config *scenario_config_combine(struct scenario_loader *loader,
         extended(loader, all->settings, all->n_settings, config != NULL ? config->count : 0,
                  sizeof(*settings));
     blocks[all->n_blocks] = own_block(config);
+    const struct scenario_file *own = loader->root->place.file;
+    bool is_imported = own != NULL && own->is_imported;
+    blocks[all->n_blocks].writable = !is_imported;
     for (const struct scenario_node *node = config != NULL ? config->first : NULL; node != NULL;
          node = node->next) {
         if (!node->from_file && node->key != NULL && node->kind == SCENARIO_NODE_SCALAR) {
             settings[all->n_settings++] = (struct config_setting){
                 .key = node->key,
                 .value = node->text,
-                .line = node->origin == SCENARIO_GIVEN ? node->key_place.line : 0,
+                .line = node->origin == SCENARIO_GIVEN && !is_imported ? node->key_place.line : 0,
                 .column = node->key_place.column,
                 .outer = node->origin == SCENARIO_GIVEN ? node->outer : 0,
                 .block = all->n_blocks};

@@ -208,6 +208,9 @@ static struct scenario_message message_make(struct scenario_loader *loader,
 {
     struct scenario_message message = {0};
     message.file = place.file != NULL ? place.file->name : loader->scenario->path;
+    if (place.file != NULL && place.file->is_imported) {
+        place = scenario_no_place();
+    }
     message.line = place.line;
     message.column = byte_column(place);
     message.text = scenario_copy_text(&loader->memory, text);

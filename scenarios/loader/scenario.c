@@ -138,7 +138,10 @@ static void load(struct scenario_loader *loader, const char *path, const char *t
                        scenario_quote(loader, path), SCENARIO_FILE_BYTES_MAX >> 20);
         return;
     } else {
-        file = scenario_file_text(loader, path, scenario_folder_of(loader, path), text, size);
+        struct scenario_file *given =
+            scenario_file_text(loader, path, scenario_folder_of(loader, path), text, size);
+        given->is_imported = overrides != NULL && overrides->text != NULL;
+        file = given;
     }
     if (file == NULL) {
         return;

@@ -235,8 +235,24 @@ expect: {lost-work: {at-most: 1 s}}
                              '--vary', 'min-pause=2h')
         self.assertRegex(prose(done.stdout), r'runs failed \([^)]*WORKER-TIMER')
         self.assertRegex(done.stdout, r'\nmin-pause( +3 min)+\n')
-        self.assertIn('recoup: warning: the given configuration replaces', done.stderr)
+        self.assertIn('nightly-etl.json: warning: the given configuration replaces', done.stderr)
         self.assertNotIn('<default sweep>', done.stderr)
+
+    def test_a_recorded_job_is_no_place_for_options(self):
+        job = shutil.copy(EXAMPLES / 'revenue.json.gz', self.user.folder)
+        screen = self.user.run('advise', job, '--no-tune').stdout
+        self.assertEqual(screen.count("Add to the cluster's config.yaml:"), 1)
+        self.assertIn('\nexecution.batch.job-recovery.enabled: true\n', screen)
+        self.assertIn('pass it with --config', prose(screen))
+        self.assertNotIn('revenue.json.gz:', screen)
+        done = self.user.run('sweep', job, '--runs', 5, '--vary', 'min-pause=1min')
+        self.assertIn("Add to the cluster's config.yaml:", done.stdout)
+        self.assertNotRegex(done.stdout + done.stderr, r'revenue.json.gz:\d')
+
+    def test_a_misspelt_axis_gets_a_suggestion(self):
+        done = self.user.run('sweep', EXAMPLES / 'my-job.yaml', '--vary', 'min-puase=1s', codes=[2])
+        self.assertEqual(done.stderr,
+                         "recoup: unknown key 'min-puase'; did you mean 'min-pause'?\n")
 
     def test_recommend_selects_a_version_of_flink(self):
         self.user.write('versions.yaml', f'version: 1\nname: versions\nreplications: 2\n'

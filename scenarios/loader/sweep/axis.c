@@ -21,7 +21,7 @@ static const struct scenario_file *read_job(struct sweep_reader *reader, const c
 {
     struct scenario_loader *loader = &reader->loader;
     struct results_text texts[2] = {{0}}; // the imported scenario, and errors
-    const struct scenario_file *file = NULL;
+    struct scenario_file *file = NULL;
     if (reader->importer != NULL) {
         reader->importer(path, &texts[0], &texts[1]);
     }
@@ -35,6 +35,7 @@ static const struct scenario_file *read_job(struct sweep_reader *reader, const c
     } else {
         file = scenario_file_text(loader, path, scenario_folder_of(loader, path), texts[0].data,
                                   texts[0].size);
+        file->is_imported = true;
     }
     loader->memory.cleanup = NULL;
     release_texts(texts);
