@@ -311,20 +311,23 @@ static int do_read(struct model_world *w, const struct model_storage_operation *
         s->scratch_size = size;
     }
     if (action->io.offset >= file->kept) {
-        return 0;
-    }
-    if (size > file->kept - action->io.offset) {
+        size = 0;
+    } else if (size > file->kept - action->io.offset) {
         size = (size_t)(file->kept - action->io.offset);
     }
-    event->io.size = model_file_read(&file->bytes, action->io.offset, s->scratch, size);
-    event->io.data = s->scratch;
-    s->replay_bytes += event->io.size;
+    // Also for an empty file: what its writer adds later was not seen.
     if (operation->incarnation == w->master.incarnation) {
         file->seen = file->reader == operation->incarnation && file->seen > action->io.offset + size
                          ? file->seen
                          : action->io.offset + size;
         file->reader = operation->incarnation;
     }
+    if (action->io.offset >= file->kept) {
+        return 0;
+    }
+    event->io.size = model_file_read(&file->bytes, action->io.offset, s->scratch, size);
+    event->io.data = s->scratch;
+    s->replay_bytes += event->io.size;
     SIM_ASSERT(event->io.size == size);
     SIM_ASSERT(size <= s->scratch_size);
     return 0;

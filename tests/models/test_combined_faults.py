@@ -145,6 +145,9 @@ class CombinedFaults(unittest.TestCase):
         report = run("worker-lost-while-reconciling", command="explain").stdout
         self.assertNotIn("WAIT-SHORT", report)
 
+    def test_partitioned_master_fills_read_claim(self):
+        self.assertEqual(self.violations("partitioned-master-fills-read-claim"), set())
+
     def test_count_limits_a_repeating_fault(self):
         result = self.result("power-loss", "--set", "faults=[{every: 5 s, count: 3, kill: master}]")
         self.assertEqual(len(result["failovers"]), 3)
