@@ -71,7 +71,7 @@ class Secrets(unittest.TestCase):
     def play(self, *arguments):
         done = subprocess.run([RECOUP, 'play', *arguments, '--no-tune', '-o', 'page.html'],
                               cwd=self.user.folder, text=True, capture_output=True, check=False)
-        self.assertTrue(done.returncode == 0 or 'for browsers' in done.stderr, done.stderr)
+        self.assertTrue(done.returncode == 0 or 'no browser simulator' in done.stderr, done.stderr)
         self.search('play', done.stdout + done.stderr)
 
     def simulate(self, *job):

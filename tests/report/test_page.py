@@ -58,7 +58,9 @@ window.addEventListener("load", function () {
   search.value = "";
   search.dispatchEvent(new Event("input"));
   seen.all = $("table.sortable tbody tr").filter(function (row) { return !row.hidden; }).length;
-  seen.explore = $("button.explore").length;
+  seen.explore = $("button.explore").filter(function (b) {
+    return b.textContent === "Explore";
+  }).length;
   $("button.explore").slice(0, 6).forEach(function (b) { b.click(); });
   seen.canvases = $(".uplot canvas").filter(function (c) { return c.width > 0; }).length;
   seen.pressed = $("button.explore[aria-pressed=true]").length;
