@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// An independent reader of the event log, written from docs/library/disk-format.md and
-// flink-recovery.md 3 and 4.3-4.4, not from recovery/: lists and one pass, no memory between reads.
+// An independent reader of the event log, written from docs/library/disk-format.md and from
+// Flink's replay rules. It shares no code with recovery/ and keeps no state between reads.
 // It tells the ledger and the oracles what the surviving bytes hold, and which finishes a master
 // with the active policies may conclude from them.
 #ifndef RECOUP_MODELS_CHECKS_REFERENCE_H

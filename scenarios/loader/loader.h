@@ -42,7 +42,7 @@ struct scenario_file {
     uint32_t n_lines;
     uint32_t order;          // messages are sorted by it
     bool is_argument;        // the text of --set or --fault
-    bool is_imported;        // generated from the recorded job `name`, whose lines are others
+    bool is_imported;        // generated from a recorded job, so users cannot see its lines
 };
 
 struct scenario_place {
