@@ -544,37 +544,43 @@ static const char *home_of_key(struct scenario_loader *loader, enum scenario_sec
     return n == 1 || n == 2 ? homes.text : NULL;
 }
 
-// Reports an unknown key that is the end of exactly one Flink option, or else resembles the last
-// part of one. False if it does neither.
-static bool suggest_flink_option(struct scenario_loader *loader, const struct scenario_node *node)
+// The Flink option that ends in `.suffix`. NULL if there is none, or more than one.
+static const char *flink_option_ending_in(const char *suffix)
 {
     const char *found = NULL;
-    size_t size = strlen(node->key);
+    size_t size = strlen(suffix);
     uint32_t n = 0;
+    for (uint32_t i = 0; i < scenario_flink_keys_count(); i++) {
+        const char *key = scenario_flink_keys_at(i)->option.key;
+        size_t length = strlen(key);
+        if (length > size && key[length - size - 1] == '.' &&
+            strcmp(key + length - size, suffix) == 0) {
+            found = key;
+            n++;
+        }
+    }
+    return n == 1 ? found : NULL;
+}
+
+// Reports an unknown key that is, or resembles, the end of exactly one Flink option. False if it
+// does not.
+static bool suggest_flink_option(struct scenario_loader *loader, const struct scenario_node *node)
+{
     struct scenario_nearest nearest;
     scenario_nearest_init(&nearest, node->key);
     for (uint32_t i = 0; i < scenario_flink_keys_count(); i++) {
         const char *key = scenario_flink_keys_at(i)->option.key;
         const char *dot = strrchr(key, '.');
-        size_t length = strlen(key);
         scenario_nearest_offer(&nearest, dot != NULL ? dot + 1 : key);
-        if (length > size && key[length - size - 1] == '.' &&
-            strcmp(key + length - size, node->key) == 0) {
-            found = key;
-            n++;
-        }
     }
-    if (n == 0 && nearest.best != NULL) {
-        scenario_error(loader, node->key_place, "unknown key '%s'%s",
-                       scenario_quote(loader, node->key), scenario_nearest_text(loader, &nearest));
-        return true;
-    }
-    if (n == 1) {
+    const char *found = flink_option_ending_in(node->key);
+    found = found == NULL && nearest.best != NULL ? flink_option_ending_in(nearest.best) : found;
+    if (found != NULL) {
         scenario_error(loader, node->key_place,
                        "unknown key '%s'; did you mean the Flink option '%s'?",
                        scenario_quote(loader, node->key), found);
     }
-    return n == 1;
+    return found != NULL;
 }
 
 static void unknown_key(struct scenario_loader *loader, enum scenario_section section,

@@ -251,8 +251,12 @@ expect: {lost-work: {at-most: 1 s}}
 
     def test_a_misspelt_axis_gets_a_suggestion(self):
         done = self.user.run('sweep', EXAMPLES / 'my-job.yaml', '--vary', 'min-puase=1s', codes=[2])
-        self.assertEqual(done.stderr,
-                         "recoup: unknown key 'min-puase'; did you mean 'min-pause'?\n")
+        self.assertEqual(done.stderr, "recoup: unknown key 'min-puase'; did you mean the Flink "
+                                      f"option '{PAUSE}'?\n")
+        self.user.run('sweep', EXAMPLES / 'my-job.yaml', '--vary', f'{PAUSE}=1s', '--print-sweep')
+        # Many options end in `timeout`, and the word alone is not a key.
+        done = self.user.run('sweep', EXAMPLES / 'my-job.yaml', '--vary', 'timeot=1s', codes=[2])
+        self.assertNotIn('did you mean', done.stderr)
 
     def test_recommend_selects_a_version_of_flink(self):
         self.user.write('versions.yaml', f'version: 1\nname: versions\nreplications: 2\n'
