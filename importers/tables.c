@@ -223,9 +223,9 @@ static void name_stage(struct import_job *job, uint32_t stage, const char *key)
     }
     named->named = scenario_name_is_legal(key);
     if (named->named) {
-        (void)snprintf(named->name, IMPORT_NAME_SIZE, "%s", key);
+        (void)snprintf(named->name, IMPORT_NAME_SIZE, "%.*s", (int)IMPORT_NAME_SIZE - 1, key);
     } else if (digits > 0 && digits < 20 && key[digits] == '\0') {
-        (void)snprintf(named->name, IMPORT_NAME_SIZE, "stage-%s", key);
+        (void)snprintf(named->name, IMPORT_NAME_SIZE, "stage-%.19s", key);
     } else {
         (void)snprintf(named->name, IMPORT_NAME_SIZE, "part");
     }
