@@ -37,7 +37,7 @@ bool campaign_curve_prepare(struct campaign_curve *curve, const char *path,
         const char *set = results_crash_set(buffer, crash_time_ns(result, i), result->death);
 
         crash->faultless_ns = result->faultless_ns;
-        if (campaign_many_load(&crash->scenario, path, overrides, &set, 1) != SCENARIO_OK) {
+        if (scenario_load_with(&crash->scenario, path, overrides, &set, 1) != SCENARIO_OK) {
             curve->invalid = &crash->scenario;
             return false;
         }

@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "results/run/record.h"
-#include "scenarios/loader/scenario.h"
+#include "scenarios/loader/failure.h"
 
 #define CAMPAIGN_MANY_RUNS_MAX UINT32_C(100000)
 #define CAMPAIGN_MANY_WORKERS_MAX 1024u
@@ -56,11 +56,6 @@ enum campaign_many_result {
     CAMPAIGN_MANY_DRAINED, // not all runs have been made
     CAMPAIGN_MANY_OUTSIDE  // a process could not be started, or out of memory: `message`
 };
-
-// scenario_load with further `sets` behind those of `overrides`.
-int campaign_many_load(struct scenario *scenario, const char *path,
-                       const struct scenario_overrides *overrides, const char *const *sets,
-                       uint32_t n_sets);
 
 // Room for `n_cases` (their scenarios zeroed) and the seeds of `n_seeds` runs: the first is `seed`
 // itself, run r's is scenario_seed_common(seed, r). False when out of memory. To be released in

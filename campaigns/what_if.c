@@ -135,7 +135,7 @@ static bool add_profile(struct campaign_what_if *w, const struct scenario *base,
 
     (void)snprintf(set, sizeof(set), "profile=%s", to);
     add(w, owner, "profile", from, to);
-    error = campaign_many_load(&other, path, overrides, sets, 1);
+    error = scenario_load_with(&other, path, overrides, sets, 1);
     if (error == SCENARIO_OK) {
         add_policies(w, base, &other, owner);
     }
@@ -258,7 +258,7 @@ static bool load(struct campaign_what_if *w, uint32_t index, const char *path,
 {
     struct campaign_change *change = &w->changes[index];
     struct scenario *scenario = &w->many.cases[*n_cases].scenario;
-    int error = campaign_many_load(scenario, path, overrides, change->overrides.sets,
+    int error = scenario_load_with(scenario, path, overrides, change->overrides.sets,
                                    change->overrides.n_sets);
 
     *dropped = false;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cli/command.h"
+#include "scenarios/loader/loader.h"
 #include "util/nearest.h"
 
 static uint32_t option_find(const struct cli_command *command, const char *name, size_t size)
@@ -93,6 +94,15 @@ static bool already_given(const struct cli_arguments *arguments, uint32_t option
     return false;
 }
 
+static bool parse_duration(const char *text, uint64_t *ns)
+{
+    int64_t value = 0;
+    bool ok = scenario_units_duration(text, &value) == SCENARIO_UNITS_OK && value > 0;
+
+    *ns = (uint64_t)value;
+    return ok;
+}
+
 static void option_add(struct cli_arguments *arguments, uint32_t index, const char *value,
                        struct results_text *errors)
 {
@@ -116,6 +126,13 @@ static void option_add(struct cli_arguments *arguments, uint32_t index, const ch
         results_text_format(
             errors, "%s%s: expected a number from %" PRIu64 " to %" PRIu64 ", found '%s'\n",
             dashes(option->name), option->name, option->type.min, option->type.max, value);
+        return;
+    }
+    if (option->type.kind == CLI_TYPE_DURATION && !parse_duration(value, &number)) {
+        results_text_format(errors,
+                            "--%s: expected a duration above 0 with a unit, such as '90 s' or 4h, "
+                            "found '%s'\n",
+                            option->name, value);
         return;
     }
     arguments->given[arguments->n_given++] = (struct cli_given){index, value, number};

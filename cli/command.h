@@ -30,7 +30,7 @@ enum cli_exit {
 
 // The values that an option accepts. The parser rejects all others.
 struct cli_type {
-    enum { CLI_TYPE_FLAG, CLI_TYPE_TEXT, CLI_TYPE_CHOICE, CLI_TYPE_NUMBER } kind;
+    enum { CLI_TYPE_FLAG, CLI_TYPE_TEXT, CLI_TYPE_CHOICE, CLI_TYPE_NUMBER, CLI_TYPE_DURATION } kind;
     const char *choices; // "text|json"
     uint64_t min, max;   // of a number, which is decimal or 0x...
 };
@@ -39,6 +39,10 @@ struct cli_type {
 #define CLI_TEXT {CLI_TYPE_TEXT, NULL, 0, 0}
 #define CLI_CHOICE(choices) {CLI_TYPE_CHOICE, (choices), 0, 0}
 #define CLI_NUMBER(min, max) {CLI_TYPE_NUMBER, NULL, (min), (max)}
+#define CLI_DURATION                                                                               \
+    {                                                                                              \
+        CLI_TYPE_DURATION, NULL, 0, 0                                                              \
+    } // above 0, with a unit
 #define CLI_SEED CLI_NUMBER(0, INT64_MAX)
 
 struct cli_option {
@@ -84,7 +88,7 @@ struct cli_command {
 struct cli_given {
     uint32_t option;   // index into the command's options
     const char *value; // "" for a flag
-    uint64_t number;   // the value of a CLI_NUMBER
+    uint64_t number;   // the value of a CLI_NUMBER, or a CLI_DURATION in ns
 };
 
 // A command line, parsed. Texts are borrowed from argv.
@@ -114,7 +118,7 @@ bool cli_arguments_parse(struct cli_arguments *arguments, const struct cli_comma
 void cli_arguments_release(struct cli_arguments *arguments); // accepts a zeroed one
 // The value of an option that is given at most once; NULL when it is not given.
 const char *cli_arguments_value(const struct cli_arguments *arguments, const char *name);
-// The value of a CLI_NUMBER option, or `fallback` when it is not given.
+// The value of a CLI_NUMBER or CLI_DURATION option, or `fallback` when it is not given.
 uint64_t cli_arguments_number(const struct cli_arguments *arguments, const char *name,
                               uint64_t fallback);
 

@@ -47,7 +47,7 @@ static int run_alone(struct curve_command *c)
     if (code != CLI_DONE) {
         return code;
     }
-    if (campaign_many_load(&scenario, c->shared.arguments->words[0], &c->shared.overrides.scenario,
+    if (scenario_load_with(&scenario, c->shared.arguments->words[0], &c->shared.overrides.scenario,
                            sets, 1) != SCENARIO_OK) {
         cli_complain_input(scenario.errors, scenario.n_errors, NULL);
         code = CLI_USAGE;

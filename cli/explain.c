@@ -28,6 +28,8 @@ static const struct cli_option explain_options[] = {
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value, such as cluster.workers=50"},
     {"fault", "'{...}'", CLI_TEXT, true, "add a fault, such as '{at: 95 s, kill: jobmanager}'"},
+    CLI_FAILURE_OPTION,
+    CLI_LONGEST_PAUSE_OPTION,
 };
 
 struct explain_command {

@@ -50,7 +50,7 @@ void cli_many_release(struct cli_many *many)
 int cli_many_load(struct cli_many *many, const char *const *sets, uint32_t n_sets,
                   struct scenario *scenario)
 {
-    int error = campaign_many_load(scenario, many->arguments->words[0], &many->overrides.scenario,
+    int error = scenario_load_with(scenario, many->arguments->words[0], &many->overrides.scenario,
                                    sets, n_sets);
 
     return cli_complain_scenario(scenario, error);

@@ -28,6 +28,26 @@ static int collect_one(struct cli_overrides *overrides, const char *name, const 
     return CLI_DONE;
 }
 
+static int collect_failure(struct cli_overrides *overrides, const struct cli_arguments *arguments)
+{
+    const char *name = cli_arguments_value(arguments, "failure");
+    struct scenario_failure *failure = &overrides->failure;
+
+    failure->pause_ns = (int64_t)cli_arguments_number(arguments, "longest-pause", 0);
+    if (name != NULL) {
+        failure->type = scenario_failure_find(name);
+    }
+    if (arguments->command->job != CLI_SIMULATES_JOB) {
+        return CLI_DONE; // the advisor chooses the failures itself
+    }
+    overrides->scenario.failure = name != NULL ? failure : NULL;
+    if (failure->pause_ns > 0 && failure->type != SCENARIO_FAILURE_PAUSED) {
+        cli_complain("--longest-pause requires --failure paused");
+        return CLI_USAGE;
+    }
+    return CLI_DONE;
+}
+
 int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_arguments *arguments)
 {
     struct cli_job *job = &overrides->job;
@@ -51,6 +71,7 @@ int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_argu
 
         code = cli_worse(code, collect_one(overrides, name, given->value));
     }
+    code = cli_worse(code, collect_failure(overrides, arguments));
     overrides->scenario.seed_given = cli_arguments_value(arguments, "seed") != NULL;
     overrides->scenario.seed = cli_arguments_number(arguments, "seed", 0);
     overrides->scenario.sets = overrides->sets.sets;
@@ -118,7 +139,8 @@ static bool changes_result(const char *name)
 {
     return strcmp(name, "seed") == 0 || strcmp(name, "set") == 0 || strcmp(name, "fault") == 0 ||
            strcmp(name, "invariants") == 0 || strcmp(name, "tie-seed") == 0 ||
-           strcmp(name, "config") == 0 || strcmp(name, "overlay") == 0;
+           strcmp(name, "config") == 0 || strcmp(name, "overlay") == 0 ||
+           strcmp(name, "failure") == 0 || strcmp(name, "longest-pause") == 0;
 }
 
 // Command, files, and the options that matter.

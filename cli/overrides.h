@@ -1,18 +1,32 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// --seed, --set and --fault of a command line, as the loader takes them, and as one would type them
-// again.
+// --seed, --set, --fault and --failure of a command line, as the loader takes them, and as one
+// would type them again.
 #ifndef RECOUP_CLI_OVERRIDES_H
 #define RECOUP_CLI_OVERRIDES_H
 
 #include "cli/job.h"
 #include "flink/hazards/catalogue.h"
+#include "scenarios/loader/failure.h"
+
+#define CLI_FAILURE_OPTION                                                                         \
+    {                                                                                              \
+        "failure", "TYPE", CLI_CHOICE(SCENARIO_FAILURE_CHOICES), false,                            \
+            "killed, stopped, node-lost, drained, worker-lost, paused or none"                     \
+    }
+
+#define CLI_LONGEST_PAUSE_OPTION                                                                   \
+    {                                                                                              \
+        "longest-pause", "TIME", CLI_DURATION, false,                                              \
+            "longest GC pause or freeze of your JobManager (30 s, assumed)"                        \
+    }
 
 struct cli_overrides { // must not be moved
     struct scenario_overrides scenario;
     struct cli_job job;
     struct hazard_overrides sets;
     const char **faults;
+    struct scenario_failure failure; // has the pause even without --failure
 };
 
 // Returns CLI_DONE, or another code after a message. To be released in both cases.

@@ -19,6 +19,8 @@ static const struct cli_option run_options[] = {
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value, such as cluster.workers=50"},
     {"fault", "'{...}'", CLI_TEXT, true, "add a fault, such as '{at: 95 s, kill: jobmanager}'"},
+    CLI_FAILURE_OPTION,
+    CLI_LONGEST_PAUSE_OPTION,
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
      "make N runs with different seeds and show the distribution"},
     {"what-if", NULL, CLI_FLAG, false, "change one setting at a time and compare the results"},
@@ -271,6 +273,8 @@ const struct cli_command cli_run = {
         "JOB is a scenario file, the name of a bundled scenario, a recorded job that `recoup "
         "import` reads, or - for standard input. The job is simulated with and without its faults, "
         "using the same seed. The exit code is 1 if the run fails the scenario's expectations.\n\n"
+        "--failure replaces the scenario's JobManager faults with one failure at a random time. "
+        "Its other faults stay.\n\n"
         "With --runs N, the worst run determines the exit code. --what-if makes 20 runs (or --runs "
         "N) of the scenario and of each change.\n\n",
     .options = run_options,

@@ -11,10 +11,9 @@
 
 bool advice_is_worthwhile(const struct results_comparison *change)
 {
-    enum results_preference preference =
-        results_prefer(&change->bad, &change->costs[RESULTS_COST_EFFECTIVE_DELAY]);
+    enum results_preference preference = results_prefer(change, RESULTS_COST_EFFECTIVE_DELAY);
     if (preference == RESULTS_NO_CLEAR_DIFFERENCE) {
-        preference = results_prefer(&change->bad, &change->costs[RESULTS_COST_LOST_WORK]);
+        preference = results_prefer(change, RESULTS_COST_LOST_WORK);
     }
     return preference == RESULTS_CLEARLY_BETTER;
 }

@@ -54,7 +54,8 @@ static void put_saving(struct results_json *json, const struct results_compariso
     put_or_zero(json, "saved_low_ns", -delay->interval.high);
     put_or_zero(json, "saved_high_ns", -delay->interval.low);
     results_json_put_bool(json, "clearly_better",
-                          results_prefer(&change->bad, delay) == RESULTS_CLEARLY_BETTER);
+                          results_prefer(change, RESULTS_COST_EFFECTIVE_DELAY) ==
+                              RESULTS_CLEARLY_BETTER);
 }
 
 static void put_effects(struct results_json *json, const struct advice *advice)

@@ -22,9 +22,9 @@ static void try_alternative(struct advice *advice, const struct advise_trial *re
         advise_trial_compare(&advice->job, &recommended[alternative->failure], &trial);
     advise_trial_release(&trial);
     bool is_useful = alternative->instead_of != NULL
-                         ? alternative->change.broken <= alternative->change.rescued
+                         ? alternative->change.bad.added <= alternative->change.bad.removed
                          : advice_is_worthwhile(&alternative->change) ||
-                               alternative->change.rescued > alternative->change.broken;
+                               alternative->change.bad.removed > alternative->change.bad.added;
     if (is_useful && advice->job.status == ADVISE_OK) {
         SIM_ALWAYS(advice->n_alternatives < ADVICE_ALTERNATIVES_MAX);
         advice->alternatives[advice->n_alternatives++] = *alternative;

@@ -8,7 +8,7 @@
 #include "flink/hazards/check.h"
 #include "importers/import.h"
 #include "results/recommend/tradeoff.h"
-#include "scenarios/loader/crash.h"
+#include "scenarios/loader/failure.h"
 #include "scenarios/loader/redact.h"
 
 #define PAUSES_MAX 8u // besides 0 s and the current value
@@ -70,7 +70,7 @@ static void write_settings(struct advise_job *job, struct results_text *text)
         hazard_overrides_add(&settings, "%s", job->base.sets[i]);
     }
     if (advise_job_load(job, &(struct advise_variant){.keeps_faults = true}, &scenario)) {
-        scenario_crash_faults(&scenario, &faults);
+        scenario_failure_faults(&scenario, &(struct scenario_failure){0}, &faults);
         hazard_overrides_add(&settings, "faults=%s", results_text_string(&faults));
         settings.failed = settings.failed || faults.failed;
         write_map("set", &settings, text);

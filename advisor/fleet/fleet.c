@@ -118,7 +118,7 @@ static struct results_comparison compare_candidates(void *context)
 {
     const struct candidates *c = context;
     struct results_comparison change = {.pairs = c->fleet->options.input.seeds};
-    change.bad = compare_cost(c, FLEET_BAD, SHARE_SCALE);
+    change.bad.share = compare_cost(c, FLEET_BAD, SHARE_SCALE);
     change.costs[RESULTS_COST_EFFECTIVE_DELAY] = compare_cost(c, FLEET_DELAY, 1);
     change.costs[RESULTS_COST_LOST_WORK] = compare_cost(c, FLEET_LOST, 1);
     change.costs[RESULTS_COST_FAULTLESS] = compare_cost(c, FLEET_FAULTLESS, 1);

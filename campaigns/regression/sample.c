@@ -7,7 +7,7 @@
 
 #include "campaigns/regression/check.h"
 #include "results/statistics/compare.h"
-#include "scenarios/loader/crash.h"
+#include "scenarios/loader/failure.h"
 #include "scenarios/loader/redact.h"
 #include "util/shell.h"
 
@@ -35,7 +35,7 @@ static uint32_t load(struct campaign_sample *sample, const struct campaign_check
     struct scenario *scenario = &sample->many.cases[0].scenario;
 
     results_text_add(&sample->faults, "faults=");
-    scenario_crash_faults(&item->scenario, &sample->faults);
+    scenario_failure_faults(&item->scenario, &(struct scenario_failure){0}, &sample->faults);
     if (sample->faults.failed) {
         return out_of_memory(problems);
     }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "models/run.h"
+#include "scenarios/loader/failure.h"
 #include "scenarios/loader/options.h"
 #include "sim/arena.h"
 #include "util/memory_limit.h"
@@ -44,27 +45,16 @@ static struct outcome simulate(struct trial *trial, const struct model_config *c
 // The run with one more override; unknown where the scenario refuses it.
 static struct outcome simulate_with(struct trial *trial, const char *setting, const char *value)
 {
-    struct scenario_overrides overrides = *trial->overrides;
-    const char **sets = calloc((size_t)overrides.n_sets + 1, sizeof(*sets));
     struct outcome outcome = {.known = false};
     struct scenario scenario;
     char set[256];
+    const char *const sets[] = {set};
 
-    if (sets == NULL) {
-        return outcome;
-    }
     (void)snprintf(set, sizeof(set), "%s=%s", setting, value);
-    for (uint32_t i = 0; i < overrides.n_sets; i++) {
-        sets[i] = overrides.sets[i];
-    }
-    sets[overrides.n_sets++] = set;
-    overrides.sets = sets;
-    memset(&scenario, 0, sizeof(scenario));
-    if (scenario_load(&scenario, trial->path, &overrides) == SCENARIO_OK) {
+    if (scenario_load_with(&scenario, trial->path, trial->overrides, sets, 1) == SCENARIO_OK) {
         outcome = simulate(trial, &scenario.config);
     }
     scenario_release(&scenario);
-    free(sets);
     return outcome;
 }
 

@@ -157,7 +157,7 @@ static bool has_clearly_lost(struct selection *s, uint32_t point, uint32_t leade
 {
     struct results_comparison change = compare(s, leader, point);
     const struct results_difference *lost = &change.costs[RESULTS_COST_LOST_WORK];
-    return (change.bad.clear && change.bad.mean > 0) ||
+    return results_judge_outcomes(&change) == RESULTS_CLEARLY_WORSE ||
            lost->interval.low > TRADEOFF_LOST_WORK_MARGIN * lost->baseline_mean;
 }
 
@@ -172,7 +172,8 @@ static bool is_redundant(struct selection *s, uint32_t point)
     for (uint32_t i = 0; i < s->survey->n_points; i++) {
         if (s->scores[i].is_candidate && is_simplification(s, i, point)) {
             struct results_comparison change = compare(s, i, point);
-            if (change.rescued == 0 && cannot_gain_clearly(&change.costs[RESULTS_COST_LOST_WORK]) &&
+            if (change.bad.removed + change.wrong.removed == 0 &&
+                cannot_gain_clearly(&change.costs[RESULTS_COST_LOST_WORK]) &&
                 cannot_gain_clearly(&change.costs[RESULTS_COST_BYTES])) {
                 return true;
             }
@@ -239,21 +240,17 @@ static uint32_t find_balanced(const struct selection *s, uint32_t least)
     return balanced;
 }
 
-static bool is_clear_gain(const struct results_difference *difference)
-{
-    return difference->clear && difference->mean < 0;
-}
-
 // Fewer bytes count only beyond the margin of equality, and if lost work stays within its margin.
 static bool is_improvement(const struct results_comparison *change)
 {
     const struct results_difference *lost = &change->costs[RESULTS_COST_LOST_WORK];
     const struct results_difference *bytes = &change->costs[RESULTS_COST_BYTES];
-    if (change->rescued != change->broken) {
-        return change->rescued > change->broken;
+    if (results_judge_outcomes(change) != RESULTS_NO_CLEAR_DIFFERENCE) {
+        return results_judge_outcomes(change) == RESULTS_CLEARLY_BETTER;
     }
-    return is_clear_gain(lost) ||
-           (is_clear_gain(bytes) && lost->mean <= TRADEOFF_LOST_WORK_MARGIN * lost->baseline_mean &&
+    return results_prefer(change, RESULTS_COST_LOST_WORK) == RESULTS_CLEARLY_BETTER ||
+           (results_prefer(change, RESULTS_COST_BYTES) == RESULTS_CLEARLY_BETTER &&
+            lost->mean <= TRADEOFF_LOST_WORK_MARGIN * lost->baseline_mean &&
             bytes->baseline_mean >
                 (1 + TRADEOFF_BYTES_MARGIN) * (bytes->baseline_mean + bytes->mean));
 }
@@ -326,7 +323,8 @@ static bool confirm(struct tradeoff *t)
 
 static bool has_effect(const struct results_comparison *change)
 {
-    return change->bad.clear || change->costs[RESULTS_COST_LOST_WORK].clear ||
+    return results_judge_outcomes(change) != RESULTS_NO_CLEAR_DIFFERENCE ||
+           change->costs[RESULTS_COST_LOST_WORK].clear ||
            change->costs[RESULTS_COST_EFFECTIVE_DELAY].clear ||
            change->costs[RESULTS_COST_BYTES].clear;
 }

@@ -181,10 +181,11 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
         describe_change(delay, "less", "delay", text);
         results_text_char(text, '.');
     }
-    if (change->rescued > change->broken) {
+    if (results_judge_outcomes(change) == RESULTS_CLEARLY_BETTER &&
+        change->bad.removed > change->bad.added) {
         results_text_format(text, " It prevents %" PRIu32 " failure%s in %" PRIu32 " runs.",
-                            change->rescued - change->broken,
-                            change->rescued - change->broken == 1 ? "" : "s", change->pairs);
+                            change->bad.removed - change->bad.added,
+                            change->bad.removed - change->bad.added == 1 ? "" : "s", change->pairs);
     }
 }
 

@@ -17,7 +17,8 @@ const char *results_owner_words(enum results_owner owner)
 enum results_effect results_what_if_delay_effect(const struct results_comparison *comparison)
 {
     const struct results_difference *delay = &comparison->costs[RESULTS_COST_EFFECTIVE_DELAY];
-    bool any = comparison->bad.any;
+    bool any =
+        comparison->bad.share.any || comparison->hung.share.any || comparison->wrong.share.any;
 
     if (delay->clear) {
         return delay->mean < 0 ? RESULTS_EFFECT_SOONER : RESULTS_EFFECT_LATER;
@@ -31,14 +32,23 @@ enum results_effect results_what_if_delay_effect(const struct results_comparison
 static enum results_effect effect_of(const struct results_what_if *w,
                                      const struct results_comparison *comparison)
 {
-    if (comparison->broken > comparison->rescued) {
-        return RESULTS_EFFECT_UNFINISHED;
-    }
+    enum results_preference outcomes = results_judge_outcomes(comparison);
+
     if (w->made < w->asked && comparison->pairs < 2 && comparison->pairs < w->n_seeds) {
         return RESULTS_EFFECT_NOT_RUN;
     }
-    return comparison->rescued > comparison->broken ? RESULTS_EFFECT_RESCUES
-                                                    : results_what_if_delay_effect(comparison);
+    if (outcomes != RESULTS_NO_CLEAR_DIFFERENCE) {
+        return outcomes == RESULTS_CLEARLY_BETTER ? RESULTS_EFFECT_RESCUES
+                                                  : RESULTS_EFFECT_UNFINISHED;
+    }
+    enum results_effect effect = results_what_if_delay_effect(comparison);
+
+    // A job that fails early seems to end sooner.
+    return effect == RESULTS_EFFECT_SOONER &&
+                   results_prefer(comparison, RESULTS_COST_EFFECTIVE_DELAY) !=
+                       RESULTS_CLEARLY_BETTER
+               ? RESULTS_EFFECT_UNCLEAR
+               : effect;
 }
 
 static bool judge_one(struct results_what_if *w, uint32_t index)
@@ -64,7 +74,7 @@ static bool judge_one(struct results_what_if *w, uint32_t index)
 // From the counts, so that equal shares compare equal.
 static double added_bad_share(const struct results_comparison *c)
 {
-    return c->pairs > 0 ? ((double)c->broken - (double)c->rescued) / c->pairs : 0.0;
+    return c->pairs > 0 ? ((double)c->bad.added - (double)c->bad.removed) / c->pairs : 0.0;
 }
 
 static bool is_advisable(const struct results_change *change)
@@ -127,16 +137,13 @@ const struct results_outcome *results_what_if_best(const struct results_what_if 
     for (uint32_t i = 0; i < w->n_changes; i++) {
         const struct results_outcome *outcome = &w->outcomes[i];
         const struct results_comparison *c = &outcome->comparison;
-        // A change that rescues some runs and breaks others may only have reshuffled the races.
-        bool helps = (outcome->effect == RESULTS_EFFECT_RESCUES && c->broken == 0) ||
-                     results_prefer(&c->bad, &c->costs[RESULTS_COST_EFFECTIVE_DELAY]) ==
-                         RESULTS_CLEARLY_BETTER;
-
+        bool helps = outcome->effect != RESULTS_EFFECT_NOT_RUN &&
+                     results_prefer(c, RESULTS_COST_EFFECTIVE_DELAY) == RESULTS_CLEARLY_BETTER;
         const struct results_change *change = &w->changes[outcome->change];
 
         // With few runs, one option can look as good as the complete fix for a known issue.
         if (helps && is_advisable(change) &&
-            (best == NULL || (change->fixes.n_findings > 0 && c->rescued > 0))) {
+            (best == NULL || (change->fixes.n_findings > 0 && c->bad.removed > 0))) {
             best = outcome;
         }
     }

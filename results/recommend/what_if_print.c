@@ -50,12 +50,11 @@ static void difference_words(struct results_text *words, const struct results_ou
 
 static void outcome_words(const struct results_comparison *c, struct results_text *words)
 {
-    if (c->bad.any) {
-        uint32_t before = (uint32_t)llround(c->bad.baseline_mean * c->pairs);
+    if (c->bad.share.any) {
 
         results_text_format(words, "unsuccessful runs %" PRIu32 " -> %" PRIu32 " of %" PRIu32 "%s",
-                            before, before + c->broken - c->rescued, c->pairs,
-                            c->bad.clear ? "" : " (not a clear difference)");
+                            c->bad.before, c->bad.after, c->pairs,
+                            c->bad.share.clear ? "" : " (not a clear difference)");
     }
 }
 
@@ -256,7 +255,7 @@ static void heading(struct results_page *page, const struct results_what_if *w,
     }
     if (judged && best != NULL) {
         results_text_format(words, "%s helps most%s", w->changes[best->change].what,
-                            best->comparison.bad.any ? ": " : "");
+                            best->comparison.bad.share.any ? ": " : "");
         outcome_words(&best->comparison, words);
         difference_words(words, best, RESULTS_COST_EFFECTIVE_DELAY, "mean effective delay");
         results_text_char(words, '.');
@@ -381,7 +380,7 @@ static const char *effect_name(const struct results_outcome *outcome)
         [RESULTS_EFFECT_NOT_RUN] = "not-run",
     };
 
-    if (outcome->comparison.broken > 0) {
+    if (outcome->comparison.bad.added > 0) {
         return names[RESULTS_EFFECT_UNFINISHED];
     }
     return names[outcome->effect == RESULTS_EFFECT_RESCUES
@@ -430,8 +429,8 @@ static void put_outcome(struct results_json *json, const struct results_what_if 
         return;
     }
     results_json_put_u64(json, "pairs", outcome->comparison.pairs);
-    results_json_put_u64(json, "unfinished", outcome->comparison.broken);
-    results_json_put_u64(json, "rescued", outcome->comparison.rescued);
+    results_json_put_u64(json, "unfinished", outcome->comparison.bad.added);
+    results_json_put_u64(json, "rescued", outcome->comparison.bad.removed);
     results_json_key(json, "differences");
     results_json_object(json);
     for (uint32_t m = 0; m < RESULTS_COST_COUNT; m++) {

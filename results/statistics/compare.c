@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "results/run/many.h"
+#include "util/sort.h"
 
 void results_sample_spread(const struct results_sample *sample, struct results_spread *spread)
 {
@@ -40,9 +41,15 @@ bool results_spread_of(const int64_t *values, const uint32_t *positions, size_t 
     return ok;
 }
 
-static bool has_cost(const struct results_record *record, uint32_t cost, int64_t *value)
+struct results_observation results_observe(const struct results_record *record, uint64_t seed)
 {
-    return record != NULL && results_record_cost(record, (enum results_cost)cost, value);
+    struct results_observation run = {
+        .seed = seed, .position = record->position, .outcome = results_record_outcome(record)};
+
+    for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
+        run.has_cost[cost] = results_record_cost(record, (enum results_cost)cost, &run.costs[cost]);
+    }
+    return run;
 }
 
 // Runs without a position are not stratified.
@@ -51,8 +58,8 @@ static const uint32_t *if_stratified(const uint32_t *positions)
     return positions[0] != 0 ? positions : NULL;
 }
 
-bool results_summarize(const struct results_record *const *records, size_t n,
-                       struct results_summary *summary)
+bool results_summarize_runs(const struct results_observation *runs, size_t n,
+                            struct results_summary *summary)
 {
     int64_t *values = calloc(n + 1, sizeof(*values));
     uint32_t *positions = calloc(n + 1, sizeof(*positions));
@@ -60,22 +67,39 @@ bool results_summarize(const struct results_record *const *records, size_t n,
 
     memset(summary, 0, sizeof(*summary));
     for (size_t i = 0; i < n; i++) {
-        if (records[i] != NULL) {
-            results_outcomes_add(&summary->outcomes, results_record_outcome(records[i]));
-        }
+        results_outcomes_add(&summary->outcomes, runs[i].outcome);
     }
     for (uint32_t cost = 0; ok && cost < RESULTS_COST_COUNT; cost++) {
         size_t known = 0;
 
         for (size_t i = 0; i < n; i++) {
-            if (has_cost(records[i], cost, &values[known])) {
-                positions[known++] = records[i]->position;
+            if (runs[i].has_cost[cost]) {
+                values[known] = runs[i].costs[cost];
+                positions[known++] = runs[i].position;
             }
         }
         ok = results_spread_of(values, if_stratified(positions), known, &summary->costs[cost]);
     }
     free(positions);
     free(values);
+    return ok;
+}
+
+bool results_summarize(const struct results_record *const *records, size_t n,
+                       struct results_summary *summary)
+{
+    struct results_observation *runs = calloc(n + 1, sizeof(*runs));
+    size_t known = 0;
+
+    memset(summary, 0, sizeof(*summary));
+    for (size_t i = 0; runs != NULL && i < n; i++) {
+        if (records[i] != NULL) {
+            runs[known++] = results_observe(records[i], i);
+        }
+    }
+    bool ok = runs != NULL && results_summarize_runs(runs, known, summary);
+
+    free(runs);
     return ok;
 }
 
@@ -116,58 +140,255 @@ bool results_difference_of(const int64_t *baseline, const int64_t *candidate,
     return ok;
 }
 
+// --- two sets of runs ----------------------------------------------------------------------------
+
+enum side { BASELINE, CANDIDATE, SIDES };
+
+struct pairing {
+    bool is_paired; // runs with the same index then have the same seed
+    const struct results_observation **runs[SIDES];
+    size_t n[SIDES];
+    int64_t *values[SIDES]; // of one measure
+    uint32_t *positions;
+};
+
+static bool has_smaller_seed(const void *a, const void *b, const void *context)
+{
+    (void)context;
+    return (*(const struct results_observation *const *)a)->seed <
+           (*(const struct results_observation *const *)b)->seed;
+}
+
+// Keeps only the runs with common seeds, unless there are none.
+static void pair_by_seed(struct pairing *p)
+{
+    const struct results_observation **a = p->runs[BASELINE];
+    const struct results_observation **b = p->runs[CANDIDATE];
+    size_t n = 0;
+
+    for (int side = 0; side < SIDES; side++) {
+        util_sort((void *)p->runs[side], p->n[side], sizeof(const struct results_observation *),
+                  has_smaller_seed, NULL);
+    }
+    for (size_t i = 0, k = 0; i < p->n[BASELINE] && k < p->n[CANDIDATE];) {
+        if (a[i]->seed == b[k]->seed) {
+            a[n] = a[i++];
+            b[n++] = b[k++];
+        } else if (a[i]->seed < b[k]->seed) {
+            i++;
+        } else {
+            k++;
+        }
+    }
+    p->is_paired = n > 0 || p->n[BASELINE] == 0 || p->n[CANDIDATE] == 0;
+    if (p->is_paired) {
+        p->n[BASELINE] = p->n[CANDIDATE] = n;
+    }
+}
+
+bool results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
+                                   const int64_t *candidate, size_t n_candidate,
+                                   struct results_difference *difference)
+{
+    struct results_sample before = {0};
+    struct results_sample after = {0};
+    struct results_moments moments;
+    bool ok = results_sample_init(&before, baseline, n_baseline) &&
+              results_sample_init(&after, candidate, n_candidate);
+
+    if (ok) {
+        results_sample_moments(&before, &moments);
+        *difference =
+            (struct results_difference){.n = n_baseline < n_candidate ? n_baseline : n_candidate,
+                                        .baseline_mean = moments.mean,
+                                        .sd = RESULTS_UNKNOWN};
+        results_difference_interval(&after, &before, RESULTS_CONFIDENCE, &difference->mean,
+                                    &difference->interval);
+        difference->any = fabs(difference->mean) > 0;
+        difference->clear = results_is_clear(difference->mean, difference->interval, moments.mean);
+    }
+    results_sample_release(&before);
+    results_sample_release(&after);
+    return ok;
+}
+
+// Compares the first n[side] values.
+static bool compare_values(const struct pairing *p, const size_t n[SIDES],
+                           struct results_difference *difference)
+{
+    if (!p->is_paired) {
+        return results_difference_of_samples(p->values[BASELINE], n[BASELINE], p->values[CANDIDATE],
+                                             n[CANDIDATE], difference);
+    }
+    return results_difference_of(p->values[BASELINE], p->values[CANDIDATE],
+                                 if_stratified(p->positions), n[BASELINE], difference);
+}
+
+static bool compare_cost(const struct pairing *p, uint32_t cost,
+                         struct results_difference *difference)
+{
+    size_t n[SIDES] = {0, 0};
+
+    for (int side = 0; side < SIDES; side++) {
+        for (size_t i = 0; i < p->n[side]; i++) {
+            const struct results_observation *run = p->runs[side][i];
+
+            if (run->has_cost[cost] && (!p->is_paired || p->runs[1 - side][i]->has_cost[cost])) {
+                p->positions[n[side]] = run->position;
+                p->values[side][n[side]++] = run->costs[cost];
+            }
+        }
+    }
+    return compare_values(p, n, difference);
+}
+
+static bool compare_outcomes(const struct pairing *p, enum model_outcome least,
+                             struct results_shift *shift)
+{
+    uint32_t counts[SIDES] = {0, 0};
+
+    for (int side = 0; side < SIDES; side++) {
+        for (size_t i = 0; i < p->n[side]; i++) {
+            p->values[side][i] = p->runs[side][i]->outcome >= least;
+            p->positions[i] = p->runs[side][i]->position;
+            counts[side] += p->runs[side][i]->outcome >= least;
+        }
+    }
+    *shift = (struct results_shift){.before = counts[BASELINE], .after = counts[CANDIDATE]};
+    if (!compare_values(p, p->n, &shift->share)) {
+        return false;
+    }
+    for (size_t i = 0; p->is_paired && i < p->n[BASELINE]; i++) {
+        shift->added += p->values[CANDIDATE][i] > p->values[BASELINE][i];
+        shift->removed += p->values[CANDIDATE][i] < p->values[BASELINE][i];
+    }
+    if (!p->is_paired && shift->share.any) {
+        *(shift->share.mean > 0 ? &shift->added : &shift->removed) =
+            (uint32_t)llround(fabs(shift->share.mean) * (double)shift->share.n);
+    }
+    return true;
+}
+
+static bool compare_pairing(struct pairing *p, struct results_comparison *comparison)
+{
+    _Static_assert(MODEL_OUTCOME_FINISHED < MODEL_OUTCOME_FAILED &&
+                       MODEL_OUTCOME_FAILED < MODEL_OUTCOME_HUNG &&
+                       MODEL_OUTCOME_HUNG < MODEL_OUTCOME_WRONG_OUTPUT,
+                   "outcomes are ordered by severity");
+    pair_by_seed(p);
+    comparison->is_paired = p->is_paired;
+    comparison->pairs = (uint32_t)p->n[p->n[BASELINE] < p->n[CANDIDATE] ? BASELINE : CANDIDATE];
+    bool ok = compare_outcomes(p, MODEL_OUTCOME_FAILED, &comparison->bad) &&
+              compare_outcomes(p, MODEL_OUTCOME_HUNG, &comparison->hung) &&
+              compare_outcomes(p, MODEL_OUTCOME_WRONG_OUTPUT, &comparison->wrong);
+
+    for (uint32_t cost = 0; ok && cost < RESULTS_COST_COUNT; cost++) {
+        ok = compare_cost(p, cost, &comparison->costs[cost]);
+    }
+    return ok;
+}
+
+bool results_compare_runs(const struct results_observation *baseline, size_t n_baseline,
+                          const struct results_observation *candidate, size_t n_candidate,
+                          struct results_comparison *comparison)
+{
+    const struct results_observation *const sets[SIDES] = {baseline, candidate};
+    size_t room = (n_baseline > n_candidate ? n_baseline : n_candidate) + 1;
+    struct pairing p = {.n = {n_baseline, n_candidate},
+                        .positions = calloc(room, sizeof(*p.positions))};
+    bool ok = p.positions != NULL;
+
+    memset(comparison, 0, sizeof(*comparison));
+    for (int side = 0; side < SIDES; side++) {
+        p.runs[side] = calloc(room, sizeof(const struct results_observation *));
+        p.values[side] = calloc(room, sizeof(*p.values[side]));
+        ok = ok && p.runs[side] != NULL && p.values[side] != NULL;
+        for (size_t i = 0; ok && i < p.n[side]; i++) {
+            p.runs[side][i] = &sets[side][i];
+        }
+    }
+    ok = ok && compare_pairing(&p, comparison);
+    for (int side = 0; side < SIDES; side++) {
+        free((void *)p.runs[side]);
+        free(p.values[side]);
+    }
+    free(p.positions);
+    return ok;
+}
+
 bool results_compare(const struct results_record *const *baseline,
                      const struct results_record *const *candidate, size_t n,
                      struct results_comparison *comparison)
 {
-    int64_t *before = calloc(n + 1, sizeof(*before));
-    int64_t *after = calloc(n + 1, sizeof(*after));
-    uint32_t *positions = calloc(n + 1, sizeof(*positions));
-    bool ok = before != NULL && after != NULL && positions != NULL;
+    struct results_observation *runs = calloc(2 * n + 1, sizeof(*runs));
+    size_t pairs = 0;
 
     memset(comparison, 0, sizeof(*comparison));
-    for (size_t i = 0; ok && i < n; i++) {
+    for (size_t i = 0; runs != NULL && i < n; i++) {
         if (baseline[i] != NULL && candidate[i] != NULL) {
-            uint32_t pair = comparison->pairs++;
-
-            positions[pair] = candidate[i]->position;
-            before[pair] = results_record_outcome(baseline[i]) != MODEL_OUTCOME_FINISHED;
-            after[pair] = results_record_outcome(candidate[i]) != MODEL_OUTCOME_FINISHED;
-            comparison->rescued += after[pair] < before[pair] ? 1 : 0;
-            comparison->broken += after[pair] > before[pair] ? 1 : 0;
+            runs[pairs] = results_observe(baseline[i], i);
+            runs[n + pairs++] = results_observe(candidate[i], i);
         }
     }
-    ok = ok && results_difference_of(before, after, if_stratified(positions), comparison->pairs,
-                                     &comparison->bad);
-    for (uint32_t cost = 0; ok && cost < RESULTS_COST_COUNT; cost++) {
-        size_t known = 0;
+    bool ok = runs != NULL && results_compare_runs(runs, pairs, runs + n, pairs, comparison);
 
-        for (size_t i = 0; i < n; i++) {
-            if (has_cost(baseline[i], cost, &before[known]) &&
-                has_cost(candidate[i], cost, &after[known])) {
-                positions[known++] = candidate[i]->position;
-            }
-        }
-        ok = results_difference_of(before, after, if_stratified(positions), known,
-                                   &comparison->costs[cost]);
-    }
-    free(positions);
-    free(before);
-    free(after);
+    free(runs);
     return ok;
 }
 
-enum results_preference results_prefer(const struct results_difference *bad,
-                                       const struct results_difference *cost)
-{
-    // In whole runs, because a mean of equally many +1 and -1 need not be exactly zero.
-    double more_bad_runs = round(bad->mean * (double)bad->n);
+// --- verdicts ------------------------------------------------------------------------------------
 
-    if (bad->clear) {
-        return bad->mean < 0.0 ? RESULTS_CLEARLY_BETTER : RESULTS_CLEARLY_WORSE;
+static bool rises(const struct results_shift *shift)
+{
+    return shift->added > shift->removed;
+}
+
+enum results_preference results_judge_outcomes_by(const struct results_comparison *comparison,
+                                                  results_shift_test *test, const void *context)
+{
+    enum results_preference wrong = test(&comparison->wrong, context);
+    enum results_preference bad = test(&comparison->bad, context);
+
+    if (wrong == RESULTS_CLEARLY_WORSE || bad == RESULTS_CLEARLY_WORSE) {
+        return RESULTS_CLEARLY_WORSE;
     }
-    if (!cost->clear || more_bad_runs * cost->mean < 0.0) {
+    if (bad == RESULTS_CLEARLY_BETTER || wrong == RESULTS_CLEARLY_BETTER) {
+        return rises(&comparison->wrong) ? RESULTS_NO_CLEAR_DIFFERENCE : RESULTS_CLEARLY_BETTER;
+    }
+    return test(&comparison->hung, context) == RESULTS_CLEARLY_WORSE ? RESULTS_CLEARLY_WORSE
+                                                                     : RESULTS_NO_CLEAR_DIFFERENCE;
+}
+
+// A single pair has no interval. It is all that the user asked for, so it decides.
+static enum results_preference test_clearly(const struct results_shift *shift, const void *context)
+{
+    (void)context;
+    if (!shift->share.clear && !(shift->share.n == 1 && shift->share.any)) {
         return RESULTS_NO_CLEAR_DIFFERENCE;
     }
-    return cost->mean < 0.0 ? RESULTS_CLEARLY_BETTER : RESULTS_CLEARLY_WORSE;
+    return shift->share.mean < 0.0 ? RESULTS_CLEARLY_BETTER : RESULTS_CLEARLY_WORSE;
+}
+
+enum results_preference results_judge_outcomes(const struct results_comparison *comparison)
+{
+    return results_judge_outcomes_by(comparison, test_clearly, NULL);
+}
+
+enum results_preference results_prefer(const struct results_comparison *comparison,
+                                       enum results_cost cost)
+{
+    const struct results_difference *difference = &comparison->costs[cost];
+    enum results_preference outcomes = results_judge_outcomes(comparison);
+
+    if (outcomes != RESULTS_NO_CLEAR_DIFFERENCE || !difference->clear) {
+        return outcomes;
+    }
+    if (difference->mean < 0.0) {
+        return rises(&comparison->bad) || rises(&comparison->wrong) ? RESULTS_NO_CLEAR_DIFFERENCE
+                                                                    : RESULTS_CLEARLY_BETTER;
+    }
+    bool has_fewer = comparison->bad.added < comparison->bad.removed ||
+                     comparison->wrong.added < comparison->wrong.removed;
+
+    return has_fewer ? RESULTS_NO_CLEAR_DIFFERENCE : RESULTS_CLEARLY_WORSE;
 }

@@ -12,12 +12,27 @@
 // interval excludes zero.
 #define RESULTS_CLEAR_SHARE 0.05
 
+// One run, as far as summaries and comparisons need it.
+struct results_observation {
+    uint64_t seed;
+    uint32_t position; // model_crash_position in a stratified set of runs; otherwise 0
+    enum model_outcome outcome;
+    bool has_cost[RESULTS_COST_COUNT];
+    int64_t costs[RESULTS_COST_COUNT];
+};
+
+// Returns the observation of a recorded run.
+struct results_observation results_observe(const struct results_record *record, uint64_t seed);
+
 // Describes the distribution of a sample.
 void results_sample_spread(const struct results_sample *sample, struct results_spread *spread);
 // Describes the distribution of n values; n may be 0. `positions` is as in struct results_sample.
 bool results_spread_of(const int64_t *values, const uint32_t *positions, size_t n,
                        struct results_spread *spread);
-// Summarizes n runs. NULL entries are skipped.
+// Summarizes n runs.
+bool results_summarize_runs(const struct results_observation *runs, size_t n,
+                            struct results_summary *summary);
+// The same for records. NULL entries are skipped.
 bool results_summarize(const struct results_record *const *records, size_t n,
                        struct results_summary *summary);
 
@@ -43,16 +58,33 @@ bool results_is_clear(double difference, struct results_interval interval, doubl
 bool results_difference_of(const int64_t *baseline, const int64_t *candidate,
                            const uint32_t *positions, size_t n,
                            struct results_difference *difference);
+// Compares two independent samples with Welch's interval. `sd` is NAN.
+bool results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
+                                   const int64_t *candidate, size_t n_candidate,
+                                   struct results_difference *difference);
+
+// The change in the runs whose outcome is at least as severe as a given one.
+struct results_shift {
+    uint32_t before, after;          // such runs of the baseline and of the candidate
+    uint32_t added, removed;         // pairs in which only the candidate, or the baseline, has one
+    struct results_difference share; // in [-1, 1]
+};
 
 struct results_comparison {
-    uint32_t pairs;                // seeds for which both runs exist
-    uint32_t rescued;              // pairs in which only the baseline has a bad outcome
-    uint32_t broken;               // pairs in which only the candidate has a bad outcome
-    struct results_difference bad; // of the share of bad outcomes, in [-1, 1]
+    uint32_t pairs; // seeds for which both runs exist, or the size of the smaller set
+    bool is_paired; // false: the sets share no seed, and `added` and `removed` are net counts
+    struct results_shift bad;   // failed, hung or wrong output
+    struct results_shift hung;  // hung or wrong output, which raise no alarm on a cluster
+    struct results_shift wrong; // wrong output
     struct results_difference costs[RESULTS_COST_COUNT];
 };
 
-// Compares two sets of n runs with the same seeds. Pairs with a NULL entry are skipped.
+// Compares two sets of runs. Runs with the same seed form a pair, and the others are skipped. Sets
+// without any common seed are compared as independent samples, with Welch's interval.
+bool results_compare_runs(const struct results_observation *baseline, size_t n_baseline,
+                          const struct results_observation *candidate, size_t n_candidate,
+                          struct results_comparison *comparison);
+// The same for two sets of n records with the same seeds. Pairs with a NULL entry are skipped.
 bool results_compare(const struct results_record *const *baseline,
                      const struct results_record *const *candidate, size_t n,
                      struct results_comparison *comparison);
@@ -63,9 +95,19 @@ enum results_preference {
     RESULTS_CLEARLY_WORSE
 };
 
-// Judges the candidate. A clear difference in bad outcomes decides. Otherwise a clear difference in
-// the cost decides, unless the bad outcomes point the other way.
-enum results_preference results_prefer(const struct results_difference *bad,
-                                       const struct results_difference *cost);
+// Tests one shift at a significance level of the caller's choice.
+typedef enum results_preference results_shift_test(const struct results_shift *shift,
+                                                   const void *context);
+// Judges the outcomes with such a test. A candidate is worse if it has more wrong output or more
+// bad outcomes, or if failures turn into hangs. It is never better if any wrong output was added on
+// balance, however many failures it prevents.
+enum results_preference results_judge_outcomes_by(const struct results_comparison *comparison,
+                                                  results_shift_test *test, const void *context);
+// The definition of "fewer failures" and "more failures": that judgement for clear differences.
+enum results_preference results_judge_outcomes(const struct results_comparison *comparison);
+// Judges the candidate. Its outcomes decide if they differ clearly. Otherwise a clear difference in
+// the cost decides, unless the outcomes point the other way.
+enum results_preference results_prefer(const struct results_comparison *comparison,
+                                       enum results_cost cost);
 
 #endif

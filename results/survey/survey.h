@@ -260,8 +260,8 @@ void survey_difference_runs(const struct survey_point *p, const struct survey_po
                             enum survey_metric metric, unsigned filter,
                             struct survey_estimate *difference);
 struct results_comparison;
-// Compares two points over the replications from <= r < to: bad outcomes, effective delay, lost
-// work, bytes and requests. Returns false when out of memory.
+// Compares two points over the replications from <= r < to, in their outcomes and in each
+// enum survey_metric. Returns false when out of memory.
 bool survey_compare(const struct survey_point *baseline, const struct survey_point *candidate,
                     uint32_t from, uint32_t to, struct results_comparison *comparison);
 // Returns whether point a has clearly less of the metric than point b (results_is_clear).

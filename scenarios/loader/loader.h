@@ -465,6 +465,9 @@ const struct scenario_connector *scenario_connectors_find(const char *name);
 int scenario_load_counted(struct scenario *scenario, const char *path, const char *text,
                           size_t size, const struct scenario_overrides *overrides, uint64_t fail_at,
                           uint64_t *allocations);
+// scenario_parse for overrides that have a failure. `text` NULL: read the file.
+int scenario_parse_with_failure(struct scenario *scenario, const char *file, const char *text,
+                                size_t size, const struct scenario_overrides *overrides);
 
 // The value of scenario.flink for the node `config`, which may be NULL.
 const struct config *scenario_config_combine(struct scenario_loader *loader,

@@ -245,14 +245,16 @@ int scenario_load(struct scenario *scenario, const char *path,
                   const struct scenario_overrides *overrides)
 {
     const struct results_text *text = overrides != NULL ? overrides->text : NULL;
-    return scenario_load_counted(scenario, path, text != NULL ? text->data : NULL,
-                                 text != NULL ? text->size : 0, overrides, 0, NULL);
+    return scenario_parse(scenario, path, text != NULL ? text->data : NULL,
+                          text != NULL ? text->size : 0, overrides);
 }
 
 int scenario_parse(struct scenario *scenario, const char *file, const char *text, size_t size,
                    const struct scenario_overrides *overrides)
 {
-    return scenario_load_counted(scenario, file, text, size, overrides, 0, NULL);
+    return overrides != NULL && overrides->failure != NULL
+               ? scenario_parse_with_failure(scenario, file, text, size, overrides)
+               : scenario_load_counted(scenario, file, text, size, overrides, 0, NULL);
 }
 
 // Where the digits of the seed stand in canonical text; its end if there is no such line.

@@ -79,6 +79,7 @@ struct scenario {
     uint32_t n_expectations;
     const char *const *expected_findings;  // invariant ids
     uint32_t n_expected_findings;
+    uint32_t n_replaced_faults;   // by the failure of the overrides
     const struct config *cluster; // what `config-file` describes; NULL without one
     const char *const *config_paths; // its file and overlays, in order, as they were opened
     uint32_t n_config_paths;
@@ -98,6 +99,8 @@ struct scenario {
     void *memory;          // owns everything above
 };
 
+struct scenario_failure;
+
 struct scenario_overrides {
     const char *const *sets;    // "PATH=VALUE"
     uint32_t n_sets;
@@ -106,6 +109,7 @@ struct scenario_overrides {
     bool seed_given;
     uint64_t seed;
     const struct results_text *text; // replaces the content of the file; may be NULL
+    const struct scenario_failure *failure; // replaces the JobManager faults; may be NULL
 };
 
 // Loads the scenario file at `path`. Returns 0; SCENARIO_INVALID: `scenario->errors` says why (exit

@@ -233,8 +233,8 @@ static void a_rescued_job_ends_sooner(void **state)
                                 .changes = &change,
                                 .n_changes = 1};
     assert_true(results_what_if_judge(&w));
-    assert_u64(w.outcomes[0].comparison.rescued, 4);
-    assert_u64(w.outcomes[0].comparison.broken, 0);
+    assert_u64(w.outcomes[0].comparison.bad.removed, 4);
+    assert_u64(w.outcomes[0].comparison.bad.added, 0);
     assert_near(w.outcomes[0].comparison.costs[RESULTS_COST_EFFECTIVE_DELAY].mean, -80e9,
                 1e-3); // 4 of 5 by 100 s
     assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_RESCUES);

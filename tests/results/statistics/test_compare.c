@@ -3,6 +3,8 @@
 // The effective delay, the meaning of "clearly", and the order of rankings.
 #include "check.h"
 
+#include <string.h>
+
 #include "results/statistics/compare.h"
 
 #define PAIRS 6u
@@ -41,22 +43,88 @@ static void clear_needs_size_and_confidence(void **state)
     assert_false(difference(0, 0, PAIRS).clear);
 }
 
+// Runs with the seeds from `seed` on and one delay. Each letter is an outcome: '.' finished,
+// 'f' failed, 'h' hung, 'w' wrong output.
+static size_t observe(const char *outcomes, uint64_t seed, int64_t delay_ns,
+                      struct results_observation *runs)
+{
+    static const char letters[] = ".fhw";
+
+    for (size_t i = 0; outcomes[i] != '\0'; i++) {
+        runs[i] = (struct results_observation){
+            .seed = seed + i,
+            .outcome = (enum model_outcome)(strchr(letters, outcomes[i]) - letters)};
+        runs[i].has_cost[RESULTS_COST_EFFECTIVE_DELAY] = true;
+        runs[i].costs[RESULTS_COST_EFFECTIVE_DELAY] = delay_ns + (int64_t)(i % 2);
+    }
+    return strlen(outcomes);
+}
+
+static struct results_comparison compare(const char *before, const char *after, uint64_t seed,
+                                         int64_t delay_ns)
+{
+    struct results_observation baseline[16];
+    struct results_observation candidate[16];
+    struct results_comparison comparison;
+    size_t n_baseline = observe(before, 0, 100, baseline);
+    size_t n_candidate = observe(after, seed, delay_ns, candidate);
+
+    assert_true(results_compare_runs(baseline, n_baseline, candidate, n_candidate, &comparison));
+    return comparison;
+}
+
+static enum results_preference prefer(const char *before, const char *after, int64_t delay_ns)
+{
+    struct results_comparison comparison = compare(before, after, 0, delay_ns);
+
+    return results_prefer(&comparison, RESULTS_COST_EFFECTIVE_DELAY);
+}
+
 static void bad_outcomes_come_first(void **state)
 {
-    struct results_difference rescues = difference(1, 0, 5);
-    struct results_difference breaks_one = difference(0, 1, 1);
-    struct results_difference same = difference(0, 0, 0);
-    struct results_difference slower = difference(100, 200, PAIRS);
-    struct results_difference faster = difference(100, 50, PAIRS);
-
     (void)state;
-    assert_int_equal(results_prefer(&rescues, &slower), RESULTS_CLEARLY_BETTER);
-    assert_int_equal(results_prefer(&breaks_one, &faster), RESULTS_NO_CLEAR_DIFFERENCE);
-    assert_int_equal(results_prefer(&same, &faster), RESULTS_CLEARLY_BETTER);
-    assert_int_equal(results_prefer(&same, &slower), RESULTS_CLEARLY_WORSE);
+    assert_int_equal(prefer("fffff.", "......", 200), RESULTS_CLEARLY_BETTER);
+    assert_int_equal(prefer("......", "f.....", 50), RESULTS_NO_CLEAR_DIFFERENCE);
+    assert_int_equal(prefer("......", "......", 50), RESULTS_CLEARLY_BETTER);
+    assert_int_equal(prefer("......", "......", 200), RESULTS_CLEARLY_WORSE);
+    assert_int_equal(prefer("f", ".", 200), RESULTS_CLEARLY_BETTER);
     assert_true(results_rank(0.1, 900, 0.2, 1) < 0);
     assert_true(results_rank(0.1, 900, 0.1, 1) > 0);
     assert_true(results_rank(0.1, 900, 0.1, RESULTS_UNKNOWN) < 0);
+}
+
+static void wrong_output_is_never_a_rescue(void **state)
+{
+    (void)state;
+    assert_int_equal(prefer("ffffffffffff", "wwwwww......", 50), RESULTS_CLEARLY_WORSE);
+    assert_int_equal(prefer("ffffffffffff", "w...........", 50), RESULTS_NO_CLEAR_DIFFERENCE);
+    assert_int_equal(prefer("wwwwww......", "ffffff......", 100), RESULTS_CLEARLY_BETTER);
+    assert_int_equal(prefer("ffffff......", "hhhhhh......", 100), RESULTS_CLEARLY_WORSE);
+    assert_int_equal(prefer("ffffffffffff", "h...........", 100), RESULTS_CLEARLY_BETTER);
+}
+
+static void runs_are_paired_by_seed(void **state)
+{
+    struct results_comparison shifted = compare("..ffff", "ff..ww", 2, 100);
+
+    (void)state;
+    assert_true(shifted.is_paired);
+    assert_u64(shifted.pairs, 4);
+    assert_u64(shifted.bad.removed, 2);
+    assert_u64(shifted.bad.added, 0);
+    assert_u64(shifted.wrong.after, 0);
+}
+
+static void independent_runs_get_welchs_interval(void **state)
+{
+    struct results_comparison independent = compare("ffffffff", "....", 100, 200);
+    const struct results_difference *delay = &independent.costs[RESULTS_COST_EFFECTIVE_DELAY];
+
+    (void)state;
+    assert_false(independent.is_paired);
+    assert_int_equal(results_judge_outcomes(&independent), RESULTS_CLEARLY_BETTER);
+    // Pairs by index would all differ by exactly 100, which leaves an interval without width.
+    assert_true(delay->interval.low < 99.5 && delay->interval.high > 100.5 && delay->clear);
 }
 
 int main(int argc, char **argv)
@@ -65,6 +133,9 @@ int main(int argc, char **argv)
         cmocka_unit_test(effective_delay_follows_the_outcome),
         cmocka_unit_test(clear_needs_size_and_confidence),
         cmocka_unit_test(bad_outcomes_come_first),
+        cmocka_unit_test(wrong_output_is_never_a_rescue),
+        cmocka_unit_test(runs_are_paired_by_seed),
+        cmocka_unit_test(independent_runs_get_welchs_interval),
     };
 
     return check_main(argc, argv, "results_compare", tests);

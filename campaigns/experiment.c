@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "campaigns/experiment.h"
+
+#include "sim/assert.h"
+
+int campaign_experiment_load(struct campaign_many *many,
+                             const struct campaign_experiment *experiment,
+                             struct scenario **invalid)
+{
+    SIM_ASSERT(experiment->n_trials > 0);
+    if (!campaign_many_init(many, experiment->n_trials, 0, experiment->runs)) {
+        return SCENARIO_ENOMEM;
+    }
+    for (uint32_t i = 0; i < experiment->n_trials; i++) {
+        const struct campaign_trial *trial = &experiment->trials[i];
+        struct scenario_overrides overrides = *experiment->overrides;
+        overrides.failure = &trial->failure;
+        *invalid = &many->cases[i].scenario;
+        int status =
+            scenario_load_with(*invalid, experiment->path, &overrides, trial->sets, trial->n_sets);
+        if (status != SCENARIO_OK) {
+            return status;
+        }
+    }
+    *invalid = NULL;
+    many->invariants_on = experiment->checks_invariants;
+    many->version = RECOUP_VERSION;
+    campaign_many_stratify(many, many->cases[0].scenario.config.seed);
+    return SCENARIO_OK;
+}
+
+uint32_t campaign_experiment_observe(const struct campaign_many *many, uint32_t trial,
+                                     struct results_observation *runs)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < many->n_seeds; i++) {
+        const struct campaign_many_run *run = &many->runs[(uint64_t)trial * many->n_seeds + i];
+        if (run->ended) {
+            runs[n++] = results_observe(&run->record, many->seeds[i]);
+        }
+    }
+    return n;
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The experiment behind every comparison of configurations: one job, and trials that each combine a
+// configuration with a failure. All trials have the same seeds, whose failure times are spread
+// evenly over the job, so any two can be compared run by run.
+//
+// The trials become the cases of a campaign_many, which the caller executes.
+#ifndef RECOUP_CAMPAIGNS_EXPERIMENT_H
+#define RECOUP_CAMPAIGNS_EXPERIMENT_H
+
+#include "campaigns/many.h"
+#include "results/statistics/compare.h"
+
+struct campaign_trial {      // everything is borrowed
+    const char *const *sets; // the configuration, as overrides that follow those of the job
+    uint32_t n_sets;
+    struct scenario_failure failure;
+};
+
+struct campaign_experiment { // everything is borrowed
+    const char *path;        // of the job's scenario
+    const struct scenario_overrides *overrides;
+    const struct campaign_trial *trials;
+    uint32_t n_trials;
+    uint32_t runs; // of each trial
+    bool checks_invariants;
+};
+
+// Loads the trials as the cases of `many`, with seeds that derive from the scenario's. Returns
+// SCENARIO_OK, SCENARIO_ENOMEM, or SCENARIO_INVALID with the errors in `*invalid`, which belongs to
+// `many`. `many` must be released in all cases.
+int campaign_experiment_load(struct campaign_many *many,
+                             const struct campaign_experiment *experiment,
+                             struct scenario **invalid);
+// Writes the runs of a trial that have a result, at most many->n_seeds, and returns their number.
+uint32_t campaign_experiment_observe(const struct campaign_many *many, uint32_t trial,
+                                     struct results_observation *runs);
+
+#endif

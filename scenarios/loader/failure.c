@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "scenarios/loader/failure.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "scenarios/loader/loader.h"
+
+static const struct {
+    struct scenario_failure_info info;
+    const char *effect;
+} types[SCENARIO_FAILURE_COUNT] = {
+    [SCENARIO_FAILURE_KILLED] = {{"killed", "Process crash", "a JobManager crash"}, "kill: master"},
+    [SCENARIO_FAILURE_STOPPED] = {{"stopped", "Graceful shutdown", "a graceful shutdown"},
+                                  "terminate: master, grace: 30 s"},
+    [SCENARIO_FAILURE_NODE_LOST] = {{"node-lost", "Node loss", "a node loss"}, "node-loss: master"},
+    [SCENARIO_FAILURE_DRAINED] = {{"drained", "Node drain", "a node drain"},
+                                  "drain: master, grace: 30 s"},
+    [SCENARIO_FAILURE_WORKER_LOST] = {{"worker-lost", "TaskManager loss", "a TaskManager loss"},
+                                      "kill: worker"},
+    [SCENARIO_FAILURE_PAUSED] = {{"paused", "JobManager pause", "a JobManager pause"},
+                                 "freeze: master"},
+    [SCENARIO_FAILURE_NONE] = {{"none", "No failure", "no failure"}, NULL},
+};
+
+const struct scenario_failure_info *scenario_failure_info(enum scenario_failure_type type)
+{
+    return &types[type].info;
+}
+
+enum scenario_failure_type scenario_failure_find(const char *name)
+{
+    int type = 0;
+    while (type < SCENARIO_FAILURE_COUNT && strcmp(types[type].info.name, name) != 0) {
+        type++;
+    }
+    return (enum scenario_failure_type)type;
+}
+
+bool scenario_failure_replaces(const struct model_fault *fault)
+{
+    return fault->process == MODEL_PROCESS_MASTER && fault->kind != MODEL_FAULT_STORE_ERROR &&
+           fault->kind != MODEL_FAULT_RESTART;
+}
+
+unsigned scenario_node_workers(const struct model_config *config)
+{
+    return config->cluster.workers > 1 || !config->cluster.restart_never ? 1 : 0;
+}
+
+// --- the list of faults --------------------------------------------------------------------------
+
+// Appends the resolved values directly below `prefix` as members of a map. Returns their number.
+static uint32_t append_members(const struct scenario *scenario, const char *prefix,
+                               struct results_text *text)
+{
+    size_t length = strlen(prefix);
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        const struct scenario_value *value = &scenario->values[i];
+        if (strncmp(value->path, prefix, length) == 0 &&
+            strchr(value->path + length, '.') == NULL) {
+            results_text_format(text, "%s%s: %s", n++ > 0 ? ", " : "", value->path + length,
+                                value->value);
+        }
+    }
+    return n;
+}
+
+static void append_fault(const struct scenario *scenario, uint32_t index, struct results_text *text)
+{
+    const struct model_fault *fault = &scenario->config.faults[index];
+    char prefix[MODEL_NAME_MAX + 16];
+    results_text_char(text, '{');
+    (void)snprintf(prefix, sizeof(prefix), "faults.%s.", fault->name);
+    if (append_members(scenario, prefix, text) == 0) { // the paths of an unnamed fault
+        (void)snprintf(prefix, sizeof(prefix), "faults.%" PRIu32 ".", index);
+        (void)append_members(scenario, prefix, text);
+    }
+    if (fault->trigger == MODEL_TRIGGER_WHEN) {
+        size_t length = strlen(prefix);
+        (void)snprintf(prefix + length, sizeof(prefix) - length, "when.");
+        results_text_add(text, ", when: {");
+        (void)append_members(scenario, prefix, text);
+        results_text_char(text, '}');
+    }
+    results_text_char(text, '}');
+}
+
+static void append_failure(const struct scenario *scenario, const struct scenario_failure *failure,
+                           struct results_text *text)
+{
+    char pause[SCENARIO_UNITS_TEXT];
+    results_text_format(text, "{at: %s, %s",
+                        failure->at != NULL ? failure->at : "{uniform: {from: 0%, to: 100%}}",
+                        types[failure->type].effect);
+    if (failure->type == SCENARIO_FAILURE_NODE_LOST || failure->type == SCENARIO_FAILURE_DRAINED) {
+        results_text_format(text, ", workers: %u", scenario_node_workers(&scenario->config));
+    } else if (failure->type == SCENARIO_FAILURE_PAUSED) {
+        scenario_units_duration_text(
+            failure->pause_ns > 0 ? failure->pause_ns : SCENARIO_ASSUMED_PAUSE_NS, pause);
+        results_text_format(text, ", for: %s", pause);
+    }
+    results_text_char(text, '}');
+}
+
+void scenario_failure_faults(const struct scenario *scenario,
+                             const struct scenario_failure *failure, struct results_text *faults)
+{
+    const char *separator = "";
+    results_text_char(faults, '[');
+    if (failure->type != SCENARIO_FAILURE_NONE) {
+        append_failure(scenario, failure, faults);
+        separator = ", ";
+    }
+    for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
+        if (!scenario_failure_replaces(&scenario->config.faults[i])) {
+            results_text_add(faults, separator);
+            append_fault(scenario, i, faults);
+            separator = ", ";
+        }
+    }
+    results_text_char(faults, ']');
+}
+
+// --- loading -------------------------------------------------------------------------------------
+
+// Returns the sets of `overrides` followed by `sets`, or NULL when out of memory.
+static const char **join_sets(const struct scenario_overrides *overrides, const char *const *sets,
+                              uint32_t n_sets)
+{
+    const char **joined = calloc((size_t)overrides->n_sets + n_sets + 1, sizeof(*joined));
+    for (uint32_t i = 0; joined != NULL && i < overrides->n_sets + n_sets; i++) {
+        joined[i] = i < overrides->n_sets ? overrides->sets[i] : sets[i - overrides->n_sets];
+    }
+    return joined;
+}
+
+int scenario_load_with(struct scenario *scenario, const char *path,
+                       const struct scenario_overrides *overrides, const char *const *sets,
+                       uint32_t n_sets)
+{
+    struct scenario_overrides all = *overrides;
+    const char **joined = join_sets(overrides, sets, n_sets);
+    memset(scenario, 0, sizeof(*scenario));
+    all.sets = joined;
+    all.n_sets += n_sets;
+    int status = joined != NULL ? scenario_load(scenario, path, &all) : SCENARIO_ENOMEM;
+    free((void *)joined);
+    return status;
+}
+
+// The scenario is loaded as written first, so that errors in the replaced faults are reported too.
+int scenario_parse_with_failure(struct scenario *scenario, const char *file, const char *text,
+                                size_t size, const struct scenario_overrides *overrides)
+{
+    int status = scenario_load_counted(scenario, file, text, size, overrides, 0, NULL);
+    if (status != SCENARIO_OK) {
+        return status;
+    }
+    struct scenario_overrides all = *overrides;
+    struct results_text set = {0};
+    uint32_t replaced = 0;
+    for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
+        replaced += scenario_failure_replaces(&scenario->config.faults[i]);
+    }
+    results_text_add(&set, "faults=");
+    scenario_failure_faults(scenario, overrides->failure, &set);
+    scenario_release(scenario);
+    const char *faults = results_text_string(&set);
+    const char **joined = set.failed ? NULL : join_sets(overrides, &faults, 1);
+    all.sets = joined;
+    all.n_sets++;
+    all.n_faults = 0;
+    status = joined != NULL ? scenario_load_counted(scenario, file, text, size, &all, 0, NULL)
+                            : SCENARIO_ENOMEM;
+    scenario->n_replaced_faults = replaced;
+    free((void *)joined);
+    results_text_release(&set);
+    return status;
+}

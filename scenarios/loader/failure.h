@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The failure types that every command simulates. A failure replaces the scenario's JobManager
+// faults and becomes its first fault. The scenario's other faults stay.
+#ifndef RECOUP_SCENARIOS_LOADER_FAILURE_H
+#define RECOUP_SCENARIOS_LOADER_FAILURE_H
+
+#include "scenarios/loader/scenario.h"
+#include "sim/time_units.h"
+
+// The order is that of `deaths` in the JSON of `recoup advise`, so new types go before NONE.
+enum scenario_failure_type {
+    SCENARIO_FAILURE_KILLED,
+    SCENARIO_FAILURE_STOPPED,
+    SCENARIO_FAILURE_NODE_LOST,
+    SCENARIO_FAILURE_DRAINED,
+    SCENARIO_FAILURE_WORKER_LOST,
+    SCENARIO_FAILURE_PAUSED,
+    SCENARIO_FAILURE_NONE, // the run without a failure
+    SCENARIO_FAILURE_COUNT
+};
+
+#define SCENARIO_FAILURE_CHOICES "killed|stopped|node-lost|drained|worker-lost|paused|none"
+#define SCENARIO_ASSUMED_PAUSE_NS (30 * NS_PER_S)
+
+struct scenario_failure_info {
+    const char *name;   // in JSON, files and options
+    const char *label;  // in tables
+    const char *phrase; // in sentences: "a JobManager crash"
+};
+
+struct scenario_failure {
+    enum scenario_failure_type type;
+    int64_t pause_ns; // of PAUSED; 0: SCENARIO_ASSUMED_PAUSE_NS
+    const char *at;   // a value of a fault's `at`; NULL: a uniformly distributed time
+};
+
+// Describes a type.
+const struct scenario_failure_info *scenario_failure_info(enum scenario_failure_type type);
+// Returns the type with this name, or SCENARIO_FAILURE_COUNT.
+enum scenario_failure_type scenario_failure_find(const char *name);
+// Whether a failure replaces this fault of a scenario.
+bool scenario_failure_replaces(const struct model_fault *fault);
+// The number of TaskManagers on the JobManager's node: one, unless none would be left for good.
+unsigned scenario_node_workers(const struct model_config *config);
+// Appends a value for the path `faults`: the failure, followed by the faults that it does not
+// replace. These include the faults of `--fault`, which must not be applied again.
+void scenario_failure_faults(const struct scenario *scenario,
+                             const struct scenario_failure *failure, struct results_text *faults);
+
+// scenario_load with further `sets` after those of `overrides`.
+int scenario_load_with(struct scenario *scenario, const char *path,
+                       const struct scenario_overrides *overrides, const char *const *sets,
+                       uint32_t n_sets);
+
+#endif
