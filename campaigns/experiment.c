@@ -1,7 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "campaigns/experiment.h"
 
+#include <string.h>
+
 #include "sim/assert.h"
+
+static bool has_same_sets(const struct campaign_trial *a, const struct campaign_trial *b)
+{
+    uint32_t i = 0;
+    while (i < a->n_sets && i < b->n_sets && strcmp(a->sets[i], b->sets[i]) == 0) {
+        i++;
+    }
+    return i == a->n_sets && i == b->n_sets;
+}
 
 int campaign_experiment_load(struct campaign_many *many,
                              const struct campaign_experiment *experiment,
@@ -21,6 +32,7 @@ int campaign_experiment_load(struct campaign_many *many,
         if (status != SCENARIO_OK) {
             return status;
         }
+        many->cases[i].differs_only_in_failure = i > 0 && has_same_sets(trial, trial - 1);
     }
     *invalid = NULL;
     many->invariants_on = experiment->checks_invariants;

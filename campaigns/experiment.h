@@ -4,7 +4,8 @@
 // configuration with a failure. All trials have the same seeds, whose failure times are spread
 // evenly over the job, so any two can be compared run by run.
 //
-// The trials become the cases of a campaign_many, which the caller executes.
+// The trials become the cases of a campaign_many, which the caller executes. Adjacent trials with
+// the same configuration share their fault-free runs, so list the failures of each one together.
 #ifndef RECOUP_CAMPAIGNS_EXPERIMENT_H
 #define RECOUP_CAMPAIGNS_EXPERIMENT_H
 

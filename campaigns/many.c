@@ -7,20 +7,25 @@
 #include <string.h>
 
 #include "campaigns/pool/pool.h"
+#include "campaigns/trunk.h"
 #include "models/run.h"
 #include "models/strata.h"
 #include "scenarios/loader/sweep/sweep.h"
+#include "sim/assert.h"
 #include "sim/error.h"
 #include "util/memory_limit.h"
 
 enum { ANSWER_RECORD, ANSWER_FAILURE };
 
+// A work item is one seed of one group: adjacent cases that share their fault-free run. Its number
+// is that of the run of the group's first case.
 struct execution {
     struct campaign_many *many;
     const struct campaign_many_events *events;
-    uint64_t memory_bytes; // that a run may take; 0: no limit
-    uint64_t next;         // handed out so far
-    uint64_t first, end;   // numbers of runs
+    uint64_t memory_bytes;         // that a run may take; 0: no limit
+    uint32_t first;                // case
+    uint32_t next_case, next_seed; // to hand out
+    uint64_t wanted;               // runs
 };
 
 struct worker {
@@ -73,6 +78,17 @@ void campaign_many_release(struct campaign_many *many)
     memset(many, 0, sizeof(*many));
 }
 
+// Returns the case after the group that starts with `first`.
+static uint32_t group_end(const struct campaign_many *many, uint32_t first)
+{
+    uint32_t end = first + 1;
+
+    while (end < many->n_cases && many->cases[end].differs_only_in_failure) {
+        end++;
+    }
+    return end;
+}
+
 // --- the worker's side ---------------------------------------------------------------------------
 
 static bool worker_start(void *context, void **out)
@@ -100,24 +116,20 @@ static void worker_end(void *context, void *out)
     free(worker);
 }
 
-static void answer(struct worker *worker, const struct results_run *run,
-                   struct campaign_reply *reply)
-{
-    results_text_clear(&worker->bytes);
-    results_record_write(run, &worker->bytes);
-    campaign_reply_u32(reply, ANSWER_RECORD);
-    campaign_reply_add(reply, worker->bytes.data, worker->bytes.size);
-    reply->failed = reply->failed || worker->bytes.failed;
-}
-
-static int simulate_once(struct worker *worker, const struct campaign_many *many, uint64_t number,
-                         struct model_result *result, int64_t *faultless_ns)
+static int simulate_once(struct worker *worker, const struct campaign_many *many, uint32_t number,
+                         struct campaign_trunk *trunk, struct model_result *result,
+                         int64_t *faultless_ns)
 {
     const struct campaign_many_case *one = &many->cases[number];
     struct model_run_options options = {
         .invariants = many->invariants_on ? MODEL_INVARIANTS_ON : MODEL_INVARIANTS_OFF,
         .prefix = &worker->prefixes[many->branches ? 0 : number]};
 
+    if (trunk != NULL) {
+        int error = campaign_trunk_run(trunk, &one->scenario.config, result);
+        *faultless_ns = trunk->faultless_ns;
+        return error;
+    }
     options.prefix->branches = many->branches;
     if (one->faultless_ns < 0) {
         return model_run_pair(&one->scenario.config, &options, &worker->arena, result,
@@ -129,38 +141,39 @@ static int simulate_once(struct worker *worker, const struct campaign_many *many
     return model_run(&one->scenario.config, &options, &worker->arena, result);
 }
 
-static int simulate(struct worker *worker, const struct campaign_many *many, uint64_t number,
-                    struct model_result *result, int64_t *faultless_ns)
+static int simulate(struct worker *worker, const struct campaign_many *many, uint32_t number,
+                    struct campaign_trunk *trunk, struct model_result *result,
+                    int64_t *faultless_ns)
 {
-    int error = simulate_once(worker, many, number, result, faultless_ns);
+    int error = simulate_once(worker, many, number, trunk, result, faultless_ns);
 
     if (error == SIM_ENOMEM) { // again without what runs of other cases have left
+        model_result_release(result);
         sim_arena_release(&worker->arena);
         worker->prefixes[0].world = NULL;
-        error = simulate_once(worker, many, number, result, faultless_ns);
+        if (trunk != NULL) {
+            campaign_trunk_release(trunk);
+        }
+        error = simulate_once(worker, many, number, trunk, result, faultless_ns);
     }
     return error;
 }
 
-static void worker_work(void *context, void *out, uint64_t number, struct campaign_reply *reply)
+// Appends the number of the case, the kind of its answer, and its record or error message.
+static void answer_case(struct worker *worker, struct campaign_many *many, uint32_t number,
+                        struct campaign_trunk *trunk, struct campaign_reply *reply)
 {
-    const struct execution *e = context;
-    struct campaign_many *many = e->many;
-    struct campaign_many_case *one = &many->cases[number / many->n_seeds];
-    struct worker *worker = out;
-    struct model_result result;
+    struct campaign_many_case *one = &many->cases[number];
+    struct model_result result = {0};
     struct scenario_verdict verdict;
     int64_t faultless_ns = -1;
-    int error;
+    int error = simulate(worker, many, number, trunk, &result, &faultless_ns);
 
-    memset(&result, 0, sizeof(result));
-    error = scenario_reseed(&one->scenario, many->seeds[number % many->n_seeds]) == SCENARIO_OK
-                ? simulate(worker, many, number / many->n_seeds, &result, &faultless_ns)
-                : SIM_ENOMEM;
     if (error == 0 &&
         scenario_evaluate(&one->scenario, &result, faultless_ns, &verdict) != SCENARIO_OK) {
         error = SIM_ENOMEM;
     }
+    campaign_reply_u32(reply, number);
     if (error == 0) {
         struct results_run run = {.scenario = &one->scenario,
                                   .result = &result,
@@ -170,7 +183,12 @@ static void worker_work(void *context, void *out, uint64_t number, struct campai
                                   .invariants_on = many->invariants_on,
                                   .version = many->version};
 
-        answer(worker, &run, reply);
+        results_text_clear(&worker->bytes);
+        results_record_write(&run, &worker->bytes);
+        campaign_reply_u32(reply, ANSWER_RECORD);
+        campaign_reply_u32(reply, (uint32_t)worker->bytes.size);
+        campaign_reply_add(reply, worker->bytes.data, worker->bytes.size);
+        reply->failed = reply->failed || worker->bytes.failed;
         scenario_verdict_release(&verdict);
     } else if (error == SIM_ENOMEM) {
         reply->failed = true;
@@ -181,20 +199,49 @@ static void worker_work(void *context, void *out, uint64_t number, struct campai
     model_result_release(&result);
 }
 
+static void worker_work(void *context, void *out, uint64_t number, struct campaign_reply *reply)
+{
+    const struct execution *e = context;
+    struct campaign_many *many = e->many;
+    struct worker *worker = out;
+    uint32_t first = (uint32_t)(number / many->n_seeds);
+    uint32_t end = group_end(many, first);
+    struct campaign_trunk trunk = {.invariants = many->invariants_on ? MODEL_INVARIANTS_ON
+                                                                     : MODEL_INVARIANTS_OFF,
+                                   .arena = &worker->arena,
+                                   .prefix = &worker->prefixes[first]};
+
+    for (uint32_t i = first; i < end && !reply->failed; i++) {
+        reply->failed = scenario_reseed(&many->cases[i].scenario,
+                                        many->seeds[number % many->n_seeds]) != SCENARIO_OK;
+    }
+    // A case without faults goes first: it is the fault-free run of the others.
+    for (int with_faults = 0; with_faults <= 1; with_faults++) {
+        for (uint32_t i = first; i < end && !reply->failed; i++) {
+            if ((many->cases[i].scenario.config.n_faults > 0) == with_faults) {
+                answer_case(worker, many, i, end - first > 1 ? &trunk : NULL, reply);
+            }
+        }
+    }
+    campaign_trunk_release(&trunk);
+}
+
 // --- the parent's side ---------------------------------------------------------------------------
 
+// Seed by seed, so that an interrupted campaign says something about every case.
 static bool parent_next(void *context, uint64_t *number)
 {
     struct execution *e = context;
-    uint64_t n_cases;
 
-    if (e->next == e->end - e->first) {
+    if (e->wanted == 0 || e->next_seed == e->many->n_seeds) {
         return false;
     }
-    // Seed by seed, so that an interrupted campaign says something about every case.
-    n_cases = (e->end - e->first) / e->many->n_seeds;
-    *number = e->first + e->next % n_cases * e->many->n_seeds + e->next / n_cases;
-    e->next++;
+    *number = (uint64_t)e->next_case * e->many->n_seeds + e->next_seed;
+    e->next_case = group_end(e->many, e->next_case);
+    if (e->next_case == e->many->n_cases) {
+        e->next_case = e->first;
+        e->next_seed++;
+    }
     return true;
 }
 
@@ -216,34 +263,50 @@ static char *failure_text(const struct campaign_outcome *outcome)
     return strdup(text);
 }
 
+static void read_answer(struct campaign_many *many, uint32_t seed, struct campaign_reader *reader)
+{
+    uint32_t number = campaign_reader_u32(reader);
+    struct campaign_many_run *run = &many->runs[(uint64_t)number * many->n_seeds + seed];
+
+    SIM_ASSERT(number < many->n_cases);
+    if (campaign_reader_u32(reader) != ANSWER_RECORD) {
+        run->failure = campaign_reader_text(reader);
+        return;
+    }
+    uint32_t size = campaign_reader_u32(reader);
+    const unsigned char *bytes = campaign_reader_bytes(reader, size);
+    run->ended = bytes != NULL && results_record_read(&run->record, bytes, size);
+    if (many->is_stratified) {
+        run->record.position = model_crash_position(many->seeds[seed]);
+    }
+}
+
 static bool parent_done(void *context, uint64_t number, const struct campaign_outcome *outcome)
 {
-    struct execution *e = context;
-    struct campaign_many_run *run = &e->many->runs[number];
+    struct campaign_many *many = ((struct execution *)context)->many;
     struct campaign_reader reader = {outcome->bytes, outcome->size, 0, false};
+    uint32_t first = (uint32_t)(number / many->n_seeds);
+    uint32_t n = group_end(many, first) - first;
+    bool answered = outcome->end == CAMPAIGN_ANSWERED;
 
-    run->wall_ns = outcome->wall_ns;
-    run->process = outcome->process;
-    e->many->ended++;
-    if (outcome->end != CAMPAIGN_ANSWERED) {
-        run->outside = true;
-        run->failure = failure_text(outcome);
-        return run->failure != NULL;
+    for (uint32_t i = 0; answered && i < n && !reader.failed; i++) {
+        read_answer(many, (uint32_t)(number % many->n_seeds), &reader);
     }
-    if (campaign_reader_u32(&reader) == ANSWER_RECORD && !reader.failed) {
-        run->ended = results_record_read(&run->record, reader.bytes + reader.next,
-                                         reader.size - reader.next);
-        if (e->many->is_stratified) {
-            run->record.position = model_crash_position(e->many->seeds[number % e->many->n_seeds]);
+    for (uint32_t i = 0; i < n; i++) {
+        struct campaign_many_run *run = &many->runs[number + (uint64_t)i * many->n_seeds];
+
+        run->wall_ns = outcome->wall_ns / n;
+        run->process = outcome->process;
+        many->ended++;
+        if (!run->ended && run->failure == NULL) {
+            run->outside = true;
+            run->failure = answered ? strdup("out of memory") : failure_text(outcome);
+            if (run->failure == NULL) {
+                return false;
+            }
         }
-    } else {
-        run->failure = campaign_reader_text(&reader);
     }
-    if (!run->ended && run->failure == NULL) {
-        run->outside = true;
-        run->failure = strdup("out of memory");
-    }
-    return run->ended || run->failure != NULL;
+    return true;
 }
 
 static void parent_tick(void *context, int64_t now_ns)
@@ -252,7 +315,7 @@ static void parent_tick(void *context, int64_t now_ns)
 
     (void)now_ns;
     if (e->events->tick != NULL) {
-        e->events->tick(e->events->context, e->many->ended, e->end - e->first);
+        e->events->tick(e->events->context, e->many->ended, e->wanted);
     }
 }
 
@@ -263,11 +326,20 @@ static bool parent_drain(void *context)
     return e->events->drain != NULL && e->events->drain(e->events->context);
 }
 
+static struct execution begin_execution(struct campaign_many *many, uint32_t first)
+{
+    many->ended = 0;
+    return (struct execution){.many = many,
+                              .first = first,
+                              .next_case = first,
+                              .wanted = (uint64_t)(many->n_cases - first) * many->n_seeds};
+}
+
 enum campaign_many_result campaign_many_execute(struct campaign_many *many, uint32_t first,
                                                 uint32_t workers,
                                                 const struct campaign_many_events *events)
 {
-    struct execution e = {.many = many, .events = events};
+    struct execution e = begin_execution(many, first);
     struct campaign_pool_options options = {.workers = workers};
     struct campaign_tasks tasks = {.context = &e,
                                    .start = worker_start,
@@ -277,19 +349,21 @@ enum campaign_many_result campaign_many_execute(struct campaign_many *many, uint
                                    .done = parent_done,
                                    .tick = parent_tick,
                                    .drain = parent_drain};
+    uint64_t items = 0;
 
-    many->ended = 0;
-    e.first = (uint64_t)first * many->n_seeds;
-    e.end = (uint64_t)many->n_cases * many->n_seeds;
-    if (e.end - e.first < workers) {
-        options.workers = e.end > e.first ? (uint32_t)(e.end - e.first) : 1;
+    e.events = events;
+    for (uint32_t i = first; i < many->n_cases; i = group_end(many, i)) {
+        items += many->n_seeds;
+    }
+    if (items < workers) {
+        options.workers = items > 0 ? (uint32_t)items : 1;
     }
     e.memory_bytes = results_memory_share(options.workers);
     switch (campaign_pool_run(&options, &tasks, many->message, sizeof(many->message))) {
     case CAMPAIGN_COMPLETE:
         return CAMPAIGN_MANY_COMPLETE;
     case CAMPAIGN_DRAINED:
-        return many->ended == e.end - e.first ? CAMPAIGN_MANY_COMPLETE : CAMPAIGN_MANY_DRAINED;
+        return many->ended == e.wanted ? CAMPAIGN_MANY_COMPLETE : CAMPAIGN_MANY_DRAINED;
     case CAMPAIGN_STOPPED:
         (void)snprintf(many->message, sizeof(many->message), "out of memory");
         break;
@@ -297,4 +371,27 @@ enum campaign_many_result campaign_many_execute(struct campaign_many *many, uint
         break;
     }
     return CAMPAIGN_MANY_OUTSIDE;
+}
+
+bool campaign_many_execute_here(struct campaign_many *many, uint64_t memory_bytes)
+{
+    struct execution e = begin_execution(many, 0);
+    void *worker = NULL;
+    uint64_t number;
+
+    e.memory_bytes = memory_bytes;
+    bool ok = worker_start(&e, &worker);
+    while (ok && parent_next(&e, &number)) {
+        struct campaign_reply reply = {0};
+
+        worker_work(&e, worker, number, &reply);
+        const struct campaign_outcome outcome = {
+            .end = CAMPAIGN_ANSWERED, .bytes = reply.bytes, .size = reply.size};
+        ok = !reply.failed && parent_done(&e, number, &outcome);
+        campaign_reply_release(&reply);
+    }
+    if (worker != NULL) {
+        worker_end(&e, worker);
+    }
+    return ok;
 }

@@ -27,6 +27,9 @@ struct campaign_many_run {
 struct campaign_many_case {
     struct scenario scenario; // loaded by the caller; belongs to the campaign
     int64_t faultless_ns;     // makespan without faults, where it is known; else -1
+    // From the previous case, as scenarios/loader/failure.h defines a failure. Such cases share
+    // their fault-free run, and all of their runs for a seed are lost if the process dies.
+    bool differs_only_in_failure;
 };
 
 struct campaign_many {
@@ -71,5 +74,8 @@ void campaign_many_release(struct campaign_many *many); // accepts a zeroed one
 enum campaign_many_result campaign_many_execute(struct campaign_many *many, uint32_t first,
                                                 uint32_t workers,
                                                 const struct campaign_many_events *events);
+// Makes all runs in the calling process, each within `memory_bytes` (0: no limit). Returns false
+// when out of memory. Otherwise every run has a record or a failure.
+bool campaign_many_execute_here(struct campaign_many *many, uint64_t memory_bytes);
 
 #endif
