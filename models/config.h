@@ -111,6 +111,7 @@ struct model_master {
     struct sim_law replace; // like `restart`, after the loss of its node
     bool replace_never;
     bool dies_on_sigterm; // the JVM runs with -Xrs
+    bool is_pid_1;        // then the kernel drops SIGTERM, because the JVM has no handler for it
     bool stops_workers;   // YARN: a graceful shutdown also stops the workers' containers
 };
 
@@ -263,6 +264,7 @@ struct model_fault {
     uint64_t count; // STORE_ERROR: operations that fail from the nth on; EVERY: strikes; 0: all
     bool loses_node;       // KILL of the master: its whole node fails
     bool loses_power;      // with loses_node: data that is not durable is lost or torn
+    bool drains_node;      // TERMINATE of the master: the workers on its node get SIGTERM, too
     uint32_t node_workers; // that run on this node
 };
 

@@ -57,7 +57,13 @@ void election_granted(struct model_world *w);
 // The leader cannot reach the election service for so long. A short break costs nothing; past the
 // time for which a leader may go without, it steps down, and its workers with it.
 void election_unreachable(struct model_world *w, int64_t lasts_ns);
-void election_steps_down(struct model_world *w, uint32_t incarnation);  // event
+// Event. A leader that was frozen can reach the service, so it releases its claim and contends again.
+void election_steps_down(struct model_world *w, uint32_t incarnation, bool was_frozen);
+// Whether a leader that is frozen for so long misses Kubernetes' renew deadline.
+bool election_misses_renewal(struct model_world *w, int64_t lasts_ns);
+// Whether nobody notices that a frozen leader's claim has expired: only a contender looks at a
+// Kubernetes lease, and without a standby there is none.
+bool election_waits_for_leader(const struct model_world *w);
 // ZooKeeper restarts: it is down for so long, and the connections of all processes are closed. The
 // leader gives its leadership up at once, and takes part in the election again afterwards.
 void election_restarts(struct model_world *w, int64_t lasts_ns);

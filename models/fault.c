@@ -271,6 +271,18 @@ static uint32_t random_worker(struct model_world *w, uint32_t fault)
     return MODEL_NONE;
 }
 
+static void end_node_workers(struct model_world *w, uint32_t fault)
+{
+    for (uint32_t i = 0; i < fault_of(w, fault)->node_workers; i++) {
+        uint32_t worker = random_worker(w, fault);
+
+        if (worker == MODEL_NONE || w->ended) {
+            return;
+        }
+        worker_kill(w, worker, fault_of(w, fault)->drains_node);
+    }
+}
+
 static void lose_node(struct model_world *w, uint32_t fault)
 {
     w->election.node_lost = true;
@@ -278,14 +290,25 @@ static void lose_node(struct model_world *w, uint32_t fault)
         storage_lose_power(w);
     }
     master_kill(w);
-    for (uint32_t i = 0; i < fault_of(w, fault)->node_workers; i++) {
-        uint32_t worker = random_worker(w, fault);
+    end_node_workers(w, fault);
+}
 
-        if (worker == MODEL_NONE || w->ended) {
-            return;
-        }
-        worker_kill(w, worker, false);
+static void send_sigterm(struct model_world *w, uint32_t fault)
+{
+    const struct model_master *master = &w->config->master;
+    int64_t grace_ns = fault_of(w, fault)->grace_ns;
+
+    SIM_ASSERT(fault_of(w, fault)->kind == MODEL_FAULT_TERMINATE);
+    if (!master->dies_on_sigterm) {
+        w->election.stops_workers = master->stops_workers;
+        master_terminate(w, grace_ns);
+    } else if (master->is_pid_1) {
+        world_push(w, w->now_ns + grace_ns, MODEL_EVENT_GRACE_END, MODEL_GRACE_IGNORED,
+                   w->master.incarnation);
+    } else {
+        master_kill(w);
     }
+    end_node_workers(w, fault);
 }
 
 static void strike_master(struct model_world *w, uint32_t fault)
@@ -306,15 +329,12 @@ static void strike_master(struct model_world *w, uint32_t fault)
         election_unreachable(w, f->lasts_ns);
     } else if (f->loses_node) {
         lose_node(w, fault);
-    } else if (f->kind == MODEL_FAULT_KILL ||
-               (f->kind == MODEL_FAULT_TERMINATE && w->config->master.dies_on_sigterm)) {
+    } else if (f->kind == MODEL_FAULT_KILL) {
         master_kill(w);
     } else if (f->kind == MODEL_FAULT_PARTITION) {
         master_cut_off(w, f->unaware_ns);
     } else {
-        SIM_ASSERT(f->kind == MODEL_FAULT_TERMINATE);
-        w->election.stops_workers = w->config->master.stops_workers;
-        master_terminate(w, f->grace_ns);
+        send_sigterm(w, fault);
     }
 }
 
@@ -414,9 +434,13 @@ void faults_event(struct model_world *w, uint32_t fault, uint64_t arg)
 
 void faults_grace_end(struct model_world *w, uint32_t entity, uint64_t incarnation)
 {
-    SIM_ASSERT(entity == 0);  // a worker's orderly end takes no time
+    SIM_ASSERT(entity <= MODEL_GRACE_IGNORED);  // a worker's orderly end takes no time
     SIM_ASSERT(!w->ended);
-    master_grace_end(w, (uint32_t)incarnation);
+    if (entity == MODEL_GRACE_SHUTDOWN) {
+        master_grace_end(w, (uint32_t)incarnation);
+    } else if (incarnation == w->master.incarnation) {
+        master_kill(w);
+    }
 }
 
 // --- processes come and go ----------------------------------------------------------------------

@@ -62,7 +62,12 @@ int faults_plan(struct model_world *w);
 int faults_init(struct model_world *w);
 
 void faults_event(struct model_world *w, uint32_t fault, uint64_t arg);   // MODEL_EVENT_FAULT
-// MODEL_EVENT_GRACE_END of the master of that incarnation.
+// The entity of MODEL_EVENT_GRACE_END.
+enum {
+    MODEL_GRACE_SHUTDOWN, // the master is shutting down
+    MODEL_GRACE_IGNORED   // the master ignored SIGTERM and still leads
+};
+// MODEL_EVENT_GRACE_END: kills the master that got SIGTERM, if it is still there.
 void faults_grace_end(struct model_world *w, uint32_t entity, uint64_t incarnation);
 
 // The process is alive (again): arms `every` faults on it, with a fresh draw. A master is alive

@@ -46,6 +46,7 @@ struct model_master_state {
     bool stopped;         // STOPPED was seen
     uint32_t incarnation; // from 1
     int64_t granted_ns;
+    int64_t froze_ns; // when its last freeze began
     int64_t thaws_ns; // frozen until then
     int64_t frozen_ns; // total length of this incarnation's freezes
     struct recoup_job *job;
@@ -85,7 +86,8 @@ void master_terminate(struct model_world *w, int64_t grace_ns);
 // has not started, or is stopping, has nothing to go on with, and dies.
 void master_cut_off(struct model_world *w, int64_t unaware_ns);
 // It does nothing for so long. One that outlives its claim that way is dead for everybody else, and
-// wakes up as a zombie.
+// wakes up as a zombie. Otherwise it may still miss its workers' heartbeat timeout, which fails
+// their tasks, and Kubernetes' renew deadline, which makes it step down when it continues.
 void master_freeze(struct model_world *w, int64_t lasts_ns);
 // An event that reaches the frozen master: true if it was put off until it goes on.
 bool master_puts_off(struct model_world *w, const struct sim_event *event);

@@ -74,6 +74,8 @@ static const struct kind_row kinds[MODEL_EVENT_KINDS] = {
                                               OTHER},
     [MODEL_EVENT_SPLIT_REQUEST] = {"SPLIT_REQUEST", "the attempt requests its next split", ATTEMPT},
     [MODEL_EVENT_THAW] = {"THAW", "a frozen TaskManager resumes", WORKER},
+    [MODEL_EVENT_MASTER_SILENT] = {"MASTER_SILENT", "a TaskManager gives up a frozen JobManager",
+                                   WORKER},
     [MODEL_EVENT_STEPS_DOWN] = {"STEPS_DOWN", "a JobManager that cannot renew its lease steps down",
                                 OTHER},
     [MODEL_EVENT_MASTER_WAKES] = {"MASTER_WAKES", "a deposed JobManager resumes after a freeze",

@@ -14,11 +14,11 @@ static const struct {
 #undef X
 };
 
-enum model_outcome model_outcome_of(enum model_job_state state, bool has_duplicates)
+enum model_outcome model_outcome_of(enum model_job_state state, bool is_output_wrong)
 {
     switch (state) {
     case MODEL_JOB_FINISHED:
-        return has_duplicates ? MODEL_OUTCOME_WRONG_OUTPUT : MODEL_OUTCOME_FINISHED;
+        return is_output_wrong ? MODEL_OUTCOME_WRONG_OUTPUT : MODEL_OUTCOME_FINISHED;
     case MODEL_JOB_FAILED:
     case MODEL_JOB_SUSPENDED:
         return MODEL_OUTCOME_FAILED;
@@ -31,7 +31,8 @@ enum model_outcome model_outcome_of(enum model_job_state state, bool has_duplica
 
 enum model_outcome model_result_outcome(const struct model_result *result)
 {
-    return model_outcome_of(result->state, result->tasks_duplicated > 0);
+    return model_outcome_of(result->state,
+                            result->tasks_duplicated > 0 || result->splits_missing > 0);
 }
 
 const char *model_outcome_name(enum model_outcome outcome)

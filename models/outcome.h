@@ -30,7 +30,7 @@ enum model_outcome {
 
 // Classifies a final job state. A SUSPENDED job has failed: it ended visibly and no JobManager
 // resumes it. A run that reaches its time limit or event limit (TIMEOUT) has hung.
-enum model_outcome model_outcome_of(enum model_job_state state, bool has_duplicates);
+enum model_outcome model_outcome_of(enum model_job_state state, bool is_output_wrong);
 // The outcome of a result.
 enum model_outcome model_result_outcome(const struct model_result *result);
 // Returns the name in the table.

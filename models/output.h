@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Detects rows that reach the job's output twice. This is part of the result, so it does not depend
-// on whether invariants are checked.
+// Detects rows that reach the job's output twice or not at all. This is part of the result, so it
+// does not depend on whether invariants are checked.
 #ifndef RECOUP_MODELS_OUTPUT_H
 #define RECOUP_MODELS_OUTPUT_H
 
 #include <stdint.h>
 
+struct model_result;
 struct model_world;
 
 // What has been committed of one writer subtask.
@@ -19,8 +20,8 @@ struct model_commit {
 int output_init(struct model_world *w);
 // An attempt of a committer stage has started, and makes the files of its writers visible.
 void output_commit(struct model_world *w, uint32_t attempt);
-// At the end of a run: reports the duplicates of a finished job as invariant violations, and
-// returns the number of subtasks whose rows are duplicated.
-uint64_t output_finish(struct model_world *w);
+// At the end of a run: reports the duplicates of a finished job as invariant violations, and sets
+// the result's tasks_duplicated and splits_missing.
+void output_finish(struct model_world *w, struct model_result *result);
 
 #endif

@@ -25,6 +25,7 @@ static void feed_result(struct model_world *w, const struct model_result *r)
                               (int64_t)r->attempts,
                               (int64_t)r->tasks_rerun,
                               (int64_t)r->tasks_duplicated,
+                              (int64_t)r->splits_missing,
                               (int64_t)r->finished_forgotten,
                               r->outage_ns,
                               r->busy_ns,
@@ -129,7 +130,7 @@ static int fill_result(struct model_world *w, struct model_result *r)
     faults_finish(w, r);
     fill_io(w, r);
     storage_finish(w, r);
-    r->tasks_duplicated = output_finish(w);
+    output_finish(w, r);
     invariants_finish(w, r);
     if (w->error != 0)
         return w->error;

@@ -105,6 +105,8 @@ void worker_cancel(struct model_world *w, uint32_t attempt);
 void worker_displaced(struct model_world *w, uint32_t attempt);
 // The master gives up a worker that is frozen: what runs there counts as lost with it.
 void workers_abandon_slots(struct model_world *w, uint32_t worker);
+// The master will not accept the finishes that the worker has reported: they count as lost.
+void workers_discard_finishes(struct model_world *w, uint32_t worker);
 // Ends what the worker runs for a master that is gone (orphans), and drops or keeps what it holds.
 void worker_disconnect(struct model_world *w, uint32_t worker, bool keep_partitions);
 void worker_retention_expired(struct model_world *w, uint32_t worker, uint64_t life);  // event
@@ -120,6 +122,10 @@ uint64_t worker_life(const struct model_worker *worker);
 // all workers.
 void workers_master_killed(struct model_world *w);
 void workers_master_disconnects(struct model_world *w);
+// The master is frozen until its thaws_ns: schedules the heartbeat timeouts that expire before.
+void workers_master_frozen(struct model_world *w);
+// Event: such a timeout. The worker fails its tasks and disconnects.
+void worker_master_silent(struct model_world *w, uint32_t worker, uint64_t life);
 void workers_told(struct model_world *w);  // event: they learn that leadership is lost
 // Event: the good-bye arrives.
 void worker_master_goodbye(struct model_world *w, uint32_t worker, uint64_t life);

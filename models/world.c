@@ -41,6 +41,7 @@ static const uint8_t class_of[MODEL_EVENT_KINDS] = {
     [MODEL_EVENT_INPUT_MISSING] = SIM_CLASS_HAPPENING,
     [MODEL_EVENT_THAW] = SIM_CLASS_HAPPENING,
     [MODEL_EVENT_STEPS_DOWN] = SIM_CLASS_HAPPENING,
+    [MODEL_EVENT_MASTER_SILENT] = SIM_CLASS_TIMER,
     [MODEL_EVENT_MASTER_WAKES] = SIM_CLASS_HAPPENING,
     [MODEL_EVENT_SAVE] = SIM_CLASS_FAULT,
     [MODEL_EVENT_PUBLISHED] = SIM_CLASS_HAPPENING,
@@ -274,6 +275,8 @@ static void dispatch_worker(struct model_world *w, const struct sim_event *event
         worker_report(w, worker, event->arg);
     else if (event->kind == MODEL_EVENT_WORKER_NOTICE)
         worker_notice(w, worker, event->arg);
+    else if (event->kind == MODEL_EVENT_MASTER_SILENT)
+        worker_master_silent(w, worker, event->arg);
     else if (event->kind == MODEL_EVENT_WORKER_SLOTS_READY)
         worker_slots_ready(w, worker, event->arg);
     else if (event->kind == MODEL_EVENT_MASTER_GOODBYE)
@@ -323,7 +326,7 @@ static void dispatch_master(struct model_world *w, const struct sim_event *event
     else if (event->kind == MODEL_EVENT_PUBLISHED)
         master_published(w, event->entity);
     else if (event->kind == MODEL_EVENT_STEPS_DOWN)
-        election_steps_down(w, event->entity);
+        election_steps_down(w, event->entity, event->arg == 1);
     else if (event->kind == MODEL_EVENT_MASTER_WAKES)
         old_master_wakes(w, event->entity, event->arg);
     else if (event->kind == MODEL_EVENT_THAW)

@@ -69,8 +69,8 @@ enum model_stream {
 // Kinds of simulation events. The class of each is fixed (contract.md section 2, "At one instant").
 enum model_event_kind {
     MODEL_EVENT_FAULT,          // fault: entity = fault index, arg = strike serial or target
-    MODEL_EVENT_GRACE_END,      // timer: a terminated process's grace is over; entity 0 master, 1 +
-                                // worker
+    MODEL_EVENT_GRACE_END,      // timer: a terminated process's grace is over; entity =
+                                // MODEL_GRACE_...
     MODEL_EVENT_ATTEMPT_START,  // happening: entity = attempt
     MODEL_EVENT_ATTEMPT_END,    // happening: entity = attempt; it finished on its worker
     MODEL_EVENT_FAILURE_REPORT, // happening: entity = attempt, arg = stage << 32 | subtask of the
@@ -111,13 +111,15 @@ enum model_event_kind {
     MODEL_EVENT_SPLIT_REQUEST, // happening: entity = attempt; it asks the master for a split
     MODEL_EVENT_THAW,          // happening: entity = worker; frozen, it goes on; arg = its deaths
     MODEL_EVENT_STEPS_DOWN,    // happening: a leader cut off from the election gives up; entity =
-                               // incarnation
+                               // incarnation, arg 1: it was frozen
     MODEL_EVENT_INPUT_MISSING, // happening: entity = attempt; it gives up asking for an input; arg
                                // as of FAILURE_REPORT
     MODEL_EVENT_MASTER_WAKES,  // happening: one that hung for longer than it led; entity =
                                // incarnation, arg 1: workers get its answers
     MODEL_EVENT_SAVE,          // fault: the first one would strike now (prefix.h); not dispatched
     MODEL_EVENT_PUBLISHED,     // happening: the output is published; entity = the last attempt
+    MODEL_EVENT_MASTER_SILENT, // timer: entity = worker; its heartbeat timeout for a frozen master;
+                               // arg = worker_life
     MODEL_EVENT_KINDS
 };
 

@@ -18,6 +18,8 @@ static const struct fuzz_kind kinds[] = {
     {"kill worker", MODEL_FAULT_KILL, 3, false, "kill: worker" TARGET},
     {"terminate master", MODEL_FAULT_TERMINATE, 2, true, "terminate: master, grace: <0|1|30> s"},
     {"terminate worker", MODEL_FAULT_TERMINATE, 1, false, "terminate: worker" TARGET},
+    {"drain", MODEL_FAULT_TERMINATE, 1, false,
+     "drain: master, grace: <0|1|30> s, workers: <0|1|1>"},
     {"node loss", MODEL_FAULT_KILL, 1, false, "node-loss: master, workers: <0|1>"},
     {"power loss", MODEL_FAULT_KILL, 2, true, "power-loss: master, workers: <0|0|1>"},
     {"partition master", MODEL_FAULT_PARTITION, 1, true, "partition: master, for: " SPAN},

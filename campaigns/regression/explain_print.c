@@ -78,6 +78,8 @@ static void put_fault(const struct campaign_explain *e, const struct campaign_en
         results_text_add(text, "ZooKeeper restarts");
     } else if (e->scenario->config.faults[strike->fault].loses_power) {
         results_text_add(text, "The JobManager's node loses power");
+    } else if (e->scenario->config.faults[strike->fault].drains_node) {
+        results_text_add(text, "The JobManager's node is drained");
     } else if (strike->worker == UINT32_MAX) {
         results_text_format(text, "The JobManager %s", verbs[kind]);
     } else if (entry->count == 1) {
@@ -253,6 +255,11 @@ static void print_outcome(const struct campaign_explain *e, struct results_page 
     }
     results_text_format(&text, " and lost %s.",
                         result->lost_ns > 0 ? results_slot_time(time, result->lost_ns) : "no work");
+    if (result->splits_missing > 0) {
+        results_text_add(&text, " The output is wrong: it lacks the rows of ");
+        put_count(&text, result->splits_missing, "split");
+        results_text_char(&text, '.');
+    }
     if (result->tasks_duplicated > 0) {
         results_text_add(&text, " The output is wrong: it has duplicate rows from ");
         put_count(&text, result->tasks_duplicated, "subtask");

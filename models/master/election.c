@@ -113,6 +113,10 @@ void election_process_died(struct model_world *w)
     struct model_election *e = &w->election;
 
     SIM_ASSERT(!w->master.alive);
+    if (w->config->ha.kind == MODEL_HA_KUBERNETES && e->suspended) {
+        e->suspended = false; // it died while it stepped down, so it does not contend again
+        e->back_ns = 0;
+    }
     if (w->config->master.backoff) {
         back_off(e, w->now_ns);
     }
@@ -237,7 +241,7 @@ static int64_t noticed_ns(struct model_world *w, int64_t there_ns)
     if (ha->kind != MODEL_HA_KUBERNETES || period_ns <= 0) {
         return w->now_ns;
     }
-    if (w->config->master.standby) {
+    if (w->config->master.standby && !w->election.suspended) {
         return w->now_ns + pause_left_ns(w, period_ns);
     }
     for (uint32_t k = 0; at_ns < w->now_ns && k < POLLS_MAX; k++) {
@@ -409,13 +413,37 @@ void election_unreachable(struct model_world *w, int64_t lasts_ns)
     SIM_ASSERT(e->back_ns > w->now_ns);
 }
 
-void election_steps_down(struct model_world *w, uint32_t incarnation)
+void election_steps_down(struct model_world *w, uint32_t incarnation, bool was_frozen)
 {
-    SIM_ASSERT(incarnation <= w->election.incarnation);
-    if (w->master.alive && w->master.incarnation == incarnation) {
-        master_terminate(w, w->config->timeouts.heartbeat_timeout_ns);
+    struct model_election *e = &w->election;
+
+    SIM_ASSERT(incarnation <= e->incarnation);
+    if (!w->master.alive || w->master.incarnation != incarnation) {
+        return;
     }
-    SIM_ASSERT(SIM_ERGO(w->master.alive, w->election.leading));
+    // Seen on Flink 1.20.5: the workers learn of it from the election and keep their partitions,
+    // and the same process leads again within 0.1 s.
+    if (was_frozen && !w->master.terminating && e->back_ns <= w->now_ns) {
+        e->held_until_ns = e->back_ns = w->now_ns;
+        e->suspended = true;
+    }
+    master_terminate(w, w->config->timeouts.heartbeat_timeout_ns);
+    SIM_ASSERT(SIM_ERGO(w->master.alive, e->leading));
+}
+
+// The deadline counts from the last renewal (fabric8's LeaderElector.renewWithTimeout).
+bool election_misses_renewal(struct model_world *w, int64_t lasts_ns)
+{
+    const struct model_ha *ha = &w->config->ha;
+
+    SIM_ASSERT(w->election.leading && lasts_ns >= 0);
+    return ha->kind == MODEL_HA_KUBERNETES &&
+           claim_ns(w, ha->renew_deadline_ns, ha->retry_period_ns) < lasts_ns;
+}
+
+bool election_waits_for_leader(const struct model_world *w)
+{
+    return w->config->ha.kind == MODEL_HA_KUBERNETES && !w->config->master.standby;
 }
 
 // When a client whose connection was closed has a new one: it tries every 1 to 2 s (ClientCnxn).

@@ -302,7 +302,7 @@ void master_freeze(struct model_world *w, int64_t lasts_ns)
     SIM_ASSERT(lasts_ns >= 0);
     if (!m->alive || w->ended)
         return;
-    if (election_claim_left_ns(w) <= lasts_ns) {
+    if (election_claim_left_ns(w) <= lasts_ns && !election_waits_for_leader(w)) {
         if (w->config->profile == RECOUP_PROFILE_FLINK_1_20 &&
             (w->config->ha.kind == MODEL_HA_ZOOKEEPER || w->config->ha.kind == MODEL_HA_KUBERNETES))
             hang(w, lasts_ns);
@@ -310,10 +310,15 @@ void master_freeze(struct model_world *w, int64_t lasts_ns)
             master_kill(w); // it wakes up to find that it leads no more, and ends
         return;
     }
-    if (w->now_ns + lasts_ns > m->thaws_ns) {
-        m->frozen_ns += m->thaws_ns > w->now_ns ? w->now_ns + lasts_ns - m->thaws_ns : lasts_ns;
-        m->thaws_ns = w->now_ns + lasts_ns;
-    }
+    if (w->now_ns + lasts_ns <= m->thaws_ns)
+        return;
+    if (m->thaws_ns <= w->now_ns)
+        m->froze_ns = w->now_ns;
+    m->frozen_ns += m->thaws_ns > w->now_ns ? w->now_ns + lasts_ns - m->thaws_ns : lasts_ns;
+    m->thaws_ns = w->now_ns + lasts_ns;
+    workers_master_frozen(w);
+    if (election_misses_renewal(w, m->thaws_ns - m->froze_ns))
+        world_push(w, m->thaws_ns + NOTICES_NS, MODEL_EVENT_STEPS_DOWN, m->incarnation, 1);
     SIM_ASSERT(m->thaws_ns >= w->now_ns);
 }
 
@@ -324,7 +329,9 @@ bool master_puts_off(struct model_world *w, const struct sim_event *event)
         event->kind == MODEL_EVENT_FINISH_REPORT || event->kind == MODEL_EVENT_FAILURE_REPORT ||
         event->kind == MODEL_EVENT_IO_DONE || event->kind == MODEL_EVENT_SNAPSHOT_DONE ||
         event->kind == MODEL_EVENT_CANCELED || event->kind == MODEL_EVENT_RESTART_DELAY ||
-        event->kind == MODEL_EVENT_GRACE_END || event->kind == MODEL_EVENT_MASTER_START ||
+        (event->kind == MODEL_EVENT_GRACE_END && event->entity == MODEL_GRACE_SHUTDOWN) ||
+        (event->kind == MODEL_EVENT_STEPS_DOWN && event->arg == 1) ||
+        event->kind == MODEL_EVENT_MASTER_START ||
         event->kind == MODEL_EVENT_SPLIT_REQUEST || event->kind == MODEL_EVENT_WORKER_REGISTER ||
         event->kind == MODEL_EVENT_WORKER_REPORT || event->kind == MODEL_EVENT_WORKER_GOODBYE ||
         event->kind == MODEL_EVENT_WORKER_DEAD_NOTICED || event->kind == MODEL_EVENT_PUBLISHED;
@@ -357,7 +364,8 @@ void master_terminate(struct model_world *w, int64_t grace_ns)
     }
     m->terminating = true;
     m->running = false;
-    world_push(w, w->now_ns + grace_ns, MODEL_EVENT_GRACE_END, 0, m->incarnation);
+    world_push(w, w->now_ns + grace_ns, MODEL_EVENT_GRACE_END, MODEL_GRACE_SHUTDOWN,
+               m->incarnation);
     event.stop.clear = false;
     if (m->stepping)
         m->stop_pending = true;

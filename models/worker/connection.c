@@ -116,6 +116,56 @@ void workers_master_killed(struct model_world *w)
     }
 }
 
+// When a worker gives up the frozen master: a heartbeat timeout after the last request.
+static int64_t master_silent_ns(struct model_world *w, uint32_t worker)
+{
+    const struct model_worker *self = worker_of(w, worker);
+    int64_t since_ns =
+        w->master.froze_ns > self->connected_ns ? w->master.froze_ns : self->connected_ns;
+
+    SIM_ASSERT(w->master.thaws_ns >= w->now_ns);
+    return heartbeat_before(w, self, heartbeat_from(w, worker, since_ns)) +
+           w->config->timeouts.heartbeat_timeout_ns;
+}
+
+void workers_master_frozen(struct model_world *w)
+{
+    const struct model_timeouts *timeouts = &w->config->timeouts;
+
+    SIM_ASSERT(w->master.alive);
+    if (timeouts->heartbeat_timeout_ns <= 0 || timeouts->heartbeat_interval_ns <= 0) {
+        return;
+    }
+    for (uint32_t i = 0; i < w->config->cluster.workers; i++) {
+        const struct model_worker *self = worker_of(w, i);
+        int64_t silent_ns = counts_on(w, self) ? master_silent_ns(w, i) : INT64_MAX;
+
+        if (silent_ns < w->master.thaws_ns) {
+            world_push(w, silent_ns > w->now_ns ? silent_ns : w->now_ns, MODEL_EVENT_MASTER_SILENT,
+                       i, worker_life(self));
+        }
+    }
+}
+
+// The master's own timeout for the worker expires, too. It handles that first when it continues,
+// so tasks that finished during the freeze fail with the others (seen on Flink 1.20.5).
+void worker_master_silent(struct model_world *w, uint32_t worker, uint64_t life)
+{
+    struct model_worker *self = worker_of(w, worker);
+
+    if (!w->master.alive || !counts_on(w, self) || life != worker_life(self) ||
+        self->registered != w->master.incarnation) {
+        return;
+    }
+    SIM_ASSERT(w->master.thaws_ns >= w->now_ns);
+    workers_discard_finishes(w, worker);
+    if (!self->frozen) {
+        workers_abandon_slots(w, worker);
+        worker_disconnect(w, worker, keeps_when_noticed(w));
+    }
+    world_push(w, w->master.thaws_ns, MODEL_EVENT_WORKER_DEAD_NOTICED, worker, self->registrations);
+}
+
 // A master that shuts down disconnects its workers and gives up its leadership at about the same
 // time. A worker keeps its partitions if the election notifies it first.
 static bool is_notified_by_election(struct model_world *w, uint32_t worker)

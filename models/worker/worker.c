@@ -262,6 +262,24 @@ void workers_abandon_slots(struct model_world *w, uint32_t worker)
     SIM_ASSERT(w->master.alive);
 }
 
+void workers_discard_finishes(struct model_world *w, uint32_t worker)
+{
+    SIM_ASSERT(worker_of(w, worker)->alive && w->master.alive);
+    for (uint32_t slot = 0; slot < w->config->cluster.slots; slot++) {
+        uint32_t attempt = slots_of(w, worker)[slot];
+        struct model_attempt *a = attempt != MODEL_NONE ? world_attempt(w, attempt) : NULL;
+
+        if (a == NULL || a->state != MODEL_ATTEMPT_REPORTING) {
+            continue;
+        }
+        ledger_lose_unfinished(w, attempt, MODEL_CAUSE_WORKER_FAILURE);
+        a->state = MODEL_ATTEMPT_ENDED;
+        if (a->partition == MODEL_PARTITION_HELD) {
+            drop(w, attempt, MODEL_DROP_ORDERED);
+        }
+    }
+}
+
 // --- death and return ---------------------------------------------------------------------------
 
 void worker_kill(struct model_world *w, uint32_t worker, bool graceful)

@@ -83,6 +83,22 @@ static int from_version_2(struct results_database *database)
                   "ALTER TABLE run ADD COLUMN model INTEGER NOT NULL DEFAULT 1;");
 }
 
+// The outcomes of version 4 ignored missing rows. A generated column cannot be redefined.
+// writable_schema lets a user's view that names one of them outlast the moment without it.
+static int drop_outcomes(struct results_database *database)
+{
+    int code = results_database_drop_views(database);
+
+    return code != SQLITE_OK
+               ? code
+               : results_database_execute(database,
+                                          "PRAGMA writable_schema = ON;"
+                                          "ALTER TABLE run DROP COLUMN job_effective_delay_ns;"
+                                          "ALTER TABLE run DROP COLUMN effective_delay_ns;"
+                                          "ALTER TABLE run DROP COLUMN job_outcome;"
+                                          "PRAGMA writable_schema = OFF;");
+}
+
 // Version 3 had no outcomes and no effective delay.
 static int from_version_3(struct results_database *database)
 {
@@ -106,7 +122,10 @@ int results_database_migrate(struct results_database *database, int64_t version)
     if (code == SQLITE_OK && version <= 2) {
         code = from_version_2(database);
     }
-    if (code == SQLITE_OK && version <= 3) {
+    if (code == SQLITE_OK && version == 4) {
+        code = drop_outcomes(database);
+    }
+    if (code == SQLITE_OK && version <= 4) {
         code = from_version_3(database);
     }
     if (code == SQLITE_OK) {

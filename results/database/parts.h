@@ -18,6 +18,8 @@ int results_database_summarize(struct results_database *database, int64_t point)
 // Drops and creates all views: v_point, and with it v_run and v_summary, have one column for each
 // name of an axis. Returns a SQLite code.
 int results_database_views(struct results_database *database);
+// Only drops them. Returns a SQLite code.
+int results_database_drop_views(struct results_database *database);
 // Whether a file of ours of that version has its tables. Else the message says what is missing.
 bool results_database_has_tables(struct results_database *database, int64_t version);
 // The rows of table `metric`, as this program knows the metrics. Returns a SQLite code.

@@ -97,7 +97,7 @@ void results_schema_outcomes(struct results_text *sql)
                                          [MODEL_DELAY_FAULTLESS] = "job_faultless_makespan_ns"};
 
     results_text_add(sql, "ALTER TABLE run ADD COLUMN job_outcome TEXT AS (CASE");
-    results_text_format(sql, " WHEN job_tasks_duplicated > 0 THEN '%s'",
+    results_text_format(sql, " WHEN job_tasks_duplicated > 0 OR job_splits_missing > 0 THEN '%s'",
                         model_outcome_name(MODEL_OUTCOME_WRONG_OUTPUT));
     for (enum model_job_state state = MODEL_JOB_FINISHED; state <= MODEL_JOB_TIMEOUT; state++) {
         results_text_format(sql, " WHEN state = '%s' THEN '%s'", model_job_state_name(state),

@@ -68,6 +68,22 @@ static int add_axes(struct results_database *database, struct results_text *colu
     return results_statement_release(&s);
 }
 
+static void add_drops(struct results_text *sql)
+{
+    for (size_t i = 0; i < sizeof(view_names) / sizeof(view_names[0]); i++) {
+        results_text_format(sql, "DROP VIEW IF EXISTS %s;\n", view_names[i]);
+    }
+}
+
+int results_database_drop_views(struct results_database *database)
+{
+    struct results_text sql;
+
+    results_text_init(&sql);
+    add_drops(&sql);
+    return results_database_execute_text(database, &sql);
+}
+
 int results_database_views(struct results_database *database)
 {
     struct results_text sql;
@@ -79,9 +95,7 @@ int results_database_views(struct results_database *database)
     results_text_init(&columns);
     results_text_init(&names);
     code = add_axes(database, &columns, &names);
-    for (size_t i = 0; i < sizeof(view_names) / sizeof(view_names[0]); i++) {
-        results_text_format(&sql, "DROP VIEW IF EXISTS %s;\n", view_names[i]);
-    }
+    add_drops(&sql);
     results_schema_views(&sql, results_text_string(&columns), results_text_string(&names));
     sql.failed = sql.failed || columns.failed || names.failed;
     results_text_release(&columns);

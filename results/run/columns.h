@@ -47,7 +47,8 @@
     X(protection_recording_ns, 0, r->recording_ns)                                                 \
     X(protection_unprotected_ns, 0, r->unprotected_ns)                                             \
     X(job_tasks_duplicated, 2, r->tasks_duplicated)                                                \
-    X(io_server_requests, 2, r->io.server_requests)
+    X(io_server_requests, 2, r->io.server_requests)                                                \
+    X(job_splits_missing, 2, r->splits_missing)
 
 enum results_column_id {
 #define X(column, nullable, expression) RESULTS_COLUMN_##column,

@@ -77,8 +77,11 @@ static int64_t add(int64_t a, uint64_t b)
 
 enum model_outcome results_record_outcome(const struct results_record *record)
 {
+    const struct results_value *values = record->facts.values;
+
     return model_outcome_of((enum model_job_state)record->facts.state,
-                            record->facts.values[RESULTS_COLUMN_job_tasks_duplicated].value > 0);
+                            values[RESULTS_COLUMN_job_tasks_duplicated].value > 0 ||
+                                values[RESULTS_COLUMN_job_splits_missing].value > 0);
 }
 
 bool results_record_cost(const struct results_record *record, enum results_cost cost,

@@ -29,7 +29,7 @@ const char *results_fault_kind_name(const struct model_fault *fault)
     case MODEL_FAULT_KILL:
         return fault->loses_power ? "power-loss" : fault->loses_node ? "node-loss" : "kill";
     case MODEL_FAULT_TERMINATE:
-        return "terminate";
+        return fault->drains_node ? "drain" : "terminate";
     case MODEL_FAULT_STORE_ERROR:
         return "store-error";
     case MODEL_FAULT_PARTITION:

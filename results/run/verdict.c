@@ -21,7 +21,8 @@ static void describe_fault(const struct results_run *run, const struct model_fau
                                                 : "crash");
         break;
     case MODEL_FAULT_TERMINATE:
-        results_text_format(text, "a graceful %s shutdown", process);
+        results_text_format(text, fault->drains_node ? "a drain of the %s's node"
+                                                     : "a graceful %s shutdown", process);
         break;
     case MODEL_FAULT_FREEZE:
         results_text_format(text, "a %s pause", process);
@@ -163,6 +164,11 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
     if (r->state != MODEL_JOB_FINISHED) {
         name_known_issue(run, text);
         results_text_format(text, " %s", why_not_finished(run));
+    }
+    if (r->splits_missing > 0) {
+        results_text_add(text, " WRONG OUTPUT: it lacks the rows of ");
+        results_report_plural(text, r->splits_missing, "split");
+        results_text_char(text, '.');
     }
     if (r->tasks_duplicated > 0) {
         results_text_add(text, " WRONG OUTPUT: it has duplicate rows from ");

@@ -128,6 +128,9 @@ struct config_workload {
     uint32_t pod_suffixes; // generated parts after `name` in a pod's name: 2 for a Deployment
 };
 
+// shareProcessNamespace of the JobManager's pod. Unless it is shared, the JVM is process 1.
+enum config_namespace { CONFIG_NAMESPACE_UNSET, CONFIG_NAMESPACE_OWN, CONFIG_NAMESPACE_SHARED };
+
 // The configuration of one cluster.
 struct config {
     const char *path; // of its file
@@ -141,6 +144,7 @@ struct config {
     bool is_fragment;    // other files may set what it lacks
     bool is_unnamed;     // `name` is "" or was generated
     bool has_default_masters; // `masters` is the platform's default
+    enum config_namespace process_namespace;
     const struct config_block *blocks;
     const struct config_setting *settings; // in the order in which they count
     uint32_t n_blocks, n_settings;

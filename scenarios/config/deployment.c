@@ -72,6 +72,22 @@ static uint32_t field_of(const struct config_document *document, uint32_t spec, 
     return map != UINT32_MAX ? config_node_value(document, map, name) : UINT32_MAX;
 }
 
+// The operator lays jobManager.podTemplate over the podTemplate of all pods.
+static enum config_namespace process_namespace(const struct config_document *document,
+                                               uint32_t spec)
+{
+    const uint32_t owners[] = {spec, config_node_value(document, spec, "jobManager")};
+    enum config_namespace found = CONFIG_NAMESPACE_UNSET;
+    for (size_t i = 0; i < sizeof(owners) / sizeof(owners[0]) && owners[i] != UINT32_MAX; i++) {
+        uint32_t pod = field_of(document, owners[i], "podTemplate", "spec");
+        if (pod != UINT32_MAX) {
+            found = config_namespace_of(config_node_text(document, pod, "shareProcessNamespace"),
+                                        found);
+        }
+    }
+    return found;
+}
+
 static void field_add(struct config_reader *reader, uint32_t cluster, uint32_t block,
                       const struct config_node *node, struct config_setting setting)
 {
@@ -184,6 +200,9 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
                         "the options of all jobs of session '%s' are merged, and the last value "
                         "wins; to check a job alone, put it in a file with the session",
                         reader->clusters[cluster].config.name);
+    }
+    if (!session_job) {
+        reader->clusters[cluster].config.process_namespace = process_namespace(document, spec);
     }
     uint32_t block = reader->clusters[cluster].config.n_blocks;
     settings_read(reader, cluster, document, spec, path, session_job);

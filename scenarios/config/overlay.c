@@ -146,6 +146,9 @@ struct config config_merge(struct scenario_memory *memory, const struct config *
         all.mode = over->mode;
     }
     all.masters = over->masters != 0 && !over->has_default_masters ? over->masters : under->masters;
+    if (over->process_namespace != CONFIG_NAMESPACE_UNSET) {
+        all.process_namespace = over->process_namespace;
+    }
     all.kubernetes = under->kubernetes || over->kubernetes;
     all.streams = under->streams || over->streams;
     if (under->jobmanager.kind == CONFIG_WORKLOAD_NONE) {

@@ -128,6 +128,8 @@ const char *config_metadata_text(const struct config_document *document, uint32_
 // Describes a Kubernetes object that has pods, except for the container.
 struct config_workload config_workload_of(struct scenario_memory *memory,
                                           const struct config_document *document, uint32_t object);
+// What a value of shareProcessNamespace means; `otherwise` for "".
+enum config_namespace config_namespace_of(const char *text, enum config_namespace otherwise);
 // Records a role's workload. If the role already has a different one, the names become unknown.
 void config_workload_add(struct config_workload *known, const struct config_workload *found,
                          bool flink_image);

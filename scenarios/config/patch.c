@@ -37,6 +37,10 @@ static void change_read(struct config_reader *reader, const struct config_docume
             config_version_text(reader, config_node_text(document, change, "value"));
     } else if (config_ends_with(path, "/jobManager/replicas")) {
         to->config.masters = config_count(config_node_text(document, change, "value"), 0);
+    } else if (config_ends_with(path, "/podTemplate/spec/shareProcessNamespace") &&
+               strstr(path, "/taskManager/") == NULL) {
+        to->config.process_namespace =
+            config_namespace_of(config_node_text(document, change, "value"), CONFIG_NAMESPACE_OWN);
     }
     if (place == NULL) {
         return;

@@ -9,6 +9,7 @@
 #define WORDS_MAX 64u // of a command that are looked at
 
 struct process {
+    enum config_namespace process_namespace; // of its pod
     struct config_workload workload;
     const char *name; // of the service or container
     const char *path; // of the place, for people
@@ -212,6 +213,7 @@ static void process_read(struct config_reader *reader, const struct config_docum
     if (process->role == CONFIG_MASTER) {
         config->mode = process->application ? CONFIG_MODE_APPLICATION : CONFIG_MODE_SESSION;
         config->masters = process->replicas;
+        config->process_namespace = process->process_namespace;
     }
     if (process->role == CONFIG_MASTER || process->role == CONFIG_WORKERS) {
         config_workload_add(process->role == CONFIG_MASTER ? &config->jobmanager
@@ -299,6 +301,8 @@ static void containers_read(struct config_reader *reader, const struct config_do
                                   .replicas = config_count(replicas, 1),
                                   .kubernetes = true};
         process.has_read_only_config = mounts_config_map(document, pod, list->items[i]);
+        process.process_namespace = config_namespace_of(
+            config_node_text(document, pod, "shareProcessNamespace"), CONFIG_NAMESPACE_UNSET);
         process_read(reader, document, list->items[i], &process);
     }
 }

@@ -64,6 +64,14 @@ struct config_workload config_workload_of(struct scenario_memory *memory,
     return workload;
 }
 
+enum config_namespace config_namespace_of(const char *text, enum config_namespace otherwise)
+{
+    if (text[0] == '\0') {
+        return otherwise;
+    }
+    return strcmp(text, "true") == 0 ? CONFIG_NAMESPACE_SHARED : CONFIG_NAMESPACE_OWN;
+}
+
 void config_workload_add(struct config_workload *known, const struct config_workload *found,
                          bool flink_image)
 {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// faults: exactly one trigger (at, every, when, on) and one effect (kill, terminate, node-loss,
-// power-loss, partition, freeze, restart, fail) each.
+// faults: exactly one trigger (at, every, when, on) and one effect (kill, terminate, drain,
+// node-loss, power-loss, partition, freeze, restart, fail) each.
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -250,11 +250,11 @@ static void bind_restart(const struct fault_binding *b, const struct scenario_no
 
 static void bind_effect(const struct fault_binding *b)
 {
-    static const char *const keys[] = {"kill",      "terminate", "node-loss", "power-loss",
-                                       "partition", "freeze",    "restart",   "fail",       NULL};
+    static const char *const keys[] = {"kill",      "terminate", "drain",   "node-loss", "power-loss",
+                                       "partition", "freeze",    "restart", "fail",      NULL};
     const struct scenario_node *node = exactly_one(
         b, keys, "effect",
-        "kill, terminate, node-loss, power-loss, partition, freeze, restart or fail");
+        "kill, terminate, drain, node-loss, power-loss, partition, freeze, restart or fail");
     if (node == NULL) {
         return;
     }
@@ -269,10 +269,12 @@ static void bind_effect(const struct fault_binding *b)
     }
     b->fault->loses_power = strcmp(node->key, "power-loss") == 0;
     b->fault->loses_node = b->fault->loses_power || strcmp(node->key, "node-loss") == 0;
-    b->fault->node_workers = b->fault->loses_node ? 1 : 0;
+    b->fault->drains_node = strcmp(node->key, "drain") == 0;
+    b->fault->node_workers = b->fault->loses_node || b->fault->drains_node ? 1 : 0;
     b->fault->kind = strcmp(node->key, "kill") == 0        ? MODEL_FAULT_KILL
                      : b->fault->loses_node                ? MODEL_FAULT_KILL
                      : strcmp(node->key, "terminate") == 0 ? MODEL_FAULT_TERMINATE
+                     : b->fault->drains_node               ? MODEL_FAULT_TERMINATE
                      : strcmp(node->key, "freeze") == 0    ? MODEL_FAULT_FREEZE
                      : field(b, "heals-after") != NULL     ? MODEL_FAULT_UNREACHABLE
                                                            : MODEL_FAULT_PARTITION;
@@ -299,13 +301,15 @@ static void check_combination(const struct fault_binding *b)
     refuse(b, "nth", on, "it requires 'on'");
     refuse(b, "moment", on && !fail, "it requires 'on' with kill, terminate or partition");
     refuse(b, "count", fail || field(b, "every") != NULL, "it requires 'fail' or 'every'");
-    refuse(b, "grace", field(b, "terminate") != NULL, "it requires 'terminate'");
+    refuse(b, "grace", field(b, "terminate") != NULL || field(b, "drain") != NULL,
+           "it requires 'terminate' or 'drain'");
     refuse(b, "heals-after", field(b, "partition") != NULL, "it requires 'partition'");
     refuse(b, "for",
            field(b, "freeze") != NULL || field(b, "restart") != NULL ||
                (field(b, "partition") != NULL && field(b, "heals-after") == NULL),
            "it requires 'freeze', 'restart', or 'partition' without 'heals-after'");
-    refuse(b, "workers", b->fault->loses_node, "it requires 'node-loss' or 'power-loss'");
+    refuse(b, "workers", b->fault->loses_node || b->fault->drains_node,
+           "it requires 'drain', 'node-loss' or 'power-loss'");
     if (field(b, "workers") != NULL &&
         b->fault->node_workers > b->loader->draft.config.cluster.workers) {
         scenario_error(b->loader, field(b, "workers")->place,

@@ -64,6 +64,27 @@ static void follow_storage(struct scenario_loader *loader, const struct scenario
     }
 }
 
+// The result becomes part of `master`, so that an exported or simplified scenario keeps it.
+static void follow_process_namespace(struct scenario_loader *loader, const struct config *cluster)
+{
+    struct scenario_node *master = scenario_node_find(loader->root, "master");
+    bool is_container = cluster->kubernetes || strncmp(loader->preset, "kubernetes", 10) == 0;
+    bool is_pid_1 = is_container && cluster->process_namespace != CONFIG_NAMESPACE_SHARED;
+    struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
+    note->detail = !is_container ? "config-file: not a Kubernetes manifest"
+                   : is_pid_1    ? "config-file: no shareProcessNamespace"
+                                 : "config-file: shareProcessNamespace";
+    if (master == NULL) {
+        master = follow(loader, "master", "{}", note->detail, NULL);
+    }
+    if (master->kind == SCENARIO_NODE_MAP && scenario_node_find(master, "pid-1") == NULL) {
+        struct scenario_node *node =
+            scenario_node_default(loader, is_pid_1 ? "true" : "false", SCENARIO_CONFIG, note);
+        node->key = "pid-1";
+        scenario_node_append(master, node);
+    }
+}
+
 bool scenario_follow_jobmanager(struct scenario_loader *loader, const struct scenario_node *node)
 {
     int64_t replicas = 0;
@@ -92,6 +113,7 @@ void scenario_follow_config(struct scenario_loader *loader, const struct scenari
         return;
     }
     loader->draft.standby = config->cluster->masters > 1;
+    follow_process_namespace(loader, config->cluster);
     const struct scenario_node *type = scenario_config_node(config, "high-availability.type");
     bool none = type == NULL || (type->kind == SCENARIO_NODE_SCALAR &&
                                  scenario_choice_index("none", type->text, true) == 0);

@@ -14,6 +14,7 @@
 #define LAW_START "{uniform: {from: 5 s, to: 15 s}}"
 #define LAW_EVICTION "{uniform: {from: 345 s, to: 355 s}}"
 #define EVICTION "Kubernetes defaults: node monitor 40 to 50 s, toleration 300 s; pod start 5 s"
+#define IMAGE "Flink's Docker image starts the JVM with exec"
 #define DEFINED "definition of the preset"
 
 static const struct scenario_preset_row rows[] = {
@@ -21,6 +22,7 @@ static const struct scenario_preset_row rows[] = {
     {"kubernetes", "cluster.restart", LAW_START, "assumption: pod start and process start", true},
     {"kubernetes", "master.start", LAW_LOAD, START, true},
     {"kubernetes", "master.standby", "false", DEFINED, false},
+    {"kubernetes", "master.pid-1", "true", IMAGE, false},
     {"kubernetes", "master.restart", "5 s", POD, true},
     {"kubernetes", "master.replace", LAW_EVICTION, EVICTION, true},
     {"kubernetes", "network.latency", "500 us", ASSUMED, true},
@@ -32,6 +34,7 @@ static const struct scenario_preset_row rows[] = {
      true},
     {"kubernetes-standby", "master.start", LAW_LOAD, START, true},
     {"kubernetes-standby", "master.standby", "true", DEFINED, false},
+    {"kubernetes-standby", "master.pid-1", "true", IMAGE, false},
     {"kubernetes-standby", "master.restart", "5 s", POD, true},
     {"kubernetes-standby", "master.replace", LAW_EVICTION, EVICTION, true},
     {"kubernetes-standby", "network.latency", "500 us", ASSUMED, true},
@@ -43,6 +46,7 @@ static const struct scenario_preset_row rows[] = {
      "assumption: a new YARN container and process start", true},
     {"yarn-zookeeper", "master.start", LAW_LOAD, START, true},
     {"yarn-zookeeper", "master.standby", "false", DEFINED, false},
+    {"yarn-zookeeper", "master.pid-1", "false", DEFINED, false},
     {"yarn-zookeeper", "master.restart", "15 s",
      "assumption: YARN starts a new application attempt", true},
     {"yarn-zookeeper", "master.replace", "615 s",
@@ -56,6 +60,7 @@ static const struct scenario_preset_row rows[] = {
      "assumption: nothing restarts a standalone TaskManager", true},
     {"standalone-zookeeper", "master.start", LAW_LOAD, START, true},
     {"standalone-zookeeper", "master.standby", "true", DEFINED, false},
+    {"standalone-zookeeper", "master.pid-1", "false", DEFINED, false},
     {"standalone-zookeeper", "master.restart", "never",
      "assumption: nothing restarts a standalone JobManager", true},
     {"standalone-zookeeper", "master.replace", "never",

@@ -159,6 +159,8 @@ static const struct {
     {"{at: 95 s, kill: master}", "A process crash at a fixed or random time."},
     {"{at: 50%, terminate: master, grace: 30 s}",
      "SIGTERM at a share of the fault-free duration, and SIGKILL after the grace period."},
+    {"{at: 50%, drain: master, grace: 30 s, workers: 1}",
+     "The JobManager and one TaskManager on its node get SIGTERM at the same time."},
     {"{at: 50%, node-loss: master, workers: 2}",
      "The JobManager's node fails, with two TaskManagers on it."},
     {"{on: store.sync, nth: 3, power-loss: master, workers: 0}",
