@@ -272,6 +272,7 @@ class Processes(Cluster):
                         'taskmanager.host': LOCAL, 'taskmanager.bind-host': LOCAL,
                         'taskmanager.cpu.cores': f'{slots}.0',
                         'pekko.startup-timeout': f'{START_LIMIT_S} s',
+                        'web.exception-history-size': '1000',
                         'taskmanager.load-balance.mode': 'SLOTS', **WORKER_MEMORY}
 
     def connect_services(self) -> None:
@@ -390,11 +391,26 @@ class Processes(Cluster):
             struck.send(signal.SIGSTOP)
             self.later(fault.for_s, lambda: struck.send(signal.SIGCONT))
             return at_ms
-        struck.send(signal.SIGTERM if fault.kind == 'terminate' else signal.SIGKILL)
-        if fault.kind == 'terminate':
-            self.later(fault.grace_s, struck.end)
-        self.replace(struck, at_ms)
+        neighbours = [worker for worker in self.workers if worker.alive][:fault.node_workers]
+        for process in (struck, *neighbours):
+            process.send(signal.SIGKILL if fault.kind == 'kill' else signal.SIGTERM)
+        for process in (struck, *neighbours):
+            if fault.kind != 'kill':
+                self.later(fault.grace_s, process.end)
+            self.replace(process, at_ms)
         return at_ms
+
+    def restarts(self) -> int | None:
+        """The failures that the last JobManager's restart strategy counted; None if unknown.
+
+        The exception history has one entry for each. Merged failures are listed inside an entry.
+        """
+        for master in reversed([master for master in self.masters if master.alive]):
+            for job in self.rest(master, '/jobs').get('jobs', []):
+                answer = self.rest(master, f'/jobs/{job["id"]}/exceptions?maxExceptions=1000')
+                if 'exceptionHistory' in answer:
+                    return len(answer['exceptionHistory']['entries'])
+        return None
 
     def replace(self, process: Process, signalled_ms: int) -> None:
         """Schedules the replacement of a process once it has exited."""

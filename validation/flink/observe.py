@@ -54,6 +54,7 @@ class Progress:
             self.last_ms, self.state = line.at_ms, job[2]
             if job[1] == 'CREATED' and self.deaths:
                 self.deaths[-1].succeeded = True
+                self.active.clear()
             self.started_ms = self.started_ms or line.at_ms
         elif subtask and subtask[3] != subtask[4]:
             self.last_ms = line.at_ms
@@ -87,6 +88,7 @@ class Death:
         self.succeeded = False  # else it is the old one that goes on: it only hung
         self.decided_ms: int | None = None
         self.running: set[tuple[str, int]] = set()  # when the master died
+        self.certain = True  # otherwise it counts only if another leader takes the job over
 
     def rerun(self) -> dict[str, list[int]]:
         found: dict[str, list[int]] = {}
@@ -187,14 +189,28 @@ class Experiment:
         return dataclasses.replace(fault, worker=alike[0])
 
     def strike(self, fault: Fault) -> int:
-        log_bytes = sum(path.stat().st_size for path in self.cluster.event_files())
-        finished = set(self.progress.finished)
-        at_ms = self.cluster.strike(self.placed(fault))
-        if fault.ends:
-            self.progress.deaths.append(Death(at_ms, finished, log_bytes))
-            self.progress.deaths[-1].running = set(self.progress.active)
+        death = self.death_now()
+        at_ms = death.at_ms = self.cluster.strike(self.placed(fault))
+        if fault.worker is None and fault.kind in ('terminate', 'drain') and \
+                self.plan.ignores_sigterm:
+            while now_ms() < at_ms + fault.grace_s * 1000 and not self.over():
+                self.follow()
+            death = self.death_now()
+        # Whether these end a leadership is what the experiment is to find out.
+        death.certain = fault.worker is not None or fault.kind not in ('freeze', 'drain')
+        if fault.ends or not death.certain:
+            self.progress.deaths.append(death)
+            self.progress.last_ms = death.at_ms + round(fault.for_s * 1000)
+        if fault.ends and death.certain:
             self.progress.active.clear()
         return at_ms
+
+    def death_now(self) -> Death:
+        """The state of the job, in case its JobManager ends now."""
+        log_bytes = sum(path.stat().st_size for path in self.cluster.event_files())
+        death = Death(now_ms(), self.progress.finished, log_bytes)
+        death.running = set(self.progress.active)
+        return death
 
     def run(self) -> dict[str, Any]:
         """Everything from the first process to the last; returns a run as observations hold it."""
@@ -216,9 +232,12 @@ class Experiment:
                 self.follow()
             time.sleep(0.3)  # the last files
             sizes = log.sizes()
+            restarts = self.cluster.restarts() if isinstance(self.cluster, Processes) else None
         finally:
             self.cluster.close()
         found = {'load': round(load, 1), **self.told()}
+        if restarts is not None:
+            found['restarts'] = restarts
         if self.plan.storage_service:  # the event log is measured in local folders only
             found.pop('log_bytes', None)
             return found
@@ -226,7 +245,7 @@ class Experiment:
 
     def told(self) -> dict[str, Any]:
         """What the logs say, in the fields of an observation."""
-        deaths = self.progress.deaths
+        deaths = [death for death in self.progress.deaths if death.certain or death.succeeded]
         state = self.progress.state
         found: dict[str, Any] = {'state': state if state in ENDS else 'HANGS',
                                  'attempts': self.progress.attempts}
@@ -234,11 +253,17 @@ class Experiment:
             found['rerun'] = [death.rerun() for death in deaths]
             found['outages_s'] = [round((death.decided_ms - death.at_ms) / 1000, 3)
                                   for death in deaths if death.decided_ms]
-        if len(deaths) == 1 and isinstance(self.cluster, Processes):
+        # A JobManager that continues after a pause still writes events and releases partitions.
+        continues = self.plan.values['master.standby'] == 'false' and \
+            any(fault.kind == 'freeze' and fault.worker is None for fault in self.plan.faults)
+        if len(deaths) == 1 and isinstance(self.cluster, Processes) and not continues:
             found['log_bytes'] = deaths[0].log_bytes
             found['released'] = self.released(deaths[0])
         if self.plan.launcher != 'java' and isinstance(self.cluster, Processes):
             found |= {'launcher': self.plan.launcher, 'exits': self.cluster.exits}
+        failures = sum('will be restarted to recover' in line.text for line in self.lines)
+        if failures:
+            found['failures'] = failures
         if any('Received late report' in line.text for line in self.lines):
             found['late_reports'] = True
         return found

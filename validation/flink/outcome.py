@@ -36,7 +36,8 @@ class Outcome:
 COMPARED = tuple(field.name for field in dataclasses.fields(Outcome))
 # What else a run may tell, for readers: whether the old leader's address was removed or replaced,
 # how the workers learnt of the end, when the job ran again, and whether a second report came.
-NOTES = ('address', 'workers_learn_by', 'running_s', 'late_reports', 'launcher', 'exits')
+NOTES = ('address', 'workers_learn_by', 'running_s', 'late_reports', 'launcher', 'exits',
+         'restarts', 'failures')
 
 
 @dataclasses.dataclass(frozen=True)

@@ -25,7 +25,7 @@ AMOUNT = re.compile(r'([\d.]+) ?([a-z]+)')
 AUTO_SUBTASKS = 128  # durations for as many as Flink may decide on
 SHOWN_AT = {'hdfs': 'flush', 's3': 'close', 'gcs': 'close'}
 TOGETHER_US = 10_000
-STRIKES = {'kill', 'terminate', 'freeze', 'restart'}
+STRIKES = {'kill', 'terminate', 'drain', 'freeze', 'restart'}
 
 
 class PlanError(Exception):
@@ -52,7 +52,7 @@ def size(text: str) -> int:
 class Fault:
     """What strikes whom, after so many finishes since the fault before it."""
 
-    kind: str  # kill, terminate, freeze, restart
+    kind: str  # kill, terminate, drain, freeze, restart
     worker: int | None  # None: the leading master, or with restart ZooKeeper
     busy: int  # subtasks that run on that worker: Flink may have placed them elsewhere
     finishes: int
@@ -60,6 +60,7 @@ class Fault:
     for_s: float  # how long it is frozen or down
     ends: bool  # whether a leadership ends with it in Recoup
     grace_s: float  # from SIGTERM to SIGKILL
+    node_workers: int = 0  # TaskManagers that are drained with the JobManager
 
 
 @dataclasses.dataclass(frozen=True)
@@ -84,6 +85,13 @@ class Plan:
     def election(self) -> str:
         """zookeeper, kubernetes, or in-process: by hand."""
         return self.values.get('ha', 'in-process')
+
+    @property
+    def ignores_sigterm(self) -> bool:
+        """Whether the JobManager runs until SIGKILL: process 1 needs a signal handler."""
+        options = ' '.join(self.config.get(f'env.java.opts.{key}', '')
+                           for key in ('all', 'jobmanager'))
+        return self.launcher == 'pid1' and '-Xrs' in options.split()
 
     def count(self, path: str) -> int:
         return int(self.values[path])
@@ -218,7 +226,7 @@ def faults_of(run: Simulated, values: dict[str, str]) -> tuple[Fault, ...]:
         endless = values.get(f'faults.{index}.for', 'never') == 'never'
         if struck['kind'] not in STRIKES or (struck['kind'] == 'freeze' and endless):
             raise PlanError(f'fault {index} ({struck["kind"]}) cannot be injected into real Flink; '
-                            'use kill, terminate, restart, or freeze with a duration')
+                            'use kill, terminate, drain, restart, or freeze with a duration')
         at_us = struck['at_ns'] / 1000
         since = [end for end in ends if before_us < end <= at_us]
         target, _, number = struck['target'].partition(' ')
@@ -232,7 +240,8 @@ def faults_of(run: Simulated, values: dict[str, str]) -> tuple[Fault, ...]:
                            (at_us - (since[-1] if since else before_us)) / 1e6,
                            seconds_or_zero(values.get(f'faults.{index}.for', '')),
                            worker is None and ends_leadership(struck['at_ns'], strikes, losses),
-                           seconds(values.get(f'faults.{index}.grace', '30 s'))))
+                           seconds(values.get(f'faults.{index}.grace', '30 s')),
+                           int(values.get(f'faults.{index}.workers', struck['kind'] == 'drain'))))
         before_us = at_us
     return tuple(found)
 
@@ -251,7 +260,7 @@ def read_plan(recoup: pathlib.Path, scenario: pathlib.Path) -> Plan:
            'stages': [stage_of(name, values, spent[name]) for name in stage_names(values)]}
     plan = Plan(scenario, job, config, faults_of(simulate(recoup, scenario), values), values)
     if plan.election == 'in-process' and any(
-            fault.kind == 'freeze' or (fault.kind == 'kill' and fault.worker is not None)
+            fault.kind in ('freeze', 'drain') or (fault.kind == 'kill' and fault.worker is not None)
             for fault in plan.faults):
         raise PlanError(f'{scenario}: within one process nothing freezes, and workers always say '
                         'good-bye, as with "terminate: worker"; choose ZooKeeper or Kubernetes '
