@@ -7,6 +7,7 @@
 FOLDER holds the scenarios and sweep files. It gets finished.db.gz, killed.db.gz with its
 write-ahead log killed.db-wal.gz, baselines, finished.csv, and facts.json with the hashes that this
 program gives. Samples of a release are made once, with the program as it was released.
+If FOLDER has guarded.yaml, that scenario gets a statistical baseline.
 
 FOLDER also gets fleet.db.gz from `advise --jobs`, and logs/ with the event logs and recordings of
 JOB, which is tests/host/release/job.c linked against the released library.
@@ -105,6 +106,8 @@ def main() -> None:
         stream.write(run('report', finished, '--format', 'csv', '--sweep', 'flush'))
     os.makedirs(os.path.join(source, 'baselines'), exist_ok=True)
     run('bless', 'tiny.yaml', '--why', 'The first one.')
+    if os.path.exists(os.path.join(source, 'guarded.yaml')):
+        run('bless', 'guarded.yaml', '--runs', '40', '--why', 'The first one.')
     with open(os.path.join(source, 'facts.json'), 'w', encoding='utf-8') as stream:
         json.dump({key: value.strip() if isinstance(value, str) else value
                    for key, value in facts.items()}, stream, indent=2)

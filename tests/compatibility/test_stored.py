@@ -218,6 +218,26 @@ class Stored(unittest.TestCase):
         self.expect(0, 'bless', 'tiny.yaml', '--why', 'Another model.')
         self.expect(0, 'check', 'tiny.yaml', '--strict')
 
+    def test_statistical_baseline(self):
+        if not os.path.exists(self.path('guarded.yaml')):
+            self.skipTest('this release has no statistical baselines')
+        self.assertIn(b'version: 3', self.bytes('baselines/guarded.yaml')[0])
+        self.expect(0, 'check', 'guarded.yaml')
+        with open(self.path('guarded.yaml'), encoding='utf-8') as stream:
+            text = stream.read()
+        with open(self.path('guarded.yaml'), 'w', encoding='utf-8') as stream:
+            stream.write(text.replace('recovery.enabled: true', 'recovery.enabled: false'))
+        self.expect(1, 'check', 'guarded.yaml')
+
+    def test_migration_keeps_a_view_of_the_user(self):
+        if self.facts['schema'] < 4:
+            self.skipTest('this release has no outcomes')
+        self.ask('CREATE VIEW mine AS SELECT job_outcome FROM run', 'finished.db')
+        self.expect(0, 'merge', 'finished.db', 'killed.db')
+        self.assertEqual(self.ask('SELECT DISTINCT * FROM mine', 'finished.db'), [('finished',)])
+        self.assertEqual(self.ask('SELECT count(job_splits_missing) FROM run', 'finished.db'),
+                         [(0,)])
+
 
 if __name__ == '__main__':
     PARSER = argparse.ArgumentParser()
