@@ -109,6 +109,9 @@ void master_restart_over(struct model_world *w); // the back-off of a global fai
 void master_stopped(struct model_world *w);      // an orderly end is complete: the process exits
 void master_action(struct model_world *w,
                    const struct recoup_action *action); // carries out one action
+// Whether the stage is not initialized yet and its inputs, as `job` knows them, allow it.
+bool master_may_initialize(const struct model_world *w, const struct recoup_job *job,
+                           uint32_t stage);
 void master_initialize_possible(struct model_world *w); // every stage whose inputs allow it
 void master_check_completion(struct model_world *w);    // ends the job if every subtask is finished
 

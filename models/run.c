@@ -25,7 +25,6 @@ static void feed_result(struct model_world *w, const struct model_result *r)
                               (int64_t)r->attempts,
                               (int64_t)r->tasks_rerun,
                               (int64_t)r->tasks_duplicated,
-                              (int64_t)r->splits_missing,
                               (int64_t)r->finished_forgotten,
                               r->outage_ns,
                               r->busy_ns,
@@ -41,6 +40,8 @@ static void feed_result(struct model_world *w, const struct model_result *r)
 
     for (size_t i = 0; i < sizeof(values) / sizeof(values[0]); i++)
         sim_fingerprint_u64(&w->fingerprint, SIM_LAYER_RESULT, (uint64_t)values[i]);
+    if (r->splits_missing > 0) // otherwise stored baselines keep their fingerprints
+        sim_fingerprint_u64(&w->fingerprint, SIM_LAYER_RESULT, r->splits_missing);
     for (uint32_t i = 0; i < r->n_stages * (uint32_t)MODEL_CAUSE_COUNT; i++) {
         sim_fingerprint_u64(&w->fingerprint, SIM_LAYER_RESULT, (uint64_t)r->lost[i].ns);
         sim_fingerprint_u64(&w->fingerprint, SIM_LAYER_RESULT, r->lost[i].attempts);

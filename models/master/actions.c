@@ -507,7 +507,8 @@ void master_finish_report(struct model_world *w, uint32_t index)
 
 // --- stages and the end -------------------------------------------------------------------------
 
-static bool may_initialize(const struct model_world *w, uint32_t stage)
+bool master_may_initialize(const struct model_world *w, const struct recoup_job *job,
+                           uint32_t stage)
 {
     const struct model_world_stage *s = &w->stages[stage];
 
@@ -515,13 +516,13 @@ static bool may_initialize(const struct model_world *w, uint32_t stage)
         return false;
     for (uint32_t e = 0; e < s->n_in_edges; e++) {
         struct recoup_stage producer;
-        recoup_stage(w->master.job, w->edges[s->in_edges[e]].producer, &producer);
+        recoup_stage(job, w->edges[s->in_edges[e]].producer, &producer);
         if (!producer.initialized)
             return false;
         if (w->config->stages[stage].parallelism == 0 && producer.finished != producer.parallelism)
             return false;
     }
-    SIM_ASSERT(w->master.job != NULL);
+    SIM_ASSERT(job != NULL);
     return true;
 }
 
@@ -530,7 +531,7 @@ void master_initialize_possible(struct model_world *w)
     SIM_ASSERT(w->master.job != NULL);
     for (uint32_t i = 0; i < w->config->n_stages && w->master.alive && w->master.running; i++) {
         struct recoup_event event = {.type = RECOUP_EVENT_STAGE_INITIALIZED};
-        if (!may_initialize(w, i))
+        if (!master_may_initialize(w, w->master.job, i))
             continue;
         event.stage_initialized.stage = i;
         event.stage_initialized.parallelism = master_decide_parallelism(w, i);

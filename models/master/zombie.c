@@ -288,12 +288,46 @@ static void send_out(struct model_world *w, const struct model_zombie *z, uint32
     w->ledger.attempts += ready < slots ? ready : slots;
 }
 
+// Until a successor starts, the world's stages are still its own. It then records the stages that
+// its late finishes unblock (seen on Flink 1.20.5); without them the next master would hang.
+static void initialize_stages(struct model_world *w, struct model_zombie *z,
+                              const struct recoup_event *finish)
+{
+    const struct model_master_state *m = &w->master;
+    bool successor_loads = m->incarnation == z->incarnation + 1 && m->alive && !m->started;
+
+    if (m->incarnation != z->incarnation && !successor_loads)
+        return;
+    w->stages[finish->subtask_finished.stage].output_bytes += finish->subtask_finished.bytes;
+    for (uint32_t i = 0; i < w->config->n_stages && z->incarnation != 0 && w->error == 0; i++) {
+        struct recoup_event event = {.type = RECOUP_EVENT_STAGE_INITIALIZED};
+        if (!master_may_initialize(w, z->job, i))
+            continue;
+        w->stages[i].parallelism = master_decide_parallelism(w, i);
+        event.stage_initialized.stage = i;
+        event.stage_initialized.parallelism = w->stages[i].parallelism;
+        step(w, z, &event);
+    }
+}
+
+// Then it times out its workers before it reads their reports, and has failed their tasks.
+static bool missed_heartbeats(const struct model_world *w, const struct model_zombie *z)
+{
+    const struct model_timeouts *timeouts = &w->config->timeouts;
+
+    SIM_ASSERT(z->wakes_ns >= z->since_ns);
+    return timeouts->heartbeat_interval_ns > 0 && timeouts->heartbeat_timeout_ns > 0 &&
+           z->wakes_ns - z->since_ns > timeouts->heartbeat_timeout_ns;
+}
+
 bool zombie_reported(struct model_world *w, uint32_t attempt)
 {
     struct model_zombie *z = zombie_of(w, world_attempt(w, attempt)->incarnation);
 
     if (z == NULL || z->wakes_ns == 0)
         return false;
+    if (missed_heartbeats(w, z))
+        return true;
     if (w->now_ns < z->wakes_ns) {
         world_push(w, z->wakes_ns, MODEL_EVENT_FINISH_REPORT, attempt, 0);
         return true;
@@ -303,6 +337,7 @@ bool zombie_reported(struct model_world *w, uint32_t attempt)
     uint64_t recorded = step(w, z, &event);
     world_attempt(w, attempt)->event = (uint32_t)recorded;
     answer_snapshots(w, z);
+    initialize_stages(w, z, &event);
     if (z->incarnation != 0)
         send_out(w, z, world_attempt(w, attempt)->stage);
     SIM_ASSERT(recorded < UINT32_MAX);

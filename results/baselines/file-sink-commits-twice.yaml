@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: file-sink-commits-twice
-scenario: 3396096d906f879f24ea6afe7b767861
+scenario: 04803effe825743904e4f075b0093497
 recoup: '0.2.0'
-model: 3
+model: 4
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
+  - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -33,6 +34,7 @@ metrics:
   attempts: {values: [36], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [8], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [4], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [39350221594], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [8], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: ideal-wait-times-out
-scenario: 7c56ae629d1c26839e26fe869a4b775f
+scenario: c62915e323fa9fdd7a3c8d38ab5445f6
 recoup: '0.2.0'
-model: 3
+model: 4
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -14,6 +14,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
+  - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -39,6 +40,7 @@ metrics:
   attempts: {values: [14], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [2], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [40000000000], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [2], better: lower, tolerance: 1%, gate: true}

@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: input-format-source
-scenario: 1c191952867d6a09305a75ee7d152108
+scenario: 665adcdfb5c81530b8624560f2ba1007
 recoup: '0.2.0'
-model: 3
+model: 4
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Two waves of equal subtasks.'}
   - {recoup: '0.2.0', why: 'A fixed reconnect time removes a registration race.'}
+  - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -34,6 +35,7 @@ metrics:
   attempts: {values: [35], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [7], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [1], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [39348656110], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [7], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: kubernetes-new-leader-first
-scenario: adeff2a0879babf74cd35cbd5e5d129c
+scenario: 5cb4f1cade030619e0af470cf8ddfdde
 recoup: '0.2.0'
-model: 3
+model: 4
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -18,6 +18,7 @@ reasons:
   - {recoup: '0.2.0', why: 'One of 25 masters asks workers only after they have dropped what they held'}
   - {recoup: '0.2.0', why: 'Where it is said how often workers are asked, they are asked in time'}
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
+  - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
 runs:
   - seed: 1
     state: FAILED
@@ -48,6 +49,7 @@ metrics:
   attempts: {values: [160], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [8], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [21861616462], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [8], better: lower, tolerance: 1%, gate: true}

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: node-loss
-scenario: bf408b02eb5a37218a96c2258ce5d17c
+scenario: f86d6591e7c4f60be4fa338a32c38581
 recoup: '0.2.0'
-model: 3
+model: 4
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
+  - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -33,6 +34,7 @@ metrics:
   attempts: {values: [36], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [4], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [649532028957], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [4], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: recovery-not-accepted
-scenario: 97ffc980c1286186d34237d7d26877b7
+scenario: 5f823ae204e570b59203d3f1a85f46a7
 recoup: '0.2.0'
-model: 3
+model: 4
 reasons:
   - {recoup: '0.1.0', why: 'New: a recovery that fails after the log was read and applied.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -16,6 +16,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
+  - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -46,6 +47,7 @@ metrics:
   attempts: {values: [248], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [100], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [340373653278], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [100], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: trim-in-long-stage
-scenario: 0197d36e7653826fc1eff1648ac00b36
+scenario: f6f173e4092b690a16ae8177c98fc2bf
 recoup: '0.2.0'
-model: 3
+model: 4
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -15,6 +15,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
+  - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -44,6 +45,7 @@ metrics:
   attempts: {values: [2465], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [426], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [39388859344], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [426], better: lower, tolerance: 1%, gate: true}

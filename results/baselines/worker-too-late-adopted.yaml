@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: worker-too-late-adopted
-scenario: 485e29be161bc9d2a2567da80513d41d
+scenario: c3aececc9b21021cff03f0fac5e450db
 recoup: '0.2.0'
-model: 3
+model: 4
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -16,6 +16,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
+  - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -46,6 +47,7 @@ metrics:
   attempts: {values: [204], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [43], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [69350392448], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [61], better: lower, tolerance: 1%, gate: true}

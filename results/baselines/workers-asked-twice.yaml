@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: workers-asked-twice
-scenario: 34f852533b94c2d248ac7759bd53b2ff
+scenario: 0373bd36bc9d6c2de30165895cb8a89e
 recoup: '0.2.0'
-model: 3
+model: 4
 reasons:
   - {recoup: '0.2.0', why: 'Recovery as seen on Flink 1.20.5: lost inputs are missed when they are read, workers may be asked twice, new masters start in 0.5 to 2 s'}
   - {recoup: '0.2.0', why: 'Under flink-1.20 the records of the event log are as long as those that Flink 1.20.5 wrote'}
@@ -13,6 +13,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
+  - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
 runs:
   - seed: 1
     state: FAILED
@@ -43,6 +44,7 @@ metrics:
   attempts: {values: [160], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [8], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [39361068439], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [8], better: lower, tolerance: 1%, gate: true}

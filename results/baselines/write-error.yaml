@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: write-error
-scenario: 69040c5d9860ffc5f54bd165c6fec133
+scenario: 35f4831f0a1f696b25a854c6b1867783
 recoup: '0.2.0'
-model: 3
+model: 4
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -17,6 +17,7 @@ reasons:
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
   - {recoup: '0.2.0', why: 'after a failed flush Flink writes its buffer once more'}
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
+  - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -46,6 +47,7 @@ metrics:
   attempts: {values: [248], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [88], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
   outage: {values: [39344078437], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [88], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: zombie-master-fenced
-scenario: 0d60517caee7e9b3a9beadc5bf9322f2
+scenario: 8572d73d90015e0d9ae093902273c065
 recoup: '0.2.0'
-model: 3
+model: 4
 reasons:
   - {recoup: '0.1.0', why: 'New: a deposed master goes on writing (fault partition).'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -16,6 +16,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Failures that come together restart together; readers notice late that a worker died'}
   - {recoup: '0.2.0', why: 'tolerate-suspended-connections is a key that counts; no event has moved'}
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
+  - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -48,6 +49,7 @@ metrics:
   attempts: {values: [184], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [2], better: lower, tolerance: 1%, gate: false}
   outage: {values: [16325810411], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}

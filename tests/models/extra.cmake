@@ -5,3 +5,5 @@ add_test(NAME models.combined_faults COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/models/test_combined_faults.py $<TARGET_FILE:recoup>)
 # Its worlds come from the generator of `recoup fuzz`.
 target_link_libraries(models_test_properties PRIVATE campaigns)
+add_test(NAME models.signals_and_pauses COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/models/test_signals_and_pauses.py $<TARGET_FILE:recoup>)

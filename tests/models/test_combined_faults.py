@@ -43,6 +43,11 @@ class CombinedFaults(unittest.TestCase):
         self.assertLessEqual({("S1", "H16"), ("S5", "H16")},
                              self.violations("woken-master-overwrites"))
 
+    def test_master_wakes_after_its_successor(self):
+        result = json.loads(run("master-wakes-after-its-successor", "--format", "json").stdout)
+        self.assertEqual(len(result["failovers"]), 2)
+        self.assertTrue(all(finding["hazard"] for finding in result["findings"]))
+
     def test_stale_snapshot_restored(self):
         self.assertEqual(self.violations("stale-snapshot-restored"),
                          {("R1", "H20"), ("T10", "H20")})

@@ -1,0 +1,197 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Drains, process 1, JobManager pauses and missing rows. Usage: test_signals_and_pauses.py RECOUP
+"""
+import contextlib
+import json
+import pathlib
+import sqlite3
+import subprocess
+import sys
+import tempfile
+import unittest
+from typing import Any
+
+FOLDER = pathlib.Path(__file__).parent / 'faults'
+JOB = str(FOLDER / 'four-slots.yaml')
+RECOUP = sys.argv.pop(1)
+SECOND_NS = 10**9
+XRS = 'config.env.java.opts.jobmanager=-Xrs'
+RESTARTS = 'config.restart-strategy.type=exponential-delay'
+RENEW_60S = 'config.high-availability.kubernetes.leader-election.renew-deadline=60 s'
+DRAIN = '{at: 90 s, drain: master}'
+DEPLOYMENT = '''apiVersion: flink.apache.org/v1beta1
+kind: FlinkDeployment
+metadata: {name: cluster}
+spec:
+  flinkConfiguration: {high-availability.type: kubernetes}
+'''
+PODS = '''apiVersion: apps/v1
+kind: Deployment
+metadata: {name: flink-jobmanager}
+spec:
+  template:
+    spec:
+      shareProcessNamespace: %s
+      containers:
+        - name: jobmanager
+          image: flink:1.20
+          args: [jobmanager, -Dhigh-availability.type=kubernetes]
+'''
+
+
+def recoup(*arguments: str) -> subprocess.CompletedProcess[str]:
+    return subprocess.run([RECOUP, *arguments], capture_output=True, text=True, check=False)
+
+
+def run(fault: str, *sets: str) -> dict[str, Any]:
+    """The result of the job with one fault. No invariant may be violated without a known cause."""
+    options = [word for one in (f'faults=[{fault}]', *sets) for word in ('--set', one)]
+    result: dict[str, Any] = json.loads(recoup('run', JOB, '--format', 'json', *options).stdout)
+    assert all(finding['hazard'] for finding in result['findings']), result['findings']
+    return result
+
+
+def failovers_s(result: dict[str, Any]) -> list[int]:
+    return [failover['at_ns'] // SECOND_NS for failover in result['failovers']]
+
+
+def lost_attempts(result: dict[str, Any]) -> dict[str, int]:
+    return {cause: lost['attempts'] for cause, lost in result['lost_work_by_cause'].items()
+            if lost['attempts']}
+
+
+class Sigterm(unittest.TestCase):
+    def test_process_1_with_xrs_leads_until_the_grace_period_ends(self) -> None:
+        fault = '{at: 90 s, terminate: master, grace: 20 s}'
+        self.assertEqual(failovers_s(run(fault, XRS)), [110])
+        self.assertEqual(failovers_s(run(fault, XRS, 'master.pid-1=false')), [90])
+        self.assertEqual(failovers_s(run(fault)), [90])
+
+    def test_a_job_can_finish_within_the_grace_period(self) -> None:
+        result = run('{at: 230 s, terminate: master}', XRS)
+        self.assertEqual((result['job']['delay_ns'], result['failovers']), (0, []))
+
+    def test_the_grace_period_does_not_kill_the_successor(self) -> None:
+        result = run('{at: 90 s, terminate: master, grace: 2 min}, {at: 91 s, kill: master}', XRS)
+        self.assertEqual(failovers_s(result), [91])
+
+    def test_a_drain_fails_the_job_of_process_1_without_a_restart_strategy(self) -> None:
+        result = run(DRAIN, XRS)
+        self.assertEqual((result['job']['outcome'], result['failovers']), ('failed', []))
+        self.assertEqual(result['faults'][0]['kind'], 'drain')
+
+    def test_a_restart_strategy_or_a_shared_namespace_survives_a_drain(self) -> None:
+        for remedy, failover_s in ((RESTARTS, 120), ('master.pid-1=false', 90)):
+            result = run(DRAIN, XRS, remedy)
+            self.assertEqual((result['job']['outcome'], failovers_s(result)),
+                             ('finished', [failover_s]))
+
+    def test_a_drain_stops_the_given_number_of_taskmanagers(self) -> None:
+        for workers in (0, 1, 2):
+            result = run(f'{{at: 30 s, drain: jobmanager, workers: {workers}}}', XRS, RESTARTS)
+            self.assertEqual(lost_attempts(result).get('worker-failure', 0), 4 * workers)
+
+    def test_a_drain_comes_at_the_same_random_time_as_a_crash(self) -> None:
+        at = 'at: {uniform: {from: 0%, to: 100%}}'
+        self.assertEqual(run(f'{{{at}, drain: master}}')['faults'][0]['at_ns'],
+                         run(f'{{{at}, kill: master}}')['faults'][0]['at_ns'])
+
+    def test_invalid_drains_are_rejected(self) -> None:
+        for fault, message in (('drain: worker', 'master'),
+                               ('drain: master, workers: 3', 'at most cluster.workers'),
+                               ('drain: master, for: 1 s', "'for' is not allowed")):
+            done = recoup('run', JOB, '--set', f'faults=[{{at: 1 s, {fault}}}]')
+            self.assertEqual(done.returncode, 2)
+            self.assertIn(message, done.stderr)
+
+
+class ProcessOne(unittest.TestCase):
+    def is_pid_1(self, manifests: list[str], *sets: str) -> bool:
+        """Whether a JobManager with -Xrs outlives SIGTERM under a manifest and its overlays."""
+        with tempfile.TemporaryDirectory() as folder:
+            paths = [pathlib.Path(folder, f'{i}.yaml') for i in range(len(manifests))]
+            for path, text in zip(paths, manifests):
+                path.write_text(text, encoding='utf-8')
+            files = [f'config-file={json.dumps(list(map(str, paths)))}'] if paths else []
+            return failovers_s(run('{at: 90 s, terminate: master}', *files, XRS, *sets)) == [120]
+
+    def test_the_preset_decides_without_a_manifest(self) -> None:
+        self.assertTrue(self.is_pid_1([]))
+        self.assertFalse(self.is_pid_1([], 'preset=yarn-zookeeper'))
+
+    def test_the_pod_template_of_the_jobmanager_decides(self) -> None:
+        shared = 'podTemplate: {spec: {shareProcessNamespace: true}}'
+        own = shared.replace('true', 'false')
+        for more, expected in (('', True), (f'  {shared}\n', False),
+                               (f'  jobManager: {{{shared}}}\n', False),
+                               (f'  taskManager: {{{shared}}}\n', True),
+                               (f'  {shared}\n  jobManager: {{{own}}}\n', True)):
+            self.assertEqual(self.is_pid_1([DEPLOYMENT + more]), expected, more)
+        self.assertTrue(self.is_pid_1([DEPLOYMENT], 'preset=standalone-zookeeper'))
+        self.assertTrue(self.is_pid_1([f'{DEPLOYMENT}  {shared}\n'], 'master.pid-1=true'))
+        self.assertFalse(self.is_pid_1([DEPLOYMENT, f'{DEPLOYMENT}  {shared}\n']))
+        self.assertFalse(self.is_pid_1([f'{DEPLOYMENT}  {shared}\n', DEPLOYMENT]))
+
+    def test_plain_pods_and_patches(self) -> None:
+        self.assertTrue(self.is_pid_1([PODS % 'false']))
+        self.assertFalse(self.is_pid_1([PODS % 'true']))
+        patch = '- {op: add, path: /spec/podTemplate/spec/shareProcessNamespace, value: true}\n'
+        self.assertFalse(self.is_pid_1([DEPLOYMENT, patch]))
+
+
+class Pauses(unittest.TestCase):
+    def test_a_pause_within_the_renew_deadline_is_harmless(self) -> None:
+        for length, sets in (('9 s', []), ('30 s', [RENEW_60S])):
+            result = run(f'{{at: 90 s, freeze: master, for: {length}}}', *sets)
+            self.assertEqual((result['job']['delay_ns'], result['failovers']), (0, []))
+
+    def test_the_leader_resigns_after_the_renew_deadline_whatever_the_lease(self) -> None:
+        for standby in ('false', 'true'):
+            result = run('{at: 90 s, freeze: master, for: 30 s}', f'master.standby={standby}')
+            self.assertEqual((result['job']['outcome'], failovers_s(result)), ('finished', [120]))
+            self.assertEqual(lost_attempts(result), {'running-at-crash': 8})
+            self.assertLess(result['job']['outage_ns'], 3 * SECOND_NS)
+
+    def test_a_heartbeat_timeout_fails_every_task(self) -> None:
+        sets = (RENEW_60S, 'config.heartbeat.timeout=10 s', 'config.heartbeat.interval=2 s')
+        for at in ('90 s', '178 s'):  # tasks that finish during the pause fail, too
+            fault = f'{{at: {at}, freeze: master, for: 30 s}}'
+            self.assertEqual(run(fault, *sets)['job']['outcome'], 'failed')
+            result = run(fault, *sets, RESTARTS)
+            self.assertEqual((result['job']['outcome'], result['failovers']), ('finished', []))
+            self.assertEqual(lost_attempts(result)['worker-failure'], 8)
+
+    def test_a_stage_that_ends_during_a_long_pause_does_not_hang_the_job(self) -> None:
+        zookeeper = ('ha=zookeeper',
+                     'config.high-availability.zookeeper.client.session-timeout=10 s')
+        for length in ('30 s', '90 s'):
+            for sets in ((), zookeeper):
+                result = run(f'{{at: 179 s, freeze: master, for: {length}}}', RESTARTS, *sets)
+                self.assertEqual((result['job']['outcome'], len(result['failovers'])),
+                                 ('finished', 1), (length, sets))
+
+
+class MissingRows(unittest.TestCase):
+    SCENARIO = str(FOLDER / 'split-missing.yaml')
+
+    def test_the_output_is_wrong_with_and_without_invariant_checks(self) -> None:
+        for options in ([], ['--invariants', 'off']):
+            done = recoup('run', self.SCENARIO, '--format', 'json', *options)
+            job = json.loads(done.stdout)['job']
+            self.assertEqual((job['state'], job['outcome'], job['splits_missing']),
+                             ('FINISHED', 'wrong-output', 1))
+
+    def test_the_headline_the_summary_and_the_database_agree(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            path = f'{folder}/runs.db'
+            report = ' '.join(recoup('run', self.SCENARIO, '--db', path).stdout.split())
+            self.assertIn('WRONG OUTPUT: it lacks the rows of 1 split.', report)
+            with contextlib.closing(sqlite3.connect(path)) as database:
+                rows = database.execute('SELECT job_outcome, job_splits_missing FROM v_run')
+                self.assertEqual(rows.fetchall(), [('wrong-output', 1)])
+        self.assertIn('produced wrong output', recoup('run', self.SCENARIO, '--runs', '2').stdout)
+
+
+if __name__ == '__main__':
+    unittest.main()
