@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "scenarios/loader/loader.h"
 #include "sim/time_units.h"
 
 // The middle of one of the job's equal parts, computed without overflow.
@@ -33,11 +34,15 @@ bool campaign_curve_prepare(struct campaign_curve *curve, const char *path,
     curve->crashes.version = RECOUP_VERSION;
     for (uint32_t i = 0; i < result->asked; i++) {
         struct campaign_many_case *crash = &curve->crashes.cases[i];
-        char buffer[RESULTS_CRASH_SIZE];
-        const char *set = results_crash_set(buffer, crash_time_ns(result, i), result->death);
+        struct scenario_failure failure = result->failure;
+        struct scenario_overrides timed = *overrides;
+        char at[SCENARIO_UNITS_TEXT];
 
+        scenario_units_duration_text(crash_time_ns(result, i), at);
+        failure.at = at;
+        timed.failure = &failure;
         crash->faultless_ns = result->faultless_ns;
-        if (scenario_load_with(&crash->scenario, path, overrides, &set, 1) != SCENARIO_OK) {
+        if (scenario_load(&crash->scenario, path, &timed) != SCENARIO_OK) {
             curve->invalid = &crash->scenario;
             return false;
         }

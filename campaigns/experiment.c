@@ -19,6 +19,7 @@ int campaign_experiment_load(struct campaign_many *many,
                              struct scenario **invalid)
 {
     SIM_ASSERT(experiment->n_trials > 0);
+    SIM_ASSERT(experiment->trial_seeds == NULL || experiment->runs == 1);
     if (!campaign_many_init(many, experiment->n_trials, 0, experiment->runs)) {
         return SCENARIO_ENOMEM;
     }
@@ -26,18 +27,26 @@ int campaign_experiment_load(struct campaign_many *many,
         const struct campaign_trial *trial = &experiment->trials[i];
         struct scenario_overrides overrides = *experiment->overrides;
         overrides.failure = &trial->failure;
+        if (experiment->trial_seeds != NULL) {
+            overrides.seed_given = true;
+            overrides.seed = experiment->trial_seeds[i];
+        }
         *invalid = &many->cases[i].scenario;
         int status =
             scenario_load_with(*invalid, experiment->path, &overrides, trial->sets, trial->n_sets);
         if (status != SCENARIO_OK) {
             return status;
         }
-        many->cases[i].differs_only_in_failure = i > 0 && has_same_sets(trial, trial - 1);
+        many->cases[i].has_own_seed = experiment->trial_seeds != NULL;
+        many->cases[i].differs_only_in_failure =
+            i > 0 && experiment->trial_seeds == NULL && has_same_sets(trial, trial - 1);
     }
     *invalid = NULL;
     many->invariants_on = experiment->checks_invariants;
     many->version = RECOUP_VERSION;
-    campaign_many_stratify(many, many->cases[0].scenario.config.seed);
+    if (experiment->trial_seeds == NULL) {
+        campaign_many_stratify(many, many->cases[0].scenario.config.seed);
+    }
     return SCENARIO_OK;
 }
 

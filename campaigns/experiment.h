@@ -24,6 +24,7 @@ struct campaign_experiment { // everything is borrowed
     const struct campaign_trial *trials;
     uint32_t n_trials;
     uint32_t runs; // of each trial
+    const uint64_t *trial_seeds; // NULL, or a seed for each trial, which then has one run
     bool checks_invariants;
 };
 

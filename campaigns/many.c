@@ -212,7 +212,8 @@ static void worker_work(void *context, void *out, uint64_t number, struct campai
                                    .prefix = &worker->prefixes[first]};
 
     for (uint32_t i = first; i < end && !reply->failed; i++) {
-        reply->failed = scenario_reseed(&many->cases[i].scenario,
+        reply->failed = !many->cases[i].has_own_seed &&
+                        scenario_reseed(&many->cases[i].scenario,
                                         many->seeds[number % many->n_seeds]) != SCENARIO_OK;
     }
     // A case without faults goes first: it is the fault-free run of the others.

@@ -30,6 +30,7 @@ struct campaign_many_case {
     // From the previous case, as scenarios/loader/failure.h defines a failure. Such cases share
     // their fault-free run, and all of their runs for a seed are lost if the process dies.
     bool differs_only_in_failure;
+    bool has_own_seed; // it runs with its scenario's seed instead of those of the campaign
 };
 
 struct campaign_many {

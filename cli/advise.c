@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `recoup advise`: what the end of a JobManager costs this cluster, and which lines to change.
+// `recoup advise`: what failures cost a job, and which options to change.
 #define _XOPEN_SOURCE 700
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,6 +13,7 @@
 #include "cli/lint_config.h"
 #include "cli/many.h"
 #include "cli/output.h"
+#include "cli/rates.h"
 #include "flink/hazards/print.h"
 
 #define SEEDS_OF_MANY 20u // of each job of a folder
@@ -22,11 +23,14 @@ static const struct cli_option advise_options[] = {
     CLI_OVERLAY_OPTION,
     {"job", "FILE", CLI_TEXT, false, "the same as JOB"},
     {"jobs", "DIR", CLI_TEXT, false, "rank all recorded jobs and scenarios in this folder"},
-    {"crashes", "RATE", CLI_TEXT, false,
-     "with --jobs: crash rate, such as 'each JobManager 0.2 a "
-     "month'"},
+    CLI_LONGEST_PAUSE_OPTION,
+    CLI_DEADLINE_OPTION,
+    {"rate", "TYPE=RATE", CLI_TEXT, true,
+     "failures per process and month, such as worker-lost=0.5"},
+    {"crashes", "RATE", CLI_TEXT, false, "the same as --rate killed=RATE"},
     {"period", "TIME", CLI_TEXT, false,
-     "with --jobs: period that the jobs cover, such as '7 days' (as recorded)"},
+     "time in which each job runs once (1 day; --jobs: as recorded)"},
+    {"slot-price", "PRICE", CLI_TEXT, false, "price of a slot-hour, such as '0.05 usd/h'"},
     {"db", "FILE", CLI_TEXT, false, "with --jobs: SQLite file for the results (DIR.db)"},
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
      "number of runs per failure type (40; with --jobs: 20)"},
@@ -74,14 +78,19 @@ static int print(const struct cli_arguments *arguments, const struct advice *adv
 // --- input ---------------------------------------------------------------------------------------
 
 // Options that mean nothing without the one that they belong to.
-static int check_fleet(const struct cli_arguments *arguments)
+static int check_options(const struct cli_arguments *arguments, const char *job)
 {
-    static const char *const options[] = {"crashes", "period", "db"};
+    static const char *const simulated[] = {"longest-pause", "deadline", "rate", "crashes"};
     bool fleet = cli_arguments_value(arguments, "jobs") != NULL;
+    bool simulates = (fleet || job != NULL) && cli_arguments_value(arguments, "drill") == NULL;
 
-    for (size_t i = 0; !fleet && i < sizeof(options) / sizeof(options[0]); i++) {
-        if (cli_arguments_value(arguments, options[i]) != NULL) {
-            cli_complain("--%s requires --jobs DIR", options[i]);
+    if (!fleet && cli_arguments_value(arguments, "db") != NULL) {
+        cli_complain("--db requires --jobs DIR");
+        return CLI_USAGE;
+    }
+    for (size_t i = 0; !simulates && i < sizeof(simulated) / sizeof(simulated[0]); i++) {
+        if (cli_arguments_value(arguments, simulated[i]) != NULL) {
+            cli_complain("--%s requires a job or --jobs DIR, without --drill", simulated[i]);
             return CLI_USAGE;
         }
     }
@@ -131,8 +140,9 @@ static int advise_all(struct advise_command *c)
 {
     struct advise_input input = cli_advisor_input(&c->advisor);
     bool fleet = cli_arguments_value(c->advisor.shared.arguments, "jobs") != NULL;
-    int code = check_fleet(c->advisor.shared.arguments);
+    int code = check_options(c->advisor.shared.arguments, input.path);
 
+    code = code == CLI_DONE ? cli_rates_read(c->advisor.shared.arguments, &input.rates) : code;
     if (code == CLI_DONE && !fleet) {
         code = check_job(c->advisor.shared.arguments, input.path);
     }
@@ -174,14 +184,17 @@ const struct cli_command cli_advise = {
     .name = "advise",
     .usage = "[JOB] [--config FILE] [OPTION]...",
     .summary = "Recommend configuration changes for a job",
-    .about = "Simulates JobManager failures with the current configuration and with the fixes for "
-             "its known issues, tunes job recovery as `recoup sweep JOB` does, and prints the "
-             "options to paste. JOB is a scenario or a recorded job. FILE can be any format that "
-             "`recoup lint --config` reads. Use FILE#NAME to select one of several clusters, and - "
-             "for standard input. Without FILE, the scenario's own configuration is used. Without "
-             "a job, nothing is simulated.\n\n"
-             "With --jobs, it ranks all jobs in a folder by the monthly cost of crashes and does "
-             "not tune. Repeat the command to resume after an interruption.\n\n",
+    .about = "Simulates six types of failure with the current configuration and with the fixes for "
+             "its known issues, tunes job recovery and the timeouts, and prints the options to "
+             "paste. JOB is a scenario or a recorded job. FILE can be any format that `recoup lint "
+             "--config` reads. Use FILE#NAME to select one of several clusters, and - for standard "
+             "input. Without FILE, the scenario's own configuration is used. Without a job, "
+             "nothing is simulated.\n\n"
+             "With a rate, it also estimates the cost per month. The types are killed, stopped, "
+             "node-lost, drained, worker-lost and paused. The rate of worker-lost applies to each "
+             "TaskManager.\n\n"
+             "With --jobs, it recommends one set of options for all jobs in a folder, ranks them, "
+             "and does not tune. Repeat the command to resume after an interruption.\n\n",
     .options = advise_options,
     .n_options = sizeof(advise_options) / sizeof(advise_options[0]),
     .words_min = 0,

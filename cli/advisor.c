@@ -9,8 +9,8 @@ static enum advise_status execute(void *context, struct campaign_many *campaign)
     struct cli_advisor *c = context;
 
     c->code = cli_many_execute(&c->shared, campaign, 0);
-    if (c->code == CLI_DONE && cli_many_judge(campaign, 0, false) == CLI_OUTSIDE) {
-        c->code = CLI_OUTSIDE;
+    for (uint32_t i = 0; c->code == CLI_DONE && i < campaign->n_cases; i++) {
+        c->code = cli_many_judge(campaign, i, false) == CLI_OUTSIDE ? CLI_OUTSIDE : CLI_DONE;
     }
     if (c->code != CLI_DONE) {
         return ADVISE_ABORTED;
@@ -48,16 +48,20 @@ struct advise_input cli_advisor_input(struct cli_advisor *advisor)
     const struct cli_job *job = &advisor->shared.overrides.job;
     bool tunes = cli_arguments_value(advisor->shared.arguments, "no-tune") == NULL;
 
-    return (struct advise_input){.path = job->path,
-                                 .overrides = &advisor->shared.overrides.scenario,
-                                 .config = job->config,
-                                 .config_path = job->config_path,
-                                 .today = cli_today(advisor->today),
-                                 .seeds = advisor->shared.runs,
-                                 .version = RECOUP_VERSION,
-                                 .execute = execute,
-                                 .sweep = tunes ? run_sweep : NULL,
-                                 .execute_context = advisor};
+    return (struct advise_input){
+        .path = job->path,
+        .overrides = &advisor->shared.overrides.scenario,
+        .config = job->config,
+        .config_path = job->config_path,
+        .today = cli_today(advisor->today),
+        .seeds = advisor->shared.runs,
+        .failure = advisor->shared.overrides.failure,
+        .deadline_ns = (int64_t)cli_arguments_number(advisor->shared.arguments, "deadline", 0),
+        .tunes = tunes,
+        .version = RECOUP_VERSION,
+        .execute = execute,
+        .sweep = run_sweep,
+        .execute_context = advisor};
 }
 
 int cli_advisor_check(const struct cli_advisor *advisor, const struct advise_job *job)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `recoup curve`: what the death of the master costs, by its moment.
+// `recoup curve`: what a failure costs, by its time.
 #include <string.h>
 
 #include "campaigns/curve.h"
@@ -15,8 +15,10 @@
 static const struct cli_option curve_options[] = {
     CLI_CONFIG_OPTION,
     CLI_OVERLAY_OPTION,
+    CLI_FAILURE_OPTION,
+    CLI_LONGEST_PAUSE_OPTION,
     {"points", "N", CLI_NUMBER(1, POINTS_MAX), false,
-     "number of crash times, spread over the job (40)"},
+     "number of failure times, spread over the job (40)"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value, such as cluster.workers=50"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
@@ -28,10 +30,28 @@ static const struct cli_option curve_options[] = {
 
 struct curve_command {
     struct cli_many shared;
+    struct scenario own;          // with the faults as written
     struct campaign_many alone;   // the run without faults
     struct campaign_curve curve;
     struct results_text command;
 };
+
+// Each run gets the failure at a time of its own, so the overrides of the command lose it.
+static int load_own(struct curve_command *c)
+{
+    const struct scenario_failure *given = c->shared.overrides.scenario.failure;
+
+    if (given != NULL && given->type == SCENARIO_FAILURE_NONE) {
+        cli_complain("--failure none has no curve; use recoup run --failure none");
+        return CLI_USAGE;
+    }
+    c->shared.overrides.scenario.failure = NULL;
+    int code = cli_many_load(&c->shared, NULL, 0, &c->own);
+
+    c->curve.result.scenario = &c->own;
+    c->curve.result.failure = given != NULL ? *given : scenario_failure_of(&c->own);
+    return code;
+}
 
 // The makespan that the crashes are spread over.
 static int run_alone(struct curve_command *c)
@@ -41,9 +61,7 @@ static int run_alone(struct curve_command *c)
     int64_t makespan = 0;
     int code;
 
-    code = cli_many_load(&c->shared, NULL, 0, &scenario);
-    c->curve.result.death = results_death_of(&scenario);
-    scenario_release(&scenario);
+    code = load_own(c);
     if (code != CLI_DONE) {
         return code;
     }
@@ -63,7 +81,6 @@ static int run_alone(struct curve_command *c)
     c->alone.cases[0].scenario = scenario;
     c->alone.invariants_on = true;
     c->alone.version = RECOUP_VERSION;
-    c->curve.result.scenario = &c->alone.cases[0].scenario;
     cli_signals_watch(&c->shared.signals);
     code = cli_many_execute(&c->shared, &c->alone, 0);
     if (code == CLI_DONE) {
@@ -166,6 +183,7 @@ static int curve_execute(const struct cli_program *program, const struct cli_arg
     if (code == CLI_DONE) {
         code = curve_all(&c);
     }
+    scenario_release(&c.own);
     campaign_many_release(&c.alone);
     campaign_curve_release(&c.curve);
     cli_many_release(&c.shared);
@@ -176,11 +194,11 @@ static int curve_execute(const struct cli_program *program, const struct cli_arg
 const struct cli_command cli_curve = {
     .name = "curve",
     .usage = "JOB [OPTION]...",
-    .summary = "Show how the cost of a crash depends on its time",
-    .about = "Runs the job once without faults, and then once for each crash time with a single "
-             "JobManager crash. All runs use the same seed. The scenario's own faults are ignored, "
-             "except that 'terminate: jobmanager' selects a graceful shutdown instead of a "
-             "crash.\n\n"
+    .summary = "Show how the cost of a failure depends on its time",
+    .about = "Runs the job once without faults, and then once for each time with a single failure. "
+             "All runs use the same seed. The failure replaces the scenario's JobManager faults, "
+             "and its other faults stay. Without --failure it is a JobManager crash, or the "
+             "scenario's own graceful shutdown or drain.\n\n"
              "After SIGINT, the completed points are shown and the exit code is 4.\n\n",
     .options = curve_options,
     .n_options = sizeof(curve_options) / sizeof(curve_options[0]),

@@ -11,14 +11,12 @@ static int predict(struct cli_advisor *advisor, const struct advise_input *input
 {
     struct advise_job job;
     if (advise_job_open(&job, input) == ADVISE_OK) {
-        struct advise_trial trial;
-        char crash[64];
-        (void)snprintf(crash, sizeof(crash), "faults=[{at: %u%%, kill: master}]",
-                       (unsigned)DRILL_PERCENT);
+        char at[16];
+        (void)snprintf(at, sizeof(at), "%u%%", (unsigned)DRILL_PERCENT);
         cli_signals_watch(&advisor->shared.signals);
-        advise_trial_run(&job, &(struct advise_variant){.set = crash}, &trial);
-        *summary = trial.summary;
-        advise_trial_release(&trial);
+        struct advise_trials trials = advise_simulate(&job, &(struct advise_variant){.at = at},
+                                                      ADVISE_ONLY(SCENARIO_FAILURE_KILLED));
+        *summary = advise_summarize(&job, trials.of[SCENARIO_FAILURE_KILLED]);
     }
     int code = cli_advisor_check(advisor, &job);
     advise_job_release(&job);

@@ -21,7 +21,6 @@ static int read_options(struct fleet_command *c)
 {
     const struct cli_arguments *arguments = c->shared->arguments;
     const struct cli_output_file file = {"db", RESULTS_OUTPUT_DATABASE};
-    const char *period = cli_arguments_value(arguments, "period");
 
     c->answer.crashes = cli_arguments_value(arguments, "crashes");
     c->answer.folder = cli_arguments_value(arguments, "jobs");
@@ -33,20 +32,6 @@ static int read_options(struct fleet_command *c)
     if (c->input->config == NULL) {
         cli_complain("--jobs requires --config FILE, the Flink configuration that the jobs run "
                      "with");
-        return CLI_USAGE;
-    }
-    if (c->answer.crashes == NULL) {
-        cli_complain("--jobs requires --crashes RATE, for example --crashes 'each JobManager 0.2 a "
-                     "month'");
-        return CLI_USAGE;
-    }
-    if (!fleet_read_crashes(c->answer.crashes, &c->answer.crashes_a_month)) {
-        cli_complain("--crashes: expected a rate, as in 'each JobManager 0.2 a month', found '%s'",
-                     c->answer.crashes);
-        return CLI_USAGE;
-    }
-    if (period != NULL && !fleet_read_period(period, &c->answer.period_ns)) {
-        cli_complain("--period: expected a time, as in '7 days', found '%s'", period);
         return CLI_USAGE;
     }
     return cli_output_files(arguments, &file, 1);
@@ -99,6 +84,7 @@ static int run(struct fleet_command *c)
                                              .events = cli_many_events(c->shared, "steps")};
     bool ok;
 
+    options.input.tunes = false;
     cli_signals_watch(&c->shared->signals);
     ok = campaign_fleet_run(&c->campaign, &options, &c->answer);
     cli_many_close_line(c->shared);

@@ -9,6 +9,12 @@
 #include "cli/program.h"
 #include "cli/signals.h"
 
+#define CLI_DEADLINE_OPTION                                                                        \
+    {                                                                                              \
+        "deadline", "TIME", CLI_DURATION, false,                                                   \
+            "count the runs that take longer than this, fail or hang"                              \
+    }
+
 struct cli_many {
     const struct cli_program *program;
     const struct cli_arguments *arguments;

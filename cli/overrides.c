@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "advisor/advise/trial.h"
+#include "advisor/advise/job.h"
 #include "cli/output.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/redact.h"
@@ -158,6 +158,10 @@ static void repeat_words(struct results_text *text, const struct cli_arguments *
 
         if (strcmp(command, "explain") == 0 && strcmp(option->name, "invariants") == 0) {
             continue; // explain always checks them
+        }
+        if (arguments->command == &cli_curve &&
+            (strcmp(option->name, "failure") == 0 || strcmp(option->name, "longest-pause") == 0)) {
+            continue; // curve adds the failure with its time
         }
         if (changes_result(option->name) && (with_seed || strcmp(option->name, "seed") != 0)) {
             results_text_format(text, " --%s ", option->name);

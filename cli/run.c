@@ -23,6 +23,7 @@ static const struct cli_option run_options[] = {
     CLI_LONGEST_PAUSE_OPTION,
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
      "make N runs with different seeds and show the distribution"},
+    CLI_DEADLINE_OPTION,
     {"what-if", NULL, CLI_FLAG, false, "change one setting at a time and compare the results"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
      "number of processes (one per processor)"},
@@ -212,6 +213,11 @@ static int check_kind(const struct cli_arguments *arguments, const char *kind)
     if (cli_arguments_value(arguments, "trail-at") != NULL &&
         cli_arguments_value(arguments, "trail") == NULL) {
         cli_complain("--trail-at requires --trail FILE");
+        return CLI_USAGE;
+    }
+    if (cli_arguments_value(arguments, "deadline") != NULL &&
+        (kind == NULL || strcmp(kind, "runs") != 0)) {
+        cli_complain("--deadline requires --runs N, without --what-if");
         return CLI_USAGE;
     }
     if (kind == NULL && cli_arguments_value(arguments, "j") != NULL) {

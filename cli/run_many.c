@@ -102,13 +102,15 @@ static uint32_t collect(struct many_command *c)
 
 static int print(struct many_command *c)
 {
-    struct results_many many = {.scenario = &c->campaign.cases[0].scenario,
-                                .seeds = c->seeds,
-                                .records = c->records,
-                                .failures = c->failures,
-                                .n = collect(c),
-                                .asked = c->campaign.n_seeds,
-                                .version = RECOUP_VERSION};
+    struct results_many many = {
+        .scenario = &c->campaign.cases[0].scenario,
+        .seeds = c->seeds,
+        .records = c->records,
+        .failures = c->failures,
+        .n = collect(c),
+        .asked = c->campaign.n_seeds,
+        .version = RECOUP_VERSION,
+        .deadline_ns = (int64_t)cli_arguments_number(c->shared.arguments, "deadline", 0)};
     struct results_many_summary summary;
     struct results_text text;
     int code = CLI_OUTSIDE;

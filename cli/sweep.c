@@ -23,6 +23,8 @@ static const struct cli_option sweep_options[] = {
     {"vary", "KEY=V1,V2,...", CLI_TEXT, true,
      "sweep this option or path instead of the default ones"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value, such as cluster.workers=50"},
+    CLI_FAILURE_OPTION,
+    CLI_LONGEST_PAUSE_OPTION,
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
      "runs that select a setting (40); as many again confirm it"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
@@ -207,6 +209,10 @@ static int describe_results(void *context, const struct survey *survey)
     if (code == 0) {
         tradeoff_print(&tradeoff, &changes, &page);
     }
+    if (code == 0 && c->advisor.timeouts.size > 0) {
+        results_page_line(&page);
+        results_page_paragraph(&page, "", 0, RESULTS_PLAIN, &c->advisor.timeouts);
+    }
     tradeoff_changes_release(&changes);
     return code;
 }
@@ -332,6 +338,7 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     campaign_sweep_outcome_release(&c.sweeper.outcome);
     results_text_release(&c.default_database);
     results_text_release(&c.screen);
+    results_text_release(&c.advisor.timeouts);
     cli_many_release(&c.advisor.shared);
     scenario_where_release(&c.where);
     scenario_sweep_release(&c.sweep);

@@ -22,8 +22,9 @@ static int load(struct scenario_sweep *sweep, const char *path, const struct res
 
 static int load_file(const struct cli_arguments *arguments, struct scenario_sweep *sweep)
 {
-    static const char *const options[] = {"config", "overlay", "vary",       "set",
-                                          "runs",   "seed",    "print-sweep"};
+    static const char *const options[] = {"config",      "overlay", "vary",
+                                          "set",         "runs",    "seed",
+                                          "print-sweep", "failure", "longest-pause"};
     for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
         if (cli_arguments_value(arguments, options[i]) != NULL) {
             cli_complain("--%s needs a scenario or a recorded job, and %s is neither; a sweep file "
@@ -67,6 +68,10 @@ static int write_default_sweep(struct cli_advisor *advisor, bool is_printed,
     // The printed file may be saved in any folder.
     char *absolute = is_printed ? realpath(input.path, NULL) : NULL;
     int code = collect_axes(advisor->shared.arguments, &vary);
+    if (input.failure.type == SCENARIO_FAILURE_NONE) {
+        cli_complain("--failure none leaves nothing to tune; every sweep includes that run's I/O");
+        code = CLI_USAGE;
+    }
     input.sweep = NULL;
     input.keeps_profile = true;
     if (code == CLI_DONE && advice_find_plan(&advice, &input) == ADVISE_OK &&
@@ -75,6 +80,9 @@ static int write_default_sweep(struct cli_advisor *advisor, bool is_printed,
                            vary.n_sets, text);
     }
     code = code == CLI_DONE ? cli_advisor_check(advisor, &advice.job) : code;
+    if (code == CLI_DONE && vary.n_sets == 0) {
+        advice_describe_timeouts(&advice, &advisor->timeouts);
+    }
     if (advice.job.note[0] != '\0') {
         cli_complain("%s", advice.job.note);
     }

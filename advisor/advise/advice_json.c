@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The advice as JSON. docs/results.md describes the fields.
-#include "advisor/advise/advice.h"
+#include "advisor/advise/plan.h"
 #include "flink/hazards/print.h"
 
 static void put_optional(struct results_json *json, const char *key, bool is_known, double value)
@@ -34,6 +34,7 @@ static void put_summary(struct results_json *json, const char *key,
     results_json_put_u64(json, "wrong_output",
                          summary->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT]);
     results_outcomes_json(&summary->outcomes, json);
+    results_deadline_json(summary, json);
     put_optional(json, "delay_median_ns", delay->n > 0, delay->p50);
     put_optional(json, "delay_worst_ns", delay->n > 0, (double)delay->max);
     put_or_zero(json, "outage_median_ns", summary->costs[RESULTS_COST_OUTAGE].p50);
@@ -58,18 +59,76 @@ static void put_saving(struct results_json *json, const struct results_compariso
                               RESULTS_CLEARLY_BETTER);
 }
 
-static void put_effects(struct results_json *json, const struct advice *advice)
+static void put_effect(struct results_json *json, const struct advice *advice,
+                       enum scenario_failure_type type)
 {
+    const struct advice_effect *effect = &advice->effects[type];
+    results_json_object(json);
+    results_json_put_string(json, "death", scenario_failure_info(type)->name);
+    put_summary(json, "today", &effect->current);
+    put_summary(json, "with_lines", &effect->recommended);
+    put_saving(json, &effect->change);
+    results_json_put_bool(json, "clearly_worse", advice_is_harmful(&effect->change));
+    results_json_put_bool(json, "cost_in_headline", advice_has_cost(advice, type));
+    results_json_end_object(json);
+}
+
+void advice_effects_json(const struct advice *advice, struct results_json *json)
+{
+    const struct advise_input *input = &advice->job.input;
+    bool has_runs = advice->effects[SCENARIO_FAILURE_KILLED].current.outcomes.runs > 0;
     results_json_key(json, "deaths");
     results_json_array(json);
-    for (int failure = 0; advice->job.input.path != NULL && failure < ADVISE_FAILURES; failure++) {
-        const struct advice_effect *effect = &advice->effects[failure];
+    for (enum scenario_failure_type type = 0; has_runs && type < SCENARIO_FAILURE_NONE; type++) {
+        put_effect(json, advice, type);
+    }
+    results_json_end_array(json);
+    results_json_key(json, "no_failure");
+    if (has_runs) {
+        put_effect(json, advice, SCENARIO_FAILURE_NONE);
+    } else {
+        results_json_null(json);
+    }
+    results_json_put_string(json, "worst_remaining",
+                            has_runs ? scenario_failure_info(advice_worst_type(advice, true))->name
+                                     : NULL);
+    results_json_put_i64(json, "longest_pause_ns",
+                         input->failure.pause_ns > 0 ? input->failure.pause_ns
+                                                     : SCENARIO_ASSUMED_PAUSE_NS);
+    results_json_put_bool(json, "longest_pause_assumed", input->failure.pause_ns == 0);
+    put_optional(json, "deadline_ns", input->deadline_ns > 0, (double)input->deadline_ns);
+}
+
+static void put_timeouts(struct results_json *json, const struct advice *advice)
+{
+    results_json_key(json, "timeouts");
+    results_json_array(json);
+    for (uint32_t i = 0; i < advice->n_timeouts; i++) {
+        const struct advice_timeouts *setting = &advice->timeouts[i];
         results_json_object(json);
-        results_json_put_string(json, "death",
-                                advise_failure_info((enum advise_failure)failure)->name);
-        put_summary(json, "today", &effect->current);
-        put_summary(json, "with_lines", &effect->recommended);
-        put_saving(json, &effect->change);
+        hazard_fix_json(NULL, &setting->fix, "options", json);
+        results_json_put_string(json, "death", scenario_failure_info(setting->failure)->name);
+        put_summary(json, "result", &setting->summary);
+        results_json_put_bool(json, "chosen", setting->is_chosen);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}
+
+static void put_withheld(struct results_json *json, const struct advice *advice)
+{
+    static const char *const harms[] = {[ADVICE_HARM_SLOWER] = "slower",
+                                        [ADVICE_HARM_WRONG_OUTPUT] = "wrong-output",
+                                        [ADVICE_HARM_FAILURES] = "failures",
+                                        [ADVICE_HARM_DELAY] = "delay"};
+    results_json_key(json, "withheld");
+    results_json_array(json);
+    for (uint32_t i = 0; i < advice->n_withheld; i++) {
+        const struct advice_withheld *withheld = &advice->withheld[i];
+        results_json_object(json);
+        results_json_put_string(json, "rule", withheld->finding.hazard->name);
+        results_json_put_string(json, "harm", harms[withheld->harm]);
+        results_json_put_string(json, "death", scenario_failure_info(withheld->failure)->name);
         results_json_end_object(json);
     }
     results_json_end_array(json);
@@ -81,7 +140,8 @@ static const char *evidence_level(const struct advice *advice, const struct haza
     if (advice->job.input.path == NULL) {
         return "read";
     }
-    bool is_simulated = hazard->example != NULL || hazard == hazard_find("TUNING");
+    bool is_simulated = hazard->example != NULL || hazard == hazard_find("TUNING") ||
+                        hazard == hazard_find("TIMEOUTS");
     return hazard->is_verified ? "seen" : is_simulated ? "simulated" : "read";
 }
 
@@ -114,8 +174,7 @@ static void put_suppressions(struct results_json *json, const struct advice *adv
     for (uint32_t i = 0; i < advice->changes.n_findings; i++) {
         const struct hazard_finding *finding = &advice->changes.findings[i];
         char comment[HAZARD_TEXT_SIZE];
-        if (finding->exemption != NULL &&
-            hazard_suppression_text(&advice->job.context, finding, comment)) {
+        if (hazard_suppression_text(&advice->job.context, finding, comment)) {
             results_json_object(json);
             results_json_put_string(json, "rule", finding->hazard->name);
             results_json_put_string(json, "text", comment);
@@ -138,7 +197,7 @@ static void put_alternatives(struct results_json *json, const struct advice *adv
                                                                 : NULL);
         hazard_fix_json(&advice->job.context, &alternative->fix, "options", json);
         results_json_put_string(json, "cost", alternative->fix.cost);
-        results_json_put_string(json, "death", advise_failure_info(alternative->failure)->name);
+        results_json_put_string(json, "death", scenario_failure_info(alternative->failure)->name);
         put_summary(json, "result", &alternative->summary);
         put_saving(json, &alternative->change);
         results_json_end_object(json);
@@ -179,6 +238,7 @@ static void put_findings(struct results_json *json, const char *key,
 void advice_caveats_json(const struct advice *advice, struct results_json *json)
 {
     put_suppressions(json, advice);
+    put_withheld(json, advice);
     put_findings(json, "risks", &advice->risks);
     results_json_key(json, "not_modelled");
     results_json_array(json);
@@ -206,9 +266,13 @@ void advice_json(const struct advice *advice, struct results_text *text)
     results_json_put_bool(&json, "interrupted", job->status == ADVISE_INTERRUPTED);
     results_json_put_bool(&json, "tuned", advice->is_tuned);
     put_or_zero(&json, "undisturbed_ns",
-                advice->effects[ADVISE_CRASH].current.costs[RESULTS_COST_FAULTLESS].p50);
-    put_effects(&json, advice);
+                advice->effects[SCENARIO_FAILURE_KILLED].current.costs[RESULTS_COST_FAULTLESS].p50);
+    advice_effects_json(advice, &json);
+    put_optional(&json, "period_ns", job->input.rates.types != 0, (double)advice_period_ns(advice));
+    advise_monthly_json(&job->input, "month_today", &advice->month_current, &json);
+    advise_monthly_json(&job->input, "month_with_lines", &advice->month_recommended, &json);
     put_lines(&json, advice);
+    put_timeouts(&json, advice);
     put_alternatives(&json, advice);
     put_loss(&json, &advice->loss);
     put_findings(&json, "findings", &advice->findings);

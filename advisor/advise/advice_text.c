@@ -6,9 +6,9 @@
 #include <stdio.h>
 
 #include "advisor/advise/advice.h"
+#include "advisor/advise/sequence.h"
 #include "flink/hazards/print.h"
 #include "util/shown.h"
-#include "util/table.h"
 #include "util/units.h"
 
 static const char *mean_text(char text[RESULTS_PAGE_WIDTH_MIN],
@@ -21,9 +21,10 @@ static const char *mean_text(char text[RESULTS_PAGE_WIDTH_MIN],
 }
 
 // An error that no option fixes. The simulation assumes that it has been corrected.
-static bool is_blocking(const struct hazard_finding *risk)
+static bool is_blocking(const struct advice *advice, const struct hazard_finding *risk)
 {
-    return risk->severity == HAZARD_ERROR && hazard_finding_is_open(risk);
+    return risk->severity == HAZARD_ERROR && hazard_finding_is_open(risk) &&
+           advice_find_withheld(advice, risk->hazard) == NULL;
 }
 
 void advice_print_warnings(const struct advice *advice, struct results_page *page)
@@ -36,7 +37,7 @@ void advice_print_warnings(const struct advice *advice, struct results_page *pag
         results_page_line(page);
     }
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
-        if (is_blocking(&advice->risks.findings[i])) {
+        if (is_blocking(advice, &advice->risks.findings[i])) {
             results_text_add(page->text, "Correct this first; the changes below do not fix it.\n");
             hazard_print_finding(&advice->job.context, &advice->risks.findings[i], page);
         }
@@ -45,14 +46,20 @@ void advice_print_warnings(const struct advice *advice, struct results_page *pag
         const struct hazard_finding *finding =
             i < advice->plan.n_findings ? &advice->plan.findings[i]
                                         : &advice->risks.findings[i - advice->plan.n_findings];
+        struct results_text text = {0};
+        hazard_print_refuted(finding, &text);
         if (finding->warning != NULL) {
-            results_page_wrap(page, "", 0, RESULTS_YELLOW, finding->warning);
+            results_text_format(&text, "%s%s", text.size > 0 ? " " : "", finding->warning);
+        }
+        if (text.size > 0 || text.failed) {
+            results_page_paragraph(page, "", 0, RESULTS_YELLOW, &text);
             results_page_line(page);
         }
     }
 }
 
-// --- the result ----------------------------------------------------------------------------------
+// --- the month and the method
+// ----------------------------------------------------------------------------------
 
 static void describe_no_wrong_output(const struct results_summary *before,
                                      const struct results_summary *after, struct results_text *text)
@@ -63,90 +70,41 @@ static void describe_no_wrong_output(const struct results_summary *before,
     }
 }
 
-static void describe_result(const struct advice_effect *crash, struct results_text *text)
+static void print_month(const struct advice *advice, struct results_page *page)
 {
-    char before[RESULTS_PAGE_WIDTH_MIN];
-    char after[RESULTS_PAGE_WIDTH_MIN];
-    if (crash->current.outcomes.bad + crash->recommended.outcomes.bad > 0) {
-        results_outcomes_describe(&crash->recommended.outcomes, text);
-        describe_no_wrong_output(&crash->current, &crash->recommended, text);
-        results_text_char(text, '.');
-    } else if (advice_is_worthwhile(&crash->change)) {
-        const struct results_difference *delay = &crash->change.costs[RESULTS_COST_EFFECTIVE_DELAY];
-        enum results_cost cost =
-            delay->clear ? RESULTS_COST_EFFECTIVE_DELAY : RESULTS_COST_LOST_WORK;
-        results_text_format(text, "a crash costs %s instead of %s.",
-                            mean_text(after, &crash->recommended, cost),
-                            mean_text(before, &crash->current, cost));
-    } else if (crash->change.costs[RESULTS_COST_BYTES].clear &&
-               crash->change.costs[RESULTS_COST_BYTES].mean < 0) {
-        results_text_format(text, "a run writes %s instead of %s.",
-                            mean_text(after, &crash->recommended, RESULTS_COST_BYTES),
-                            mean_text(before, &crash->current, RESULTS_COST_BYTES));
-    } else {
-        results_text_add(text, "the job also avoids the known issues listed there.");
-    }
-}
-
-static void print_headline(const struct advice *advice, struct results_page *page)
-{
-    const struct advice_effect *crash = &advice->effects[ADVISE_CRASH];
-    uint32_t n = advice_count_options(advice);
+    const struct advise_input *input = &advice->job.input;
+    const struct advise_monthly *month = &advice->month_current;
     struct results_text text = {0};
-    results_text_format(&text, "%s: ", advice->job.scenario.name);
-    results_outcomes_describe(&crash->current.outcomes, &text);
-    results_text_add(&text, " after a simulated JobManager crash.");
-    results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
-    if (advice->job.status == ADVISE_INTERRUPTED) {
-        results_text_add(&text, "The simulation was interrupted, so this advice is incomplete.");
-    } else if (n == 0) {
-        results_text_add(&text, "No change is recommended.");
+    char value[RESULTS_UNITS_SIZE];
+    if (input->rates.types == 0 || advice->job.status != ADVISE_OK) {
+        return;
+    }
+    if (month->runs > 0) {
+        advise_monthly_print(input, month,
+                             advice->plan.n_findings > 0 ? &advice->month_recommended : NULL, page);
+        results_text_format(&text, "The job runs once in %s%s",
+                            results_duration(value, advice_period_ns(advice)),
+                            input->rates.period_ns > 0 ? "" : " (assumed; see --period)");
+        results_text_format(
+            &text, ", which is %.2g%% of the time, so your rates give it %s failures per month.",
+            100 *
+                advice->effects[SCENARIO_FAILURE_NONE].current.costs[RESULTS_COST_FAULTLESS].mean /
+                (double)advice_period_ns(advice),
+            advise_expected_count(value, month->failures));
+        results_text_add(&text, input->rates.types != ADVISE_ONLY(SCENARIO_FAILURE_NONE) - 1
+                                    ? " Types without a rate are not counted."
+                                    : "");
+    } else if (advice_exceeds_exposure(advice)) {
+        results_text_format(&text,
+                            "There is no monthly estimate, because these rates give over %.0f "
+                            "failures in each run. A rate is per process and month.",
+                            ADVISE_SEQUENCE_EXPOSURE_MAX);
     } else {
-        results_text_format(&text, "With the %" PRIu32 " change%s below, ", n, n == 1 ? "" : "s");
-        describe_result(crash, &text);
-    }
-    results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
-}
-
-static void add_row(struct util_table *table, const char *label,
-                    const struct results_summary *summary)
-{
-    static const enum results_cost costs[] = {RESULTS_COST_EFFECTIVE_DELAY, RESULTS_COST_LOST_WORK,
-                                              RESULTS_COST_BYTES};
-    char text[RESULTS_PAGE_WIDTH_MIN];
-    util_table_add(table, label);
-    util_table_format(table, "%" PRIu32 " of %" PRIu32, summary->outcomes.bad,
-                      summary->outcomes.runs);
-    for (size_t i = 0; i < sizeof(costs) / sizeof(costs[0]); i++) {
-        util_table_add(table, mean_text(text, summary, costs[i]));
-    }
-}
-
-static void print_table(const struct advice *advice, struct results_page *page)
-{
-    uint32_t wrong = 0;
-    for (int failure = 0; failure < ADVISE_FAILURES; failure++) {
-        wrong += advice->effects[failure].current.outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] +
-                 advice->effects[failure].recommended.outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT];
-    }
-    const char *const headings[] = {
-        "", wrong > 0 ? "Failed, hung" : "Failed",     "Mean effective", "Mean",      "Mean bytes",
-        "", wrong > 0 ? "or wrong output" : "or hung", "delay",          "lost work", "written"};
-    struct util_table table;
-    util_table_init(&table, "lrrrr");
-    for (size_t i = 0; i < sizeof(headings) / sizeof(headings[0]); i++) {
-        util_table_add(&table, headings[i]);
-    }
-    for (int failure = 0; failure < ADVISE_FAILURES; failure++) {
-        const struct advice_effect *effect = &advice->effects[failure];
-        add_row(&table, advise_failure_info((enum advise_failure)failure)->label, &effect->current);
-        if (advice->plan.n_findings > 0) {
-            add_row(&table, "  with the changes", &effect->recommended);
-        }
+        results_text_add(&text, "There is no monthly estimate, because the job does not finish "
+                                "even without a failure.");
     }
     results_page_line(page);
-    util_table_finish(&table, 0, page->text);
-    results_page_line(page);
+    results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
 }
 
 static void describe_saving(const struct results_difference *delay, struct results_text *text)
@@ -167,36 +125,55 @@ static void describe_saving(const struct results_difference *delay, struct resul
         results_duration(time, (int64_t)(saves ? -delay->interval.low : delay->interval.high)));
 }
 
-static void print_interpretation(const struct advice *advice, struct results_page *page)
+void advice_describe_timeouts(const struct advice *advice, struct results_text *text)
 {
-    const struct advice_effect *crash = &advice->effects[ADVISE_CRASH];
+    const struct advise_input *input = &advice->job.input;
+    if (hazard_report_find(&advice->plan, hazard_find("TIMEOUTS")) != NULL) {
+        results_text_add(text, "The timeouts were tuned for a pause and for a node loss.");
+    } else if (advice->n_timeouts > 0) {
+        results_text_add(text,
+                         "Other timeouts were not clearly better after a pause or a node loss.");
+    }
+    if (input->failure.pause_ns == 0) {
+        results_text_format(text, "%sShorter timeouts are tried only with --longest-pause.",
+                            advice->n_timeouts > 0 ? " " : "");
+    }
+}
+
+static void print_method(const struct advice *advice, struct results_page *page)
+{
+    const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
+    const struct model_config *config = &advice->job.scenario.config;
     struct results_text text = {0};
-    char time[RESULTS_PAGE_WIDTH_MIN];
+    bool replaces_faults = false;
     if (advice->plan.n_findings > 0 && crash->change.pairs > 1) {
         describe_saving(&crash->change.costs[RESULTS_COST_EFFECTIVE_DELAY], &text);
     }
-    results_text_format(&text,
-                        "Effective delay includes the time to rerun a failed job. Without a "
-                        "failure, the job takes a mean of %s",
-                        mean_text(time, &crash->current, RESULTS_COST_FAULTLESS));
-    if (crash->change.costs[RESULTS_COST_FAULTLESS].clear) {
-        results_text_format(&text, " now, and %s with the changes",
-                            mean_text(time, &crash->recommended, RESULTS_COST_FAULTLESS));
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        replaces_faults = replaces_faults || scenario_failure_replaces(&config->faults[i]);
     }
-    results_text_format(&text, ". Node loss kills the JobManager %s TaskManager.",
-                        advise_node_workers(&advice->job) > 0 ? "and one" : "but no");
+    results_text_format(&text,
+                        "Effective delay includes the time to rerun a failed job. Each failure "
+                        "occurs at a random time%s. A node loss or drain hits the JobManager %s "
+                        "TaskManager.",
+                        replaces_faults ? ", and replaces the scenario's JobManager faults" : "",
+                        scenario_node_workers(config) > 0 ? "and one" : "but no");
     for (uint32_t i = 0; crash->current.outcomes.counts[MODEL_OUTCOME_FAILED] > 0 &&
                          i < advice->findings.n_findings;
          i++) {
         hazard_print_estimate(&advice->job.scenario, advice->findings.findings[i].hazard, &text);
     }
     if (advice->is_tuned && hazard_report_find(&advice->plan, hazard_find("TUNING")) == NULL) {
-        results_text_add(&text, " Other values of the snapshot pause, flush interval, buffer size "
-                                "and recovery timeout were not clearly better.");
+        results_text_add(&text,
+                         " Other values of the snapshot pause, flush interval and buffer size "
+                         "were not clearly better.");
     }
-    results_text_format(&text, " %s", advice->job.note);
-    results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
-    advice_print_not_modelled(advice, page);
+    if (advice->job.input.tunes) {
+        results_text_char(&text, ' ');
+        advice_describe_timeouts(advice, &text);
+    }
+    results_text_add(page->text, "\nMethod:\n");
+    results_page_paragraph(page, "", 2, RESULTS_PLAIN, &text);
 }
 
 void advice_print_not_modelled(const struct advice *advice, struct results_page *page)
@@ -220,9 +197,7 @@ static void print_alternative(const struct advice *advice,
                               const struct advice_alternative *alternative,
                               struct results_page *page)
 {
-    static const enum results_cost costs[] = {RESULTS_COST_EFFECTIVE_DELAY, RESULTS_COST_LOST_WORK,
-                                              RESULTS_COST_BYTES};
-    static const char *const labels[] = {"effective delay", "lost work", "bytes written"};
+    static const enum results_cost costs[] = {RESULTS_COST_EFFECTIVE_DELAY, RESULTS_COST_LOST_WORK};
     const struct results_summary *recommended = &advice->effects[alternative->failure].recommended;
     struct results_text text = {0};
     char value[RESULTS_PAGE_WIDTH_MIN];
@@ -233,17 +208,25 @@ static void print_alternative(const struct advice *advice,
     results_text_add(&text, alternative->fix.n_options > 0 ? ", with " : "");
     hazard_print_options(&alternative->fix, &text);
     results_text_format(&text, ". %s %s: ", alternative->fix.cost,
-                        advise_failure_info(alternative->failure)->label);
+                        scenario_failure_info(alternative->failure)->label);
     results_outcomes_describe(&alternative->summary.outcomes, &text);
     describe_no_wrong_output(recommended, &alternative->summary, &text);
     for (size_t i = 0; i < sizeof(costs) / sizeof(costs[0]); i++) {
         if (alternative->change.costs[costs[i]].clear) {
-            results_text_format(&text, ", %s %s", labels[i],
+            results_text_format(&text, ", %s %s", results_cost_label(costs[i]),
                                 mean_text(value, &alternative->summary, costs[i]));
             results_text_format(&text, " instead of %s", mean_text(value, recommended, costs[i]));
         }
     }
     results_text_char(&text, '.');
+    if (alternative->usual.costs[RESULTS_COST_BYTES].clear) {
+        const struct results_difference *bytes = &alternative->usual.costs[RESULTS_COST_BYTES];
+        results_text_format(
+            &text, " A run without a failure logs %s",
+            results_size(value, (uint64_t)(bytes->baseline_mean + bytes->mean + 0.5)));
+        results_text_format(&text, " instead of %s.",
+                            results_size(value, (uint64_t)(bytes->baseline_mean + 0.5)));
+    }
     results_page_paragraph(page, "  -", 4, RESULTS_PLAIN, &text);
 }
 
@@ -296,6 +279,8 @@ void advice_print_risks(const struct advice *advice, struct results_page *page)
         results_text_format(page->text,
                             "\nFor evidence and remedies, run for example: recoup help %s\n",
                             named->findings[0].hazard->name);
+        results_text_add(page->text,
+                         "To search for combinations of failures, run recoup fuzz on the job.\n");
     }
 }
 
@@ -303,9 +288,13 @@ void advice_print(const struct advice *advice, struct results_page *page)
 {
     advice_print_warnings(advice, page);
     if (advice->job.input.path != NULL) {
-        print_headline(advice, page);
-        print_table(advice, page);
-        print_interpretation(advice, page);
+        advice_print_headline(advice, advice->job.scenario.name, page);
+        advice_print_effects(advice, page);
+        if (advice->job.note[0] != '\0') {
+            results_page_wrap(page, "", 0, RESULTS_PLAIN, advice->job.note);
+        }
+        advice_print_not_modelled(advice, page);
+        print_month(advice, page);
     } else {
         results_text_add(page->text,
                          advice->plan.n_findings > 0
@@ -318,5 +307,8 @@ void advice_print(const struct advice *advice, struct results_page *page)
     print_alternatives(advice, true, page);
     hazard_print_changes(&advice->job.context, &advice->changes, page);
     print_alternatives(advice, false, page);
+    if (advice->job.input.path != NULL) {
+        print_method(advice, page);
+    }
     advice_print_risks(advice, page);
 }

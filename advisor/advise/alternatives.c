@@ -1,44 +1,86 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Changes that depend on the user's circumstances. Each is offered only with its simulated effect.
-#include "advisor/advise/advice.h"
+#include <stdio.h>
+
+#include "advisor/advise/plan.h"
 #include "flink/hazards/check.h"
 #include "sim/assert.h"
 
-// A replacement for a fix must be as safe as that fix. An addition must be a clear gain or prevent
-// bad outcomes.
-static void try_alternative(struct advice *advice, const struct advise_trial *recommended,
-                            struct advice_alternative *alternative, const char *set)
+static void simulate(struct advice *advice, struct advice_alternative *alternative, const char *set)
 {
-    const struct advise_variant variant = {.failure = alternative->failure,
-                                           .plan = &advice->plan,
+    struct advise_job *job = &advice->job;
+    enum scenario_failure_type type = alternative->failure;
+    const struct advise_variant variant = {.plan = &advice->plan,
                                            .omitted = alternative->instead_of,
                                            .extra = &alternative->fix,
                                            .set = set};
-    struct advise_trial trial;
-    advise_trial_run(&advice->job, &variant, &trial);
-    alternative->summary = trial.summary;
-    alternative->change =
-        advise_trial_compare(&advice->job, &recommended[alternative->failure], &trial);
-    advise_trial_release(&trial);
-    bool is_useful = alternative->instead_of != NULL
-                         ? alternative->change.bad.added <= alternative->change.bad.removed
-                         : advice_is_worthwhile(&alternative->change) ||
-                               alternative->change.bad.removed > alternative->change.bad.added;
-    if (is_useful && advice->job.status == ADVISE_OK) {
+    unsigned types = ADVISE_ONLY(type) | ADVISE_ONLY(SCENARIO_FAILURE_NONE);
+    struct advise_trials before =
+        advise_simulate(job, &(struct advise_variant){.plan = &advice->plan}, types);
+    struct advise_trials after = advise_simulate(job, &variant, types);
+    alternative->summary = advise_summarize(job, after.of[type]);
+    alternative->change = advise_compare(job, before.of[type], after.of[type]);
+    alternative->usual =
+        advise_compare(job, before.of[SCENARIO_FAILURE_NONE], after.of[SCENARIO_FAILURE_NONE]);
+}
+
+static void add(struct advice *advice, const struct advice_alternative *alternative)
+{
+    if (advice->job.status == ADVISE_OK) {
         SIM_ALWAYS(advice->n_alternatives < ADVICE_ALTERNATIVES_MAX);
         advice->alternatives[advice->n_alternatives++] = *alternative;
     }
 }
 
+// A replacement for a fix must be as safe as that fix. An addition must be a clear gain or prevent
+// bad outcomes.
+static void try_alternative(struct advice *advice, struct advice_alternative *alternative,
+                            const char *set)
+{
+    const struct results_comparison *change = &alternative->change;
+    simulate(advice, alternative, set);
+    bool is_as_safe =
+        change->bad.after <= change->bad.before && change->wrong.after <= change->wrong.before;
+    if (is_as_safe && (alternative->instead_of != NULL || advice_is_worthwhile(change) ||
+                       change->bad.after < change->bad.before)) {
+        add(advice, alternative);
+    }
+}
+
+// Shows a withheld fix with the failure type that it is meant for. Job recovery is more than one
+// option, so it appears among the risks only.
+static void offer_withheld(struct advice *advice, const struct advice_withheld *withheld)
+{
+    const struct hazard *hazard = withheld->finding.hazard;
+    struct advice_alternative alternative = {
+        .fix = withheld->finding.fix,
+        .failure = hazard == hazard_find("TIMEOUTS")     ? SCENARIO_FAILURE_PAUSED
+                   : hazard == hazard_find("NO-RESTART") ? SCENARIO_FAILURE_WORKER_LOST
+                   : hazard == hazard_find("STOP")       ? SCENARIO_FAILURE_STOPPED
+                                                         : SCENARIO_FAILURE_KILLED};
+    struct results_text reason = {0};
+    if (hazard == hazard_find("RECOVERY-OFF")) {
+        return;
+    }
+    advice_describe_withheld(withheld, &reason);
+    (void)snprintf(alternative.title, sizeof(alternative.title), "Apply the fix for %s",
+                   hazard->name);
+    (void)snprintf(alternative.fix.cost, sizeof(alternative.fix.cost),
+                   "It is not among the changes, because %s.", results_text_string(&reason));
+    (void)advise_job_check(&advice->job, !reason.failed);
+    results_text_release(&reason);
+    simulate(advice, &alternative, NULL);
+    add(advice, &alternative);
+}
+
 // HDFS keeps the subtasks of a running stage only up to the last snapshot, so the pause matters.
-static void try_hdfs(struct advice *advice, const struct advise_trial *recommended)
+static void try_hdfs(struct advice *advice)
 {
     const struct hazard *store_hang = hazard_find("STORE-HANG");
-    struct hazard_context context = advice->job.context;
+    const struct hazard_context context = advice_context_with_plan(advice);
     struct hazard_check check = {.context = &context};
     struct hazard_finding finding;
-    context.applied = &advice->plan;
     if (!hazard_recovers(&check) || !hazard_is_object_store(&check)) {
         return;
     }
@@ -52,23 +94,42 @@ static void try_hdfs(struct advice *advice, const struct advise_trial *recommend
         hazard_fix_set(&context, &alternative.fix, HAZARD_JOBMANAGER, KEY_MIN_PAUSE,
                        hazard_duration(pause_ns).text);
     }
-    try_alternative(advice, recommended, &alternative, NULL);
+    try_alternative(advice, &alternative, NULL);
 }
 
-static void try_heartbeat(struct advice *advice, const struct advise_trial *recommended)
+// Without the fix for K8S-RACE, the lease may be too short for the plan's renew-deadline.
+static void keep_renew_deadline(const struct advice *advice, struct hazard_fix *fix)
+{
+    const struct hazard_context *context = &advice->job.context;
+    struct hazard_finding finding = {.fix = *fix};
+    const struct hazard_report alone = {.findings = &finding, .n_findings = 1};
+    struct hazard_context changed = *context;
+    changed.applied = &alone;
+    const struct hazard_option *renew = hazard_plan_option(&advice->plan, KEY_RENEW_DEADLINE);
+    if (renew != NULL && scenario_flink_value_parse(renew->key, renew->value).number >
+                             hazard_lookup(&changed, CONFIG_MASTER, KEY_LEASE).number) {
+        hazard_fix_set(context, fix, HAZARD_JOBMANAGER, KEY_RENEW_DEADLINE,
+                       hazard_lookup(context, CONFIG_MASTER, KEY_RENEW_DEADLINE).text);
+    }
+}
+
+static void try_heartbeat(struct advice *advice)
 {
     const struct hazard_finding *race = hazard_report_find(&advice->plan, hazard_find("K8S-RACE"));
-    if (race == NULL || race->alternative.n_options == 0) {
+    // With a stated pause, the heartbeat has been tuned.
+    if (race == NULL || race->alternative.n_options == 0 ||
+        advice->job.input.failure.pause_ns > 0) {
         return;
     }
     struct advice_alternative alternative = {.title = "Shorten the heartbeat",
                                              .instead_of = race->hazard,
                                              .fix = race->alternative,
                                              .is_preferred = race->prefers_alternative};
-    try_alternative(advice, recommended, &alternative, NULL);
+    keep_renew_deadline(advice, &alternative.fix);
+    try_alternative(advice, &alternative, NULL);
 }
 
-static void try_standby(struct advice *advice, const struct advise_trial *recommended)
+static void try_standby(struct advice *advice)
 {
     const struct scenario *scenario = &advice->job.scenario;
     bool is_yarn = scenario->config.master.attempts != 0; // YARN runs one JobManager at a time
@@ -76,27 +137,29 @@ static void try_standby(struct advice *advice, const struct advise_trial *recomm
         return;
     }
     struct advice_alternative alternative = {.title = "Run a standby JobManager on another node",
-                                             .failure = ADVISE_NODE_LOSS};
+                                             .failure = SCENARIO_FAILURE_NODE_LOST};
     hazard_cost(&alternative.fix, "A second JobManager runs all the time.");
-    try_alternative(advice, recommended, &alternative, "master.standby=true");
+    try_alternative(advice, &alternative, "master.standby=true");
 }
 
-static void try_frequent_snapshots(struct advice *advice, const struct advise_trial *recommended)
+static void try_frequent_snapshots(struct advice *advice)
 {
     const struct hazard_finding *sink =
         hazard_report_find(&advice->risks, hazard_find("SINK-TWICE"));
     if (sink != NULL && sink->fix.n_options > 0) {
         struct advice_alternative alternative = {.title = "Make duplicate rows rarer",
                                                  .fix = sink->fix};
-        try_alternative(advice, recommended, &alternative, NULL);
+        try_alternative(advice, &alternative, NULL);
     }
 }
 
-void advice_find_alternatives(struct advice *advice,
-                              const struct advise_trial recommended[ADVISE_FAILURES])
+void advice_find_alternatives(struct advice *advice)
 {
-    try_frequent_snapshots(advice, recommended);
-    try_heartbeat(advice, recommended);
-    try_hdfs(advice, recommended);
-    try_standby(advice, recommended);
+    try_frequent_snapshots(advice);
+    try_heartbeat(advice);
+    try_hdfs(advice);
+    try_standby(advice);
+    for (uint32_t i = 0; i < advice->n_withheld; i++) {
+        offer_withheld(advice, &advice->withheld[i]);
+    }
 }

@@ -5,6 +5,7 @@
 #include <sqlite3.h>
 #include <string.h>
 
+#include "advisor/advise/plan.h"
 #include "flink/hazards/check.h"
 #include "importers/import.h"
 #include "results/recommend/tradeoff.h"
@@ -12,13 +13,6 @@
 #include "scenarios/loader/redact.h"
 
 #define PAUSES_MAX 8u // besides 0 s and the current value
-
-static struct hazard_context context_with_plan(const struct advice *advice)
-{
-    struct hazard_context context = advice->job.context;
-    context.applied = &advice->plan;
-    return context;
-}
 
 // --- settings ------------------------------------------------------------------------------------
 
@@ -62,20 +56,16 @@ static void write_settings(struct advise_job *job, struct results_text *text)
     const struct scenario_overrides *given = job->input.overrides;
     struct hazard_overrides settings = {0};
     struct results_text faults = {0};
-    struct scenario scenario;
     for (uint32_t i = 0; i < given->n_sets; i++) {
         hazard_overrides_add(&settings, "%s", given->sets[i]);
     }
     for (uint32_t i = 0; i < job->base.n_sets; i++) {
         hazard_overrides_add(&settings, "%s", job->base.sets[i]);
     }
-    if (advise_job_load(job, &(struct advise_variant){.keeps_faults = true}, &scenario)) {
-        scenario_failure_faults(&scenario, &(struct scenario_failure){0}, &faults);
-        hazard_overrides_add(&settings, "faults=%s", results_text_string(&faults));
-        settings.failed = settings.failed || faults.failed;
-        write_map("set", &settings, text);
-    }
-    scenario_release(&scenario);
+    scenario_failure_faults(&job->scenario, &job->input.failure, &faults);
+    hazard_overrides_add(&settings, "faults=%s", results_text_string(&faults));
+    settings.failed = settings.failed || faults.failed;
+    write_map("set", &settings, text);
     results_text_release(&faults);
     hazard_overrides_release(&settings);
 }
@@ -95,7 +85,7 @@ static void write_fixes(const struct advice *advice, struct results_text *text)
 // Whether lint would reject this value although it accepts the one of the plan.
 static bool is_rejected(struct advice *advice, const char *key, const char *value)
 {
-    const struct hazard_context context = context_with_plan(advice);
+    const struct hazard_context context = advice_context_with_plan(advice);
     struct hazard_finding change = {0};
     struct hazard_report before;
     struct hazard_report after = {0};
@@ -181,7 +171,11 @@ static void write_default_axes(struct advice *advice, struct results_text *text)
 {
     static const char *const intervals[] = {"100 ms", "1 s", NULL};
     static const char *const sizes[] = {"64 kb", "1 mb", NULL};
-    static const char *const timeouts[] = {"30 s", "2 min", NULL};
+    // It has been tuned with the other timeouts. The axis keeps its column in the results.
+    const struct hazard_context context = advice_context_with_plan(advice);
+    const struct hazard_duration wait = hazard_duration(
+        hazard_value(&(struct hazard_check){.context = &context}, KEY_WORKER_WAIT).number);
+    const char *const timeouts[] = {wait.text, NULL};
     write_pauses(advice, text);
     write_axis(advice, "flush-interval", KEY_FLUSH_INTERVAL, intervals, text);
     write_axis(advice, "buffer-size", KEY_BUFFER_SIZE, sizes, text);
@@ -219,12 +213,12 @@ void advice_write_sweep(struct advice *advice, const char *path, const char *con
 {
     struct advise_job *job = &advice->job;
     struct results_text axes = {0};
-    results_text_format(
-        text,
-        "version: 1\nname: %s\n"
-        "about: Which settings balance lost work and I/O after a JobManager crash?\n"
-        "scenario: ",
-        job->scenario.name[0] != '\0' ? job->scenario.name : "job");
+    results_text_format(text,
+                        "version: 1\nname: %s\n"
+                        "about: Which settings balance lost work and I/O after %s?\n"
+                        "scenario: ",
+                        job->scenario.name[0] != '\0' ? job->scenario.name : "job",
+                        scenario_failure_info(job->input.failure.type)->phrase);
     util_yaml_scalar(text, path);
     results_text_char(text, '\n');
     write_settings(job, text);
@@ -256,16 +250,31 @@ static int adopt_balanced(void *context, const struct survey *survey)
                              : code;
 }
 
-void advice_tune(struct advice *advice)
+// The sweep has only one type of failure. Returns one that its choice makes fail more often, or
+// SCENARIO_FAILURE_COUNT.
+static enum scenario_failure_type find_harm(struct advice *advice,
+                                            const struct hazard_report *untuned)
 {
     struct advise_job *job = &advice->job;
-    const struct hazard_context context = context_with_plan(advice);
+    struct advise_trials before =
+        advise_simulate(job, &(struct advise_variant){.plan = untuned}, ADVISE_ALL_TYPES);
+    struct advise_trials after =
+        advise_simulate(job, &(struct advise_variant){.plan = &advice->plan}, ADVISE_ALL_TYPES);
+    enum scenario_failure_type type = 0;
+    for (; type < SCENARIO_FAILURE_COUNT; type++) {
+        struct results_comparison change = advise_compare(job, before.of[type], after.of[type]);
+        if (results_judge_outcomes(&change) == RESULTS_CLEARLY_WORSE) {
+            break;
+        }
+    }
+    return type;
+}
+
+static void run_sweep(struct advice *advice)
+{
+    struct advise_job *job = &advice->job;
     struct scenario_sweep sweep = {0};
     struct results_text text = {0};
-    if (job->input.sweep == NULL || job->status != ADVISE_OK ||
-        !hazard_recovers(&(struct hazard_check){.context = &context})) {
-        return;
-    }
     advice_write_sweep(advice, job->input.path, NULL, 0, &text);
     if (job->status == ADVISE_OK) {
         int error =
@@ -277,4 +286,29 @@ void advice_tune(struct advice *advice)
     }
     scenario_sweep_release(&sweep);
     results_text_release(&text);
+}
+
+void advice_tune(struct advice *advice)
+{
+    struct advise_job *job = &advice->job;
+    const struct hazard_context context = advice_context_with_plan(advice);
+    struct hazard_report untuned = {0};
+    if (!job->input.tunes || job->input.sweep == NULL || job->status != ADVISE_OK ||
+        !hazard_recovers(&(struct hazard_check){.context = &context})) {
+        return;
+    }
+    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
+        (void)advise_job_check(job, hazard_report_add(&untuned, &advice->plan.findings[i]));
+    }
+    run_sweep(advice);
+    const struct hazard_finding *tuning = hazard_report_find(&advice->plan, hazard_find("TUNING"));
+    enum scenario_failure_type harmed = find_harm(advice, &untuned);
+    if (tuning != NULL && harmed != SCENARIO_FAILURE_COUNT) {
+        struct hazard_report tuned = advice->plan;
+        advice_withhold(advice,
+                        &(struct advice_withheld){*tuning, ADVICE_HARM_FAILURES, harmed, 0});
+        advice->plan = untuned;
+        untuned = tuned;
+    }
+    hazard_report_release(&untuned);
 }

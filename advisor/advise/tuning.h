@@ -13,8 +13,8 @@
 // to the job. Errors go to the status of the advice's job.
 void advice_write_sweep(struct advice *advice, const char *path, const char *const *vary,
                         uint32_t n_vary, struct results_text *text);
-// Runs the default sweep and adds the balanced setting to the plan. Does nothing if the input has
-// no `sweep` function or if the plan leaves the job without recovery.
+// Runs the default sweep and adds the balanced setting to the plan. Does nothing unless the input
+// asks for tuning and the plan leaves the job with recovery.
 void advice_tune(struct advice *advice);
 
 #endif

@@ -5,129 +5,27 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "advisor/advise/plan.h"
+#include "advisor/advise/sequence.h"
 #include "advisor/fleet/parts.h"
-
-// Comparisons take integers, so a weighted share of bad outcomes is passed in millionths.
-#define SHARE_SCALE 1e6
-
-static const int64_t *costs_of(const struct campaign_fleet *fleet, const struct fleet_runs *runs,
-                               enum fleet_cost cost)
-{
-    return &runs->values[(size_t)cost * fleet->options.input.seeds];
-}
-
-static bool has_runs(const struct campaign_fleet *fleet, const struct fleet_trial *trials,
-                     uint32_t n_trials, uint32_t job)
-{
-    for (uint32_t i = 0; i < n_trials; i++) {
-        if (trials[i].jobs == NULL || trials[i].jobs[job] == NULL) {
-            return false;
-        }
-    }
-    return fleet->jobs[job].facts.state == FLEET_JOB;
-}
-
-static int64_t mean_of(struct campaign_fleet *fleet, const struct fleet_runs *runs,
-                       enum fleet_cost cost)
-{
-    struct results_spread spread = {0};
-    (void)advise_job_check(
-        &fleet->advice.job,
-        results_spread_of(costs_of(fleet, runs, cost), NULL, fleet->options.input.seeds,
-                          &spread));
-    return fleet_whole(spread.mean);
-}
-
-static uint32_t count_of(const struct campaign_fleet *fleet, const struct fleet_runs *runs,
-                         enum fleet_cost cost)
-{
-    uint32_t count = 0;
-    for (uint32_t r = 0; r < fleet->options.input.seeds; r++) {
-        count += costs_of(fleet, runs, cost)[r] != 0;
-    }
-    return count;
-}
 
 // --- the plan ------------------------------------------------------------------------------------
 
-struct candidates {
+struct simulation {
     struct campaign_fleet *fleet;
     struct fleet_store *store;
-    struct fleet_trial trials[ADVICE_CANDIDATES];
 };
 
-static bool simulate_candidate(void *context, enum advice_candidate candidate)
+static void simulate(void *context, const struct advise_variant *variant,
+                     struct advise_trial *const *trials, uint32_t n)
 {
-    struct candidates *c = context;
-    struct fleet_trial *trial = &c->trials[candidate];
-    fleet_trial_release(c->fleet, trial);
-    trial->variant.plan = &c->fleet->advice.plan;
-    fleet_pass_simulate(c->fleet, c->store, trial, 1);
-    for (uint32_t job = 0; job < c->fleet->n_jobs; job++) {
-        if (has_runs(c->fleet, trial, 1, job) &&
-            count_of(c->fleet, trial->jobs[job], FLEET_HUNG) > 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-// The cost of one seed over all jobs, each weighted by its duration, as its chance of a crash is.
-static double weighted_cost(const struct candidates *c, enum advice_candidate candidate,
-                            enum fleet_cost cost, uint32_t run)
-{
-    double total_weight = 0;
-    double mean = 0;
-    for (uint32_t job = 0; job < c->fleet->n_jobs; job++) {
-        if (!has_runs(c->fleet, c->trials, ADVICE_CANDIDATES, job)) {
-            continue;
-        }
-        const struct fleet_runs *baseline = c->trials[ADVICE_WITHOUT_RECOVERY].jobs[job];
-        double weight = fmax(1, (double)costs_of(c->fleet, baseline, FLEET_FAULTLESS)[run]);
-        double value = (double)costs_of(c->fleet, c->trials[candidate].jobs[job], cost)[run];
-        total_weight += weight;
-        mean += weight / total_weight * (value - mean);
-    }
-    return mean;
-}
-
-// Jobs share their seeds and are therefore not independent. Each seed gives one pair.
-static struct results_difference compare_cost(const struct candidates *c, enum fleet_cost cost,
-                                              double scale)
-{
-    uint32_t n = c->fleet->options.input.seeds;
-    int64_t *values = calloc(2 * (size_t)n, sizeof(*values));
-    struct results_difference difference = {0};
-    for (uint32_t r = 0; values != NULL && r < n; r++) {
-        values[r] = fleet_whole(scale * weighted_cost(c, ADVICE_WITHOUT_RECOVERY, cost, r));
-        values[n + r] = fleet_whole(scale * weighted_cost(c, ADVICE_ALL_FIXES, cost, r));
-    }
-    (void)advise_job_check(&c->fleet->advice.job,
-                           values != NULL &&
-                               results_difference_of(values, values + n, NULL, n, &difference));
-    free(values);
-    difference.baseline_mean /= scale;
-    difference.mean /= scale;
-    difference.sd /= scale;
-    difference.interval.low /= scale;
-    difference.interval.high /= scale;
-    return difference;
-}
-
-static struct results_comparison compare_candidates(void *context)
-{
-    const struct candidates *c = context;
-    struct results_comparison change = {.pairs = c->fleet->options.input.seeds};
-    change.bad.share = compare_cost(c, FLEET_BAD, SHARE_SCALE);
-    change.costs[RESULTS_COST_EFFECTIVE_DELAY] = compare_cost(c, FLEET_DELAY, 1);
-    change.costs[RESULTS_COST_LOST_WORK] = compare_cost(c, FLEET_LOST, 1);
-    change.costs[RESULTS_COST_FAULTLESS] = compare_cost(c, FLEET_FAULTLESS, 1);
-    return change;
+    const struct simulation *s = context;
+    fleet_pass_simulate(s->fleet, s->store, &(struct fleet_request){variant, trials, n});
 }
 
 // Gives the advice the merged properties of all jobs. The longest job supplies what the
 // configuration leaves open, such as the storage. Returns false without a job or after an error.
-static bool open_jobs(struct campaign_fleet *fleet)
+static bool open_jobs(struct campaign_fleet *fleet, struct simulation *simulation)
 {
     const struct fleet_job *longest = NULL;
     struct hazard_job all = {0};
@@ -145,92 +43,155 @@ static bool open_jobs(struct campaign_fleet *fleet)
         return false;
     }
     advise_job_release(&fleet->advice.job);
-    enum advise_status status =
-        fleet_job_open(fleet, longest, &fleet->longest_path, &fleet->advice.job);
+    enum advise_status status = fleet_job_open(fleet, longest, &fleet->longest, &fleet->advice.job);
     fleet->advice.job.context.job = all;
+    fleet->advice.job.fleet = (struct advise_fleet){fleet->n_jobs, simulate, simulation};
     return status == ADVISE_OK;
 }
 
 // Returns false and leaves no plan if the choice could not be completed.
-static bool choose_plan(struct campaign_fleet *fleet, struct fleet_store *store)
+static bool choose_plan(struct advice *advice)
 {
-    struct candidates c = {.fleet = fleet, .store = store};
-    (void)advice_choose_plan(&fleet->advice,
-                             &(struct advice_judge){&c, simulate_candidate, compare_candidates});
-    for (int i = 0; i < ADVICE_CANDIDATES; i++) {
-        fleet_trial_release(fleet, &c.trials[i]);
-    }
-    if (fleet->advice.job.status != ADVISE_OK) {
-        hazard_report_release(&fleet->advice.plan);
+    advice_choose_plan(advice);
+    advice_measure(advice);
+    if (advice->job.status != ADVISE_OK) {
+        hazard_report_release(&advice->plan);
         return false;
     }
-    advice_review_plan(&fleet->advice);
+    advice_review_plan(advice);
     return true;
 }
 
-// --- its effect ----------------------------------------------------------------------------------
+// --- its effect on each job ----------------------------------------------------------------------
 
-static struct fleet_case summarize(struct campaign_fleet *fleet, const struct fleet_runs *runs,
-                                   const struct fleet_runs *recommended)
+static struct advise_variant variant_of(const struct advice *advice, uint32_t configuration)
 {
-    uint32_t n = fleet->options.input.seeds;
-    struct results_difference later = {0};
-    (void)advise_job_check(&fleet->advice.job,
-                           results_difference_of(costs_of(fleet, recommended, FLEET_DELAY),
-                                                 costs_of(fleet, runs, FLEET_DELAY), NULL, n,
-                                                 &later));
-    return (struct fleet_case){.runs = n,
-                               .unfinished = count_of(fleet, runs, FLEET_BAD) -
-                                             count_of(fleet, runs, FLEET_WRONG),
-                               .wrong_output = count_of(fleet, runs, FLEET_WRONG),
-                               .faultless_ns = mean_of(fleet, runs, FLEET_FAULTLESS),
-                               .delay_ns = mean_of(fleet, runs, FLEET_DELAY),
-                               .lost_ns = mean_of(fleet, runs, FLEET_LOST),
-                               .later_ns = fleet_whole(later.mean),
-                               .later_sd_ns = n > 1 ? fleet_whole(later.sd) : 0};
+    const struct hazard_report *plan = &advice->plan;
+    return (struct advise_variant){.plan = configuration != FLEET_TODAY ? plan : NULL,
+                                   .omitted =
+                                       configuration >= FLEET_WITHOUT
+                                           ? plan->findings[configuration - FLEET_WITHOUT].hazard
+                                           : NULL};
 }
 
-static void summarize_job(struct campaign_fleet *fleet, const struct fleet_trial *trials,
-                          uint32_t n_trials, uint32_t index)
+static const struct advise_trial *crashes_of(struct advice *advice, uint32_t configuration)
 {
-    struct fleet_job *job = &fleet->jobs[index];
-    job->cases = calloc(n_trials, sizeof(*job->cases));
-    if (job->cases == NULL) {
-        fleet->advice.job.status = ADVISE_NO_MEMORY;
-        return;
-    }
-    for (uint32_t i = 0; i < n_trials; i++) {
-        job->cases[i] = summarize(fleet, trials[i].jobs[index], trials[FLEET_LINES].jobs[index]);
-    }
-    if (job->facts.makespan_ns <= 0) {
-        job->facts.makespan_ns = job->cases[FLEET_TODAY].faultless_ns;
-    }
+    const struct advise_variant variant = variant_of(advice, configuration);
+    return advise_simulate(&advice->job, &variant, ADVISE_ONLY(SCENARIO_FAILURE_KILLED))
+        .of[SCENARIO_FAILURE_KILLED];
 }
 
-static void measure(struct campaign_fleet *fleet, struct fleet_store *store)
+static struct fleet_case summarize(struct advise_job *job, const struct advise_trial *trial,
+                                   const struct advise_trial *recommended, uint32_t index)
 {
-    const struct hazard_report *plan = &fleet->advice.plan;
-    uint32_t n = FLEET_WITHOUT + plan->n_findings;
-    struct fleet_trial *trials = calloc(n, sizeof(*trials));
-    if (trials == NULL) {
-        fleet->advice.job.status = ADVISE_NO_MEMORY;
-        return;
+    struct results_summary summary = advise_summarize_job(job, trial, index);
+    struct results_difference later =
+        advise_compare_job(job, recommended, trial, index).costs[RESULTS_COST_EFFECTIVE_DELAY];
+    uint32_t wrong = summary.outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT];
+    if (later.n == 0) {
+        return (struct fleet_case){.runs = 0};
     }
-    for (uint32_t i = FLEET_LINES; i < n; i++) {
-        trials[i].variant.plan = plan;
-        trials[i].variant.omitted =
-            i >= FLEET_WITHOUT ? plan->findings[i - FLEET_WITHOUT].hazard : NULL;
-    }
-    fleet_pass_simulate(fleet, store, trials, n);
-    for (uint32_t job = 0; job < fleet->n_jobs; job++) {
-        if (has_runs(fleet, trials, n, job)) {
-            summarize_job(fleet, trials, n, job);
+    return (struct fleet_case){
+        .runs = summary.outcomes.runs,
+        .unfinished = summary.outcomes.bad - wrong,
+        .wrong_output = wrong,
+        .faultless_ns = advise_whole(summary.costs[RESULTS_COST_FAULTLESS].mean),
+        .delay_ns = advise_whole(summary.costs[RESULTS_COST_EFFECTIVE_DELAY].mean),
+        .lost_ns = advise_whole(summary.costs[RESULTS_COST_LOST_WORK].mean),
+        .later_ns = advise_whole(later.mean),
+        .later_sd_ns = later.n > 1 ? advise_whole(later.sd) : 0};
+}
+
+static void measure_crashes(struct campaign_fleet *fleet, uint32_t n_cases)
+{
+    struct advice *advice = &fleet->advice;
+    const struct advise_trial *recommended = crashes_of(advice, FLEET_LINES);
+    for (uint32_t c = 0; c < n_cases; c++) {
+        const struct advise_trial *trial = crashes_of(advice, c);
+        for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+            struct fleet_job *job = &fleet->jobs[i];
+            if (c == 0 && job->facts.state == FLEET_JOB) {
+                job->cases = calloc(n_cases, sizeof(*job->cases));
+                (void)advise_job_check(&advice->job, job->cases != NULL);
+            }
+            if (job->cases == NULL) {
+                continue;
+            }
+            job->cases[c] = summarize(&advice->job, trial, recommended, i);
+            if (job->facts.makespan_ns <= 0) {
+                job->facts.makespan_ns = job->cases[FLEET_TODAY].faultless_ns;
+            }
         }
     }
-    for (uint32_t i = 0; i < n; i++) {
-        fleet_trial_release(fleet, &trials[i]);
+}
+
+static void skip_if_too_exposed(struct fleet_job *job, const struct advise_rates *rates)
+{
+    if (job->cases != NULL &&
+        advise_exposure_of(rates, job->facts.makespan_ns, job->facts.workers).total >
+            ADVISE_SEQUENCE_EXPOSURE_MAX) {
+        job->facts.state = FLEET_OUT;
+        (void)snprintf(
+            job->facts.message, sizeof(job->facts.message),
+            "the rates give it over %.0f failures in each run; a rate is per process and "
+            "month",
+            ADVISE_SEQUENCE_EXPOSURE_MAX);
     }
-    free(trials);
+}
+
+static void measure_months(struct campaign_fleet *fleet, uint32_t n_cases, int64_t period_ns)
+{
+    struct advise_job *job = &fleet->advice.job;
+    size_t n = (size_t)fleet->n_jobs + 1;
+    int64_t *durations_ns = calloc(n, sizeof(*durations_ns));
+    uint32_t *workers = calloc(n, sizeof(*workers));
+    uint64_t *slots = calloc(n, sizeof(*slots));
+    struct advise_monthly *months = calloc(n, sizeof(*months));
+    bool ok = durations_ns != NULL && workers != NULL && slots != NULL && months != NULL;
+    (void)advise_job_check(job, ok);
+    for (uint32_t i = 0; ok && i < fleet->n_jobs; i++) {
+        const struct fleet_facts *facts = &fleet->jobs[i].facts;
+        skip_if_too_exposed(&fleet->jobs[i], &job->input.rates);
+        durations_ns[i] = facts->state == FLEET_JOB ? facts->makespan_ns : 0;
+        workers[i] = facts->workers;
+        slots[i] = facts->slots;
+    }
+    for (uint32_t c = 0; ok && c < n_cases; c++) {
+        const struct advise_variant variant = variant_of(&fleet->advice, c);
+        advise_monthly_estimate(job, &variant,
+                                &(struct advise_schedule){period_ns, durations_ns, workers, slots},
+                                months);
+        for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+            if (fleet->jobs[i].cases != NULL) {
+                fleet->jobs[i].cases[c].month = months[i];
+            }
+        }
+    }
+    free(durations_ns);
+    free(workers);
+    free(slots);
+    free(months);
+}
+
+// Leaves `cases` only to the jobs that have all of them.
+static void measure(struct campaign_fleet *fleet, int64_t period_ns)
+{
+    uint32_t n_cases = FLEET_WITHOUT + fleet->advice.plan.n_findings;
+    bool has_rates = fleet->options.input.rates.types != 0;
+    measure_crashes(fleet, n_cases);
+    if (has_rates) {
+        measure_months(fleet, n_cases, period_ns);
+    }
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+        struct fleet_job *job = &fleet->jobs[i];
+        for (uint32_t c = 0; job->cases != NULL && c < n_cases; c++) {
+            if (job->facts.state != FLEET_JOB || job->cases[c].runs == 0 ||
+                (has_rates && job->cases[c].month.runs <= 0)) {
+                free(job->cases);
+                job->cases = NULL;
+            }
+        }
+    }
 }
 
 // --- the whole -----------------------------------------------------------------------------------
@@ -238,13 +199,15 @@ static void measure(struct campaign_fleet *fleet, struct fleet_store *store)
 // Loads the configuration with a trivial job, so that its errors are reported only once.
 static bool check_configuration(struct campaign_fleet *fleet)
 {
-    static const struct scenario_overrides none = {0};
     struct advise_input input = fleet->options.input;
-    input.overrides = &none;
+    results_text_add(&fleet->probe_text,
+                     "version: 1\nname: probe\ncluster: {workers: 1, slots: 1}\n"
+                     "job: {stages: [{name: work, parallelism: 1, duration: 1 s}]}\n");
+    fleet->probe = (struct scenario_overrides){.text = &fleet->probe_text};
+    input.overrides = &fleet->probe;
     input.path = "probe";
-    input.text = "version: 1\nname: probe\ncluster: {workers: 1, slots: 1}\n"
-                 "job: {stages: [{name: work, parallelism: 1, duration: 1 s}]}\n";
-    return advise_job_open(&fleet->advice.job, &input) == ADVISE_OK;
+    return advise_job_check(&fleet->advice.job, !fleet->probe_text.failed) &&
+           advise_job_open(&fleet->advice.job, &input) == ADVISE_OK;
 }
 
 // Returns whether there is an answer, and sets the message otherwise.
@@ -270,6 +233,7 @@ bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_flee
                         struct fleet_answer *answer)
 {
     struct fleet_store store = {0};
+    struct simulation simulation = {fleet, &store};
     memset(fleet, 0, sizeof(*fleet));
     fleet->options = *options;
     if (!check_configuration(fleet)) {
@@ -284,8 +248,11 @@ bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_flee
     answer->advice = &fleet->advice;
     if (fleet_store_open(&store, options->database, &options->input)) {
         fleet_pass_read(fleet, &store);
-        if (open_jobs(fleet) && choose_plan(fleet, &store)) {
-            measure(fleet, &store);
+        answer->period_ns = options->input.rates.period_ns > 0
+                                ? options->input.rates.period_ns
+                                : fleet_recorded_period_ns(fleet->jobs, fleet->n_jobs);
+        if (open_jobs(fleet, &simulation) && choose_plan(&fleet->advice)) {
+            measure(fleet, answer->period_ns);
         }
     }
     answer->interrupted = fleet->advice.job.status == ADVISE_INTERRUPTED;
@@ -300,7 +267,8 @@ bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_flee
 void campaign_fleet_release(struct campaign_fleet *fleet)
 {
     advice_release(&fleet->advice);
-    results_text_release(&fleet->longest_path);
+    fleet_source_release(&fleet->longest);
+    results_text_release(&fleet->probe_text);
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
         free(fleet->jobs[i].name);
         free(fleet->jobs[i].scenario);

@@ -17,18 +17,28 @@ struct campaign_fleet_options { // everything here is borrowed
     struct campaign_many_events events; // counts the steps of the current pass
 };
 
+// What the input of an opened job points to.
+struct fleet_source {
+    struct results_text path, text;
+    struct scenario_overrides overrides;
+    uint64_t memory_bytes;            // that a run may take
+    char failure[FLEET_MESSAGE_SIZE]; // of a run
+};
+
 struct campaign_fleet {
     struct campaign_fleet_options options;
     struct fleet_job *jobs;
     uint32_t n_jobs;
     struct advice advice; // its job is the longest one, with the merged properties of all
-    struct results_text longest_path;
+    struct fleet_source longest;
+    struct results_text probe_text; // a trivial job, with which the configuration is checked
+    struct scenario_overrides probe;
     bool refused;      // after a failure: the input is wrong, not the machine
     char message[512]; // after a failure, or a warning
 };
 
-// Sets `jobs`, `advice` and `interrupted` in the answer. Returns false with a `message`. The fleet
-// must be released in both cases.
+// Sets `jobs`, `advice`, `period_ns` and `interrupted` in the answer. Returns false with a
+// `message`. The fleet must be released in both cases.
 bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_fleet_options *options,
                         struct fleet_answer *answer);
 // Frees the fleet. Accepts a zeroed one.

@@ -3,24 +3,6 @@
 #include "flink/hazards/print.h"
 #include "util/json.h"
 
-// Thousandths, since JSON has integers only here.
-static int64_t milli(double value)
-{
-    return value < 9e15 ? (int64_t)(value * 1000 + 0.5) : INT64_MAX;
-}
-
-static void put_monthly(struct results_json *json, const char *key, const struct fleet_monthly *m)
-{
-    results_json_key(json, key);
-    results_json_object(json);
-    results_json_put_i64(json, "crashes_milli", milli(m->crashes));
-    results_json_put_i64(json, "unfinished_milli", milli(m->unfinished));
-    results_json_put_i64(json, "wrong_output_milli", milli(m->wrong_output));
-    results_json_put_i64(json, "lost_work_ns", fleet_whole(m->lost_ns));
-    results_json_put_i64(json, "delay_ns", fleet_whole(m->delay_ns));
-    results_json_end_object(json);
-}
-
 static void put_lines(struct results_json *json, const struct fleet_answer *a)
 {
     results_json_key(json, "lines");
@@ -33,7 +15,8 @@ static void put_lines(struct results_json *json, const struct fleet_answer *a)
             hazard_option_json(&a->advice->job.context, &finding->fix.options[k], json);
             results_json_put_string(json, "cost", finding->fix.cost);
             results_json_put_string(json, "warning", finding->warning);
-            put_monthly(json, "month_without", &a->total[FLEET_WITHOUT + i]);
+            advise_monthly_json(&a->advice->job.input, "month_without",
+                                &a->total[FLEET_WITHOUT + i], json);
             results_json_end_object(json);
         }
     }
@@ -55,9 +38,6 @@ static void put_case(struct results_json *json, const char *key, const struct fl
 static void put_job(struct results_json *json, const struct fleet_answer *a,
                     const struct fleet_job *job)
 {
-    struct fleet_monthly today = fleet_monthly_of(a, job, FLEET_TODAY);
-    struct fleet_monthly with = fleet_monthly_of(a, job, FLEET_LINES);
-
     results_json_object(json);
     results_json_put_string(json, "job", job->name);
     results_json_put_u64(json, "stages", job->facts.stages);
@@ -65,8 +45,9 @@ static void put_job(struct results_json *json, const struct fleet_answer *a,
     results_json_put_u64(json, "slots", job->facts.slots);
     results_json_put_i64(json, "makespan_ns", job->facts.makespan_ns);
     results_json_put_bool(json, "duration_reproduced", !job->facts.is_inexact);
-    put_monthly(json, "month_today", &today);
-    put_monthly(json, "month_with_lines", &with);
+    advise_monthly_json(&a->advice->job.input, "month_today", &job->cases[FLEET_TODAY].month, json);
+    advise_monthly_json(&a->advice->job.input, "month_with_lines", &job->cases[FLEET_LINES].month,
+                        json);
     put_case(json, "crash_today", &job->cases[FLEET_TODAY]);
     put_case(json, "crash_with_lines", &job->cases[FLEET_LINES]);
     results_json_end_object(json);
@@ -122,8 +103,9 @@ void fleet_json(const struct fleet_answer *a, struct results_text *text)
     results_json_put_i64(&json, "period_ns", a->period_ns);
     results_json_put_u64(&json, "runs", a->runs);
     results_json_put_bool(&json, "interrupted", a->interrupted);
-    put_monthly(&json, "month_today", &a->total[FLEET_TODAY]);
-    put_monthly(&json, "month_with_lines", &a->total[FLEET_LINES]);
+    advise_monthly_json(&a->advice->job.input, "month_today", &a->total[FLEET_TODAY], &json);
+    advise_monthly_json(&a->advice->job.input, "month_with_lines", &a->total[FLEET_LINES], &json);
+    advice_effects_json(a->advice, &json);
     put_lines(&json, a);
     advice_caveats_json(a->advice, &json);
     results_json_key(&json, "jobs");

@@ -12,50 +12,33 @@
 // message.
 bool fleet_files_find(struct campaign_fleet *fleet);
 
-// The costs of one run, as in struct fleet_case.
-enum fleet_cost {
-    FLEET_BAD,
-    FLEET_HUNG,
-    FLEET_WRONG,
-    FLEET_FAULTLESS,
-    FLEET_DELAY,
-    FLEET_LOST,
-    FLEET_COSTS
-};
-
-// The runs of one job with one variant. Plain data.
-struct fleet_runs {
-    char message[FLEET_MESSAGE_SIZE]; // why the job cannot be simulated, or ""
-    int64_t values[];                 // [cost * number of runs + run]
-};
-
-// The runs of all jobs with one variant.
-struct fleet_trial {
-    struct advise_variant variant;
-    char key[RESULTS_KEY_SIZE]; // in the cache
-    struct fleet_runs **jobs;   // NULL entries: not simulated
+// The trials of a variant that one pass simulates.
+struct fleet_request {
+    const struct advise_variant *variant;
+    struct advise_trial *const *trials;
+    uint32_t n_trials;
 };
 
 // work.c, for worker processes. Replies with the struct fleet_facts of a file, followed by the
 // imported scenario as a string, which may be empty.
 void fleet_work_read(const struct campaign_fleet *fleet, const struct fleet_job *job,
                      struct campaign_reply *reply);
-// Replies with the struct fleet_runs of a job.
-void fleet_work_simulate(const struct campaign_fleet *fleet, const struct fleet_job *job,
-                         const struct advise_variant *variant, struct campaign_reply *reply);
-// The size of a struct fleet_runs with its values.
-size_t fleet_runs_size(const struct campaign_fleet *fleet);
-// Opens a job with the fleet's configuration. `path` starts zeroed and must outlive `opened`.
+// Replies with FLEET_MESSAGE_SIZE bytes that say why the job cannot be simulated. If they are "",
+// the struct advise_runs of each trial follow.
+void fleet_work_simulate(const struct campaign_fleet *fleet, uint32_t index,
+                         const struct fleet_request *request, struct campaign_reply *reply);
+
+// Opens a job. `source` starts zeroed, must outlive `opened`, and is to be released.
 enum advise_status fleet_job_open(const struct campaign_fleet *fleet, const struct fleet_job *job,
-                                  struct results_text *path, struct advise_job *opened);
+                                  struct fleet_source *source, struct advise_job *opened);
+// Frees a source.
+void fleet_source_release(struct fleet_source *source);
 
 // pass.c: distributes jobs among workers. Errors go to the status of the advice's
 // job, and nothing is done unless that is ADVISE_OK. Reads all files.
 void fleet_pass_read(struct campaign_fleet *fleet, struct fleet_store *store);
-// Simulates all jobs in trials that are zeroed except for their variants.
+// Simulates all jobs in the trials of a request.
 void fleet_pass_simulate(struct campaign_fleet *fleet, struct fleet_store *store,
-                         struct fleet_trial *trials, uint32_t n_trials);
-// Frees and zeroes a trial.
-void fleet_trial_release(const struct campaign_fleet *fleet, struct fleet_trial *trial);
+                         const struct fleet_request *request);
 
 #endif

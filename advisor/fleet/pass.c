@@ -11,36 +11,27 @@
 
 #define ITEM_WALL_NS INT64_C(900000000000) // 15 min
 
-// An item is job * per_job + trial, so that an interrupted pass completes some jobs.
+// An item is the index of a job.
 struct pass {
     struct campaign_fleet *fleet;
     struct fleet_store *store;
-    struct fleet_trial *trials; // NULL: the pass reads the files
-    uint32_t per_job;
+    const struct fleet_request *request; // NULL: the pass reads the files
+    char key[RESULTS_KEY_SIZE];          // of the request in the cache
     uint64_t n_items, next;
     uint64_t n_missing, n_ended; // items for the workers
 };
 
 static struct fleet_job *job_of(const struct pass *pass, uint64_t item)
 {
-    return &pass->fleet->jobs[item / pass->per_job];
-}
-
-static struct fleet_runs **runs_of(const struct pass *pass, uint64_t item)
-{
-    return &pass->trials[item % pass->per_job].jobs[item / pass->per_job];
-}
-
-static const char *key_of(const struct pass *pass, uint64_t item)
-{
-    return pass->trials[item % pass->per_job].key;
+    return &pass->fleet->jobs[item];
 }
 
 static bool is_missing(const struct pass *pass, uint64_t item)
 {
     uint32_t state = job_of(pass, item)->facts.state;
-    return pass->trials == NULL ? state == FLEET_NEW
-                                : state == FLEET_JOB && *runs_of(pass, item) == NULL;
+    return pass->request == NULL
+               ? state == FLEET_NEW
+               : state == FLEET_JOB && pass->request->trials[0]->jobs[item] == NULL;
 }
 
 static void skip(struct fleet_job *job, const char *reason)
@@ -70,25 +61,49 @@ static bool take_facts(struct fleet_job *job, const char *bytes, size_t size)
     return job->scenario != NULL;
 }
 
-// Takes a reply of either kind; the result is that of take_facts.
-static bool take_reply(struct pass *pass, uint64_t item, const void *bytes, size_t size)
+// Returns the size of the runs at the start of `bytes`, or 0 if they are malformed.
+static size_t size_of_runs(const char *bytes, size_t size)
 {
-    if (pass->trials == NULL) {
-        return take_facts(job_of(pass, item), bytes, size);
+    uint64_t n = UINT64_MAX;
+    if (size >= sizeof(n)) {
+        memcpy(&n, bytes, sizeof(n));
     }
-    if (size != fleet_runs_size(pass->fleet)) {
+    return n <= size && advise_runs_size(n) <= size ? advise_runs_size(n) : 0;
+}
+
+// The result is as that of take_facts.
+static bool take_runs(struct pass *pass, uint64_t item, const char *bytes, size_t size)
+{
+    const struct fleet_request *request = pass->request;
+    size_t at = FLEET_MESSAGE_SIZE;
+    if (size >= at && bytes[0] != '\0') {
+        skip(job_of(pass, item), bytes);
         return true;
     }
-    struct fleet_runs *runs = malloc(size);
-    if (runs == NULL) {
-        return false;
+    for (uint32_t i = 0; i < request->n_trials; i++) {
+        size_t part = size > at ? size_of_runs(bytes + at, size - at) : 0;
+        if (part == 0) {
+            return true;
+        }
+        at += part;
     }
-    memcpy(runs, bytes, size);
-    *runs_of(pass, item) = runs;
-    if (runs->message[0] != '\0') {
-        skip(job_of(pass, item), runs->message);
+    at = FLEET_MESSAGE_SIZE;
+    for (uint32_t i = 0; i < request->n_trials; i++) {
+        size_t part = size_of_runs(bytes + at, size - at);
+        struct advise_runs *runs = malloc(part > 0 ? part : 1);
+        if (runs == NULL) {
+            return false;
+        }
+        request->trials[i]->jobs[item] = memcpy(runs, bytes + at, part);
+        at += part;
     }
     return true;
+}
+
+static bool take_reply(struct pass *pass, uint64_t item, const void *bytes, size_t size)
+{
+    return pass->request == NULL ? take_facts(job_of(pass, item), bytes, size)
+                                 : take_runs(pass, item, bytes, size);
 }
 
 // --- callbacks of the pool -----------------------------------------------------------------------
@@ -97,11 +112,10 @@ static void work(void *context, void *worker, uint64_t item, struct campaign_rep
 {
     const struct pass *pass = context;
     (void)worker;
-    if (pass->trials == NULL) {
+    if (pass->request == NULL) {
         fleet_work_read(pass->fleet, job_of(pass, item), reply);
     } else {
-        fleet_work_simulate(pass->fleet, job_of(pass, item),
-                            &pass->trials[item % pass->per_job].variant, reply);
+        fleet_work_simulate(pass->fleet, (uint32_t)item, pass->request, reply);
     }
 }
 
@@ -125,8 +139,8 @@ static bool end_item(void *context, uint64_t item, const struct campaign_outcome
     pass->n_ended++;
     if (outcome->end == CAMPAIGN_ANSWERED) {
         bool ok = take_reply(pass, item, outcome->bytes, outcome->size);
-        if (ok && pass->trials != NULL && job->facts.state == FLEET_JOB) {
-            fleet_store_put(pass->store, key_of(pass, item), job, outcome->bytes, outcome->size);
+        if (ok && pass->request != NULL && job->facts.state == FLEET_JOB) {
+            fleet_store_put(pass->store, pass->key, job, outcome->bytes, outcome->size);
         }
         return advise_job_check(&pass->fleet->advice.job, ok);
     }
@@ -174,11 +188,11 @@ static void run_pass(struct pass *pass)
 {
     struct campaign_fleet *fleet = pass->fleet;
     struct advise_job *job = &fleet->advice.job;
-    pass->n_items = (uint64_t)fleet->n_jobs * pass->per_job;
+    pass->n_items = fleet->n_jobs;
     for (uint64_t item = 0; job->status == ADVISE_OK && item < pass->n_items; item++) {
         struct results_text reply = {0};
-        if (pass->trials != NULL && is_missing(pass, item) &&
-            fleet_store_get(pass->store, key_of(pass, item), job_of(pass, item), &reply)) {
+        if (pass->request != NULL && is_missing(pass, item) &&
+            fleet_store_get(pass->store, pass->key, job_of(pass, item), &reply)) {
             (void)advise_job_check(job,
                                    !reply.failed && take_reply(pass, item, reply.data, reply.size));
         }
@@ -208,25 +222,17 @@ static void run_pass(struct pass *pass)
 
 void fleet_pass_read(struct campaign_fleet *fleet, struct fleet_store *store)
 {
-    run_pass(&(struct pass){.fleet = fleet, .store = store, .per_job = 1});
+    run_pass(&(struct pass){.fleet = fleet, .store = store});
 }
 
 void fleet_pass_simulate(struct campaign_fleet *fleet, struct fleet_store *store,
-                         struct fleet_trial *trials, uint32_t n_trials)
+                         const struct fleet_request *request)
 {
-    for (uint32_t i = 0; i < n_trials; i++) {
-        trials[i].jobs = calloc((size_t)fleet->n_jobs + 1, sizeof(struct fleet_runs *));
-        (void)advise_job_check(&fleet->advice.job, trials[i].jobs != NULL);
-        fleet_store_key(store, &trials[i].variant, trials[i].key);
+    struct pass pass = {.fleet = fleet, .store = store, .request = request};
+    unsigned types = 0;
+    for (uint32_t i = 0; i < request->n_trials; i++) {
+        types |= ADVISE_ONLY(request->trials[i]->type);
     }
-    run_pass(&(struct pass){.fleet = fleet, .store = store, .trials = trials, .per_job = n_trials});
-}
-
-void fleet_trial_release(const struct campaign_fleet *fleet, struct fleet_trial *trial)
-{
-    for (uint32_t i = 0; trial->jobs != NULL && i < fleet->n_jobs; i++) {
-        free(trial->jobs[i]);
-    }
-    free((void *)trial->jobs);
-    memset(trial, 0, sizeof(*trial));
+    fleet_store_key(store, &fleet->advice.job, request->variant, types, pass.key);
+    run_pass(&pass);
 }

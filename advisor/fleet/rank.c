@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What crashes cost a month, job by job, from what one of them costs.
+// Ranks the jobs of a fleet, and finds the fixes that delay one of them.
 #include <stdlib.h>
 
 #include "advisor/fleet/answer.h"
@@ -8,20 +8,14 @@
 
 #define HARM_MIN_NS 1e9
 
-int64_t fleet_whole(double value)
-{
-    return value < -9e18 ? -INT64_MAX : value < 9e18 ? (int64_t)value : INT64_MAX;
-}
-
-// From the first start to the last end that were recorded, in whole days: jobs of a night come back
-// every night.
-static int64_t recorded_period(const struct fleet_answer *a)
+// Whole days, because the jobs of a night run again every night.
+int64_t fleet_recorded_period_ns(const struct fleet_job *jobs, uint32_t n_jobs)
 {
     int64_t first_ns = INT64_MAX;
     int64_t last_ns = 0;
 
-    for (uint32_t i = 0; i < a->n_jobs; i++) {
-        const struct fleet_facts *facts = &a->jobs[i].facts;
+    for (uint32_t i = 0; i < n_jobs; i++) {
+        const struct fleet_facts *facts = &jobs[i].facts;
 
         if (facts->state == FLEET_JOB && facts->start_ns != FLEET_NO_TIME) {
             first_ns = facts->start_ns < first_ns ? facts->start_ns : first_ns;
@@ -29,51 +23,41 @@ static int64_t recorded_period(const struct fleet_answer *a)
         }
     }
     if (last_ns <= first_ns) {
-        return FLEET_NS_PER_DAY;
+        return NS_PER_DAY;
     }
-    return ((last_ns - first_ns - 1) / FLEET_NS_PER_DAY + 1) * FLEET_NS_PER_DAY;
+    return ((last_ns - first_ns - 1) / NS_PER_DAY + 1) * NS_PER_DAY;
 }
 
-struct fleet_monthly fleet_monthly_of(const struct fleet_answer *a, const struct fleet_job *job,
-                                      uint32_t configuration)
-{
-    const struct fleet_case *one = &job->cases[configuration];
-    const struct fleet_case *today = &job->cases[FLEET_TODAY];
-    double runs = (double)FLEET_NS_PER_MONTH / (double)a->period_ns;
-    double share = runs * (double)job->facts.makespan_ns / (double)FLEET_NS_PER_MONTH;
-    struct fleet_monthly m = {.crashes = a->crashes_a_month * share};
+struct impact {
+    double bad, delay_ns, lost_ns;
+};
 
-    if (one->runs > 0) {
-        m.unfinished = m.crashes * one->unfinished / one->runs;
-        m.wrong_output = m.crashes * one->wrong_output / one->runs;
-        m.lost_ns = m.crashes * (double)one->lost_ns;
-        // An option may slow a job down that never crashes. A speed-up is not credited, because
-        // the model divides work among more subtasks without any overhead.
-        m.delay_ns = m.crashes * (double)one->delay_ns +
-                     runs * fmax(0, (double)(one->faultless_ns - today->faultless_ns));
+// Without rates, jobs are ranked by process crashes, whose rate does not affect the order.
+static struct impact impact_of(const struct fleet_answer *a, uint32_t index)
+{
+    const struct fleet_case *today = &a->jobs[index].cases[FLEET_TODAY];
+    const double *month = today->month.totals;
+    double exposure = (double)a->jobs[index].facts.makespan_ns;
+    if (a->advice->job.input.rates.types != 0) {
+        return (struct impact){month[ADVISE_TOTAL_UNFINISHED] + month[ADVISE_TOTAL_WRONG_OUTPUT],
+                               month[ADVISE_TOTAL_DELAY_NS], month[ADVISE_TOTAL_LOST_NS]};
     }
-    return m;
+    return (struct impact){exposure * (today->unfinished + today->wrong_output),
+                           exposure * (double)today->delay_ns, exposure * (double)today->lost_ns};
 }
 
 static bool is_more_affected(const void *left, const void *right, const void *context)
 {
-    const struct fleet_answer *a = context;
-    struct fleet_monthly x = fleet_monthly_of(a, &a->jobs[*(const uint32_t *)left], FLEET_TODAY);
-    struct fleet_monthly y = fleet_monthly_of(a, &a->jobs[*(const uint32_t *)right], FLEET_TODAY);
-    int order = results_rank(x.unfinished + x.wrong_output, x.delay_ns,
-                             y.unfinished + y.wrong_output, y.delay_ns);
+    struct impact x = impact_of(context, *(const uint32_t *)left);
+    struct impact y = impact_of(context, *(const uint32_t *)right);
+    int order = results_rank(x.bad, x.delay_ns, y.bad, y.delay_ns);
     return order != 0 ? order > 0 : x.lost_ns > y.lost_ns;
 }
 
 static void add_to_totals(struct fleet_answer *a, const struct fleet_job *job)
 {
     for (uint32_t c = 0; c < FLEET_WITHOUT + a->advice->plan.n_findings; c++) {
-        struct fleet_monthly m = fleet_monthly_of(a, job, c);
-        a->total[c].crashes += m.crashes;
-        a->total[c].unfinished += m.unfinished;
-        a->total[c].wrong_output += m.wrong_output;
-        a->total[c].lost_ns += m.lost_ns;
-        a->total[c].delay_ns += m.delay_ns;
+        advise_monthly_add(&a->total[c], &job->cases[c].month);
     }
 }
 
@@ -121,8 +105,6 @@ static void find_harms(struct fleet_answer *a)
 bool fleet_answer_find(struct fleet_answer *a)
 {
     size_t n_fixes = a->advice->plan.n_findings;
-    a->period_found = a->period_ns == 0;
-    a->period_ns = a->period_found ? recorded_period(a) : a->period_ns;
     a->order = calloc((size_t)a->n_jobs + 1, sizeof(*a->order));
     a->harms = calloc(a->n_jobs * n_fixes + 1, sizeof(*a->harms));
     a->total = calloc(FLEET_WITHOUT + n_fixes, sizeof(*a->total));

@@ -12,8 +12,8 @@
 #include "results/database/statement.h"
 
 #define COMMIT_NS INT64_C(250000000)
-// Increase this when struct fleet_runs changes.
-#define CACHE_VERSION 2
+// Increase this when the replies of workers change.
+#define CACHE_VERSION 3
 
 static const char schema[] =
     "CREATE TABLE IF NOT EXISTS fleet("
@@ -132,20 +132,13 @@ bool fleet_store_open(struct fleet_store *store, const char *path, const struct 
     return !store->failed;
 }
 
-void fleet_store_key(struct fleet_store *store, const struct advise_variant *variant,
+void fleet_store_key(struct fleet_store *store, const struct advise_job *job,
+                     const struct advise_variant *variant, unsigned types,
                      char key[RESULTS_KEY_SIZE])
 {
     struct results_text text = {0};
-    results_text_add(&text, store->key);
-    for (uint32_t i = 0; variant->plan != NULL && i < variant->plan->n_findings; i++) {
-        const struct hazard_finding *finding = &variant->plan->findings[i];
-        for (uint32_t k = 0; finding->hazard != variant->omitted && k < finding->fix.n_options;
-             k++) {
-            const struct hazard_option *option = &finding->fix.options[k];
-            results_text_format(&text, "\n%u %s: %s", option->processes, option->key,
-                                option->value);
-        }
-    }
+    results_text_format(&text, "%s %u %zu ", store->key, types, sizeof(struct results_observation));
+    advise_variant_key(job, variant, &text);
     make_key(store, &text, key);
 }
 
@@ -219,7 +212,7 @@ static int64_t write_fleet(struct fleet_store *store, const struct advice *advic
 {
     struct results_statement s;
     char key[RESULTS_KEY_SIZE];
-    fleet_store_key(store, &(struct advise_variant){.plan = &advice->plan}, key);
+    fleet_store_key(store, &advice->job, &(struct advise_variant){.plan = &advice->plan}, 0, key);
     prepare(store, &s,
             "INSERT INTO fleet(fleet_key, recoup, config, runs) VALUES(?, ?, ?, ?)"
             " ON CONFLICT(fleet_key) DO UPDATE SET runs = excluded.runs RETURNING id");

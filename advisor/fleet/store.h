@@ -21,8 +21,9 @@ struct fleet_store {
 // `database` in both cases.
 bool fleet_store_open(struct fleet_store *store, const char *path,
                       const struct advise_input *input);
-// Computes the key of the runs with a variant's options.
-void fleet_store_key(struct fleet_store *store, const struct advise_variant *variant,
+// Computes the key of the runs of a variant with a set of failure types.
+void fleet_store_key(struct fleet_store *store, const struct advise_job *job,
+                     const struct advise_variant *variant, unsigned types,
                      char key[RESULTS_KEY_SIZE]);
 // Appends the cached reply for an unchanged job. Returns false if it is absent or damaged.
 bool fleet_store_get(struct fleet_store *store, const char *key, const struct fleet_job *job,

@@ -8,43 +8,13 @@
 #include "util/table.h"
 #include "util/units.h"
 
-// "0", "<0.001", "0.034", "1.2", "310".
-static const char *count(char text[RESULTS_UNITS_SIZE], double value)
-{
-    if (value > 0 && value < 0.001) {
-        (void)snprintf(text, RESULTS_UNITS_SIZE, "<0.001");
-    } else {
-        (void)snprintf(text, RESULTS_UNITS_SIZE, value >= 10 ? "%.0f" : "%.2g", value);
-    }
-    return text;
-}
-
 static void print_headline(const struct fleet_answer *a, struct results_page *page)
 {
-    struct results_text text = {0};
-    char value[RESULTS_UNITS_SIZE];
-    results_text_format(&text, "%s job%s: ", results_count(value, a->n_order),
-                        a->n_order == 1 ? "" : "s");
-    results_text_format(&text, "expect %s JobManager crashes per month. ",
-                        count(value, a->total[FLEET_TODAY].crashes));
-    results_text_format(&text, "In %s of them, the job fails or hangs",
-                        count(value, a->total[FLEET_TODAY].unfinished));
-    if (a->advice->plan.n_findings > 0) {
-        results_text_format(&text, " (%s with the changes below).",
-                            count(value, a->total[FLEET_LINES].unfinished));
-    } else {
-        results_text_add(&text, ". No change is recommended.");
-    }
-    if (a->total[FLEET_TODAY].wrong_output + a->total[FLEET_LINES].wrong_output > 0) {
-        results_text_format(&text, " Jobs with wrong output: %s per month",
-                            count(value, a->total[FLEET_TODAY].wrong_output));
-        results_text_format(&text, " now, and %s with the recommended options.",
-                            count(value, a->total[FLEET_LINES].wrong_output));
-    }
-    if (a->interrupted) {
-        results_text_add(&text, " The simulation was interrupted, so some jobs are missing.");
-    }
-    results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
+    char count[RESULTS_UNITS_SIZE];
+    char subject[RESULTS_UNITS_SIZE + 8];
+    (void)snprintf(subject, sizeof(subject), "%s job%s", results_count(count, a->n_order),
+                   a->n_order == 1 ? "" : "s");
+    advice_print_headline(a->advice, subject, page);
 }
 
 static void add_headings(struct util_table *table, const char *first)
@@ -59,48 +29,54 @@ static void add_costs(struct util_table *table, int64_t delay_ns, double lost_ns
 {
     char text[RESULTS_PAGE_WIDTH_MIN];
     util_table_add(table, results_cost_format(text, RESULTS_COST_EFFECTIVE_DELAY, delay_ns));
-    util_table_add(table, results_cost_format(text, RESULTS_COST_LOST_WORK, fleet_whole(lost_ns)));
+    util_table_add(table, results_cost_format(text, RESULTS_COST_LOST_WORK, advise_whole(lost_ns)));
 }
 
-static void print_totals(const struct fleet_answer *a, struct results_page *page)
+// With a single fix, the plan without it is the current configuration.
+static void print_contributions(const struct fleet_answer *a, struct results_page *page)
 {
     const struct hazard_report *plan = &a->advice->plan;
-    // With a single fix, the plan without it is the current configuration.
-    uint32_t rows = plan->n_findings + (plan->n_findings > 1 ? FLEET_WITHOUT : FLEET_LINES);
     struct util_table table;
     char text[RESULTS_UNITS_SIZE];
+    if (a->advice->job.input.rates.types == 0 || plan->n_findings < 2) {
+        return;
+    }
     util_table_init(&table, "lrrr");
-    add_headings(&table, "Total per month");
-    for (uint32_t i = 0; i < rows; i++) {
-        if (i < FLEET_WITHOUT) {
-            util_table_add(&table, i == FLEET_TODAY ? "Current options" : "With the changes");
-        } else if (plan->findings[i - FLEET_WITHOUT].hazard == hazard_find("STOP")) {
-            continue; // only crashes are simulated here
-        } else {
-            util_table_format(&table, "  except %s",
-                              plan->findings[i - FLEET_WITHOUT].hazard->name);
-        }
-        util_table_add(&table, count(text, a->total[i].unfinished));
-        add_costs(&table, fleet_whole(a->total[i].delay_ns), a->total[i].lost_ns);
+    add_headings(&table, "Per month, with the changes");
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        const double *totals = a->total[FLEET_WITHOUT + i].totals;
+        util_table_format(&table, "  except %s", plan->findings[i].hazard->name);
+        util_table_add(&table, advise_expected_count(text, totals[ADVISE_TOTAL_UNFINISHED]));
+        add_costs(&table, advise_whole(totals[ADVISE_TOTAL_DELAY_NS]),
+                  totals[ADVISE_TOTAL_LOST_NS]);
     }
     results_page_line(page);
     util_table_finish(&table, 0, page->text);
 }
 
-static void print_assumptions(const struct fleet_answer *a, struct results_page *page)
+static void print_month(const struct fleet_answer *a, struct results_page *page)
 {
+    const struct advise_input *input = &a->advice->job.input;
     struct results_text text = {0};
-    char period[RESULTS_UNITS_SIZE];
-    results_text_format(&text, "This assumes that each job runs once in %s%s, and the crash rate '",
-                        results_duration(period, a->period_ns),
-                        a->period_found ? " (see --period)" : "");
-    results_shown(&text, a->crashes);
-    results_text_add(
-        &text, "'. Effective delay includes the time to rerun a failed job. The monthly total also "
-               "includes any time that the changes add to runs without a crash.");
+    char value[RESULTS_UNITS_SIZE];
+    if (input->rates.types == 0) {
+        return;
+    }
+    advise_monthly_print(input, &a->total[FLEET_TODAY],
+                         a->advice->plan.n_findings > 0 ? &a->total[FLEET_LINES] : NULL, page);
+    results_text_format(&text, "Each job runs once in %s%s. ",
+                        results_duration(value, a->period_ns),
+                        input->rates.period_ns == 0 ? " (see --period)" : "");
+    results_text_format(
+        &text,
+        "A failure counts only while a job runs, so your rates give %s failures per "
+        "month.",
+        advise_expected_count(value, a->total[FLEET_TODAY].failures));
+    results_text_add(&text, input->rates.types != ADVISE_ONLY(SCENARIO_FAILURE_NONE) - 1
+                                ? " Types without a rate are not counted."
+                                : "");
     results_page_line(page);
     results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
-    advice_print_not_modelled(a->advice, page);
 }
 
 // --- jobs ----------------------------------------------------------------------------------------
@@ -142,8 +118,8 @@ static void print_jobs(const struct fleet_answer *a, struct results_page *page)
             add_case(&table, &job->cases[FLEET_LINES]);
         }
     }
-    results_text_add(
-        page->text, "\nJobs, ranked by failures and hangs per month, then by delay per month:\n\n");
+    results_text_add(page->text,
+                     "\nJobs, ranked by their expected failures and hangs, then by delay:\n\n");
     util_table_finish(&table, 0, page->text);
     print_omitted(a->n_order, page);
 }
@@ -221,9 +197,11 @@ void fleet_text(const struct fleet_answer *a, const struct results_style *style,
     print_inexact(a, &page);
     advice_print_warnings(a->advice, &page);
     print_headline(a, &page);
-    print_totals(a, &page);
-    print_assumptions(a, &page);
+    advice_print_effects(a->advice, &page);
+    advice_print_not_modelled(a->advice, &page);
+    print_month(a, &page);
     hazard_print_changes(&a->advice->job.context, &a->advice->changes, &page);
+    print_contributions(a, &page);
     print_harms(a, &page);
     advice_print_risks(a->advice, &page);
     print_jobs(a, &page);

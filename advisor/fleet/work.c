@@ -8,27 +8,54 @@
 #include "advisor/fleet/parts.h"
 #include "campaigns/scenario_files.h"
 #include "importers/import.h"
-#include "models/run.h"
-#include "models/strata.h"
 #include "results/database/identity.h"
-#include "scenarios/loader/sweep/sweep.h"
-#include "sim/error.h"
 #include "util/memory_limit.h"
 
-size_t fleet_runs_size(const struct campaign_fleet *fleet)
+// A worker is one of several processes already, so it makes its runs itself.
+static enum advise_status execute_here(void *context, struct campaign_many *campaign)
 {
-    return sizeof(struct fleet_runs) + sizeof(int64_t) * FLEET_COSTS * fleet->options.input.seeds;
+    struct fleet_source *source = context;
+    if (!campaign_many_execute_here(campaign, source->memory_bytes)) {
+        return ADVISE_NO_MEMORY;
+    }
+    for (uint64_t i = 0; i < (uint64_t)campaign->n_cases * campaign->n_seeds; i++) {
+        const struct campaign_many_run *run = &campaign->runs[i];
+        int64_t faultless_ns;
+        if (!run->ended ||
+            !results_record_cost(&run->record, RESULTS_COST_FAULTLESS, &faultless_ns)) {
+            (void)snprintf(source->failure, sizeof(source->failure), "%s",
+                           run->ended ? "the job does not finish, even without a failure"
+                                      : run->failure);
+            return ADVISE_ABORTED;
+        }
+    }
+    return ADVISE_OK;
 }
 
 enum advise_status fleet_job_open(const struct campaign_fleet *fleet, const struct fleet_job *job,
-                                  struct results_text *path, struct advise_job *opened)
+                                  struct fleet_source *source, struct advise_job *opened)
 {
     struct advise_input input = fleet->options.input;
-    results_text_format(path, "%s/%s", fleet->options.folder, job->name);
-    input.path = results_text_string(path);
-    input.text = job->scenario;
+    results_text_format(&source->path, "%s/%s", fleet->options.folder, job->name);
+    source->overrides = *input.overrides;
+    source->memory_bytes = results_memory_share(fleet->options.workers);
+    if (job->scenario != NULL) {
+        results_text_add(&source->text, job->scenario);
+        source->overrides.text = &source->text;
+    }
+    input.path = results_text_string(&source->path);
+    input.overrides = &source->overrides;
+    input.execute = execute_here;
+    input.execute_context = source;
     *opened = (struct advise_job){.status = ADVISE_NO_MEMORY};
-    return path->failed ? opened->status : advise_job_open(opened, &input);
+    return source->path.failed || source->text.failed ? opened->status
+                                                      : advise_job_open(opened, &input);
+}
+
+void fleet_source_release(struct fleet_source *source)
+{
+    results_text_release(&source->path);
+    results_text_release(&source->text);
 }
 
 static void find_content_key(const struct advise_job *job, char key[RESULTS_KEY_SIZE])
@@ -101,9 +128,9 @@ static void describe(const struct campaign_fleet *fleet, struct fleet_job *job,
                      struct campaign_reply *reply)
 {
     struct fleet_facts *facts = &job->facts;
-    struct results_text path = {0};
+    struct fleet_source source = {0};
     struct advise_job opened;
-    if (fleet_job_open(fleet, job, &path, &opened) != ADVISE_OK) {
+    if (fleet_job_open(fleet, job, &source, &opened) != ADVISE_OK) {
         facts->state = FLEET_OUT;
         explain(&opened, facts->message, reply);
     } else if (job->scenario == NULL) {
@@ -120,8 +147,9 @@ static void describe(const struct campaign_fleet *fleet, struct fleet_job *job,
         find_content_key(&opened, facts->content_key);
     }
     facts->properties = opened.context.job;
+    facts->workers = opened.scenario.config.cluster.workers;
     advise_job_release(&opened);
-    results_text_release(&path);
+    fleet_source_release(&source);
 }
 
 void fleet_work_read(const struct campaign_fleet *fleet, const struct fleet_job *job,
@@ -150,76 +178,32 @@ void fleet_work_read(const struct campaign_fleet *fleet, const struct fleet_job 
 
 // --- simulating ----------------------------------------------------------------------------------
 
-static int run_once(const struct scenario *scenario, struct sim_arena *arena,
-                    int64_t costs[FLEET_COSTS])
+void fleet_work_simulate(const struct campaign_fleet *fleet, uint32_t index,
+                         const struct fleet_request *request, struct campaign_reply *reply)
 {
-    const struct model_run_options options = {.invariants = MODEL_INVARIANTS_OFF};
-    struct model_result result = {0};
-    costs[FLEET_FAULTLESS] = MODEL_MAKESPAN_UNKNOWN;
-    int error =
-        model_run_pair(&scenario->config, &options, arena, &result, &costs[FLEET_FAULTLESS]);
-    if (error == 0 && costs[FLEET_FAULTLESS] >= 0) {
-        enum model_outcome outcome = model_result_outcome(&result);
-        costs[FLEET_BAD] = outcome != MODEL_OUTCOME_FINISHED;
-        costs[FLEET_WRONG] = outcome == MODEL_OUTCOME_WRONG_OUTPUT;
-        costs[FLEET_HUNG] = outcome == MODEL_OUTCOME_HUNG;
-        costs[FLEET_DELAY] =
-            model_effective_delay_ns(outcome, result.makespan_ns, costs[FLEET_FAULTLESS]);
-        costs[FLEET_LOST] = result.lost_ns;
-    }
-    model_result_release(&result);
-    return error;
-}
-
-// Uses the seeds of `recoup advise`. Returns false when out of memory.
-static bool run_all(const struct campaign_fleet *fleet, struct scenario *scenario,
-                    struct fleet_runs *runs)
-{
-    uint32_t n = fleet->options.input.seeds;
-    uint64_t seed = scenario->config.seed;
-    struct sim_arena arena;
-    int error = 0;
-    sim_arena_init(&arena, results_memory_share(fleet->options.workers));
-    for (uint32_t r = 0; r < n; r++) {
-        int64_t costs[FLEET_COSTS] = {0};
-        int loaded = scenario_reseed(scenario, model_stratified_seed(seed, r));
-        error = loaded == SCENARIO_OK ? run_once(scenario, &arena, costs) : SIM_ENOMEM;
-        if (error != 0 || costs[FLEET_FAULTLESS] < 0) {
-            (void)snprintf(runs->message, sizeof(runs->message), "%s",
-                           error != 0 ? sim_strerror(error)
-                                      : "the job does not finish, even without a crash");
-            break;
-        }
-        for (size_t cost = 0; cost < FLEET_COSTS; cost++) {
-            runs->values[cost * n + r] = costs[cost];
-        }
-    }
-    sim_arena_release(&arena);
-    return error != SIM_ENOMEM;
-}
-
-void fleet_work_simulate(const struct campaign_fleet *fleet, const struct fleet_job *job,
-                         const struct advise_variant *variant, struct campaign_reply *reply)
-{
-    struct fleet_runs *runs = calloc(1, fleet_runs_size(fleet));
-    struct results_text path = {0};
-    struct scenario scenario = {0};
+    const struct fleet_job *job = &fleet->jobs[index];
+    struct advise_variant variant = *request->variant;
+    struct advise_trials trials = {{NULL}};
+    struct fleet_source source = {0};
     struct advise_job opened;
-    if (runs == NULL) {
-        reply->failed = true;
-        return;
+    unsigned types = 0;
+    for (uint32_t i = 0; i < request->n_trials; i++) {
+        types |= ADVISE_ONLY(request->trials[i]->type);
     }
-    if (fleet_job_open(fleet, job, &path, &opened) != ADVISE_OK ||
-        !advise_job_load(&opened, variant, &scenario)) {
-        explain(&opened, runs->message, reply);
-    } else if (has_changed(&opened, job)) {
-        (void)snprintf(runs->message, sizeof(runs->message), "it changed during the simulation");
-    } else if (!run_all(fleet, &scenario, runs)) {
-        reply->failed = true;
+    variant.durations_ns = variant.durations_ns != NULL ? &variant.durations_ns[index] : NULL;
+    if (fleet_job_open(fleet, job, &source, &opened) == ADVISE_OK && has_changed(&opened, job)) {
+        (void)snprintf(source.failure, sizeof(source.failure), "it changed during the simulation");
+    } else {
+        trials = advise_simulate(&opened, &variant, types);
     }
-    campaign_reply_add(reply, runs, fleet_runs_size(fleet));
-    scenario_release(&scenario);
+    if (opened.status != ADVISE_OK && opened.status != ADVISE_ABORTED) {
+        explain(&opened, source.failure, reply);
+    }
+    campaign_reply_add(reply, source.failure, sizeof(source.failure));
+    for (uint32_t i = 0; source.failure[0] == '\0' && i < request->n_trials; i++) {
+        const struct advise_runs *runs = advise_trial_runs(trials.of[request->trials[i]->type], 0);
+        campaign_reply_add(reply, runs, advise_runs_size(runs->n));
+    }
     advise_job_release(&opened);
-    results_text_release(&path);
-    free(runs);
+    fleet_source_release(&source);
 }

@@ -17,8 +17,8 @@
 const struct hazard *hazard_at(uint32_t index)
 {
     static const struct hazard *const *const subjects[] = {
-        hazards_of_files,      hazards_of_availability, hazards_of_output,  hazards_of_shutdown,
-        hazards_of_partitions, hazards_of_event_log,    hazards_of_recovery};
+        hazards_of_files,      hazards_of_availability, hazards_of_output,   hazards_of_shutdown,
+        hazards_of_partitions, hazards_of_event_log,    hazards_of_recovery, hazards_of_restarts};
     for (size_t i = 0; i < sizeof(subjects) / sizeof(subjects[0]); i++) {
         for (const struct hazard *const *entry = subjects[i]; *entry != NULL; entry++) {
             if (index-- == 0) {
@@ -84,6 +84,17 @@ static struct hazard_check begin(const struct hazard_context *context, const str
     return (struct hazard_check){.context = context, .finding = finding};
 }
 
+// A comment that `recoup advise` wrote for one job states that job's exemption as its reason.
+static bool is_refuted(const struct hazard_context *context, const struct hazard_finding *finding,
+                       const struct config_allowance *comment)
+{
+    const char *reason = finding->hazard->exemption != NULL
+                             ? finding->hazard->exemption(&(struct hazard_job){.is_known = true})
+                             : NULL;
+    return context->job.is_known && finding->exemption == NULL && reason != NULL &&
+           strcmp(comment->reason, reason) == 0;
+}
+
 // A suppression needs a reason and a date that has not passed.
 static void find_suppression(const struct hazard_context *context, struct hazard_finding *finding)
 {
@@ -92,8 +103,10 @@ static void find_suppression(const struct hazard_context *context, struct hazard
         if (scenario_choice_index(finding->hazard->name, comment->rule, true) != 0) {
             continue;
         }
-        if (comment->until[0] != '\0' && comment->reason[0] != '\0' &&
-            (context->today == NULL || strcmp(comment->until, context->today) >= 0)) {
+        if (is_refuted(context, finding, comment)) {
+            finding->refuted = comment;
+        } else if (comment->until[0] != '\0' && comment->reason[0] != '\0' &&
+                   (context->today == NULL || strcmp(comment->until, context->today) >= 0)) {
             finding->accepted = comment;
         } else {
             finding->expired = comment;
@@ -276,13 +289,21 @@ bool hazard_lint(const struct hazard_context *context, struct hazard_report *rep
     return true;
 }
 
+static bool is_listed(const struct hazard *const *list, const struct hazard *hazard)
+{
+    while (*list != NULL && *list != hazard) {
+        list++;
+    }
+    return *list != NULL;
+}
+
 // The first finding with a fix that the applied ones leave open.
-static bool find_next_fix(const struct hazard_context *context, const struct hazard *skipped,
+static bool find_next_fix(const struct hazard_context *context, const struct hazard *const *skipped,
                           struct hazard_finding *finding)
 {
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct hazard *hazard = hazard_at(i);
-        if (hazard == skipped || hazard->is_manual ||
+        if (is_listed(skipped, hazard) || hazard->is_manual ||
             hazard_report_find(context->applied, hazard) != NULL) {
             continue;
         }
@@ -294,12 +315,11 @@ static bool find_next_fix(const struct hazard_context *context, const struct haz
     return false;
 }
 
-bool hazard_plan(const struct hazard_context *context, const struct hazard *skipped,
-                 struct hazard_report *plan)
+bool hazard_plan_extend(const struct hazard_context *context, const struct hazard *const *skipped,
+                        struct hazard_report *plan)
 {
     struct hazard_context fixed = *context;
     struct hazard_finding finding;
-    memset(plan, 0, sizeof(*plan));
     fixed.applied = plan;
     while (find_next_fix(&fixed, skipped, &finding)) {
         if (!hazard_report_add(plan, &finding)) {
@@ -307,4 +327,24 @@ bool hazard_plan(const struct hazard_context *context, const struct hazard *skip
         }
     }
     return true;
+}
+
+bool hazard_plan(const struct hazard_context *context, const struct hazard *skipped,
+                 struct hazard_report *plan)
+{
+    const struct hazard *const list[] = {skipped, NULL};
+    memset(plan, 0, sizeof(*plan));
+    return hazard_plan_extend(context, list, plan);
+}
+
+const struct hazard_option *hazard_plan_option(const struct hazard_report *plan, const char *key)
+{
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        for (uint32_t k = 0; k < plan->findings[i].fix.n_options; k++) {
+            if (strcmp(plan->findings[i].fix.options[k].key, key) == 0) {
+                return &plan->findings[i].fix.options[k];
+            }
+        }
+    }
+    return NULL;
 }

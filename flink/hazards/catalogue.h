@@ -18,7 +18,7 @@
 #include "scenarios/config/config.h"
 #include "scenarios/loader/scenario.h"
 
-#define HAZARD_OPTIONS_MAX 12u // of one remedy: three options in up to four places
+#define HAZARD_OPTIONS_MAX 16u // of one remedy, counting each place of an option
 #define HAZARD_VALUE_SIZE 200u
 #define HAZARD_TEXT_SIZE 512u
 
@@ -43,6 +43,7 @@ struct hazard {
     const char *remedy;         // in general terms; `fix` computes the values
     const char *cost;           // of the remedy, in general terms; may be NULL
     const char *caveat;         // may be NULL
+    const char *residual;       // how it can still occur with job recovery and all fixes; or NULL
     const char *example;        // arguments of `recoup run` that provoke it; may be NULL
     const char *example_result; // a phrase of that run's output
     const char *estimate;       // the scenario key on which its simulated rate rests; may be NULL
@@ -74,6 +75,7 @@ struct hazard_option {
     unsigned elsewhere;                    // those of them that may not read `block`
     const struct config_block *block;      // NULL: the file has no place for it
     const struct config_setting *replaces; // NULL: it is new
+    bool is_for_job; // it would harm other jobs on the cluster, so only the batch job gets it
 };
 
 struct hazard_fix {
@@ -95,6 +97,7 @@ struct hazard_finding {
     const char *exemption;                   // why the job cannot be affected; or NULL
     const struct config_allowance *accepted; // the comment that suppresses it; or NULL
     const struct config_allowance *expired;  // a comment that is incomplete or has expired
+    const struct config_allowance *refuted;  // a comment whose reason is false for this job
 };
 
 struct hazard_report {
@@ -146,6 +149,11 @@ bool hazard_lint(const struct hazard_context *context, struct hazard_report *rep
 // for hazard_lint.
 bool hazard_plan(const struct hazard_context *context, const struct hazard *skipped,
                  struct hazard_report *plan);
+// The same for a plan that may have findings already. `skipped` ends with NULL.
+bool hazard_plan_extend(const struct hazard_context *context, const struct hazard *const *skipped,
+                        struct hazard_report *plan);
+// The first option of a plan with this key, or NULL.
+const struct hazard_option *hazard_plan_option(const struct hazard_report *plan, const char *key);
 // Appends a copy of a finding. Returns false when out of memory.
 bool hazard_report_add(struct hazard_report *report, const struct hazard_finding *finding);
 // The first finding of a hazard, or NULL.

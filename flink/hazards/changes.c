@@ -45,17 +45,26 @@ static const struct config_block *main_block(const struct hazard_context *contex
     return file != NULL ? config_target(file, CONFIG_MASTER) : NULL;
 }
 
+static bool is_for_job(const struct hazard_finding *finding)
+{
+    return finding->fix.n_options > 0 && finding->fix.options[0].is_for_job;
+}
+
 bool hazard_suppression_text(const struct hazard_context *context,
                              const struct hazard_finding *finding, char text[HAZARD_TEXT_SIZE])
 {
     const struct config_block *block = main_block(context);
-    if (block == NULL || block->style == CONFIG_STYLE_JSON || context->today == NULL) {
+    const char *reason = finding->exemption != NULL ? finding->exemption
+                         : is_for_job(finding)      ? "each batch job sets the fix itself"
+                                                    : NULL;
+    if (reason == NULL || block == NULL || block->style == CONFIG_STYLE_JSON ||
+        context->today == NULL) {
         return false;
     }
     char *month = NULL;
     long year = strtol(context->today, &month, 10);
     (void)snprintf(text, HAZARD_TEXT_SIZE, "# recoup: allow %s until %ld%.3s-01, %s",
-                   finding->hazard->name, year + 1, month, finding->exemption);
+                   finding->hazard->name, year + 1, month, reason);
     return true;
 }
 
@@ -72,7 +81,7 @@ static void print_suppressions(const struct printer *p, uint32_t indent, const c
     for (uint32_t i = 0; i < p->plan->n_findings; i++) {
         const struct hazard_finding *finding = &p->plan->findings[i];
         char comment[HAZARD_TEXT_SIZE];
-        if (finding->exemption != NULL && hazard_suppression_text(p->context, finding, comment)) {
+        if (hazard_suppression_text(p->context, finding, comment)) {
             results_text_add(p->page->text, heading);
             heading = "";
             print_line(p, indent, comment);
@@ -82,7 +91,7 @@ static void print_suppressions(const struct printer *p, uint32_t indent, const c
 
 static bool adds_to(const struct cursor *at, const struct config_block *block)
 {
-    return at->replaces == 0 && at->option->block == block;
+    return at->replaces == 0 && at->option->block == block && !at->option->is_for_job;
 }
 
 static const struct hazard_option *first_addition(const struct hazard_report *plan,
@@ -238,6 +247,28 @@ static void print_elsewhere(const struct printer *p, unsigned process, const cha
     }
 }
 
+static void print_for_job(const struct printer *p)
+{
+    const char *heading = "\nSet for the batch job alone (flink run -D, or SET in SQL):\n\n";
+    for (struct cursor at = {0}; next_option(p->plan, &at);) {
+        if (at.option->is_for_job) {
+            results_text_add(p->page->text, heading);
+            heading = "";
+            print_line(p, 0, at.text);
+        }
+    }
+    if (heading[0] == '\0') {
+        results_text_add(p->page->text,
+                         "\nIn the cluster's file, these options would harm streaming jobs that "
+                         "share it.\n");
+        results_text_add(p->page->text,
+                         p->context->scenario != NULL
+                             ? "\nTo simulate them from now on, also add them to the scenario's "
+                               "`config`.\n"
+                             : "");
+    }
+}
+
 static void print_costs(const struct printer *p)
 {
     const char *heading = "\nReasons and costs, by rule name:\n";
@@ -254,10 +285,11 @@ static void print_costs(const struct printer *p)
         }
         results_text_add(p->page->text, heading);
         heading = "";
-        results_text_add(&sentence, "The fix is for the ");
+        results_text_format(&sentence, "Without this fix, %s. %s%sThe fix is for the ",
+                            finding->hazard->title, finding->fix.cost,
+                            finding->fix.cost[0] != '\0' ? " " : "");
         hazard_print_processes(processes, &sentence);
-        results_text_format(&sentence, ". Without this fix, %s. %s", finding->hazard->title,
-                            finding->fix.cost);
+        results_text_char(&sentence, '.');
         (void)snprintf(label, sizeof(label), "  %s", finding->hazard->name);
         results_page_paragraph(p->page, label, HAZARD_LABEL_COLUMNS, RESULTS_PLAIN, &sentence);
     }
@@ -288,6 +320,7 @@ void hazard_print_changes(const struct hazard_context *context, const struct haz
     print_elsewhere(
         &p, HAZARD_CLIENT,
         "\nAlso set in every client with its own configuration (flink run, SQL client):\n\n");
+    print_for_job(&p);
     if (has_placeholder) {
         results_text_add(page->text, "\nReplace each YOUR-... placeholder with your own value.\n");
     }

@@ -170,6 +170,20 @@ bool hazard_is_streaming(struct hazard_check *check)
            hazard_value(check, "execution.checkpointing.interval").is_set;
 }
 
+bool hazard_is_shared(const struct hazard_context *context)
+{
+    const struct config *file = hazard_file(context);
+    if (file == NULL || file->mode != CONFIG_MODE_UNKNOWN) {
+        return file != NULL && file->mode == CONFIG_MODE_SESSION;
+    }
+    return scenario_flink_value(file, CONFIG_MASTER, "execution.checkpointing.interval").is_set;
+}
+
+bool hazard_has_restart_strategy(struct hazard_check *check)
+{
+    return !hazard_value_is(check, KEY_RESTART, "none|off|disable");
+}
+
 bool hazard_has_fault(const struct hazard_check *check, enum model_fault_kind kind,
                       enum model_fault_process process)
 {

@@ -54,6 +54,10 @@ bool hazard_recovers(struct hazard_check *check);
 bool hazard_is_object_store(struct hazard_check *check);
 // Whether there is no job and the configuration looks like that of a streaming job.
 bool hazard_is_streaming(struct hazard_check *check);
+// Whether other jobs run on the cluster: it is a session cluster, or is set up for checkpoints.
+bool hazard_is_shared(const struct hazard_context *context);
+// Whether a failed task is restarted.
+bool hazard_has_restart_strategy(struct hazard_check *check);
 // Whether the scenario injects this kind of fault into this kind of process.
 bool hazard_has_fault(const struct hazard_check *check, enum model_fault_kind kind,
                       enum model_fault_process process);
@@ -71,6 +75,8 @@ void hazard_raise(struct hazard_check *check, unsigned processes, const char *ke
 void hazard_cost(struct hazard_fix *fix, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
+// The lease outlasts heartbeat.timeout and one retry-period by this much (K8S-RACE).
+#define HAZARD_LEASE_MARGIN_NS (20 * NS_PER_S)
 // A fix should make at most one in this many crashes hang the job (FIRST-SECOND).
 #define HAZARD_CRASHES_PER_HANG 500
 #define HAZARD_SHORT_FLUSH_NS (100 * NS_PER_MS)
@@ -85,5 +91,6 @@ extern const struct hazard *const hazards_of_shutdown[];
 extern const struct hazard *const hazards_of_partitions[];
 extern const struct hazard *const hazards_of_event_log[];
 extern const struct hazard *const hazards_of_recovery[];
+extern const struct hazard *const hazards_of_restarts[];
 
 #endif

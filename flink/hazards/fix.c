@@ -55,6 +55,30 @@ static void place(const struct config *config, enum config_role role, struct haz
     add_option(fix, &option);
 }
 
+// Whether an option changes how every job on the cluster runs, although a job can set it itself.
+static bool is_job_option(const char *key)
+{
+    return strncmp(key, "restart-strategy.", strlen("restart-strategy.")) == 0 ||
+           strcmp(key, KEY_DEFAULT_PARALLELISM) == 0 || strcmp(key, KEY_AUTO_PARALLELISM) == 0;
+}
+
+// Adds an option to what the file submits with the job, or to the options for the job alone.
+static void place_for_job(const struct config *file, struct hazard_option option,
+                          struct hazard_fix *fix)
+{
+    const struct config_block *block = config_target(file, CONFIG_CLIENT);
+    const struct config_setting *current =
+        scenario_flink_value(file, CONFIG_CLIENT, option.key).setting;
+    option.processes = HAZARD_CLIENT;
+    if (block != NULL && block->of_job) {
+        option.replaces = current != NULL && file->blocks[current->block].of_job ? current : NULL;
+        option.block = option.replaces != NULL ? &file->blocks[current->block] : block;
+    } else {
+        option.is_for_job = true;
+    }
+    add_option(fix, &option);
+}
+
 static bool has_value(const struct hazard_context *context, enum config_role role,
                       const struct hazard_option *option)
 {
@@ -80,7 +104,11 @@ void hazard_fix_set(const struct hazard_context *context, struct hazard_fix *fix
             has_value(context, roles[i], &option)) {
             continue;
         }
-        place(file != NULL ? file : config, roles[i], option, fix);
+        if (is_job_option(key) && hazard_is_shared(context)) {
+            place_for_job(file, option, fix);
+        } else {
+            place(file != NULL ? file : config, roles[i], option, fix);
+        }
         // A scenario that overrides its config-file would hide the fix from later simulations.
         const struct config_setting *last = scenario_flink_value(config, roles[i], key).setting;
         if (last != NULL && last->line != 0 &&
@@ -175,7 +203,7 @@ void hazard_overrides_add_fix(struct hazard_overrides *overrides,
         }
         // The model has one value for each other option: that of the process on which it acts.
         if (role == CONFIG_ALL || role == scenario_flink_reader(context->config, key) ||
-            (option->elsewhere & HAZARD_JOBMANAGER) != 0) {
+            (option->elsewhere & HAZARD_JOBMANAGER) != 0 || is_job_option(key)) {
             hazard_overrides_add(overrides, "config.%s=%s", key, option->value);
             follow_option(overrides, context->scenario, option, key);
         }

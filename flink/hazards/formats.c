@@ -52,6 +52,7 @@ void hazard_option_json(const struct hazard_context *context, const struct hazar
     results_json_put_string(json, "file", has_place ? hazard_path(context, block) : NULL);
     results_json_put_string(json, "place", has_place ? block->path : NULL);
     put_line_number(json, "place_line", has_place ? block->line : 0);
+    results_json_put_bool(json, "for_job", option->is_for_job);
 }
 
 void hazard_fix_json(const struct hazard_context *context, const struct hazard_fix *fix,

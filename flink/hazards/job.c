@@ -94,7 +94,11 @@ static void estimate_durations(const struct model_config *config, const uint32_t
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];
         double waves = parallelism[i] > slots ? parallelism[i] / slots : 1;
-        uint32_t fixed = fallback > 1 ? fallback : job->auto_parallelism;
+        // The fix for STORE-HANG keeps the parallelism that Flink would have chosen.
+        uint32_t fixed =
+            fallback > 1 && (!config->auto_parallelism.enabled || fallback > job->auto_parallelism)
+                ? fallback
+                : job->auto_parallelism;
         low_ns += waves * work_factor(stage, parallelism[i]) *
                   (double)sim_law_mean_approximate(&stage->duration);
         high_ns += stage_bound_ns(config, stage, parallelism[i]);
@@ -111,6 +115,7 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
     struct hazard_job job;
     memset(&job, 0, sizeof(job));
     job.is_known = true;
+    job.slots = config->cluster.slots;
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];
         parallelism[i] = expected_parallelism(config, stage, parallelism);
@@ -138,6 +143,7 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     all->max_duration_ns = larger(all->max_duration_ns, job->max_duration_ns);
     all->fixed_duration_ns = larger(all->fixed_duration_ns, job->fixed_duration_ns);
     all->auto_parallelism = (uint32_t)larger(all->auto_parallelism, job->auto_parallelism);
+    all->slots = (uint32_t)larger(all->slots, job->slots);
     all->has_committer = all->has_committer || job->has_committer;
     all->has_input_format = all->has_input_format || job->has_input_format;
     all->has_adaptive_join = all->has_adaptive_join || job->has_adaptive_join;

@@ -10,6 +10,8 @@
 #define KEY_CLUSTER_ID "kubernetes.cluster-id"
 #define KEY_LEASE "high-availability.kubernetes.leader-election.lease-duration"
 #define KEY_LEASE_RETRY "high-availability.kubernetes.leader-election.retry-period"
+#define KEY_RENEW_DEADLINE "high-availability.kubernetes.leader-election.renew-deadline"
+#define KEY_SESSION_TIMEOUT "high-availability.zookeeper.client.session-timeout"
 #define KEY_HEARTBEAT_TIMEOUT "heartbeat.timeout"
 #define KEY_HEARTBEAT_INTERVAL "heartbeat.interval"
 
@@ -25,5 +27,7 @@
 #define KEY_AUTO_PARALLELISM "execution.batch.adaptive.auto-parallelism.enabled"
 #define KEY_MAX_PARALLELISM "execution.batch.adaptive.auto-parallelism.max-parallelism"
 #define KEY_DEFAULT_PARALLELISM "parallelism.default"
+
+#define KEY_RESTART "restart-strategy.type"
 
 #endif

@@ -60,8 +60,8 @@ void hazard_print_options(const struct hazard_fix *fix, struct results_text *tex
         }
         if (i + 1 == fix->n_options || fix->options[i + 1].processes != processes) {
             results_text_add(text, " (");
-            hazard_print_processes(processes, text);
-            results_text_char(text, ')');
+            hazard_print_processes(option->is_for_job ? 0 : processes, text);
+            results_text_add(text, option->is_for_job ? "the batch job alone)" : ")");
         }
     }
 }
@@ -109,6 +109,16 @@ void hazard_print_estimate(const struct scenario *scenario, const struct hazard 
     }
 }
 
+void hazard_print_refuted(const struct hazard_finding *finding, struct results_text *text)
+{
+    if (finding->refuted != NULL && finding->accepted == NULL) {
+        results_text_format(text,
+                            "Line %" PRIu32 " suppresses the fix for %s, but its reason does not "
+                            "hold for this job.",
+                            finding->refuted->line, finding->hazard->name);
+    }
+}
+
 // --- lint ----------------------------------------------------------------------------------------
 
 // An option has a line of its own, so that nothing but the option is copied with it.
@@ -123,10 +133,14 @@ static void print_fix(const struct hazard_context *context, const struct hazard_
         bool is_elsewhere = hazard_path(context, option->block) != finding->path ||
                             option->block == NULL || option->block->role != CONFIG_ALL;
         if (previous == NULL || replaces != 0 || previous->block != option->block ||
-            previous->processes != option->processes) {
+            previous->processes != option->processes ||
+            previous->is_for_job != option->is_for_job) {
             results_text_add(page->text, i == 0 ? "  Fix, for the " : "  and for the ");
-            hazard_print_processes(option->processes, page->text);
-            if (is_elsewhere) {
+            hazard_print_processes(option->is_for_job ? 0 : option->processes, page->text);
+            if (option->is_for_job) {
+                results_text_add(page->text,
+                                 "batch job alone, because streaming jobs may share the cluster");
+            } else if (is_elsewhere) {
                 results_text_add(page->text, ", in ");
                 hazard_print_place(context, option->block, page->text);
             }
@@ -177,6 +191,11 @@ void hazard_print_finding(const struct hazard_context *context,
         struct results_text sentence = {0};
         print_fix_sentence(finding->prefers_alternative ? "Consider first: " : "Alternative: ",
                            &finding->alternative, &sentence);
+        results_page_paragraph(page, "", 2, RESULTS_PLAIN, &sentence);
+    }
+    if (finding->refuted != NULL && finding->accepted == NULL) {
+        struct results_text sentence = {0};
+        hazard_print_refuted(finding, &sentence);
         results_page_paragraph(page, "", 2, RESULTS_PLAIN, &sentence);
     }
     print_suppression(finding, page->text);

@@ -28,20 +28,23 @@ void hazard_print_remedy(const struct hazard_finding *finding, struct results_te
 // Appends a space and a sentence if the hazard's rate in this scenario rests on an estimate.
 void hazard_print_estimate(const struct scenario *scenario, const struct hazard *hazard,
                            struct results_text *text);
+// Appends a sentence on a comment that suppresses the finding for a false reason, if there is one.
+void hazard_print_refuted(const struct hazard_finding *finding, struct results_text *text);
 // Prints a finding as lint does.
 void hazard_print_finding(const struct hazard_context *context,
                           const struct hazard_finding *finding, struct results_page *page);
 
 // Prints the options of a plan by place, ready to paste, with their costs. A finding with an
-// exemption is printed as a comment that suppresses it.
+// exemption, or with a fix for the job alone, gets a comment that suppresses it.
 void hazard_print_changes(const struct hazard_context *context, const struct hazard_report *plan,
                           struct results_page *page);
-// Writes that comment, valid for a year. Returns false if the file cannot contain comments.
+// Writes that comment, valid for a year. Returns false if the finding gets none, or if the file
+// cannot contain comments.
 bool hazard_suppression_text(const struct hazard_context *context,
                              const struct hazard_finding *finding, char text[HAZARD_TEXT_SIZE]);
 
-// Writes key, value, text, replaces, where, elsewhere, file, place and place_line into the open
-// object.
+// Writes key, value, text, replaces, where, elsewhere, file, place, place_line and for_job into
+// the open object.
 void hazard_option_json(const struct hazard_context *context, const struct hazard_option *option,
                         struct results_json *json);
 // Writes the options of a fix as the array `key` of such objects. Without a context they have

@@ -124,7 +124,7 @@ static void draw_crash(struct picture *p, uint32_t i, double width)
             continue;
         }
         (void)snprintf(
-            title, sizeof(title), "crash at %s: %s %s", results_duration(at, p->curve->at_ns[i]),
+            title, sizeof(title), "failure at %s: %s %s", results_duration(at, p->curve->at_ns[i]),
             model_cause_name((enum model_cause)p->causes[c]), results_duration(amount, ns));
         drawing_box(&p->drawing, drawing_class(class, c < OTHER ? c : OTHER, "bar"),
                     middle - width / 2, high, width, low - high, title);
@@ -168,22 +168,22 @@ void results_crash_curve_svg(const struct results_crash_curve *curve, struct res
     results_scale_span(&p.delay, p.bottom[0], p.top[0]);
     results_scale_span(&p.lost, p.bottom[1], p.top[1]);
     results_text_format(&label,
-                        "Delay and lost work by cause against the time of the JobManager crash in "
-                        "%s (%s), %" PRIu32 " crashes",
-                        curve->scenario->name,
+                        "Delay and lost work by cause against the time of the %s in "
+                        "%s (%s), %" PRIu32 " runs",
+                        results_crash_curve_noun(curve), curve->scenario->name,
                         results_profile_name(curve->scenario->config.profile), curve->n);
     drawing_begin(&p.drawing, p.bottom[1] + 48, results_text_string(&label));
     results_text_clear(&label);
-    results_text_format(&label, "%s (%s): the cost of one JobManager crash, by its time",
-                        curve->scenario->name,
-                        results_profile_name(curve->scenario->config.profile));
+    results_text_format(&label, "%s (%s): the cost of one %s, by its time", curve->scenario->name,
+                        results_profile_name(curve->scenario->config.profile),
+                        results_crash_curve_noun(curve));
     drawing_text_cut(&p.drawing, "title", 0, 16, DRAWING_START, results_text_string(&label), 100);
     drawing_axis_x(&p.drawing, &p.x, p.top[0], p.bottom[0], "");
     drawing_axis_y(&p.drawing, &p.delay, LEFT, DRAWING_WIDE - RIGHT, "effective delay");
     draw_delay(&p);
     draw_unfinished(&p);
     draw_legend(&p);
-    drawing_axis_x(&p.drawing, &p.x, p.top[1], p.bottom[1], "time of the JobManager crash");
+    drawing_axis_x(&p.drawing, &p.x, p.top[1], p.bottom[1], "time of the failure");
     drawing_axis_y(&p.drawing, &p.lost, LEFT, DRAWING_WIDE - RIGHT, "lost work (slot time)");
     draw_lost(&p);
     drawing_end(&p.drawing);

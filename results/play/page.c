@@ -7,8 +7,8 @@
 
 #include "flink/hazards/print.h"
 #include "results/play/assets.h"
-#include "results/run/crash_curve.h"
 #include "scenarios/loader/export.h"
+#include "scenarios/loader/failure.h"
 #include "util/json.h"
 #include "util/markup.h"
 
@@ -65,9 +65,35 @@ static bool put_advice(struct results_json *json, const struct results_play_page
     return !failed;
 }
 
+// Each failure type as an override, in which the page replaces TIME.
+static bool put_failures(struct results_json *json, const struct scenario *scenario)
+{
+    struct scenario_failure failure = scenario_failure_of(scenario);
+    struct results_text set = {0};
+    bool failed = false;
+
+    results_json_put_string(json, "failure", scenario_failure_info(failure.type)->name);
+    results_json_key(json, "failures");
+    results_json_array(json);
+    failure.at = "TIME";
+    for (failure.type = 0; failure.type < SCENARIO_FAILURE_NONE; failure.type++) {
+        results_text_add(&set, "faults=");
+        scenario_failure_faults(scenario, &failure, &set);
+        results_json_object(json);
+        results_json_put_string(json, "name", scenario_failure_info(failure.type)->name);
+        results_json_put_string(json, "label", scenario_failure_info(failure.type)->label);
+        results_json_put_string(json, "set", results_text_string(&set));
+        results_json_end_object(json);
+        failed = failed || set.failed;
+        results_text_clear(&set);
+    }
+    results_json_end_array(json);
+    results_text_release(&set);
+    return !failed;
+}
+
 static bool put_data(const struct results_play_page *page, struct results_text *text)
 {
-    struct results_death death = results_death_of(page->scenario);
     struct results_json json;
     bool done;
 
@@ -76,11 +102,10 @@ static bool put_data(const struct results_play_page *page, struct results_text *
     results_json_put_string(&json, "command", page->command);
     results_json_put_u64(&json, "seed", page->scenario->config.seed);
     results_json_put_bool(&json, "calm", page->scenario->config.n_faults == 0);
-    results_json_put_bool(&json, "stopped", death.stopped);
-    results_json_put_i64(&json, "grace_ns", death.grace_ns);
+    done = put_failures(&json, page->scenario);
     put_settings(&json, page);
     scenario_export(page->scenario, &json);
-    done = put_advice(&json, page);
+    done = put_advice(&json, page) && done;
     results_json_end_object(&json);
     return done && !text->failed;
 }

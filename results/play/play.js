@@ -283,14 +283,20 @@ function describe(canvas, run, end, event) {
 
 const ask = makeWorker(), askSeeds = makeWorker();
 // A step is null until its slider is moved.
-const state = {steps: data.settings.map(() => null), crash: null, stopped: data.stopped,
-  seed: data.seed, runs: {}, now: Infinity, turn: 0};
+const state = {
+    steps : data.settings.map(() => null),
+    crash : null,
+    failure : data.failure,
+    seed : data.seed,
+    runs : {},
+    now : Infinity,
+    turn : 0
+};
 
 function crashSets() {
   if (state.crash === null) return [];
-  return [state.stopped
-    ? `faults=[{name: stop, at: ${state.crash}%, terminate: master, grace: ${data.grace_ns || 30e9} ns}]`
-    : `faults=[{name: crash, at: ${state.crash}%, kill: master}]`];
+  const {set} = data.failures.find((failure) => failure.name === state.failure);
+  return [ set.replace('TIME', `${state.crash}%`) ];
 }
 const advice = () => byId('advised').checked ? data.advice : [];
 const pathOf = (set) => set.slice(0, set.indexOf('='));
@@ -494,7 +500,7 @@ function controls() {
     };
     show(input);
   });
-  const [moment, said] = control('JobManager failure time', () => range(0, 100, 50));
+  const [moment, said] = control('Failure time', () => range(0, 100, 50));
   moment.id = 'crash';
   moment.parentNode.querySelector('label').htmlFor = 'crash';
   said.textContent = 'as in the scenario';
@@ -506,30 +512,34 @@ function controls() {
   };
   const [kind] = control('Failure type', () => {
     const select = document.createElement('select');
-    select.add(new Option('Process crash', 'killed'));
-    select.add(new Option('Graceful shutdown', 'stopped'));
-    select.value = data.stopped ? 'stopped' : 'killed';
+    data.failures.forEach(({label, name}) => select.add(new Option(label, name)));
+    select.value = data.failure;
     return select;
   });
   kind.onchange = () => {
-    state.stopped = kind.value === 'stopped';
-    state.crash = Number(moment.value);
-    said.textContent = `at ${state.crash}% of the job`;
-    simulate();
+      state.failure = kind.value;
+      state.crash = Number(moment.value);
+      said.textContent = `at ${state.crash}% of the job`;
+      simulate();
   };
   const [seed] = control('Random seed', () => Object.assign(document.createElement('input'),
     {type: 'number', min: 0, max: 1e15, step: 1, value: data.seed}));
   seed.onchange = () => { state.seed = Math.max(0, Math.floor(Number(seed.value) || 0)); simulate(); };
   byId('reset').onclick = () => {
-    Object.assign(state, {steps: data.settings.map(() => null), crash: null, stopped: data.stopped,
-      seed: data.seed, now: Infinity});
-    byId('advised').checked = true;
-    seed.value = data.seed;
-    moment.value = 50;
-    kind.value = data.stopped ? 'stopped' : 'killed';
-    said.textContent = 'as in the scenario';
-    document.querySelectorAll('input[data-setting]').forEach(show);
-    simulate();
+      Object.assign(state, {
+          steps : data.settings.map(() => null),
+          crash : null,
+          failure : data.failure,
+          seed : data.seed,
+          now : Infinity
+      });
+      byId('advised').checked = true;
+      seed.value = data.seed;
+      moment.value = 50;
+      kind.value = data.failure;
+      said.textContent = 'as in the scenario';
+      document.querySelectorAll('input[data-setting]').forEach(show);
+      simulate();
   };
 }
 

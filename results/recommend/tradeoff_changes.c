@@ -49,18 +49,6 @@ static void remove_option(struct hazard_report *plan, const char *key)
     plan->n_findings = findings;
 }
 
-static const struct hazard_option *find_option(const struct hazard_report *plan, const char *key)
-{
-    for (uint32_t i = 0; i < plan->n_findings; i++) {
-        for (uint32_t k = 0; k < plan->findings[i].fix.n_options; k++) {
-            if (strcmp(plan->findings[i].fix.options[k].key, key) == 0) {
-                return &plan->findings[i].fix.options[k];
-            }
-        }
-    }
-    return NULL;
-}
-
 // Adds an option to the plan's last finding if that has this rule, and otherwise to a new one.
 static bool add_option(const struct hazard_context *context, struct hazard_report *plan,
                        const struct hazard *rule, const struct hazard_option *option,
@@ -95,7 +83,7 @@ static int add_companions(const struct tradeoff *t, const struct hazard_context 
         const struct hazard_finding *finding = &needed.findings[i];
         for (uint32_t k = 0; code == SQLITE_OK && k < finding->fix.n_options; k++) {
             const struct hazard_option *option = &finding->fix.options[k];
-            if (find_option(plan, option->key) == NULL &&
+            if (hazard_plan_option(plan, option->key) == NULL &&
                 !add_option(context, plan, finding->hazard, option, finding->fix.cost)) {
                 code = SQLITE_NOMEM;
             }
@@ -202,7 +190,7 @@ static bool adopt_fix(struct tradeoff_changes *changes, const char *set)
     if (option.key == NULL) {
         return true;
     }
-    const struct hazard_option *planned = find_option(plan, option.key);
+    const struct hazard_option *planned = hazard_plan_option(plan, option.key);
     int64_t number = scenario_flink_value_parse(option.key, option.value).number;
     if (planned != NULL &&
         scenario_flink_value_parse(option.key, planned->value).number == number) {

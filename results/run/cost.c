@@ -205,6 +205,16 @@ void results_outcomes_json(const struct results_outcomes *outcomes, struct resul
     results_json_end_object(json);
 }
 
+void results_deadline_json(const struct results_summary *summary, struct results_json *json)
+{
+    results_json_key(json, "deadline_missed");
+    if (summary->deadline_ns > 0) {
+        results_json_u64(json, summary->deadline_missed);
+    } else {
+        results_json_null(json);
+    }
+}
+
 static int order(double a, double b)
 {
     if (isnan(a) || isnan(b)) {
@@ -263,4 +273,9 @@ void results_summary_describe(const struct results_summary *summary, struct resu
     results_text_format(
         text, "%s written.",
         results_size(value, (uint64_t)llround(summary->costs[RESULTS_COST_BYTES].mean)));
+    if (summary->deadline_ns > 0) {
+        results_text_format(text, " %" PRIu32 " of %" PRIu32 " runs missed the deadline of %s.",
+                            summary->deadline_missed, summary->outcomes.runs,
+                            results_duration(value, summary->deadline_ns));
+    }
 }

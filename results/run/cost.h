@@ -92,7 +92,12 @@ struct results_spread {
 struct results_summary {
     struct results_outcomes outcomes;
     struct results_spread costs[RESULTS_COST_COUNT];
+    int64_t deadline_ns;      // of the job's duration; 0: none
+    uint32_t deadline_missed; // runs that took longer, failed or hung
 };
+
+// Writes the member "deadline_missed", which is null without a deadline, into the open JSON object.
+void results_deadline_json(const struct results_summary *summary, struct results_json *json);
 
 // Appends the sentences that open a summary: bad outcomes, then the means of effective delay, lost
 // work and bytes written. The summary must have at least one run.

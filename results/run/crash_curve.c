@@ -9,43 +9,25 @@
 #include "results/run/report_parts.h"
 #include "scenarios/loader/loader.h"
 #include "util/json.h"
+#include "util/shell.h"
 #include "util/sort.h"
 #include "util/units.h"
 
-struct results_death results_death_of(const struct scenario *scenario)
+void results_crash_curve_set(const struct results_crash_curve *curve, int64_t at_ns,
+                             struct results_text *set)
 {
-    for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
-        const struct model_fault *fault = &scenario->config.faults[i];
-
-        if (fault->process != MODEL_PROCESS_MASTER) {
-            continue;
-        }
-        if (fault->kind == MODEL_FAULT_TERMINATE) {
-            return (struct results_death){.stopped = true, .grace_ns = fault->grace_ns};
-        }
-        if (fault->kind == MODEL_FAULT_KILL) {
-            break;
-        }
-    }
-    return (struct results_death){0};
-}
-
-const char *results_crash_set(char buffer[RESULTS_CRASH_SIZE], int64_t at_ns,
-                              struct results_death death)
-{
+    struct scenario_failure failure = curve->failure;
     char at[SCENARIO_UNITS_TEXT];
-    char grace[SCENARIO_UNITS_TEXT];
 
     scenario_units_duration_text(at_ns, at);
-    scenario_units_duration_text(death.grace_ns, grace);
-    if (death.stopped) {
-        (void)snprintf(buffer, RESULTS_CRASH_SIZE,
-                       "faults=[{name: stop, at: %s, terminate: master, grace: %s}]", at, grace);
-    } else {
-        (void)snprintf(buffer, RESULTS_CRASH_SIZE, "faults=[{name: crash, at: %s, kill: master}]",
-                       at);
-    }
-    return buffer;
+    failure.at = at;
+    results_text_add(set, "faults=");
+    scenario_failure_faults(curve->scenario, &failure, set);
+}
+
+const char *results_crash_curve_noun(const struct results_crash_curve *curve)
+{
+    return strchr(scenario_failure_info(curve->failure.type)->phrase, ' ') + 1;
 }
 
 bool results_crash_curve_finishes(const struct results_crash_curve *curve, uint32_t i)
@@ -124,7 +106,9 @@ static uint64_t largest(const struct results_crash_curve *curve, enum results_co
 static void heading(struct results_page *page, const struct results_crash_curve *curve,
                     struct results_text *words)
 {
-    const char *noun = curve->death.stopped ? "shutdown" : "crash";
+    const char *noun = results_crash_curve_noun(curve);
+    const struct model_config *config = &curve->scenario->config;
+    uint32_t kept = 0;
     char a[RESULTS_UNITS_SIZE];
 
     results_text_format(words, "%s (%s): ", curve->scenario->name,
@@ -134,19 +118,25 @@ static void heading(struct results_page *page, const struct results_crash_curve 
     } else {
         results_summary_describe(&curve->summary, words);
         results_text_format(
-            words, " The worst time for a %s %s is %s.",
-            results_master(curve->scenario->config.profile), noun,
+            words, " The worst time for a %s is %s.", noun,
             results_duration(a, curve->at_ns[results_worst_run(curve->records, curve->n)]));
     }
     results_page_wrap(page, "", 0, RESULTS_BOLD, results_text_string(words));
     results_text_clear(words);
-    results_text_format(words, "%" PRIu32 " %s%s, one per run%s%s without faults%sseed %" PRIu64,
-                        curve->n, noun,
-                        curve->n == 1          ? ""
-                        : curve->death.stopped ? "s"
-                                               : "es",
+    results_report_plural(words, curve->n, "run");
+    results_text_format(words, " with one %s each%s%s without faults%sseed %" PRIu64, noun,
                         results_report_dot(page), results_duration(a, curve->faultless_ns),
-                        results_report_dot(page), curve->scenario->config.seed);
+                        results_report_dot(page), config->seed);
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        kept += !scenario_failure_replaces(&config->faults[i]);
+    }
+    if (kept < config->n_faults) {
+        results_text_format(words, "%sthe scenario's JobManager faults are replaced",
+                            results_report_dot(page));
+    }
+    if (kept > 0) {
+        results_text_format(words, "%sthe scenario's other faults stay", results_report_dot(page));
+    }
     results_page_wrap(page, "", 0, RESULTS_DIM, results_text_string(words));
     results_text_clear(words);
 }
@@ -180,7 +170,9 @@ static void crash_line(struct results_page *page, const struct results_crash_cur
     results_text_add(page->text, "  ");
     if (!results_crash_curve_finishes(curve, i)) {
         results_page_color(page, RESULTS_RED,
-                           model_job_state_name((enum model_job_state)record->facts.state));
+                           results_record_outcome(record) == MODEL_OUTCOME_WRONG_OUTPUT
+                               ? "WRONG OUTPUT"
+                               : model_job_state_name((enum model_job_state)record->facts.state));
     } else if (cause < MODEL_CAUSE_COUNT) {
         results_text_add(page->text, model_cause_name((enum model_cause)cause));
     }
@@ -211,7 +203,6 @@ void results_crash_curve_report(const struct results_crash_curve *curve,
                               largest(curve, RESULTS_COST_LOST_WORK)};
     struct results_page page;
     struct results_text words;
-    char set[RESULTS_CRASH_SIZE];
     uint32_t room;
 
     results_page_init(&page, text, style);
@@ -222,7 +213,7 @@ void results_crash_curve_report(const struct results_crash_curve *curve,
     results_report_default_profile(&page, curve->scenario);
     if (curve->n > 0) {
         results_page_line(&page);
-        results_page_right(&page, curve->death.stopped ? "shutdown at" : "crash at", AT);
+        results_page_right(&page, "failure at", AT);
         results_page_right(&page, room > 1 ? "effective delay" : "eff. delay", 2 + room + TIME);
         results_page_right(&page, "lost work", 2 + room + TIME);
         results_text_add(text, "  main cause\n");
@@ -237,10 +228,11 @@ void results_crash_curve_report(const struct results_crash_curve *curve,
     if (curve->n > 0) {
         results_page_line(&page);
         results_page_left(&page, "Worst run", REPORT_INDENT);
-        results_text_format(
-            text, "%s --set '%s'\n", curve->command,
-            results_crash_set(set, curve->at_ns[results_worst_run(curve->records, curve->n)],
-                              curve->death));
+        results_crash_curve_set(curve, curve->at_ns[results_worst_run(curve->records, curve->n)],
+                                &words);
+        results_text_format(text, "%s --set ", curve->command);
+        results_shell_word(text, results_text_string(&words));
+        results_text_char(text, '\n');
     }
     text->failed = text->failed || words.failed;
     results_text_release(&words);
@@ -268,6 +260,7 @@ static void put_point(struct results_json *json, const struct results_crash_curv
     }
     results_json_put_string(json, "state",
                             model_job_state_name((enum model_job_state)record->facts.state));
+    results_json_put_string(json, "outcome", model_outcome_name(results_record_outcome(record)));
     results_json_key(json, "fingerprint");
     results_json_hex(json, record->facts.fingerprint, sizeof(record->facts.fingerprint));
     for (size_t m = 0; m < DATA_METRICS; m++) {
@@ -291,6 +284,7 @@ void results_crash_curve_json(const struct results_crash_curve *curve, struct re
     results_json_put_string(&json, "scenario", curve->scenario->name);
     results_json_put_string(&json, "profile",
                             results_profile_name(curve->scenario->config.profile));
+    results_json_put_string(&json, "failure", scenario_failure_info(curve->failure.type)->name);
     results_json_put_u64(&json, "seed", curve->scenario->config.seed);
     results_json_put_i64(&json, "faultless_makespan_ns", curve->faultless_ns);
     results_json_put_u64(&json, "asked", curve->asked);

@@ -1,23 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What one crash of the master costs, against the moment of the crash: as a page, JSON and CSV; as
+// What one failure costs, against its time: as a page, JSON and CSV; as
 // a figure by results/figures/crash_curve.h.
 #ifndef RECOUP_RESULTS_RUN_CRASH_CURVE_H
 #define RECOUP_RESULTS_RUN_CRASH_CURVE_H
 
 #include "results/run/many.h"
-
-// How a master ends: what a kill costs, an orderly stop may not, and the other way round.
-struct results_death {
-    bool stopped;     // SIGTERM with a grace period (a drain, an upgrade); else SIGKILL
-    int64_t grace_ns; // of a stop
-};
-// That of the first fault of the scenario that ends a master; a kill where there is none.
-struct results_death results_death_of(const struct scenario *scenario);
+#include "scenarios/loader/failure.h"
 
 struct results_crash_curve { // everything here is borrowed
-    const struct scenario *scenario;
-    struct results_death death;
+    const struct scenario *scenario;             // with its own faults
+    struct scenario_failure failure;             // without a time
     int64_t faultless_ns;                        // makespan without faults
     const int64_t *at_ns;                        // moments of the crashes, ascending
     const struct results_record *const *records; // a run per crash, NULL where there is none
@@ -28,10 +21,11 @@ struct results_crash_curve { // everything here is borrowed
     const char *command; // that repeats one crash, but for its --set faults=...
 };
 
-// The override that makes a crash of this moment the only fault: "faults=[{...}]".
-#define RESULTS_CRASH_SIZE 160u
-const char *results_crash_set(char buffer[RESULTS_CRASH_SIZE], int64_t at_ns,
-                              struct results_death death);
+// Appends the override "faults=[...]" for the failure at this time.
+void results_crash_curve_set(const struct results_crash_curve *curve, int64_t at_ns,
+                             struct results_text *set);
+// The failure without an article: "JobManager crash".
+const char *results_crash_curve_noun(const struct results_crash_curve *curve);
 
 void results_crash_curve_report(const struct results_crash_curve *curve,
                                 const struct results_style *style, struct results_text *text);

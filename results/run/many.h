@@ -21,6 +21,7 @@ struct results_many { // everything here is borrowed
     uint32_t asked;                              // more than `n` after an interruption
     const char *version;
     const char *command; // that repeats one run, but for the seed
+    int64_t deadline_ns; // 0: none
 };
 
 struct results_many_cause {

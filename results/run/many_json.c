@@ -148,6 +148,7 @@ static void put_summary(struct results_json *json, const struct results_many *ma
     results_json_object(json);
     results_json_put_u64(json, "runs", s->n);
     results_outcomes_json(&s->overall.outcomes, json);
+    results_deadline_json(&s->overall, json);
     results_json_key(json, "states");
     results_json_object(json);
     for (uint32_t i = MODEL_JOB_RUNNING; i <= MODEL_JOB_TIMEOUT; i++) {

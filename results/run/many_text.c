@@ -97,7 +97,8 @@ static void metrics(struct results_page *page, const struct results_many_summary
     results_page_line(page);
     util_table_finish(&table, 2, page->text);
     if (s->overall.outcomes.bad > 0) {
-        results_page_wrap(page, "", 2, RESULTS_DIM, RESULTS_EFFECTIVE_DELAY_NOTE);
+        results_page_wrap(page, "", 2, RESULTS_DIM,
+                          RESULTS_EFFECTIVE_DELAY_NOTE " Outage and duration omit such runs.");
     }
 }
 
@@ -180,6 +181,20 @@ static void findings(struct results_page *page, const struct results_many *many,
     results_violations_print(page, "Problems", REPORT_INDENT, &lines);
 }
 
+static bool has_fixed_failure_time(const struct model_config *config)
+{
+    bool is_fixed = config->n_faults > 0;
+
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        const struct model_fault *fault = &config->faults[i];
+        bool is_timed =
+            fault->trigger == MODEL_TRIGGER_AT || fault->trigger == MODEL_TRIGGER_AT_SHARE;
+
+        is_fixed = is_fixed && is_timed && fault->law.kind == SIM_LAW_CONSTANT;
+    }
+    return is_fixed;
+}
+
 static void warnings(struct results_page *page, const struct results_many *many,
                      const struct results_many_summary *s, struct results_text *words)
 {
@@ -204,6 +219,11 @@ static void warnings(struct results_page *page, const struct results_many *many,
         results_text_format(words, "No %s failed, so these runs say nothing about recovery.",
                             results_master(many->scenario->config.profile));
         note(page, RESULTS_YELLOW, words);
+    }
+    if (has_fixed_failure_time(&many->scenario->config)) {
+        results_text_add(words, "The failure occurs at the same point in every run. For random "
+                                "times, use --failure TYPE.");
+        note(page, RESULTS_DIM, words);
     }
     if (many->n < RANGE_RUNS) {
         results_text_format(words, "With fewer than %u runs, p95 is unreliable. Increase --runs.",

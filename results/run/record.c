@@ -130,3 +130,22 @@ bool results_record_shows(const struct hazard_context *context, const struct res
     }
     return false;
 }
+
+const struct hazard *results_record_failure_rule(const struct model_config *config,
+                                                 const struct results_record *record)
+{
+    static const char *const rules[] = {[RESULTS_FAILURE_NO_HA] = "NO-HA",
+                                        [RESULTS_FAILURE_YARN] = "YARN-ONCE",
+                                        [RESULTS_FAILURE_NO_RESTART] = "NO-RESTART",
+                                        [RESULTS_FAILURE_RESTARTS_USED] = "NO-RESTART"};
+    uint32_t n = record->facts.n_failovers;
+    struct model_failover last = n > 0 ? record->failovers[n - 1] : (struct model_failover){0};
+    const struct model_result result = {
+        .makespan_ns = record->facts.values[RESULTS_COLUMN_job_makespan_ns].value,
+        .failovers = &last,
+        .n_failovers = n > 0};
+
+    return record->facts.state == MODEL_JOB_FAILED
+               ? hazard_find(rules[results_failure_of(config, &result)])
+               : NULL;
+}

@@ -66,5 +66,8 @@ void results_record_release(struct results_record *record); // accepts a zeroed 
 // Whether one of the run's findings is due to this hazard.
 bool results_record_shows(const struct hazard_context *context, const struct results_record *record,
                           const struct hazard *hazard);
+// The rule of the setting that ended a FAILED run, such as NO-RESTART. NULL for other runs.
+const struct hazard *results_record_failure_rule(const struct model_config *config,
+                                                 const struct results_record *record);
 
 #endif

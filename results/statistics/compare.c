@@ -49,6 +49,11 @@ struct results_observation results_observe(const struct results_record *record, 
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         run.has_cost[cost] = results_record_cost(record, (enum results_cost)cost, &run.costs[cost]);
     }
+    // A failed job seems short, and the outage of a hung one lasts until the time limit.
+    if (run.outcome == MODEL_OUTCOME_FAILED || run.outcome == MODEL_OUTCOME_HUNG) {
+        run.has_cost[RESULTS_COST_MAKESPAN] = false;
+        run.has_cost[RESULTS_COST_OUTAGE] = false;
+    }
     return run;
 }
 
@@ -58,7 +63,7 @@ static const uint32_t *if_stratified(const uint32_t *positions)
     return positions[0] != 0 ? positions : NULL;
 }
 
-bool results_summarize_runs(const struct results_observation *runs, size_t n,
+bool results_summarize_runs(const struct results_observation *runs, size_t n, int64_t deadline_ns,
                             struct results_summary *summary)
 {
     int64_t *values = calloc(n + 1, sizeof(*values));
@@ -66,8 +71,12 @@ bool results_summarize_runs(const struct results_observation *runs, size_t n,
     bool ok = values != NULL && positions != NULL;
 
     memset(summary, 0, sizeof(*summary));
+    summary->deadline_ns = deadline_ns;
     for (size_t i = 0; i < n; i++) {
         results_outcomes_add(&summary->outcomes, runs[i].outcome);
+        summary->deadline_missed +=
+            deadline_ns > 0 && (!runs[i].has_cost[RESULTS_COST_MAKESPAN] ||
+                                runs[i].costs[RESULTS_COST_MAKESPAN] > deadline_ns);
     }
     for (uint32_t cost = 0; ok && cost < RESULTS_COST_COUNT; cost++) {
         size_t known = 0;
@@ -85,8 +94,8 @@ bool results_summarize_runs(const struct results_observation *runs, size_t n,
     return ok;
 }
 
-bool results_summarize(const struct results_record *const *records, size_t n,
-                       struct results_summary *summary)
+static bool summarize_records(const struct results_record *const *records, size_t n,
+                              int64_t deadline_ns, struct results_summary *summary)
 {
     struct results_observation *runs = calloc(n + 1, sizeof(*runs));
     size_t known = 0;
@@ -97,16 +106,22 @@ bool results_summarize(const struct results_record *const *records, size_t n,
             runs[known++] = results_observe(records[i], i);
         }
     }
-    bool ok = runs != NULL && results_summarize_runs(runs, known, summary);
+    bool ok = runs != NULL && results_summarize_runs(runs, known, deadline_ns, summary);
 
     free(runs);
     return ok;
 }
 
+bool results_summarize(const struct results_record *const *records, size_t n,
+                       struct results_summary *summary)
+{
+    return summarize_records(records, n, 0, summary);
+}
+
 bool results_many_summarize(const struct results_many *many, struct results_many_summary *summary)
 {
     results_many_count(many, summary);
-    return results_summarize(many->records, many->n, &summary->overall);
+    return summarize_records(many->records, many->n, many->deadline_ns, &summary->overall);
 }
 
 bool results_is_clear(double difference, struct results_interval interval, double baseline_mean)

@@ -21,7 +21,7 @@ struct results_observation {
     int64_t costs[RESULTS_COST_COUNT];
 };
 
-// Returns the observation of a recorded run.
+// Returns the observation of a recorded run. A failed or hung run has no duration and no outage.
 struct results_observation results_observe(const struct results_record *record, uint64_t seed);
 
 // Describes the distribution of a sample.
@@ -29,10 +29,10 @@ void results_sample_spread(const struct results_sample *sample, struct results_s
 // Describes the distribution of n values; n may be 0. `positions` is as in struct results_sample.
 bool results_spread_of(const int64_t *values, const uint32_t *positions, size_t n,
                        struct results_spread *spread);
-// Summarizes n runs.
-bool results_summarize_runs(const struct results_observation *runs, size_t n,
+// Summarizes n runs. `deadline_ns` may be 0.
+bool results_summarize_runs(const struct results_observation *runs, size_t n, int64_t deadline_ns,
                             struct results_summary *summary);
-// The same for records. NULL entries are skipped.
+// The same for records, without a deadline. NULL entries are skipped.
 bool results_summarize(const struct results_record *const *records, size_t n,
                        struct results_summary *summary);
 

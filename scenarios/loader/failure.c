@@ -8,16 +8,17 @@
 
 #include "scenarios/loader/loader.h"
 
+#define GRACE_NS (30 * NS_PER_S)
+
 static const struct {
     struct scenario_failure_info info;
     const char *effect;
 } types[SCENARIO_FAILURE_COUNT] = {
     [SCENARIO_FAILURE_KILLED] = {{"killed", "Process crash", "a JobManager crash"}, "kill: master"},
     [SCENARIO_FAILURE_STOPPED] = {{"stopped", "Graceful shutdown", "a graceful shutdown"},
-                                  "terminate: master, grace: 30 s"},
+                                  "terminate: master"},
     [SCENARIO_FAILURE_NODE_LOST] = {{"node-lost", "Node loss", "a node loss"}, "node-loss: master"},
-    [SCENARIO_FAILURE_DRAINED] = {{"drained", "Node drain", "a node drain"},
-                                  "drain: master, grace: 30 s"},
+    [SCENARIO_FAILURE_DRAINED] = {{"drained", "Node drain", "a node drain"}, "drain: master"},
     [SCENARIO_FAILURE_WORKER_LOST] = {{"worker-lost", "TaskManager loss", "a TaskManager loss"},
                                       "kill: worker"},
     [SCENARIO_FAILURE_PAUSED] = {{"paused", "JobManager pause", "a JobManager pause"},
@@ -43,6 +44,23 @@ bool scenario_failure_replaces(const struct model_fault *fault)
 {
     return fault->process == MODEL_PROCESS_MASTER && fault->kind != MODEL_FAULT_STORE_ERROR &&
            fault->kind != MODEL_FAULT_RESTART;
+}
+
+struct scenario_failure scenario_failure_of(const struct scenario *scenario)
+{
+    for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
+        const struct model_fault *fault = &scenario->config.faults[i];
+        if (fault->process == MODEL_PROCESS_MASTER && fault->kind == MODEL_FAULT_TERMINATE) {
+            return (struct scenario_failure){.type = fault->drains_node ? SCENARIO_FAILURE_DRAINED
+                                                                        : SCENARIO_FAILURE_STOPPED,
+                                             .has_grace = true,
+                                             .grace_ns = fault->grace_ns};
+        }
+        if (fault->process == MODEL_PROCESS_MASTER && fault->kind == MODEL_FAULT_KILL) {
+            break;
+        }
+    }
+    return (struct scenario_failure){.type = SCENARIO_FAILURE_KILLED};
 }
 
 unsigned scenario_node_workers(const struct model_config *config)
@@ -92,16 +110,20 @@ static void append_fault(const struct scenario *scenario, uint32_t index, struct
 static void append_failure(const struct scenario *scenario, const struct scenario_failure *failure,
                            struct results_text *text)
 {
-    char pause[SCENARIO_UNITS_TEXT];
+    char time[SCENARIO_UNITS_TEXT];
     results_text_format(text, "{at: %s, %s",
                         failure->at != NULL ? failure->at : "{uniform: {from: 0%, to: 100%}}",
                         types[failure->type].effect);
+    if (failure->type == SCENARIO_FAILURE_STOPPED || failure->type == SCENARIO_FAILURE_DRAINED) {
+        scenario_units_duration_text(failure->has_grace ? failure->grace_ns : GRACE_NS, time);
+        results_text_format(text, ", grace: %s", time);
+    }
     if (failure->type == SCENARIO_FAILURE_NODE_LOST || failure->type == SCENARIO_FAILURE_DRAINED) {
         results_text_format(text, ", workers: %u", scenario_node_workers(&scenario->config));
     } else if (failure->type == SCENARIO_FAILURE_PAUSED) {
         scenario_units_duration_text(
-            failure->pause_ns > 0 ? failure->pause_ns : SCENARIO_ASSUMED_PAUSE_NS, pause);
-        results_text_format(text, ", for: %s", pause);
+            failure->pause_ns > 0 ? failure->pause_ns : SCENARIO_ASSUMED_PAUSE_NS, time);
+        results_text_format(text, ", for: %s", time);
     }
     results_text_char(text, '}');
 }
@@ -111,7 +133,8 @@ void scenario_failure_faults(const struct scenario *scenario,
 {
     const char *separator = "";
     results_text_char(faults, '[');
-    if (failure->type != SCENARIO_FAILURE_NONE) {
+    for (; failure != NULL && failure->type != SCENARIO_FAILURE_NONE; failure = failure->next) {
+        results_text_add(faults, separator);
         append_failure(scenario, failure, faults);
         separator = ", ";
     }
@@ -162,10 +185,6 @@ int scenario_parse_with_failure(struct scenario *scenario, const char *file, con
     }
     struct scenario_overrides all = *overrides;
     struct results_text set = {0};
-    uint32_t replaced = 0;
-    for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
-        replaced += scenario_failure_replaces(&scenario->config.faults[i]);
-    }
     results_text_add(&set, "faults=");
     scenario_failure_faults(scenario, overrides->failure, &set);
     scenario_release(scenario);
@@ -176,7 +195,6 @@ int scenario_parse_with_failure(struct scenario *scenario, const char *file, con
     all.n_faults = 0;
     status = joined != NULL ? scenario_load_counted(scenario, file, text, size, &all, 0, NULL)
                             : SCENARIO_ENOMEM;
-    scenario->n_replaced_faults = replaced;
     free((void *)joined);
     results_text_release(&set);
     return status;

@@ -32,13 +32,19 @@ struct scenario_failure_info {
 struct scenario_failure {
     enum scenario_failure_type type;
     int64_t pause_ns; // of PAUSED; 0: SCENARIO_ASSUMED_PAUSE_NS
+    bool has_grace;   // of STOPPED and DRAINED; otherwise it is 30 s, as on Kubernetes
+    int64_t grace_ns;
     const char *at;   // a value of a fault's `at`; NULL: a uniformly distributed time
+    const struct scenario_failure *next; // a further failure in the same run, or NULL
 };
 
 // Describes a type.
 const struct scenario_failure_info *scenario_failure_info(enum scenario_failure_type type);
 // Returns the type with this name, or SCENARIO_FAILURE_COUNT.
 enum scenario_failure_type scenario_failure_find(const char *name);
+// The scenario's first graceful shutdown or drain, if no crash comes before it in the list.
+// Otherwise a crash.
+struct scenario_failure scenario_failure_of(const struct scenario *scenario);
 // Whether a failure replaces this fault of a scenario.
 bool scenario_failure_replaces(const struct model_fault *fault);
 // The number of TaskManagers on the JobManager's node: one, unless none would be left for good.

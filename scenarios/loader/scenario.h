@@ -79,7 +79,6 @@ struct scenario {
     uint32_t n_expectations;
     const char *const *expected_findings;  // invariant ids
     uint32_t n_expected_findings;
-    uint32_t n_replaced_faults;   // by the failure of the overrides
     const struct config *cluster; // what `config-file` describes; NULL without one
     const char *const *config_paths; // its file and overlays, in order, as they were opened
     uint32_t n_config_paths;

@@ -16,12 +16,15 @@ static const char *fixed_parallelism_exemption(const struct hazard_job *job)
 static void default_parallelism_fix(struct hazard_check *check)
 {
     struct scenario_flink_value current = hazard_value(check, KEY_DEFAULT_PARALLELISM);
+    struct scenario_flink_value maximum = hazard_value(check, KEY_MAX_PARALLELISM);
     int64_t subtasks = check->context->job.auto_parallelism;
     char text[24];
-    if (current.number > 1) { // Flink's distribution sets 1, so that value is not a decision
+    subtasks = subtasks != 0 ? subtasks : maximum.number;
+    // Flink's distribution sets 1, so that value is not a decision. Nor is any value while
+    // max-parallelism is set, because auto-parallelism then ignores it.
+    if (current.number > 1 && (!maximum.is_set || current.number >= subtasks)) {
         subtasks = current.number;
     } else {
-        subtasks = subtasks != 0 ? subtasks : hazard_value(check, KEY_MAX_PARALLELISM).number;
         (void)snprintf(text, sizeof(text), "%" PRId64, subtasks);
         hazard_set(check, HAZARD_CLIENT, KEY_DEFAULT_PARALLELISM, text);
     }
@@ -189,6 +192,7 @@ static const struct hazard first_second = {
     .remedy = "Cancel and resubmit a job that hangs. A " KEY_FLUSH_INTERVAL
               " of 100 ms shortens the window.",
     .cost = "Up to ten flushes per second in every run.",
+    .residual = "A crash just after the start of the job or of a stage can hang the job.",
     .example = "scenarios/defaults.yaml --set 'faults=[{at: 500 ms, kill: master}]'",
     .example_result = "DID NOT FINISH",
     .is_partial = true,
@@ -251,6 +255,7 @@ static const struct hazard write_error = {
                    "Subtasks that were reset in the meantime can count as finished.",
     .evidence = "Flink 1.20.5: 3 of 3.",
     .remedy = "Alert on the log message `Do not record events any more`.",
+    .residual = "One failed write stops event logging for the rest of the run.",
     .example = "scenarios/write-error.yaml",
     .example_result = "Recovered 0 of 88 finished subtasks",
 };
@@ -295,6 +300,24 @@ static const struct hazard tuning = {
     .caveat = "Other jobs on the same cluster may need other values.",
 };
 
+static const struct hazard timeouts = {
+    .name = "TIMEOUTS",
+    .severity = HAZARD_NOTE,
+    .title = "a pause counts as a failure, or a failover takes longer than necessary",
+    .description =
+        "A JobManager that pauses for longer than heartbeat.timeout fails all running tasks. One "
+        "that pauses for longer than renew-deadline, or than its ZooKeeper session, gives up its "
+        "leadership. Longer timeouts prevent this, but delay the detection of real failures.",
+    .evidence =
+        "The values are selected by simulation. Flink 1.20.5 on Kubernetes: a pause of 30 s "
+        "restarted the running subtasks with the default renew-deadline.",
+    .remedy = "Find the longest pause in your GC logs, and run `recoup advise JOB --longest-pause "
+              "TIME`. Without that option, Recoup assumes 30 s and never shortens a timeout.",
+    .caveat = "The timeouts also apply to the TaskManagers, and to other jobs on the same cluster. "
+              "A ZooKeeper server grants at most its maxSessionTimeout.",
+};
+
 const struct hazard *const hazards_of_event_log[] = {
-    &store_hang, &no_parallelism, &flush_long, &first_second, &not_flushed, &snapshot_pause,
-    &open_file,  &write_error,    &log_damage, &log_growth,   &tuning,      NULL};
+    &store_hang,     &no_parallelism, &flush_long,  &first_second, &not_flushed,
+    &snapshot_pause, &open_file,      &write_error, &log_damage,   &log_growth,
+    &tuning,         &timeouts,       NULL};

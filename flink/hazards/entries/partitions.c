@@ -12,7 +12,6 @@
 
 #define DEFAULT_HEARTBEAT_NS (50 * NS_PER_S)
 #define SHORT_HEARTBEAT_NS (10 * NS_PER_S)
-#define LEASE_MARGIN_NS (20 * NS_PER_S)
 
 static int64_t round_up(int64_t ns, int64_t unit_ns)
 {
@@ -67,7 +66,9 @@ static void offer_shorter_heartbeat(struct hazard_check *check, int64_t current_
         hazard_fix_set(check->context, fix, HAZARD_JOBMANAGER, KEY_LEASE,
                        hazard_duration(timeout_ns + margin_ns).text);
     }
-    hazard_cost(fix, "A GC pause of more than %s then fails a TaskManager.",
+    hazard_cost(fix,
+                "A GC pause of more than %s then fails a TaskManager, and such a stall of the "
+                "JobManager's main thread fails every task of the job.",
                 hazard_duration(timeout_ns).text);
     check->finding->prefers_alternative = current_ns > 2 * DEFAULT_HEARTBEAT_NS;
 }
@@ -75,7 +76,7 @@ static void offer_shorter_heartbeat(struct hazard_check *check, int64_t current_
 static void race_fix(struct hazard_check *check)
 {
     int64_t heartbeat_ns = hazard_value(check, KEY_HEARTBEAT_TIMEOUT).number;
-    int64_t margin_ns = hazard_value(check, KEY_LEASE_RETRY).number + LEASE_MARGIN_NS;
+    int64_t margin_ns = hazard_value(check, KEY_LEASE_RETRY).number + HAZARD_LEASE_MARGIN_NS;
     int64_t lease_ns = heartbeat_ns + margin_ns;
     char added[RESULTS_UNITS_SIZE];
     hazard_raise(check, HAZARD_JOBMANAGER, KEY_LEASE, lease_ns);
@@ -201,6 +202,18 @@ static void stuck_worker_fix(struct hazard_check *check)
     }
 }
 
+// The time that TaskManagers have to start falls back to KEY_RETENTION. Whole days there were set
+// against WORKER-TIMER, and any shorter value may be what slow TaskManagers need.
+static void keep_start_timeout(struct hazard_check *check)
+{
+    int64_t current_ns = hazard_value_for(check, CONFIG_MASTER, KEY_RETENTION).number;
+    if (current_ns >= NS_PER_DAY) {
+        stuck_worker_fix(check);
+    } else if (!hazard_value(check, KEY_REPLACEMENT).is_set) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_REPLACEMENT, hazard_duration(current_ns).text);
+    }
+}
+
 static void timer_fix(struct hazard_check *check)
 {
     int64_t needed_ns = time_after_crash_ns(check);
@@ -209,7 +222,7 @@ static void timer_fix(struct hazard_check *check)
         return;
     }
     hazard_raise(check, HAZARD_TASKMANAGER, KEY_RETENTION, timeout_ns);
-    stuck_worker_fix(check);
+    keep_start_timeout(check);
     hazard_cost(&check->finding->fix,
                 "Unused partitions, and TaskManager pods without a JobManager, stay for up to %s.",
                 hazard_duration(timeout_ns).text);
@@ -230,7 +243,7 @@ static const struct hazard timer = {
     .remedy = "Set " KEY_RETENTION
               " on the TaskManagers to more than the job's duration. Recoup uses 1.5 times a high "
               "estimate of it, rounded up to whole days. Also set " KEY_REPLACEMENT
-              " to 5 min on the JobManager (see STUCK-WORKER).",
+              " on the JobManager to the previous value, 5 min by default (see STUCK-WORKER).",
     .cost = "Unused partitions stay on disk until the timeout, and a TaskManager that holds them "
             "is not released as idle. A TaskManager without a JobManager also runs that long. Both "
             "can keep pods allocated.",
@@ -248,7 +261,7 @@ static bool stuck_worker_applies(struct hazard_check *check)
     int64_t timeout_ns = hazard_value_for(check, CONFIG_MASTER, KEY_RETENTION).number;
     hazard_describe(check, KEY_RETENTION, KEY_REPLACEMENT " falls back to " KEY_RETENTION " (%s).",
                     hazard_duration(timeout_ns).text);
-    return timeout_ns > 5 * NS_PER_MIN && !hazard_value(check, KEY_REPLACEMENT).is_set;
+    return timeout_ns >= NS_PER_HOUR && !hazard_value(check, KEY_REPLACEMENT).is_set;
 }
 
 static const struct hazard stuck_worker = {
@@ -258,7 +271,7 @@ static const struct hazard stuck_worker = {
     .description =
         "On native Kubernetes and YARN, Flink replaces a TaskManager that never registers, for "
         "example after a failed image pull. The timeout for this falls back to " KEY_RETENTION
-        ". A long value there stalls jobs without any JobManager crash.",
+        ". An hour or more there stalls jobs without any JobManager crash.",
     .evidence = "Flink 1.20.1 on native Kubernetes, one run each: the pod was replaced after 5 min "
                 "by default, not within 7 min with a value of 1 d, and on time with the fix.",
     .remedy = "Set " KEY_REPLACEMENT " to 5 min on the JobManager.",
@@ -371,9 +384,11 @@ static bool gc_pause_applies(struct hazard_check *check)
 static const struct hazard gc_pause = {
     .name = "GC-PAUSE",
     .severity = HAZARD_NOTE,
-    .title = "a GC pause can fail a TaskManager",
+    .title = "a GC pause can fail a TaskManager or the whole job",
     .description = "Flink treats a process as failed when heartbeat.timeout expires, whatever the "
-                   "cause. Its tasks fail, and its finished subtasks run again.",
+                   "cause. A TaskManager's tasks fail, and its finished subtasks run again. A "
+                   "stall of the JobManager's main thread, which sends the heartbeats, fails every "
+                   "running task.",
     .evidence = "Flink's documentation; simulated.",
     .remedy = "Keep heartbeat.timeout above the longest pause in your GC logs.",
     .example = "scenarios/tpcds/q72-faultless.yaml --set heartbeat.timeout=10s --set "

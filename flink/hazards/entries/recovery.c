@@ -8,10 +8,6 @@
 #define KEY_SCHEDULER "jobmanager.scheduler"
 #define KEY_SHUFFLE_MODE "execution.batch-shuffle-mode"
 #define KEY_CONSTRAINT "jobmanager.partition.hybrid.partition-data-consume-constraint"
-#define KEY_RESTART "restart-strategy.type"
-#define KEY_FIXED_ATTEMPTS "restart-strategy.fixed-delay.attempts"
-#define KEY_RATE_FAILURES "restart-strategy.failure-rate.max-failures-per-interval"
-#define KEY_BACKOFF_ATTEMPTS "restart-strategy.exponential-delay.attempts-before-reset-backoff"
 
 #define ADAPTIVE_JOIN_COST                                                                         \
     "On Flink 2.x, job recovery disables adaptive joins in every run. One skewed join took 137 s " \
@@ -287,90 +283,6 @@ static const struct hazard remote_shuffle = {
     .applies = remote_shuffle_applies,
 };
 
-// --- restart strategies --------------------------------------------------------------------------
-
-static bool no_restart_applies(struct hazard_check *check)
-{
-    if (hazard_is_streaming(check)) {
-        return false;
-    }
-    if (hazard_value_is(check, KEY_RESTART, "none|off|disable")) {
-        hazard_describe(check, KEY_RESTART,
-                        "There is no restart strategy, so the first task failure ends the job.");
-        return true;
-    }
-    const char *limit =
-        hazard_value_is(check, KEY_RESTART, "fixed-delay|fixeddelay")     ? KEY_FIXED_ATTEMPTS
-        : hazard_value_is(check, KEY_RESTART, "failure-rate|failurerate") ? KEY_RATE_FAILURES
-                                                                          : NULL;
-    if (limit == NULL || hazard_value(check, limit).number > 1) {
-        return false;
-    }
-    hazard_describe(check, KEY_RESTART,
-                    "%s permits at most one restart. Each task of a lost TaskManager can use one.",
-                    limit);
-    return true;
-}
-
-static bool restarts_are_unlimited(struct hazard_check *check)
-{
-    return hazard_value_is(check, KEY_BACKOFF_ATTEMPTS, "infinite|2147483647");
-}
-
-static void restart_limit_fix(struct hazard_check *check)
-{
-    if (restarts_are_unlimited(check)) {
-        hazard_set(check, HAZARD_JOBMANAGER, KEY_BACKOFF_ATTEMPTS, "10");
-    }
-}
-
-static void no_restart_fix(struct hazard_check *check)
-{
-    hazard_set(check, HAZARD_JOBMANAGER, KEY_RESTART, "exponential-delay");
-    restart_limit_fix(check);
-}
-
-static const struct hazard no_restart = {
-    .name = "NO-RESTART",
-    .severity = HAZARD_WARNING,
-    .title = "one lost partition fails the job",
-    .description = "Batch jobs have no restart strategy by default, so a lost TaskManager or "
-                   "partition ends the job. fixed-delay and failure-rate permit one restart by "
-                   "default, which does not cover a TaskManager with two tasks.",
-    .evidence = "Flink 1.20.5: 1 of 1.",
-    .remedy = "Set " KEY_RESTART
-              " to exponential-delay, and limit the restarts with " KEY_BACKOFF_ATTEMPTS ": 10.",
-    .cost = "Use it only if the sinks tolerate retries. A job with a permanent error fails later.",
-    .caveat = "Sinks that are neither transactional nor idempotent can write results twice.",
-    .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, kill: worker}'",
-    .example_result = "FAILED after",
-    .is_manual = true,
-    .applies = no_restart_applies,
-    .fix = no_restart_fix,
-};
-
-static bool restart_limit_applies(struct hazard_check *check)
-{
-    hazard_describe(check, KEY_RESTART,
-                    "exponential-delay has no limit on the number of restarts.");
-    return hazard_value_is(check, KEY_RESTART, "exponential-delay|exponentialdelay") &&
-           restarts_are_unlimited(check) && !hazard_is_streaming(check);
-}
-
-static const struct hazard restart_limit = {
-    .name = "RESTART-LIMIT",
-    .severity = HAZARD_NOTE,
-    .title = "a job with a permanent error never ends",
-    .description = "The strategy exponential-delay is unlimited by default. One bad record then "
-                   "restarts a batch job indefinitely.",
-    .evidence = "Read in Flink's source.",
-    .remedy = "Set " KEY_BACKOFF_ATTEMPTS " to 10.",
-    .caveat = "The count is reset after reset-backoff-threshold (1 h) without a failure. Raise "
-              "that option if subtasks run longer.",
-    .applies = restart_limit_applies,
-    .fix = restart_limit_fix,
-};
-
 // --- properties of the job -----------------------------------------------------------------------
 
 static const struct hazard twice = {
@@ -385,6 +297,7 @@ static const struct hazard twice = {
     .evidence = "Flink 1.20.5: 2 of 2 with a source that assigns its splits in a different order "
                 "after a restart, and 1 of 5 with a fixed order.",
     .remedy = "After a second failure, check the job's output or run the job again.",
+    .residual = "A second failure in the same run can lose or duplicate rows.",
     .example = "validation/flink/observations/in-process/twice-finished-with-outputs.yaml",
     .example_result = "TWICE",
 };
@@ -416,5 +329,5 @@ static const struct hazard source_restart = {
 };
 
 const struct hazard *const hazards_of_recovery[] = {
-    &recovery_off, &workers_off,   &client_off, &scheduler,   &shuffle,        &remote_shuffle,
-    &no_restart,   &restart_limit, &twice,      &accumulator, &source_restart, NULL};
+    &recovery_off,   &workers_off, &client_off,  &scheduler,      &shuffle,
+    &remote_shuffle, &twice,       &accumulator, &source_restart, NULL};

@@ -56,11 +56,30 @@ static bool can_repeat(const char *options)
     return true;
 }
 
+static bool is_pid_1(struct hazard_check *check)
+{
+    const struct hazard_context *context = check->context;
+    if (context->scenario != NULL) {
+        return context->scenario->config.master.is_pid_1;
+    }
+    return (context->config->kubernetes || hazard_ha(check) == MODEL_HA_KUBERNETES) &&
+           context->config->process_namespace != CONFIG_NAMESPACE_SHARED;
+}
+
+// Process 1 ignores SIGTERM with -Xrs, and so sees the TaskManagers of a drained node leave.
+static bool needs_restart_strategy(struct hazard_check *check)
+{
+    return is_pid_1(check) && !hazard_has_restart_strategy(check);
+}
+
 static bool stop_applies(struct hazard_check *check)
 {
     hazard_describe(check, KEY_JVM_OPTIONS,
                     "A node drain or upgrade discards finished work. To keep it, append -Xrs "
-                    "to " KEY_JVM_OPTIONS ".");
+                    "to " KEY_JVM_OPTIONS "%s.",
+                    needs_restart_strategy(check)
+                        ? ", together with a restart strategy or shareProcessNamespace: true"
+                        : "");
     // A graceful shutdown flushes the log. Without that, a very short job would often hang.
     const struct hazard_job *job = &check->context->job;
     bool is_too_short = job->is_known && !hazard_is_object_store(check) &&
@@ -79,7 +98,7 @@ static void stop_fix(struct hazard_check *check)
 {
     struct scenario_flink_value current = hazard_value(check, KEY_JVM_OPTIONS);
     char options[HAZARD_VALUE_SIZE];
-    if (has_xrs(check) || !can_repeat(current.text) ||
+    if (has_xrs(check) || needs_restart_strategy(check) || !can_repeat(current.text) ||
         (current.setting != NULL &&
          !config_keeps_spaces(&check->context->config->blocks[current.setting->block]))) {
         return;
@@ -104,8 +123,11 @@ static const struct hazard stop = {
     .evidence = "Flink 1.20.1 and 1.20.5: 6 of 6 shutdowns lost finished work. With -Xrs, 4 of 4 "
                 "kept all of it: two with Kubernetes, one through Flink's start script, and one as "
                 "process 1 of a PID namespace. -Xrs was not tested on YARN.",
-    .remedy = "Append -Xrs to " KEY_JVM_OPTIONS ". SIGTERM then has the effect of a crash, so "
-              "apply the other fixes of `recoup advise` too.",
+    .remedy =
+        "Append -Xrs to " KEY_JVM_OPTIONS ". SIGTERM then has the effect of a crash, so "
+        "apply the other fixes of `recoup advise` too. On Kubernetes, the JVM is process 1 and "
+        "then ignores SIGTERM until the grace period ends, so a node drain fails the job "
+        "unless it has a restart strategy or the pod has shareProcessNamespace: true.",
     .cost = "Keep any JVM options that you set elsewhere. Signals trigger no shutdown hooks or "
             "thread dumps, and a container takes its whole grace period to stop.",
     .caveat = "-Xrs does not save the partitions of TaskManagers that are evicted too. To prevent "

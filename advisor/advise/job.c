@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "advisor/advise/job.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "advisor/advise/trial.h"
+#include "flink/hazards/keys.h"
+#include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/storage_profiles.h"
+#include "util/json.h"
+
+bool advise_job_check(struct advise_job *job, bool succeeded)
+{
+    if (!succeeded && job->status <= ADVISE_INTERRUPTED) {
+        job->status = ADVISE_NO_MEMORY;
+    }
+    return succeeded;
+}
+
+// --- loading -------------------------------------------------------------------------------------
+
+// FLINK_OLDER if the text names no version that recovers batch jobs.
+static enum scenario_flink_version version_of(const char *text)
+{
+    enum scenario_flink_version version = scenario_flink_version_read(text);
+    bool is_later = version == FLINK_OLDER && strtol(text, NULL, 10) >= 2; // than Recoup knows
+    return is_later ? FLINK_VERSIONS - 1 : version;
+}
+
+static void follow_version(const char *stated, struct hazard_overrides *overrides)
+{
+    if (version_of(stated) != FLINK_OLDER) {
+        hazard_overrides_add(overrides, "profile=flink-%s",
+                             scenario_flink_version_text(version_of(stated)));
+    }
+    if (scenario_flink_recovers_nothing(stated)) {
+        hazard_overrides_add(overrides, "config." KEY_RECOVERY "=false");
+    }
+}
+
+void advise_config_overrides(const struct config *config, const char *path,
+                             struct hazard_overrides *overrides)
+{
+    struct results_text quoted = {0};
+    if (config->n_overlays == 0) {
+        util_yaml_scalar(&quoted, path);
+    } else {
+        struct results_json json;
+        results_json_init(&json, &quoted);
+        results_json_array(&json);
+        for (uint32_t i = 0; i <= config->n_overlays; i++) {
+            results_json_string(&json, i == 0 ? path : config->overlays[i - 1]);
+        }
+        results_json_end_array(&json);
+    }
+    hazard_overrides_add(overrides, "config-file=%s", results_text_string(&quoted));
+    overrides->failed = overrides->failed || quoted.failed;
+    results_text_release(&quoted);
+    if (config_is_for_yarn(config)) {
+        hazard_overrides_add(overrides, "preset=yarn-zookeeper");
+    }
+    follow_version(config->version, overrides);
+}
+
+// `original` is the job's scenario as written, or zeroed if that is invalid on its own.
+static void find_base(struct advise_job *job, const struct scenario *original)
+{
+    const struct config *config = job->input.config != NULL ? job->input.config : original->cluster;
+    const char *stated = config != NULL ? config->version : "";
+    bool is_hardened =
+        original->profile_given && original->config.profile == RECOUP_PROFILE_HARDENED;
+    if (is_hardened || !original->profile_given) { // the advice is for Flink
+        hazard_overrides_add(&job->base, "profile=flink-1.20");
+    }
+    if (job->input.config != NULL) {
+        advise_config_overrides(config, job->input.config_path, &job->base);
+    } else {
+        follow_version(stated, &job->base);
+    }
+    if (is_hardened && job->input.keeps_profile) {
+        hazard_overrides_add(&job->base, "profile=hardened");
+    }
+    if (scenario_flink_recovers_nothing(stated)) {
+        (void)snprintf(job->note, sizeof(job->note), "Flink %.10s has no batch job recovery.",
+                       stated);
+    }
+}
+
+static void note_storage(struct advise_job *job, const struct scenario *original)
+{
+    const char *used = scenario_storage_profile(job->scenario.config.storage.kind)->name;
+    for (uint32_t i = 0; job->note[0] == '\0' && i < original->n_values; i++) {
+        const struct scenario_value *value = &original->values[i];
+        if (strcmp(value->path, "storage.profile") == 0 && value->origin != SCENARIO_DEFAULT &&
+            value->origin != SCENARIO_PRESET && strcmp(value->value, used) != 0) {
+            (void)snprintf(
+                job->note, sizeof(job->note),
+                "The storage is %s, as in the configuration. The scenario specifies %.40s.", used,
+                value->value);
+        }
+    }
+}
+
+// Takes over the errors of a scenario that could not be loaded.
+static bool check_loaded(struct advise_job *job, int status, struct scenario *scenario)
+{
+    if (status == SCENARIO_INVALID) {
+        job->status = ADVISE_INVALID;
+        job->rejected = *scenario;
+        memset(scenario, 0, sizeof(*scenario));
+    }
+    return advise_job_check(job, status != SCENARIO_ENOMEM) && status == SCENARIO_OK;
+}
+
+static int load(const struct advise_job *job, struct scenario *scenario)
+{
+    return job->base.failed ? SCENARIO_ENOMEM
+                            : scenario_load_with(scenario, job->input.path, job->input.overrides,
+                                                 job->base.sets, job->base.n_sets);
+}
+
+enum advise_status advise_job_open(struct advise_job *job, const struct advise_input *input)
+{
+    *job = (struct advise_job){
+        .input = *input, .context = hazard_context_of_config(input->config), .fleet.n_jobs = 1};
+    if (input->path != NULL) {
+        struct scenario original = {0};
+        int error = load(job, &original);
+        (void)advise_job_check(job, error != SCENARIO_ENOMEM);
+        if (error != SCENARIO_OK) {
+            scenario_release(&original); // errors that matter come up again in the next load
+        }
+        find_base(job, &original);
+        if (job->status == ADVISE_OK &&
+            check_loaded(job, load(job, &job->scenario), &job->scenario)) {
+            job->context = hazard_context_of_scenario(&job->scenario);
+            note_storage(job, &original);
+        }
+        scenario_release(&original);
+    }
+    job->context.today = input->today;
+    if (input->config != NULL) {
+        job->context.config_path = input->config->path;
+    }
+    return job->status;
+}
+
+void advise_job_release(struct advise_job *job)
+{
+    advise_trials_release(job);
+    hazard_overrides_release(&job->base);
+    scenario_release(&job->scenario);
+    scenario_release(&job->rejected);
+}
+
+// --- variants ------------------------------------------------------------------------------------
+
+void advise_variant_overrides(const struct advise_job *job, const struct advise_variant *variant,
+                              struct hazard_overrides *overrides)
+{
+    for (uint32_t i = 0; i < job->base.n_sets; i++) {
+        hazard_overrides_add(overrides, "%s", job->base.sets[i]);
+    }
+    for (uint32_t i = 0; variant->plan != NULL && i < variant->plan->n_findings; i++) {
+        if (variant->plan->findings[i].hazard != variant->omitted) {
+            hazard_overrides_add_fix(overrides, &job->context, &variant->plan->findings[i].fix);
+        }
+    }
+    if (variant->extra != NULL) {
+        hazard_overrides_add_fix(overrides, &job->context, variant->extra);
+    }
+    if (variant->set != NULL) {
+        hazard_overrides_add(overrides, "%s", variant->set);
+    }
+}
+
+bool advise_job_run(struct advise_job *job, const struct advise_variant *variant,
+                    const struct advise_request *request, struct campaign_many *campaign)
+{
+    struct campaign_trial *trials = calloc(request->n_failures, sizeof(*trials));
+    struct hazard_overrides sets = {0};
+    struct scenario *invalid = NULL;
+    memset(campaign, 0, sizeof(*campaign));
+    advise_variant_overrides(job, variant, &sets);
+    bool ok = advise_job_check(job, trials != NULL && !sets.failed) && job->status == ADVISE_OK;
+    for (uint32_t i = 0; ok && i < request->n_failures; i++) {
+        trials[i] = (struct campaign_trial){sets.sets, sets.n_sets, request->failures[i]};
+    }
+    if (ok) {
+        const struct campaign_experiment experiment = {
+            .path = job->input.path,
+            .overrides = job->input.overrides,
+            .trials = trials,
+            .n_trials = request->n_failures,
+            .runs = request->seeds != NULL ? 1 : job->input.seeds,
+            .trial_seeds = request->seeds,
+            .checks_invariants = request->checks_invariants};
+        int status = campaign_experiment_load(campaign, &experiment, &invalid);
+        ok = check_loaded(job, status, invalid);
+    }
+    if (ok) {
+        job->status = job->input.execute(job->input.execute_context, campaign);
+    }
+    hazard_overrides_release(&sets);
+    free(trials);
+    return ok;
+}

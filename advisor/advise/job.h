@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The job that the advisor examines, and its variants.
+#ifndef RECOUP_ADVISOR_ADVISE_JOB_H
+#define RECOUP_ADVISOR_ADVISE_JOB_H
+
+#include "advisor/advise/rates.h"
+#include "campaigns/experiment.h"
+#include "flink/hazards/catalogue.h"
+#include "results/survey/survey.h"
+#include "scenarios/loader/sweep/sweep.h"
+
+enum advise_status {
+    ADVISE_OK,
+    ADVISE_INTERRUPTED, // the runs made so far are valid
+    ADVISE_INVALID,     // the scenario `rejected` has the errors
+    ADVISE_NO_MEMORY,
+    ADVISE_ABORTED // `execute` failed and has reported why
+};
+
+struct advise_input { // everything is borrowed
+    const char *path; // of the job's scenario; NULL: there is no job
+    const struct scenario_overrides *overrides;
+    const struct config *config; // replaces the scenario's configuration; may be NULL
+    const char *config_path;     // how a scenario refers to it: "FILE" or "FILE#NAME"
+    const char *today;           // as in struct hazard_context
+    uint32_t seeds;
+    struct scenario_failure failure; // that the sweep tunes for; its pause applies to all trials
+    int64_t deadline_ns;             // of the job's duration; 0: none
+    struct advise_rates rates;
+    bool tunes;
+    bool keeps_profile; // a hardened scenario is not replaced by Flink
+    const char *version;
+    // Makes all runs of a campaign.
+    enum advise_status (*execute)(void *context, struct campaign_many *campaign);
+    // Runs a sweep in memory and passes its results to `finished`, as in campaign_sweep_options.
+    // Reports the sweep's errors if it is invalid. NULL: only the timeouts are tuned.
+    enum advise_status (*sweep)(void *context, const struct scenario_sweep *sweep,
+                                int (*finished)(void *context, const struct survey *survey),
+                                void *finished_context);
+    void *execute_context; // of both
+};
+
+// What distinguishes the configuration of a trial. Zeroed, it is the current one.
+struct advise_variant {
+    const struct hazard_report *plan; // fixes to apply; may be NULL
+    const struct hazard *omitted;     // except this one; may be NULL
+    const struct hazard_fix *extra;   // and this one; may be NULL
+    const char *set;                  // a last override; may be NULL
+    const char *at;                   // as in struct scenario_failure
+    // By job, or NULL. Further failures then follow the first one, at the rates of the input, for a
+    // job of this duration.
+    const int64_t *durations_ns;
+};
+
+struct advise_trial;
+
+// Lets one plan serve many jobs: their trials replace those of the advisor's own job.
+struct advise_fleet {
+    uint32_t n_jobs;
+    // Fills the `jobs` of n trials of a variant. Errors go to the status of the advisor's job.
+    void (*simulate)(void *context, const struct advise_variant *variant,
+                     struct advise_trial *const *trials, uint32_t n);
+    void *context;
+};
+
+// A job with its current configuration. The first status other than ADVISE_OK is kept, and later
+// trials then stay empty. It must not be moved, because `context` points into it.
+struct advise_job {
+    struct advise_input input;
+    struct hazard_overrides base; // put the configuration into the scenario
+    struct scenario scenario;     // with its own faults
+    struct hazard_context context;
+    char note[160]; // where the configuration contradicts the scenario, or ""
+    enum advise_status status;
+    struct scenario rejected;
+    struct advise_fleet fleet;   // n_jobs is 1 and `simulate` is NULL for a single job
+    struct advise_trial *trials; // all that were made, as a list
+};
+
+// Appends the overrides that put a configuration into a scenario, with the profile of its Flink
+// version and the preset of its platform. `path` is as advise_input's config_path.
+void advise_config_overrides(const struct config *config, const char *path,
+                             struct hazard_overrides *overrides);
+
+// Loads the job, or only makes the context if there is none. It must be released in any case.
+enum advise_status advise_job_open(struct advise_job *job, const struct advise_input *input);
+// Frees the job. Accepts a zeroed one.
+void advise_job_release(struct advise_job *job);
+// Records a lack of memory unless `succeeded`, which it returns.
+bool advise_job_check(struct advise_job *job, bool succeeded);
+
+struct advise_request {
+    const struct scenario_failure *failures;
+    uint32_t n_failures;
+    const uint64_t *seeds; // NULL: each failure gets the input's runs. Else one run with its seed.
+    bool checks_invariants;
+};
+
+// Simulates a variant with each failure of a request, as the cases of a campaign. Returns whether
+// the campaign was started. It must be released in any case.
+bool advise_job_run(struct advise_job *job, const struct advise_variant *variant,
+                    const struct advise_request *request, struct campaign_many *campaign);
+// Appends the overrides of a variant, which follow those of the input.
+void advise_variant_overrides(const struct advise_job *job, const struct advise_variant *variant,
+                              struct hazard_overrides *overrides);
+
+#endif

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What can still go wrong with the recommended options.
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "advisor/advise/advice.h"
+#include "flink/hazards/check.h"
+
+static void append(struct advice *advice, struct hazard_report *report,
+                   const struct hazard_finding *finding)
+{
+    (void)advise_job_check(&advice->job, hazard_report_add(report, finding));
+}
+
+// Replaces the message of a finding whose fix is not recommended by the reason.
+static void explain_omission(struct advice *advice, struct hazard_finding *finding)
+{
+    const struct advice_withheld *withheld = advice_find_withheld(advice, finding->hazard);
+    struct results_text text = {0};
+    if (withheld != NULL) {
+        results_text_format(&text, "%s Its fix is not among the changes, because ",
+                            finding->message);
+        advice_describe_withheld(withheld, &text);
+        results_text_char(&text, '.');
+    } else if (finding->hazard == hazard_find("RECOVERY-OFF") && finding->fix.n_options > 0) {
+        bool lacks_fix = advice->n_withheld > 0 && advice->withheld[0].harm == ADVICE_HARM_SLOWER;
+        results_text_format(&text, "Job recovery stays disabled, because it %s%s.",
+                            lacks_fix ? "would need the fix for "
+                                      : "was not clearly better in the simulation",
+                            lacks_fix ? advice->withheld[0].finding.hazard->name : "");
+    }
+    if (advise_job_check(&advice->job, !text.failed) && text.size > 0) {
+        (void)snprintf(finding->message, sizeof(finding->message), "%s",
+                       results_text_string(&text));
+    }
+    results_text_release(&text);
+}
+
+static void add_findings(struct advice *advice, const struct hazard_context *context)
+{
+    struct hazard_report left;
+    (void)advise_job_check(&advice->job, hazard_lint(context, &left));
+    for (uint32_t i = 0; i < left.n_findings; i++) {
+        struct hazard_finding *finding = &left.findings[i];
+        bool needs_suppression = finding->exemption != NULL && finding->accepted == NULL &&
+                                 finding->severity == HAZARD_ERROR;
+        explain_omission(advice, finding);
+        if (needs_suppression) {
+            append(advice, &advice->changes, finding);
+        }
+        if (needs_suppression || hazard_finding_is_open(finding) ||
+            (!context->job.is_known && finding->accepted == NULL)) {
+            append(advice, &advice->risks, finding);
+        }
+    }
+    hazard_report_release(&left);
+}
+
+// Hazards that no configuration shows and no fix removes.
+static void add_residual_risks(struct advice *advice, const struct hazard_context *context)
+{
+    if (!hazard_recovers(&(struct hazard_check){.context = context})) {
+        return;
+    }
+    for (uint32_t h = 0, n = hazard_count(); h < n; h++) {
+        const struct hazard *hazard = hazard_at(h);
+        struct hazard_finding finding = {.hazard = hazard, .severity = HAZARD_NOTE};
+        if (hazard->residual != NULL && hazard_report_find(&advice->risks, hazard) == NULL) {
+            (void)snprintf(finding.message, sizeof(finding.message), "%s", hazard->residual);
+            append(advice, &advice->risks, &finding);
+        }
+    }
+}
+
+void advice_review_plan(struct advice *advice)
+{
+    const struct hazard_context context = advice_context_with_plan(advice);
+    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
+        append(advice, &advice->changes, &advice->plan.findings[i]);
+    }
+    add_findings(advice, &context);
+    // STOP remains if -Xrs cannot be recommended. lint does not report it.
+    struct hazard_finding stop;
+    hazard_remedy(&context, hazard_find("STOP"), &stop);
+    if (stop.message[0] != '\0' && hazard_finding_is_open(&stop)) {
+        explain_omission(advice, &stop);
+        append(advice, &advice->risks, &stop);
+    }
+    add_residual_risks(advice, &context);
+}
+
+// --- what the runs show --------------------------------------------------------------------------
+
+static uint32_t count_caused(const struct campaign_many *campaign, uint32_t trial,
+                             const struct hazard *hazard)
+{
+    const struct scenario *scenario = &campaign->cases[trial].scenario;
+    const struct hazard_context context = hazard_context_of_scenario(scenario);
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < campaign->n_seeds; i++) {
+        const struct campaign_many_run *run = &campaign->runs[trial * campaign->n_seeds + i];
+        n += run->ended && results_record_outcome(&run->record) != MODEL_OUTCOME_FINISHED &&
+             (results_record_shows(&context, &run->record, hazard) ||
+              results_record_failure_rule(&scenario->config, &run->record) == hazard);
+    }
+    return n;
+}
+
+static void add_observed_risk(struct advice *advice, const struct hazard *hazard, uint32_t runs)
+{
+    const struct hazard_context context = advice_context_with_plan(advice);
+    struct hazard_finding finding;
+    struct results_text text = {0};
+    uint32_t index = 0;
+    while (index < advice->risks.n_findings && advice->risks.findings[index].hazard != hazard) {
+        index++;
+    }
+    bool is_listed = index < advice->risks.n_findings;
+    if (is_listed && advice->risks.findings[index].severity != HAZARD_NOTE) {
+        return;
+    }
+    hazard_remedy(&context, hazard, &finding);
+    finding.severity = HAZARD_WARNING;
+    results_text_format(&text, "Occurred in %" PRIu32 " of the runs with a bad outcome: %s.", runs,
+                        hazard->title);
+    if (finding.accepted != NULL) {
+        results_text_format(&text,
+                            " Line %" PRIu32 " suppresses the fix. If the job sets the fix itself, "
+                            "add it to the scenario's `config`.",
+                            finding.accepted->line);
+    }
+    (void)snprintf(finding.message, sizeof(finding.message), "%s", results_text_string(&text));
+    (void)advise_job_check(&advice->job, !text.failed);
+    results_text_release(&text);
+    if (is_listed) {
+        advice->risks.findings[index] = finding;
+    } else {
+        append(advice, &advice->risks, &finding);
+    }
+}
+
+// The work that all runs of the first trial lost in a stage (NULL: any) to a cause.
+static double lost_ns(const struct campaign_many *campaign, const char *stage,
+                      enum model_cause cause)
+{
+    double sum = 0;
+    for (uint32_t i = 0; i < campaign->n_seeds; i++) {
+        const struct results_record *record = &campaign->runs[i].record;
+        for (uint32_t k = 0; campaign->runs[i].ended && k < record->facts.n_lost; k++) {
+            const struct results_record_lost *row = &record->lost[k];
+            if (row->cause == cause && (stage == NULL || strcmp(row->stage, stage) == 0)) {
+                sum += (double)row->ns;
+            }
+        }
+    }
+    return sum;
+}
+
+static void find_loss(struct advice *advice, const struct campaign_many *campaign)
+{
+    const struct model_config *config = &advice->job.scenario.config;
+    const struct results_spread *lost =
+        &advice->effects[SCENARIO_FAILURE_KILLED].recommended.costs[RESULTS_COST_LOST_WORK];
+    if (lost->n == 0) {
+        return;
+    }
+    double half_ns = lost->mean * (double)lost->n / 2;
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        if (lost_ns(campaign, config->stages[i].name, MODEL_CAUSE_RUNNING_AT_CRASH) > half_ns) {
+            advice->loss.stage = &config->stages[i];
+        }
+    }
+    advice->loss.is_in_open_file =
+        campaign->cases[0].scenario.config.storage.durable_at == RECOUP_DURABLE_AT_CLOSE &&
+        lost_ns(campaign, NULL, MODEL_CAUSE_NOT_RECORDED) > half_ns;
+}
+
+// Repeats the crashes, and the types with bad outcomes, whose causes the invariant checks name.
+void advice_review_runs(struct advice *advice)
+{
+    struct scenario_failure failures[SCENARIO_FAILURE_COUNT];
+    struct advise_request request = {.failures = failures};
+    struct campaign_many campaign;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        bool has_bad_runs = advice->effects[type].recommended.outcomes.bad > 0;
+        request.checks_invariants = request.checks_invariants || has_bad_runs;
+        if (has_bad_runs || type == SCENARIO_FAILURE_KILLED) {
+            failures[request.n_failures++] = (struct scenario_failure){
+                .type = type, .pause_ns = advice->job.input.failure.pause_ns};
+        }
+    }
+    if (advise_job_run(&advice->job, &(struct advise_variant){.plan = &advice->plan}, &request,
+                       &campaign)) {
+        find_loss(advice, &campaign);
+        for (uint32_t h = 0, n = hazard_count(); request.checks_invariants && h < n; h++) {
+            uint32_t runs = 0;
+            for (uint32_t trial = 0; trial < request.n_failures; trial++) {
+                runs += count_caused(&campaign, trial, hazard_at(h));
+            }
+            if (runs > 0) {
+                add_observed_risk(advice, hazard_at(h), runs);
+            }
+        }
+    }
+    campaign_many_release(&campaign);
+}

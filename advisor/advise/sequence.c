@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "advisor/advise/sequence.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "sim/det_math.h"
+#include "sim/random.h"
+
+// Of all types together, as a multiple of the runs of a trial. A sequence varies far more than a
+// single failure does.
+#define RUNS_FACTOR 10
+#define BATCH_RUNS 40u // each is a scenario of its own, so they are not all kept in memory
+#define HORIZON 20.0   // fault-free durations, after which a run counts as hung
+#define SHARE_TEXT_SIZE 24u
+
+enum stream { STREAM_GAP, STREAM_TYPE };
+
+struct batch {
+    struct scenario_failure first[BATCH_RUNS];
+    uint64_t seeds[BATCH_RUNS];
+    struct scenario_failure later[BATCH_RUNS][MODEL_FAULTS_MAX];
+    char times[BATCH_RUNS][MODEL_FAULTS_MAX][SHARE_TEXT_SIZE];
+};
+
+struct process {
+    const struct advise_job *job;
+    struct advise_exposure exposure;
+    enum scenario_failure_type first;
+    uint32_t runs;
+};
+
+bool advise_needs_sequences(const struct advise_exposure *exposure)
+{
+    return exposure->total >= ADVISE_SEQUENCE_EXPOSURE_MIN &&
+           exposure->total <= ADVISE_SEQUENCE_EXPOSURE_MAX;
+}
+
+// In [0, 1). The model uses none of these addresses, because its entities are smaller.
+static double draw(uint64_t seed, enum stream stream, uint32_t n)
+{
+    uint64_t bits;
+    sim_random_peek(seed, stream, UINT64_MAX, n, &bits);
+    return (double)(bits >> 11) * 0x1p-53;
+}
+
+static enum scenario_failure_type draw_type(const struct advise_exposure *exposure, double uniform)
+{
+    enum scenario_failure_type found = SCENARIO_FAILURE_KILLED;
+    double left = uniform * exposure->total;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_NONE && left >= 0; type++) {
+        found = exposure->of[type] > 0 ? type : found;
+        left -= exposure->of[type];
+    }
+    return found;
+}
+
+// Times are shares of the fault-free duration. Each run has its first failure in another stratum.
+static void draw_sequence(const struct process *p, uint32_t run, struct batch *batch,
+                          uint32_t index)
+{
+    const struct model_config *config = &p->job->scenario.config;
+    double rate = p->exposure.total;
+    uint64_t seed;
+    sim_seed_derive(config->seed, (uint64_t)(p->first + 1) << 32 | run, &seed);
+    double quantile = (run + draw(seed, STREAM_GAP, 0)) / p->runs;
+    double share = -det_log(1 - quantile * (1 - det_exp(-rate))) / rate;
+    struct scenario_failure *failure = &batch->first[index];
+    batch->seeds[index] = seed;
+    *failure = (struct scenario_failure){.type = p->first};
+    for (uint32_t i = 0;; i++) {
+        char *time = batch->times[index][i];
+        int64_t micropercent = llround(share * 1e8);
+        (void)snprintf(time, SHARE_TEXT_SIZE, "%" PRId64 ".%06" PRId64 "%%", micropercent / 1000000,
+                       micropercent % 1000000);
+        failure->at = time;
+        failure->pause_ns = p->job->input.failure.pause_ns;
+        share -= det_log(1 - draw(seed, STREAM_GAP, i + 1)) / rate;
+        if (share > HORIZON || i + 1 + config->n_faults >= MODEL_FAULTS_MAX) {
+            return;
+        }
+        failure->next = &batch->later[index][i];
+        failure = &batch->later[index][i];
+        *failure =
+            (struct scenario_failure){.type = draw_type(&p->exposure, draw(seed, STREAM_TYPE, i))};
+    }
+}
+
+struct advise_runs *advise_simulate_sequences(struct advise_job *job,
+                                              const struct advise_variant *variant,
+                                              enum scenario_failure_type first)
+{
+    struct process p = {job,
+                        advise_exposure_of(&job->input.rates, variant->durations_ns[0],
+                                           job->scenario.config.cluster.workers),
+                        first, job->input.seeds};
+    if (!advise_needs_sequences(&p.exposure) || p.exposure.of[first] <= 0) {
+        return NULL;
+    }
+    p.runs =
+        (uint32_t)fmax(p.runs, RUNS_FACTOR * (p.exposure.of[first] / p.exposure.total) * p.runs);
+    struct advise_runs *runs = calloc(1, advise_runs_size(p.runs));
+    struct batch *batch = malloc(sizeof(*batch));
+    bool ok = advise_job_check(job, runs != NULL && batch != NULL);
+    for (uint32_t done = 0; ok && done < p.runs; done += BATCH_RUNS) {
+        struct advise_request request = {.failures = batch->first, .seeds = batch->seeds};
+        struct campaign_many campaign;
+        for (; request.n_failures < BATCH_RUNS && done + request.n_failures < p.runs;
+             request.n_failures++) {
+            draw_sequence(&p, done + request.n_failures, batch, request.n_failures);
+        }
+        ok = advise_job_run(job, variant, &request, &campaign) && job->status == ADVISE_OK;
+        for (uint32_t i = 0; ok && i < request.n_failures; i++) {
+            runs->n += campaign_experiment_observe(&campaign, i, &runs->runs[runs->n]);
+        }
+        campaign_many_release(&campaign);
+    }
+    free(batch);
+    if (!ok) { // the runs so far have only early failures
+        free(runs);
+        return NULL;
+    }
+    return runs;
+}

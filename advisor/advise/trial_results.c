@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Summaries and comparisons of trials.
+#include <stdlib.h>
+#include <string.h>
+
+#include "advisor/advise/trial.h"
+
+// Comparisons take integers, so a weighted share of outcomes is passed in millionths.
+#define SHARE_SCALE 1e6
+
+static struct results_summary summarize(struct advise_job *job,
+                                        const struct results_observation *runs, size_t n)
+{
+    struct results_summary summary;
+    (void)advise_job_check(job, results_summarize_runs(runs, n, job->input.deadline_ns, &summary));
+    return summary;
+}
+
+struct results_summary advise_summarize_job(struct advise_job *job,
+                                            const struct advise_trial *trial, uint32_t index)
+{
+    const struct advise_runs *runs = advise_trial_runs(trial, index);
+    return summarize(job, runs->runs, runs->n);
+}
+
+struct results_summary advise_summarize(struct advise_job *job, const struct advise_trial *trial)
+{
+    size_t n = 0;
+    for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
+        n += advise_trial_runs(trial, i)->n;
+    }
+    struct results_observation *all = calloc(n + 1, sizeof(*all));
+    n = 0;
+    for (uint32_t i = 0; advise_job_check(job, all != NULL) && i < job->fleet.n_jobs; i++) {
+        const struct advise_runs *runs = advise_trial_runs(trial, i);
+        for (uint64_t r = 0; r < runs->n; r++) {
+            all[n++] = runs->runs[r];
+        }
+    }
+    struct results_summary summary = summarize(job, all, n);
+    free(all);
+    return summary;
+}
+
+struct results_comparison advise_compare_job(struct advise_job *job,
+                                             const struct advise_trial *baseline,
+                                             const struct advise_trial *candidate, uint32_t index)
+{
+    const struct advise_runs *before = advise_trial_runs(baseline, index);
+    const struct advise_runs *after = advise_trial_runs(candidate, index);
+    struct results_comparison comparison;
+    (void)advise_job_check(
+        job, results_compare_runs(before->runs, before->n, after->runs, after->n, &comparison));
+    return comparison;
+}
+
+double advise_slowdown(struct advise_job *job, const struct advise_trial *baseline,
+                       const struct advise_trial *candidate)
+{
+    double largest = 0;
+    for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
+        struct results_difference duration =
+            advise_compare_job(job, baseline, candidate, i).costs[RESULTS_COST_FAULTLESS];
+        if (duration.n > 0 && duration.baseline_mean > 0) {
+            largest = fmax(largest, duration.mean / duration.baseline_mean);
+        }
+    }
+    return largest;
+}
+
+// --- many jobs -----------------------------------------------------------------------------------
+
+// Jobs share their seeds and are therefore not independent. Each seed gives one weighted pair.
+struct weighting {
+    struct advise_job *job;
+    const struct advise_trial *trials[2]; // the baseline and the candidate
+    int64_t *values[2];
+    uint32_t *positions;
+};
+
+// A cost, or with `least` above FINISHED the outcomes that are at least as severe.
+struct measure {
+    enum results_cost cost;
+    enum model_outcome least;
+};
+
+static bool value_of(const struct results_observation *run, struct measure measure, double *value)
+{
+    if (measure.least != MODEL_OUTCOME_FINISHED) {
+        *value = run->outcome >= measure.least ? SHARE_SCALE : 0;
+        return true;
+    }
+    *value = (double)run->costs[measure.cost];
+    return run->has_cost[measure.cost];
+}
+
+// Writes the pair of one seed at `index`. Returns false if no job has the measure in both runs.
+static bool weigh_seed(const struct weighting *w, struct measure measure, uint32_t seed,
+                       size_t index)
+{
+    double total = 0;
+    double means[2] = {0, 0};
+    for (uint32_t i = 0; i < w->job->fleet.n_jobs; i++) {
+        const struct advise_runs *before = advise_trial_runs(w->trials[0], i);
+        const struct advise_runs *after = advise_trial_runs(w->trials[1], i);
+        double values[2];
+        if (seed >= before->n || seed >= after->n ||
+            !value_of(&before->runs[seed], measure, &values[0]) ||
+            !value_of(&after->runs[seed], measure, &values[1])) {
+            continue;
+        }
+        double weight = fmax(1, (double)before->runs[seed].costs[RESULTS_COST_FAULTLESS]);
+        total += weight;
+        means[0] += weight / total * (values[0] - means[0]);
+        means[1] += weight / total * (values[1] - means[1]);
+        w->positions[index] = before->runs[seed].position;
+    }
+    w->values[0][index] = llround(means[0]);
+    w->values[1][index] = llround(means[1]);
+    return total > 0;
+}
+
+static struct results_difference weigh(const struct weighting *w, struct measure measure)
+{
+    struct results_difference difference = {0};
+    size_t n = 0;
+    for (uint32_t seed = 0; seed < w->job->input.seeds; seed++) {
+        n += weigh_seed(w, measure, seed, n);
+    }
+    (void)advise_job_check(
+        w->job, results_difference_of(w->values[0], w->values[1], w->positions, n, &difference));
+    return difference;
+}
+
+static struct results_shift weigh_outcomes(const struct weighting *w, enum model_outcome least)
+{
+    struct results_shift shift = {.share = weigh(w, (struct measure){.least = least})};
+    struct results_difference *share = &shift.share;
+    if (share->n == 0) {
+        return shift;
+    }
+    share->baseline_mean /= SHARE_SCALE;
+    share->mean /= SHARE_SCALE;
+    share->sd /= SHARE_SCALE;
+    share->interval.low /= SHARE_SCALE;
+    share->interval.high /= SHARE_SCALE;
+    shift.before = (uint32_t)llround(share->baseline_mean * (double)share->n);
+    *(share->mean > 0 ? &shift.added : &shift.removed) =
+        (uint32_t)llround(fabs(share->mean) * (double)share->n);
+    shift.after = (uint32_t)llround((share->baseline_mean + share->mean) * (double)share->n);
+    return shift;
+}
+
+static uint32_t count_jobs(const struct advise_job *job, const struct advise_trial *trial,
+                           uint32_t *last)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
+        if (advise_trial_runs(trial, i)->n > 0) {
+            *last = i;
+            n++;
+        }
+    }
+    return n;
+}
+
+struct results_comparison advise_compare(struct advise_job *job,
+                                         const struct advise_trial *baseline,
+                                         const struct advise_trial *candidate)
+{
+    uint32_t only = 0;
+    if (count_jobs(job, baseline, &only) <= 1) {
+        return advise_compare_job(job, baseline, candidate, only);
+    }
+    uint32_t n = job->input.seeds;
+    int64_t *values = calloc(2 * (size_t)n, sizeof(*values));
+    uint32_t *positions = calloc(n, sizeof(*positions));
+    struct results_comparison comparison = {.pairs = n, .is_paired = true};
+    if (advise_job_check(job, values != NULL && positions != NULL)) {
+        const struct weighting w = {job, {baseline, candidate}, {values, values + n}, positions};
+        comparison.bad = weigh_outcomes(&w, MODEL_OUTCOME_FAILED);
+        comparison.hung = weigh_outcomes(&w, MODEL_OUTCOME_HUNG);
+        comparison.wrong = weigh_outcomes(&w, MODEL_OUTCOME_WRONG_OUTPUT);
+        for (enum results_cost cost = 0; cost < RESULTS_COST_COUNT; cost++) {
+            comparison.costs[cost] = weigh(&w, (struct measure){.cost = cost});
+        }
+    }
+    free(values);
+    free(positions);
+    return comparison;
+}

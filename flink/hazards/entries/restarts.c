@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Restart strategies that allow too few restarts, or too many.
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "flink/hazards/check.h"
+#include "scenarios/loader/loader.h"
+
+#define KEY_FIXED_ATTEMPTS "restart-strategy.fixed-delay.attempts"
+#define KEY_FIXED_DELAY "restart-strategy.fixed-delay.delay"
+#define KEY_RATE_FAILURES "restart-strategy.failure-rate.max-failures-per-interval"
+#define KEY_RATE_DELAY "restart-strategy.failure-rate.delay"
+#define KEY_INITIAL_BACKOFF "restart-strategy.exponential-delay.initial-backoff"
+#define KEY_MAX_BACKOFF "restart-strategy.exponential-delay.max-backoff"
+#define KEY_BACKOFF_ATTEMPTS "restart-strategy.exponential-delay.attempts-before-reset-backoff"
+
+// A lost TaskManager fails its own tasks, and then tasks that read its partitions.
+#define FAILURES_PER_SLOT 2
+#define ATTEMPTS_STEP 10
+
+static int64_t slots_per_worker(struct hazard_check *check)
+{
+    int64_t slots = check->context->job.slots;
+    if (slots == 0) {
+        struct scenario_flink_value value =
+            hazard_lookup(check->context, CONFIG_WORKERS, "taskmanager.numberOfTaskSlots");
+        bool is_number = scenario_units_integer(value.text, &slots) == SCENARIO_UNITS_OK;
+        slots = is_number && slots > 0 && slots <= MODEL_SLOTS_MAX ? slots : 1;
+    }
+    return slots;
+}
+
+static bool is_fixed_delay(struct hazard_check *check)
+{
+    return hazard_value_is(check, KEY_RESTART, "fixed-delay|fixeddelay");
+}
+
+static bool is_exponential(struct hazard_check *check)
+{
+    return hazard_value_is(check, KEY_RESTART, "exponential-delay|exponentialdelay");
+}
+
+// The limit of a strategy that counts each failed task; NULL for the other strategies.
+static const char *limit_key(struct hazard_check *check)
+{
+    if (hazard_value_is(check, KEY_RESTART, "failure-rate|failurerate")) {
+        return KEY_RATE_FAILURES;
+    }
+    return is_fixed_delay(check) ? KEY_FIXED_ATTEMPTS : NULL;
+}
+
+static bool no_restart_applies(struct hazard_check *check)
+{
+    if (hazard_is_streaming(check)) {
+        return false;
+    }
+    if (!hazard_has_restart_strategy(check)) {
+        hazard_describe(check, KEY_RESTART,
+                        "There is no restart strategy, so the first task failure ends the job.");
+        return true;
+    }
+    const char *key = limit_key(check);
+    int64_t slots = slots_per_worker(check);
+    if (key == NULL || hazard_value(check, key).number >= FAILURES_PER_SLOT * slots) {
+        return false;
+    }
+    hazard_describe(check, key,
+                    "%s is %" PRId64 ", and a TaskManager has %" PRId64 " slot%s. Its loss uses "
+                    "one restart for each of its tasks, and for each task that reads from it.",
+                    key, hazard_value(check, key).number, slots, slots == 1 ? "" : "s");
+    return true;
+}
+
+static bool restarts_are_unlimited(struct hazard_check *check)
+{
+    return hazard_value_is(check, KEY_BACKOFF_ATTEMPTS, "infinite|2147483647");
+}
+
+static int64_t needed_attempts(struct hazard_check *check)
+{
+    int64_t failures = FAILURES_PER_SLOT * slots_per_worker(check);
+    return (failures + ATTEMPTS_STEP - 1) / ATTEMPTS_STEP * ATTEMPTS_STEP;
+}
+
+static void set_attempts(struct hazard_check *check, int64_t attempts)
+{
+    char text[24];
+    (void)snprintf(text, sizeof(text), "%" PRId64, attempts);
+    hazard_set(check, HAZARD_JOBMANAGER, KEY_BACKOFF_ATTEMPTS, text);
+}
+
+static void restart_limit_fix(struct hazard_check *check)
+{
+    if (restarts_are_unlimited(check)) {
+        set_attempts(check, needed_attempts(check));
+    }
+}
+
+// No fixed limit is safe, because any task in the cluster may read from the lost TaskManager.
+// exponential-delay counts failures that occur together once. The user's limit and delay carry
+// over.
+static void no_restart_fix(struct hazard_check *check)
+{
+    const char *key = limit_key(check);
+    int64_t attempts = needed_attempts(check);
+    int64_t delay_ns = 0;
+    if (key != NULL) {
+        int64_t limit = hazard_value(check, key).number;
+        attempts = limit > attempts && limit < INT32_MAX ? limit : attempts;
+        delay_ns =
+            hazard_value(check, is_fixed_delay(check) ? KEY_FIXED_DELAY : KEY_RATE_DELAY).number;
+    }
+    bool was_exponential = is_exponential(check);
+    if (!was_exponential) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_RESTART, "exponential-delay");
+    }
+    if (restarts_are_unlimited(check)
+            ? !was_exponential
+            : hazard_value(check, KEY_BACKOFF_ATTEMPTS).number < attempts) {
+        set_attempts(check, attempts);
+    }
+    hazard_raise(check, HAZARD_JOBMANAGER, KEY_INITIAL_BACKOFF, delay_ns);
+    hazard_raise(check, HAZARD_JOBMANAGER, KEY_MAX_BACKOFF, delay_ns);
+    if (key != NULL) {
+        hazard_cost(&check->finding->fix,
+                    "exponential-delay counts tasks that fail together as one restart.");
+    }
+    hazard_cost(&check->finding->fix, "%s", check->finding->hazard->cost);
+}
+
+static const struct hazard no_restart = {
+    .name = "NO-RESTART",
+    .severity = HAZARD_WARNING,
+    .title = "a lost TaskManager or partition fails the job",
+    .description = "Batch jobs have no restart strategy by default. fixed-delay and failure-rate "
+                   "count each failed task: those of a lost TaskManager, and those that read its "
+                   "partitions. The rule applies if they permit fewer than two restarts per slot "
+                   "of a TaskManager.",
+    .evidence = "Flink 1.20.5 with four slots: a lost TaskManager failed the job with fixed-delay "
+                "and 3 attempts. With the fix, 11 task failures used 4 attempts.",
+    .remedy = "Set " KEY_RESTART " to exponential-delay, and " KEY_BACKOFF_ATTEMPTS
+              " to twice the slots of a TaskManager, but at least 10. On a cluster that other jobs "
+              "share, set both for the batch job alone.",
+    .cost = "Use it only if the sinks tolerate retries. A job with a permanent error fails later.",
+    .caveat = "Sinks that are neither transactional nor idempotent can write results twice.",
+    .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, kill: worker}'",
+    .example_result = "FAILED after",
+    .is_verified = true,
+    .applies = no_restart_applies,
+    .fix = no_restart_fix,
+};
+
+static bool restart_limit_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_RESTART,
+                    "exponential-delay has no limit on the number of restarts.");
+    return is_exponential(check) && restarts_are_unlimited(check) && !hazard_is_streaming(check);
+}
+
+static const struct hazard restart_limit = {
+    .name = "RESTART-LIMIT",
+    .severity = HAZARD_NOTE,
+    .title = "a job with a permanent error never ends",
+    .description = "The strategy exponential-delay is unlimited by default. One bad record then "
+                   "restarts a batch job indefinitely.",
+    .evidence = "Read in Flink's source.",
+    .remedy = "Set " KEY_BACKOFF_ATTEMPTS " to twice the slots of a TaskManager, but at least 10.",
+    .caveat = "The count is reset after reset-backoff-threshold (1 h) without a failure. Raise "
+              "that option if subtasks run longer.",
+    .applies = restart_limit_applies,
+    .fix = restart_limit_fix,
+};
+
+const struct hazard *const hazards_of_restarts[] = {&no_restart, &restart_limit, NULL};
