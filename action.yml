@@ -2,7 +2,7 @@
 #
 # A composite action for GitHub: `uses: OWNER/recoup@VERSION`. See docs/ci.md.
 name: recoup check
-description: Runs Recoup scenarios against their baselines and keeps the results as JUnit.
+description: Runs Recoup scenarios against their baselines and reports the results in the job summary and as JUnit.
 inputs:
   paths:
     description: Scenarios, or folders with scenarios, separated by blanks.
@@ -11,6 +11,9 @@ inputs:
     description: >-
       Requires statistical baselines (`recoup bless PATH --runs 200`) and repeats this many of their
       runs. If empty, each scenario is checked against the baseline that it has.
+    default: ''
+  config:
+    description: A Flink configuration to use instead of the scenarios' own.
     default: ''
   options:
     description: Options of `recoup check`, separated by blanks.
@@ -30,11 +33,12 @@ runs:
       env:
         PATHS: ${{ inputs.paths }}
         RUNS: ${{ inputs.runs }}
+        CONFIG: ${{ inputs.config }}
         OPTIONS: ${{ inputs.options }}
         JUNIT: ${{ inputs.junit }}
-      run: '"$GITHUB_ACTION_PATH/scripts/ci-check" --junit "$JUNIT" ${RUNS:+--runs "$RUNS"} $OPTIONS $PATHS'
+      run: '"$GITHUB_ACTION_PATH/scripts/ci-check" --junit "$JUNIT" ${RUNS:+--runs "$RUNS"} ${CONFIG:+--config "$CONFIG"} $OPTIONS $PATHS'
     - if: always() && inputs.artifact != ''
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v6
       with:
         name: ${{ inputs.artifact }}
         path: ${{ inputs.junit }}

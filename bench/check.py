@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Time and memory of `recoup check` with a statistical baseline of 200 runs.
+"""Time and memory of `recoup check` with a statistical baseline of 200 runs per failure type.
 
     check.py --recoup BINARY [--workers 2] [--quick]
 
-The targets, for 2,000 subtasks on two cores, are 1 s and 200 MB. Ten times the subtasks, on ten
+The targets, for 2,000 subtasks on two cores, are 3 s and 200 MB. Ten times the subtasks, on ten
 times the TaskManagers, may take twelve times the CPU time. Prints JSON.
 """
 import argparse

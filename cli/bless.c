@@ -18,8 +18,11 @@
 
 static const struct cli_option bless_options[] = {
     {"why", "TEXT", CLI_TEXT, false, "one-line reason, which is stored in the baseline"},
+    CLI_CONFIG_OPTION,
+    CLI_OVERLAY_OPTION,
     {"runs", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
-     "record a statistical baseline of N crashes; use 200"},
+     "record a statistical baseline of N runs per failure type; use 200"},
+    CLI_LONGEST_PAUSE_OPTION,
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
      "number of processes (one per processor)"},
     {"order-only", NULL, CLI_FLAG, false, "reject any change except in the order of events"},
@@ -32,6 +35,7 @@ static const struct cli_option bless_options[] = {
 
 struct bless_command {
     const struct cli_arguments *arguments;
+    struct cli_overrides overrides;
     struct cli_many progress; // of a statistical baseline; it also watches the signals
     struct campaign_many_events events;
     struct campaign_check check;
@@ -78,6 +82,7 @@ static int read_options(struct bless_command *c)
     c->bless.arena = &c->arena;
     c->bless.check = &c->check;
     c->bless.runs = (uint32_t)cli_arguments_number(c->arguments, "runs", 0);
+    c->bless.pause_ns = (int64_t)cli_arguments_number(c->arguments, "longest-pause", 0);
     c->bless.workers =
         (uint32_t)cli_arguments_number(c->arguments, "j", campaign_pool_default_workers());
     c->progress.terminal = isatty(STDERR_FILENO) == 1;
@@ -104,12 +109,15 @@ static int prepare(struct bless_command *c, const struct cli_program *program)
         .program = program->name,
         .paths = c->arguments->words,
         .n_paths = c->arguments->n_words,
+        .overrides = c->overrides.scenario,
+        .config_words = results_text_string(&c->overrides.config_words),
         .name = cli_arguments_value(c->arguments, "name"),
         .tag = cli_arguments_value(c->arguments, "tag"),
         .baselines = cli_arguments_value(c->arguments, "baselines"),
         .strict = true,
     };
 
+    options.overrides.seed_given = false; // here, --seed lists the seeds to record
     if (!campaign_check_prepare(&c->check, &options)) {
         cli_complain("%s", c->check.message);
         return CLI_USAGE;
@@ -207,6 +215,7 @@ static int bless_execute(const struct cli_program *program, const struct cli_arg
     c.arguments = arguments;
     sim_arena_init(&c.arena, results_memory_share(1));
     code = read_options(&c);
+    code = code == CLI_DONE ? cli_overrides_collect(&c.overrides, arguments) : code;
     if (code == CLI_DONE) {
         code = prepare(&c, program);
         if (code == CLI_DONE) {
@@ -215,6 +224,7 @@ static int bless_execute(const struct cli_program *program, const struct cli_arg
         }
         campaign_check_release(&c.check);
     }
+    cli_overrides_release(&c.overrides);
     sim_arena_release(&c.arena);
     return code;
 }
@@ -224,9 +234,9 @@ const struct cli_command cli_bless = {
     .usage = "PATH... --why TEXT [OPTION]...",
     .summary = "Save the current results as baselines",
     .about =
-        "With --runs N, the baseline is statistical. It records N JobManager crashes spread over "
-        "the job, including any that fail the job. Later updates keep N. Use this form to guard a "
-        "Flink configuration.\n\n"
+        "With --runs N, the baseline is statistical. It records N runs of each failure type, at "
+        "times spread over the job, and N runs without a failure. Later updates keep N and "
+        "--longest-pause. Use this form to guard a Flink configuration.\n\n"
         "Otherwise the baseline records single runs exactly, and a scenario that fails its "
         "expectations is rejected with exit code 1.\n\n"
         "Changes are shown first. Reasons, tolerances and leading comments are kept.\n\n",
@@ -235,6 +245,7 @@ const struct cli_command cli_bless = {
     .words_min = 1,
     .words_max = CLI_ARGUMENTS_MAX,
     .missing = "no path given: recoup bless PATH --why TEXT",
+    .job = CLI_CHECKS_JOBS,
     .examples = "recoup bless my-job.yaml --runs 200 --why 'first baseline'"
                 "  # record a statistical baseline\n",
     .execute = bless_execute,

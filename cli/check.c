@@ -11,6 +11,7 @@
 #include "campaigns/regression/check.h"
 #include "campaigns/regression/check_report.h"
 #include "cli/output.h"
+#include "cli/overrides.h"
 #include "cli/program.h"
 #include "cli/signals.h"
 #include "util/replace_file.h"
@@ -18,6 +19,8 @@
 #define WORKERS_MAX 4096u
 
 static const struct cli_option check_options[] = {
+    CLI_CONFIG_OPTION,
+    CLI_OVERLAY_OPTION,
     {"j", "N", CLI_NUMBER(1, WORKERS_MAX), false, "number of processes (one per processor)"},
     {"name", "GLOB", CLI_TEXT, false, "select scenarios whose name or path matches"},
     {"tag", "TAG", CLI_TEXT, false, "select scenarios with this tag"},
@@ -27,20 +30,23 @@ static const struct cli_option check_options[] = {
     {"runs", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
      "require statistical baselines and repeat N of their runs"},
     {"strict", NULL, CLI_FLAG, false, "fail on any difference and on a missing baseline"},
-    {"format", "text|json", CLI_CHOICE("text|json"), false, "output format (text)"},
+    {"format", "text|json|md", CLI_CHOICE("text|json|md"), false,
+     "output format; md is for a pull request (text)"},
     {"tap", NULL, CLI_FLAG, false, "print the results in the Test Anything Protocol"},
     {"junit", "FILE", CLI_TEXT, false, "also write the results as JUnit XML"},
+    {"summary", "FILE", CLI_TEXT, false, "also write the results as Markdown"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
      "use colours (auto, which respects NO_COLOR)"},
 };
 
 struct check_command {
     const struct cli_arguments *arguments;
+    struct cli_overrides overrides;
     struct campaign_check check;
     struct cli_signals signals;
     struct results_check_case *cases; // one an item
     struct results_style style;
-    enum { FORMAT_TEXT, FORMAT_JSON, FORMAT_TAP } format;
+    enum { FORMAT_TEXT, FORMAT_JSON, FORMAT_MARKDOWN, FORMAT_TAP } format;
     bool terminal; // progress is drawn there
     bool drawn;
     bool told;     // that a signal came
@@ -92,6 +98,9 @@ static void fill_case(struct check_command *c, uint32_t index)
     out->code = item->report.code;
     out->details = results_text_string(&item->report.details);
     out->json = results_text_string(&item->report.json);
+    out->tables = results_text_string(&item->report.tables);
+    out->tables_from = item->report.tables_from;
+    out->tables_to = item->report.tables_to;
     out->wall_ns = item->wall_ns;
 }
 
@@ -140,7 +149,8 @@ static void ended(void *context, struct campaign_check_item *item)
 
 static int read_options(struct check_command *c)
 {
-    static const struct cli_output_file junit = {"junit", RESULTS_OUTPUT_JUNIT};
+    static const struct cli_output_file files[] = {{"junit", RESULTS_OUTPUT_JUNIT},
+                                                   {"summary", RESULTS_OUTPUT_CHECK_SUMMARY}};
     const char *format = cli_arguments_value(c->arguments, "format");
     bool tap = cli_arguments_value(c->arguments, "tap") != NULL;
 
@@ -151,10 +161,11 @@ static int read_options(struct check_command *c)
     c->workers = (uint32_t)cli_arguments_number(c->arguments, "j", campaign_pool_default_workers());
     c->format = tap                                             ? FORMAT_TAP
                 : format != NULL && strcmp(format, "json") == 0 ? FORMAT_JSON
+                : format != NULL && strcmp(format, "md") == 0   ? FORMAT_MARKDOWN
                                                                 : FORMAT_TEXT;
     c->terminal = isatty(STDERR_FILENO) == 1;
     cli_style(&c->style, cli_arguments_value(c->arguments, "color"));
-    return cli_output_files(c->arguments, &junit, 1);
+    return cli_output_files(c->arguments, files, sizeof(files) / sizeof(files[0]));
 }
 
 static bool is_folder(const char *path, const char *option)
@@ -199,6 +210,8 @@ static int prepare(struct check_command *c, const struct cli_program *program)
         .program = program->name,
         .paths = c->arguments->words,
         .n_paths = c->arguments->n_words,
+        .overrides = c->overrides.scenario,
+        .config_words = results_text_string(&c->overrides.config_words),
         .name = cli_arguments_value(c->arguments, "name"),
         .tag = cli_arguments_value(c->arguments, "tag"),
         .changed_since = cli_arguments_value(c->arguments, "changed-since"),
@@ -264,9 +277,11 @@ static void annotate(struct check_command *c)
     results_text_release(&text);
 }
 
-static int write_junit(struct check_command *c)
+static int write_file(struct check_command *c, const char *option, const char *format,
+                      void (*render)(const struct results_check_case *, uint32_t,
+                                     struct results_text *))
 {
-    const char *path = cli_arguments_value(c->arguments, "junit");
+    const char *path = cli_arguments_value(c->arguments, option);
     struct results_text text;
     int error;
 
@@ -274,11 +289,11 @@ static int write_junit(struct check_command *c)
         return CLI_DONE;
     }
     results_text_init(&text);
-    results_check_junit(c->cases, c->check.count, &text);
+    render(c->cases, c->check.count, &text);
     error = results_replace_file(path, &text, (uint64_t)getpid());
     results_text_release(&text);
     if (error != 0) {
-        cli_complain("%s: the JUnit file could not be written: %s", path, strerror(error));
+        cli_complain("%s: the %s file could not be written: %s", path, format, strerror(error));
         return CLI_OUTSIDE;
     }
     return CLI_DONE;
@@ -294,6 +309,9 @@ static int report(struct check_command *c)
     case FORMAT_JSON:
         results_check_json(c->cases, c->check.count, RECOUP_VERSION, &text);
         break;
+    case FORMAT_MARKDOWN:
+        results_check_markdown(c->cases, c->check.count, &text);
+        break;
     case FORMAT_TAP:
         results_check_tap(c->cases, c->check.count, &text);
         break;
@@ -307,7 +325,8 @@ static int report(struct check_command *c)
     code = c->written != CLI_DONE ? c->written : cli_output_page(&text);
     results_text_release(&text);
     annotate(c);
-    return cli_worse(code, write_junit(c));
+    code = cli_worse(code, write_file(c, "junit", "JUnit", results_check_junit));
+    return cli_worse(code, write_file(c, "summary", "Markdown", results_check_markdown));
 }
 
 static int run(struct check_command *c)
@@ -344,6 +363,7 @@ static int check_execute(const struct cli_program *program, const struct cli_arg
     memset(&c, 0, sizeof(c));
     c.arguments = arguments;
     code = read_options(&c);
+    code = code == CLI_DONE ? cli_overrides_collect(&c.overrides, arguments) : code;
     if (code == CLI_DONE) {
         code = prepare(&c, program);
         if (code == CLI_DONE) {
@@ -352,6 +372,7 @@ static int check_execute(const struct cli_program *program, const struct cli_arg
         }
         campaign_check_release(&c.check);
     }
+    cli_overrides_release(&c.overrides);
     free(c.cases);
     return code;
 }
@@ -361,20 +382,25 @@ const struct cli_command cli_check = {
     .usage = "PATH... [OPTION]...",
     .summary = "Compare scenarios with their baselines",
     .about =
-        "PATH is a scenario or a folder. In a folder, a file is a scenario if it has the key "
-        "'version' and either 'job' or 'base'. Its baseline is NAME.yaml in the nearest folder "
-        "named 'baselines' or 'results/baselines', searching upwards. `recoup bless` records "
-        "baselines.\n\n"
-        "A statistical baseline fails on a clear regression in failed runs, delay, lost work or "
-        "I/O, or if recovery is disabled. A baseline of single seeds fails if a metric exceeds its "
-        "tolerance, or if the run changed although the scenario and the model did not. The exit "
-        "code is 1 if a scenario fails.\n\n",
+        "PATH is a scenario, a folder or a single recorded job. In a folder, a file is a scenario "
+        "if it has the key 'version' and either 'job' or 'base'. Its baseline is NAME.yaml in the "
+        "nearest folder named 'baselines' or 'results/baselines', searching upwards. `recoup "
+        "bless` "
+        "records baselines. With --config, that configuration is compared with the recorded "
+        "one.\n\n"
+        "A statistical baseline fails if any failure type clearly causes more failed runs, hung "
+        "runs, wrong output, delay or lost work. It also fails if recovery is disabled, or if a "
+        "run "
+        "without a failure takes more time or I/O. A baseline of single seeds fails if a metric "
+        "exceeds its tolerance, or if the run changed although the scenario and the model did not. "
+        "The exit code is 1 if a scenario fails.\n\n",
     .options = check_options,
     .n_options = sizeof(check_options) / sizeof(check_options[0]),
     .words_min = 1,
     .words_max = CLI_ARGUMENTS_MAX,
     .missing = "no path given: recoup check PATH...",
     .takes_shipped = true,
+    .job = CLI_CHECKS_JOBS,
     .examples = "recoup bless my-job.yaml --runs 20 --why 'first baseline'  # record a baseline\n"
                 "recoup check my-job.yaml --junit junit.xml  # check it and write a report for "
                 "CI\n",

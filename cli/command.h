@@ -65,6 +65,7 @@ struct cli_arguments;
 enum cli_job_use {
     CLI_NO_JOB,
     CLI_SIMULATES_JOB, // the configuration becomes part of the overrides
+    CLI_CHECKS_JOBS,   // the same for any number of scenarios, or for one recorded job
     CLI_ADVISES_JOB    // the advisor applies the configuration itself
 };
 

@@ -4,12 +4,17 @@
 #include <string.h>
 
 #include "campaigns/regression/diff.h"
+#include "campaigns/scenario_files.h"
 #include "cli/output.h"
 #include "cli/overrides.h"
+#include "cli/pipes.h"
 #include "cli/program.h"
 #include "cli/signals.h"
+#include "util/shell.h"
 
 static const struct cli_option diff_options[] = {
+    CLI_CONFIG_OPTION,
+    CLI_OVERLAY_OPTION,
     {"with", "PROGRAM", CLI_TEXT, false,
      "run A with this other build of recoup, and use that run "
      "as B"},
@@ -27,13 +32,52 @@ struct diff_command {
     struct cli_signals signals;
 };
 
+static bool is_configuration(const char *path)
+{
+    struct config_file file = {0};
+    bool found = !cli_pipes_is(path) && campaign_kind_of(path) == CAMPAIGN_KIND_OTHER &&
+                 config_read(&file, path) == CONFIG_OK && strstr(file.text, "\njob:") == NULL;
+
+    config_release(&file);
+    return found;
+}
+
+// One run cannot show which of two configurations is better, so the message points to many runs.
+static bool rejects_configurations(const struct cli_arguments *arguments)
+{
+    const char *a = arguments->words[0];
+    const char *b = arguments->words[arguments->n_words - 1];
+    bool is_a = is_configuration(a);
+    bool is_b = is_configuration(b);
+    struct results_text text = {0};
+
+    if (is_a && is_b && arguments->n_words == 2) {
+        results_text_add(&text,
+                         "  recoup bless JOB --runs 200 --why 'Before the change.' --config ");
+        results_shell_word(&text, a);
+        results_text_add(&text, "\n  recoup check JOB --config ");
+        results_shell_word(&text, b);
+        cli_complain("both files are Flink configurations. To compare them for a scenario or a "
+                     "recorded job, run:\n%s",
+                     results_text_string(&text));
+    } else if (is_a || is_b) {
+        cli_complain("%s is a Flink configuration, not a scenario; pass it with --config",
+                     is_a ? a : b);
+    }
+    results_text_release(&text);
+    return is_a || is_b;
+}
+
 // The options of B are those of A and its own.
 static int collect(struct diff_command *c, const struct cli_arguments *arguments)
 {
     int code = cli_overrides_collect(&c->overrides[0], arguments);
     struct scenario_overrides *b = &c->overrides[1].scenario;
+    struct cli_arguments of_b = *arguments;
 
-    code = cli_worse(code, cli_overrides_collect(&c->overrides[1], arguments));
+    of_b.words += arguments->n_words - 1;
+    of_b.n_words = 1;
+    code = code == CLI_DONE ? cli_overrides_collect(&c->overrides[1], &of_b) : code;
     for (uint32_t i = 0; i < arguments->n_given && code == CLI_DONE; i++) {
         const char *name = arguments->command->options[arguments->given[i].option].name;
         const char *value = arguments->given[i].value;
@@ -134,7 +178,7 @@ static int diff_execute(const struct cli_program *program, const struct cli_argu
 
     (void)program;
     memset(&c, 0, sizeof(c));
-    code = collect(&c, arguments);
+    code = rejects_configurations(arguments) ? CLI_USAGE : collect(&c, arguments);
     code = code == CLI_DONE ? choose(&c, arguments) : code;
     if (code == CLI_DONE) {
         cli_signals_watch(&c.signals);
@@ -156,8 +200,9 @@ const struct cli_command cli_diff = {
     .summary = "Find the first difference between two runs",
     .about =
         "Prints the first event that differs and the events that caused it. A and B are scenarios, "
-        "or trails from `recoup run --trail FILE`. A trail can come from another build or "
-        "machine.\n\n"
+        "recorded jobs, or trails from `recoup run --trail FILE`. A trail can come from another "
+        "build or machine. To compare two Flink configurations, use `recoup bless --config` and "
+        "`recoup check --config`.\n\n"
         "The exit code is 0 if the runs are equal and 1 if they differ. It is 5 if they differ "
         "although the scenario, settings, seed and version are the same.\n\n",
     .options = diff_options,
@@ -166,6 +211,7 @@ const struct cli_command cli_diff = {
     .words_max = 2,
     .missing = "no run given: recoup diff A B",
     .takes_shipped = true,
+    .job = CLI_SIMULATES_JOB,
     .examples = "recoup diff my-job.yaml my-job.yaml --set-b cluster.workers=30  # see where more "
                 "TaskManagers change the run (exit code 1)\n",
     .execute = diff_execute,

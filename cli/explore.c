@@ -8,6 +8,8 @@
 #include "cli/output.h"
 
 static const struct cli_option explore_options[] = {
+    CLI_CONFIG_OPTION,
+    CLI_OVERLAY_OPTION,
     {"depth", "N", CLI_NUMBER(1, 2), false, "2 adds a crash in each phase of the recovery (1)"},
     {"seed", "N", CLI_SEED, false, "random seed of all runs (the scenario's)"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
@@ -20,6 +22,9 @@ static int exit_code(const struct explore *explore)
 {
     if (explore->n_findings > 0) { // unexplained findings come first
         return explore->findings[0].failure.hazard[0] == '\0' ? CLI_BUG : CLI_FAILED;
+    }
+    if (explore->n_suspects > 0) {
+        return CLI_FAILED;
     }
     bool is_complete = explore->runs == explore->runs_planned && explore->runs_incomplete == 0;
     return is_complete ? CLI_DONE : CLI_INCOMPLETE;
@@ -64,6 +69,7 @@ static int explore_execute(const struct cli_program *program, const struct cli_a
     }
     if (code == CLI_DONE) {
         explore.depth = (uint32_t)cli_arguments_number(arguments, "depth", 1);
+        explore.config_words = results_text_string(&many.overrides.config_words);
         explore.workers = many.workers;
         code = run_campaign(&many, &explore);
     }
@@ -75,7 +81,7 @@ static int explore_execute(const struct cli_program *program, const struct cli_a
 
 const struct cli_command cli_explore = {
     .name = "explore",
-    .usage = "SCENARIO [OPTION]...",
+    .usage = "JOB [OPTION]...",
     .summary = "Find the crash times that fail, hang or corrupt a job",
     .about = "Replaces the scenario's faults with a JobManager crash before, during and after "
              "every operation of the job event store, and at 100 evenly spaced times.\n\n"
@@ -88,6 +94,7 @@ const struct cli_command cli_explore = {
     .missing = "no scenario given: recoup explore SCENARIO",
     .takes_shipped = true,
     .takes_scenario = true,
+    .job = CLI_SIMULATES_JOB,
     .examples = "recoup explore worker-timer.yaml  # find the dangerous times (exit code 1)\n",
     .execute = explore_execute,
 };

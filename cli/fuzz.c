@@ -13,6 +13,8 @@
 #define SECONDS_DEFAULT 60
 
 static const struct cli_option fuzz_options[] = {
+    CLI_CONFIG_OPTION,
+    CLI_OVERLAY_OPTION,
     {"for", "TIME", CLI_TEXT, false, "search time, such as 30s, 5min or 2h (60s)"},
     {"runs", "N", CLI_NUMBER(1, UINT32_MAX), false, "make N runs instead, which is repeatable"},
     {"seed", "N", CLI_SEED, false, "random seed of the search (1)"},
@@ -31,6 +33,10 @@ static int read_options(struct fuzz *fuzz, const struct cli_arguments *arguments
     const char *folder = cli_arguments_value(arguments, "o");
     bool has_runs = cli_arguments_value(arguments, "runs") != NULL;
     int64_t limit_ns = SECONDS_DEFAULT * NS_PER_S;
+    if (arguments->n_words == 0 && cli_arguments_value(arguments, "config") != NULL) {
+        cli_complain("--config needs a job: recoup fuzz JOB --config FILE");
+        return CLI_USAGE;
+    }
     if (limit != NULL && has_runs) {
         cli_complain("--for and --runs cannot be combined; choose one");
         return CLI_USAGE;
@@ -55,6 +61,8 @@ static int load_given(struct cli_many *many, struct fuzz *fuzz, struct scenario 
     (void)snprintf(profile, sizeof(profile), "profile=%s",
                    fuzz->profile != NULL ? fuzz->profile : "");
     fuzz->given = scenario;
+    fuzz->overrides = many->overrides.scenario;
+    fuzz->config_words = results_text_string(&many->overrides.config_words);
     return cli_many_load(many, sets, fuzz->profile != NULL ? 2 : 1, scenario);
 }
 
@@ -133,7 +141,7 @@ static int fuzz_execute(const struct cli_program *program, const struct cli_argu
 
 const struct cli_command cli_fuzz = {
     .name = "fuzz",
-    .usage = "[SCENARIO] [OPTION]...",
+    .usage = "[JOB] [OPTION]...",
     .summary = "Search for recovery failures with random faults",
     .about = "Without a scenario, it generates random jobs, clusters, settings and faults. With a "
              "scenario, it keeps the job and configuration and replaces the faults. Each distinct "
@@ -145,6 +153,7 @@ const struct cli_command cli_fuzz = {
     .words_max = 1,
     .takes_shipped = true,
     .takes_scenario = true,
+    .job = CLI_SIMULATES_JOB,
     .examples = "recoup fuzz my-job.yaml --runs 10  # find what can still go wrong (exit code 1)\n",
     .execute = fuzz_execute,
 };

@@ -149,11 +149,44 @@ static int import(struct cli_job *job)
     return code;
 }
 
+// Whether the paths of `recoup check` are one job. Other scenarios get an absolute path to the
+// configuration.
+static bool is_one_job(const struct cli_arguments *arguments)
+{
+    struct stat status;
+    const char *path = arguments->words[0];
+    return arguments->n_words == 1 && stat(path, &status) == 0 &&
+           (S_ISREG(status.st_mode) || results_import_is_job_folder(path));
+}
+
+// Returns false after a message if one of several paths is a recorded job.
+static bool has_only_scenarios(const struct cli_arguments *arguments)
+{
+    for (uint32_t i = 0; i < arguments->n_words; i++) {
+        const char *path = arguments->words[i];
+        const char *what = can_be_reopened(path) && campaign_kind_of(path) == CAMPAIGN_KIND_OTHER
+                               ? results_import_what(path)
+                               : NULL;
+        if (what != NULL) {
+            cli_complain("%s is %s; give it as the only path, or convert it with recoup import",
+                         path, what);
+            return false;
+        }
+    }
+    return true;
+}
+
 int cli_job_open(struct cli_job *job, const struct cli_arguments *arguments)
 {
     const char *config = cli_arguments_value(arguments, "config");
     *job = (struct cli_job){.path = arguments->n_words > 0 ? arguments->words[0]
                                                            : cli_arguments_value(arguments, "job")};
+    if (arguments->command->job == CLI_CHECKS_JOBS && !is_one_job(arguments)) {
+        job->path = NULL;
+        if (!has_only_scenarios(arguments)) {
+            return CLI_USAGE;
+        }
+    }
     int code = job->path != NULL ? import(job) : CLI_DONE;
     code = code == CLI_DONE ? cli_overlays_read(&job->overlays, arguments) : code;
     return code == CLI_DONE && config != NULL ? read_config(job, config) : code;

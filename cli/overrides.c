@@ -38,7 +38,7 @@ static int collect_failure(struct cli_overrides *overrides, const struct cli_arg
         failure->type = scenario_failure_find(name);
     }
     if (arguments->command->job != CLI_SIMULATES_JOB) {
-        return CLI_DONE; // the advisor chooses the failures itself
+        return CLI_DONE; // the command chooses the failures itself
     }
     overrides->scenario.failure = name != NULL ? failure : NULL;
     if (failure->pause_ns > 0 && failure->type != SCENARIO_FAILURE_PAUSED) {
@@ -46,6 +46,18 @@ static int collect_failure(struct cli_overrides *overrides, const struct cli_arg
         return CLI_USAGE;
     }
     return CLI_DONE;
+}
+
+static void collect_config_words(struct results_text *words, const struct cli_arguments *arguments)
+{
+    for (uint32_t i = 0; i < arguments->n_given; i++) {
+        const char *name = arguments->command->options[arguments->given[i].option].name;
+
+        if (strcmp(name, "config") == 0 || strcmp(name, "overlay") == 0) {
+            results_text_format(words, " --%s ", name);
+            results_shell_word(words, arguments->given[i].value);
+        }
+    }
 }
 
 int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_arguments *arguments)
@@ -62,7 +74,7 @@ int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_argu
     if (arguments->command->job != CLI_NO_JOB) {
         code = cli_job_open(job, arguments);
     }
-    if (code == CLI_DONE && arguments->command->job == CLI_SIMULATES_JOB && job->config != NULL) {
+    if (code == CLI_DONE && arguments->command->job != CLI_ADVISES_JOB && job->config != NULL) {
         advise_config_overrides(job->config, job->config_path, &overrides->sets);
     }
     for (uint32_t i = 0; i < arguments->n_given; i++) {
@@ -77,8 +89,9 @@ int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_argu
     overrides->scenario.sets = overrides->sets.sets;
     overrides->scenario.n_sets = overrides->sets.n_sets;
     overrides->scenario.faults = overrides->faults;
+    collect_config_words(&overrides->config_words, arguments);
     overrides->scenario.text = job->imported.size > 0 ? &job->imported : NULL;
-    if (overrides->sets.failed) {
+    if (overrides->sets.failed || overrides->config_words.failed) {
         cli_complain("out of memory");
         return CLI_OUTSIDE;
     }
@@ -89,6 +102,7 @@ void cli_overrides_release(struct cli_overrides *overrides)
 {
     cli_job_release(&overrides->job);
     hazard_overrides_release(&overrides->sets);
+    results_text_release(&overrides->config_words);
     free(overrides->faults);
     memset(overrides, 0, sizeof(*overrides));
 }

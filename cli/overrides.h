@@ -27,6 +27,7 @@ struct cli_overrides { // must not be moved
     struct hazard_overrides sets;
     const char **faults;
     struct scenario_failure failure; // has the pause even without --failure
+    struct results_text config_words; // " --config FILE --overlay FILE" as given, or empty
 };
 
 // Returns CLI_DONE, or another code after a message. To be released in both cases.

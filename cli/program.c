@@ -198,16 +198,7 @@ static bool is_other_kind(const struct cli_arguments *arguments)
                                                                  : "lint --config")) {
         return true;
     }
-    what = arguments->command->job == CLI_NO_JOB ? what : NULL;
-    if (what != NULL) {
-        struct results_text words;
-
-        results_text_init(&words);
-        results_text_format(&words, "%s, not a scenario", what);
-        complain_kind(path, results_text_string(&words), "import", "");
-        results_text_release(&words);
-    }
-    return what != NULL;
+    return false;
 }
 
 // A name that names nothing was perhaps meant for a scenario that is installed.

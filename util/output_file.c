@@ -29,6 +29,7 @@ static const struct signature *signature_of(enum results_output kind)
         [RESULTS_OUTPUT_PLAY] = {"an interactive simulation", "<!doctype html>",
                                  "<meta name=\"generator\" content=\"recoup play\""},
         [RESULTS_OUTPUT_MARKDOWN] = {"a Markdown table", "### ", "\n| # | point | runs |"},
+        [RESULTS_OUTPUT_CHECK_SUMMARY] = {"a summary of a check", "### recoup check: ", NULL},
         [RESULTS_OUTPUT_SVG] = {"a figure", "<svg ", "svg.figure {"},
         [RESULTS_OUTPUT_CSV] = {"a CSV file", "point_number,", NULL},
         [RESULTS_OUTPUT_JSON] = {"a JSON file", "{\"schema\":1,", "\"recoup\":\""},

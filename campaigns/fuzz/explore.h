@@ -7,6 +7,7 @@
 
 #include "campaigns/fuzz/verdict.h"
 #include "campaigns/many.h"
+#include "flink/hazards/catalogue.h"
 #include "models/prefix.h"
 #include "util/page.h"
 
@@ -36,6 +37,7 @@ struct explore_finding {
 struct explore {
     // Inputs, all borrowed.
     const struct scenario *scenario;
+    const char *config_words; // options that select its configuration, for commands; may be NULL
     uint32_t depth; // 1 or 2
     uint32_t workers;
     struct campaign_many_events events;
@@ -48,6 +50,9 @@ struct explore {
     struct explore_finding *findings; // in the order of fuzz_failure_compare
     uint32_t n_findings;
     uint64_t runs, runs_planned, runs_incomplete;
+    uint64_t runs_bad_by_design;    // with a bad outcome, but without an invariant violation
+    const struct hazard **suspects; // the known issues in the configuration that can explain them
+    uint32_t n_suspects;
     char message[512]; // why a function failed
 
     // Private.

@@ -55,6 +55,7 @@ static void add_command(const struct explore *e, uint64_t run, struct results_te
     explore_faults(e, run, &faults);
     results_text_add(text, "    recoup run ");
     results_shell_file(text, e->scenario->path);
+    results_text_add(text, e->config_words != NULL ? e->config_words : "");
     results_text_format(text, " --seed %" PRIu64 " --set stop-at=%" PRId64 "h --set ",
                         e->scenario->config.seed, fuzz_stop_at_hours(e->duration_ns));
     results_shell_word(text, results_text_string(&faults));
@@ -103,10 +104,25 @@ static void add_windows(const struct timeline *t, uint32_t crashes, uint8_t outc
     results_text_release(&lines);
 }
 
+static void add_suspects(const struct explore *e, struct results_page *page)
+{
+    if (e->n_suspects > 0) {
+        results_text_format(page->text,
+                            "\nKnown issues in the configuration that can explain %" PRIu64
+                            " of the runs\n",
+                            e->runs_bad_by_design);
+    }
+    for (uint32_t i = 0; i < e->n_suspects; i++) {
+        struct results_text words = {0};
+        results_text_format(&words, "%s: %s.", e->suspects[i]->name, e->suspects[i]->title);
+        results_page_paragraph(page, "", 2, RESULTS_PLAIN, &words);
+    }
+}
+
 static void add_findings(const struct explore *e, struct results_page *page)
 {
     struct hazard_context context = hazard_context_of_scenario(e->scenario);
-    const struct hazard *first = NULL;
+    const struct hazard *first = e->n_suspects > 0 ? e->suspects[0] : NULL;
     results_text_add(page->text, e->n_findings > 0 ? "\nInvariant violations\n"
                                                    : "\nNo invariant was violated.\n");
     for (uint32_t i = 0; i < e->n_findings; i++) {
@@ -170,6 +186,7 @@ void explore_report(const struct explore *e, const struct results_style *style,
             add_windows(&t, crashes, (uint8_t)outcome, text);
         }
     }
+    add_suspects(e, &page);
     add_findings(e, &page);
     free(t.order);
 }

@@ -39,10 +39,12 @@ static int draw_run(const struct fuzz *fuzz, uint64_t run, struct fuzz_draw *dra
     if (fuzz->given != NULL) {
         struct hazard_overrides sets = {0};
         fuzz_overrides(fuzz, run, draw, &sets);
-        struct scenario_overrides overrides = {
-            .sets = sets.sets, .n_sets = sets.n_sets, .seed_given = true, .seed = draw->seed};
+        struct scenario_overrides overrides = fuzz->overrides;
+        overrides.seed_given = true;
+        overrides.seed = draw->seed;
         if (scenario != NULL && !sets.failed) {
-            status = scenario_load(scenario, fuzz->given->path, &overrides);
+            status =
+                scenario_load_with(scenario, fuzz->given->path, &overrides, sets.sets, sets.n_sets);
         }
         hazard_overrides_release(&sets);
         return status;

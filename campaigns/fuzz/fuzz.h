@@ -33,6 +33,8 @@ struct fuzz_group { // the runs with one failure
 struct fuzz {
     // Inputs, all borrowed.
     const struct scenario *given; // the user's scenario, without faults; NULL: draw whole ones
+    struct scenario_overrides overrides; // with which `given` was loaded
+    const char *config_words;            // the options behind them, for commands; may be NULL
     const char *profile;          // NULL: that of `given`, or flink-1.20
     const char *folder;
     uint64_t seed;

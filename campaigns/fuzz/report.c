@@ -35,6 +35,7 @@ static void add_original(const struct fuzz *fuzz, uint64_t run, struct results_t
     fuzz_overrides(fuzz, run, &draw, &sets);
     results_text_add(text, "    Your job: recoup run ");
     results_shell_file(text, fuzz->given->path);
+    results_text_add(text, fuzz->config_words != NULL ? fuzz->config_words : "");
     results_text_format(text, " --seed %" PRIu64, draw.seed);
     for (uint32_t i = 0; i < sets.n_sets; i++) {
         results_text_add(text, " --set ");

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "models/version.h"
+#include "scenarios/loader/loader.h"
 #include "sim/assert.h"
 
 #define NANO_PERCENT INT64_C(10000000)      // 1 % in 1e-9
@@ -214,39 +215,57 @@ static void put_tolerances(struct results_text *text, const struct scenario_base
 {
     results_text_add(text, "tolerances:  # of the means; recoup bless keeps your edits\n");
     for (uint32_t i = 0; i < SCENARIO_TOLERANCE_COUNT; i++) {
-        int64_t default_nano = (i == SCENARIO_TOLERANCE_TRADE ? 100 : 10) * NANO_PERCENT;
-
         results_text_format(text, "  %s: ", scenario_tolerance_name(i));
-        put_tolerance(text,
-                      old != NULL && old->n_crashes > 0 ? old->tolerances_nano[i] : default_nano);
+        put_tolerance(text, old != NULL && old->n_crashes > 0 ? old->tolerances_nano[i]
+                                                              : scenario_tolerance_default_nano(i));
         results_text_char(text, '\n');
+    }
+}
+
+static void put_failure(struct results_text *text, const struct campaign_sample *sample,
+                        enum scenario_failure_type type)
+{
+    results_text_format(text, "  %s:\n", scenario_failure_info(type)->name);
+    for (uint32_t i = 0; i < sample->request.runs; i++) {
+        const struct results_observation *run = &sample->runs[type][i];
+
+        results_text_format(text, "    - [%" PRIu64 ", %s", run->seed,
+                            model_outcome_name(run->outcome));
+        for (uint32_t k = SCENARIO_MEASURE_DELAY; k < scenario_measure_count(type); k++) {
+            results_text_format(text, ", %" PRId64,
+                                run->costs[campaign_sample_cost((enum scenario_measure)k)]);
+        }
+        results_text_add(text, "]\n");
     }
 }
 
 void results_baseline_sample_text(const struct results_baseline_new *baseline,
                                   const struct campaign_sample *sample, struct results_text *text)
 {
+    char pause[SCENARIO_UNITS_TEXT];
+
+    SIM_ALWAYS(sample->request.n_types == SCENARIO_FAILURE_COUNT);
     put_header(text, baseline, SCENARIO_BASELINE_VERSION_STATISTICAL, sample->scenario->name,
                sample->digest, RECOUP_VERSION);
     put_tolerances(text, baseline->old);
-    results_text_format(text, "expectations-met: %s\nsettings:\n",
+    scenario_units_duration_text(sample->request.pause_ns, pause);
+    results_text_format(text, "longest-pause: %s\nexpectations-met: %s\nsettings:\n", pause,
                         sample->expectations_met ? "true" : "false");
     for (uint32_t i = 0; i < sample->settings.count; i++) {
         results_text_format(text, "  %s: ", sample->settings.list[i].path);
         put_quoted(text, sample->settings.list[i].value);
         results_text_char(text, '\n');
     }
+    results_text_add(text, sample->issues.count > 0 ? "known-issues:\n" : "known-issues: []\n");
+    for (uint32_t i = 0; i < sample->issues.count; i++) {
+        results_text_add(text, "  - ");
+        put_quoted(text, sample->issues.list[i].id);
+        results_text_char(text, '\n');
+    }
     results_text_add(text, "# seed, outcome, effective delay (ns), lost work (ns), bytes, "
-                           "requests, subtasks recovered\ncrashes:\n");
-    for (uint32_t i = 0; i < sample->n_crashes; i++) {
-        const struct scenario_baseline_crash *crash = &sample->crashes[i];
-
-        results_text_format(
-            text, "  - [%" PRIu64 ", %s", crash->seed,
-            model_outcome_name((enum model_outcome)crash->values[SCENARIO_MEASURE_OUTCOME]));
-        for (uint32_t k = SCENARIO_MEASURE_DELAY; k < SCENARIO_MEASURE_COUNT; k++) {
-            results_text_format(text, ", %" PRId64, crash->values[k]);
-        }
-        results_text_add(text, "]\n");
+                           "requests, subtasks recovered;\n# for none, also the duration without "
+                           "faults (ns)\nfailures:\n");
+    for (uint32_t type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        put_failure(text, sample, (enum scenario_failure_type)type);
     }
 }

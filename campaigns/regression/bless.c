@@ -12,6 +12,7 @@
 #include "campaigns/regression/baseline_text.h"
 #include "campaigns/regression/event_words.h"
 #include "campaigns/regression/paired.h"
+#include "scenarios/loader/loader.h"
 #include "util/input/input.h"
 #include "util/replace_file.h"
 #include "util/shown.h"
@@ -208,6 +209,10 @@ static enum campaign_bless_status bless_runs(struct blessing *b)
     uint32_t n = b->bless->n_seeds;
     enum campaign_bless_status status = CAMPAIGN_BLESS_REFUSED;
 
+    if (b->bless->pause_ns > 0) {
+        (void)refuse(b, "--longest-pause needs a statistical baseline; add --runs 200");
+        return CAMPAIGN_BLESS_REFUSED;
+    }
     if (seeds == NULL) {
         n = campaign_check_seeds(b->item, own);
         seeds = own;
@@ -232,28 +237,50 @@ static enum campaign_bless_status bless_runs(struct blessing *b)
 
 // --- statistical baselines -----------------------------------------------------------------------
 
+static void tell_pause(const struct blessing *b, int64_t pause_ns, struct results_text *lines)
+{
+    char pause[SCENARIO_UNITS_TEXT];
+
+    scenario_units_duration_text(pause_ns, pause);
+    results_text_format(lines, "A JobManager pause lasts %s%s.\n", pause,
+                        b->bless->pause_ns == 0 ? " (assumed; set it with --longest-pause)" : "");
+}
+
 // Describes the sample against the old baseline and sets `changed`. False when out of memory.
 static bool compare_sample(struct blessing *b, const struct campaign_sample *sample,
                            struct results_text *lines)
 {
     const struct scenario_baseline *old = &b->item->baseline;
+    const struct campaign_sample_request *request = &sample->request;
     struct campaign_paired paired = {0};
 
     if (old->n_crashes > 0 && !campaign_paired_compare(&paired, old, sample)) {
         return false;
     }
-    b->changed = paired.n_pairs != sample->n_crashes || paired.n_pairs != old->n_crashes ||
-                 paired.n_changed > 0 || paired.scenario_changed || paired.model_changed ||
-                 old->expectations_met != sample->expectations_met;
+    bool has_same_runs = paired.n_pairs == request->runs && paired.n_pairs == old->n_crashes &&
+                         paired.n_types == request->n_types;
+    b->changed = !has_same_runs || paired.n_changed > 0 || paired.scenario_changed ||
+                 paired.model_changed || old->expectations_met != sample->expectations_met ||
+                 old->pause_ns != request->pause_ns ||
+                 !campaign_known_issues_match(&sample->issues, old);
     b->runs_changed = paired.n_changed > 0 || paired.n_pairs == 0;
     if (paired.n_pairs > 0) {
         campaign_paired_text(&paired, lines);
+        campaign_paired_tables(&paired, false, lines);
     }
     if (b->item->has_baseline && old->n_crashes == 0) {
         results_text_add(lines, "replaces a baseline of single seeds, and its tolerances\n");
+    } else if (old->n_failure_types == 1) {
+        results_text_add(lines, "adds the other failure types to a baseline of crashes\n");
     }
-    return (paired.n_pairs == sample->n_crashes && paired.n_pairs == old->n_crashes) ||
-           campaign_sample_describe(sample, lines);
+    bool ok = has_same_runs || campaign_sample_describe(sample, lines);
+    if (old->pause_ns != request->pause_ns) {
+        tell_pause(b, request->pause_ns, lines);
+    }
+    if (paired.n_pairs > 0) {
+        campaign_paired_warnings(&paired, lines);
+    }
+    return ok;
 }
 
 static enum campaign_bless_status accept_sample(struct blessing *b, struct campaign_sample *sample)
@@ -267,10 +294,10 @@ static enum campaign_bless_status accept_sample(struct blessing *b, struct campa
     if (!sample->expectations_met) {
         results_text_add(&lines, CAMPAIGN_SAMPLE_EXPECT_WARNING);
     }
-    if (b->changed && sample->n_crashes < CAMPAIGN_SAMPLE_RUNS_ADVISED) {
+    if (b->changed && sample->request.runs < CAMPAIGN_SAMPLE_RUNS_ADVISED) {
         results_text_format(&lines,
                             "warning: %" PRIu32 " runs can miss rare failures; use --runs %u\n",
-                            sample->n_crashes, CAMPAIGN_SAMPLE_RUNS_ADVISED);
+                            sample->request.runs, CAMPAIGN_SAMPLE_RUNS_ADVISED);
     }
     tell_lines(b, ok && !lines.failed ? results_text_string(&lines) : "out of memory");
     ok = ok && !lines.failed;
@@ -287,8 +314,11 @@ static enum campaign_bless_status accept_sample(struct blessing *b, struct campa
 
 static enum campaign_bless_status bless_statistical(struct blessing *b)
 {
+    int64_t pause_ns = b->bless->pause_ns > 0 ? b->bless->pause_ns : b->item->baseline.pause_ns;
     const struct campaign_sample_request request = {
-        .program = b->bless->check->options.program,
+        .options = &b->bless->check->options,
+        .n_types = SCENARIO_FAILURE_COUNT,
+        .pause_ns = pause_ns > 0 ? pause_ns : SCENARIO_ASSUMED_PAUSE_NS,
         .runs = b->bless->runs > 0 ? b->bless->runs : b->item->baseline.n_crashes,
         .workers = b->bless->workers,
         .events = b->bless->events};

@@ -25,7 +25,8 @@ struct campaign_bless {
     uint64_t unique;       // a process id, for temporary names
     struct sim_arena *arena;
     uint32_t runs;    // of a statistical baseline; 0: the baseline keeps its kind and size
-    uint32_t workers; // that share those runs
+    int64_t pause_ns; // of such a baseline; 0: it keeps its pause, or gets the assumed one
+    uint32_t workers; // that share its runs
     const struct campaign_many_events *events;
 };
 

@@ -104,8 +104,7 @@ static bool load_baseline(const struct campaign_check *check, struct campaign_ch
 
 bool campaign_check_load(const struct campaign_check *check, struct campaign_check_item *item)
 {
-    const struct scenario_overrides none = {0};
-    int error = scenario_load(&item->scenario, item->file->path, &none);
+    int error = scenario_load(&item->scenario, item->file->path, &check->options.overrides);
 
     item->loaded = error == SCENARIO_OK;
     return error != SCENARIO_ENOMEM && (!item->loaded || load_baseline(check, item));
@@ -181,12 +180,28 @@ static bool names_differ(struct campaign_check *check)
     return differ;
 }
 
+// A recorded job can be a folder, which must not be searched for scenarios.
+static bool list_recorded_job(struct campaign_files *files, const char *path)
+{
+    files->list = calloc(1, sizeof(*files->list));
+    if (files->list != NULL) {
+        files->list[files->count++] = (struct campaign_file){.path = strdup(path), .named = true};
+    }
+    if (files->list == NULL || files->list[0].path == NULL) {
+        (void)snprintf(files->message, sizeof(files->message), "out of memory");
+        return false;
+    }
+    return true;
+}
+
 bool campaign_check_prepare(struct campaign_check *check,
                             const struct campaign_check_options *options)
 {
     memset(check, 0, sizeof(*check));
     check->options = *options;
-    if (!campaign_files_find(&check->files, options->paths, options->n_paths)) {
+    if (options->overrides.text != NULL
+            ? !list_recorded_job(&check->files, options->paths[0])
+            : !campaign_files_find(&check->files, options->paths, options->n_paths)) {
         (void)snprintf(check->message, sizeof(check->message), "%s", check->files.message);
         return false;
     }
@@ -216,6 +231,7 @@ void campaign_check_release(struct campaign_check *check)
         campaign_check_unload(item);
         results_text_release(&item->report.details);
         results_text_release(&item->report.json);
+        results_text_release(&item->report.tables);
         free(item->baseline_path);
         free(item->name);
     }

@@ -34,6 +34,10 @@ struct campaign_check_report {
     uint32_t code;               // CAMPAIGN_CODE_...: the worst of its runs
     struct results_text details; // lines: what is wrong, or worth knowing
     struct results_text json;    // one object
+    // Of a statistical baseline: the tables in Markdown, and the bytes of `details` that they
+    // replace.
+    struct results_text tables;
+    size_t tables_from, tables_to;
 };
 
 struct campaign_check_item {
@@ -56,6 +60,9 @@ struct campaign_check_options {
     const char *program; // for commands that are printed
     const char *const *paths;
     uint32_t n_paths;
+    // For every scenario. With a text, the only path is the recorded job that the text describes.
+    struct scenario_overrides overrides;
+    const char *config_words;  // the options behind these overrides, for printed commands
     const char *name;          // glob over the scenario's name or path; NULL: all
     const char *tag;           // NULL: any
     const char *changed_since; // folder of baselines: only what differs from it; NULL: all
@@ -77,6 +84,10 @@ struct campaign_check {
 bool campaign_check_prepare(struct campaign_check *check,
                             const struct campaign_check_options *options);
 void campaign_check_release(struct campaign_check *check);
+
+// Appends "recoup COMMAND PATH", with the options that select the configuration.
+void campaign_check_command(const struct campaign_check_options *options, const char *command,
+                            const char *path, struct results_text *text);
 
 // Loads the item's scenario and baseline. False: out of memory. To be unloaded in both cases.
 bool campaign_check_load(const struct campaign_check *check, struct campaign_check_item *item);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "util/json.h"
+#include "util/markup.h"
 #include "util/shown.h"
 
 struct counts {
@@ -99,6 +100,50 @@ void results_check_json(const struct results_check_case *cases, uint32_t count, 
         }
     }
     results_text_add(text, "]}\n");
+}
+
+// Indented lines are a code block, which no text inside can end, and whose commands can be pasted.
+static void put_code_block(struct results_text *text, const char *lines, size_t size)
+{
+    struct results_text shown = {0};
+
+    results_shown_lines(&shown, lines, size);
+    put_lines(text, "    ", results_text_string(&shown));
+    text->failed = text->failed || shown.failed;
+    results_text_release(&shown);
+}
+
+static void markdown_case(const struct results_check_case *one, struct results_text *text)
+{
+    size_t size = strlen(one->details);
+    size_t from = one->tables[0] != '\0' ? one->tables_from : size;
+    size_t to = one->tables[0] != '\0' ? one->tables_to : size;
+
+    results_text_add(text, one->passed ? "\n#### Passed: " : "\n#### Failed: ");
+    results_markup_markdown(text, one->path);
+    results_text_add(text, "\n\n");
+    put_code_block(text, one->details, from);
+    if (one->tables[0] != '\0') {
+        results_text_format(text, "\n%s", one->tables);
+        put_code_block(text, one->details + to, size - to);
+    }
+}
+
+void results_check_markdown(const struct results_check_case *cases, uint32_t count,
+                            struct results_text *text)
+{
+    const struct results_style plain = {0};
+
+    results_text_add(text, "### recoup check: ");
+    results_check_total(cases, count, &plain, text);
+    for (int passed = 0; passed <= 1; passed++) {
+        for (uint32_t i = 0; i < count; i++) {
+            if (cases[i].passed == passed && !cases[i].skipped && !cases[i].open &&
+                cases[i].details[0] != '\0') {
+                markdown_case(&cases[i], text);
+            }
+        }
+    }
 }
 
 // A '#' would begin a directive.

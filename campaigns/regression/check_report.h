@@ -15,6 +15,8 @@ struct results_check_case {
     uint32_t code;       // exit code of this scenario alone
     const char *details; // lines
     const char *json;    // one object; "" where there is none
+    const char *tables;  // in Markdown; "" where there are none
+    size_t tables_from, tables_to; // the bytes of `details` that show the same tables
     int64_t wall_ns;
 };
 
@@ -28,6 +30,9 @@ void results_check_total(const struct results_check_case *cases, uint32_t count,
 // One object: schema 1, the counts, and the scenarios' objects.
 void results_check_json(const struct results_check_case *cases, uint32_t count, const char *version,
                         struct results_text *text);
+// Markdown for a pull request: the total, and each scenario that has details, failures first.
+void results_check_markdown(const struct results_check_case *cases, uint32_t count,
+                            struct results_text *text);
 // Test Anything Protocol, version 13, with the details as diagnostics.
 void results_check_tap(const struct results_check_case *cases, uint32_t count,
                        struct results_text *text);

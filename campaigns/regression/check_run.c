@@ -147,16 +147,23 @@ bool campaign_check_expectations(struct campaign_check_item *item, struct result
     return code == CAMPAIGN_CODE_DONE;
 }
 
-// Appends a line with the command that accepts the item, with `runs` crashes unless that is 0.
+void campaign_check_command(const struct campaign_check_options *options, const char *command,
+                            const char *path, struct results_text *text)
+{
+    results_shell_word(text, options->program);
+    results_text_format(text, " %s ", command);
+    results_shell_file(text, path);
+    results_text_add(text, options->config_words != NULL ? options->config_words : "");
+}
+
+// Appends a line with the command that accepts the item, with `runs` runs unless that is 0.
 static void tell_bless(const struct campaign_check *check, struct campaign_check_item *item,
                        const char *label, uint32_t runs)
 {
     struct results_text *details = &item->report.details;
 
     results_text_add(details, label);
-    results_shell_word(details, check->options.program);
-    results_text_add(details, " bless ");
-    results_shell_file(details, item->file->path);
+    campaign_check_command(&check->options, "bless", item->file->path, details);
     if (check->options.baselines != NULL) {
         results_text_add(details, " --baselines ");
         results_shell_file(details, check->options.baselines);
@@ -211,9 +218,7 @@ static uint32_t check_seed(const struct campaign_check *check, struct campaign_c
     }
     if (code != CAMPAIGN_CODE_DONE) {
         results_text_add(details, "reproduce: ");
-        results_shell_word(details, check->options.program);
-        results_text_add(details, " run ");
-        results_shell_file(details, item->file->path);
+        campaign_check_command(&check->options, "run", item->file->path, details);
         results_text_format(details, " --seed %" PRIu64 "\n", seed);
     }
     if (compare && (compared.fails || (compared.seed_known && !compared.equal))) {
@@ -226,7 +231,7 @@ static uint32_t check_seed(const struct campaign_check *check, struct campaign_c
     if (compare && code == CAMPAIGN_CODE_DONE && compared.scenario_changed && !compared.equal &&
         item->baseline.n_runs == 1) {
         results_text_add(details, "One seed cannot show that the change is safe.\n");
-        tell_bless(check, item, "cover more crashes: ", CAMPAIGN_SAMPLE_RUNS_ADVISED);
+        tell_bless(check, item, "cover all failure types: ", CAMPAIGN_SAMPLE_RUNS_ADVISED);
     }
     run_json(&trail, code, compare ? &compared : NULL, json);
     results_trail_release(&trail);
@@ -332,6 +337,15 @@ void campaign_check_one(const struct campaign_check *check, struct campaign_chec
 
 // --- against a statistical baseline --------------------------------------------------------------
 
+static void put_tables(struct campaign_check_report *report, const struct campaign_paired *paired)
+{
+    report->tables_from = report->details.size;
+    campaign_paired_tables(paired, false, &report->details);
+    report->tables_to = report->details.size;
+    campaign_paired_tables(paired, true, &report->tables);
+    report->details.failed = report->details.failed || report->tables.failed;
+}
+
 static uint32_t judge_sample(const struct campaign_check *check, struct campaign_check_item *item,
                              const struct campaign_paired *paired)
 {
@@ -351,14 +365,19 @@ static uint32_t judge_sample(const struct campaign_check *check, struct campaign
         results_text_add(details, results_text_string(&unmet));
     }
     campaign_paired_text(paired, details);
+    put_tables(&item->report, paired);
     if (breaks_expect && fails) {
         results_text_add(details, results_text_string(&unmet));
     }
     if (paired->verdict == CAMPAIGN_VERDICT_REGRESSION) {
-        campaign_sample_repeat(paired->sample, check->options.program, paired->worst_run, details);
+        campaign_sample_repeat(paired->sample, paired->main_type, paired->worst_run, details);
     }
     fails = fails || breaks_expect;
-    if (fails || paired->n_changed > 0) {
+    if (paired->n_types == 1) {
+        results_text_add(details, "This baseline covers only JobManager crashes. Updating it adds "
+                                  "the other failure types.\n");
+    }
+    if (fails || paired->n_changed > 0 || paired->n_types == 1) {
         tell_bless(check, item, fails ? "accept: " : "update the baseline: ", 0);
     }
     campaign_paired_warnings(paired, details);
@@ -383,7 +402,9 @@ static uint32_t check_sample(const struct campaign_check *check, struct campaign
                          "the scenario or its baseline changed during the check; run it again\n");
         return CAMPAIGN_CODE_OUTSIDE;
     }
-    request->repeated = item->baseline.crashes;
+    request->repeated = item->baseline.crashes[SCENARIO_FAILURE_KILLED];
+    request->n_types = item->baseline.n_failure_types;
+    request->pause_ns = item->baseline.pause_ns;
     code = campaign_sample_run(&sample, item, request, &item->report.details);
     if (code == CAMPAIGN_CODE_DONE && !campaign_paired_compare(&paired, &item->baseline, &sample)) {
         results_text_add(&item->report.details, "out of memory\n");
@@ -403,7 +424,7 @@ void campaign_check_statistical(const struct campaign_check *check,
                                 const struct campaign_many_events *events)
 {
     struct campaign_sample_request request = {
-        .program = check->options.program, .workers = workers, .events = events};
+        .options = &check->options, .workers = workers, .events = events};
     struct results_json json;
 
     begin_report(check, item, &json);

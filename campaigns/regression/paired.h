@@ -1,64 +1,97 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The pairwise comparison of a sample with a statistical baseline, and its verdict.
+// The verdict on a sample, compared with a statistical baseline for each failure type.
 #ifndef RECOUP_CAMPAIGNS_REGRESSION_PAIRED_H
 #define RECOUP_CAMPAIGNS_REGRESSION_PAIRED_H
 
 #include "campaigns/regression/sample.h"
-#include "flink/hazards/catalogue.h"
-#include "results/statistics/compare.h"
+#include "campaigns/regression/significance.h"
 
 enum campaign_verdict {
     CAMPAIGN_VERDICT_UNCHANGED, // every run has the recorded result
     CAMPAIGN_VERDICT_NO_REGRESSION,
-    CAMPAIGN_VERDICT_FEWER_FAILURES, // it passes whatever it costs
+    CAMPAIGN_VERDICT_FEWER_FAILURES,
     CAMPAIGN_VERDICT_REGRESSION
 };
 
+// A failure type is shown with the last of its measures' ratings in this order.
 enum campaign_rating {
     CAMPAIGN_RATING_TOLERATED,
+    CAMPAIGN_RATING_PRICE, // it exceeds the tolerance, in return for an improvement
     CAMPAIGN_RATING_BETTER,
     CAMPAIGN_RATING_UNCERTAIN, // it exceeds the tolerance, but that may be chance
-    CAMPAIGN_RATING_PRICE,     // it exceeds the tolerance, in return for an improvement
     CAMPAIGN_RATING_WORSE
 };
 
-// The measures that are rated are those before this one.
-#define CAMPAIGN_RATED_COUNT SCENARIO_MEASURE_RECOVERED
 #define CAMPAIGN_CAUSES_MAX 3u
 
 struct campaign_cause {
     const struct hazard *hazard;
-    uint32_t runs; // new failures in which it occurred; 0: only the linter suggests it
+    uint32_t runs; // with a worse outcome in which it occurred; 0: only the linter suggests it
+};
+
+struct campaign_paired_type {
+    enum scenario_failure_type type;
+    const struct scenario_baseline_crash *before;
+    const struct results_observation *after;
+    uint32_t n_changed; // pairs with different results
+    struct results_comparison comparison;
+    // That of a measure which is not judged on this type is TOLERATED.
+    enum campaign_rating ratings[SCENARIO_MEASURE_COUNT];
+    enum model_outcome outcome; // that the rating of the outcomes is about, with all worse ones
+    struct campaign_cause causes[CAMPAIGN_CAUSES_MAX]; // the most frequent first
+    uint32_t n_causes;
 };
 
 struct campaign_paired {
     const struct scenario_baseline *baseline; // borrowed
     const struct campaign_sample *sample;     // borrowed
-    uint32_t n_pairs;                         // the leading runs that have the same seeds
-    uint32_t n_changed;                       // pairs with different results
+    uint32_t n_pairs;                         // of each type: the leading runs with the same seeds
+    uint32_t n_changed;                       // of all types
     bool scenario_changed, model_changed;
-    uint32_t bad_before, bad_after; // runs with a bad outcome
-    uint32_t broken, rescued;       // pairs in which only one run has a bad outcome
-    // That of the outcome is the difference in the share of bad outcomes.
-    struct results_difference differences[SCENARIO_MEASURE_COUNT];
-    enum campaign_rating ratings[CAMPAIGN_RATED_COUNT];
+    struct campaign_levels levels;
+    struct campaign_paired_type types[SCENARIO_FAILURE_COUNT];
+    uint32_t n_types;                   // that both have; 1: only the process crash
+    enum scenario_failure_type io_type; // on which I/O is judged
     bool disables_recovery;
     enum campaign_verdict verdict;
-    enum scenario_measure worst_measure;               // the first that is rated worse
-    uint32_t worst_run;                                // the run in which it rose most
-    struct campaign_cause causes[CAMPAIGN_CAUSES_MAX]; // the most frequent first
-    uint32_t n_causes;
+    // What the verdict quotes: the most serious regression, or else the improvement.
+    enum scenario_failure_type main_type;
+    enum scenario_measure main_measure;
+    uint32_t worst_run; // in which that measure rose most
 };
 
 // Compares and judges. Returns false when out of memory. There is nothing to release.
 bool campaign_paired_compare(struct campaign_paired *paired,
                              const struct scenario_baseline *baseline,
                              const struct campaign_sample *sample);
+// Returns the change in a measure other than the outcome.
+const struct results_difference *campaign_paired_cost(const struct campaign_paired_type *type,
+                                                      enum scenario_measure measure);
+// Returns the change in the runs with this bad outcome or a worse one.
+const struct results_shift *campaign_paired_shift(const struct campaign_paired_type *type,
+                                                  enum model_outcome outcome);
+// Returns the runs with exactly this bad outcome, now or in the baseline.
+uint32_t campaign_paired_count(const struct campaign_paired_type *type, enum model_outcome outcome,
+                               bool is_now);
+// Returns the rating of a failure type as a whole.
+enum campaign_rating campaign_paired_rating(const struct campaign_paired_type *type);
+// Whether a change since the baseline has brought in a known issue.
+bool campaign_paired_brings_in(const struct campaign_paired *paired, const struct hazard *hazard);
+// Finds the known issues behind the worse outcomes of a type. Returns false when out of memory.
+bool campaign_paired_find_causes(const struct campaign_paired *paired,
+                                 struct campaign_paired_type *type);
 
-// Appends the verdict, the changed settings, the causes and a table; nothing if nothing changed.
+// Returns the word for a rating, in text and JSON.
+const char *campaign_rating_name(enum campaign_rating rating);
+// Rounds a mean. That of an edited baseline can be at the limits of the type.
+int64_t campaign_paired_round(double value);
+// Appends the verdict, the changed settings and the causes; nothing if nothing changed.
 void campaign_paired_text(const struct campaign_paired *paired, struct results_text *text);
-// Appends a warning for a possible regression that the runs cannot confirm.
+// Appends the results before and after, for a terminal or as Markdown; nothing if no run changed.
+void campaign_paired_tables(const struct campaign_paired *paired, bool is_markdown,
+                            struct results_text *text);
+// Appends warnings for new known issues, and for a regression that the runs cannot confirm.
 void campaign_paired_warnings(const struct campaign_paired *paired, struct results_text *text);
 // Writes the comparison as one object.
 void campaign_paired_json(const struct campaign_paired *paired, struct results_json *json);

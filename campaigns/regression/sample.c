@@ -6,10 +6,9 @@
 #include <string.h>
 
 #include "campaigns/regression/check.h"
-#include "results/statistics/compare.h"
-#include "scenarios/loader/failure.h"
-#include "scenarios/loader/redact.h"
+#include "scenarios/loader/loader.h"
 #include "util/shell.h"
+#include "util/table.h"
 
 enum results_cost campaign_sample_cost(enum scenario_measure measure)
 {
@@ -18,9 +17,16 @@ enum results_cost campaign_sample_cost(enum scenario_measure measure)
         [SCENARIO_MEASURE_LOST_WORK] = RESULTS_COST_LOST_WORK,
         [SCENARIO_MEASURE_BYTES] = RESULTS_COST_BYTES,
         [SCENARIO_MEASURE_REQUESTS] = RESULTS_COST_REQUESTS,
-        [SCENARIO_MEASURE_RECOVERED] = RESULTS_COST_KEPT};
+        [SCENARIO_MEASURE_RECOVERED] = RESULTS_COST_KEPT,
+        [SCENARIO_MEASURE_DURATION] = RESULTS_COST_FAULTLESS};
 
     return costs[measure];
+}
+
+const struct results_record *campaign_sample_record(const struct campaign_sample *sample,
+                                                    enum scenario_failure_type type, uint32_t run)
+{
+    return &sample->many.runs[(uint64_t)type * sample->many.n_seeds + run].record;
 }
 
 static uint32_t out_of_memory(struct results_text *problems)
@@ -32,35 +38,46 @@ static uint32_t out_of_memory(struct results_text *problems)
 static uint32_t load(struct campaign_sample *sample, const struct campaign_check_item *item,
                      struct results_text *problems)
 {
-    struct scenario *scenario = &sample->many.cases[0].scenario;
+    const struct campaign_sample_request *request = &sample->request;
+    struct campaign_trial trials[SCENARIO_FAILURE_COUNT];
+    const struct campaign_experiment experiment = {
+        .path = item->file->path,
+        .overrides = &request->options->overrides,
+        .trials = trials,
+        .n_trials = request->n_types,
+        .runs = request->runs,
+        .checks_invariants = true}; // their findings name the cause of a failure
+    struct scenario *invalid = NULL;
 
-    results_text_add(&sample->faults, "faults=");
-    scenario_failure_faults(&item->scenario, &(struct scenario_failure){0}, &sample->faults);
-    if (sample->faults.failed) {
-        return out_of_memory(problems);
+    for (uint32_t type = 0; type < request->n_types; type++) {
+        trials[type] = (struct campaign_trial){
+            .failure = {.type = (enum scenario_failure_type)type, .pause_ns = request->pause_ns}};
     }
-    sample->set = results_text_string(&sample->faults);
-    int status = scenario_load(scenario, item->file->path,
-                               &(struct scenario_overrides){.sets = &sample->set, .n_sets = 1});
+    int status = campaign_experiment_load(&sample->many, &experiment, &invalid);
     if (status == SCENARIO_INVALID) {
-        results_text_add(problems, "a JobManager crash cannot be added to this scenario:\n");
-        for (uint32_t i = 0; i < scenario->n_errors; i++) {
-            results_message(problems, &scenario->errors[i], NULL);
+        results_text_add(problems, "a failure cannot be added to this scenario:\n");
+        for (uint32_t i = 0; i < invalid->n_errors; i++) {
+            results_message(problems, &invalid->errors[i], NULL);
         }
         return CAMPAIGN_CODE_FAILED;
     }
-    sample->scenario = scenario;
+    if (status != SCENARIO_OK) {
+        return out_of_memory(problems);
+    }
+    for (uint32_t i = 0; request->repeated != NULL && i < request->runs; i++) {
+        sample->many.seeds[i] = request->repeated[i].seed;
+    }
+    sample->scenario = &sample->many.cases[SCENARIO_FAILURE_KILLED].scenario;
     memcpy(sample->digest, item->key, sizeof(sample->digest));
-    return status == SCENARIO_OK && campaign_settings_collect(&sample->settings, scenario)
+    return campaign_settings_collect(&sample->settings, sample->scenario) &&
+                   campaign_known_issues_collect(&sample->issues, sample->scenario)
                ? CAMPAIGN_CODE_DONE
                : out_of_memory(problems);
 }
 
-static uint32_t record_crash(struct campaign_sample *sample, uint32_t index,
-                             struct results_text *problems)
+static uint32_t check_run(const struct campaign_many_run *run, struct results_text *problems)
 {
-    const struct campaign_many_run *run = &sample->many.runs[index];
-    struct scenario_baseline_crash *crash = &sample->crashes[index];
+    int64_t delay_ns;
 
     if (!run->ended) {
         results_text_format(problems, "a run has no result: %s\n", run->failure);
@@ -70,16 +87,32 @@ static uint32_t record_crash(struct campaign_sample *sample, uint32_t index,
         results_text_add(problems, "a run violates an invariant, which is a bug in Recoup\n");
         return CAMPAIGN_CODE_BUG;
     }
-    crash->seed = sample->many.seeds[index];
-    crash->values[SCENARIO_MEASURE_OUTCOME] = results_record_outcome(&run->record);
-    for (int i = SCENARIO_MEASURE_DELAY; i < SCENARIO_MEASURE_COUNT; i++) {
-        if (!results_record_cost(&run->record, campaign_sample_cost((enum scenario_measure)i),
-                                 &crash->values[i])) {
-            results_text_add(problems, "the job does not finish even without a crash, so its delay "
-                                       "is unknown; raise or remove 'stop-at'\n");
-            return CAMPAIGN_CODE_FAILED;
+    if (!results_record_cost(&run->record, RESULTS_COST_EFFECTIVE_DELAY, &delay_ns)) {
+        results_text_add(problems, "the job does not finish even without a failure, so its delay "
+                                   "is unknown; raise or remove 'stop-at'\n");
+        return CAMPAIGN_CODE_FAILED;
+    }
+    return CAMPAIGN_CODE_DONE;
+}
+
+static uint32_t observe(struct campaign_sample *sample, enum scenario_failure_type type,
+                        struct results_text *problems)
+{
+    const struct campaign_many *many = &sample->many;
+
+    for (uint32_t i = 0; i < many->n_seeds; i++) {
+        uint32_t code = check_run(&many->runs[(uint64_t)type * many->n_seeds + i], problems);
+
+        if (code != CAMPAIGN_CODE_DONE) {
+            campaign_sample_repeat(sample, type, i, problems);
+            return code;
         }
     }
+    sample->runs[type] = calloc(many->n_seeds, sizeof(*sample->runs[type]));
+    if (sample->runs[type] == NULL) {
+        return out_of_memory(problems);
+    }
+    (void)campaign_experiment_observe(many, type, sample->runs[type]); // all have a result
     return CAMPAIGN_CODE_DONE;
 }
 
@@ -87,77 +120,86 @@ uint32_t campaign_sample_run(struct campaign_sample *sample, const struct campai
                              const struct campaign_sample_request *request,
                              struct results_text *problems)
 {
-    struct campaign_many *many = &sample->many;
-
-    *sample = (struct campaign_sample){.crashes = calloc(request->runs, sizeof(*sample->crashes)),
-                                       .n_crashes = request->runs};
-    if (!campaign_many_init(many, 1, item->scenario.config.seed, request->runs) ||
-        sample->crashes == NULL) {
-        return out_of_memory(problems);
-    }
+    *sample = (struct campaign_sample){.request = *request};
     uint32_t code = load(sample, item, problems);
     if (code != CAMPAIGN_CODE_DONE) {
         return code;
     }
-    many->version = RECOUP_VERSION;
-    many->invariants_on = true; // their findings name the cause of a failure
-    campaign_many_stratify(many, item->scenario.config.seed);
-    for (uint32_t i = 0; request->repeated != NULL && i < request->runs; i++) {
-        many->seeds[i] = request->repeated[i].seed;
-    }
-    switch (campaign_many_execute(many, 0, request->workers, request->events)) {
+    switch (campaign_many_execute(&sample->many, 0, request->workers, request->events)) {
     case CAMPAIGN_MANY_COMPLETE:
         break;
     case CAMPAIGN_MANY_DRAINED:
         return CAMPAIGN_CODE_INCOMPLETE;
     case CAMPAIGN_MANY_OUTSIDE:
-        results_text_format(problems, "%s\n", many->message);
+        results_text_format(problems, "%s\n", sample->many.message);
         return CAMPAIGN_CODE_OUTSIDE;
     }
-    for (uint32_t i = 0; i < request->runs && code == CAMPAIGN_CODE_DONE; i++) {
-        code = record_crash(sample, i, problems);
-        if (code != CAMPAIGN_CODE_DONE) {
-            campaign_sample_repeat(sample, request->program, i, problems);
-        }
+    for (uint32_t type = 0; type < request->n_types && code == CAMPAIGN_CODE_DONE; type++) {
+        code = observe(sample, (enum scenario_failure_type)type, problems);
     }
     return code;
 }
 
 void campaign_sample_release(struct campaign_sample *sample)
 {
+    campaign_known_issues_release(&sample->issues);
     campaign_settings_release(&sample->settings);
     campaign_many_release(&sample->many);
-    results_text_release(&sample->faults);
-    free(sample->crashes);
+    for (uint32_t type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        free(sample->runs[type]);
+    }
     *sample = (struct campaign_sample){0};
+}
+
+static void add_summary(struct util_table *table, enum scenario_failure_type type,
+                        const struct results_summary *summary)
+{
+    const double delay_ns = summary->costs[RESULTS_COST_EFFECTIVE_DELAY].mean;
+    struct results_text outcomes = {0};
+    char value[RESULTS_PAGE_WIDTH_MIN];
+
+    results_outcomes_describe(&summary->outcomes, &outcomes);
+    util_table_add(table, scenario_failure_info(type)->label);
+    util_table_add(table,
+                   results_cost_format(value, RESULTS_COST_EFFECTIVE_DELAY, llround(delay_ns)));
+    util_table_add(table, results_text_string(&outcomes));
+    table->cells.failed = table->cells.failed || outcomes.failed;
+    results_text_release(&outcomes);
 }
 
 bool campaign_sample_describe(const struct campaign_sample *sample, struct results_text *text)
 {
-    const struct results_record **records =
-        calloc(sample->n_crashes, sizeof(const struct results_record *));
+    struct util_table table;
     struct results_summary summary;
+    bool ok = true;
 
-    for (uint32_t i = 0; records != NULL && i < sample->n_crashes; i++) {
-        records[i] = &sample->many.runs[i].record;
+    util_table_init(&table, "lrl");
+    util_table_add(&table, "Failure");
+    util_table_add(&table, "Mean delay");
+    util_table_add(&table, "Outcomes");
+    for (uint32_t type = 0; ok && type < sample->request.n_types; type++) {
+        ok = results_summarize_runs(sample->runs[type], sample->request.runs, 0, &summary);
+        if (ok) {
+            add_summary(&table, (enum scenario_failure_type)type, &summary);
+        }
     }
-    bool ok = records != NULL && results_summarize(records, sample->n_crashes, &summary);
-    if (ok) {
-        results_summary_describe(&summary, text);
-        results_text_char(text, '\n');
-    }
-    free(records);
+    util_table_finish(&table, 0, text);
     return ok;
 }
 
-void campaign_sample_repeat(const struct campaign_sample *sample, const char *program, uint32_t run,
-                            struct results_text *text)
+void campaign_sample_repeat(const struct campaign_sample *sample, enum scenario_failure_type type,
+                            uint32_t run, struct results_text *text)
 {
+    char pause[SCENARIO_UNITS_TEXT];
+
     results_text_add(text, "reproduce: ");
-    results_shell_word(text, program);
-    results_text_add(text, " run ");
-    results_shell_file(text, sample->scenario->path);
-    results_text_format(text, " --seed %" PRIu64 " --set ", sample->many.seeds[run]);
-    scenario_set_quote(text, sample->set);
+    campaign_check_command(sample->request.options, "run", sample->scenario->path, text);
+    results_text_format(text, " --failure %s --seed %" PRIu64, scenario_failure_info(type)->name,
+                        sample->many.seeds[run]);
+    if (type == SCENARIO_FAILURE_PAUSED) {
+        scenario_units_duration_text(sample->request.pause_ns, pause);
+        results_text_add(text, " --longest-pause ");
+        results_shell_word(text, pause);
+    }
     results_text_char(text, '\n');
 }

@@ -353,20 +353,37 @@ static void read_metrics(struct reader *r, const struct scenario_node *root)
 // --- statistical baselines -----------------------------------------------------------------------
 
 static const char *const tolerance_names[SCENARIO_TOLERANCE_COUNT] = {
-    "failed-runs", "effective-delay", "lost-work", "bytes", "requests", "io-for-less-lost-work"};
+    "failed-runs", "effective-delay",       "lost-work", "bytes",
+    "requests",    "io-for-less-lost-work", "duration"};
 
 const char *scenario_tolerance_name(uint32_t tolerance)
 {
     return tolerance_names[tolerance];
 }
 
-static void read_tolerances(struct reader *r, const struct scenario_node *map)
+int64_t scenario_tolerance_default_nano(uint32_t tolerance)
 {
-    if (!check_keys(r, map, "tolerances", tolerance_names, SCENARIO_TOLERANCE_COUNT,
-                    SCENARIO_TOLERANCE_COUNT)) {
+    const int64_t percent_nano = 10000000;
+    return percent_nano * (tolerance == SCENARIO_TOLERANCE_TRADE    ? 100
+                           : tolerance == SCENARIO_MEASURE_DURATION ? 5
+                                                                    : 10);
+}
+
+uint32_t scenario_measure_count(enum scenario_failure_type type)
+{
+    return type == SCENARIO_FAILURE_NONE ? SCENARIO_MEASURE_COUNT : SCENARIO_MEASURE_DURATION;
+}
+
+// The file has the first n tolerances.
+static void read_tolerances(struct reader *r, const struct scenario_node *map, uint32_t n)
+{
+    if (!check_keys(r, map, "tolerances", tolerance_names, n, n)) {
         return;
     }
-    for (uint32_t i = 0; i < SCENARIO_TOLERANCE_COUNT; i++) {
+    for (uint32_t i = n; i < SCENARIO_TOLERANCE_COUNT; i++) {
+        r->baseline->tolerances_nano[i] = scenario_tolerance_default_nano(i);
+    }
+    for (uint32_t i = 0; i < n; i++) {
         int64_t *nano = &r->baseline->tolerances_nano[i];
         if (scenario_units_share(scalar(r, map, tolerance_names[i]), nano) != SCENARIO_UNITS_OK ||
             *nano < 0) {
@@ -404,19 +421,19 @@ static int64_t read_outcome(struct reader *r, const struct scenario_node *node)
     return 0;
 }
 
-static void read_crash(struct reader *r, const struct scenario_node *row,
+static void read_crash(struct reader *r, const struct scenario_node *row, uint32_t n_measures,
                        struct scenario_baseline_crash *crash)
 {
-    if (row->kind != SCENARIO_NODE_LIST || row->count != 1 + SCENARIO_MEASURE_COUNT) {
+    if (row->kind != SCENARIO_NODE_LIST || row->count != 1 + n_measures) {
         scenario_error(r->loader, row->place,
-                       "a crash must be a list of a seed, an outcome and %d integers; restore the "
+                       "a run must be a list of a seed, an outcome and %u integers; restore the "
                        "file from version control",
-                       SCENARIO_MEASURE_COUNT - 1);
+                       (unsigned)n_measures - 1);
         return;
     }
     const struct scenario_node *node = row->first;
     crash->seed = (uint64_t)integer(r, node, 0);
-    for (uint32_t i = 0; i < SCENARIO_MEASURE_COUNT; i++) {
+    for (uint32_t i = 0; i < n_measures; i++) {
         node = node->next;
         crash->values[i] = i == SCENARIO_MEASURE_OUTCOME ? read_outcome(r, node)
                            : i == SCENARIO_MEASURE_DELAY ? integer(r, node, -INT64_MAX)
@@ -424,7 +441,72 @@ static void read_crash(struct reader *r, const struct scenario_node *row,
     }
 }
 
-static void read_statistics(struct reader *r, const struct scenario_node *root)
+// The runs of the process crash are read first. All others must have their seeds.
+static void read_crashes(struct reader *r, const struct scenario_node *map, const char *key,
+                         enum scenario_failure_type type)
+{
+    struct scenario_baseline *baseline = r->baseline;
+    const struct scenario_node *list = list_of(r, map, key, SCENARIO_BASELINE_CRASHES_MAX);
+    if (list == NULL) {
+        return;
+    }
+    if (list->count < SCENARIO_BASELINE_CRASHES_MIN) {
+        scenario_error(r->loader, list->place, "%s must contain at least %u runs", key,
+                       SCENARIO_BASELINE_CRASHES_MIN);
+        return;
+    }
+    struct scenario_baseline_crash *crashes =
+        scenario_allocate_array(&r->loader->memory, list->count, sizeof(*crashes));
+    baseline->crashes[type] = crashes;
+    baseline->n_crashes = type == SCENARIO_FAILURE_KILLED ? list->count : baseline->n_crashes;
+    bool has_same_seeds = list->count == baseline->n_crashes;
+    uint32_t n = 0;
+    for (const struct scenario_node *row = list->first; row != NULL; row = row->next, n++) {
+        read_crash(r, row, scenario_measure_count(type), &crashes[n]);
+        has_same_seeds = has_same_seeds && crashes[n].seed == baseline->crashes[0][n].seed;
+    }
+    if (!has_same_seeds && r->loader->errors_total == 0) {
+        scenario_error(
+            r->loader, list->place,
+            "%s must have the same seeds as killed; restore the file from version control", key);
+    }
+}
+
+static void read_failures(struct reader *r, const struct scenario_node *map)
+{
+    const char *names[SCENARIO_FAILURE_COUNT];
+    for (uint32_t i = 0; i < SCENARIO_FAILURE_COUNT; i++) {
+        names[i] = scenario_failure_info((enum scenario_failure_type)i)->name;
+    }
+    if (!check_keys(r, map, "failures", names, SCENARIO_FAILURE_COUNT, SCENARIO_FAILURE_COUNT)) {
+        return;
+    }
+    for (uint32_t i = 0; i < SCENARIO_FAILURE_COUNT; i++) {
+        read_crashes(r, map, names[i], (enum scenario_failure_type)i);
+    }
+}
+
+static void read_known_issues(struct reader *r, const struct scenario_node *root)
+{
+    const struct scenario_node *list =
+        list_of(r, root, "known-issues", SCENARIO_BASELINE_ISSUES_MAX);
+    if (list == NULL) {
+        return;
+    }
+    const char **issues =
+        scenario_allocate_array(&r->loader->memory, list->count + 1, sizeof(*issues));
+    r->baseline->known_issues = issues;
+    for (const struct scenario_node *node = list->first; node != NULL; node = node->next) {
+        if (node->kind == SCENARIO_NODE_SCALAR) {
+            issues[r->baseline->n_known_issues++] = node->text;
+        } else {
+            scenario_error(r->loader, node->place, "a known issue must be a single value, found %s",
+                           scenario_node_kind_text(node));
+        }
+    }
+}
+
+static void read_statistics(struct reader *r, const struct scenario_node *root, bool has_all_types)
 {
     int met = scenario_choice_index("false|true", scalar(r, root, "expectations-met"), false);
     if (met < 0) {
@@ -432,23 +514,22 @@ static void read_statistics(struct reader *r, const struct scenario_node *root)
                        "expectations-met must be true or false");
     }
     r->baseline->expectations_met = met == 1;
-    read_tolerances(r, scenario_node_find(root, "tolerances"));
+    r->baseline->n_failure_types = has_all_types ? SCENARIO_FAILURE_COUNT : 1;
+    read_tolerances(r, scenario_node_find(root, "tolerances"),
+                    has_all_types ? SCENARIO_TOLERANCE_COUNT : SCENARIO_MEASURE_DURATION);
     read_settings(r, scenario_node_find(root, "settings"));
-    const struct scenario_node *list = list_of(r, root, "crashes", SCENARIO_BASELINE_CRASHES_MAX);
-    if (list == NULL) {
+    if (!has_all_types) {
+        read_crashes(r, root, "crashes", SCENARIO_FAILURE_KILLED);
         return;
     }
-    if (list->count < SCENARIO_BASELINE_CRASHES_MIN) {
-        scenario_error(r->loader, list->place, "crashes must contain at least %u runs",
-                       SCENARIO_BASELINE_CRASHES_MIN);
-        return;
+    if (scenario_units_duration(scalar(r, root, "longest-pause"), &r->baseline->pause_ns) !=
+            SCENARIO_UNITS_OK ||
+        r->baseline->pause_ns <= 0) {
+        scenario_error(r->loader, scenario_node_find(root, "longest-pause")->place,
+                       "longest-pause must be a positive duration such as '30 s'");
     }
-    struct scenario_baseline_crash *crashes =
-        scenario_allocate_array(&r->loader->memory, list->count, sizeof(*crashes));
-    r->baseline->crashes = crashes;
-    for (const struct scenario_node *row = list->first; row != NULL; row = row->next) {
-        read_crash(r, row, &crashes[r->baseline->n_crashes++]);
-    }
+    read_known_issues(r, root);
+    read_failures(r, scenario_node_find(root, "failures"));
 }
 
 // --- all versions --------------------------------------------------------------------------------
@@ -468,14 +549,19 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
 {
     static const char *const keys[] = {"version", "baseline", "scenario", "recoup",
                                        "reasons", "runs",     "metrics",  "model"};
-    static const char *const statistical_keys[] = {
+    static const char *const crash_keys[] = {
         "version", "baseline",         "scenario",   "recoup",   "reasons",
         "model",   "expectations-met", "tolerances", "settings", "crashes"};
+    static const char *const failure_keys[] = {
+        "version",          "baseline",   "scenario", "recoup",   "reasons",       "model",
+        "expectations-met", "tolerances", "settings", "failures", "longest-pause", "known-issues"};
     struct scenario_baseline *baseline = r->baseline;
     const struct scenario_node *version = scenario_node_find(root, "version");
     int64_t format = version != NULL ? integer(r, version, 1) : 1;
-    bool is_statistical = format == SCENARIO_BASELINE_VERSION_STATISTICAL;
-    uint32_t n_keys = is_statistical ? 10 : format == 1 ? 7 : 8;
+    bool is_statistical = format >= SCENARIO_BASELINE_VERSION_CRASHES;
+    bool has_all_types = format > SCENARIO_BASELINE_VERSION_CRASHES;
+    const char *const *statistical_keys = has_all_types ? failure_keys : crash_keys;
+    uint32_t n_keys = has_all_types ? 12 : is_statistical ? 10 : format == 1 ? 7 : 8;
     if (format > SCENARIO_BASELINE_VERSION_STATISTICAL) {
         scenario_error(r->loader, version->place,
                        "version must be 1 to %d; a newer Recoup may have written this file",
@@ -492,7 +578,7 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
     digest(r, root, "scenario", baseline->scenario);
     read_reasons(r, root);
     if (is_statistical) {
-        read_statistics(r, root);
+        read_statistics(r, root, has_all_types);
         return;
     }
     read_runs(r, root);

@@ -22,24 +22,33 @@
 //     metrics:                             # one value a run, in integers of the metric's unit
 //       makespan: {values: [180406452504], better: lower, tolerance: 0%, gate: true}
 //
-// Version 3 is a statistical baseline. In place of `runs` and `metrics` it has:
+// Version 4 is a statistical baseline. In place of `runs` and `metrics` it has:
 //
-//     expectations-met: true               # by the scenario's own run
 //     tolerances: {failed-runs: 10%, ...}
+//     longest-pause: 30 s                  # of the failure type `paused`
+//     expectations-met: true               # by the scenario's own run
 //     settings: {config.heartbeat.timeout: 20 s, job: digest, ...}
-//     crashes:                             # seed, outcome and the other measures of each run
-//       - [4711, finished, 491000000000, 29340000000000, 5127000, 690, 412]
+//     known-issues: [STOP, STOP env.java.opts.jobmanager]
+//     failures:                            # every failure type, with the same seeds
+//       killed:                            # seed, outcome and the other measures of each run
+//         - [4711, finished, 491000000000, 29340000000000, 5127000, 690, 412]
+//
+// Version 3 has only the runs of `killed`, as `crashes`. It has no `longest-pause`, no
+// `known-issues` and no tolerance for the duration.
 #ifndef RECOUP_SCENARIOS_LOADER_BASELINE_H
 #define RECOUP_SCENARIOS_LOADER_BASELINE_H
 
+#include "scenarios/loader/failure.h"
 #include "scenarios/loader/metrics.h"
 
 #define SCENARIO_BASELINE_VERSION 2 // that is written for single seeds
-#define SCENARIO_BASELINE_VERSION_STATISTICAL 3 // the newest; all from 1 on are read
+#define SCENARIO_BASELINE_VERSION_CRASHES 3
+#define SCENARIO_BASELINE_VERSION_STATISTICAL 4 // the newest; all from 1 on are read
 #define SCENARIO_BASELINE_CRASHES_MIN 2u
 #define SCENARIO_BASELINE_CRASHES_MAX 5000u // so that the file stays below the loader's limit
 #define SCENARIO_BASELINE_RUNS_MAX 64u
 #define SCENARIO_BASELINE_REASONS_MAX 1000u
+#define SCENARIO_BASELINE_ISSUES_MAX 1000u
 #define SCENARIO_BASELINE_POINTS_MAX 32u
 #define SCENARIO_BASELINE_WHY_MAX 500u // bytes of one reason
 #define SCENARIO_BASELINE_DIGEST 33u
@@ -82,13 +91,14 @@ enum scenario_measure {
     SCENARIO_MEASURE_BYTES,
     SCENARIO_MEASURE_REQUESTS,
     SCENARIO_MEASURE_RECOVERED, // subtasks; the only measure without a tolerance
+    SCENARIO_MEASURE_DURATION,  // without faults, ns; recorded only for SCENARIO_FAILURE_NONE
     SCENARIO_MEASURE_COUNT
 };
 
-// A tolerance has the index of its measure. The last one replaces those of bytes and requests when
-// a change reduces lost work.
+// A tolerance has the index of its measure. TRADE replaces those of bytes and requests when a
+// change reduces lost work.
 #define SCENARIO_TOLERANCE_TRADE 5u
-#define SCENARIO_TOLERANCE_COUNT 6u
+#define SCENARIO_TOLERANCE_COUNT 7u
 
 struct scenario_baseline_crash {
     uint64_t seed;
@@ -112,8 +122,14 @@ struct scenario_baseline {
     uint32_t n_runs;
     const struct scenario_baseline_metric *metrics;
     uint32_t n_metrics;
-    const struct scenario_baseline_crash *crashes;
-    uint32_t n_crashes; // 0: the baseline is not statistical, and the members below are unused
+    // The runs of each failure type. 0: the baseline is not statistical, and the members below are
+    // unused.
+    uint32_t n_crashes;
+    uint32_t n_failure_types; // SCENARIO_FAILURE_COUNT; 1 in version 3
+    const struct scenario_baseline_crash *crashes[SCENARIO_FAILURE_COUNT];
+    int64_t pause_ns; // 0 in version 3
+    const char *const *known_issues;
+    uint32_t n_known_issues;
     const struct scenario_baseline_setting *settings;
     uint32_t n_settings;
     int64_t tolerances_nano[SCENARIO_TOLERANCE_COUNT];
@@ -134,6 +150,10 @@ const struct scenario_baseline_metric *
 scenario_baseline_metric(const struct scenario_baseline *baseline, const char *name);
 // The index of the run with this seed; n_runs if there is none.
 uint32_t scenario_baseline_run(const struct scenario_baseline *baseline, uint64_t seed);
+// The number of measures that a statistical baseline records for a failure type.
+uint32_t scenario_measure_count(enum scenario_failure_type type);
+// The default of a tolerance, in 1e-9 of the baseline's mean.
+int64_t scenario_tolerance_default_nano(uint32_t tolerance);
 // The key of a tolerance in a statistical baseline, such as "lost-work".
 const char *scenario_tolerance_name(uint32_t tolerance);
 

@@ -714,7 +714,7 @@ static void the_wrapper_passes_everything_on(void **state)
     assert_says(&p, p.out, "0 passed, 2 failed");
     support_program_release(&p);
     summary = content("summary");
-    assert_non_null(strstr(summary, "### recoup check\n```\nFAIL  recoup/calm.yml\n"));
+    assert_non_null(strstr(summary, "2 failed\n\n#### Failed: recoup/calm.yml\n"));
     free(summary);
     summary = content("j.xml");
     assert_non_null(strstr(summary, "failures=\"2\""));

@@ -130,7 +130,8 @@ class Fuzz(unittest.TestCase):
 
     def test_explore_exit_codes(self):
         job = self.job(more='ha: none\n')
-        self.assertRegex(self.call('explore', job).stdout, r'failed: (100|99\.\d)%')
+        self.assertRegex(self.call('explore', job, codes=(1,)).stdout,
+                         r'(?s)failed: (100|99\.\d)%.*NO-HA')
         self.assertIn('UNEXPLAINED', self.call('explore', job, codes=(3,), program=FINDING).stdout)
         self.call('explore', job, '--depth', 3, codes=(2,))
         self.call('explore', self.job(more='stop-at: 1 s\n'), codes=(2,))

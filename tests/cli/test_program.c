@@ -98,7 +98,7 @@ static void what_was_meant(void **state)
     support_write(
         support_file(path, "job.json"),
         "{\"jid\": \"0a1b\", \"name\": \"nightly\", \"state\": \"FINISHED\", \"vertices\": []}");
-    assert_usage(CALL("explore", path), "not a scenario; use: recoup import ");
+    assert_usage(CALL("explore", path), "no subtask has finished");
     support_write(support_file(path, "deployment.yaml"),
                   "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\n"
                   "spec: {flinkConfiguration: {heartbeat.timeout: 20 s}}\n");

@@ -29,8 +29,13 @@ STORAGE = 'high-availability.storageDir'
 LEASE = 'high-availability.kubernetes.leader-election.lease-duration'
 INITIAL = 'cluster.registration.initial-timeout'
 TIMEOUT = 'taskmanager.registration.timeout'
+JAVA = 'env.java.opts.jobmanager'
+RESTART = {'restart-strategy.type': 'fixed-delay', 'restart-strategy.fixed-delay.attempts': '100'}
 DEFAULTS = {'high-availability.type': 'kubernetes', STORAGE: 'hdfs:///flink/ha', ENABLED: 'true'}
 FIXED = {**DEFAULTS, LEASE: '75 s', INITIAL: '10 s', TIMEOUT: '1 d'}
+ADVISED = {**FIXED, **RESTART, JAVA: '-Xrs',
+           'resourcemanager.taskmanager-registration.timeout': '5 min'}
+FAILURES = ['killed', 'stopped', 'node-lost', 'drained', 'worker-lost', 'paused', 'none']
 JOB = """version: 1
 name: job
 profile: flink-1.20
@@ -79,6 +84,15 @@ class Statistical(unittest.TestCase):
         self.configure(options)
         return self.recoup('check', 'ci', *words, code=code)
 
+    def compare(self, options, code, *words):
+        found = json.loads(self.check(options, code, '--format', 'json', *words))
+        return found['scenarios'][0]['comparison']
+
+    def repeat(self, said, label):
+        command = re.search(label + ': (.*)', said).group(1)
+        return subprocess.run(command, shell=True, text=True, cwd=self.folder, capture_output=True,
+                              check=False)
+
     def edit_baseline(self, old, new):
         text, count = re.subn(old, new, self.baseline.read_text(), count=1)
         self.assertEqual(count, 1)
@@ -99,8 +113,8 @@ class Statistical(unittest.TestCase):
             with self.subTest(change):
                 said = self.check({**FIXED, **change}, 1, '--runs', runs)
                 self.assertIn(cause, said)
-                self.assertNotIn('better', said if 'failed runs rose' in said else '')
-                self.assertLessEqual(len(said.splitlines()), 13 + len(change), said)
+                self.assertNotRegex(said, 'Process crash .* better')
+                self.assertLessEqual(len(said.splitlines()), 21 + 2 * len(change), said)
                 for key, value in change.items():
                     self.assertRegex(said, f'(added|changed): {key}: ' if value
                                      else f'removed: {key} ')
@@ -110,7 +124,7 @@ class Statistical(unittest.TestCase):
         self.assertEqual(self.check(DEFAULTS, 0, '--strict'), '1 passed, 0 failed\n')
         said = self.check({**FIXED, PAUSE: '0 s'}, 0)
         self.assertRegex(said, r'failed runs fell from \d+ to 0 of 40')
-        self.assertRegex(said, r'event log written .* price')
+        self.assertRegex(said, r'Event log written .* price')
         self.assertIn('--strict', self.check(FIXED, 1, '--strict'))
         self.assertIn('disables job recovery', self.check({**DEFAULTS, ENABLED: 'false'}, 1))
 
@@ -123,9 +137,9 @@ class Statistical(unittest.TestCase):
 
     def test_tuning_and_enabling_recovery_pass(self):
         self.bless({**FIXED, ENABLED: 'false'})
-        self.assertRegex(self.check(FIXED, 0), r'event log written .* price')
+        self.assertRegex(self.check(FIXED, 0), r'Event log written .* price')
         self.bless(FIXED, 80)
-        self.assertRegex(self.check({**FIXED, PAUSE: '30 s'}, 0), r'lost work .* better')
+        self.assertRegex(self.check({**FIXED, PAUSE: '30 s'}, 0), r'Process crash .* better')
 
     def test_tolerances_are_obeyed_and_kept(self):
         self.bless(FIXED)
@@ -140,7 +154,7 @@ class Statistical(unittest.TestCase):
         self.assertEqual(self.baseline.read_text(), before)
         self.recoup('bless', 'ci', '--why', 'slower', '-j', '3')
         self.assertIn('effective-delay: 250%', self.baseline.read_text())
-        self.assertEqual(self.baseline.read_text().count('\n  - ['), 40)
+        self.assertEqual(self.baseline.read_text().count('\n    - ['), 40 * len(FAILURES))
         self.assertIn('1 unchanged', self.recoup('bless', 'ci', '--why', 'again', '-j', '1'))
 
     def test_every_format_reports_a_regression_that_can_be_reproduced(self):
@@ -154,8 +168,7 @@ class Statistical(unittest.TestCase):
         self.assertEqual(found['comparison']['verdict'], 'regression')
         self.assertIn({'key': LEASE, 'before': '75 s', 'after': None},
                       found['comparison']['changes'])
-        again = subprocess.run(re.search('reproduce: (.*)', said).group(1), shell=True, text=True,
-                               cwd=self.folder, capture_output=True, check=False)
+        again = self.repeat(said, 'reproduce')
         self.assertEqual(again.returncode, 1, again.stderr)
         self.assertIn('FAILED', again.stdout.upper())
 
@@ -168,7 +181,7 @@ class Statistical(unittest.TestCase):
         self.assertIn('--runs 200', said)
         self.bless(FIXED)
         self.assertIn('one seed', self.baseline.read_text())
-        self.assertIn('20 crashes', self.check({**FIXED, LEASE: '74 s'}, 0, '--runs', '20'))
+        self.assertIn('20 runs each', self.check({**FIXED, LEASE: '74 s'}, 0, '--runs', '20'))
         self.assertIn('has 40 runs', self.check(FIXED, 1, '--runs', '41'))
         self.recoup('bless', 'ci', '--runs', '40', '--seed', '1', '--why', 'no', code=2)
 
@@ -198,8 +211,11 @@ class Statistical(unittest.TestCase):
         self.bless(FIXED, 4)
         good = self.baseline.read_text()
         for old, new in [('finished', 'done'), (r', \d+\]', ']'), ('bytes: 10%', 'bytes: ten'),
-                         ('met: true', 'met: [1]'), (r'(?s)crashes:\n.*', 'crashes: []\n'),
-                         ('version: 3', 'version: 4')]:
+                         ('met: true', 'met: [1]'), (r'(?s)  none:\n.*', '  none: []\n'),
+                         (r'(?s)  none:\n.*', ''), (r'(stopped:\n +- \[)\d+', r'\g<1>1'),
+                         (r'(paused:\n).*\n', r'\1'), ('pause: 30 s', 'pause: 0 s'),
+                         ('known-issues:\n', 'known-issues:\n  - [1]\n'),
+                         ('version: 4', 'version: 3'), ('version: 4', 'version: 5')]:
             self.baseline.write_text(good)
             self.edit_baseline(old, new)
             self.assertRegex(self.check(FIXED, 1), r'baselines/job.yaml:\d+:\d+: ')
@@ -223,14 +239,144 @@ class Statistical(unittest.TestCase):
         self.configure({**FIXED, TIMEOUT: None}, "it's.yaml")
         self.assertIn('removed: ' + TIMEOUT, self.recoup('check', 'ci', code=1))
 
+    def test_removing_a_fix_fails_for_the_failure_type_that_needs_it(self):
+        self.bless(ADVISED, 200)
+        for key, failure, rule in [(JAVA, 'stopped', 'STOP'), (LEASE, 'killed', 'K8S-RACE'),
+                                   ('restart-strategy.type', 'worker-lost', 'NO-RESTART'),
+                                   (INITIAL, 'killed', 'REG-TWICE'),
+                                   (TIMEOUT, 'killed', 'WORKER-TIMER'),
+                                   (ENABLED, 'killed', 'RECOVERY-OFF')]:
+            with self.subTest(key):
+                removed = dict.fromkeys(RESTART if key in RESTART else [key])
+                found = self.compare({**ADVISED, **removed}, 1)
+                self.assertEqual(list(found['failures']), FAILURES)
+                self.assertEqual(found['failures'][failure]['rating'], 'worse')
+                self.assertIn(rule, found['new_known_issues'])
+                for field in ('failed_runs', 'lost_work_ns', 'changed_runs', 'causes'):
+                    self.assertEqual(found[field], found['failures']['killed'][field])
+
+    def test_removing_a_fix_without_a_simulated_effect_warns(self):
+        self.bless(ADVISED, 4)
+        self.assertEqual(self.check(ADVISED, 0), '1 passed, 0 failed\n')
+        without = {**ADVISED, 'resourcemanager.taskmanager-registration.timeout': None}
+        self.assertIn('warning: new known issue STUCK-WORKER', self.check(without, 0))
+        self.assertRegex(self.recoup('check', 'ci', github='true'), '::warning .*STUCK-WORKER')
+        self.assertIn('1 accepted', self.bless(without, 4))
+        self.assertEqual(self.check(without, 0), '1 passed, 0 failed\n')
+
+    def test_wrong_output_in_place_of_failures_is_a_regression(self):
+        job = (SOURCE / 'scenarios/input-format-source.yaml').read_text().split('expect:')[0]
+        self.job.write_text(job.replace('config:', 'config:\n  yarn.application-attempts: 1'))
+        self.assertIn('YARN-ONCE', self.recoup('explore', 'ci/job.yaml', code=1))
+        self.bless({})
+        self.job.write_text(job)
+        said = self.check({}, 1)
+        self.assertRegex(said, r'regression: runs with wrong output rose from 0 to \d+ of 40')
+        self.assertIn('INPUT-TWICE', said)
+        self.assertNotIn('better', said)
+
+    def test_a_slower_job_fails_even_with_fewer_failures(self):
+        self.bless(DEFAULTS)
+        self.job.write_text(self.job.read_text().replace('median: 4 min', 'median: 5 min'))
+        self.assertRegex(self.check(FIXED, 1),
+                         'regression: mean job duration rose .* without a failure')
+
+    def test_io_is_judged_without_a_failure(self):
+        self.bless(FIXED)
+        self.edit_baseline('io-for-less-lost-work: 100%', 'io-for-less-lost-work: 10%')
+        self.assertRegex(self.check({**FIXED, PAUSE: '0 s'}, 1),
+                         'regression: mean event log .* without a failure')
+
+    def test_the_longest_pause_is_stored_and_kept(self):
+        self.configure(FIXED)
+        pause = ['--why', 'test', '--longest-pause', '90s']
+        self.assertIn('--runs', self.recoup('bless', 'ci', *pause, code=1))
+        self.assertIn('30 s (assumed', self.bless(FIXED))
+        self.assertRegex(self.recoup('bless', 'ci', *pause), 'JobManager pause .* -> ')
+        self.assertIn('1 unchanged', self.recoup('bless', 'ci', '--why', 'again'))
+        found = self.compare(FIXED, 0, '--strict')
+        self.assertEqual(found['failures']['paused']['pause_ns'], 90 * 10**9)
+
+    def test_a_released_baseline_covers_only_crashes_until_it_is_updated(self):
+        release = SOURCE / 'tests/compatibility/release-93cd809'
+        job = (release / 'guarded.yaml').read_text()
+        self.job.write_text(job)
+        self.baseline = self.baseline.with_name('guarded.yaml')
+        self.baseline.parent.mkdir()
+        shutil.copy(release / 'baselines/guarded.yaml', self.baseline)
+        self.assertIn('covers only JobManager crashes', self.check({}, 0))
+        self.assertEqual(list(self.compare({}, 0)['failures']), ['killed'])
+        self.job.write_text(job + 'master: {start: 20 min}\n')
+        self.assertRegex(self.check({}, 1), 'regression: .* after a JobManager crash')
+        self.job.write_text(job)
+        self.edit_baseline('bytes: 10%', 'bytes: 12%')
+        self.assertIn('adds the other failure types', self.recoup('bless', 'ci', '--why', 'new'))
+        self.assertIn('bytes: 12%', self.baseline.read_text())
+        self.assertEqual(list(self.compare({}, 0)['failures']), FAILURES)
+
+    def test_two_configurations_are_compared_without_editing_the_job(self):
+        self.configure(DEFAULTS)
+        self.configure(FIXED, 'before.yaml')
+        self.configure({**FIXED, LEASE: '15 s'}, 'after it.yaml')
+        self.configure({LEASE: '75 s'}, 'overlay.yaml')
+        self.assertIn("recoup check JOB --config 'after it.yaml'",
+                      self.recoup('diff', 'before.yaml', 'after it.yaml', code=2))
+        archive = shutil.copy(SOURCE / 'docs/examples/nightly-etl.json', self.folder)
+        for job in ('ci', 'ci/job.yaml', archive):
+            with self.subTest(job):
+                self.recoup('bless', job, '--config', 'before.yaml', '--runs', '80', '--why', 'a')
+                after = ['check', job, '--config', 'after it.yaml']
+                self.recoup(*after, '--overlay', 'overlay.yaml', '--strict')
+                said = self.recoup(*after, code=1)
+                self.assertIn(f'changed: {LEASE}: 15 s (was 75 s)', said)
+                self.assertIn('K8S-RACE', self.repeat(said, 'reproduce').stdout)
+                self.assertEqual(self.repeat(said, 'accept').returncode, 0)
+                self.recoup(*after, '--strict')
+        self.assertIn('only path', self.recoup('check', 'ci', archive, code=2))
+
+    def test_diff_explore_and_fuzz_use_the_given_configuration(self):
+        self.configure(FIXED)
+        self.configure({**FIXED, 'high-availability.type': 'NONE'}, 'other.yaml')
+        self.configure({'high-availability.type': 'kubernetes'}, 'overlay.yaml')
+        other = ['--config', 'other.yaml']
+        (self.folder / 'bare.yaml').write_text(
+            self.job.read_text().replace('config-file: flink.yaml\n', ''))
+        self.recoup('diff', 'ci/job.yaml', 'bare.yaml', code=1)
+        self.recoup('diff', 'ci/job.yaml', 'bare.yaml', *other)
+        said = self.recoup('explore', 'ci/job.yaml', *other, code=1)
+        self.assertIn('NO-HA', said)
+        self.assertIn('recoup run ci/job.yaml --config other.yaml --seed', said)
+        mended = [*other, '--overlay', 'overlay.yaml']
+        self.assertNotIn('NO-HA', self.recoup('explore', 'ci/job.yaml', *mended, code=None))
+        self.configure(DEFAULTS, 'other.yaml')
+        said = self.recoup('fuzz', 'ci/job.yaml', '--runs', '40', *other, code=1)
+        own = self.recoup('fuzz', 'ci/job.yaml', '--runs', '40', code=1)
+        self.assertNotEqual(*(re.search(r'\d+ of 40\s+runs', text)[0] for text in (said, own)))
+        self.assertIn('recoup run ci/job.yaml --config other.yaml --seed', said)
+        self.assertIn('needs a job', self.recoup('fuzz', *other, code=2))
+
+    def test_markdown_has_a_row_per_failure_type_and_no_markup_of_the_user(self):
+        self.job.rename(self.folder / 'ci/<b>|@me.yaml')
+        self.bless(ADVISED)
+        changed = {**ADVISED, JAVA: '-Dpw=hunter2', STORAGE: 'hdfs://me:hunter2@host/ha'}
+        for _ in range(2):  # the second check replaces the summary
+            said = self.check(changed, 1, '--format', 'md', '--summary', 'summary.md')
+        self.assertEqual(said, (self.folder / 'summary.md').read_text())
+        self.assertRegex(said, r'\n\| Graceful shutdown \|.* \*\*[\d.]+ → [\d.]+\*\* ')
+        for label in ('Process crash', 'Node loss', 'Node drain', 'TaskManager loss',
+                      'JobManager pause', 'Job duration'):
+            self.assertIn(f'\n| {label} |', said)
+        self.assertNotIn('hunter2', said)
+        self.assertNotRegex(said, '(?m)^(?!    ).*(<b>|@me)')
+
     def test_harmless_changes_raise_few_false_alarms(self):
         generator = random.Random(1)
         changes = [('heartbeat.interval', 9000, 11000), (PAUSE, 172000, 188000),
                    ('heartbeat.timeout', 48000, 52000),
                    ('execution.batch.job-recovery.previous-worker.recovery.timeout', 28000, 34000)]
-        alarms = altered = 0
-        for options in (FIXED, DEFAULTS):
-            for trial in range(150 if FULL else 2):
+        alarms = warnings = altered = 0
+        for options in (ADVISED, FIXED, DEFAULTS):
+            for trial in range(100 if FULL else 4):
                 job = f'{SMALL}seed: {trial // 10 + 1}\n'
                 self.job.write_text(job)
                 if trial % 10 == 0:
@@ -241,10 +387,14 @@ class Statistical(unittest.TestCase):
                 if trial % 2 == 1:  # this shifts the durations of all later subtasks
                     self.job.write_text(job.replace('36', str(generator.randint(34, 35)), 1))
                 found = json.loads(self.check({**options, **change}, None, '--format', 'json'))
-                altered += found['scenarios'][0]['comparison']['changed_runs'] > 0
+                checked = found['scenarios'][0]
+                altered += checked['comparison']['changed_runs'] > 0
+                warnings += 'more runs are needed' in checked['details']
                 alarms += found['failed']
-        print(f'{alarms} false alarms in {altered} changes that altered the runs')
-        self.assertGreaterEqual(altered, 200 if FULL else 3)
+                if found['failed']:
+                    print(checked['details'])
+        print(f'{alarms} false alarms and {warnings} warnings in {altered} changes of the runs')
+        self.assertGreaterEqual(altered, 290 if FULL else 11)
         self.assertLessEqual(alarms, altered // 100)
 
 

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "campaigns/regression/known_issues.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "util/array.h"
+
+// `key` may be NULL.
+static bool add(struct campaign_known_issues *issues, const struct hazard *hazard, const char *key)
+{
+    struct campaign_known_issue issue = {.hazard = hazard};
+
+    (void)snprintf(issue.id, sizeof(issue.id), "%s%s%s", hazard->name, key != NULL ? " " : "",
+                   key != NULL ? key : "");
+    for (uint32_t i = 0; i < issues->count; i++) {
+        if (strcmp(issues->list[i].id, issue.id) == 0) {
+            return true;
+        }
+    }
+    if (!UTIL_ARRAY_RESERVE(issues->list, issues->capacity, issues->count + 1)) {
+        return false;
+    }
+    issues->list[issues->count++] = issue;
+    return true;
+}
+
+static bool add_report(struct campaign_known_issues *issues, const struct hazard_report *report)
+{
+    bool ok = true;
+
+    for (uint32_t i = 0; ok && i < report->n_findings; i++) {
+        const struct hazard_finding *finding = &report->findings[i];
+
+        if (!hazard_finding_is_open(finding)) {
+            continue;
+        }
+        ok = add(issues, finding->hazard, NULL);
+        // A rule that tests each setting may repeat a key that the user wrote.
+        for (uint32_t k = 0;
+             ok && finding->hazard->applies_to == NULL && k < finding->fix.n_options; k++) {
+            ok = add(issues, finding->hazard, finding->fix.options[k].key);
+        }
+    }
+    return ok;
+}
+
+bool campaign_known_issues_collect(struct campaign_known_issues *issues,
+                                   const struct scenario *scenario)
+{
+    const struct hazard_context context = hazard_context_of_scenario(scenario);
+    struct hazard_report lint = {0};
+    struct hazard_report plan = {0};
+
+    *issues = (struct campaign_known_issues){0};
+    bool ok = hazard_lint(&context, &lint) && hazard_plan(&context, NULL, &plan) &&
+              add_report(issues, &lint) && add_report(issues, &plan);
+    hazard_report_release(&lint);
+    hazard_report_release(&plan);
+    return ok;
+}
+
+void campaign_known_issues_release(struct campaign_known_issues *issues)
+{
+    free(issues->list);
+    *issues = (struct campaign_known_issues){0};
+}
+
+static bool is_recorded(const struct scenario_baseline *baseline,
+                        const struct campaign_known_issue *issue)
+{
+    for (uint32_t i = 0; i < baseline->n_known_issues; i++) {
+        if (strcmp(baseline->known_issues[i], issue->id) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool campaign_known_issue_is_new(const struct campaign_known_issues *issues,
+                                 const struct scenario_baseline *baseline,
+                                 const struct hazard *hazard)
+{
+    for (uint32_t i = 0; i < issues->count; i++) {
+        if (issues->list[i].hazard == hazard && !is_recorded(baseline, &issues->list[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool campaign_known_issues_match(const struct campaign_known_issues *issues,
+                                 const struct scenario_baseline *baseline)
+{
+    uint32_t n = 0;
+
+    while (n < issues->count && is_recorded(baseline, &issues->list[n])) {
+        n++;
+    }
+    return n == issues->count && n == baseline->n_known_issues;
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The known issues that a statistical baseline records, so that a check can name a removed fix even
+// if no simulated run depends on it.
+#ifndef RECOUP_CAMPAIGNS_REGRESSION_KNOWN_ISSUES_H
+#define RECOUP_CAMPAIGNS_REGRESSION_KNOWN_ISSUES_H
+
+#include "flink/hazards/catalogue.h"
+#include "scenarios/loader/baseline.h"
+
+#define CAMPAIGN_KNOWN_ISSUE_SIZE 160u
+
+// A rule that applies, or one option that its fix asks for. Options are listed separately, because
+// a rule can apply both before and after a part of its fix is removed.
+struct campaign_known_issue {
+    const struct hazard *hazard;
+    char id[CAMPAIGN_KNOWN_ISSUE_SIZE]; // "RULE" or "RULE key"; never a value
+};
+
+struct campaign_known_issues {
+    struct campaign_known_issue *list;
+    uint32_t count, capacity;
+};
+
+// Collects the errors and warnings of `recoup lint` and the fixes of `recoup advise`. Returns false
+// when out of memory. The list must be released in both cases.
+bool campaign_known_issues_collect(struct campaign_known_issues *issues,
+                                   const struct scenario *scenario);
+// Frees the list. Accepts a zeroed one.
+void campaign_known_issues_release(struct campaign_known_issues *issues);
+// Whether the list has an entry for this rule that the baseline lacks.
+bool campaign_known_issue_is_new(const struct campaign_known_issues *issues,
+                                 const struct scenario_baseline *baseline,
+                                 const struct hazard *hazard);
+// Whether the baseline has exactly these entries.
+bool campaign_known_issues_match(const struct campaign_known_issues *issues,
+                                 const struct scenario_baseline *baseline);
+
+#endif

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A comparison with a baseline as JSON.
+#include "campaigns/regression/paired.h"
+
+static void put_shift(const struct results_shift *shift, struct results_json *json)
+{
+    results_json_put_u64(json, "before", shift->before);
+    results_json_put_u64(json, "after", shift->after);
+    results_json_put_u64(json, "new", shift->added);
+    results_json_put_u64(json, "fixed", shift->removed);
+}
+
+static void put_outcomes(const struct campaign_paired_type *type, struct results_json *json)
+{
+    results_json_key(json, "failed_runs");
+    results_json_object(json);
+    put_shift(&type->comparison.bad, json);
+    results_json_put_string(json, "rating",
+                            campaign_rating_name(type->ratings[SCENARIO_MEASURE_OUTCOME]));
+    results_json_end_object(json);
+    results_json_key(json, "outcomes");
+    results_json_object(json);
+    for (enum model_outcome k = MODEL_OUTCOME_FAILED; k < MODEL_OUTCOME_COUNT; k++) {
+        results_json_key(json, model_outcome_name(k));
+        results_json_object(json);
+        results_json_put_u64(json, "before", campaign_paired_count(type, k, false));
+        results_json_put_u64(json, "after", campaign_paired_count(type, k, true));
+        results_json_end_object(json);
+    }
+    results_json_end_object(json);
+}
+
+static void put_cost(const struct campaign_paired_type *type, enum scenario_measure measure,
+                     enum campaign_rating rating, struct results_json *json)
+{
+    const struct results_difference *cost = campaign_paired_cost(type, measure);
+
+    results_json_key(json, results_cost_name(campaign_sample_cost(measure)));
+    results_json_object(json);
+    results_json_put_i64(json, "before", campaign_paired_round(cost->baseline_mean));
+    results_json_put_i64(json, "after", campaign_paired_round(cost->baseline_mean + cost->mean));
+    results_json_put_i64(json, "change_low_95", campaign_paired_round(cost->interval.low));
+    results_json_put_i64(json, "change_high_95", campaign_paired_round(cost->interval.high));
+    results_json_put_string(json, "rating", campaign_rating_name(rating));
+    results_json_end_object(json);
+}
+
+// Writes the members for one type. I/O has the rating of the type on which it is judged.
+static void put_type(const struct campaign_paired *paired, const struct campaign_paired_type *type,
+                     bool has_io, struct results_json *json)
+{
+    results_json_put_u64(json, "changed_runs", type->n_changed);
+    put_outcomes(type, json);
+    for (enum scenario_measure k = SCENARIO_MEASURE_DELAY; k <= SCENARIO_MEASURE_LOST_WORK; k++) {
+        put_cost(type, k, type->ratings[k], json);
+    }
+    for (enum scenario_measure k = SCENARIO_MEASURE_BYTES; has_io && k <= SCENARIO_MEASURE_REQUESTS;
+         k++) {
+        put_cost(type, k, paired->types[paired->io_type].ratings[k], json);
+    }
+    if (type->type == SCENARIO_FAILURE_NONE) {
+        put_cost(type, SCENARIO_MEASURE_DURATION, type->ratings[SCENARIO_MEASURE_DURATION], json);
+    }
+    results_json_key(json, "causes");
+    results_json_array(json);
+    for (uint32_t i = 0; i < type->n_causes; i++) {
+        results_json_object(json);
+        results_json_put_string(json, "rule", type->causes[i].hazard->name);
+        results_json_put_u64(json, "runs", type->causes[i].runs);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}
+
+static void put_types(const struct campaign_paired *paired, struct results_json *json)
+{
+    results_json_key(json, "failures");
+    results_json_object(json);
+    for (uint32_t i = 0; i < paired->n_types; i++) {
+        const struct campaign_paired_type *type = &paired->types[i];
+
+        results_json_key(json, scenario_failure_info(type->type)->name);
+        results_json_object(json);
+        results_json_put_string(json, "rating", campaign_rating_name(campaign_paired_rating(type)));
+        put_type(paired, type, type->type == paired->io_type, json);
+        if (type->type == SCENARIO_FAILURE_PAUSED) {
+            results_json_put_i64(json, "pause_ns", paired->sample->request.pause_ns);
+        }
+        results_json_end_object(json);
+    }
+    results_json_end_object(json);
+}
+
+void campaign_paired_json(const struct campaign_paired *paired, struct results_json *json)
+{
+    static const char *const verdicts[] = {[CAMPAIGN_VERDICT_UNCHANGED] = "unchanged",
+                                           [CAMPAIGN_VERDICT_NO_REGRESSION] = "no-regression",
+                                           [CAMPAIGN_VERDICT_FEWER_FAILURES] = "fewer-failures",
+                                           [CAMPAIGN_VERDICT_REGRESSION] = "regression"};
+
+    results_json_object(json);
+    results_json_put_string(json, "verdict", verdicts[paired->verdict]);
+    results_json_put_u64(json, "runs", paired->n_pairs);
+    results_json_put_bool(json, "disables_recovery", paired->disables_recovery);
+    put_type(paired, &paired->types[SCENARIO_FAILURE_KILLED], true, json);
+    put_types(paired, json);
+    results_json_key(json, "new_known_issues");
+    results_json_array(json);
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        if (campaign_paired_brings_in(paired, hazard_at(i))) {
+            results_json_string(json, hazard_at(i)->name);
+        }
+    }
+    results_json_end_array(json);
+    results_json_key(json, "changes");
+    campaign_settings_json(&paired->sample->settings, paired->baseline, json);
+    results_json_end_object(json);
+}

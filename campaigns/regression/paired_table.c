@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The results before and after a change, as tables for a terminal or in Markdown. No cell contains
+// text of the user.
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "campaigns/regression/paired.h"
+#include "sim/time_units.h"
+#include "util/table.h"
+
+#define CELL_SIZE 96u
+
+struct table {
+    bool is_markdown;
+    const char *alignment;
+    uint32_t n_cells;
+    struct util_table plain;
+    struct results_text *text;
+};
+
+static void begin_table(struct table *table, const char *alignment)
+{
+    table->alignment = alignment;
+    table->n_cells = 0;
+    if (!table->is_markdown) {
+        util_table_init(&table->plain, alignment);
+    }
+}
+
+static void add_cell(struct table *table, const char *cell, enum campaign_rating rating)
+{
+    const char *emphasis = rating == CAMPAIGN_RATING_WORSE ? "**" : "";
+    size_t columns = strlen(table->alignment);
+
+    if (!table->is_markdown) {
+        util_table_add(&table->plain, cell);
+        return;
+    }
+    results_text_format(table->text, "| %s%s%s ", emphasis, cell, emphasis);
+    if (++table->n_cells % columns == 0) {
+        results_text_add(table->text, "|\n");
+    }
+    if (table->n_cells == columns) {
+        for (size_t i = 0; i < columns; i++) {
+            results_text_add(table->text, table->alignment[i] == 'r' ? "|--:" : "|---");
+        }
+        results_text_add(table->text, "|\n");
+    }
+}
+
+static void add_label(struct table *table, const char *label)
+{
+    add_cell(table, label, CAMPAIGN_RATING_TOLERATED);
+}
+
+static void end_table(struct table *table)
+{
+    if (table->is_markdown) {
+        results_text_char(table->text, '\n');
+    } else {
+        util_table_finish(&table->plain, 0, table->text);
+    }
+}
+
+// --- one row per failure type --------------------------------------------------------------------
+
+// Values that read the same are shown once.
+static void add_change(struct table *table, double before, double after, int decimals,
+                       enum campaign_rating rating)
+{
+    char values[2][CELL_SIZE / 3];
+    char cell[CELL_SIZE];
+
+    (void)snprintf(values[0], sizeof(values[0]), "%.*f", decimals, before);
+    (void)snprintf(values[1], sizeof(values[1]), "%.*f", decimals, after);
+    (void)snprintf(cell, sizeof(cell), "%s %s %s", values[0], table->is_markdown ? "→" : "->",
+                   values[1]);
+    add_cell(table, strcmp(values[0], values[1]) == 0 ? values[0] : cell, rating);
+}
+
+// Returns the decimals that give the largest mean of a column three significant digits.
+static int find_decimals(const struct campaign_paired *paired, enum scenario_measure measure,
+                         int64_t unit_ns)
+{
+    double largest = 0;
+
+    for (uint32_t i = 0; i < paired->n_types; i++) {
+        const struct results_difference *cost = campaign_paired_cost(&paired->types[i], measure);
+
+        largest = fmax(largest, (cost->baseline_mean + fmax(0, cost->mean)) / (double)unit_ns);
+    }
+    return largest >= 10 ? 1 : largest >= 1 ? 2 : largest >= 0.1 ? 3 : 4;
+}
+
+static void add_mean(struct table *table, const struct campaign_paired *paired,
+                     const struct campaign_paired_type *type, enum scenario_measure measure,
+                     int64_t unit_ns)
+{
+    const struct results_difference *cost = campaign_paired_cost(type, measure);
+
+    add_change(table, cost->baseline_mean / (double)unit_ns,
+               (cost->baseline_mean + cost->mean) / (double)unit_ns,
+               find_decimals(paired, measure, unit_ns), type->ratings[measure]);
+}
+
+static bool has_column(const struct campaign_paired *paired, enum model_outcome outcome)
+{
+    uint32_t runs = 0;
+
+    for (uint32_t i = 0; i < paired->n_types; i++) {
+        runs += campaign_paired_count(&paired->types[i], outcome, false) +
+                campaign_paired_count(&paired->types[i], outcome, true);
+    }
+    return runs > 0 || outcome == MODEL_OUTCOME_FAILED;
+}
+
+static void add_type(struct table *table, const struct campaign_paired *paired,
+                     const struct campaign_paired_type *type)
+{
+    enum campaign_rating rating = CAMPAIGN_RATING_TOLERATED;
+
+    add_label(table, scenario_failure_info(type->type)->label);
+    for (enum model_outcome k = MODEL_OUTCOME_FAILED; k < MODEL_OUTCOME_COUNT; k++) {
+        uint32_t before = campaign_paired_count(type, k, false);
+        uint32_t after = campaign_paired_count(type, k, true);
+
+        if (has_column(paired, k)) {
+            add_change(table, before, after, 0,
+                       after > before ? type->ratings[SCENARIO_MEASURE_OUTCOME]
+                                      : CAMPAIGN_RATING_TOLERATED);
+        }
+    }
+    add_mean(table, paired, type, SCENARIO_MEASURE_DELAY, 60 * NS_PER_S);
+    add_mean(table, paired, type, SCENARIO_MEASURE_LOST_WORK, NS_PER_HOUR);
+    for (uint32_t k = 0; k <= SCENARIO_MEASURE_LOST_WORK; k++) {
+        rating = type->ratings[k] > rating ? type->ratings[k] : rating;
+    }
+    add_cell(table, campaign_rating_name(rating), rating);
+}
+
+// Without a failure, only the scenario's other faults can fail or delay a job.
+static bool has_row(const struct campaign_paired_type *type)
+{
+    const struct results_difference *delay = campaign_paired_cost(type, SCENARIO_MEASURE_DELAY);
+    const struct results_difference *lost = campaign_paired_cost(type, SCENARIO_MEASURE_LOST_WORK);
+
+    return type->type != SCENARIO_FAILURE_NONE || delay->any || lost->any ||
+           lost->baseline_mean > 0 || type->comparison.bad.before + type->comparison.bad.after > 0;
+}
+
+static void put_failures(struct table *table, const struct campaign_paired *paired)
+{
+    static const char *const labels[MODEL_OUTCOME_COUNT] = {[MODEL_OUTCOME_FAILED] = "Failed",
+                                                            [MODEL_OUTCOME_HUNG] = "Hung",
+                                                            [MODEL_OUTCOME_WRONG_OUTPUT] =
+                                                                "Wrong output"};
+    static const char *const alignments[] = {"lrrrl", "lrrrrl", "lrrrrrl"};
+    char title[CELL_SIZE];
+
+    begin_table(table, alignments[has_column(paired, MODEL_OUTCOME_HUNG) +
+                                  has_column(paired, MODEL_OUTCOME_WRONG_OUTPUT)]);
+    (void)snprintf(title, sizeof(title), "%" PRIu32 " runs each", paired->n_pairs);
+    add_label(table, title);
+    for (enum model_outcome k = MODEL_OUTCOME_FAILED; k < MODEL_OUTCOME_COUNT; k++) {
+        if (has_column(paired, k)) {
+            add_label(table, labels[k]);
+        }
+    }
+    add_label(table, "Mean delay (min)");
+    add_label(table, "Mean lost slot-h");
+    add_label(table, "Rating");
+    for (uint32_t i = 0; i < paired->n_types; i++) {
+        if (has_row(&paired->types[i])) {
+            add_type(table, paired, &paired->types[i]);
+        }
+    }
+    end_table(table);
+}
+
+// --- the cost of every run -----------------------------------------------------------------------
+
+static void add_cost(struct table *table, const struct campaign_paired_type *type,
+                     enum scenario_measure measure, const char *label)
+{
+    const struct results_difference *change = campaign_paired_cost(type, measure);
+    enum results_cost cost = campaign_sample_cost(measure);
+    double percent = fabs(change->baseline_mean) / 100;
+    char value[RESULTS_PAGE_WIDTH_MIN];
+    char cell[CELL_SIZE] = "";
+
+    add_label(table, label);
+    add_label(table,
+              results_cost_format(value, cost, campaign_paired_round(change->baseline_mean)));
+    add_label(table, results_cost_format(
+                         value, cost, campaign_paired_round(change->baseline_mean + change->mean)));
+    if (percent > 0 && change->n > 1 && change->any) {
+        (void)snprintf(cell, sizeof(cell), "%+" PRId64 "%% ± %.0f%%",
+                       campaign_paired_round(change->mean / percent),
+                       (change->interval.high - change->interval.low) / 2 / percent);
+    }
+    add_label(table, cell);
+    add_cell(table, campaign_rating_name(type->ratings[measure]), type->ratings[measure]);
+}
+
+static void put_costs(struct table *table, const struct campaign_paired_type *type)
+{
+    bool has_failure = type->type != SCENARIO_FAILURE_NONE;
+
+    begin_table(table, "lrrrl");
+    add_label(table, has_failure ? "Mean with a crash" : "Mean without a failure");
+    add_label(table, "Baseline");
+    add_label(table, "Now");
+    add_label(table, "Change (95% CI)");
+    add_label(table, "Rating");
+    if (!has_failure) {
+        add_cost(table, type, SCENARIO_MEASURE_DURATION, "Job duration");
+    }
+    add_cost(table, type, SCENARIO_MEASURE_BYTES, "Event log written");
+    add_cost(table, type, SCENARIO_MEASURE_REQUESTS, "Event log requests");
+    end_table(table);
+}
+
+void campaign_paired_tables(const struct campaign_paired *paired, bool is_markdown,
+                            struct results_text *text)
+{
+    const struct campaign_paired_type *usual = &paired->types[paired->io_type];
+    struct table table = {.is_markdown = is_markdown, .text = text};
+
+    if (paired->n_changed == 0) {
+        return;
+    }
+    put_failures(&table, paired);
+    if (is_markdown || usual->n_changed > 0) {
+        put_costs(&table, usual);
+    }
+}
