@@ -13,7 +13,6 @@
 #include "cli/lint_config.h"
 #include "cli/many.h"
 #include "cli/output.h"
-#include "cli/rates.h"
 #include "flink/hazards/print.h"
 
 #define SEEDS_OF_MANY 20u // of each job of a folder
@@ -142,7 +141,7 @@ static int advise_all(struct advise_command *c)
     bool fleet = cli_arguments_value(c->advisor.shared.arguments, "jobs") != NULL;
     int code = check_options(c->advisor.shared.arguments, input.path);
 
-    code = code == CLI_DONE ? cli_rates_read(c->advisor.shared.arguments, &input.rates) : code;
+    code = code == CLI_DONE ? cli_advisor_rates(c->advisor.shared.arguments, &input.rates) : code;
     if (code == CLI_DONE && !fleet) {
         code = check_job(c->advisor.shared.arguments, input.path);
     }

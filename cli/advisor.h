@@ -20,6 +20,9 @@ struct cli_advisor {
 // Returns the input of the command line. It points into `advisor`, whose member `shared`
 // must be initialized.
 struct advise_input cli_advisor_input(struct cli_advisor *advisor);
+// Reads --rate, --crashes, --period and --slot-price into zeroed rates. Returns an exit code, after
+// a message if that is not CLI_DONE.
+int cli_advisor_rates(const struct cli_arguments *arguments, struct advise_rates *rates);
 // Reports the error of a job and returns its exit code. An interruption gives CLI_DONE.
 int cli_advisor_check(const struct cli_advisor *advisor, const struct advise_job *job);
 

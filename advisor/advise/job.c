@@ -157,6 +157,14 @@ void advise_job_release(struct advise_job *job)
 
 // --- variants ------------------------------------------------------------------------------------
 
+// Flink rejects a renew-deadline above the lease, so a raised one goes with the fix that it rests
+// on.
+static bool omits_needed_lease(const struct advise_variant *variant)
+{
+    return variant->omitted == hazard_find("K8S-RACE") &&
+           hazard_plan_option(variant->plan, KEY_RENEW_DEADLINE) != NULL;
+}
+
 void advise_variant_overrides(const struct advise_job *job, const struct advise_variant *variant,
                               struct hazard_overrides *overrides)
 {
@@ -167,6 +175,11 @@ void advise_variant_overrides(const struct advise_job *job, const struct advise_
         if (variant->plan->findings[i].hazard != variant->omitted) {
             hazard_overrides_add_fix(overrides, &job->context, &variant->plan->findings[i].fix);
         }
+    }
+    if (omits_needed_lease(variant)) {
+        hazard_overrides_add(
+            overrides, "config." KEY_RENEW_DEADLINE "=%s",
+            scenario_flink_value(job->context.config, CONFIG_MASTER, KEY_RENEW_DEADLINE).text);
     }
     if (variant->extra != NULL) {
         hazard_overrides_add_fix(overrides, &job->context, variant->extra);

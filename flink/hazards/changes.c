@@ -238,7 +238,8 @@ static void print_elsewhere(const struct printer *p, unsigned process, const cha
 {
     const char *previous = "";
     for (struct cursor at = {0}; next_option(p->plan, &at);) {
-        if ((at.option->elsewhere & process) != 0 && strcmp(at.option->key, previous) != 0) {
+        if ((at.option->elsewhere & process) != 0 && !at.option->is_for_job &&
+            strcmp(at.option->key, previous) != 0) {
             results_text_add(p->page->text, previous[0] == '\0' ? heading : "");
             previous = at.option->key;
             (void)config_line(NULL, at.option->key, at.option->value, at.text, sizeof(at.text));

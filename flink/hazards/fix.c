@@ -75,6 +75,7 @@ static void place_for_job(const struct config *file, struct hazard_option option
         option.block = option.replaces != NULL ? &file->blocks[current->block] : block;
     } else {
         option.is_for_job = true;
+        option.elsewhere = HAZARD_CLIENT;
     }
     add_option(fix, &option);
 }

@@ -9,11 +9,17 @@ Tuning takes most of the time, so only one case in eight is tuned.
 import json
 import math
 import random
+import statistics
 import sys
 import tempfile
 
 import formats
-from user import CRASH, User
+from user import User
+
+TYPES = {'killed': 'a JobManager crash', 'stopped': 'a graceful shutdown', 'node-lost': 'a node loss',
+         'drained': 'a node drain', 'worker-lost': 'a TaskManager loss',
+         'paused': 'a JobManager pause', 'none': 'a failure'}
+RUNS = 40
 
 CHOICES = {
     'heartbeat.timeout': ['20 s', '2 min', '600000'],
@@ -30,6 +36,7 @@ CHOICES = {
     'parallelism.default': ['1', '12'],
     'jobmanager.scheduler': ['Default', 'AdaptiveBatch'],
     'restart-strategy.type': ['none', 'fixed-delay', 'exponential-delay'],
+    'restart-strategy.fixed-delay.attempts': ['3', '5'],
     'execution.checkpointing.interval': ['1 min'],
 }
 
@@ -68,12 +75,40 @@ def draw_job(draw):
     return text + f'cluster: {{workers: {workers}, slots: 2}}\n', adaptive
 
 
-def bad_runs(user, name):
-    """Under seeds that the advice has not seen."""
+def simulate(user, name, pause, sets=()):
+    """The runs of each failure type, under seeds that the advice has not seen."""
     preset = 'yarn-zookeeper' if name == 'submit.sh' else 'kubernetes'
-    result = user.json('run', 'job.yaml', '--set', f'config-file={name}', '--set', CRASH, '--set',
-                       f'preset={preset}', '--runs', 40, '--seed', 7777, '-j', 1)
-    return [run['state'] for run in result['runs'] if run['state'] != 'FINISHED']
+    return {failure: user.json(
+        'run', 'job.yaml', '--config', name, '--set', f'preset={preset}', *sets, '--failure', failure,
+        *(pause if failure == 'paused' else ()), '--runs', RUNS, '--seed', 7777, '-j', 1,
+        '--invariants', 'off')['runs'] for failure in TYPES}
+
+
+def trend(before, after, measure):
+    """1 or -1 for a change of at least 5% and 3 standard errors, which chance rarely gives."""
+    changes = [measure(new) - measure(old) for old, new in zip(before, after)]
+    mean = statistics.mean(changes)
+    limit = max(3 * statistics.stdev(changes) / math.sqrt(RUNS),
+                0.05 * abs(statistics.mean(map(measure, before))))
+    return (mean > limit) - (mean < -limit)
+
+
+def is_worse(before, after):
+    bad = trend(before, after, lambda run: int(run['outcome'] != 'finished'))
+    rescued = sum(run['outcome'] == 'finished' for run in after) > sum(
+        run['outcome'] == 'finished' for run in before)
+    return bad > 0 or (not rescued and any(
+        trend(before, after, lambda run, key=key: run['metrics'][key]) > 0
+        for key in ('effective_delay_ns', 'job_lost_work_ns')))
+
+
+def check_harm(screen, before, after):
+    costs = ' '.join(screen.split('runs each')[0].split()).partition('The changes have a cost')[2]
+    for failure, phrase in TYPES.items():
+        assert phrase in costs or not is_worse(before[failure], after[failure]), f'harms {failure}'
+    old, new = (statistics.mean(run['metrics']['job_makespan_ns'] for run in runs['none'])
+                for runs in (before, after))
+    assert new <= 1.07 * old, f'takes {new / old:.2f} times as long'  # 5%, and chance
 
 
 def check(seed, user, tunes):
@@ -81,23 +116,25 @@ def check(seed, user, tunes):
     form = formats.ALL[seed % len(formats.ALL)]
     name = user.write(*form(draw_options(draw), draw.choice(['1.20', '2.1'])))
     job, adaptive = draw_job(draw)
-    advise = ('advise', user.write('job.yaml', job), '--config', name, '-j', 1,
+    pause = ('--longest-pause', draw.choice(['5s', '45s', '2min'])) if draw.random() < 0.3 else ()
+    advise = ('advise', user.write('job.yaml', job), '--config', name, '-j', 1, *pause,
               *(() if tunes else ('--no-tune',)))
-    before = bad_runs(user, name)
+    before = simulate(user, name, pause)
     screen = user.run(*advise).stdout
     user.paste(screen, name)
+    sets = user.job_options(screen)
     if name.endswith('.json'):
         json.loads(user.read(name))
-    assert not (adaptive and 'recoup: allow' in screen), 'suppressed a rule that affects the job'
+    assert not (adaptive and 'has a fixed parallelism' in screen), 'suppressed a rule that applies'
     for rule, finding in user.lint(name).items():
         # JSON cannot hold a suppression, and the screen says so.
         is_named = (rule == 'STORE-HANG' and not adaptive and name.endswith('.json') and
                     'lint still reports it' in ' '.join(screen.split()))
+        is_named = is_named or f'Apply the fix for {rule}' in screen
         assert finding['severity'] != 'error' or is_named, f'lint reports {rule}'
-    again = user.json(*advise)
+    again = user.json(*advise, *sets)
     assert again['lines'] + again['suppressions'] == [], f'asks again: {again["lines"]}'
-    after = bad_runs(user, name)
-    assert len(after) <= len(before), f'bad runs before: {before}, after: {after}'
+    check_harm(screen, before, simulate(user, name, pause, sets))
 
 
 def main():

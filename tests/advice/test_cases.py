@@ -79,8 +79,11 @@ class Cases(unittest.TestCase):
         self.user.paste(self.screen(name), name)
         self.user.run('lint', '--config', name)
         # The suppression must not hide the hang from a job that it does affect.
-        risks = self.advice(name, *ADAPTIVE)['risks']
-        self.assertIn('STORE-HANG', [each['rule'] for each in risks])
+        self.assertIn(AUTO, values(self.advice(name, *ADAPTIVE)['lines']))
+        screen = unwrapped(self.screen(name, *ADAPTIVE))
+        self.assertRegex(screen, r'^Line \d+ suppresses the fix for STORE-HANG, but its reason '
+                         'does not hold for this job')
+        self.assertNotIn('No change is recommended', screen)
 
     def test_the_timer_outlasts_the_job(self):
         for options in (ON, {**ON, TIMER: '1 d'}):
@@ -140,7 +143,8 @@ class Cases(unittest.TestCase):
                              [['jobmanager'], ['taskmanager']], key)
         self.assertIn('ConfigMaps', lines[0]['cost'])
         lines = self.advice(self.config(HA, formats.mounted_config_map))['lines']
-        self.assertEqual({line['place'] for line in lines}, {'data.config.yaml'})
+        self.assertEqual({line['place'] for line in lines if not line['for_job']},
+                         {'data.config.yaml'})
 
     def test_credentials_are_not_copied_into_a_fix(self):
         for key in ('high-availability.storageDir', 'state.checkpoints.dir'):

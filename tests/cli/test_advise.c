@@ -86,7 +86,7 @@ static double mean_delay(const char *job, const char *config, json_t *lines, siz
 {
     struct support_call call = {.arguments = {"run", job, "--format", "json", "--runs", "100",
                                               "--seed", "1000", "--set", DEATH, "--set", config}};
-    char sets[5][160];
+    char sets[8][160];
     double sum = 0;
 
     for (size_t i = 0; i < n; i++) {
@@ -125,7 +125,7 @@ static void the_lines_save_what_it_says(void **state)
     json_t *answer = call_json(CALL("advise", "--no-tune", "--config", write_manifest(path, "true"),
                                     "--job", job, "--format", "json"));
     json_t *lines = json_object_get(answer, "lines");
-    assert_in_range(json_array_size(lines), 2, 5);
+    assert_in_range(json_array_size(lines), 2, 8);
     assert_non_null(line_of(answer, LEASE));
     assert_non_null(line_of(answer, REGISTRATION));
     assert_text(json_string_value(json_object_get(line_of(answer, LEASE), "sure")), "seen");
@@ -151,14 +151,15 @@ static void the_page_fits_a_screen_and_says_where_to_write(void **state)
     support_program_call(
         &p, CALL("advise", "--no-tune", "--config", write_manifest(path, "true"), "--job", JOB));
     assert_code(&p, 0);
-    assert_has(p.out, "With the 5 changes below");
+    assert_has(p.out, "With the 8 changes below");
     assert_has(p.out, "Add to spec.flinkConfiguration (");
     assert_has(p.out, "\n    " LEASE ": 75 s\n");
     assert_has(p.out, "\n  STOP ");
-    for (const char *c = p.out; *c != '\0'; c++) {
+    assert_has(p.out, "\nReasons and costs");
+    for (const char *c = p.out; c != strstr(p.out, "\nReasons and costs"); c++) {
         lines += *c == '\n' ? 1 : 0;
     }
-    assert_true(lines <= 60);
+    assert_true(lines <= 36);
     support_program_release(&p);
 }
 
@@ -316,7 +317,7 @@ static void without_a_job_there_are_findings_and_no_minutes(void **state)
     assert_code(&p, 0);
     assert_has(p.out, "K8S-RACE");
     assert_has(p.out, "add --job SCENARIO.yaml");
-    assert_null(strstr(p.out, " late"));
+    assert_null(strstr(p.out, "mean delay"));
     support_program_release(&p);
     answer = call_json(CALL("advise", "--config", path, "--format", "json"));
     assert_true(json_is_null(json_object_get(answer, "job")));
@@ -380,7 +381,8 @@ static void nothing_guards_a_recovery_that_is_off(void **state)
     (void)state;
     support_write(support_file(path, "flink-conf.yaml"),
                   "high-availability: zookeeper\nhigh-availability.storageDir: hdfs:///ha\n"
-                  "high-availability.zookeeper.quorum: zk:2181\n");
+                  "high-availability.zookeeper.quorum: zk:2181\n"
+                  "restart-strategy.type: exponential-delay\n");
     support_write(support_file(job, "short.yaml"),
                   "version: 1\nname: short\nprofile: flink-1.20\n"
                   "job: {stages: [{name: only, parallelism: 1, duration: 20 s}]}\n"

@@ -119,16 +119,16 @@ class Fleet(unittest.TestCase):
         bad = [job['crash_today']['unfinished'] * job['makespan_ns'] for job in one['jobs']]
         self.assertEqual(bad, sorted(bad, reverse=True))
         self.assertAlmostEqual(sum(lost), one['month_today']['lost_work_ns'], delta=10)
-        ten = self.answer('--db', 'one.db', rate='each JobManager 2 per month')
-        self.assertAlmostEqual(ten['month_today']['lost_work_ns'],
-                               10 * one['month_today']['lost_work_ns'], delta=100)
+        tenth = self.answer('--db', 'one.db', rate='0.02 per month')
+        self.assertAlmostEqual(10 * tenth['month_today']['lost_work_ns'],
+                               one['month_today']['lost_work_ns'], delta=100)
 
     def test_recovery_is_enabled_only_if_it_is_clearly_better(self):
         self.write('flink.yaml', CONFIG % 'false')
         shutil.rmtree(self.path('jobs'))
         os.mkdir(self.path('jobs'))
         self.write('jobs/one-wave.yaml', SCENARIO)
-        self.assertEqual(self.answer('--period', '1 day')['lines'], [])
+        self.assertNotIn('RECOVERY-OFF', [x['rule'] for x in self.answer()['lines']])
         self.write('jobs/long.yaml', SCENARIO.replace('parallelism: 8, duration: 1 min',
                                                       'parallelism: 160, duration: 20 min'))
         answer = self.answer('--period', '1 day')
@@ -248,16 +248,15 @@ class Fleet(unittest.TestCase):
         self.assertIn('%s: ' % names[0], text)
 
     def test_what_is_asked_wrongly(self):
-        for rate in ('0.2 a month', 'each TaskManager 1 a month', 'each JobManager -1 a month',
+        for rate in ('often', 'each TaskManager 1 a month', 'each JobManager -1 a month',
                      'each JobManager 1 a moon', 'each JobManager 1 a month or so', ''):
-            self.assertIn("as in 'each JobManager 0.2 a month'",
-                          self.call(rate=rate, code=2).stderr)
+            self.assertIn("as in '0.2 a month'", self.call(rate=rate, code=2).stderr)
         self.assertIn('--period', self.call('--period', '7', code=2).stderr)
         self.assertIn('remove one of them', self.call('--job', 'x.yaml', code=2).stderr)
         self.assertIn('cannot be combined with --jobs', self.call('--drill', code=2).stderr)
         alone = subprocess.run([RECOUP, 'advise', '--config', 'flink.yaml', '--crashes', RATE],
                                cwd=self.folder, text=True, capture_output=True)
-        self.assertIn('--crashes requires --jobs', alone.stderr)
+        self.assertIn('--crashes requires a job', alone.stderr)
         self.write('notes.db', 'my notes')
         self.call('--db', 'notes.db', code=2)
         with open(self.path('notes.db'), encoding='utf-8') as stream:

@@ -107,7 +107,7 @@ static void a_summary_counts_what_there_is(void **state)
     assert_u64(s.findings[0].seed, 14);
     assert_u64(s.overall.costs[RESULTS_COST_DELAY].n,
                3); // who does not finish is not late by any time
-    assert_u64(s.overall.costs[RESULTS_COST_MAKESPAN].n, 4);
+    assert_u64(s.overall.costs[RESULTS_COST_MAKESPAN].n, 3); // a failed run has no duration
     assert_i64(s.overall.costs[RESULTS_COST_DELAY].max, 4 * SUPPORT_S);
     assert_i64(s.overall.costs[RESULTS_COST_KEPT].max, 7);
     assert_i64(s.overall.costs[RESULTS_COST_KEPT].min, 0);
