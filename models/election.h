@@ -57,7 +57,7 @@ void election_granted(struct model_world *w);
 // The leader cannot reach the election service for so long. A short break costs nothing; past the
 // time for which a leader may go without, it steps down, and its workers with it.
 void election_unreachable(struct model_world *w, int64_t lasts_ns);
-// Event. A leader that was frozen can reach the service, so it releases its claim and contends again.
+// Event. A leader that was frozen reaches the service: it releases its claim and contends again.
 void election_steps_down(struct model_world *w, uint32_t incarnation, bool was_frozen);
 // Whether a leader that is frozen for so long misses Kubernetes' renew deadline.
 bool election_misses_renewal(struct model_world *w, int64_t lasts_ns);

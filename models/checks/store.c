@@ -167,8 +167,11 @@ static void check_location(struct model_world *w, const struct recoup_partition 
 {
     uint32_t attempt = (uint32_t)partition->attempt;
     const struct model_attempt *a = world_attempt(w, attempt);
-    bool is_reported =
-        w->master.running || invariant_shadow_of(w, attempt)->reported == w->master.incarnation;
+    const struct model_invariant_private *own = w->invariants.own;
+    // A late report can also arrive while the master reconciles, before it runs.
+    bool is_reported_now = own->late_report_event == w->events && own->late_reporter == a->worker;
+    bool is_reported = w->master.running || is_reported_now ||
+                       invariant_shadow_of(w, attempt)->reported == w->master.incarnation;
 
     if (partition->worker != a->worker || !is_reported) {
         invariants_report(w, "W5", NULL,

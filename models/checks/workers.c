@@ -16,6 +16,8 @@ void invariants_worker_report(struct model_world *w, uint32_t worker,
     SIM_ASSERT(worker < w->config->cluster.workers);
     SIM_ASSERT(n == 0 || partitions != NULL);
     if (recoup_phase(w->master.job) > RECOUP_PHASE_WAITING) {
+        w->invariants.own->late_report_event = w->events;
+        w->invariants.own->late_reporter = worker;
         return;
     }
     for (uint32_t i = 0; i < n; i++) {

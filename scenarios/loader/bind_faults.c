@@ -250,8 +250,9 @@ static void bind_restart(const struct fault_binding *b, const struct scenario_no
 
 static void bind_effect(const struct fault_binding *b)
 {
-    static const char *const keys[] = {"kill",      "terminate", "drain",   "node-loss", "power-loss",
-                                       "partition", "freeze",    "restart", "fail",      NULL};
+    static const char *const keys[] = {"kill",       "terminate", "drain",  "node-loss",
+                                       "power-loss", "partition", "freeze", "restart",
+                                       "fail",       NULL};
     const struct scenario_node *node = exactly_one(
         b, keys, "effect",
         "kill, terminate, drain, node-loss, power-loss, partition, freeze, restart or fail");

@@ -491,7 +491,7 @@ static void version_1_is_brought_up_to_date(void **state)
     assert_answer(path, "SELECT group_concat(seed) FROM (SELECT seed FROM v_run ORDER BY seed)",
                   "1,2,7");
     assert_answer(path, "SELECT n FROM v_summary WHERE point_id = 1 AND metric = 'makespan'", "2");
-    assert_answer(path, "SELECT schema FROM info", "4");
+    assert_answer(path, "SELECT schema FROM info", "5");
     assert_answer(path, "SELECT substr(scenario, 1, 32) FROM point WHERE id = 1",
                   "version = 1\nprofile = flink-1.20");
     assert_answer(path, "SELECT count(*) FROM point WHERE scenario LIKE '%seed = %'", "0");
