@@ -11,6 +11,7 @@ static int copy_twin(const struct model_result *twin, struct model_result *copy)
 {
     memset(copy, 0, sizeof(*copy));
     copy->makespan_ns = twin->makespan_ns;
+    copy->faultless_io = twin->faultless_io;
     if (twin->n_findings == 0) {
         return 0;
     }

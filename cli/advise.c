@@ -83,6 +83,10 @@ static int check_options(const struct cli_arguments *arguments, const char *job)
     bool fleet = cli_arguments_value(arguments, "jobs") != NULL;
     bool simulates = (fleet || job != NULL) && cli_arguments_value(arguments, "drill") == NULL;
 
+    if (fleet && cli_arguments_value(arguments, "drill") != NULL) {
+        cli_complain("--drill applies to one job and cannot be combined with --jobs");
+        return CLI_USAGE;
+    }
     if (!fleet && cli_arguments_value(arguments, "db") != NULL) {
         cli_complain("--db requires --jobs DIR");
         return CLI_USAGE;
@@ -92,10 +96,6 @@ static int check_options(const struct cli_arguments *arguments, const char *job)
             cli_complain("--%s requires a job or --jobs DIR, without --drill", simulated[i]);
             return CLI_USAGE;
         }
-    }
-    if (fleet && cli_arguments_value(arguments, "drill") != NULL) {
-        cli_complain("--drill applies to one job and cannot be combined with --jobs");
-        return CLI_USAGE;
     }
     return CLI_DONE;
 }

@@ -151,12 +151,14 @@ static int recommend_execute(const struct cli_program *program,
                              const struct cli_arguments *arguments)
 {
     struct recommend_question question;
+    char today[CLI_DATE_SIZE];
     struct results_text message;
     int code = CLI_USAGE;
 
     (void)program;
     memset(&question, 0, sizeof(question));
     results_text_init(&message);
+    question.today = cli_today(today);
     question.sweep = cli_arguments_value(arguments, "sweep");
     question.profile = cli_arguments_value(arguments, "profile");
     if (cli_arguments_value(arguments, "minimize") == NULL && question.profile == NULL &&

@@ -104,6 +104,12 @@ struct model_finding {
 void model_findings_keep(struct model_finding *list, uint32_t *n,
                          const struct model_finding *finding);
 
+// The I/O of the fault-free run beside a run, which is what the job usually costs.
+struct model_usual_io {
+    bool is_known;
+    uint64_t bytes, server_requests, cost_nanousd;
+};
+
 struct model_result {
     enum model_job_state state;
     int64_t makespan_ns;
@@ -137,6 +143,7 @@ struct model_result {
         uint64_t server_requests;
         uint64_t cost_nanousd;
     } io;
+    struct model_usual_io faultless_io; // no part of the fingerprint
     int64_t recording_ns;
     int64_t unprotected_ns;
 

@@ -131,6 +131,10 @@ static int fill_result(struct model_world *w, struct model_result *r)
     faults_finish(w, r);
     fill_io(w, r);
     storage_finish(w, r);
+    if (w->options->without_faults || w->config->n_faults == 0) {
+        r->faultless_io =
+            (struct model_usual_io){true, r->io.bytes, r->io.server_requests, r->io.cost_nanousd};
+    }
     output_finish(w, r);
     invariants_finish(w, r);
     if (w->error != 0)
@@ -428,6 +432,7 @@ int model_run_beside(const struct model_config *config, const struct model_run_o
     struct model_run_options with = *options;
     struct model_finding *findings = result->findings;
     uint32_t count = keep_unexplained(findings, result->n_findings);
+    struct model_usual_io faultless_io = result->faultless_io;
 
     // A job that takes no time at all is known, too: any share of 1 ns is 0.
     with.faultless_makespan_ns = result->makespan_ns > 0 ? result->makespan_ns : 1;
@@ -437,6 +442,7 @@ int model_run_beside(const struct model_config *config, const struct model_run_o
     result->n_findings = 0;
     model_result_release(result);
     int error = model_run(config, &with, arena, result);
+    result->faultless_io = faultless_io;
     if (error == 0 && count > 0)
         error = join_findings(result, findings, count);
     if (error != 0)

@@ -167,23 +167,6 @@ static void put_lines(struct results_json *json, const struct advice *advice)
     results_json_end_array(json);
 }
 
-static void put_suppressions(struct results_json *json, const struct advice *advice)
-{
-    results_json_key(json, "suppressions");
-    results_json_array(json);
-    for (uint32_t i = 0; i < advice->changes.n_findings; i++) {
-        const struct hazard_finding *finding = &advice->changes.findings[i];
-        char comment[HAZARD_TEXT_SIZE];
-        if (hazard_suppression_text(&advice->job.context, finding, comment)) {
-            results_json_object(json);
-            results_json_put_string(json, "rule", finding->hazard->name);
-            results_json_put_string(json, "text", comment);
-            results_json_end_object(json);
-        }
-    }
-    results_json_end_array(json);
-}
-
 static void put_alternatives(struct results_json *json, const struct advice *advice)
 {
     results_json_key(json, "alternatives");
@@ -237,7 +220,7 @@ static void put_findings(struct results_json *json, const char *key,
 
 void advice_caveats_json(const struct advice *advice, struct results_json *json)
 {
-    put_suppressions(json, advice);
+    hazard_suppressions_json(&advice->job.context, &advice->changes, json);
     put_withheld(json, advice);
     put_findings(json, "risks", &advice->risks);
     results_json_key(json, "not_modelled");

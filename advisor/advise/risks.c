@@ -47,9 +47,6 @@ static void add_findings(struct advice *advice, const struct hazard_context *con
         bool needs_suppression = finding->exemption != NULL && finding->accepted == NULL &&
                                  finding->severity == HAZARD_ERROR;
         explain_omission(advice, finding);
-        if (needs_suppression) {
-            append(advice, &advice->changes, finding);
-        }
         if (needs_suppression || hazard_finding_is_open(finding) ||
             (!context->job.is_known && finding->accepted == NULL)) {
             append(advice, &advice->risks, finding);
@@ -80,6 +77,7 @@ void advice_review_plan(struct advice *advice)
     for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
         append(advice, &advice->changes, &advice->plan.findings[i]);
     }
+    (void)advise_job_check(&advice->job, hazard_plan_add_exempt(&context, &advice->changes));
     add_findings(advice, &context);
     // STOP remains if -Xrs cannot be recommended. lint does not report it.
     struct hazard_finding stop;

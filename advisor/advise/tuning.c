@@ -222,7 +222,7 @@ void advice_write_sweep(struct advice *advice, const char *path, const char *con
     util_yaml_scalar(text, path);
     results_text_char(text, '\n');
     write_settings(job, text);
-    results_text_add(text, "tune: true\n");
+    results_text_add(text, n_vary > 0 ? "tune: true\nstop-early: false\n" : "tune: true\n");
     write_fixes(advice, text);
     for (uint32_t i = 0; i < n_vary; i++) {
         write_given_axis(vary[i], &axes);

@@ -30,7 +30,9 @@ bool sweep_rounds_advance(struct sweep_campaign *campaign, uint32_t runs, uint32
                           bool *continues)
 {
     int code = results_database_execute(&campaign->database, "BEGIN IMMEDIATE");
-    code = code == SQLITE_OK ? screen(campaign, runs, continues) : code;
+    if (code == SQLITE_OK && !campaign->sweep->replications.runs_in_full) {
+        code = screen(campaign, runs, continues);
+    }
     for (uint32_t p = 0; code == SQLITE_OK && p < campaign->sweep->n_points; p++) {
         if (continues[p] && campaign->points[p].selected && !sweep_stop_extend(campaign, p, next)) {
             return false;

@@ -32,6 +32,7 @@ struct work_scenario {
 struct work_twin {
     uint64_t key[2]; // 0: empty
     int64_t makespan_ns;
+    struct model_usual_io io;
     bool cut; // it did not come to its end: how long the job takes is not known
 };
 
@@ -249,6 +250,7 @@ static int run_pair(struct sweep_worker *worker, struct work_scenario *entry,
         }
         found = (struct work_twin){.key = {key[0], key[1]},
                                    .makespan_ns = result->makespan_ns,
+                                   .io = result->faultless_io,
                                    .cut = result->state == MODEL_JOB_TIMEOUT};
         if (result->findings_total == 0) {
             *twin = found;
@@ -264,7 +266,10 @@ static int run_pair(struct sweep_worker *worker, struct work_scenario *entry,
     // A job that takes no time at all is known, too: any share of 1 ns is 0.
     options.faultless_makespan_ns = found.makespan_ns > 0 ? found.makespan_ns : 1;
     options.prefix = NULL; // what was saved last belongs to another run
-    return model_run(config, &options, &worker->arena, result);
+    int error = model_run(config, &options, &worker->arena, result);
+
+    result->faultless_io = found.io;
+    return error;
 }
 
 static int run_once(struct sweep_worker *worker, const struct scenario_sweep *sweep,

@@ -337,6 +337,24 @@ bool hazard_plan(const struct hazard_context *context, const struct hazard *skip
     return hazard_plan_extend(context, list, plan);
 }
 
+bool hazard_plan_add_exempt(const struct hazard_context *context, struct hazard_report *plan)
+{
+    struct hazard_context fixed = *context;
+    struct hazard_report left;
+    fixed.applied = plan;
+    bool ok = hazard_lint(&fixed, &left);
+    for (uint32_t i = 0; ok && i < left.n_findings; i++) {
+        struct hazard_finding *finding = &left.findings[i];
+        if (finding->exemption != NULL && finding->accepted == NULL &&
+            finding->severity == HAZARD_ERROR) {
+            finding->fix.n_options = 0;
+            ok = hazard_report_add(plan, finding);
+        }
+    }
+    hazard_report_release(&left);
+    return ok;
+}
+
 const struct hazard_option *hazard_plan_option(const struct hazard_report *plan, const char *key)
 {
     for (uint32_t i = 0; i < plan->n_findings; i++) {

@@ -152,6 +152,9 @@ bool hazard_plan(const struct hazard_context *context, const struct hazard *skip
 // The same for a plan that may have findings already. `skipped` ends with NULL.
 bool hazard_plan_extend(const struct hazard_context *context, const struct hazard *const *skipped,
                         struct hazard_report *plan);
+// Appends the errors that remain with a plan but cannot affect the job, so that printing the plan
+// suppresses them. Returns false when out of memory.
+bool hazard_plan_add_exempt(const struct hazard_context *context, struct hazard_report *plan);
 // The first option of a plan with this key, or NULL.
 const struct hazard_option *hazard_plan_option(const struct hazard_report *plan, const char *key);
 // Appends a copy of a finding. Returns false when out of memory.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Prints a plan as text to paste. Each snippet follows a heading that ends with a colon, is set off
-// by empty lines, and has the syntax and indentation of the place that the heading names.
+// Describes a plan as text to paste. Each snippet follows an instruction that names a place, and
+// has the syntax and indentation of that place.
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,8 +14,30 @@
 struct printer {
     const struct hazard_context *context;
     const struct hazard_report *plan;
-    struct results_page *page;
+    struct results_text *instruction, *code; // of the snippet that is being written
+    hazard_part_sink *sink;
+    void *sink_context;
+    bool *failed;
 };
+
+// Passes on the snippet if it has any code, and starts the next one.
+static void end_snippet(const struct printer *p)
+{
+    results_text_char(p->instruction, ':');
+    *p->failed = *p->failed || p->instruction->failed || p->code->failed;
+    if (p->code->size > 0) {
+        p->sink(p->sink_context, HAZARD_PART_INSTRUCTION, NULL,
+                results_text_string(p->instruction));
+        p->sink(p->sink_context, HAZARD_PART_CODE, NULL, results_text_string(p->code));
+    }
+    results_text_clear(p->instruction);
+    results_text_clear(p->code);
+}
+
+static void remark(const struct printer *p, const char *text)
+{
+    p->sink(p->sink_context, HAZARD_PART_REMARK, NULL, text);
+}
 
 // Iterates over the options of a plan. Starts zeroed.
 struct cursor {
@@ -70,20 +92,15 @@ bool hazard_suppression_text(const struct hazard_context *context,
 
 static void print_line(const struct printer *p, uint32_t indent, const char *line)
 {
-    results_text_repeat(p->page->text, " ", indent);
-    results_page_color(p->page, RESULTS_GREEN, line);
-    results_text_char(p->page->text, '\n');
+    results_text_repeat(p->code, " ", indent);
+    results_text_format(p->code, "%s\n", line);
 }
 
-// Prints the suppression comments, after `heading` if there are any.
-static void print_suppressions(const struct printer *p, uint32_t indent, const char *heading)
+static void print_suppressions(const struct printer *p, uint32_t indent)
 {
     for (uint32_t i = 0; i < p->plan->n_findings; i++) {
-        const struct hazard_finding *finding = &p->plan->findings[i];
         char comment[HAZARD_TEXT_SIZE];
-        if (hazard_suppression_text(p->context, finding, comment)) {
-            results_text_add(p->page->text, heading);
-            heading = "";
+        if (hazard_suppression_text(p->context, &p->plan->findings[i], comment)) {
             print_line(p, indent, comment);
         }
     }
@@ -133,25 +150,19 @@ static void print_items(const struct printer *p, const struct config_block *bloc
                            creates_json ? "\"%s\": \"%s\"" : "%s: \"%s\",", at.option->key,
                            at.option->value);
         }
-        results_text_add(p->page->text, separator);
-        results_page_color(p->page, RESULTS_GREEN, at.text);
+        results_text_format(p->code, "%s%s", separator, at.text);
         separator = creates_json ? ", " : " ";
     }
-    results_text_add(p->page->text, creates_json ? "},\n" : "\n");
+    results_text_add(p->code, creates_json ? "},\n" : "\n");
 }
 
 // A scenario that has Flink options is invalid without a profile.
-static void print_missing_profile(const struct printer *p, const char *heading)
+static void print_missing_profile(const struct printer *p)
 {
     const struct scenario *scenario = p->context->scenario;
     char line[64];
     if (scenario == NULL || scenario->cluster != NULL || !scenario->lacks_profile) {
         return;
-    }
-    if (heading != NULL) {
-        results_text_add(p->page->text, heading);
-        results_shown(p->page->text, scenario->path);
-        results_text_add(p->page->text, ":\n\n");
     }
     (void)snprintf(line, sizeof(line), "profile: %s", scenario->profile);
     print_line(p, 0, line);
@@ -161,24 +172,26 @@ static void print_additions(const struct printer *p, const struct config_block *
 {
     static const struct config_block config_yaml = {.path = ""};
     const struct config_block *form = block != NULL ? block : &config_yaml;
-    struct results_text *text = p->page->text;
     bool is_absent = form->layout == CONFIG_LAYOUT_ABSENT;
     bool is_json = form->style == CONFIG_STYLE_JSON;
     const char *dot = strrchr(form->path, '.');
     if (is_absent && strcmp(form->path, "config") == 0) { // of a scenario
-        results_text_add(text, "\nAdd this section to ");
-        results_shown(text, hazard_path(p->context, block));
-        results_text_add(text, ":\n\n");
-        print_missing_profile(p, NULL);
+        results_text_add(p->instruction, "Add this section to ");
+        results_shown(p->instruction, hazard_path(p->context, block));
+        print_missing_profile(p);
     } else {
-        print_missing_profile(p, "\nAdd at the end of ");
-        results_text_format(text, "\n%s", instruction_for(form));
-        hazard_print_place(p->context, block, text);
-        results_text_add(text, ":\n\n");
+        print_missing_profile(p);
+        if (p->code->size > 0) {
+            results_text_add(p->instruction, "Add at the end of ");
+            results_shown(p->instruction, p->context->scenario->path);
+            end_snippet(p);
+        }
+        results_text_add(p->instruction, instruction_for(form));
+        hazard_print_place(p->context, block, p->instruction);
     }
     if (is_absent) {
-        results_text_repeat(text, " ", form->indent - 2);
-        results_text_format(text, is_json ? "\"%s\": {" : "%s:\n",
+        results_text_repeat(p->code, " ", form->indent - 2);
+        results_text_format(p->code, is_json ? "\"%s\": {" : "%s:\n",
                             dot != NULL ? dot + 1 : form->path);
     }
     if (form->style == CONFIG_STYLE_DYNAMIC || form->layout == CONFIG_LAYOUT_FLOW ||
@@ -192,7 +205,7 @@ static void print_additions(const struct printer *p, const struct config_block *
         }
     }
     if (block == main_block(p->context) && config_block_has_comments(block)) {
-        print_suppressions(p, form->indent, "");
+        print_suppressions(p, form->indent);
     }
 }
 
@@ -205,9 +218,9 @@ static void print_replacement(const struct printer *p, struct cursor *at)
     if (block->style == CONFIG_STYLE_JSON) {
         at->text[strlen(at->text) - 1] = '\0'; // the old member keeps its comma, if it has one
     }
-    results_text_add(p->page->text, "\nReplace the option at ");
-    results_shown(p->page->text, hazard_path(p->context, block));
-    results_text_format(p->page->text, ":%" PRIu32 " with:\n\n", at->replaces);
+    results_text_add(p->instruction, "Replace the option at ");
+    results_shown(p->instruction, hazard_path(p->context, block));
+    results_text_format(p->instruction, ":%" PRIu32 " with", at->replaces);
     bool is_in_line = block->layout != CONFIG_LAYOUT_LINES || at->option->replaces->field != NULL;
     print_line(p, is_in_line ? 0 : indent, at->text);
 }
@@ -216,114 +229,146 @@ static void print_separate_suppressions(const struct printer *p)
 {
     const struct config_block *block = main_block(p->context);
     bool has_comments = config_block_has_comments(block);
-    struct results_text heading = {0};
     if (block == NULL || (has_comments && first_addition(p->plan, block) != NULL)) {
         return;
     }
-    results_text_add(&heading, has_comments ? "\nAdd to " : "\nAdd at the end of ");
+    results_text_add(p->instruction, has_comments ? "Add to " : "Add at the end of ");
     if (has_comments) {
-        hazard_print_place(p->context, block, &heading);
+        hazard_print_place(p->context, block, p->instruction);
     } else {
-        results_text_add(&heading,
+        results_text_add(p->instruction,
                          block->layout == CONFIG_LAYOUT_FLOW ? "this cluster's document in " : "");
-        results_shown(&heading, p->context->config_path);
+        results_shown(p->instruction, p->context->config_path);
     }
-    results_text_add(&heading, ":\n\n");
-    print_suppressions(p, has_comments ? block->indent : 0, results_text_string(&heading));
-    p->page->text->failed = p->page->text->failed || heading.failed;
-    results_text_release(&heading);
+    print_suppressions(p, has_comments ? block->indent : 0);
+    end_snippet(p);
 }
 
-static void print_elsewhere(const struct printer *p, unsigned process, const char *heading)
+// Returns whether there are such options.
+static bool print_elsewhere(const struct printer *p, unsigned process, bool for_job,
+                            const char *instruction)
 {
     const char *previous = "";
+    results_text_add(p->instruction, instruction);
     for (struct cursor at = {0}; next_option(p->plan, &at);) {
-        if ((at.option->elsewhere & process) != 0 && !at.option->is_for_job &&
+        if ((at.option->elsewhere & process) != 0 && at.option->is_for_job == for_job &&
             strcmp(at.option->key, previous) != 0) {
-            results_text_add(p->page->text, previous[0] == '\0' ? heading : "");
             previous = at.option->key;
             (void)config_line(NULL, at.option->key, at.option->value, at.text, sizeof(at.text));
             print_line(p, 0, at.text);
         }
     }
+    end_snippet(p);
+    return previous[0] != '\0';
 }
 
-static void print_for_job(const struct printer *p)
+static void print_other_places(const struct printer *p)
 {
-    const char *heading = "\nSet for the batch job alone (flink run -D, or SET in SQL):\n\n";
-    for (struct cursor at = {0}; next_option(p->plan, &at);) {
-        if (at.option->is_for_job) {
-            results_text_add(p->page->text, heading);
-            heading = "";
-            print_line(p, 0, at.text);
-        }
-    }
-    if (heading[0] == '\0') {
-        results_text_add(p->page->text,
-                         "\nIn the cluster's file, these options would harm streaming jobs that "
-                         "share it.\n");
-        results_text_add(p->page->text,
-                         p->context->scenario != NULL
-                             ? "\nTo simulate them from now on, also add them to the scenario's "
-                               "`config`.\n"
-                             : "");
+    (void)print_elsewhere(p, HAZARD_JOBMANAGER, false,
+                          "Also set on the JobManager, which is not in this file");
+    (void)print_elsewhere(p, HAZARD_TASKMANAGER, false,
+                          "Also set on the TaskManagers, which are not in this file");
+    (void)print_elsewhere(
+        p, HAZARD_CLIENT, false,
+        "Also set in every client with its own configuration (flink run, SQL client)");
+    if (print_elsewhere(p, HAZARD_CLIENT, true,
+                        "Set for the batch job alone (flink run -D, or SET in SQL)")) {
+        remark(p, p->context->scenario != NULL
+                      ? "In the cluster's file, these options would harm streaming jobs that share "
+                        "it. To simulate them from now on, also add them to the scenario's config."
+                      : "In the cluster's file, these options would harm streaming jobs that share "
+                        "it.");
     }
 }
 
-static void print_costs(const struct printer *p)
+static void print_reasons(const struct printer *p)
 {
-    const char *heading = "\nReasons and costs, by rule name:\n";
     for (uint32_t i = 0; i < p->plan->n_findings; i++) {
         const struct hazard_finding *finding = &p->plan->findings[i];
         struct results_text sentence = {0};
         unsigned processes = 0;
-        char label[32];
         if (finding->exemption != NULL) {
             continue;
         }
         for (uint32_t k = 0; k < finding->fix.n_options; k++) {
             processes |= finding->fix.options[k].processes;
         }
-        results_text_add(p->page->text, heading);
-        heading = "";
         results_text_format(&sentence, "Without this fix, %s. %s%sThe fix is for the ",
                             finding->hazard->title, finding->fix.cost,
                             finding->fix.cost[0] != '\0' ? " " : "");
-        hazard_print_processes(processes, &sentence);
-        results_text_char(&sentence, '.');
-        (void)snprintf(label, sizeof(label), "  %s", finding->hazard->name);
-        results_page_paragraph(p->page, label, HAZARD_LABEL_COLUMNS, RESULTS_PLAIN, &sentence);
+        hazard_print_processes(is_for_job(finding) ? 0 : processes, &sentence);
+        results_text_add(&sentence, is_for_job(finding) ? "batch job." : ".");
+        p->sink(p->sink_context, HAZARD_PART_REASON, finding->hazard->name,
+                results_text_string(&sentence));
+        *p->failed = *p->failed || sentence.failed;
+        results_text_release(&sentence);
     }
 }
 
-void hazard_print_changes(const struct hazard_context *context, const struct hazard_report *plan,
-                          struct results_page *page)
+bool hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
+                             hazard_part_sink *sink, void *sink_context)
 {
-    const struct printer p = {context, plan, page};
+    struct results_text instruction = {0};
+    struct results_text code = {0};
+    bool failed = false;
+    const struct printer p = {context, plan, &instruction, &code, sink, sink_context, &failed};
     bool has_placeholder = false;
     // Replacements come first, because additions would shift their line numbers.
     for (struct cursor at = {0}; next_option(plan, &at);) {
         has_placeholder = has_placeholder || strstr(at.option->value, "YOUR-") != NULL;
         if (at.replaces != 0) {
             print_replacement(&p, &at);
+            end_snippet(&p);
         }
     }
     for (struct cursor at = {0}; next_option(plan, &at);) {
         if (at.option == first_addition(plan, at.option->block)) {
             print_additions(&p, at.option->block);
+            end_snippet(&p);
         }
     }
     print_separate_suppressions(&p);
-    print_elsewhere(&p, HAZARD_JOBMANAGER,
-                    "\nAlso set on the JobManager, which is not in this file:\n\n");
-    print_elsewhere(&p, HAZARD_TASKMANAGER,
-                    "\nAlso set on the TaskManagers, which are not in this file:\n\n");
-    print_elsewhere(
-        &p, HAZARD_CLIENT,
-        "\nAlso set in every client with its own configuration (flink run, SQL client):\n\n");
-    print_for_job(&p);
+    print_other_places(&p);
     if (has_placeholder) {
-        results_text_add(page->text, "\nReplace each YOUR-... placeholder with your own value.\n");
+        remark(&p, "Replace each YOUR-... placeholder with your own value.");
     }
-    print_costs(&p);
+    print_reasons(&p);
+    results_text_release(&instruction);
+    results_text_release(&code);
+    return !failed;
+}
+
+// --- for a terminal ------------------------------------------------------------------------------
+
+struct terminal {
+    struct results_page *page;
+    bool has_reasons;
+};
+
+static void print_part(void *context, enum hazard_part part, const char *label, const char *text)
+{
+    struct terminal *terminal = context;
+    struct results_page *page = terminal->page;
+    char indented[32];
+    if (part == HAZARD_PART_INSTRUCTION) {
+        results_text_format(page->text, "\n%s\n\n", text);
+    } else if (part == HAZARD_PART_CODE) {
+        results_page_color(page, RESULTS_GREEN, text);
+    } else if (part == HAZARD_PART_REMARK) {
+        results_page_line(page);
+        results_page_wrap(page, "", 0, RESULTS_PLAIN, text);
+    } else {
+        results_text_add(page->text, terminal->has_reasons ? "" : "\n" HAZARD_REASONS_TITLE ":\n");
+        terminal->has_reasons = true;
+        (void)snprintf(indented, sizeof(indented), "  %s", label);
+        results_page_wrap(page, indented, HAZARD_LABEL_COLUMNS, RESULTS_PLAIN, text);
+    }
+}
+
+void hazard_print_changes(const struct hazard_context *context, const struct hazard_report *plan,
+                          struct results_page *page)
+{
+    struct terminal terminal = {.page = page};
+    page->text->failed =
+        !hazard_describe_changes(context, plan, print_part, &terminal) || page->text->failed;
 }

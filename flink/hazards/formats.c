@@ -72,6 +72,23 @@ void hazard_fix_json(const struct hazard_context *context, const struct hazard_f
     results_json_end_array(json);
 }
 
+void hazard_suppressions_json(const struct hazard_context *context,
+                              const struct hazard_report *plan, struct results_json *json)
+{
+    results_json_key(json, "suppressions");
+    results_json_array(json);
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        char comment[HAZARD_TEXT_SIZE];
+        if (hazard_suppression_text(context, &plan->findings[i], comment)) {
+            results_json_object(json);
+            results_json_put_string(json, "rule", plan->findings[i].hazard->name);
+            results_json_put_string(json, "text", comment);
+            results_json_end_object(json);
+        }
+    }
+    results_json_end_array(json);
+}
+
 void hazard_violation_json(const struct hazard_context *context, const char *number,
                            struct results_json *json)
 {

@@ -9,6 +9,7 @@
 #include "util/page.h"
 
 #define HAZARD_LABEL_COLUMNS 18u // of a list whose labels are rule names
+#define HAZARD_REASONS_TITLE "Reasons and costs, by rule name"
 
 // "error", "warning" or "note".
 const char *hazard_severity_name(enum hazard_severity severity);
@@ -34,6 +35,18 @@ void hazard_print_refuted(const struct hazard_finding *finding, struct results_t
 void hazard_print_finding(const struct hazard_context *context,
                           const struct hazard_finding *finding, struct results_page *page);
 
+enum hazard_part {
+    HAZARD_PART_INSTRUCTION, // where the following code goes; it ends with a colon
+    HAZARD_PART_CODE,        // lines to paste, each with its indentation and line feed
+    HAZARD_PART_REMARK,
+    HAZARD_PART_REASON // of the rule `label`
+};
+// Receives the parts of a plan's text in order. `label` is NULL except for a reason.
+typedef void hazard_part_sink(void *context, enum hazard_part part, const char *label,
+                              const char *text);
+// Passes on what hazard_print_changes prints. Returns false when out of memory.
+bool hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
+                             hazard_part_sink *sink, void *sink_context);
 // Prints the options of a plan by place, ready to paste, with their costs. A finding with an
 // exemption, or with a fix for the job alone, gets a comment that suppresses it.
 void hazard_print_changes(const struct hazard_context *context, const struct hazard_report *plan,
@@ -51,6 +64,9 @@ void hazard_option_json(const struct hazard_context *context, const struct hazar
 // only key, value and where.
 void hazard_fix_json(const struct hazard_context *context, const struct hazard_fix *fix,
                      const char *key, struct results_json *json);
+// Writes the comments of a plan as the array "suppressions".
+void hazard_suppressions_json(const struct hazard_context *context,
+                              const struct hazard_report *plan, struct results_json *json);
 // Writes rule, what, line, lines, cost and page for the H-number of an invariant violation, which
 // may be NULL, into the open object.
 void hazard_violation_json(const struct hazard_context *context, const char *number,

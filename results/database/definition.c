@@ -37,6 +37,9 @@ static void define_replications(const struct scenario_replications *replications
     if (replications->tuning > 0) {
         results_json_put_u64(json, "tuning", replications->tuning);
     }
+    if (replications->runs_in_full) {
+        results_json_put_bool(json, "runs_in_full", true);
+    }
     if (replications->until) {
         results_json_put_u64(json, "at_most", replications->at_most);
         results_json_put_u64(json, "batch", replications->batch);

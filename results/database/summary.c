@@ -62,7 +62,10 @@ static void runs_query(struct results_text *sql)
         const struct scenario_metric *metric = scenario_metric_at(i);
 
         results_text_add(sql, ", ");
-        if (metric->column != NULL) {
+        if (strcmp(metric->name, "makespan") == 0 || strcmp(metric->name, "outage") == 0) {
+            // A failed job seems short, and the outage of a hung one lasts until the time limit.
+            results_text_format(sql, "iif(state = 'FINISHED', %s, NULL)", metric->column);
+        } else if (metric->column != NULL) {
             results_metric_sql(metric, sql);
         } else {
             results_text_add(sql, "NULL");

@@ -67,7 +67,11 @@ static bool has_profile(const struct survey *survey, const struct survey_point *
 
 static bool select_points(struct recommendation *r)
 {
-    const char *profile = r->question->profile;
+    const struct recommend_question *q = r->question;
+    const char *profile = q->profile;
+    // A tuning sweep stops points for their lost work. They may still be best at anything else.
+    bool weighs_stopped = q->goal.priced || q->n_bounds > 0 ||
+                          strcmp(q->goal.terms[0].metric->name, "lost-work") != 0;
 
     r->points = recommend_alloc(r, r->survey->n_points, sizeof(*r->points));
     for (uint32_t i = 0; r->points != NULL && i < r->survey->n_points; i++) {
@@ -78,7 +82,7 @@ static bool select_points(struct recommendation *r)
         if (failed) {
             return false;
         }
-        if (source->is_stopped || !is_selected) {
+        if ((source->is_stopped && !weighs_stopped) || !is_selected) {
             continue;
         }
         if (source->n_runs == 0) {

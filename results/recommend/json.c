@@ -255,16 +255,14 @@ static void put_lines(struct writer *w)
 
     results_json_key(&w->json, "configuration");
     results_json_object(&w->json);
-    for (uint32_t i = 0; i < r->n_lines; i++) {
-        if (r->lines[i].because != NULL) {
-            results_json_put_string(&w->json,
-                                    scenario_flink_key_of_path(r->axes[r->lines[i].axis].path),
-                                    r->lines[i].value);
+    for (uint32_t i = 0; i < r->changes.plan.n_findings; i++) {
+        const struct hazard_fix *fix = &r->changes.plan.findings[i].fix;
+
+        for (uint32_t k = 0; k < fix->n_options; k++) {
+            if (hazard_plan_option(&r->changes.plan, fix->options[k].key) == &fix->options[k]) {
+                results_json_put_string(&w->json, fix->options[k].key, fix->options[k].value);
+            }
         }
-    }
-    for (uint32_t i = 0; i < r->n_companions; i++) {
-        results_json_put_string(&w->json, r->companions[i].option.key,
-                                r->companions[i].option.value);
     }
     results_json_end_object(&w->json);
 }

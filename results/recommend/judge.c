@@ -123,19 +123,34 @@ static double excess_of(const struct recommend_question *q, const struct recomme
     return worst;
 }
 
-static bool is_better(const struct recommend_point *a, const struct recommend_point *b)
+static uint32_t count_changes(const struct survey *survey, const struct survey_point *point)
 {
-    return survey_ranks_before(a->source, a->goal.value, b->source, b->goal.value);
+    uint32_t n = 0;
+
+    for (uint32_t a = 0; survey->fixed != SURVEY_NONE && a < survey->n_axes; a++) {
+        n += point->values[a] != survey->points[survey->fixed].values[a];
+    }
+    return n;
+}
+
+// Of equal points, the one that needs fewer changes, so that no option without an effect is pasted.
+static bool is_better(const struct recommendation *r, const struct recommend_point *a,
+                      const struct recommend_point *b)
+{
+    return survey_ranks_before(a->source, a->goal.value, b->source, b->goal.value) ||
+           (!survey_ranks_before(b->source, b->goal.value, a->source, a->goal.value) &&
+            count_changes(r->survey, a->source) < count_changes(r->survey, b->source));
 }
 
 // A run that did not finish is worse than any excess; of points that miss alike the better one.
-static bool is_nearer(const struct recommend_question *q, const struct recommend_point *a,
+static bool is_nearer(const struct recommendation *r, const struct recommend_point *a,
                       const struct recommend_point *b)
 {
+    const struct recommend_question *q = r->question;
     int order = results_rank(results_outcomes_bad_share(&a->source->outcomes), excess_of(q, a),
                              results_outcomes_bad_share(&b->source->outcomes), excess_of(q, b));
 
-    return order != 0 ? order < 0 : is_better(a, b);
+    return order != 0 ? order < 0 : is_better(r, a, b);
 }
 
 static void choose(struct recommendation *r)
@@ -144,16 +159,17 @@ static void choose(struct recommendation *r)
     for (uint32_t i = 0; i < r->n_points; i++) {
         struct recommend_point *point = &r->points[i];
 
-        if (r->nearest == RECOMMEND_NONE || is_nearer(r->question, point, &r->points[r->nearest])) {
+        if (r->nearest == RECOMMEND_NONE || is_nearer(r, point, &r->points[r->nearest])) {
             r->nearest = i;
         }
         if (!point->meets) {
             continue;
         }
-        if (r->best == RECOMMEND_NONE || is_better(point, &r->points[r->best])) {
+        if (r->best == RECOMMEND_NONE || is_better(r, point, &r->points[r->best])) {
             r->runner_up = r->best;
             r->best = i;
-        } else if (r->runner_up == RECOMMEND_NONE || is_better(point, &r->points[r->runner_up])) {
+        } else if (r->runner_up == RECOMMEND_NONE ||
+                   is_better(r, point, &r->points[r->runner_up])) {
             r->runner_up = i;
         }
     }
@@ -257,22 +273,24 @@ static bool compare_paired(const int64_t *left, const int64_t *right, const uint
 
 // Two samples without common seeds: Welch's interval.
 static bool compare_independent(const struct recommend_point *a, const struct recommend_point *b,
-                                uint32_t bound, struct recommend_difference *d)
+                                uint32_t bound, int64_t *left, int64_t *right,
+                                struct recommend_difference *d)
 {
-    struct results_sample left = {0};
-    struct results_sample right = {0};
-    bool ok = sample_point(a, bound, &left) && sample_point(b, bound, &right);
+    struct results_difference difference;
 
-    if (ok) {
-        struct results_moments baseline;
-
-        results_sample_moments(&right, &baseline);
-        results_difference_interval(&left, &right, RESULTS_CONFIDENCE, &d->mean, &d->t);
-        d->clear = results_is_clear(d->mean, d->t, baseline.mean);
+    for (uint32_t i = 0; i < a->n_runs; i++) {
+        left[i] = value_of(&a->runs[i], bound);
     }
-    results_sample_release(&left);
-    results_sample_release(&right);
-    return ok;
+    for (uint32_t i = 0; i < b->n_runs; i++) {
+        right[i] = value_of(&b->runs[i], bound);
+    }
+    if (!results_difference_of_samples(right, b->n_runs, left, a->n_runs, &difference)) {
+        return false;
+    }
+    d->mean = difference.mean;
+    d->t = difference.interval;
+    d->clear = difference.clear;
+    return true;
 }
 
 static bool excludes_zero(const struct results_interval *interval)
@@ -286,7 +304,7 @@ bool recommend_compare(const struct recommendation *r, uint32_t point, uint32_t 
     const struct recommend_point *a = &r->points[point];
     const struct recommend_point *b = &r->points[other];
     int64_t *left = malloc((a->n_runs + 1) * sizeof(*left));
-    int64_t *right = malloc((a->n_runs + 1) * sizeof(*right));
+    int64_t *right = malloc((b->n_runs + 1) * sizeof(*right));
     bool ok = left != NULL && right != NULL;
 
     memset(d, 0, sizeof(*d));
@@ -297,7 +315,7 @@ bool recommend_compare(const struct recommendation *r, uint32_t point, uint32_t 
         size_t n = r->common ? pair_up(a, b, bound, left, right) : 0;
 
         ok = n > 0 ? compare_paired(left, right, n == a->n_runs ? a->positions : NULL, n, d)
-                   : compare_independent(a, b, bound, d);
+                   : compare_independent(a, b, bound, left, right, d);
     }
     d->certain = excludes_zero(&d->t) && (isnan(d->bootstrap.low) || excludes_zero(&d->bootstrap));
     free(left);

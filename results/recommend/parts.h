@@ -27,8 +27,6 @@ bool recommend_resample(struct recommendation *r);
 bool recommend_find_neighbours(struct recommendation *r);
 // Which axis matters for the goal. False: out of memory.
 bool recommend_find_effects(struct recommendation *r);
-// The lines of configuration that the best point gives, if it is of the profile flink-1.20.
-bool recommend_find_lines(struct recommendation *r);
 // Writes a stored value of a Flink option in Flink's syntax. A sampled value is rounded.
 void recommend_flink_value(const char *key, const char *text, bool is_sampled,
                            char value[RECOMMEND_TEXT]);
@@ -38,9 +36,6 @@ int recommend_read_origin(const struct survey *survey, const char *path,
 // Reads one of the origin's fixes, PATH=VALUE. The key may be stored in `arena`, and is NULL if the
 // path is not a Flink option. Returns false when out of memory.
 bool recommend_parse_fix(struct sim_arena *arena, const char *set, struct hazard_option *option);
-// Adds the sweep's fixes if the best point has them, and the options without which the lines would
-// cause a known issue. Returns a SQLite code.
-int recommend_find_companions(struct recommendation *r);
 
 // The point that differs from `point` only by having `level` on `axis`; RECOMMEND_NONE.
 uint32_t recommend_point_at(const struct recommendation *r, uint32_t point, uint32_t axis,

@@ -23,18 +23,21 @@ static int find_settings(struct recommendation *r)
     if (code != SQLITE_OK || r->n_points == 0 || r->missing != NULL) {
         return code;
     }
-    if (!recommend_judge(r) || !recommend_find_neighbours(r) || !recommend_find_lines(r)) {
+    if (!recommend_judge(r) || !recommend_find_neighbours(r)) {
         return SQLITE_NOMEM;
     }
     code = survey_review_init(&r->review, r->survey, r->points[recommend_answer(r)].source);
-    return code == SQLITE_OK ? recommend_find_companions(r) : code;
-}
+    code = code == SQLITE_OK ? tradeoff_find(&r->tradeoff, r->survey) : code;
+    if (code != SQLITE_OK || r->best == RECOMMEND_NONE ||
+        strcmp(r->points[r->best].profile, "flink-1.20") != 0) {
+        return code;
+    }
+    const struct tradeoff chosen = {.survey = r->survey,
+                                    .balanced =
+                                        (uint32_t)(r->points[r->best].source - r->survey->points),
+                                    .verdict = TRADEOFF_CHOSEN};
 
-int recommend_settings(struct recommendation *r, const struct survey *survey,
-                       const struct recommend_question *question)
-{
-    begin(r, survey, question);
-    return find_settings(r);
+    return tradeoff_changes_init(&r->changes, &chosen, r->question->today);
 }
 
 // Returns false with a message if the sweep lacks what the question needs.
@@ -86,6 +89,7 @@ enum recommend_status recommend(struct recommendation *r, const char *path,
 void recommendation_release(struct recommendation *r)
 {
     survey_review_release(&r->review);
+    tradeoff_changes_release(&r->changes);
     survey_release(&r->opened);
     sim_arena_release(&r->arena);
 }

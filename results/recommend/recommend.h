@@ -7,6 +7,7 @@
 #define RECOUP_RESULTS_RECOMMEND_RECOMMEND_H
 
 #include "models/result.h"
+#include "results/recommend/tradeoff.h"
 #include "results/database/database.h"
 #include "results/statistics/factorial.h"
 #include "results/statistics/sensitivity.h"
@@ -50,6 +51,7 @@ struct recommend_goal {
 };
 
 struct recommend_question {
+    const char *today;   // as in struct hazard_context
     const char *sweep;   // a name, or the beginning of a key; NULL: the only one
     const char *profile; // points of this one alone; NULL: of all
     uint32_t n_bounds;
@@ -128,21 +130,6 @@ struct recommend_neighbour {
     struct recommend_difference goal;
 };
 
-struct recommend_line { // an axis that is a key of Flink
-    uint32_t axis;
-    char value[RECOMMEND_TEXT]; // in Flink's syntax
-    const char *fallback;       // Flink's default, in the scenario's syntax
-    uint32_t reference;         // the point that it is compared with; RECOMMEND_NONE: none
-    bool is_default;
-    const struct hazard *flagged; // the rule that rejects the value, or NULL
-    const char *because; // what is better: "delay"; NULL: nothing for certain
-};
-
-struct recommend_companion { // an option that a recommended line needs
-    const struct hazard *rule; // NULL: it is one of the sweep's fixes
-    struct hazard_option option;
-};
-
 struct recommend_cause {
     enum model_cause cause;
     double ns; // mean per run
@@ -174,11 +161,9 @@ struct recommendation {
     uint32_t none_met; // resamples in which no point met
     struct recommend_neighbour *neighbours;
     uint32_t n_neighbours;
-    struct recommend_line *lines;
-    uint32_t n_lines;
-    uint32_t n_companions;
-    struct recommend_companion *companions;
     struct survey_review review;         // of the answer's point
+    struct tradeoff tradeoff;            // of the whole survey
+    struct tradeoff_changes changes;     // the options that give the best point, if Flink has it
     struct results_factorial effects;    // n_effects is 0 where there is nothing to tell
     bool too_large;                      // for an analysis of variance
     struct results_sensitivity *indices; // of each axis of a sample; else NULL
@@ -200,10 +185,6 @@ enum recommend_status {
 // Answers the question from the database at `path`, which is never changed. To be released always.
 enum recommend_status recommend(struct recommendation *r, const char *path,
                                 const struct recommend_question *question);
-// Finds only the best point, its neighbours and its options, in a survey that has been read.
-// Returns a SQLite code. To be released always.
-int recommend_settings(struct recommendation *r, const struct survey *survey,
-                       const struct recommend_question *question);
 void recommendation_release(struct recommendation *r); // accepts a zeroed one
 
 // --- how it is told ------------------------------------------------------------------------------

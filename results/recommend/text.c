@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "flink/hazards/print.h"
 #include "results/database/definition.h"
 #include "results/recommend/parts.h"
 #include "results/recommend/tradeoff.h"
@@ -525,6 +526,12 @@ static void tell_warnings(struct teller *t)
                 r->axes[i].name);
         }
     }
+    if (answer->source->is_stopped) {
+        say(t, "Warning", RESULTS_YELLOW,
+            "The sweep stopped this point after %" PRIu32 " runs. To run it in full, list its "
+            "values with recoup sweep --vary.",
+            answer->n_runs);
+    }
     if (r->n_without_runs > 0) {
         say(t, "Warning", RESULTS_YELLOW,
             "The sweep is incomplete. Points without runs: %" PRIu32 ".", r->n_without_runs);
@@ -533,108 +540,34 @@ static void tell_warnings(struct teller *t)
 
 // --- configuration -------------------------------------------------------------------------------
 
-// The value that a line was compared with.
-static const char *reference_text(const struct recommendation *r, const struct recommend_line *line,
-                                  char text[SCENARIO_UNITS_TEXT])
+// What the point rests on besides the options: other storage, say, is not set by a key of Flink.
+static void tell_exceptions(struct teller *t, bool has_options)
 {
-    const struct recommend_axis *axis = &r->axes[line->axis];
-    const struct survey_setting *level =
-        &axis->levels[r->points[line->reference].levels[line->axis]];
+    const struct survey *survey = t->r->survey;
+    const struct survey_point *best = t->r->points[t->r->best].source;
 
-    if (!axis->sampled || axis->unit == NULL || strcmp(axis->unit, "ns") != 0) {
-        return level->text;
-    }
-    scenario_units_written_text(level->number, text);
-    return text;
-}
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const struct survey_axis *axis = &survey->axes[a];
+        const struct survey_setting *setting = &best->settings[a];
 
-static void tell_line(struct teller *t, const struct recommend_line *line)
-{
-    const struct recommend_axis *axis = &t->r->axes[line->axis];
-    char reference[SCENARIO_UNITS_TEXT];
-    const char *key = scenario_flink_key_of_path(axis->path);
-
-    for (uint32_t i = 0; i < t->r->n_companions; i++) {
-        const struct hazard_option *option = &t->r->companions[i].option;
-
-        if (strcmp(option->key, key) == 0) {
-            if (strcmp(option->value, line->value) != 0) {
-                say(t, "", RESULTS_YELLOW,
-                    "The selected point has %s = %s, but a known issue needs %s.", key, line->value,
-                    option->value);
-            }
-            return;
-        }
-    }
-    if (line->flagged != NULL) {
-        say(t, "", RESULTS_YELLOW, "Omitted: %s = %s, because of %s", key, line->value,
-            line->flagged->name);
-    } else if (line->is_default) {
-        say(t, "", RESULTS_DIM, "Omitted: %s, because %s is Flink's default", key, line->value);
-    } else if (line->because == NULL && line->reference == RECOMMEND_NONE) {
-        say(t, "", RESULTS_DIM,
-            "Omitted: %s = %s, because the sweep has no point to compare it with", key,
-            line->value);
-    } else if (line->because == NULL) {
-        say(t, "", RESULTS_DIM, "Omitted: %s = %s, because it is not clearly better than %s", key,
-            line->value, reference_text(t->r, line, reference));
-    }
-}
-
-// What the point rests on besides the lines: other storage, say, is not set by a key of the block.
-static void tell_needs(struct teller *t)
-{
-    const struct recommendation *r = t->r;
-    const struct recommend_point *best = &r->points[r->best];
-
-    for (uint32_t i = 0; i < r->n_axes; i++) {
-        const struct recommend_axis *axis = &r->axes[i];
-        bool told = strcmp(axis->path, "profile") == 0 || best->levels[i] == RECOMMEND_NONE ||
-                    strcmp(axis->path, SCENARIO_SWEEP_FIXES_AXIS) == 0;
-
-        for (uint32_t k = 0; k < r->n_lines && !told; k++) {
-            told = r->lines[k].axis == i;
-        }
-        if (!told) {
-            say(t, "", RESULTS_PLAIN, "This also requires %s = %s, which is not a Flink option.",
-                axis->name, axis->levels[best->levels[i]].text);
-        }
-    }
-}
-
-static void recommend_lines_text(const struct recommendation *r, struct results_text *text)
-{
-    for (uint32_t i = 0; i < r->n_lines; i++) {
-        if (r->lines[i].because != NULL) {
-            const struct recommend_line *line = &r->lines[i];
-            const struct recommend_axis *axis = &r->axes[line->axis];
-            char reference[SCENARIO_UNITS_TEXT];
-
-            results_text_format(text, "%s: %s # less %s than %s\n",
-                                scenario_flink_key_of_path(axis->path), line->value, line->because,
-                                reference_text(r, line, reference));
-        }
-    }
-    for (uint32_t i = 0; i < r->n_companions; i++) {
-        const struct recommend_companion *companion = &r->companions[i];
-
-        if (companion->rule == NULL) {
-            results_text_format(text, "%s: %s # %s\n", companion->option.key,
-                                companion->option.value,
-                                scenario_flink_has_xrs(companion->option.value)
-                                    ? "a fix; keep your other JVM options"
-                                    : "fixes a known issue");
+        if (best->values[a] == SURVEY_NONE || strcmp(axis->path, "profile") == 0 ||
+            strcmp(axis->path, SCENARIO_SWEEP_FIXES_AXIS) == 0) {
             continue;
         }
-        results_text_format(text, "%s: %s # prevents %s; not tested by this sweep\n",
-                            companion->option.key, companion->option.value, companion->rule->name);
+        if (axis->key != NULL && setting->flagged != NULL) {
+            say(t, "", RESULTS_YELLOW, "Omitted: %s = %s, because of %s", axis->key, setting->text,
+                setting->flagged->name);
+        } else if (axis->key == NULL && has_options) {
+            say(t, "", RESULTS_PLAIN, "This also requires %s = %s, which is not a Flink option.",
+                axis->name, setting->text);
+        }
     }
 }
 
-static void tell_lines(struct teller *t)
+static void tell_options(struct teller *t)
 {
     const struct recommendation *r = t->r;
-    uint32_t n = r->n_companions;
+    bool has_flink_axis = false;
 
     if (r->best == RECOMMEND_NONE) {
         return;
@@ -647,19 +580,20 @@ static void tell_lines(struct teller *t)
             r->points[r->best].profile);
         return;
     }
-    for (uint32_t i = 0; i < r->n_lines; i++) {
-        n += r->lines[i].because != NULL ? 1 : 0;
+    for (uint32_t a = 0; a < r->survey->n_axes; a++) {
+        has_flink_axis = has_flink_axis || r->survey->axes[a].key != NULL;
     }
-    heading(t, n > 0 ? "Add to Flink's config.yaml" : "No configuration to paste");
-    recommend_lines_text(r, t->page.text);
-    for (uint32_t i = 0; i < r->n_lines; i++) {
-        tell_line(t, &r->lines[i]);
+    if (r->changes.plan.n_findings > 0) {
+        hazard_print_changes(&r->changes.context, &r->changes.plan, &t->page);
+    } else {
+        heading(t, "No configuration to paste");
     }
-    if (r->n_lines == 0) {
-        say(t, "", RESULTS_PLAIN, "No axis of the sweep is a Flink option.");
-    } else if (n > 0) {
-        tell_needs(t);
+    if (r->changes.plan.n_findings == 0 && r->points[r->best].source->flagged == NULL) {
+        say(t, "", RESULTS_PLAIN, "%s",
+            has_flink_axis ? "This point has the current values of the Flink options."
+                           : "No axis of the sweep is a Flink option.");
     }
+    tell_exceptions(t, r->changes.plan.n_findings > 0);
 }
 
 // The objective ignores the other costs, so the trade-off between them follows the answer.
@@ -686,14 +620,9 @@ void recommend_text(const struct recommendation *r, const struct results_style *
                     struct results_text *text)
 {
     struct teller t = {r, r->question, {0}};
-    struct tradeoff tradeoff;
 
     results_page_init(&t.page, text, style);
-    if (tradeoff_find(&tradeoff, r->survey) != 0) {
-        text->failed = true;
-        return;
-    }
-    tell_failures(&t, &tradeoff);
+    tell_failures(&t, &r->tradeoff);
     if (r->best != RECOMMEND_NONE) {
         tell_best(&t);
     } else {
@@ -707,6 +636,6 @@ void recommend_text(const struct recommendation *r, const struct results_style *
     tell_conditions(&t);
     tell_findings(&t);
     tell_warnings(&t);
-    tell_tradeoff(&t, &tradeoff);
-    tell_lines(&t);
+    tell_tradeoff(&t, &r->tradeoff);
+    tell_options(&t);
 }

@@ -373,6 +373,12 @@ static bool is_complete(const struct survey *survey)
     return true;
 }
 
+// A lost TaskManager causes no failover, so a tuning sweep for it counts by its lost work.
+static bool has_failures(const struct survey *survey)
+{
+    return survey->n_failover_runs > 0 || (survey->tuning > 0 && survey->n_causes > 0);
+}
+
 // A difference below the three digits that are shown does not justify a separate setting.
 static bool loses_as_little(const struct selection *s, uint32_t point, uint32_t least)
 {
@@ -391,7 +397,7 @@ static int select_and_confirm(struct selection *s, struct tradeoff *t)
         }
         if (!is_complete(s->survey)) {
             t->verdict = TRADEOFF_INCOMPLETE;
-        } else if (s->survey->n_failover_runs == 0) {
+        } else if (!has_failures(s->survey)) {
             t->verdict = TRADEOFF_NO_FAILOVER;
         }
         if (!tradeoff_is_conclusive(t)) {
@@ -423,6 +429,12 @@ int tradeoff_find(struct tradeoff *tradeoff, const struct survey *survey)
         s.scores[i].is_candidate = s.scores[i].is_candidate && !survey->points[i].is_stopped;
     }
     int code = select_and_confirm(&s, tradeoff);
+    if (code == SQLITE_OK && survey->current != SURVEY_NONE && tradeoff_is_conclusive(tradeoff)) {
+        s.failed =
+            !survey_compare(&survey->points[survey->current], &survey->points[tradeoff->balanced],
+                            0, ALL_RUNS, &tradeoff->overall) ||
+            s.failed;
+    }
     free(s.scores);
     return code == SQLITE_OK && s.failed ? SQLITE_NOMEM : code;
 }
@@ -441,7 +453,8 @@ bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis)
         return false;
     }
     if (survey->fixed == SURVEY_NONE) {
-        return survey->axes[axis].n_values > 1 && !tradeoff->has_no_effect[axis];
+        return tradeoff->verdict == TRADEOFF_CHOSEN ||
+               (survey->axes[axis].n_values > 1 && !tradeoff->has_no_effect[axis]);
     }
     return value != survey->points[survey->fixed].values[axis];
 }

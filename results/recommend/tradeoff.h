@@ -24,6 +24,7 @@ enum tradeoff_verdict {
     TRADEOFF_CONFIRMED,   // it is clearly better with seeds that did not select it
     TRADEOFF_UNCONFIRMED, // the sweep has no such seeds, or no current point
     TRADEOFF_REFUTED,     // the selected point was not confirmed, so `balanced` is the fixed point
+    TRADEOFF_CHOSEN,      // `balanced` is the answer to an objective of the user
     // In the following cases, no change is recommended.
     TRADEOFF_INCOMPLETE, // runs are missing
     TRADEOFF_NO_FAILOVER,
@@ -37,6 +38,7 @@ struct tradeoff {
     // From the fixed point to the selected one, with the new seeds if there are any. `pairs` is 0
     // if nothing was compared.
     struct results_comparison change;
+    struct results_comparison overall; // the same from the current point, with all seeds
     // By axis: no value clearly changes bad outcomes, lost work, delay or bytes.
     bool has_no_effect[SURVEY_AXES_MAX];
 };
@@ -67,7 +69,7 @@ struct tradeoff_changes {        // must not be moved
     struct survey_review stored; // otherwise from the database
     struct sim_arena arena;      // owns keys of the plan
     struct hazard_context context;
-    struct hazard_report plan; // the sweep's fixes, then the tuned options
+    struct hazard_report plan; // the sweep's fixes, the tuned options, then exempt errors
 };
 
 // Finds the options to paste. `today` is as in struct hazard_context. Returns a SQLite code. To be
@@ -94,6 +96,8 @@ uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
 // `context` identifies their rules where the database lacks a part of the scenario.
 void tradeoff_describe_failures(const struct tradeoff *tradeoff,
                                 const struct hazard_context *context, struct results_text *text);
+// Appends a sentence on the gain of the fixes, if it is clear, and then the result.
+void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends sentences on the gain and the cost of the balanced setting, and on its confirmation.
 void tradeoff_describe_result(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends sentences on options without an effect, on flagged values and on the method.

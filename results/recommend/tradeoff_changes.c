@@ -2,6 +2,7 @@
 //
 // Turns the balanced setting and the fixes of its sweep into options, placed in the user's files.
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -22,7 +23,8 @@ static bool starts_with(const char *text, const char *prefix)
 static unsigned processes_of(const char *key)
 {
     if (strcmp(key, KEY_MIN_PAUSE) == 0 || strcmp(key, KEY_WORKER_WAIT) == 0 ||
-        starts_with(key, "job-event.")) {
+        starts_with(key, "job-event.") || starts_with(key, "restart-strategy.") ||
+        starts_with(key, "high-availability.kubernetes.leader-election.")) {
         return HAZARD_JOBMANAGER;
     }
     bool is_for_planner =
@@ -75,7 +77,8 @@ static int add_companions(const struct tradeoff *t, const struct hazard_context 
     int code = survey_review_init(&review, survey, &survey->points[t->balanced]);
     for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
         const struct hazard *flagged = NULL;
-        if (tradeoff_changes_axis(t, a)) {
+        if (tradeoff_changes_axis(t, a) &&
+            survey->points[t->balanced].settings[a].flagged == NULL) {
             code = survey_review_value(&review, survey->axes[a].path, &flagged, &needed);
         }
     }
@@ -104,7 +107,8 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_co
     tradeoff_describe_result(tradeoff, &cost);
     for (uint32_t a = 0; ok && a < survey->n_axes; a++) {
         const struct survey_axis *axis = &survey->axes[a];
-        if (axis->key == NULL || !tradeoff_changes_axis(tradeoff, a)) {
+        if (axis->key == NULL || !tradeoff_changes_axis(tradeoff, a) ||
+            (tradeoff->verdict == TRADEOFF_CHOSEN && balanced->settings[a].flagged != NULL)) {
             continue;
         }
         struct hazard_option option = {.key = axis->key, .processes = processes_of(axis->key)};
@@ -178,6 +182,18 @@ static int load_original(const struct survey *survey, struct scenario *scenario)
     return code;
 }
 
+// The rule of a fix that the advisor found by simulation.
+static const struct hazard *rule_of(const char *key)
+{
+    if (starts_with(key, "restart-strategy.")) {
+        return hazard_find("NO-RESTART");
+    }
+    bool is_timeout = starts_with(key, "heartbeat.") || strcmp(key, KEY_WORKER_WAIT) == 0 ||
+                      strcmp(key, KEY_LEASE) == 0 || strcmp(key, KEY_RENEW_DEADLINE) == 0 ||
+                      strcmp(key, KEY_SESSION_TIMEOUT) == 0;
+    return hazard_find(is_timeout ? "TIMEOUTS" : "TUNING");
+}
+
 // The simulated values take precedence over those that the catalogue computes now.
 static bool adopt_fix(struct tradeoff_changes *changes, const char *set)
 {
@@ -203,21 +219,57 @@ static bool adopt_fix(struct tradeoff_changes *changes, const char *set)
     }
     option.processes = planned != NULL ? planned->processes : processes_of(option.key);
     remove_option(plan, option.key);
-    return add_option(context, plan, hazard_find("TUNING"), &option, "It fixes a known issue.");
+    return add_option(context, plan, rule_of(option.key), &option, "");
+}
+
+// Whether the sweep applied a fix. One without an effect on the model counts as applied.
+static bool is_swept(const struct hazard_context *context, const struct hazard_finding *finding,
+                     const struct hazard_overrides *fixes, bool *failed)
+{
+    struct hazard_overrides sets = {0};
+    hazard_overrides_add_fix(&sets, context, &finding->fix);
+    bool is_found = sets.n_sets == 0;
+    for (uint32_t i = 0; !is_found && i < fixes->n_sets; i++) {
+        is_found = strncmp(fixes->sets[i], sets.sets[0], strcspn(sets.sets[0], "=") + 1) == 0;
+    }
+    *failed = *failed || sets.failed;
+    hazard_overrides_release(&sets);
+    return is_found;
+}
+
+// Plans the fixes of the catalogue, except those that the advisor did not choose for the sweep.
+static bool plan_swept(const struct hazard_context *context, const struct hazard_overrides *fixes,
+                       struct hazard_report *plan)
+{
+    const struct hazard **skipped = calloc(hazard_count() + 1, sizeof(const struct hazard *));
+    bool failed = skipped == NULL;
+    for (uint32_t n = 0; !failed; n++) {
+        hazard_report_release(plan);
+        failed = !hazard_plan_extend(context, skipped, plan);
+        for (uint32_t i = 0; skipped[n] == NULL && i < plan->n_findings; i++) {
+            const struct hazard_finding *finding = &plan->findings[i];
+            skipped[n] = is_swept(context, finding, fixes, &failed) ? NULL : finding->hazard;
+        }
+        if (skipped[n] == NULL) {
+            break;
+        }
+    }
+    free((void *)skipped);
+    return !failed;
+}
+
+static bool has_fixes(const struct tradeoff *tradeoff)
+{
+    const struct survey *survey = tradeoff->survey;
+    return tradeoff->balanced != survey->current || survey->current == survey->fixed;
 }
 
 static int plan_fixes(const struct survey *survey, struct tradeoff_changes *changes)
 {
     struct hazard_overrides fixes = {0};
-    const struct hazard *skipped = hazard_find("RECOVERY-OFF");
     int code = recommend_read_origin(survey, "$.origin.fixes", &fixes);
-    bool ok = true;
-    for (uint32_t i = 0; i < fixes.n_sets; i++) {
-        skipped = strstr(fixes.sets[i], KEY_RECOVERY "=true") != NULL ? NULL : skipped;
-    }
-    if (fixes.n_sets > 0 && changes->context.scenario != NULL) {
-        ok = hazard_plan(&changes->context, skipped, &changes->plan);
-    }
+    bool ok = fixes.n_sets == 0 || changes->context.scenario == NULL ||
+              plan_swept(&changes->context, &fixes, &changes->plan);
     for (uint32_t i = 0; ok && i < fixes.n_sets; i++) {
         ok = adopt_fix(changes, fixes.sets[i]);
     }
@@ -251,11 +303,15 @@ int tradeoff_changes_init(struct tradeoff_changes *changes, const struct tradeof
         changes->context = changes->stored.restored ? changes->stored.context : changes->context;
     }
     changes->context.today = today;
-    if (code == SQLITE_OK && tradeoff_is_conclusive(tradeoff)) {
+    if (code == SQLITE_OK && tradeoff_is_conclusive(tradeoff) && has_fixes(tradeoff)) {
         code = plan_fixes(survey, changes);
     }
     if (code == SQLITE_OK) {
         code = tradeoff_add_options(tradeoff, &changes->context, &changes->plan);
+    }
+    if (code == SQLITE_OK && has_files && survey->tuning > 0 && tradeoff_is_conclusive(tradeoff) &&
+        !hazard_plan_add_exempt(&changes->context, &changes->plan)) {
+        code = SQLITE_NOMEM;
     }
     if (!has_files) {
         forget_places(&changes->plan);

@@ -66,6 +66,7 @@ void tradeoff_json(const struct tradeoff *tradeoff, const struct tradeoff_change
                                            [TRADEOFF_CONFIRMED] = "confirmed",
                                            [TRADEOFF_UNCONFIRMED] = "unconfirmed",
                                            [TRADEOFF_REFUTED] = "refuted",
+                                           [TRADEOFF_CHOSEN] = "chosen",
                                            [TRADEOFF_INCOMPLETE] = "incomplete",
                                            [TRADEOFF_NO_FAILOVER] = "no-failover",
                                            [TRADEOFF_ALL_FLAGGED] = "all-flagged"};
@@ -89,6 +90,7 @@ void tradeoff_json(const struct tradeoff *tradeoff, const struct tradeoff_change
     }
     results_json_end_array(&json);
     put_lines(&json, changes);
+    hazard_suppressions_json(&changes->context, &changes->plan, &json);
     results_json_end_object(&json);
     results_text_char(text, '\n');
 }

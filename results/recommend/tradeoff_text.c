@@ -78,21 +78,31 @@ static bool name_rules(const struct hazard_context *context, const struct survey
     return named > 0;
 }
 
-// A job can fail without violating an invariant. The errors that lint finds are then the suspects.
-static void name_suspects(const struct hazard_context *context, struct results_text *text)
+// A job can fail without violating an invariant. One of its settings has then ended it. After a
+// failover, the errors that lint finds are why it came to that.
+static void name_setting(const struct hazard_context *context, const struct survey_point *point,
+                         struct results_text *text)
 {
+    const struct model_config *config = &context->scenario->config;
     struct hazard_report report;
-    uint32_t named = 0;
+    if (point->n_failover > 0 &&
+        (config->ha.kind == MODEL_HA_NONE || config->master.attempts == 1)) {
+        results_text_add(text, config->ha.kind == MODEL_HA_NONE ? " (NO-HA)" : " (YARN-ONCE)");
+        return;
+    }
+    results_text_add(text, config->restart.kind == MODEL_RESTART_NONE
+                               ? " for lack of a restart strategy (NO-RESTART"
+                               : " at the restart limit (NO-RESTART");
     text->failed = !hazard_lint(context, &report) || text->failed;
-    for (uint32_t i = 0; i < report.n_findings; i++) {
+    for (uint32_t i = 0, named = 0; point->n_failover > 0 && i < report.n_findings; i++) {
         const struct hazard_finding *finding = &report.findings[i];
-        if (finding->severity == HAZARD_ERROR &&
+        if (finding->severity == HAZARD_ERROR && hazard_finding_is_open(finding) &&
             hazard_report_find(&report, finding->hazard) == finding) {
-            results_text_format(text, "%s%s", named++ == 0 ? " (possibly because of " : " or ",
+            results_text_format(text, "%s%s", named++ == 0 ? "; lint also reports " : ", ",
                                 finding->hazard->name);
         }
     }
-    results_text_add(text, named > 0 ? ")" : "");
+    results_text_char(text, ')');
     hazard_report_release(&report);
 }
 
@@ -106,8 +116,9 @@ static void describe_point(const struct survey *survey, const struct survey_poin
     // The fallback has the current settings, which the other points have changed.
     bool is_current = survey->current != SURVEY_NONE && point == &survey->points[survey->current];
     bool is_known = review.restored || (is_current && context->scenario != NULL);
-    if (!name_rules(context, point, text) && is_known) {
-        name_suspects(context, text);
+    if (!name_rules(context, point, text) && is_known &&
+        point->outcomes.counts[MODEL_OUTCOME_FAILED] == point->outcomes.bad) {
+        name_setting(context, point, text);
     }
     survey_review_release(&review);
 }
@@ -217,6 +228,9 @@ void tradeoff_describe_result(const struct tradeoff *tradeoff, struct results_te
                             " new seeds did not confirm it. No tuning is recommended.",
                             tradeoff->change.pairs);
         break;
+    case TRADEOFF_CHOSEN:
+        results_text_add(text, "This value is best for your objective.");
+        break;
     case TRADEOFF_INCOMPLETE:
         results_text_add(text, "The sweep is incomplete, so nothing is recommended. Run it again "
                                "to resume it, or merge its shards.");
@@ -229,6 +243,22 @@ void tradeoff_describe_result(const struct tradeoff *tradeoff, struct results_te
                                "is recommended.");
         break;
     }
+}
+
+void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_text *text)
+{
+    const struct results_comparison *overall = &tradeoff->overall;
+    const struct results_difference *lost = &overall->costs[RESULTS_COST_LOST_WORK];
+    const struct results_difference *bytes = &overall->costs[RESULTS_COST_BYTES];
+    if (fixes_matter(tradeoff->survey) && lost->clear && lost->mean < 0) {
+        begin_sentence(text);
+        results_text_format(text, "%s: %.0f%% less lost work.",
+                            bytes->baseline_mean <= 0 && bytes->mean > 0
+                                ? "Enable job recovery with the options below"
+                                : "Apply the options below",
+                            -100 * lost->mean / lost->baseline_mean);
+    }
+    tradeoff_describe_result(tradeoff, text);
 }
 
 // --- notes ---------------------------------------------------------------------------------------
@@ -299,7 +329,9 @@ void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_tex
         stopped += survey->points[i].is_stopped ? 1 : 0;
     }
     begin_sentence(text);
-    results_text_add(text, "Costs are means per run.");
+    results_text_add(text, survey->has_usual_io ? "Costs are means per run. Bytes and requests are "
+                                                  "those of a run without a failure."
+                                                : "Costs are means per run.");
     if (stopped > 0) {
         results_text_format(text, " %" PRIu32 " of %" PRIu32 " settings were ruled out early.",
                             stopped, survey->n_points);
@@ -391,7 +423,7 @@ void tradeoff_print(const struct tradeoff *tradeoff, const struct tradeoff_chang
     if (text.size > 0 || text.failed) {
         results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
     }
-    tradeoff_describe_result(tradeoff, &text);
+    tradeoff_describe_headline(tradeoff, &text);
     results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
     results_page_line(page);
     tradeoff_print_table(tradeoff, page);

@@ -134,7 +134,7 @@ void overview_headline(const struct overview *overview, enum overview_markup mar
         }
         overview_lines(markup, html ? "<p class=\"verdict failures\">" : "**",
                        html ? "</p>\n" : "**\n\n", &lines, text);
-        tradeoff_describe_result(&overview->tradeoff, &lines);
+        tradeoff_describe_headline(&overview->tradeoff, &lines);
     } else {
         survey_describe(&survey->points[0], &lines);
         results_text_format(&lines, " A failover occurred in %u of %u runs.",
@@ -197,38 +197,38 @@ void overview_comparison(const struct overview *overview, enum overview_markup m
                    text);
 }
 
-// The terminal's text consists of paragraphs: an instruction that ends in a colon and then its
-// code, a remark, or a heading followed directly by explanations.
+struct changes_writer {
+    enum overview_markup markup;
+    struct results_text *text;
+    bool has_reasons;
+};
+
+static void write_part(void *context, enum hazard_part part, const char *label, const char *words)
+{
+    struct changes_writer *w = context;
+    bool html = w->markup == OVERVIEW_HTML;
+    if (part == HAZARD_PART_CODE) {
+        overview_code(w->markup, words, strlen(words), w->text);
+        return;
+    }
+    if (part == HAZARD_PART_REASON && !w->has_reasons) {
+        results_text_add(w->text, "<details><summary>" HAZARD_REASONS_TITLE "</summary>\n\n");
+        w->has_reasons = true;
+    }
+    results_text_add(w->text, html ? "<p>" : "");
+    if (label != NULL) {
+        results_text_format(w->text, html ? "<b>%s</b> " : "**%s** ", label);
+    }
+    add_escaped(w->markup, words, strlen(words), w->text);
+    results_text_add(w->text, html ? "</p>\n" : "\n\n");
+}
+
 void overview_changes(const struct overview *overview, enum overview_markup markup,
                       struct results_text *text)
 {
-    const struct results_style style = {.utf8 = true, .width = 80};
-    bool html = markup == OVERVIEW_HTML;
-    bool is_code = false;
-    struct results_text printed = {0};
-    struct results_page page;
-    results_page_init(&page, &printed, &style);
-    hazard_print_changes(&overview->changes.context, &overview->changes.plan, &page);
-    for (const char *at = results_text_string(&printed); *(at += strspn(at, "\n")) != '\0';) {
-        const char *gap = strstr(at, "\n\n");
-        size_t size = gap != NULL ? (size_t)(gap - at) : strlen(at);
-        size_t first = strcspn(at, "\n");
-        if (is_code) {
-            overview_code(markup, at, size, text);
-        } else if (first + 1 < size) {
-            results_text_add(text, "<details><summary>");
-            add_escaped(OVERVIEW_HTML, at, first - (at[first - 1] == ':' ? 1 : 0), text);
-            results_text_add(text, "</summary>\n\n");
-            overview_code(markup, at + first + 1, size - first - 1, text);
-            results_text_add(text, "</details>\n\n");
-        } else {
-            results_text_add(text, html ? "<p>" : "");
-            add_escaped(markup, at, first, text);
-            results_text_add(text, html ? "</p>\n" : "\n\n");
-        }
-        is_code = !is_code && first == size && at[size - 1] == ':';
-        at += size;
-    }
-    text->failed = text->failed || printed.failed;
-    results_text_release(&printed);
+    struct changes_writer writer = {.markup = markup, .text = text};
+    text->failed = !hazard_describe_changes(&overview->changes.context, &overview->changes.plan,
+                                            write_part, &writer) ||
+                   text->failed;
+    results_text_add(text, writer.has_reasons ? "</details>\n\n" : "");
 }

@@ -305,7 +305,7 @@ static void query_front(const struct survey *survey, struct results_text *text)
                         "WITH mean AS (SELECT point_id, avg(job_lost_work_ns) AS lost_work_ns,\n"
                         "    avg(%s) AS cost\n"
                         "  FROM run JOIN point ON point.id = point_id WHERE ",
-                        survey_metric_fact(SURVEY_BYTES)->expression);
+                        survey_metric_expression(survey, SURVEY_BYTES));
     results_text_format(
         text,
         "%s\n  GROUP BY point_id HAVING min(job_outcome = 'finished') AND count(*) > %u)\n"

@@ -8,7 +8,8 @@
 #include "results/run/run.h"
 
 // X(column, nullable, expression) with `run` (struct results_run) and `r` (struct model_result) in
-// scope. Nullable is 1 if the value needs the fault-free run, and 2 if earlier releases lack it.
+// scope. Nullable is 1 if the value needs the fault-free duration, 2 if earlier releases lack it,
+// and 3 if it needs the fault-free run's I/O, which they lack too.
 #define RESULTS_COLUMNS(X)                                                                         \
     X(events, 0, r->events)                                                                        \
     X(job_makespan_ns, 0, r->makespan_ns)                                                          \
@@ -48,7 +49,10 @@
     X(protection_unprotected_ns, 0, r->unprotected_ns)                                             \
     X(job_tasks_duplicated, 2, r->tasks_duplicated)                                                \
     X(io_server_requests, 2, r->io.server_requests)                                                \
-    X(job_splits_missing, 2, r->splits_missing)
+    X(job_splits_missing, 2, r->splits_missing)                                                    \
+    X(io_faultless_event_store_bytes, 3, r->faultless_io.bytes)                                    \
+    X(io_faultless_server_requests, 3, r->faultless_io.server_requests)                            \
+    X(io_faultless_cost_nanousd, 3, r->faultless_io.cost_nanousd)
 
 enum results_column_id {
 #define X(column, nullable, expression) RESULTS_COLUMN_##column,

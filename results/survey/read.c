@@ -182,7 +182,8 @@ static void read_run(const struct survey *survey, struct survey_run *run, sqlite
     run->failovers = (uint32_t)sqlite3_column_int64(row, 3);
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         int column = 8 + (int)m;
-        bool cut = m == SURVEY_MAKESPAN && run->outcome == MODEL_OUTCOME_HUNG;
+        bool cut = (m == SURVEY_MAKESPAN || m == SURVEY_OUTAGE) &&
+                   (run->outcome == MODEL_OUTCOME_HUNG || run->outcome == MODEL_OUTCOME_FAILED);
 
         run->values[m] = cut || sqlite3_column_type(row, column) == SQLITE_NULL
                              ? (double)NAN
@@ -203,12 +204,34 @@ static void count_run(struct survey *survey, struct survey_point *point, sqlite3
     survey->n_runs++;
 }
 
-static void runs_query(struct results_text *sql)
+const char *survey_metric_expression(const struct survey *survey, enum survey_metric metric)
+{
+    static const char *const usual[SURVEY_METRICS] = {
+        [SURVEY_BYTES] = "io_faultless_event_store_bytes",
+        [SURVEY_REQUESTS] = "io_faultless_server_requests",
+        [SURVEY_COST] = "io_faultless_cost_nanousd"};
+
+    return survey->has_usual_io && usual[metric] != NULL ? usual[metric]
+                                                         : survey_metric_fact(metric)->expression;
+}
+
+static int find_usual_io(struct survey *survey)
+{
+    struct results_statement s;
+    uint64_t lacking = count_of(survey, &s,
+                                "SELECT count(*) FROM run JOIN point ON point.id = run.point_id"
+                                " WHERE io_faultless_event_store_bytes IS NULL AND (%s)");
+
+    survey->has_usual_io = survey->tuning > 0 && lacking == 0;
+    return results_statement_release(&s);
+}
+
+static void runs_query(const struct survey *survey, struct results_text *sql)
 {
     results_text_add(sql, "SELECT run.id, run.point_id, run.seed, job_failovers, job_outcome,"
                           " expectations_met, findings_total, replication");
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
-        results_text_format(sql, ", %s", survey_metric_fact((enum survey_metric)m)->expression);
+        results_text_format(sql, ", %s", survey_metric_expression(survey, (enum survey_metric)m));
     }
     results_text_add(sql, " FROM run JOIN point ON point.id = run.point_id WHERE %s"
                           " ORDER BY run.point_id, run.seed, run.id");
@@ -228,7 +251,7 @@ static int load_runs(struct survey *survey)
         return code != SQLITE_OK ? code : SQLITE_NOMEM;
     }
     results_text_init(&sql);
-    runs_query(&sql);
+    runs_query(survey, &sql);
     survey_statement(survey, &s, results_text_string(&sql));
     results_text_release(&sql);
     while (survey->n_runs < n && results_statement_row(&s)) {
@@ -277,6 +300,23 @@ static int load_violations(struct survey *survey)
     return results_statement_release(&s);
 }
 
+static void add_metric_sql(const struct survey *survey, const struct scenario_metric *metric,
+                           struct results_text *sql)
+{
+    static const char *const columns[SURVEY_METRICS] = {[SURVEY_BYTES] = "io_event_store_bytes",
+                                                        [SURVEY_REQUESTS] = "io_server_requests",
+                                                        [SURVEY_COST] = "io_cost_nanousd"};
+
+    for (enum survey_metric m = 0; survey->has_usual_io && m < SURVEY_METRICS; m++) {
+        if (columns[m] != NULL && metric->column != NULL &&
+            strcmp(metric->column, columns[m]) == 0) {
+            results_text_add(sql, survey_metric_expression(survey, m));
+            return;
+        }
+    }
+    results_metric_sql(metric, sql);
+}
+
 int survey_read_metric(const struct survey *survey, const struct survey_point *point,
                        const struct scenario_metric *metric, struct results_value *values)
 {
@@ -285,7 +325,7 @@ int survey_read_metric(const struct survey *survey, const struct survey_point *p
 
     results_text_init(&sql);
     results_text_add(&sql, "SELECT ");
-    results_metric_sql(metric, &sql);
+    add_metric_sql(survey, metric, &sql);
     results_text_add(&sql, " FROM run WHERE point_id = ? ORDER BY seed, id");
     if (sql.failed) {
         results_text_release(&sql);
@@ -362,6 +402,7 @@ static int survey_load_points(struct survey *survey)
     if (code == SQLITE_OK) {
         code = name_points(survey);
     }
+    code = code == SQLITE_OK ? find_usual_io(survey) : code;
     if (code == SQLITE_OK) {
         code = load_runs(survey);
     }

@@ -24,8 +24,8 @@
 #define SURVEY_POINTS_MAX (UINT32_C(1) << 20)
 #define SURVEY_NONE UINT32_MAX
 
-// The metrics of the report. Statistics include failed and hung runs, except that a hung run has
-// no makespan.
+// The metrics of the report. Statistics include failed and hung runs, except that these have no
+// makespan and no outage.
 enum survey_metric {
     SURVEY_LOST_WORK,
     SURVEY_DELAY, // the effective delay
@@ -166,6 +166,9 @@ struct survey {
     const char *definition; // the sweep file; ""
     bool is_sweep;
     bool is_stratified;
+    // Bytes, requests and price are those of the fault-free runs. Every run of a tuning sweep has a
+    // failure, and the work that it repeats would inflate them.
+    bool has_usual_io;
     bool is_borrowed;    // the database's connection belongs to someone else
     uint32_t tuning;     // as in struct scenario_replications
     uint32_t current;    // the point with the scenario's own values; or SURVEY_NONE
@@ -216,6 +219,8 @@ enum survey_status survey_read_one(struct survey *survey, const char *path, cons
 // have no runs. Returns a SQLite code. To be released in all cases.
 int survey_read_open(struct survey *survey, const struct results_database *database,
                      int64_t sweep_id);
+// The expression over the table `run` from which a metric of this survey is read.
+const char *survey_metric_expression(const struct survey *survey, enum survey_metric metric);
 // The index of the point with this row id, or SURVEY_NONE.
 uint32_t survey_point_index(const struct survey *survey, int64_t id);
 // Reads any metric for the runs of a point, in their order. Returns a SQLite code.

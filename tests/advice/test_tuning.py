@@ -30,6 +30,8 @@ FIXED = CLUSTER + '''    high-availability.kubernetes.leader-election.lease-dura
     taskmanager.registration.timeout: 1 d
     resourcemanager.taskmanager-registration.timeout: 5 min
     env.java.opts.jobmanager: -Xrs
+    high-availability.kubernetes.leader-election.renew-deadline: 45 s
+    restart-strategy.type: exponential-delay
 '''
 JOB = '''version: 1
 name: job
@@ -104,7 +106,7 @@ class Tuning(unittest.TestCase):
         self.assertRegex(prose(screen),
                          r'^With the current settings, \d+ of 80 runs failed.*K8S-RACE')
         self.assertIn('confirmed with 40 new seeds', prose(screen))
-        self.assertRegex(prose(screen), 'No clear effect [^.]*buffer-size, recovery-timeout')
+        self.assertRegex(prose(screen), 'No clear effect [^.]*buffer-size')
         self.assertTrue(screen.startswith(user.run('recommend', 'job.db').stdout))
         result = user.json('recommend', 'job.db')
         self.assertEqual(options(result), options(user.json('advise', 'job.yaml')))
@@ -143,7 +145,7 @@ class Tuning(unittest.TestCase):
             self.assertLessEqual(fixes.items(), user.json(*question)['configuration'].items())
             text = user.run(*question).stdout
             for key, value in fixes.items():
-                self.assertIn(f'\n{key}: {value} #', text)
+                self.assertIn(f' {key}: {value}\n', text.replace('"', ''))
             self.assertNotIn('not a Flink option', prose(text))
         self.assertRegex(text, r'lost-work: [\d.]+ slot-h')
         user.paste(screen, 'flink.yaml')
@@ -199,7 +201,7 @@ class Tuning(unittest.TestCase):
         # With the confirming seeds, 20 s loses more than 15% more work than 0 s.
         self.assertEqual(options(result), {PAUSE: '10 s'})
         self.assertIn('fewer bytes', prose(screen))
-        self.assertIn('Replace the option at flink.yaml:15', screen)
+        self.assertIn('Replace the option at flink.yaml:17', screen)
 
     def test_flagged_values_are_never_chosen(self):
         self.user.write('flink.yaml', f'{FIXED}    {FLUSH}: 10 min\n')
@@ -233,7 +235,7 @@ expect: {lost-work: {at-most: 1 s}}
         done = self.user.run('sweep', shutil.copy(EXAMPLES / 'nightly-etl.json', self.user.folder),
                              '--config', EXAMPLES / 'hdfs.yaml', '--runs', 10,
                              '--vary', 'min-pause=2h')
-        self.assertRegex(prose(done.stdout), r'runs failed \([^)]*WORKER-TIMER')
+        self.assertRegex(prose(done.stdout), r'runs failed [^.]*WORKER-TIMER')
         self.assertRegex(done.stdout, r'\nmin-pause( +3 min)+\n')
         self.assertIn('nightly-etl.json: warning: the given configuration replaces', done.stderr)
         self.assertNotIn('<default sweep>', done.stderr)

@@ -7,7 +7,6 @@ import re
 import subprocess
 
 RECOUP = os.path.abspath(os.environ['RECOUP'])
-CRASH = 'faults=[{name: death, at: {uniform: {from: 0%, to: 100%}}, kill: master}]'
 
 
 class User:

@@ -19,6 +19,9 @@ import unittest
 
 RUNS = 24
 LEASE = 'high-availability.kubernetes.leader-election.lease-duration'
+PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
+HA = ('high-availability.type: kubernetes\nkubernetes.cluster-id: etl\n'
+      'high-availability.storageDir: hdfs:///ha\n')
 JOB = """\
 version: 1
 name: job
@@ -274,10 +277,55 @@ class Agreement(unittest.TestCase):
             done = subprocess.run([self.recoup, 'lint', *words], cwd=self.folder, text=True,
                                   capture_output=True)
             screen = ' '.join((done.stdout + done.stderr).split())
-            for line in (line for line in one['lines'] if line['rule'] != 'STOP'):
+            for line in (x for x in one['lines'] if x['rule'] not in ('STOP', 'TIMEOUTS')):
                 # The parallelism depends on the job, which lint --config does not know.
                 self.assertIn(line['key' if line['key'] == 'parallelism.default' else 'text'],
                               screen)
+
+    def compare_commands(self, job, options):
+        """Asserts that advise, a fleet, a sweep and run agree on a job. Returns the advice."""
+        folder = pathlib.Path(tempfile.mkdtemp(dir=self.folder))
+        (folder / 'jobs').mkdir()
+        (folder / 'jobs/job.yaml').write_text(job)
+        (folder / 'config.yaml').write_text(options)
+        path, config = str(folder / 'jobs/job.yaml'), ('--config', str(folder / 'config.yaml'))
+        one = self.json('advise', path, *config, '--runs', '8', '--no-tune')
+        fleet = self.json('advise', '--jobs', str(folder / 'jobs'), *config, '--runs', '8', '--db',
+                          str(folder / 'fleet.db'))
+        self.assertEqual(*([line['text'] for line in x['lines']] for x in (one, fleet)))
+        self.assertEqual(one['deaths'], fleet['deaths'])
+        for death in one['deaths']:
+            failure, database = ('--failure', death['death']), folder / f'{death["death"]}.db'
+            self.call('sweep', path, *config, *failure, '--runs', '8', '--vary',
+                      'buffer-size=1mb', '--db', str(database))
+            for fixes, case in ('none', 'today'), ('applied', 'with_lines'):
+                runs = self.sql(database, 'SELECT seed, job_outcome, effective_delay_ns FROM v_run'
+                                          ' WHERE fixes = ? AND replication < 8', fixes)
+                self.assertEqual(collections.Counter(run[1] for run in runs),
+                                 +collections.Counter(death[case]['outcomes']), failure)
+                self.assertAlmostEqual(statistics.mean(run[2] for run in runs),
+                                       death[case]['means']['effective_delay_ns'], delta=1)
+                if fixes == 'none':
+                    alone = self.json('run', path, *config, *failure, '--seed', str(runs[0][0]))
+                    self.assertEqual((alone['job']['outcome'], alone['job']['effective_delay_ns']),
+                                     runs[0][1:])
+        return one
+
+    def test_all_failure_types_with_wrong_output(self):
+        job = JOB.replace('output: 16 mb}', 'output: 16 mb,\n'
+                          '       source: {connector: input-format, splits: 16}}').replace('auto', '8')
+        advice = self.compare_commands(job, HA + 'execution.batch.job-recovery.enabled: true\n'
+                                            f'{LEASE}: 75 s\n{PAUSE}: 0 s\n')
+        crash = advice['deaths'][0]
+        self.assertGreater(crash['today']['wrong_output'], 0)
+        self.assertEqual(crash['with_lines']['wrong_output'], 0)
+
+    def test_all_failure_types_with_a_marginal_job(self):
+        job = ('version: 1\nname: job\nprofile: flink-1.20\ncluster: {workers: 2, slots: 2}\n'
+               'job:\n  stages:\n    - {name: a, parallelism: 4, duration: 10 min,\n'
+               '       source: {splits: 4, batch-snapshot: true}}\n'
+               '    - {name: b, parallelism: 4, duration: 1 min, inputs: [{from: a}]}\n')
+        self.compare_commands(job, HA)
 
     def test_curve(self):
         curve = self.json('curve', 'job.yaml', '--points', '8')

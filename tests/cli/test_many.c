@@ -396,11 +396,11 @@ static void the_curve_keeps_the_kind_of_death(void **state)
                                   "faults=[{at: 50%, terminate: master, grace: 30 s}]"));
     assert_code(&p, 0);
     assert_has(p.out, "shutdown is 3 s");
-    assert_has(p.out, "shutdown at");
-    assert_has(p.out, "faults=[{name: stop, at: 3 s, terminate: master, grace: 30 s}]");
+    assert_has(p.out, "one graceful shutdown each");
+    assert_has(p.out, "faults=[{at: 3 s, terminate: master, grace: 30 s}]");
     support_program_release(&p);
     support_program_call(&p, CALL("curve", TINY, "--points", "2"));
-    assert_has(p.out, "faults=[{name: crash, at: 1 s, kill: master}]");
+    assert_has(p.out, "faults=[{at: 1 s, kill: master}]");
     support_program_release(&p);
 }
 
@@ -417,7 +417,7 @@ static void the_curve_in_every_format(void **state)
     assert_has(p.out, "tiny (flink-1.20): 2 of 8 runs hung. Mean per run: effective delay 4.38 s");
     assert_has(p.out, "8 runs with one JobManager crash each");
     assert_has(p.out, " run ");
-    assert_has(p.out, " --set 'faults=[{name: crash, at: 250 ms, kill: master}]'\n");
+    assert_has(p.out, " --set 'faults=[{at: 250 ms, kill: master}]'\n");
     support_program_release(&p);
     support_program_release(&other);
     support_program_call(&p, CALL("curve", TINY, "--points", "3", "--format", "csv"));

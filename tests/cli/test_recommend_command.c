@@ -42,8 +42,7 @@ static void an_answer(void **state)
     assert_has(p.out, "bootstrap resamples");
     assert_has(p.out, "Neighbouring settings");
     assert_has(p.out, "faults.0.kill");
-    assert_has(p.out, "\nexecution.batch.job-recovery.snapshot.min-pause: 0 s # less lost-work "
-                      "than 3 min\n");
+    assert_has(p.out, "execution.batch.job-recovery.snapshot.min-pause: 0 s\n");
     assert_has(p.out, "At least 72 runs");
     // The draws have a fixed seed: the same question has the same answer.
     support_program_call(&again, CALL("recommend", path, "--at-most", "delay mean 1 h",

@@ -309,8 +309,9 @@ static const struct hazard timeouts = {
         "that pauses for longer than renew-deadline, or than its ZooKeeper session, gives up its "
         "leadership. Longer timeouts prevent this, but delay the detection of real failures.",
     .evidence =
-        "The values are selected by simulation. Flink 1.20.5 on Kubernetes: a pause of 30 s "
-        "restarted the running subtasks with the default renew-deadline.",
+        "The values are selected by simulation. Flink 1.20.5 on Kubernetes, two runs each: a pause "
+        "of 30 s restarted the running subtasks with the default renew-deadline, and did no harm "
+        "with 60 s. A pause of 90 s failed the job unless it had a restart strategy.",
     .remedy = "Find the longest pause in your GC logs, and run `recoup advise JOB --longest-pause "
               "TIME`. Without that option, Recoup assumes 30 s and never shortens a timeout.",
     .caveat = "The timeouts also apply to the TaskManagers, and to other jobs on the same cluster. "

@@ -137,8 +137,9 @@ static const struct hazard no_restart = {
                    "count each failed task: those of a lost TaskManager, and those that read its "
                    "partitions. The rule applies if they permit fewer than two restarts per slot "
                    "of a TaskManager.",
-    .evidence = "Flink 1.20.5 with four slots: a lost TaskManager failed the job with fixed-delay "
-                "and 3 attempts. With the fix, 11 task failures used 4 attempts.",
+    .evidence = "Flink 1.20.5 with four slots: a lost TaskManager failed the job in 2 of 2 runs "
+                "with fixed-delay and 3 attempts, and used 5 and 9 of 10 attempts. With the fix it "
+                "used 4 and 5.",
     .remedy = "Set " KEY_RESTART " to exponential-delay, and " KEY_BACKOFF_ATTEMPTS
               " to twice the slots of a TaskManager, but at least 10. On a cluster that other jobs "
               "share, set both for the batch job alone.",

@@ -120,9 +120,11 @@ static const struct hazard stop = {
                    "containers. A node drain, an eviction, an upgrade and `kubectl delete` all "
                    "send SIGTERM. A grace period of 0 does not prevent this, because the kubelet "
                    "raises it to 2 s.",
-    .evidence = "Flink 1.20.1 and 1.20.5: 6 of 6 shutdowns lost finished work. With -Xrs, 4 of 4 "
-                "kept all of it: two with Kubernetes, one through Flink's start script, and one as "
-                "process 1 of a PID namespace. -Xrs was not tested on YARN.",
+    .evidence =
+        "Flink 1.20.1 and 1.20.5: 6 of 6 shutdowns lost finished work. With -Xrs, 4 of 4 "
+        "kept all of it: two with Kubernetes, one through Flink's start script, and one as "
+        "process 1 of a PID namespace. Two drains with the JVM as process 1 finished with -Xrs and "
+        "a restart strategy, after five task failures. -Xrs was not tested on YARN.",
     .remedy =
         "Append -Xrs to " KEY_JVM_OPTIONS ". SIGTERM then has the effect of a crash, so "
         "apply the other fixes of `recoup advise` too. On Kubernetes, the JVM is process 1 and "

@@ -33,6 +33,8 @@ static const struct sweep_key rows[] = {
     SCALAR(SWEEP_ROOT, "tune", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
            "Adds the current value to each axis, stops points that have clearly lost, and repeats "
            "the others with as many new seeds to confirm the choice."),
+    SCALAR(SWEEP_ROOT, "stop-early", SCENARIO_BOOLEAN, NULL, 0, 0, false, "true",
+           "With `tune`: false runs every point in full."),
     OTHER(SWEEP_ROOT, "fixes", SWEEP_SETTINGS, NONE, false,
           "With `tune`: further changes at every point. One extra point runs without them."),
     OTHER(SWEEP_ROOT, "axes", SWEEP_LIST, SWEEP_AXIS, false,
@@ -42,8 +44,7 @@ static const struct sweep_key rows[] = {
           "these points run."),
     OTHER(SWEEP_ROOT, "sobol", SWEEP_MAP, SWEEP_SOBOL, false,
           "A sample over continuous axes, combined with `axes`."),
-    OTHER(SWEEP_ROOT, "where", SWEEP_CONDITION, NONE, false,
-          "A condition that points must meet."),
+    OTHER(SWEEP_ROOT, "where", SWEEP_CONDITION, NONE, false, "A condition that points must meet."),
     OTHER(SWEEP_ROOT, "replications", SWEEP_REPEATS, SWEEP_REPLICATIONS, false,
           "Runs per point, each with another seed. The default is 1."),
     SCALAR(SWEEP_ROOT, "random-numbers", SCENARIO_CHOICE, "common|independent|stratified", 0, 0,
@@ -69,8 +70,9 @@ static const struct sweep_key rows[] = {
           "Other paths that change together with this one."),
 
     SCALAR(SWEEP_WITH, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL, "Another path."),
-    OTHER(SWEEP_WITH, "values", SWEEP_VALUES, SWEEP_VALUE, false, "One value for each value of the "
-                                                                  "axis."),
+    OTHER(SWEEP_WITH, "values", SWEEP_VALUES, SWEEP_VALUE, false,
+          "One value for each value of the "
+          "axis."),
     OTHER(SWEEP_WITH, "range", SWEEP_MAP, SWEEP_RANGE, false, "Values in equal steps."),
     OTHER(SWEEP_WITH, "log", SWEEP_MAP, SWEEP_LOG, false, "Values in equal ratios."),
 
@@ -108,8 +110,7 @@ static const struct sweep_key rows[] = {
     SCALAR(SWEEP_REPLICATIONS, "at-most", SCENARIO_COUNT32, NULL, 2,
            SCENARIO_SWEEP_REPLICATIONS_MAX, true, NULL, "Maximum number of runs."),
     SCALAR(SWEEP_REPLICATIONS, "batch", SCENARIO_COUNT32, NULL, 1, SCENARIO_SWEEP_REPLICATIONS_MAX,
-           false, "at-least",
-           "Runs between tests. Testing after every run would stop too early."),
+           false, "at-least", "Runs between tests. Testing after every run would stop too early."),
 
     SCALAR(SWEEP_UNTIL, "metric", SCENARIO_TEXT, NULL, 0, 0, true, NULL,
            "A metric from `recoup list metrics`."),

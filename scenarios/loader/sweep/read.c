@@ -300,6 +300,10 @@ static void read_replications(struct sweep_reader *reader)
                        "'tune' needs a plain number of replications, and random-numbers that are "
                        "common or stratified");
     }
+    if (tunes == 0 && scenario_node_find(reader->root, "stop-early") != NULL) {
+        scenario_error(&reader->loader, scenario_node_find(reader->root, "stop-early")->key_place,
+                       "'stop-early' needs 'tune: true'; without it, every point runs in full");
+    }
     if (node != NULL && node->kind == SCENARIO_NODE_MAP) {
         read_sequential(reader, node);
         return;
@@ -314,6 +318,9 @@ static void read_replications(struct sweep_reader *reader)
     }
     r->at_least = r->at_most = r->batch = (uint32_t)count;
     if (tunes != 0) {
+        int64_t stops_early = 1;
+        (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "stop-early", &stops_early);
+        r->runs_in_full = stops_early == 0;
         r->tuning = (uint32_t)count;
         r->at_least = r->tuning < FIRST_ROUND ? r->tuning : FIRST_ROUND;
         r->screening = r->tuning < SECOND_ROUND ? r->tuning : SECOND_ROUND;

@@ -68,6 +68,7 @@ struct scenario_replications {
     // 0. Points that have clearly lost stop after `at_least` or `screening` runs.
     uint32_t tuning;
     uint32_t screening;
+    bool runs_in_full; // no point stops
     uint32_t at_least;
     uint32_t at_most;
     uint32_t batch; // `until`: the interval is looked at after at_least runs, then every batch

@@ -329,7 +329,15 @@ static void the_least_that_keeps_the_bound(void **state)
     recommendation_release(&r);
 }
 
-// The sweep holds Flink's default of 3 min, so the line is compared with that.
+// The value that the recommended options give the snapshot pause, or NULL.
+static const char *pasted_pause(const struct recommendation *r)
+{
+    const struct hazard_option *option =
+        hazard_plan_option(&r->changes.plan, "execution.batch.job-recovery.snapshot.min-pause");
+
+    return option != NULL ? option->value : NULL;
+}
+
 static void lines_for_flink(void **state)
 {
     struct recommend_question question = ask("io-event-store-bytes", "delay p95 95 s");
@@ -339,44 +347,18 @@ static void lines_for_flink(void **state)
     (void)state;
     make_sweep(path, "recommend-lines.db", "flink-1.20", SEEDS);
     answer(&r, path, &question, RECOMMEND_FOUND);
-    assert_u64(r.n_lines, 1); // `storage` is no key of Flink
-    assert_text(r.lines[0].value, "1 min");
-    assert_false(r.lines[0].is_default);
-    assert_text(label_of(&r, r.lines[0].reference), "min-pause=180s, store=hdfs");
-    assert_text(r.lines[0].because, "delay"); // it writes more than 3 min, for the bound's sake
+    assert_u64(r.changes.plan.findings[0].fix.n_options, 1); // `storage` is no key of Flink
+    assert_text(pasted_pause(&r), "1 min");
     assert_told(&r, "This also requires store = hdfs, which is not a Flink option.\n");
     recommendation_release(&r);
     question = ask("io-event-store-bytes", NULL);
     answer(&r, path, &question, RECOMMEND_FOUND);
     assert_text(label_of(&r, r.best), "min-pause=180s, store=hdfs");
-    assert_true(r.lines[0].is_default);
-    assert_null(r.lines[0].because);
+    assert_text(pasted_pause(&r), "3 min"); // Flink's default, but the user's value is unknown
     recommendation_release(&r);
     make_sweep(path, "recommend-hardened.db", "hardened", SEEDS);
     answer(&r, path, &question, RECOMMEND_FOUND);
-    assert_u64(r.n_lines, 0);
-    recommendation_release(&r);
-}
-
-// What does not differ for certain is no line: the metric is the same everywhere.
-static void no_line_without_a_difference(void **state)
-{
-    struct recommend_question question;
-    struct recommendation r;
-
-    (void)state;
-    find(&r, &question, "io-replay-bytes", NULL, 5, "UPDATE run SET io_event_store_bytes = 1",
-         RECOMMEND_FOUND);
-    assert_text(label_of(&r, r.best), "min-pause=0s, store=hdfs"); // of equals the first
-    assert_u64(r.n_lines, 1);
-    assert_null(r.lines[0].because);
-    recommendation_release(&r);
-    // With Flink's default one run did not finish, which has ruled that out.
-    find(&r, &question, "io-replay-bytes", NULL, 5,
-         "UPDATE run SET io_event_store_bytes = 1, state = CASE WHEN point_id = 7 AND seed = 1 THEN"
-         " 'FAILED' ELSE state END",
-         RECOMMEND_FOUND);
-    assert_text(r.lines[0].because, "risk of an unfinished job");
+    assert_null(pasted_pause(&r));
     recommendation_release(&r);
 }
 
@@ -535,7 +517,7 @@ static void a_sample_has_indices(void **state)
     assert_true(r.indices[1].first < 0.1);
     assert_u64(r.effects.n_effects, 0);
     assert_u64(r.n_neighbours, 0);
-    assert_null(r.lines[0].because); // there is nothing to compare it with
+    assert_non_null(pasted_pause(&r));
     recommendation_release(&r);
     question = ask("io-event-store-bytes", NULL); // the same at every point
     answer(&r, path, &question, RECOMMEND_FOUND);
@@ -553,7 +535,7 @@ static void secrets_are_no_lines(void **state)
     find(&r, &question, "io-event-store-bytes", "delay p95 95 s", 5,
          "UPDATE axis SET path = 'config.high-availability.password' WHERE id = 1",
          RECOMMEND_FOUND);
-    assert_u64(r.n_lines, 0);
+    assert_u64(r.changes.plan.n_findings, 0);
     recommendation_release(&r);
 }
 
@@ -913,7 +895,6 @@ int main(int argc, char **argv)
         cmocka_unit_test(the_least_that_keeps_the_bound),
         cmocka_unit_test(lines_for_flink),
         cmocka_unit_test(failing_early_wins_no_time),
-        cmocka_unit_test(no_line_without_a_difference),
         cmocka_unit_test(no_point_and_the_nearest),
         cmocka_unit_test(of_points_that_miss_alike_the_better_is_nearest),
         cmocka_unit_test(a_run_that_does_not_finish_disqualifies),

@@ -1,0 +1,354 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Advice for the six failure types: what it prevents, and what it must not break."""
+import contextlib
+import shlex
+import sqlite3
+import tempfile
+import unittest
+
+import formats
+from user import User
+
+TYPES = ['killed', 'stopped', 'node-lost', 'drained', 'worker-lost', 'paused']
+RECOVERY = 'execution.batch.job-recovery.enabled'
+PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
+WAIT = 'execution.batch.job-recovery.previous-worker.recovery.timeout'
+LEASE = 'high-availability.kubernetes.leader-election.lease-duration'
+RENEW = 'high-availability.kubernetes.leader-election.renew-deadline'
+AUTO = 'execution.batch.adaptive.auto-parallelism.enabled'
+MAXIMUM = 'execution.batch.adaptive.auto-parallelism.max-parallelism'
+RESTART = 'restart-strategy.type'
+BACKOFF = 'restart-strategy.exponential-delay.'
+JVM = 'env.java.opts.jobmanager'
+ON = {'high-availability.type': 'kubernetes', 'kubernetes.cluster-id': 'etl',
+      'high-availability.storageDir': 'hdfs:///ha', RECOVERY: 'true'}
+S3 = {**ON, 'high-availability.storageDir': 's3://b/ha'}
+OPERATOR_S3 = {key: value for key, value in S3.items() if key != 'kubernetes.cluster-id'}
+CRASH_SAFE = {**ON, LEASE: '75 s', 'cluster.registration.initial-timeout': '10 s',
+              'taskmanager.registration.timeout': '1 d',
+              'resourcemanager.taskmanager-registration.timeout': '5 min'}
+SAFE = {**CRASH_SAFE, RENEW: '45 s', RESTART: 'exponential-delay', JVM: '-Xrs'}
+THREE_RESTARTS = {RESTART: 'fixed-delay', 'restart-strategy.fixed-delay.attempts': '3',
+                  'restart-strategy.fixed-delay.delay': '30 s'}
+JOB = '''version: 1
+name: job
+profile: flink-1.20
+job:
+  stages:
+    - {name: scan, parallelism: 24, duration: {uniform: {from: 4 min, to: 6 min}}, output: 16 mb,
+       source: {connector: filesystem, splits: 240}}
+    - {name: join, parallelism: 24, duration: {uniform: {from: 4 min, to: 6 min}},
+       inputs: [{from: scan}]}
+cluster: {workers: 3, slots: 4}
+faults: [{at: 70%, kill: jobmanager}]
+'''
+RECLAIM = '--set=faults=[{at: {uniform: {from: 0%, to: 100%}}, terminate: taskmanager}]'
+FLINK = ('--config', 'config.yaml')
+
+
+def values(advice):
+    return {line['key']: line['value'] for line in advice['lines']}
+
+
+def death(advice, name):
+    return advice['deaths'][TYPES.index(name)]
+
+
+def bad(summary):
+    return summary['runs'] - summary['outcomes']['finished']
+
+
+def prose(text):
+    return ' '.join(text.split())
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.user = User(folder.name)
+        self.user.write('job.yaml', JOB)
+
+    def configure(self, options, more=''):
+        self.user.write('config.yaml', ''.join(f'{k}: {v}\n' for k, v in options.items()) + more)
+
+    def advice(self, *more, tunes=False):
+        return self.user.json('advise', 'job.yaml', *FLINK, '--runs', 20, *more,
+                              *(() if tunes else ('--no-tune',)))
+
+    def screen(self, *more):
+        return self.user.run('advise', 'job.yaml', *FLINK, '--runs', 20, '--no-tune', *more).stdout
+
+    def text(self, *arguments):
+        return prose(self.user.run(*arguments, codes=(0, 1)).stdout)
+
+
+class Restarts(Case):
+    def test_a_lost_task_manager_is_in_the_headline_and_fixed(self):
+        self.configure({**SAFE, **THREE_RESTARTS})
+        advice = self.advice()
+        self.assertEqual([each['death'] for each in advice['deaths']], TYPES)
+        self.assertGreater(bad(death(advice, 'worker-lost')['today']), 5)
+        self.assertEqual([bad(each['with_lines']) for each in advice['deaths']], [0] * 6)
+        self.assertEqual(values(advice), {RESTART: 'exponential-delay',
+                                          BACKOFF + 'attempts-before-reset-backoff': '10',
+                                          BACKOFF + 'initial-backoff': '30 s'})
+        screen = prose(self.screen())
+        self.assertRegex(screen, r'^job: \d+ of 20 runs failed after a (TaskManager loss|node drain)')
+        self.assertIn('The worst remaining type is', screen)
+        self.assertIn('only if the sinks tolerate retries', screen)
+
+    def test_lint_compares_restarts_with_slots(self):
+        for slots, attempts in (1, None), (4, '10'), (16, '40'):
+            self.configure({**SAFE, **THREE_RESTARTS, 'taskmanager.numberOfTaskSlots': slots})
+            finding = self.user.lint('config.yaml').get('NO-RESTART', {'lines': []})
+            self.assertEqual(values(finding).get(BACKOFF + 'attempts-before-reset-backoff'), attempts)
+
+    def test_xrs_for_process_1_needs_a_restart_strategy(self):
+        self.configure(CRASH_SAFE)
+        self.assertLessEqual({JVM, RESTART}, set(values(self.advice())))
+        self.configure(CRASH_SAFE, '# recoup: allow NO-RESTART until 2999-01-01, our sink\n')
+        advice = self.advice()
+        self.assertNotIn(JVM, values(advice))
+        stop, = [risk for risk in advice['risks'] if risk['rule'] == 'STOP']
+        self.assertIn('shareProcessNamespace', stop['sentence'])
+        self.assertNotIn(JVM, values(self.user.json('advise', *FLINK)))
+
+    def test_failing_runs_never_mean_no_change(self):
+        self.configure({**CRASH_SAFE, RENEW: '45 s'},
+                       '# recoup: allow NO-RESTART until 2999-01-01, our sink\n')
+        self.assertEqual(self.advice()['lines'], [])
+        screen = prose(self.screen())
+        self.assertNotIn('No change is recommended', screen)
+        self.assertRegex(screen, r'NO-RESTART Occurred in \d+ .* Line 10 suppresses the fix')
+        self.configure(SAFE)
+        self.assertIn('No change is recommended', self.screen())
+
+    def test_a_restart_that_duplicates_rows_is_only_an_alternative(self):
+        self.configure(CRASH_SAFE)
+        self.user.write('job.yaml', JOB.replace('cluster:', '''\
+    - {name: commit, parallelism: 24, duration: 10 min, commits: true,
+       inputs: [{from: join, exchange: pointwise}]}
+cluster:'''))
+        advice = self.advice()
+        self.assertNotIn(RESTART, values(advice))
+        self.assertIn(('NO-RESTART', 'wrong-output'),
+                      [(each['rule'], each['harm']) for each in advice['withheld']])
+        self.assertIn('Apply the fix for NO-RESTART', [x['title'] for x in advice['alternatives']])
+
+
+class OtherFaults(Case):
+    def test_every_command_keeps_them(self):
+        self.configure({**SAFE, **THREE_RESTARTS})
+        advice = self.advice(RECLAIM)
+        self.assertGreater(bad(advice['no_failure']['today']), 5)
+        self.assertIn("also has the scenario's 1 fault", prose(self.screen(RECLAIM)))
+        self.user.run('sweep', 'job.yaml', *FLINK, RECLAIM, '--vary', 'min-pause=3min', '--runs', 20)
+        with contextlib.closing(sqlite3.connect(self.user.folder / 'job.db')) as database:
+            swept, = database.execute("SELECT sum(job_outcome != 'finished') FROM v_run"
+                                      " WHERE fixes = 'none' AND replication < 20").fetchone()
+        self.assertGreater(swept, 0)
+        self.assertEqual(swept, bad(death(advice, 'killed')['today']))
+        curve = self.user.json('curve', 'job.yaml', *FLINK, '--points', 10,
+                               '--set=faults=[{at: 20%, kill: taskmanager}]')
+        self.assertGreater(curve['outcomes']['failed'], 5)
+
+    def test_the_sweep_names_the_restart_limit(self):
+        self.configure({**SAFE, **THREE_RESTARTS})
+        screen = self.text('sweep', 'job.yaml', *FLINK, '--failure', 'worker-lost', '--runs', 8,
+                           '--vary', 'min-pause=1min')
+        self.assertRegex(screen, r'runs failed at the restart limit \(NO-RESTART\)')
+        self.assertIn(RESTART + ': exponential-delay', screen)
+
+    def test_a_curve_has_the_chosen_type_and_repeats_as_printed(self):
+        self.configure(SAFE)
+        for failure in TYPES:
+            curve = ('curve', 'job.yaml', *FLINK, '--points', 3, '--failure', failure,
+                     '--set=faults=[{at: 45%, kill: taskmanager}]')
+            worst = max(point['effective_delay_ns'] for point in self.user.json(*curve)['points'])
+            command = shlex.split(self.user.run(*curve).stdout.split('Worst run')[1])
+            self.assertEqual(self.user.json(*command[1:])['job']['effective_delay_ns'], worst)
+        self.user.run('curve', 'job.yaml', '--failure', 'none', codes=(2,))
+        self.user.run('run', 'job.yaml', '--longest-pause', '1min', codes=(2,))
+        self.user.run('run', 'job.yaml', '--failure', 'paused', '--longest-pause', '60', codes=(2,))
+
+
+class Harm(Case):
+    def wide(self, *more):
+        return self.advice('--set=job.stages.join.parallelism=auto',
+                           '--set=job.stages.join.recorded-parallelism=24', *more)
+
+    def test_the_recorded_parallelism_replaces_a_default_that_flink_ignored(self):
+        self.configure({**S3, MAXIMUM: 1000, 'parallelism.default': 2})
+        advice = self.wide()
+        self.assertEqual(values(advice)['parallelism.default'], '24')
+        usual = advice['no_failure']
+        self.assertLess(usual['with_lines']['means']['makespan_ns'],
+                        1.05 * usual['today']['means']['makespan_ns'])
+        self.assertEqual(values(self.user.json('advise', *FLINK))['parallelism.default'], '1000')
+
+    def test_a_fix_that_slows_every_run_is_not_pasted(self):
+        self.user.write('job.yaml', JOB.replace('cluster:', '''\
+    - {name: total, parallelism: auto, duration: 10 min, inputs: [{from: join}]}
+cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: scan}]'))
+        self.configure(S3)
+        advice = self.wide()
+        self.assertNotIn(AUTO, values(advice))
+        self.assertEqual(advice['withheld'][0]['harm'], 'slower')
+        hang, = [risk for risk in advice['risks'] if risk['rule'] == 'STORE-HANG']
+        self.assertRegex(hang['sentence'], 'not among the changes, because it makes every run')
+        self.configure({**S3, RECOVERY: 'false'})
+        self.assertNotIn(RECOVERY, values(self.wide()))
+
+    def test_a_cost_is_in_the_headline(self):
+        self.configure({**SAFE, LEASE: '15 s', RENEW: '15 s'})
+        lucky = ('--set=estimates.address-removed=100%', '--set=job.stages.scan.duration=30s',
+                 '--set=job.stages.join.duration=30s')
+        self.assertTrue(death(self.advice(*lucky), 'killed')['clearly_worse'])
+        self.assertRegex(prose(self.screen(*lucky).split('runs each')[0]),
+                         'The changes have a cost: .* more delay after a JobManager crash')
+
+    def test_task_managers_keep_their_time_to_start(self):
+        for timeout in '2 min', '20 min':
+            self.configure({**ON, 'taskmanager.registration.timeout': timeout})
+            lines = values(self.user.json('advise', *FLINK))
+            self.assertEqual(lines['resourcemanager.taskmanager-registration.timeout'], timeout)
+
+    def test_a_shared_cluster_keeps_its_restarts_and_parallelism(self):
+        name = self.user.write(*formats.session(
+            {**OPERATOR_S3, 'execution.checkpointing.interval': '1 min'}, '1.20'))
+        for_job = {line['key'] for line in self.user.json('advise', '--config', name)['lines']
+                   if line['for_job']}
+        self.assertEqual(for_job, {AUTO, 'parallelism.default', RESTART,
+                                   BACKOFF + 'attempts-before-reset-backoff'})
+        self.assertEqual(self.text('lint', '--config', name).count('for the batch job alone'), 2)
+        self.user.paste(self.user.run('advise', '--config', name).stdout, name)
+        self.assertNotRegex(self.user.read(name), 'restart-strategy|parallelism')
+        self.user.run('lint', '--config', name)
+
+    def test_rare_risks_are_listed(self):
+        self.configure(SAFE)
+        self.assertLessEqual({'FIRST-SECOND', 'TWICE', 'WRITE-ERROR'},
+                             {risk['rule'] for risk in self.advice()['risks']})
+        self.assertIn('recoup fuzz', self.screen())
+
+
+class Timeouts(Case):
+    LONG = {**SAFE, 'heartbeat.timeout': '5 min', LEASE: '6 min', RENEW: '5 min', WAIT: '10 min'}
+
+    def test_they_are_raised_for_the_longest_pause(self):
+        self.configure(SAFE)
+        advice = self.advice('--longest-pause', '2 min')
+        self.assertEqual(set(values(advice)), {'heartbeat.timeout', LEASE, RENEW})
+        paused = death(advice, 'paused')
+        self.assertGreater(paused['today']['means']['lost_work_ns'], 0)
+        self.assertEqual(paused['with_lines']['means']['lost_work_ns'], 0)
+        self.assertFalse(advice['longest_pause_assumed'])
+        self.assertIn('30 s (assumed', prose(self.screen()))
+
+    def test_they_are_lowered_only_for_a_stated_pause(self):
+        self.configure(self.LONG)
+        self.assertLessEqual(set(values(self.advice(tunes=True))), {PAUSE})
+        stated = ('--longest-pause', '10 s')
+        advice = self.advice(*stated, tunes=True)
+        lines = values(advice)
+        self.assertEqual([lines[key] for key in ('heartbeat.timeout', RENEW, LEASE, WAIT)],
+                         ['20 s', '20 s', '45 s', '20 s'])
+        self.assertTrue(death(advice, 'killed')['clearly_better'])
+        self.assertEqual(death(advice, 'paused')['with_lines']['means']['lost_work_ns'], 0)
+        self.assertEqual([each['death'] for each in advice['timeouts'] if each['chosen']],
+                         ['killed', 'node-lost'])
+        self.user.run('sweep', 'job.yaml', *FLINK, '--runs', 20, *stated)
+        self.assertEqual(values(self.user.json('recommend', 'job.db')), lines)
+        self.configure({**self.LONG, **lines})
+        self.assertEqual(self.advice(*stated, tunes=True)['lines'], [])
+
+
+class Sweeps(Case):
+    def test_the_headline_is_recovery_and_the_options_are_those_of_advise(self):
+        options = {**OPERATOR_S3, RECOVERY: 'false', **THREE_RESTARTS}
+        name = self.user.write(*formats.application(options, '1.20'))
+        job = ('job.yaml', '--config', name, '--runs', 12)
+        screen = self.user.run('sweep', *job, '--vary', 'min-pause=1min,10min').stdout
+        for text in screen, self.user.run('report', 'job.db', '--format', 'md').stdout:
+            self.assertRegex(prose(text), r'Enable job recovery with the options below: \d+.?% less')
+        swept, advice = self.user.json('recommend', 'job.db'), self.user.json('advise', *job)
+        self.assertEqual(values(swept), values(advice))
+        self.assertEqual(swept['suppressions'], advice['suppressions'])
+        self.user.paste(screen, name)
+        self.user.run('lint', '--config', name)
+
+    def test_an_objective_gets_the_options_of_its_point(self):
+        self.configure({**SAFE, PAUSE: '0 s'})
+        self.user.run('sweep', 'job.yaml', *FLINK, '--vary', 'min-pause=0s,3min', '--runs', 12)
+        answer = self.user.json('recommend', 'job.db', '--minimize', 'bytes')
+        self.assertEqual(answer['configuration'], {PAUSE: '3 min'})
+        self.user.paste(self.user.run('recommend', 'job.db', '--minimize', 'bytes').stdout,
+                        'config.yaml')
+        with contextlib.closing(sqlite3.connect(self.user.folder / 'job.db')) as database:
+            runs = database.execute('SELECT seed, fingerprint FROM v_run'
+                                    ' WHERE "min-pause" > 0').fetchall()
+        self.assertEqual(len(runs), 24, 'listed values run in full')
+        for seed, stored in runs[:3]:
+            again = self.user.json('run', 'job.yaml', *FLINK, '--failure', 'killed', '--seed', seed)
+            self.assertEqual(again['fingerprint'], stored)
+
+    def test_an_objective_also_weighs_points_that_stopped_early(self):
+        self.configure({**SAFE, PAUSE: '0 s'})
+        self.user.run('sweep', 'job.yaml', *FLINK, '--runs', 24)
+        fewest = min(point['all_runs']['bytes']['mean']
+                     for point in self.user.json('report', 'job.db')['points'])
+        answer = self.user.json('recommend', 'job.db', '--minimize', 'bytes')
+        self.assertEqual(answer['best']['mean'], fewest)
+        self.assertIn('The sweep stopped this point',
+                      self.text('recommend', 'job.db', '--minimize', 'bytes'))
+
+    def test_bytes_are_those_of_the_usual_run(self):
+        self.configure(SAFE)
+        self.user.run('sweep', 'job.yaml', *FLINK, '--vary', 'min-pause=3min', '--runs', 10)
+        swept = self.user.json('recommend', 'job.db')['current']['io_event_store_bytes']
+        advice = self.advice()
+        usual = advice['no_failure']['today']['means']['io_event_store_bytes']
+        self.assertAlmostEqual(swept, usual, delta=1)
+        self.assertGreater(death(advice, 'killed')['today']['means']['io_event_store_bytes'], usual)
+
+
+class Deadlines(Case):
+    def test_failed_runs_miss_it_and_have_no_duration(self):
+        self.configure({**SAFE, **THREE_RESTARTS})
+        many = ('run', 'job.yaml', *FLINK, '--failure', 'worker-lost', '--runs', 30)
+        answer = self.user.json(*many, '--deadline', '26 min')
+        durations = [run['metrics']['job_makespan_ns'] for run in answer['runs']
+                     if run['outcome'] == 'finished']
+        on_time = sum(duration <= 26 * 60e9 for duration in durations)
+        self.assertTrue(0 < on_time < len(durations) < 30, (on_time, durations))
+        self.assertEqual(answer['summary']['deadline_missed'], 30 - on_time)
+        self.assertIn(f'{30 - on_time} of 30 runs missed the deadline',
+                      self.text(*many, '--deadline', '26 min'))
+        metrics = answer['summary']['metrics']
+        self.assertAlmostEqual(metrics['makespan_ns']['mean'], sum(durations) / len(durations),
+                               delta=1)
+        self.assertEqual(metrics['outage_ns']['n'], len(durations))
+        self.assertIsNone(self.user.json(*many)['summary']['deadline_missed'])
+        self.user.run('run', 'job.yaml', '--deadline', '1h', codes=(2,))
+
+    def test_advise_counts_it_for_each_type(self):
+        self.configure({**SAFE, **THREE_RESTARTS})
+        advice = self.advice('--deadline', '10 h')
+        for each in advice['deaths']:
+            self.assertEqual(each['today']['deadline_missed'], each['today']['unfinished'])
+        self.assertEqual(self.advice('--deadline', '1 min')['no_failure']['today']['deadline_missed'],
+                         20)
+
+    def test_hung_runs_do_not_inflate_the_outage(self):
+        self.configure(SAFE)
+        summary = self.user.json('run', 'job.yaml', *FLINK, '--runs', 30, '--set',
+                                 'faults=[{at: {uniform: {from: 0 s, to: 4 s}}, kill: master}]')
+        self.assertGreater(summary['summary']['outcomes']['hung'], 0)
+        self.assertLess(summary['summary']['metrics']['outage_ns']['max'], 300e9)
+        self.assertIn('same point in every run', self.text('run', 'job.yaml', *FLINK, '--runs', 2))
+
+
+if __name__ == '__main__':
+    unittest.main()

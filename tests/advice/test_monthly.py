@@ -1,0 +1,120 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The monthly figures of `advise`, against runs whose faults recur at the same rates."""
+import math
+import statistics
+import tempfile
+import unittest
+
+from user import User
+
+HOURS_PER_MONTH = 720
+WORKERS = 3
+JOB = f'''version: 1
+name: job
+profile: flink-1.20
+config-file: config.yaml
+job:
+  stages:
+    - {{name: scan, parallelism: 12, duration: {{uniform: {{from: 20 min, to: 40 min}}}}, output: 1 mb}}
+    - {{name: join, parallelism: 12, duration: {{uniform: {{from: 20 min, to: 40 min}}}},
+       inputs: [{{from: scan}}]}}
+cluster: {{workers: {WORKERS}, slots: 2}}
+'''
+CONFIG = '''high-availability.type: kubernetes
+kubernetes.cluster-id: etl
+high-availability.storageDir: hdfs:///ha
+'''
+DEADLINE_NS = 3 * 3600 * 10**9
+ADVISE = ('advise', 'job.yaml', '--no-tune', '--deadline', '3 h')
+MEASURES = {
+    'lost_work_ns': lambda run: run['metrics']['job_lost_work_ns'],
+    'delay_ns': lambda run: run['metrics']['effective_delay_ns'],
+    'unfinished_milli': lambda run: 1000 * (run['state'] != 'FINISHED'),
+    'deadline_missed_milli': lambda run: 1000 * (run['state'] != 'FINISHED' or
+                                                 run['metrics']['job_makespan_ns'] > DEADLINE_NS)}
+
+
+class Monthly(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.user = User(folder.name)
+        self.user.write('job.yaml', JOB)
+        self.user.write('config.yaml', CONFIG)
+
+    def assert_agrees(self, month, crashes, losses, runs):
+        def every(rate):
+            return f'every: {{exponential: {{mean: {round(3600 * HOURS_PER_MONTH / rate)} s}}}}'
+        faults = (f'faults=[{{{every(crashes)}, kill: master}}, '
+                  f'{{{every(losses)}, kill: worker, target: each}}]')
+        direct = self.user.json('run', 'job.yaml', '--set', faults, '--runs', runs, '--seed', 99,
+                                '--invariants', 'off')['runs']
+        for key, measure in MEASURES.items():
+            sample = [30 * measure(run) for run in direct]
+            margin = math.hypot(1.96 * statistics.stdev(sample) / math.sqrt(runs),
+                                month['margins'][key])
+            # 99.7%, because there are sixteen comparisons.
+            self.assertAlmostEqual(month[key], statistics.mean(sample), delta=1.5 * margin + 1,
+                                   msg=f'{key} at the rates {crashes} and {losses}')
+
+    def test_it_agrees_with_a_direct_simulation(self):
+        # About one failure in ten runs, and two failures in every run.
+        for crashes, losses, runs in (20, 4, 1500), (400, 60, 400):
+            self.user.write('config.yaml', CONFIG)
+            rates = ('--crashes', f'{crashes} a month', '--rate', f'worker-lost={losses}')
+            advice = self.user.json(*ADVISE, *rates)
+            self.assert_agrees(advice['month_today'], crashes, losses, runs)
+            self.user.paste(self.user.run(*ADVISE).stdout, 'config.yaml')
+            self.assert_agrees(advice['month_with_lines'], crashes, losses, runs)
+
+    def test_rare_failures_cost_their_number_times_the_mean(self):
+        advice = self.user.json(*ADVISE, '--rate', 'drained=0.5', '--rate', 'worker-lost=0.1',
+                                '--period', '12 h', '--slot-price', '0.05 usd/h')
+        hours = advice['no_failure']['today']['means']['makespan_ns'] / 3600e9
+        share = hours / 12
+        for month, case in (advice['month_today'], 'today'), (advice['month_with_lines'],
+                                                              'with_lines'):
+            drain, loss = (advice['deaths'][i][case]['means']['lost_work_ns'] for i in (3, 4))
+            lost = share * (0.5 * drain + 0.1 * WORKERS * loss)
+            self.assertAlmostEqual(month['lost_work_ns'] / lost, 1, places=6)
+            self.assertEqual(month['failures_milli'], round(1000 * share * (0.5 + 0.1 * WORKERS)))
+            slot_hours = (month['lost_work_ns'] + month['added_slot_time_ns']) / 3600e9
+            self.assertAlmostEqual(month['cost_nanousd'],
+                                   slot_hours * 0.05e9 + month['io_cost_nanousd'], delta=2)
+
+    def test_the_advice_has_a_price_without_any_failure(self):
+        self.user.write('config.yaml', CONFIG.replace('hdfs:///', 's3://b/'))
+        advice = self.user.json(*ADVISE, '--crashes', '0', '--slot-price', '1')
+        usual = advice['no_failure']['with_lines']['means']['io_cost_nanousd']
+        self.assertGreater(usual, 0)
+        self.assertEqual(advice['month_today']['cost_nanousd'], 0)
+        self.assertAlmostEqual(advice['month_with_lines']['io_cost_nanousd'], 30 * usual, delta=30)
+
+    def test_no_rate_is_invented(self):
+        self.assertIsNone(self.user.json(*ADVISE, '--runs', 4)['month_today'])
+        screen = ' '.join(self.user.run(*ADVISE, '--runs', 4, '--crashes', '1 a month').stdout.split())
+        self.assertRegex(screen, r'once in 24 h \(assumed.*which is [\d.]+% of the time')
+        self.assertIn('no monthly estimate',
+                      self.user.run(*ADVISE, '--runs', 4, '--crashes', '100 an hour').stdout)
+        for wrong in (('--slot-price', '1'), ('--period', '1 day'), ('--rate', '1'),
+                      ('--rate', 'none=1'), ('--rate', 'killed=often'),
+                      ('--rate', 'killed=1', '--crashes', '2'),
+                      ('--crashes', '1', '--slot-price', '1 eur')):
+            self.user.run(*ADVISE, *wrong, codes=(2,))
+
+    def test_a_folder_with_one_job_gives_the_same_figures(self):
+        (self.user.folder / 'jobs').mkdir()
+        self.user.write('jobs/job.yaml', JOB.replace('config-file: config.yaml\n', ''))
+        options = ('--config', 'config.yaml', '--runs', 6, '--deadline', '3 h')
+        rates = ('--rate', 'paused=30', '--rate', 'worker-lost=5', '--slot-price', '0.1')
+        one = self.user.json('advise', 'jobs/job.yaml', '--no-tune', *options, *rates)
+        fleet = self.user.json('advise', '--jobs', 'jobs', *options, *rates)
+        for key in 'month_today', 'month_with_lines', 'deaths':
+            self.assertEqual(one[key], fleet[key])
+        fleet = self.user.json('advise', '--jobs', 'jobs', *options)
+        self.assertEqual((fleet['month_today'], fleet['deaths']), (None, one['deaths']))
+
+
+if __name__ == '__main__':
+    unittest.main()
