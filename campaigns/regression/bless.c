@@ -17,7 +17,6 @@
 #include "util/replace_file.h"
 #include "util/shown.h"
 
-
 struct blessing {
     const struct campaign_bless *bless;
     struct campaign_check_item *item;
