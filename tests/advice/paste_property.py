@@ -16,8 +16,8 @@ import tempfile
 import formats
 from user import User
 
-TYPES = {'killed': 'a JobManager crash', 'stopped': 'a graceful shutdown', 'node-lost': 'a node loss',
-         'drained': 'a node drain', 'worker-lost': 'a TaskManager loss',
+TYPES = {'killed': 'a JobManager crash', 'stopped': 'a graceful shutdown',
+         'node-lost': 'a node loss', 'drained': 'a node drain', 'worker-lost': 'a TaskManager loss',
          'paused': 'a JobManager pause', 'none': 'a failure'}
 RUNS = 40
 
@@ -79,8 +79,9 @@ def simulate(user, name, pause, sets=()):
     """The runs of each failure type, under seeds that the advice has not seen."""
     preset = 'yarn-zookeeper' if name == 'submit.sh' else 'kubernetes'
     return {failure: user.json(
-        'run', 'job.yaml', '--config', name, '--set', f'preset={preset}', *sets, '--failure', failure,
-        *(pause if failure == 'paused' else ()), '--runs', RUNS, '--seed', 7777, '-j', 1,
+        'run', 'job.yaml', '--config', name, '--set', f'preset={preset}', *sets,
+        '--failure', failure, *(pause if failure == 'paused' else ()), '--runs', RUNS,
+        '--seed', 7777, '-j', 1,
         '--invariants', 'off')['runs'] for failure in TYPES}
 
 

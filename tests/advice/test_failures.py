@@ -95,7 +95,8 @@ class Restarts(Case):
                                           BACKOFF + 'attempts-before-reset-backoff': '10',
                                           BACKOFF + 'initial-backoff': '30 s'})
         screen = prose(self.screen())
-        self.assertRegex(screen, r'^job: \d+ of 20 runs failed after a (TaskManager loss|node drain)')
+        self.assertRegex(screen,
+                         r'^job: \d+ of 20 runs failed after a (TaskManager loss|node drain)')
         self.assertIn('The worst remaining type is', screen)
         self.assertIn('only if the sinks tolerate retries', screen)
 
@@ -103,7 +104,8 @@ class Restarts(Case):
         for slots, attempts in (1, None), (4, '10'), (16, '40'):
             self.configure({**SAFE, **THREE_RESTARTS, 'taskmanager.numberOfTaskSlots': slots})
             finding = self.user.lint('config.yaml').get('NO-RESTART', {'lines': []})
-            self.assertEqual(values(finding).get(BACKOFF + 'attempts-before-reset-backoff'), attempts)
+            self.assertEqual(values(finding).get(BACKOFF + 'attempts-before-reset-backoff'),
+                             attempts)
 
     def test_xrs_for_process_1_needs_a_restart_strategy(self):
         self.configure(CRASH_SAFE)
@@ -144,7 +146,8 @@ class OtherFaults(Case):
         advice = self.advice(RECLAIM)
         self.assertGreater(bad(advice['no_failure']['today']), 5)
         self.assertIn("also has the scenario's 1 fault", prose(self.screen(RECLAIM)))
-        self.user.run('sweep', 'job.yaml', *FLINK, RECLAIM, '--vary', 'min-pause=3min', '--runs', 20)
+        self.user.run('sweep', 'job.yaml', *FLINK, RECLAIM, '--vary', 'min-pause=3min',
+                      '--runs', 20)
         with contextlib.closing(sqlite3.connect(self.user.folder / 'job.db')) as database:
             swept, = database.execute("SELECT sum(job_outcome != 'finished') FROM v_run"
                                       " WHERE fixes = 'none' AND replication < 20").fetchone()
@@ -272,7 +275,8 @@ class Sweeps(Case):
         job = ('job.yaml', '--config', name, '--runs', 12)
         screen = self.user.run('sweep', *job, '--vary', 'min-pause=1min,10min').stdout
         for text in screen, self.user.run('report', 'job.db', '--format', 'md').stdout:
-            self.assertRegex(prose(text), r'Enable job recovery with the options below: \d+.?% less')
+            self.assertRegex(prose(text),
+                             r'Enable job recovery with the options below: \d+.?% less')
         swept, advice = self.user.json('recommend', 'job.db'), self.user.json('advise', *job)
         self.assertEqual(values(swept), values(advice))
         self.assertEqual(swept['suppressions'], advice['suppressions'])
@@ -338,8 +342,8 @@ class Deadlines(Case):
         advice = self.advice('--deadline', '10 h')
         for each in advice['deaths']:
             self.assertEqual(each['today']['deadline_missed'], each['today']['unfinished'])
-        self.assertEqual(self.advice('--deadline', '1 min')['no_failure']['today']['deadline_missed'],
-                         20)
+        too_early = self.advice('--deadline', '1 min')
+        self.assertEqual(too_early['no_failure']['today']['deadline_missed'], 20)
 
     def test_hung_runs_do_not_inflate_the_outage(self):
         self.configure(SAFE)

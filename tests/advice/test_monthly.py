@@ -16,7 +16,8 @@ profile: flink-1.20
 config-file: config.yaml
 job:
   stages:
-    - {{name: scan, parallelism: 12, duration: {{uniform: {{from: 20 min, to: 40 min}}}}, output: 1 mb}}
+    - {{name: scan, parallelism: 12, duration: {{uniform: {{from: 20 min, to: 40 min}}}},
+       output: 1 mb}}
     - {{name: join, parallelism: 12, duration: {{uniform: {{from: 20 min, to: 40 min}}}},
        inputs: [{{from: scan}}]}}
 cluster: {{workers: {WORKERS}, slots: 2}}
@@ -93,7 +94,8 @@ class Monthly(unittest.TestCase):
 
     def test_no_rate_is_invented(self):
         self.assertIsNone(self.user.json(*ADVISE, '--runs', 4)['month_today'])
-        screen = ' '.join(self.user.run(*ADVISE, '--runs', 4, '--crashes', '1 a month').stdout.split())
+        advised = self.user.run(*ADVISE, '--runs', 4, '--crashes', '1 a month')
+        screen = ' '.join(advised.stdout.split())
         self.assertRegex(screen, r'once in 24 h \(assumed.*which is [\d.]+% of the time')
         self.assertIn('no monthly estimate',
                       self.user.run(*ADVISE, '--runs', 4, '--crashes', '100 an hour').stdout)

@@ -45,7 +45,8 @@ class User:
     @staticmethod
     def job_options(screen):
         """The options that the screen asks to set for the batch job alone, as overrides."""
-        snippet = re.search(r'^Set for the batch job alone .*:\n\n((?:.+\n)+)', screen, re.MULTILINE)
+        snippet = re.search(r'^Set for the batch job alone .*:\n\n((?:.+\n)+)', screen,
+                            re.MULTILINE)
         return ['--set=config.' + line.replace(': ', '=', 1)
                 for line in (snippet[1].splitlines() if snippet else [])]
 

@@ -312,10 +312,10 @@ class Agreement(unittest.TestCase):
         return one
 
     def test_all_failure_types_with_wrong_output(self):
-        job = JOB.replace('output: 16 mb}', 'output: 16 mb,\n'
-                          '       source: {connector: input-format, splits: 16}}').replace('auto', '8')
-        advice = self.compare_commands(job, HA + 'execution.batch.job-recovery.enabled: true\n'
-                                            f'{LEASE}: 75 s\n{PAUSE}: 0 s\n')
+        source = 'output: 16 mb,\n       source: {connector: input-format, splits: 16}}'
+        job = JOB.replace('output: 16 mb}', source).replace('auto', '8')
+        options = f'execution.batch.job-recovery.enabled: true\n{LEASE}: 75 s\n{PAUSE}: 0 s\n'
+        advice = self.compare_commands(job, HA + options)
         crash = advice['deaths'][0]
         self.assertGreater(crash['today']['wrong_output'], 0)
         self.assertEqual(crash['with_lines']['wrong_output'], 0)

@@ -315,7 +315,7 @@ class Report(unittest.TestCase):
         # Where an option changes nothing, a stopped point must coincide with the complete one.
         lost = {}
         for pause, estimated, value in re.findall(
-                r'min-pause=([^,]*), flush-interval=1 s, [^<]*recovery-timeout=30 s, fixes=applied:'
+                r'min-pause=([^,]*), flush-interval=1 s, [^<]*fixes=applied:'
                 r' (estimated )?lost work ([^,]*)', chart):
             lost.setdefault(pause, {})[bool(estimated)] = value
         self.assertEqual(lost['3 min'][True], lost['3 min'][False])

@@ -72,12 +72,16 @@ static void all_runs_and_those_that_a_failure_hit(void **state)
 
     (void)state;
     open_with_four_runs(&database, "summary-given.db");
-    // 950, 970, 800, 2000 s: sd 551.91 s; one of the four was cut.
+    // 950, 970 and 800 s: sd 92.92 s. The run that hung has no duration.
     ask(&database,
         "SELECT n || ' ' || (mean / 1e9) || ' ' || round(sd / 1e9, 2) || ' ' || (p50 / 1e9) || ' ' "
         "||"
         " kind || ' ' || warnings FROM v_summary WHERE metric = 'makespan'",
-        "4 1180.0 551.91 960.0 censored few-runs, censored, few-for-p95, few-for-p99");
+        "3 906.666666666667 92.92 950.0 finite few-runs, few-for-p95, few-for-p99");
+    // What the hung run had lost at the time limit is a lower bound.
+    ask(&database,
+        "SELECT n || ' ' || kind || ' ' || warnings FROM v_summary WHERE metric = 'lost-work'",
+        "4 censored few-runs, censored, few-for-p95, few-for-p99");
     ask(&database,
         "SELECT n || ' ' || (mean / 1e9) || ' ' || (min / 1000000000) || ' ' || (max / 1000000000) "
         "||"
