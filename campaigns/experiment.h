@@ -35,6 +35,7 @@ int campaign_experiment_load(struct campaign_many *many,
                              const struct campaign_experiment *experiment,
                              struct scenario **invalid);
 // Writes the runs of a trial that have a result, at most many->n_seeds, and returns their number.
+// The I/O of a trial without a failure is that of its fault-free runs.
 uint32_t campaign_experiment_observe(const struct campaign_many *many, uint32_t trial,
                                      struct results_observation *runs);
 

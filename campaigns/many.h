@@ -31,6 +31,7 @@ struct campaign_many_case {
     // their fault-free run, and all of their runs for a seed are lost if the process dies.
     bool differs_only_in_failure;
     bool has_own_seed; // it runs with its scenario's seed instead of those of the campaign
+    bool is_usual_run; // a trial of an experiment that has no failure
 };
 
 struct campaign_many {

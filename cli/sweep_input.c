@@ -72,12 +72,13 @@ static int write_default_sweep(struct cli_advisor *advisor, bool is_printed,
         cli_complain("--failure none leaves nothing to tune; every sweep includes that run's I/O");
         code = CLI_USAGE;
     }
+    input.vary = vary.sets;
+    input.n_vary = vary.n_sets;
     input.sweep = NULL;
     input.keeps_profile = true;
     if (code == CLI_DONE && advice_find_plan(&advice, &input) == ADVISE_OK &&
         advise_job_check(&advice.job, !vary.failed)) {
-        advice_write_sweep(&advice, absolute != NULL ? absolute : input.path, vary.sets,
-                           vary.n_sets, text);
+        advice_write_sweep(&advice, absolute != NULL ? absolute : input.path, text);
     }
     code = code == CLI_DONE ? cli_advisor_check(advisor, &advice.job) : code;
     if (code == CLI_DONE && vary.n_sets == 0) {

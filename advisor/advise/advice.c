@@ -82,10 +82,22 @@ enum scenario_failure_type advice_worst_type(const struct advice *advice, bool i
 }
 
 // Half of what counts as clear, because other seeds could make such a difference clear.
+static bool is_notable(const struct results_difference *difference, double increase)
+{
+    return increase > 0 && increase >= RESULTS_CLEAR_SHARE / 2 * fabs(difference->baseline_mean);
+}
+
+bool advice_is_usual_increase(const struct results_difference *difference)
+{
+    return difference->n > 1 && difference->interval.high > 0 &&
+           is_notable(difference, difference->median);
+}
+
 static bool is_probable_increase(const struct results_difference *difference)
 {
-    return difference->n > 1 && difference->interval.low > 0 &&
-           difference->mean >= RESULTS_CLEAR_SHARE / 2 * fabs(difference->baseline_mean);
+    return advice_is_usual_increase(difference) ||
+           (difference->n > 1 && difference->interval.low > 0 &&
+            is_notable(difference, difference->mean));
 }
 
 bool advice_has_cost(const struct advice *advice, enum scenario_failure_type type)

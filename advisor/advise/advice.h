@@ -109,6 +109,8 @@ uint32_t advice_count_options(const struct advice *advice);
 enum scenario_failure_type advice_worst_type(const struct advice *advice, bool is_recommended);
 // Whether the recommended options have a cost for this type that the headline must name.
 bool advice_has_cost(const struct advice *advice, enum scenario_failure_type type);
+// Whether most runs cost more, even if a few large savings hide that in the mean.
+bool advice_is_usual_increase(const struct results_difference *difference);
 // Whether the job has too many failures in one run for a monthly estimate.
 bool advice_exceeds_exposure(const struct advice *advice);
 // The time in which the job runs once, as given or as assumed.

@@ -140,6 +140,24 @@ void advice_describe_timeouts(const struct advice *advice, struct results_text *
     }
 }
 
+// A client cannot raise its session timeout beyond what the servers grant.
+static void describe_session_limit(const struct advice *advice, struct results_text *text)
+{
+    const struct model_ha *ha = &advice->job.scenario.config.ha;
+    const struct results_summary *paused = &advice->effects[SCENARIO_FAILURE_PAUSED].recommended;
+    int64_t given_ns = advice->job.input.failure.pause_ns;
+    int64_t pause_ns = given_ns > 0 ? given_ns : SCENARIO_ASSUMED_PAUSE_NS;
+    char time[RESULTS_UNITS_SIZE];
+    if (ha->kind == MODEL_HA_ZOOKEEPER && pause_ns > ha->session_granted_max_ns / 3 * 2 &&
+        paused->costs[RESULTS_COST_LOST_WORK].mean > 0) {
+        results_text_format(text,
+                            " ZooKeeper is taken to grant sessions of at most %s, which is too "
+                            "short for this pause. If you raise maxSessionTimeout on its servers, "
+                            "set ha.session-granted-max and ask again.",
+                            results_duration(time, ha->session_granted_max_ns));
+    }
+}
+
 static void print_method(const struct advice *advice, struct results_page *page)
 {
     const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
@@ -172,6 +190,7 @@ static void print_method(const struct advice *advice, struct results_page *page)
         results_text_char(&text, ' ');
         advice_describe_timeouts(advice, &text);
     }
+    describe_session_limit(advice, &text);
     results_text_add(page->text, "\nMethod:\n");
     results_page_paragraph(page, "", 2, RESULTS_PLAIN, &text);
 }

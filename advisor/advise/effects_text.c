@@ -36,6 +36,8 @@ void advice_describe_withheld(const struct advice_withheld *withheld, struct res
     if (withheld->harm != ADVICE_HARM_SLOWER) {
         results_text_add(text, clauses[withheld->harm]);
         add_occasion(withheld->failure, text);
+    } else if (isinf(withheld->slowdown)) {
+        results_text_add(text, "runs without a failure then reach the time limit");
     } else if (withheld->slowdown < 1) {
         results_text_format(text, "it makes every run %.0f%% slower", 100 * withheld->slowdown);
     } else {
@@ -79,7 +81,8 @@ static void describe_gain(const struct advice *advice, struct results_text *text
     enum results_cost cost = crash->change.costs[RESULTS_COST_EFFECTIVE_DELAY].clear
                                  ? RESULTS_COST_EFFECTIVE_DELAY
                                  : RESULTS_COST_LOST_WORK;
-    bool is_cheaper = crash->change.costs[cost].clear && crash->change.costs[cost].mean < 0;
+    bool is_cheaper = crash->change.costs[cost].clear && crash->change.costs[cost].mean < 0 &&
+                      !advice_has_cost(advice, SCENARIO_FAILURE_KILLED);
     bool is_safe = bad_before > 0 && bad_after == 0;
     results_text_add(text, is_safe ? (is_cheaper ? "no run fails, and " : "no run fails") : "");
     if (is_cheaper) {
@@ -87,8 +90,8 @@ static void describe_gain(const struct advice *advice, struct results_text *text
                             mean_text(after, &crash->recommended, cost),
                             mean_text(before, &crash->current, cost));
     } else if (!is_safe && bad_after < bad_before) {
-        results_text_format(text, "%" PRIu32 " runs of all types end badly instead of %" PRIu32,
-                            bad_after, bad_before);
+        results_text_format(text, "the bad outcomes of all types fall from %" PRIu32 " to %" PRIu32,
+                            bad_before, bad_after);
     } else if (!is_safe && results_prefer(usual, RESULTS_COST_BYTES) == RESULTS_CLEARLY_BETTER) {
         results_text_format(
             text, "a run writes %s instead of %s",
@@ -127,6 +130,10 @@ static void describe_cost(const struct results_comparison *change, struct result
     } else if (delay->interval.low > 0) {
         results_text_format(text, "%s more delay",
                             results_duration(value, advise_whole(delay->mean)));
+    } else if (advice_is_usual_increase(delay)) {
+        results_text_add(text, "more delay in most runs");
+    } else if (change->costs[RESULTS_COST_LOST_WORK].interval.low <= 0) {
+        results_text_add(text, "more lost work in most runs");
     } else {
         results_text_format(
             text, "%s more lost work",
@@ -158,7 +165,9 @@ void advice_print_headline(const struct advice *advice, const char *subject,
     describe_current(advice, &text);
     results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
     if (advice->job.status == ADVISE_INTERRUPTED) {
-        results_text_add(&text, "The simulation was interrupted, so this advice is incomplete.");
+        results_text_format(&text,
+                            "The simulation was interrupted, so this advice is incomplete.%s",
+                            n == 0 ? " No change had been tested yet." : "");
     } else if (n > 0) {
         results_text_format(&text, "With the %" PRIu32 " change%s below, ", n, n == 1 ? "" : "s");
         describe_gain(advice, &text);

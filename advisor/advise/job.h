@@ -28,6 +28,8 @@ struct advise_input { // everything is borrowed
     struct scenario_failure failure; // that the sweep tunes for; its pause applies to all trials
     int64_t deadline_ns;             // of the job's duration; 0: none
     struct advise_rates rates;
+    const char *const *vary; // the axes of the sweep, as KEY=V1,V2; none: the default axes
+    uint32_t n_vary;
     bool tunes;
     bool keeps_profile; // a hardened scenario is not replaced by Flink
     const char *version;

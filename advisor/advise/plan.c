@@ -88,6 +88,7 @@ void advice_build_plan(struct advice *advice, const struct advice_choice *choice
 {
     struct hazard_context context = advice->job.context;
     context.job.min_duration_ns = choice->shortens_flush ? 0 : context.job.min_duration_ns;
+    context.job.needs_parallelism = choice->raises_parallelism;
     hazard_report_release(plan);
     (void)advise_job_check(&advice->job, build_fixes(&context, choice, plan) &&
                                              build_with_timeouts(&context, choice, plan));
@@ -207,16 +208,32 @@ static bool has_more_failures(struct advice *advice, const struct advice_choice 
     return results_judge_outcomes(&change) == RESULTS_CLEARLY_WORSE;
 }
 
+// Each job counts by itself, however short it is.
+static bool adds_wrong_output(struct advice *advice, const struct advice_choice *baseline,
+                              const struct advice_choice *candidate,
+                              enum scenario_failure_type type)
+{
+    const struct advise_trial *before = try_one(advice, baseline, type);
+    const struct advise_trial *after = try_one(advice, candidate, type);
+    for (uint32_t i = 0; i < advice->job.fleet.n_jobs; i++) {
+        struct results_shift wrong = advise_compare_job(&advice->job, before, after, i).wrong;
+        if (wrong.after > wrong.before && (wrong.before == 0 || wrong.share.clear)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // Whether the harm of a choice disappears in the reduced one, and no worse harm takes its place.
 static bool removes_harm(struct advice *advice, const struct advice_choice *choice,
                          const struct advice_choice *reduced, const struct advice_withheld *harm)
 {
     if (harm->harm == ADVICE_HARM_SLOWER) {
-        return slowdown_of(advice, reduced) <= fmax(ADVICE_SLOWDOWN_MAX, harm->slowdown / 2);
+        double slowdown = slowdown_of(advice, reduced);
+        return slowdown <= ADVICE_SLOWDOWN_MAX || slowdown < harm->slowdown / 2;
     }
     if (harm->harm == ADVICE_HARM_WRONG_OUTPUT) {
-        struct results_shift wrong = compare(advice, reduced, choice, harm->failure).wrong;
-        return wrong.after > wrong.before && (wrong.before == 0 || wrong.share.clear);
+        return adds_wrong_output(advice, reduced, choice, harm->failure);
     }
     bool is_removed = !has_more_failures(advice, NULL, reduced, harm->failure);
     for (enum scenario_failure_type type = 0; is_removed && type < SCENARIO_FAILURE_COUNT; type++) {
@@ -261,6 +278,7 @@ static bool withhold_cause(struct advice *advice, struct advice_choice *choice,
 static void withhold_slow_fixes(struct advice *advice, struct advice_choice *choice)
 {
     struct advice_withheld harm = {.harm = ADVICE_HARM_SLOWER, .failure = NONE};
+    choice->raises_parallelism = slowdown_of(advice, choice) > ADVICE_SLOWDOWN_MAX;
     for (;;) {
         struct advice_choice disabled = without(*choice, hazard_find("RECOVERY-OFF"));
         harm.slowdown = slowdown_of(advice, choice);
@@ -310,5 +328,8 @@ void advice_choose_plan(struct advice *advice)
     while (withhold_one_harmful_fix(advice, &choice)) {
         // Each round skips another fix, so this ends.
     }
-    advice_build_plan(advice, &choice, &advice->plan);
+    // Options that were not tested for harm must not be printed.
+    if (advice->job.status == ADVISE_OK) {
+        advice_build_plan(advice, &choice, &advice->plan);
+    }
 }

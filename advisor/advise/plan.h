@@ -14,13 +14,15 @@
 struct advice_choice {
     const struct hazard *skipped[ADVICE_SKIPPED_MAX + 1]; // ends with NULL
     bool shortens_flush;                                  // as for a short job
+    bool raises_parallelism;                              // to what the job has in the simulation
     bool replaces_restart_strategy;                       // although no rule objects to it
     // The pause that raised, and lowered, timeouts must tolerate. 0: none is raised, or lowered.
     int64_t raised_for_ns, lowered_to_ns;
     int64_t worker_wait_ns; // 0: the recovery timeout stays
 };
 
-// Sets `plan`, `withheld` and `timeouts` for the open job.
+// Sets `plan`, `withheld` and `timeouts` for the open job. The plan stays empty after an
+// interruption.
 void advice_choose_plan(struct advice *advice);
 // Replaces `plan` by that of a choice.
 void advice_build_plan(struct advice *advice, const struct advice_choice *choice,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/advise/timeouts.h"
 
+#include <string.h>
+
 #include "flink/hazards/check.h"
 #include "sim/assert.h"
 
@@ -92,16 +94,31 @@ static void adjust_lease(struct setting *s, int64_t heartbeat_ns)
     }
 }
 
-// These options depend on each other, so none is changed if a template sets one.
+// These options depend on each other, so none is changed if a template or a sweep sets one.
+static const char *const coupled_keys[] = {KEY_HEARTBEAT_TIMEOUT, KEY_HEARTBEAT_INTERVAL, KEY_LEASE,
+                                           KEY_LEASE_RETRY,       KEY_RENEW_DEADLINE,     NULL};
+
 static bool has_template(const struct hazard_context *context)
 {
-    static const char *const keys[] = {KEY_HEARTBEAT_TIMEOUT, KEY_HEARTBEAT_INTERVAL, KEY_LEASE,
-                                       KEY_LEASE_RETRY, KEY_RENEW_DEADLINE};
-    bool is_found = false;
-    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
-        is_found = is_found || scenario_flink_is_later(context->config, keys[i]);
+    const char *const *key = coupled_keys;
+    while (*key != NULL && !scenario_flink_is_later(context->config, *key)) {
+        key++;
     }
-    return is_found;
+    return *key != NULL;
+}
+
+static bool is_varied(const struct advise_input *input)
+{
+    for (uint32_t i = 0; i < input->n_vary; i++) {
+        const char *path = input->vary[i];
+        path += strncmp(path, "config.", strlen("config.")) == 0 ? strlen("config.") : 0;
+        for (const char *const *key = coupled_keys; *key != NULL; key++) {
+            if (strncmp(path, *key, strlen(*key)) == 0 && path[strlen(*key)] == '=') {
+                return true;
+            }
+        }
+    }
+    return false;
 }
 
 static void describe_cost(const struct setting *s)
@@ -288,6 +305,9 @@ static void tune_worker_wait(struct search *s)
 void advice_choose_timeouts(struct advice *advice, struct advice_choice *choice)
 {
     struct search s = {.advice = advice, .choice = choice};
+    if (is_varied(&advice->job.input)) {
+        return;
+    }
     raise_timeouts(&s);
     if (!advice->job.input.tunes) {
         return;

@@ -65,6 +65,11 @@ double advise_slowdown(struct advise_job *job, const struct advise_trial *baseli
         if (duration.n > 0 && duration.baseline_mean > 0) {
             largest = fmax(largest, duration.mean / duration.baseline_mean);
         }
+        // A run that reaches the time limit has no duration.
+        if (advise_summarize_job(job, candidate, i).costs[RESULTS_COST_FAULTLESS].n <
+            advise_summarize_job(job, baseline, i).costs[RESULTS_COST_FAULTLESS].n) {
+            return HUGE_VAL;
+        }
     }
     return largest;
 }
@@ -137,19 +142,20 @@ static struct results_shift weigh_outcomes(const struct weighting *w, enum model
 {
     struct results_shift shift = {.share = weigh(w, (struct measure){.least = least})};
     struct results_difference *share = &shift.share;
-    if (share->n == 0) {
-        return shift;
-    }
     share->baseline_mean /= SHARE_SCALE;
     share->mean /= SHARE_SCALE;
     share->sd /= SHARE_SCALE;
     share->interval.low /= SHARE_SCALE;
     share->interval.high /= SHARE_SCALE;
-    shift.before = (uint32_t)llround(share->baseline_mean * (double)share->n);
-    *(share->mean > 0 ? &shift.added : &shift.removed) =
-        (uint32_t)llround(fabs(share->mean) * (double)share->n);
-    shift.after = (uint32_t)llround((share->baseline_mean + share->mean) * (double)share->n);
     return shift;
+}
+
+static void add_counts(struct results_shift *sum, const struct results_shift *shift)
+{
+    sum->before += shift->before;
+    sum->after += shift->after;
+    sum->added += shift->added;
+    sum->removed += shift->removed;
 }
 
 static uint32_t count_jobs(const struct advise_job *job, const struct advise_trial *trial,
@@ -185,6 +191,13 @@ struct results_comparison advise_compare(struct advise_job *job,
         for (enum results_cost cost = 0; cost < RESULTS_COST_COUNT; cost++) {
             comparison.costs[cost] = weigh(&w, (struct measure){.cost = cost});
         }
+    }
+    // The counts are not weighted, so that a bad outcome of a short job cannot be rounded away.
+    for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
+        struct results_comparison one = advise_compare_job(job, baseline, candidate, i);
+        add_counts(&comparison.bad, &one.bad);
+        add_counts(&comparison.hung, &one.hung);
+        add_counts(&comparison.wrong, &one.wrong);
     }
     free(values);
     free(positions);

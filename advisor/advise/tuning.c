@@ -208,10 +208,10 @@ static void write_given_axis(const char *vary, struct results_text *text)
     results_text_release(&path);
 }
 
-void advice_write_sweep(struct advice *advice, const char *path, const char *const *vary,
-                        uint32_t n_vary, struct results_text *text)
+void advice_write_sweep(struct advice *advice, const char *path, struct results_text *text)
 {
     struct advise_job *job = &advice->job;
+    uint32_t n_vary = job->input.n_vary;
     struct results_text axes = {0};
     results_text_format(text,
                         "version: 1\nname: %s\n"
@@ -225,7 +225,7 @@ void advice_write_sweep(struct advice *advice, const char *path, const char *con
     results_text_add(text, n_vary > 0 ? "tune: true\nstop-early: false\n" : "tune: true\n");
     write_fixes(advice, text);
     for (uint32_t i = 0; i < n_vary; i++) {
-        write_given_axis(vary[i], &axes);
+        write_given_axis(job->input.vary[i], &axes);
     }
     if (n_vary == 0) {
         write_default_axes(advice, &axes);
@@ -275,7 +275,7 @@ static void run_sweep(struct advice *advice)
     struct advise_job *job = &advice->job;
     struct scenario_sweep sweep = {0};
     struct results_text text = {0};
-    advice_write_sweep(advice, job->input.path, NULL, 0, &text);
+    advice_write_sweep(advice, job->input.path, &text);
     if (job->status == ADVISE_OK) {
         int error =
             scenario_sweep_import(&sweep, ADVICE_SWEEP_NAME, &text, results_import_scenario);
@@ -303,10 +303,13 @@ void advice_tune(struct advice *advice)
     run_sweep(advice);
     const struct hazard_finding *tuning = hazard_report_find(&advice->plan, hazard_find("TUNING"));
     enum scenario_failure_type harmed = find_harm(advice, &untuned);
-    if (tuning != NULL && harmed != SCENARIO_FAILURE_COUNT) {
-        struct hazard_report tuned = advice->plan;
+    bool is_harmful = tuning != NULL && harmed != SCENARIO_FAILURE_COUNT;
+    if (is_harmful) {
         advice_withhold(advice,
                         &(struct advice_withheld){*tuning, ADVICE_HARM_FAILURES, harmed, 0});
+    }
+    if (is_harmful || job->status != ADVISE_OK) {
+        struct hazard_report tuned = advice->plan;
         advice->plan = untuned;
         untuned = tuned;
     }

@@ -8,11 +8,9 @@
 
 #define ADVICE_SWEEP_NAME "<default sweep>" // of its file, in messages
 
-// Appends the sweep file for the job and the plan of the advice. `vary` has "KEY=V1,V2" for each
-// axis; without any, the axes are the four options of job recovery. `path` is how the file refers
-// to the job. Errors go to the status of the advice's job.
-void advice_write_sweep(struct advice *advice, const char *path, const char *const *vary,
-                        uint32_t n_vary, struct results_text *text);
+// Appends the sweep file for the job, the axes and the plan of the advice. `path` is how the file
+// refers to the job. Errors go to the status of the advice's job.
+void advice_write_sweep(struct advice *advice, const char *path, struct results_text *text);
 // Runs the default sweep and adds the balanced setting to the plan. Does nothing unless the input
 // asks for tuning and the plan leaves the job with recovery.
 void advice_tune(struct advice *advice);

@@ -100,7 +100,8 @@ static void add_name(struct util_table *table, const struct fleet_job *job)
 
 static void add_case(struct util_table *table, const struct fleet_case *one)
 {
-    util_table_format(table, "%" PRIu32 " of %" PRIu32, one->unfinished, one->runs);
+    util_table_format(table, "%" PRIu32 " of %" PRIu32 "%s", one->unfinished, one->runs,
+                      one->wrong_output > 0 ? ", and wrong output" : "");
     add_costs(table, one->delay_ns, (double)one->lost_ns);
 }
 

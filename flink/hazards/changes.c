@@ -221,7 +221,8 @@ static void print_replacement(const struct printer *p, struct cursor *at)
     results_text_add(p->instruction, "Replace the option at ");
     results_shown(p->instruction, hazard_path(p->context, block));
     results_text_format(p->instruction, ":%" PRIu32 " with", at->replaces);
-    bool is_in_line = block->layout != CONFIG_LAYOUT_LINES || at->option->replaces->field != NULL;
+    // A field is outside the block, whose layout therefore says nothing about it.
+    bool is_in_line = block->layout != CONFIG_LAYOUT_LINES && at->option->replaces->field == NULL;
     print_line(p, is_in_line ? 0 : indent, at->text);
 }
 
@@ -278,6 +279,10 @@ static void print_other_places(const struct printer *p)
                         "it. To simulate them from now on, also add them to the scenario's config."
                       : "In the cluster's file, these options would harm streaming jobs that share "
                         "it.");
+        const struct config_block *block = main_block(p->context);
+        if (block != NULL && block->style == CONFIG_STYLE_JSON) {
+            remark(p, "lint still reports their rules, because this file cannot hold a comment.");
+        }
     }
 }
 

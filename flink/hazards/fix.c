@@ -66,11 +66,11 @@ static bool is_job_option(const char *key)
 static void place_for_job(const struct config *file, struct hazard_option option,
                           struct hazard_fix *fix)
 {
-    const struct config_block *block = config_target(file, CONFIG_CLIENT);
+    const struct config_block *block = config_job_target(file);
     const struct config_setting *current =
         scenario_flink_value(file, CONFIG_CLIENT, option.key).setting;
     option.processes = HAZARD_CLIENT;
-    if (block != NULL && block->of_job) {
+    if (block != NULL) {
         option.replaces = current != NULL && file->blocks[current->block].of_job ? current : NULL;
         option.block = option.replaces != NULL ? &file->blocks[current->block] : block;
     } else {

@@ -147,6 +147,7 @@ bool results_difference_of(const int64_t *baseline, const int64_t *candidate,
                                                   .baseline_mean = base.mean,
                                                   .mean = change.mean,
                                                   .sd = change.sd,
+                                                  .median = change.p50,
                                                   .interval = {change.low_95, change.high_95},
                                                   .any = change.min != 0 || change.max != 0};
         difference->clear = results_is_clear(change.mean, difference->interval, base.mean);

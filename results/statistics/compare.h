@@ -46,6 +46,7 @@ struct results_difference {
     size_t n; // pairs of values; the means are NAN without any
     double baseline_mean;
     double mean, sd;
+    double median;                    // of paired differences; otherwise 0
     struct results_interval interval; // 95%; NAN with fewer than two pairs
     bool any;                         // at least one pair differs
     bool clear;                       // see RESULTS_CLEAR_SHARE

@@ -30,7 +30,7 @@ bool config_answer_read(struct config_reader *reader, const struct config_docume
         }
         const struct config_node *at = &document->nodes[key];
         struct config_setting setting = {
-            at->text, document->nodes[value].text, at->line, at->column, index, false, 0, NULL};
+            at->text, document->nodes[value].text, at->line, at->column, index, false, 0, NULL, 0};
         config_setting_add(reader, cluster, &setting);
     }
     return true;

@@ -101,6 +101,7 @@ struct config_setting {
     bool overridden;   // a later one of the same key and role counts
     uint32_t outer;    // bytes of `key` that maps around its line say: 8 where "cluster:" does
     const char *field; // the manifest field that sets `key`, such as "parallelism"; usually NULL
+    uint64_t field_unit; // the value is the field times this number; 0: they are equal
 };
 
 // A comment "recoup: allow RULE until 2027-03-01, reason" (in any wrapper that has comments).
@@ -223,6 +224,8 @@ const struct config *config_named(const struct config_file *file, const char *na
 
 // The block that a new line for `role` belongs into; NULL if the file has none that can be written.
 const struct config_block *config_target(const struct config *config, enum config_role role);
+// The block for an option of a job that is submitted to a session; NULL if the file has none.
+const struct config_block *config_job_target(const struct config *config);
 
 // The line that sets `key` in `block`'s wrapper, without indentation, zero-terminated:
 // "heartbeat.timeout: 10 s", "-Dheartbeat.timeout=10s". Returns the length that was wanted, as

@@ -89,8 +89,10 @@ static enum config_namespace process_namespace(const struct config_document *doc
 }
 
 static void field_add(struct config_reader *reader, uint32_t cluster, uint32_t block,
-                      const struct config_node *node, struct config_setting setting)
+                      const struct config_document *document, uint32_t section,
+                      struct config_setting setting)
 {
+    const struct config_node *node = config_node_key(document, section, setting.field);
     setting.line = node->line;
     setting.column = node->column;
     setting.block = block;
@@ -112,11 +114,14 @@ static void parallelism_read(struct config_reader *reader, uint32_t cluster, uin
         slots = given != NULL ? config_count(given->value, 1) : 1;
         node = replicas;
         setting.field = "replicas";
+        setting.field_unit = slots;
     }
     uint64_t count = node != UINT32_MAX ? slots * config_count(document->nodes[node].text, 0) : 0;
     if (count != 0) {
         setting.value = scenario_print(reader->memory, "%llu", (unsigned long long)count);
-        field_add(reader, cluster, block, &document->nodes[node], setting);
+        const char *section = node == replicas ? "taskManager" : "job";
+        field_add(reader, cluster, block, document, config_node_value(document, spec, section),
+                  setting);
     }
 }
 
@@ -124,10 +129,11 @@ static void parallelism_read(struct config_reader *reader, uint32_t cluster, uin
 static void emr_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
                      const struct config_document *document, uint32_t spec)
 {
+    uint32_t section = config_node_value(document, spec, "jobManager");
     uint32_t enabled = field_of(document, spec, "jobManager", "highAvailabilityEnabled");
     uint32_t directory = field_of(document, spec, "jobManager", "storageDir");
     if (enabled != UINT32_MAX && strcmp(document->nodes[enabled].text, "true") == 0) {
-        field_add(reader, cluster, block, &document->nodes[enabled],
+        field_add(reader, cluster, block, document, section,
                   (struct config_setting){.key = "high-availability.type",
                                           .value = "kubernetes",
                                           .field = "highAvailabilityEnabled"});
@@ -135,7 +141,7 @@ static void emr_read(struct config_reader *reader, uint32_t cluster, uint32_t bl
         config_key_remove(reader, cluster, "high-availability.type");
     }
     if (directory != UINT32_MAX && document->nodes[directory].size != 0) {
-        field_add(reader, cluster, block, &document->nodes[directory],
+        field_add(reader, cluster, block, document, section,
                   (struct config_setting){.key = "high-availability.storageDir",
                                           .value = document->nodes[directory].text,
                                           .field = "storageDir"});

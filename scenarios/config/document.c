@@ -239,15 +239,21 @@ uint32_t config_node_value(const struct config_document *document, uint32_t map,
     return UINT32_MAX;
 }
 
-uint32_t config_node_key_line(const struct config_document *document, uint32_t map, const char *key)
+const struct config_node *config_node_key(const struct config_document *document, uint32_t map,
+                                          const char *key)
 {
     const struct config_node *node = &document->nodes[map];
     for (uint32_t i = 0; node->kind == CONFIG_NODE_MAP && i + 1 < node->n; i += 2) {
         if (strcmp(document->nodes[node->items[i]].text, key) == 0) {
-            return document->nodes[node->items[i]].line;
+            return &document->nodes[node->items[i]];
         }
     }
-    return node->line;
+    return node;
+}
+
+uint32_t config_node_key_line(const struct config_document *document, uint32_t map, const char *key)
+{
+    return config_node_key(document, map, key)->line;
 }
 
 const char *config_node_text(const struct config_document *document, uint32_t map, const char *key)

@@ -87,7 +87,8 @@ static void put(struct config_reader *reader, uint32_t cluster, uint32_t block,
                                      block,
                                      false,
                                      0,
-                                     NULL};
+                                     NULL,
+                                     0};
     config_setting_add(reader, cluster, &setting);
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // New lines for a configuration, in the wrapper that it came in.
+#include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "scenarios/config/config.h"
@@ -26,6 +28,15 @@ const struct config_block *config_target(const struct config *config, enum confi
     for (uint32_t i = 0; found == NULL && i < config->n_blocks; i++) {
         const struct config_block *block = &config->blocks[i];
         found = block->writable && !block->of_job && block->role != CONFIG_CLIENT ? block : NULL;
+    }
+    return found;
+}
+
+const struct config_block *config_job_target(const struct config *config)
+{
+    const struct config_block *found = NULL;
+    for (uint32_t i = 0; i < config->n_blocks; i++) {
+        found = config->blocks[i].writable && config->blocks[i].of_job ? &config->blocks[i] : found;
     }
     return found;
 }
@@ -115,6 +126,12 @@ uint32_t config_line_in_place(const struct config_block *block, const struct con
     // A deprecated name inside other maps cannot be edited into `key`, which overrides it anyway.
     bool placed =
         old != NULL && block != NULL && block->writable && strncmp(key, old->key, old->outer) == 0;
+    char units[24];
+    if (placed && old->field_unit > 0) {
+        uint64_t count = (strtoull(value, NULL, 10) + old->field_unit - 1) / old->field_unit;
+        (void)snprintf(units, sizeof(units), "%" PRIu64, count);
+        value = units;
+    }
     if (placed && old->field != NULL) {
         (void)snprintf(line, size, block->style == CONFIG_STYLE_JSON ? "\"%s\": %s," : "%s: %s",
                        old->field, value);

@@ -124,7 +124,8 @@ void config_lines_read(struct config_reader *reader, uint32_t cluster, uint32_t 
             block,
             false,
             0,
-            NULL};
+            NULL,
+            0};
         const struct config *config = &reader->clusters[cluster].config;
         for (uint32_t i = 0; i < config->n_settings; i++) {
             if (config->settings[i].block == block && !config->settings[i].overridden &&

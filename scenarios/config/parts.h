@@ -59,6 +59,9 @@ struct config_document *config_documents(struct scenario_memory *memory,
                                          uint32_t *line, uint32_t *column);
 // The value of `key` in a map; UINT32_MAX if there is none.
 uint32_t config_node_value(const struct config_document *document, uint32_t map, const char *key);
+// The node of `key` itself; `map` if it is not there.
+const struct config_node *config_node_key(const struct config_document *document, uint32_t map,
+                                          const char *key);
 // The line of `key` itself; `map`'s own if it is not there.
 uint32_t config_node_key_line(const struct config_document *document, uint32_t map,
                               const char *key);

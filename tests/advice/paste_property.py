@@ -129,8 +129,8 @@ def check(seed, user, tunes):
     assert not (adaptive and 'has a fixed parallelism' in screen), 'suppressed a rule that applies'
     for rule, finding in user.lint(name).items():
         # JSON cannot hold a suppression, and the screen says so.
-        is_named = (rule == 'STORE-HANG' and not adaptive and name.endswith('.json') and
-                    'lint still reports it' in ' '.join(screen.split()))
+        is_named = (rule == 'STORE-HANG' and name.endswith('.json') and
+                    'lint still reports' in ' '.join(screen.split()))
         is_named = is_named or f'Apply the fix for {rule}' in screen
         assert finding['severity'] != 'error' or is_named, f'lint reports {rule}'
     again = user.json(*advise, *sets)

@@ -354,5 +354,107 @@ class Deadlines(Case):
         self.assertIn('same point in every run', self.text('run', 'job.yaml', *FLINK, '--runs', 2))
 
 
+class Harm(Case):
+    WIDE = '''version: 1
+name: job
+profile: flink-1.20
+job:
+  stages:
+    - {name: scan, parallelism: 20, duration: 2 min, output: 1 gb, source: {connector: filesystem}}
+    - {name: join, parallelism: auto, recorded-parallelism: 40, duration: 2 min,
+       inputs: [{from: scan}]}
+cluster: {workers: 5, slots: 8}
+'''
+    SESSION = '''apiVersion: flink.apache.org/v1beta1
+kind: FlinkDeployment
+metadata: {name: shared}
+spec:
+  flinkVersion: v1_20
+  flinkConfiguration:
+    high-availability.type: kubernetes
+    high-availability.storageDir: s3://flink/ha
+    execution.batch.job-recovery.enabled: "true"
+---
+apiVersion: flink.apache.org/v1beta1
+kind: FlinkSessionJob
+metadata: {name: nightly}
+spec:
+  deploymentName: shared
+  flinkConfiguration:
+    execution.runtime-mode: BATCH
+  job:
+    jarURI: local:///job.jar
+    parallelism: 2
+'''
+
+    def duration_ns(self):
+        return self.user.json('run', 'job.yaml', *FLINK, '--failure', 'none')['job']['makespan_ns']
+
+    def test_a_session_job_gets_its_own_options(self):
+        self.user.write('job.yaml', self.WIDE)
+        self.user.write('config.yaml', self.SESSION)
+        before_ns = self.duration_ns()
+        screen = self.screen()
+        self.assertNotIn('for the batch job alone', screen)
+        self.user.paste(screen, 'config.yaml')
+        cluster, job = self.user.read('config.yaml').split('---')
+        self.assertIn(AUTO, job)
+        self.assertIn('parallelism: 40', job)
+        self.assertNotIn(RESTART, cluster)
+        self.assertLess(self.duration_ns(), 1.05 * before_ns)
+
+    def test_replicas_are_counted_in_task_managers(self):
+        self.user.write('job.yaml', self.WIDE)
+        self.user.write('config.yaml', self.SESSION.split('---')[0] + '''\
+    taskmanager.numberOfTaskSlots: "8"
+  taskManager:
+    replicas: 1
+  job:
+    jarURI: local:///job.jar
+''')
+        before_ns = self.duration_ns()
+        self.user.paste(self.screen(), 'config.yaml')
+        self.assertIn('\n    replicas: 5\n', self.user.read('config.yaml'))
+        self.assertLess(self.duration_ns(), 1.05 * before_ns)
+
+    def test_a_fix_that_would_reach_the_time_limit_is_repaired(self):
+        self.user.write('job.yaml', self.WIDE)
+        self.configure({**S3, 'parallelism.default': 2})
+        for limit in '30 min', '1 d':
+            advice = self.advice('--set', f'stop-at={limit}')
+            self.assertEqual(values(advice)['parallelism.default'], '40')
+            self.assertEqual(bad(advice['no_failure']['with_lines']), 0)
+
+    def test_a_short_job_of_a_folder_gets_no_wrong_output(self):
+        self.configure(CRASH_SAFE)
+        (self.user.folder / 'jobs').mkdir()
+        self.user.write('jobs/long.yaml', JOB.replace(' min', '00 min'))
+        self.user.write('jobs/short.yaml', JOB.replace('cluster:', '''\
+    - {name: commit, parallelism: 24, duration: 10 min, commits: true,
+       inputs: [{from: join, exchange: pointwise}]}
+cluster:'''))
+        self.assertNotIn(RESTART, values(self.user.json('advise', '--jobs', 'jobs', *FLINK)))
+
+    def test_the_usual_io_is_without_the_faults_of_the_scenario(self):
+        self.configure(CRASH_SAFE)
+        usual = [self.advice(*faults)['no_failure']['today']['means']['io_event_store_bytes']
+                 for faults in ((), ('--set=faults=[{at: 10%, kill: worker}]',))]
+        self.assertAlmostEqual(usual[1] / usual[0], 1, delta=0.02)
+
+    def test_a_sweep_of_the_lease_gets_no_conflicting_deadline(self):
+        self.configure(ON)
+        sweep = self.user.run('sweep', 'job.yaml', *FLINK, '--vary', f'{LEASE}=30s,75s',
+                              '--runs', 2, '--exit-zero')
+        self.assertNotIn(RENEW, sweep.stdout)
+
+    def test_the_limit_of_the_zookeeper_servers_is_named(self):
+        self.configure({**ON, 'high-availability.type': 'zookeeper',
+                        'high-availability.zookeeper.quorum': 'zk:2181'})
+        pause = ('--longest-pause', '90s')
+        self.assertIn('maxSessionTimeout', self.screen(*pause))
+        self.assertNotIn('maxSessionTimeout',
+                         self.screen(*pause, '--set', 'ha.session-granted-max=10min'))
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -122,6 +122,14 @@ class Interrupted(unittest.TestCase):
         self.assertEqual(connection.execute('SELECT count(*) FROM run').fetchone(), (made,))
         connection.close()
 
+    def test_advice_that_was_not_tested_is_not_printed(self):
+        code, out = self.interrupt('advise', 'heavy.yaml', '--runs', '10000', '-j', '1', '--format',
+                                   'json')
+        self.assertEqual(code, 130)
+        advice = json.loads(out)
+        self.assertTrue(advice['interrupted'] and advice['findings'])
+        self.assertEqual(advice['lines'], [])
+
     def test_the_page_says_so(self):
         code, out = self.interrupt('run', 'heavy.yaml', '--runs', str(RUNS), '-j', '2',
                                    number=signal.SIGTERM)

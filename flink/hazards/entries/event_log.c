@@ -22,7 +22,8 @@ static void default_parallelism_fix(struct hazard_check *check)
     subtasks = subtasks != 0 ? subtasks : maximum.number;
     // Flink's distribution sets 1, so that value is not a decision. Nor is any value while
     // max-parallelism is set, because auto-parallelism then ignores it.
-    if (current.number > 1 && (!maximum.is_set || current.number >= subtasks)) {
+    bool is_too_low = maximum.is_set || check->context->job.needs_parallelism;
+    if (current.number > 1 && (!is_too_low || current.number >= subtasks)) {
         subtasks = current.number;
     } else {
         (void)snprintf(text, sizeof(text), "%" PRId64, subtasks);
