@@ -15,8 +15,6 @@
 #include "cli/output.h"
 #include "flink/hazards/print.h"
 
-#define SEEDS_OF_MANY 20u // of each job of a folder
-
 static const struct cli_option advise_options[] = {
     {"config", "FILE", CLI_TEXT, false, "Flink configuration, in any format that lint reads"},
     CLI_OVERLAY_OPTION,
@@ -32,7 +30,7 @@ static const struct cli_option advise_options[] = {
     {"slot-price", "PRICE", CLI_TEXT, false, "price of a slot-hour, such as '0.05 usd/h'"},
     {"db", "FILE", CLI_TEXT, false, "with --jobs: SQLite file for the results (DIR.db)"},
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
-     "number of runs per failure type (40; with --jobs: 20)"},
+     "number of runs per failure type (40; for several jobs, 20)"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a scenario value, such as cluster.workers=50"},
     {"j", "N", CLI_NUMBER(1, CAMPAIGN_MANY_WORKERS_MAX), false,
@@ -167,9 +165,7 @@ static int advise_execute(const struct cli_program *program, const struct cli_ar
         cli_complain("out of memory");
         return CLI_OUTSIDE;
     }
-    code = cli_many_init(&c->advisor.shared, program, arguments,
-                         cli_arguments_value(arguments, "jobs") != NULL ? SEEDS_OF_MANY
-                                                                        : CLI_ADVISOR_RUNS);
+    code = cli_many_init(&c->advisor.shared, program, arguments, CLI_ADVISOR_RUNS);
     if (code == CLI_DONE) {
         code = advise_all(c);
     }

@@ -24,7 +24,6 @@ static int read_options(struct fleet_command *c)
 
     c->answer.crashes = cli_arguments_value(arguments, "crashes");
     c->answer.folder = cli_arguments_value(arguments, "jobs");
-    c->answer.runs = c->shared->runs;
     if (arguments->n_words > 0 || cli_arguments_value(arguments, "job") != NULL) {
         cli_complain("--jobs cannot be combined with a single job; remove one of them");
         return CLI_USAGE;
@@ -85,6 +84,7 @@ static int run(struct fleet_command *c)
     bool ok;
 
     options.input.tunes = false;
+    options.has_given_seeds = cli_arguments_value(c->shared->arguments, "runs") != NULL;
     cli_signals_watch(&c->shared->signals);
     ok = campaign_fleet_run(&c->campaign, &options, &c->answer);
     cli_many_close_line(c->shared);

@@ -9,6 +9,8 @@
 #include "advisor/advise/sequence.h"
 #include "advisor/fleet/parts.h"
 
+#define SEEDS_OF_SEVERAL_JOBS 20u
+
 // --- the plan ------------------------------------------------------------------------------------
 
 struct simulation {
@@ -243,10 +245,14 @@ bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_flee
         fleet->refused = true;
         return false;
     }
+    if (!options->has_given_seeds && fleet->n_jobs > 1) {
+        fleet->options.input.seeds = SEEDS_OF_SEVERAL_JOBS;
+    }
+    answer->runs = fleet->options.input.seeds;
     answer->jobs = fleet->jobs;
     answer->n_jobs = fleet->n_jobs;
     answer->advice = &fleet->advice;
-    if (fleet_store_open(&store, options->database, &options->input)) {
+    if (fleet_store_open(&store, options->database, &fleet->options.input)) {
         fleet_pass_read(fleet, &store);
         answer->period_ns = options->input.rates.period_ns > 0
                                 ? options->input.rates.period_ns

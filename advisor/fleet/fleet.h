@@ -13,6 +13,7 @@ struct campaign_fleet_options { // everything here is borrowed
     const char *folder;
     const char *database;
     struct advise_input input; // with a configuration and without a job
+    bool has_given_seeds;      // otherwise each of several jobs gets fewer runs than a single one
     uint32_t workers;
     struct campaign_many_events events; // counts the steps of the current pass
 };

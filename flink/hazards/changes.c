@@ -280,7 +280,7 @@ static void print_other_places(const struct printer *p)
                       : "In the cluster's file, these options would harm streaming jobs that share "
                         "it.");
         const struct config_block *block = main_block(p->context);
-        if (block != NULL && block->style == CONFIG_STYLE_JSON) {
+        if (block == NULL || block->style == CONFIG_STYLE_JSON) {
             remark(p, "lint still reports their rules, because this file cannot hold a comment.");
         }
     }

@@ -326,6 +326,15 @@ class Agreement(unittest.TestCase):
                '       source: {splits: 4, batch-snapshot: true}}\n'
                '    - {name: b, parallelism: 4, duration: 1 min, inputs: [{from: a}]}\n')
         self.compare_commands(job, HA)
+        folder = pathlib.Path(tempfile.mkdtemp(dir=self.folder))
+        (folder / 'jobs').mkdir()
+        (folder / 'jobs/job.yaml').write_text(job)
+        (folder / 'config.yaml').write_text(HA)
+        config = ('--config', str(folder / 'config.yaml'))
+        one = self.json('advise', str(folder / 'jobs/job.yaml'), *config, '--no-tune')
+        fleet = self.json('advise', '--jobs', str(folder / 'jobs'), *config, '--db',
+                          str(folder / 'fleet.db'))
+        self.assertEqual(one['deaths'], fleet['deaths'], 'with the default number of runs')
 
     def test_curve(self):
         curve = self.json('curve', 'job.yaml', '--points', '8')
