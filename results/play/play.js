@@ -283,20 +283,13 @@ function describe(canvas, run, end, event) {
 
 const ask = makeWorker(), askSeeds = makeWorker();
 // A step is null until its slider is moved.
-const state = {
-    steps : data.settings.map(() => null),
-    crash : null,
-    failure : data.failure,
-    seed : data.seed,
-    runs : {},
-    now : Infinity,
-    turn : 0
-};
+const state = {steps: data.settings.map(() => null), crash: null, failure: data.failure,
+  seed: data.seed, runs: {}, now: Infinity, turn: 0};
 
 function crashSets() {
   if (state.crash === null) return [];
   const {set} = data.failures.find((failure) => failure.name === state.failure);
-  return [ set.replace('TIME', `${state.crash}%`) ];
+  return [set.replace('TIME', `${state.crash}%`)];
 }
 const advice = () => byId('advised').checked ? data.advice : [];
 const pathOf = (set) => set.slice(0, set.indexOf('='));
@@ -517,29 +510,24 @@ function controls() {
     return select;
   });
   kind.onchange = () => {
-      state.failure = kind.value;
-      state.crash = Number(moment.value);
-      said.textContent = `at ${state.crash}% of the job`;
-      simulate();
+    state.failure = kind.value;
+    state.crash = Number(moment.value);
+    said.textContent = `at ${state.crash}% of the job`;
+    simulate();
   };
   const [seed] = control('Random seed', () => Object.assign(document.createElement('input'),
     {type: 'number', min: 0, max: 1e15, step: 1, value: data.seed}));
   seed.onchange = () => { state.seed = Math.max(0, Math.floor(Number(seed.value) || 0)); simulate(); };
   byId('reset').onclick = () => {
-      Object.assign(state, {
-          steps : data.settings.map(() => null),
-          crash : null,
-          failure : data.failure,
-          seed : data.seed,
-          now : Infinity
-      });
-      byId('advised').checked = true;
-      seed.value = data.seed;
-      moment.value = 50;
-      kind.value = data.failure;
-      said.textContent = 'as in the scenario';
-      document.querySelectorAll('input[data-setting]').forEach(show);
-      simulate();
+    Object.assign(state, {steps: data.settings.map(() => null), crash: null, failure: data.failure,
+      seed: data.seed, now: Infinity});
+    byId('advised').checked = true;
+    seed.value = data.seed;
+    moment.value = 50;
+    kind.value = data.failure;
+    said.textContent = 'as in the scenario';
+    document.querySelectorAll('input[data-setting]').forEach(show);
+    simulate();
   };
 }
 

@@ -3,10 +3,9 @@
 // New lines for a configuration, in the wrapper that it came in.
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/config/config.h"
+#include "scenarios/config/parts.h"
 
 static bool serves(const struct config_block *block, enum config_role role)
 {
@@ -128,7 +127,7 @@ uint32_t config_line_in_place(const struct config_block *block, const struct con
         old != NULL && block != NULL && block->writable && strncmp(key, old->key, old->outer) == 0;
     char units[24];
     if (placed && old->field_unit > 0) {
-        uint64_t count = (strtoull(value, NULL, 10) + old->field_unit - 1) / old->field_unit;
+        uint64_t count = (config_count(value, 1) + old->field_unit - 1) / old->field_unit;
         (void)snprintf(units, sizeof(units), "%" PRIu64, count);
         value = units;
     }

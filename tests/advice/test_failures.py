@@ -354,7 +354,7 @@ class Deadlines(Case):
         self.assertIn('same point in every run', self.text('run', 'job.yaml', *FLINK, '--runs', 2))
 
 
-class Harm(Case):
+class PastedOptions(Case):
     WIDE = '''version: 1
 name: job
 profile: flink-1.20

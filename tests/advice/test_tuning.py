@@ -145,7 +145,7 @@ class Tuning(unittest.TestCase):
             self.assertLessEqual(fixes.items(), user.json(*question)['configuration'].items())
             text = user.run(*question).stdout
             for key, value in fixes.items():
-                self.assertIn(f' {key}: {value}\n', text.replace('"', ''))
+                self.assertIn(f'{key}: {value}', map(str.strip, text.replace('"', '').split('\n')))
             self.assertNotIn('not a Flink option', prose(text))
         self.assertRegex(text, r'lost-work: [\d.]+ slot-h')
         user.paste(screen, 'flink.yaml')

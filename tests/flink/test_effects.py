@@ -95,10 +95,11 @@ class WrongOutput(Case):
 
     def test_advice(self):
         advice = result('advise', SOURCE)
-        self.assertEqual([(line['key'], line['value']) for line in advice['lines']],
-                         [(RECOVERY, 'false')])
-        self.assertEqual(advice['deaths'][0]['with_lines']['outcomes']['wrong-output'], 0)
-        self.assertEqual(result('advise', SOURCE, sets=[f'config.{RECOVERY}=false'])['lines'], [])
+        self.assertEqual([(line['key'], line['value']) for line in advice['lines']
+                          if line['rule'] != 'NO-RESTART'], [(RECOVERY, 'false')])
+        self.assertEqual([each['with_lines']['wrong_output'] for each in advice['deaths']], [0] * 6)
+        applied = [f'config.{line["key"]}={line["value"]}' for line in advice['lines']]
+        self.assertEqual(result('advise', SOURCE, sets=applied)['lines'], [])
         self.assertIn('Make duplicate rows rarer', prose('advise', SINK, '--no-tune'))
         crash = result('advise', SINK)['deaths'][0]
         self.assertLess(crash['with_lines']['wrong_output'], crash['today']['wrong_output'] / 4)
@@ -240,7 +241,9 @@ class Storage(Case):
             # Flink 2.3 ran with flink-s3-fs-native.
             if not record['comparable'] or not record['flink'].startswith('1.20'):
                 continue
-            runs = result('run', path.with_suffix('.yaml'), '--runs', 40)['runs']
+            # These JobManagers ran outside containers.
+            runs = result('run', path.with_suffix('.yaml'), '--runs', 40,
+                          sets=['master.pid-1=false'])['runs']
             if seen['state'] == 'HANGS':
                 self.assertEqual({run['outcome'] for run in runs}, {'hung'}, path.name)
             real = seen.get('s3_requests', {}).get('event_log')

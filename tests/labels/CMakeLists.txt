@@ -9,13 +9,21 @@ set(source_tests
     ".*\\.finds_planted_sins" scenarios.schema install.old_sqlite_is_refused
     campaign.script_fails_when_it_should validation.targets_fail_when_they_should
     flink.fails_when_it_should cli.fuzz_patches_apply)
+# These simulate thousands of runs to check results, which takes minutes under the sanitizers.
+# Shorter tests run the same commands there.
+set(optimized_tests
+    advice.cases advice.tuning cli.statistical fleet.folders flink.effects flink.rules
+    import.sql_runs report.image report.page)
+# These look for memory errors on damaged input, so they need the sanitizers.
+set(sanitized_tests scenarios.loader.test_mutation compatibility.fuzz_database)
 # These start first, roughly longest first, so that no core idles at the end of a run.
 set(slow_tests
     lint.c docs.commands "packages\\..*" play.page install.release_of_gcc validation.targets
     validation.closed_forms sweep.command format.read_alike campaign.purpose
     "determinism\\..*" models.test_properties compatibility.fuzz_database report.page
     campaign.tpcds flink.observations campaign.upstream report.command fleet.folders
-    cli.test_signals cli.test_advise host.test_calls sim.test_queue_oracle
+    advice.failures advice.monthly agreement.commands cli.test_signals cli.test_advise
+    host.test_calls sim.test_queue_oracle
     testing.test_two_masters testing.test_power_loss cli.test_check_command)
 
 function(list_tests directory result)
@@ -44,6 +52,10 @@ foreach(test ${tests})
     endforeach()
     if(test MATCHES "^(${source_pattern})$")
         list(APPEND labels source)
+    elseif(test IN_LIST optimized_tests)
+        list(APPEND labels optimized)
+    elseif(test IN_LIST sanitized_tests)
+        list(APPEND labels sanitized)
     elseif(test MATCHES "\\.test_" AND NOT "slow" IN_LIST labels)
         list(APPEND labels quick)
     endif()

@@ -99,7 +99,7 @@ class Play(unittest.TestCase):
         words = shlex.split(command)
         self.assertEqual(words[:2], ['recoup', 'run'])
         self.assertIn('cluster.workers=6', words)
-        self.assertIn('faults=[{name: crash, at: 30%, kill: master}]', words)
+        self.assertIn('faults=[{at: 30%, kill: master}]', words)
         self.assertIn(native(words[2:])['fingerprint'], self.browser.run('return ' + SHOWN))
 
     def test_a_configuration_counts_and_keeps_its_secrets(self):
@@ -165,12 +165,15 @@ class Play(unittest.TestCase):
         self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
         runs = native(['scenarios/node-loss.yaml', *sets, '--runs', '40'])['summary']
         self.assertRegex(self.text('verdict'), f'^{runs["outcomes"]["failed"]} of 40 .*, 0 of 40')
-        self.browser.run('''const slider = [...document.querySelectorAll("label")]
-                                .find((label) => label.textContent.includes("lease-d")).control;
-                            slider.value = 4;
-                            slider.dispatchEvent(new Event("input"));''')
+        move = '''const slider = [...document.querySelectorAll("label")]
+                      .find((label) => label.textContent.includes("lease-d")).control;
+                  slider.value = %d;
+                  slider.dispatchEvent(new Event("input"));'''
+        self.browser.run(move % 5)  # 1 min
         self.browser.wait('document.getElementById("lines-part").hidden')
         self.assertIn('error K8S-RACE', self.text('findings'))
+        self.browser.run(move % 4)  # 30 s, which is less than the advised renew-deadline
+        self.browser.wait('document.getElementById("verdict").textContent.includes("renew-d")')
 
     def test_keys_step_through_the_decisions(self):
         self.page('defaults')

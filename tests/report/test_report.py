@@ -517,8 +517,8 @@ class Report(unittest.TestCase):
         self.assertNotIn('<small>-', text)  # no interval of a time below 0
         self.assertRegex(page.text(), r'snapshot\.min-pause: "\d{1,5} m?s')
         lines = self.call('recommend', path, '--minimize', 'lost-work').stdout.decode()
-        self.assertRegex(lines, r'(?m)^ *execution\.batch\.job-recovery\.snapshot\.min-pause:'
-                                r' \d{1,5} m?s$')
+        self.assertRegex(lines, r'(?m)^execution\.batch\.job-recovery\.snapshot\.min-pause:'
+                                r' "\d{1,5} m?s",')
 
     def test_labels_of_maps_and_commands(self):
         path = self.grown('maps.db', 2, 2, ('store',))
