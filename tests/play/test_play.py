@@ -166,13 +166,13 @@ class Play(unittest.TestCase):
         runs = native(['scenarios/node-loss.yaml', *sets, '--runs', '40'])['summary']
         self.assertRegex(self.text('verdict'), f'^{runs["outcomes"]["failed"]} of 40 .*, 0 of 40')
         move = '''const slider = [...document.querySelectorAll("label")]
-                      .find((label) => label.textContent.includes("lease-d")).control;
-                  slider.value = %d;
+                      .find((label) => label.textContent.includes("%s")).control;
+                  slider.value = 4;
                   slider.dispatchEvent(new Event("input"));'''
-        self.browser.run(move % 5)  # 1 min
+        self.browser.run(move % 'heartbeat.timeout')  # 100 s, which exceeds the advised lease
         self.browser.wait('document.getElementById("lines-part").hidden')
         self.assertIn('error K8S-RACE', self.text('findings'))
-        self.browser.run(move % 4)  # 30 s, which is less than the advised renew-deadline
+        self.browser.run(move % 'lease-d')  # 30 s, which is less than the advised renew-deadline
         self.browser.wait('document.getElementById("verdict").textContent.includes("renew-d")')
 
     def test_keys_step_through_the_decisions(self):
