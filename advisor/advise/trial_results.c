@@ -65,9 +65,11 @@ double advise_slowdown(struct advise_job *job, const struct advise_trial *baseli
         if (duration.n > 0 && duration.baseline_mean > 0) {
             largest = fmax(largest, duration.mean / duration.baseline_mean);
         }
-        // A run that reaches the time limit has no duration.
-        if (advise_summarize_job(job, candidate, i).costs[RESULTS_COST_FAULTLESS].n <
-            advise_summarize_job(job, baseline, i).costs[RESULTS_COST_FAULTLESS].n) {
+        // A run that reaches the time limit has no duration. A skipped job has no runs at all.
+        struct results_summary before = advise_summarize_job(job, baseline, i);
+        struct results_summary after = advise_summarize_job(job, candidate, i);
+        if (after.outcomes.runs == before.outcomes.runs &&
+            after.costs[RESULTS_COST_FAULTLESS].n < before.costs[RESULTS_COST_FAULTLESS].n) {
             return HUGE_VAL;
         }
     }

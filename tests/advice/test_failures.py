@@ -435,6 +435,15 @@ spec:
 cluster:'''))
         self.assertNotIn(RESTART, values(self.user.json('advise', '--jobs', 'jobs', *FLINK)))
 
+    def test_a_skipped_job_does_not_count_as_slowed_down(self):
+        self.configure({**S3, 'parallelism.default': 2})
+        (self.user.folder / 'jobs').mkdir()
+        self.user.write('jobs/limited.yaml', self.WIDE + 'stop-at: 30 min\n')
+        self.user.write('jobs/wide.yaml', self.WIDE)
+        advice = self.user.json('advise', '--jobs', 'jobs', *FLINK)
+        self.assertEqual(values(advice)['parallelism.default'], '40')
+        self.assertNotIn('slower', [each['harm'] for each in advice['withheld']])
+
     def test_the_usual_io_is_without_the_faults_of_the_scenario(self):
         self.configure(CRASH_SAFE)
         usual = [self.advice(*faults)['no_failure']['today']['means']['io_event_store_bytes']
