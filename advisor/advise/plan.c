@@ -126,7 +126,7 @@ static bool plans(struct advice *advice, const struct advice_choice *choice,
     return is_planned;
 }
 
-// --- fixes that must earn their place ------------------------------------------------------------
+// --- fixes that depend on the results ------------------------------------------------------------
 
 static void decide_on_recovery(struct advice *advice, struct advice_choice *choice)
 {
@@ -322,8 +322,14 @@ void advice_choose_plan(struct advice *advice)
     // Together, the types share their fault-free runs. An interruption then leaves a result, too.
     (void)advise_simulate(&advice->job, &(struct advise_variant){0}, ADVISE_ALL_TYPES);
     withhold_slow_fixes(advice, &choice);
+    const struct advice_choice undecided = choice;
     decide_on_recovery(advice, &choice);
     advice_choose_timeouts(advice, &choice);
+    // Longer timeouts also delay a job without recovery, so recovery may pay off with them.
+    if (choice.raised_for_ns > 0 && is_skipped(&choice, hazard_find("RECOVERY-OFF"))) {
+        memcpy((void *)choice.skipped, (const void *)undecided.skipped, sizeof(choice.skipped));
+        decide_on_recovery(advice, &choice);
+    }
     decide_on_restarts(advice, &choice);
     while (withhold_one_harmful_fix(advice, &choice)) {
         // Each round skips another fix, so this ends.

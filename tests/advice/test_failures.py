@@ -8,6 +8,7 @@ import tempfile
 import unittest
 
 import formats
+import paste_property
 from user import User
 
 TYPES = ['killed', 'stopped', 'node-lost', 'drained', 'worker-lost', 'paused']
@@ -443,6 +444,9 @@ cluster:'''))
         advice = self.user.json('advise', '--jobs', 'jobs', *FLINK)
         self.assertEqual(values(advice)['parallelism.default'], '40')
         self.assertNotIn('slower', [each['harm'] for each in advice['withheld']])
+
+    def test_recovery_is_judged_with_the_raised_timeouts(self):
+        paste_property.check(2054, self.user, tunes=False)
 
     def test_the_usual_io_is_without_the_faults_of_the_scenario(self):
         self.configure(CRASH_SAFE)
