@@ -384,14 +384,14 @@ const struct cli_command cli_check = {
     .about =
         "PATH is a scenario, a folder or a single recorded job. In a folder, a file is a scenario "
         "if it has the key 'version' and either 'job' or 'base'. Its baseline is NAME.yaml in the "
-        "nearest folder named 'baselines' or 'results/baselines', searching upwards. `recoup "
-        "bless` "
-        "records baselines. With --config, that configuration is compared with the recorded "
+        "nearest folder named 'baselines' or 'results/baselines', searching upwards. "
+        "`recoup bless` records baselines. With --config, that configuration is compared with the "
+        "recorded "
         "one.\n\n"
         "A statistical baseline fails if any failure type clearly causes more failed runs, hung "
         "runs, wrong output, delay or lost work. It also fails if recovery is disabled, or if a "
-        "run "
-        "without a failure takes more time or I/O. A baseline of single seeds fails if a metric "
+        "run without a failure takes more time or I/O. A baseline of single seeds fails if a "
+        "metric "
         "exceeds its tolerance, or if the run changed although the scenario and the model did not. "
         "The exit code is 1 if a scenario fails.\n\n",
     .options = check_options,

@@ -92,9 +92,7 @@ void advice_effects_json(const struct advice *advice, struct results_json *json)
     results_json_put_string(json, "worst_remaining",
                             has_runs ? scenario_failure_info(advice_worst_type(advice, true))->name
                                      : NULL);
-    results_json_put_i64(json, "longest_pause_ns",
-                         input->failure.pause_ns > 0 ? input->failure.pause_ns
-                                                     : SCENARIO_ASSUMED_PAUSE_NS);
+    results_json_put_i64(json, "longest_pause_ns", scenario_failure_pause_ns(&input->failure));
     results_json_put_bool(json, "longest_pause_assumed", input->failure.pause_ns == 0);
     put_optional(json, "deadline_ns", input->deadline_ns > 0, (double)input->deadline_ns);
 }

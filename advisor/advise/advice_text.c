@@ -58,17 +58,7 @@ void advice_print_warnings(const struct advice *advice, struct results_page *pag
     }
 }
 
-// --- the month and the method
-// ----------------------------------------------------------------------------------
-
-static void describe_no_wrong_output(const struct results_summary *before,
-                                     const struct results_summary *after, struct results_text *text)
-{
-    if (before->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0 &&
-        after->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] == 0) {
-        results_text_add(text, " and none produced wrong output");
-    }
-}
+// --- the month and the method --------------------------------------------------------------------
 
 static void print_month(const struct advice *advice, struct results_page *page)
 {
@@ -145,8 +135,7 @@ static void describe_session_limit(const struct advice *advice, struct results_t
 {
     const struct model_ha *ha = &advice->job.scenario.config.ha;
     const struct results_summary *paused = &advice->effects[SCENARIO_FAILURE_PAUSED].recommended;
-    int64_t given_ns = advice->job.input.failure.pause_ns;
-    int64_t pause_ns = given_ns > 0 ? given_ns : SCENARIO_ASSUMED_PAUSE_NS;
+    int64_t pause_ns = scenario_failure_pause_ns(&advice->job.input.failure);
     char time[RESULTS_UNITS_SIZE];
     if (ha->kind == MODEL_HA_ZOOKEEPER && pause_ns > ha->session_granted_max_ns / 3 * 2 &&
         paused->costs[RESULTS_COST_LOST_WORK].mean > 0) {
@@ -211,6 +200,15 @@ void advice_print_not_modelled(const struct advice *advice, struct results_page 
 }
 
 // --- alternatives and risks ----------------------------------------------------------------------
+
+static void describe_no_wrong_output(const struct results_summary *before,
+                                     const struct results_summary *after, struct results_text *text)
+{
+    if (before->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0 &&
+        after->outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] == 0) {
+        results_text_add(text, " and none produced wrong output");
+    }
+}
 
 static void print_alternative(const struct advice *advice,
                               const struct advice_alternative *alternative,

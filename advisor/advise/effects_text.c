@@ -342,14 +342,14 @@ static void describe_own_faults(const struct advise_job *job, struct results_tex
 
 void advice_print_effects(const struct advice *advice, struct results_page *page)
 {
-    int64_t pause_ns = advice->job.input.failure.pause_ns;
+    const struct scenario_failure *failure = &advice->job.input.failure;
     struct results_text text = {0};
     char time[RESULTS_UNITS_SIZE];
     print_table(advice, page);
     describe_usual_run(advice, &text);
     results_text_format(&text, " The pause lasts %s%s.",
-                        results_duration(time, pause_ns > 0 ? pause_ns : SCENARIO_ASSUMED_PAUSE_NS),
-                        pause_ns > 0 ? "" : " (assumed; see --longest-pause)");
+                        results_duration(time, scenario_failure_pause_ns(failure)),
+                        failure->pause_ns > 0 ? "" : " (assumed; see --longest-pause)");
     if (advice->job.input.deadline_ns > 0) {
         results_text_format(&text, " The deadline is %s.",
                             results_duration(time, advice->job.input.deadline_ns));

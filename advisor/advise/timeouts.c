@@ -239,8 +239,7 @@ static enum scenario_failure_type find_harm(struct search *s, const struct advic
 
 static int64_t tolerance_ns(const struct advice *advice)
 {
-    int64_t given_ns = advice->job.input.failure.pause_ns;
-    int64_t pause_ns = given_ns > 0 ? given_ns : SCENARIO_ASSUMED_PAUSE_NS;
+    int64_t pause_ns = scenario_failure_pause_ns(&advice->job.input.failure);
     return round_up(pause_ns + pause_ns / 5);
 }
 

@@ -40,6 +40,11 @@ enum scenario_failure_type scenario_failure_find(const char *name)
     return (enum scenario_failure_type)type;
 }
 
+int64_t scenario_failure_pause_ns(const struct scenario_failure *failure)
+{
+    return failure->pause_ns > 0 ? failure->pause_ns : SCENARIO_ASSUMED_PAUSE_NS;
+}
+
 bool scenario_failure_replaces(const struct model_fault *fault)
 {
     return fault->process == MODEL_PROCESS_MASTER && fault->kind != MODEL_FAULT_STORE_ERROR &&
@@ -121,8 +126,7 @@ static void append_failure(const struct scenario *scenario, const struct scenari
     if (failure->type == SCENARIO_FAILURE_NODE_LOST || failure->type == SCENARIO_FAILURE_DRAINED) {
         results_text_format(text, ", workers: %u", scenario_node_workers(&scenario->config));
     } else if (failure->type == SCENARIO_FAILURE_PAUSED) {
-        scenario_units_duration_text(
-            failure->pause_ns > 0 ? failure->pause_ns : SCENARIO_ASSUMED_PAUSE_NS, time);
+        scenario_units_duration_text(scenario_failure_pause_ns(failure), time);
         results_text_format(text, ", for: %s", time);
     }
     results_text_char(text, '}');

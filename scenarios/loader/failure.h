@@ -45,6 +45,8 @@ enum scenario_failure_type scenario_failure_find(const char *name);
 // The scenario's first graceful shutdown or drain, if no crash comes before it in the list.
 // Otherwise a crash.
 struct scenario_failure scenario_failure_of(const struct scenario *scenario);
+// The length of the failure's pause, as given or as assumed.
+int64_t scenario_failure_pause_ns(const struct scenario_failure *failure);
 // Whether a failure replaces this fault of a scenario.
 bool scenario_failure_replaces(const struct model_fault *fault);
 // The number of TaskManagers on the JobManager's node: one, unless none would be left for good.
