@@ -103,8 +103,8 @@ static bool is_probable_increase(const struct results_difference *difference)
 bool advice_has_cost(const struct advice *advice, enum scenario_failure_type type)
 {
     const struct results_comparison *change = &advice->effects[type].change;
-    if (change->bad.after > change->bad.before || change->wrong.after > change->wrong.before ||
-        advice_is_harmful(change)) {
+    if (change->bad.after > change->bad.before || change->hung.after > change->hung.before ||
+        change->wrong.after > change->wrong.before || advice_is_harmful(change)) {
         return true;
     }
     return results_judge_outcomes(change) != RESULTS_CLEARLY_BETTER &&

@@ -81,9 +81,7 @@ static void print_month(const struct advice *advice, struct results_page *page)
                 advice->effects[SCENARIO_FAILURE_NONE].current.costs[RESULTS_COST_FAULTLESS].mean /
                 (double)advice_period_ns(advice),
             advise_expected_count(value, month->failures));
-        results_text_add(&text, input->rates.types != ADVISE_ONLY(SCENARIO_FAILURE_NONE) - 1
-                                    ? " Types without a rate are not counted."
-                                    : "");
+        advise_monthly_describe_limits(input, month, &text);
     } else if (advice_exceeds_exposure(advice)) {
         results_text_format(&text,
                             "There is no monthly estimate, because these rates give over %.0f "
@@ -140,9 +138,9 @@ static void describe_session_limit(const struct advice *advice, struct results_t
     if (ha->kind == MODEL_HA_ZOOKEEPER && pause_ns > ha->session_granted_max_ns / 3 * 2 &&
         paused->costs[RESULTS_COST_LOST_WORK].mean > 0) {
         results_text_format(text,
-                            " ZooKeeper is taken to grant sessions of at most %s, which is too "
-                            "short for this pause. If you raise maxSessionTimeout on its servers, "
-                            "set ha.session-granted-max and ask again.",
+                            " This pause is too long for a ZooKeeper session of at most %s. To "
+                            "allow longer sessions, raise maxSessionTimeout on the servers, and "
+                            "set ha.session-granted-max to match.",
                             results_duration(time, ha->session_granted_max_ns));
     }
 }

@@ -84,13 +84,15 @@ static void describe_gain(const struct advice *advice, struct results_text *text
     bool is_cheaper = crash->change.costs[cost].clear && crash->change.costs[cost].mean < 0 &&
                       !advice_has_cost(advice, SCENARIO_FAILURE_KILLED);
     bool is_safe = bad_before > 0 && bad_after == 0;
-    results_text_add(text, is_safe ? (is_cheaper ? "no run fails, and " : "no run fails") : "");
+    if (is_safe) {
+        results_text_format(text, "no simulated run fails%s", is_cheaper ? ", and " : "");
+    }
     if (is_cheaper) {
         results_text_format(text, "a crash costs %s instead of %s",
                             mean_text(after, &crash->recommended, cost),
                             mean_text(before, &crash->current, cost));
     } else if (!is_safe && bad_after < bad_before) {
-        results_text_format(text, "the bad outcomes of all types fall from %" PRIu32 " to %" PRIu32,
+        results_text_format(text, "the runs with a bad outcome fall from %" PRIu32 " to %" PRIu32,
                             bad_before, bad_after);
     } else if (!is_safe && results_prefer(usual, RESULTS_COST_BYTES) == RESULTS_CLEARLY_BETTER) {
         results_text_format(
@@ -156,6 +158,24 @@ static void describe_costs(const struct advice *advice, struct results_text *tex
     results_text_add(text, n > 0 ? "." : "");
 }
 
+static void describe_missed_deadlines(const struct advice *advice, struct results_text *text)
+{
+    enum scenario_failure_type worst = SCENARIO_FAILURE_KILLED;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (advice->effects[type].recommended.deadline_missed >
+            advice->effects[worst].recommended.deadline_missed) {
+            worst = type;
+        }
+    }
+    const struct results_summary *summary = &advice->effects[worst].recommended;
+    if (summary->deadline_missed > 0) {
+        results_text_format(text, " %" PRIu32 " of %" PRIu32 " runs still miss the deadline ",
+                            summary->deadline_missed, summary->outcomes.runs);
+        add_occasion(worst, text);
+        results_text_char(text, '.');
+    }
+}
+
 void advice_print_headline(const struct advice *advice, const char *subject,
                            struct results_page *page)
 {
@@ -179,6 +199,7 @@ void advice_print_headline(const struct advice *advice, const char *subject,
     } else {
         results_text_add(&text, "No change is recommended.");
     }
+    describe_missed_deadlines(advice, &text);
     results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
 }
 

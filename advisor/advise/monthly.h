@@ -51,6 +51,10 @@ const char *advise_expected_count(char text[RESULTS_UNITS_SIZE], double value);
 // Prints a table of the current configuration and, unless `after` is NULL, of the recommended one.
 void advise_monthly_print(const struct advise_input *input, const struct advise_monthly *before,
                           const struct advise_monthly *after, struct results_page *page);
+// Appends sentences on what the estimate for the current configuration omits.
+void advise_monthly_describe_limits(const struct advise_input *input,
+                                    const struct advise_monthly *current,
+                                    struct results_text *text);
 // Writes an estimate as the member `key`, which is null without rates.
 void advise_monthly_json(const struct advise_input *input, const char *key,
                          const struct advise_monthly *month, struct results_json *json);

@@ -79,6 +79,18 @@ void advise_monthly_print(const struct advise_input *input, const struct advise_
     util_table_finish(&table, 0, page->text);
 }
 
+void advise_monthly_describe_limits(const struct advise_input *input,
+                                    const struct advise_monthly *current, struct results_text *text)
+{
+    if (input->rates.types != ADVISE_ONLY(SCENARIO_FAILURE_NONE) - 1) {
+        results_text_add(text, " Types without a rate are not counted.");
+    }
+    if (current->totals[ADVISE_TOTAL_UNFINISHED] > 0) {
+        results_text_add(text, " A failed job is assumed to be resubmitted at once and to have no "
+                               "further failure, so failed runs cost more than shown.");
+    }
+}
+
 // JSON has only integers here, so expected numbers are in thousandths.
 static void put_scaled(struct results_json *json, const char *key, bool is_known, double value)
 {

@@ -72,9 +72,7 @@ static void print_month(const struct fleet_answer *a, struct results_page *page)
         "A failure counts only while a job runs, so your rates give %s failures per "
         "month.",
         advise_expected_count(value, a->total[FLEET_TODAY].failures));
-    results_text_add(&text, input->rates.types != ADVISE_ONLY(SCENARIO_FAILURE_NONE) - 1
-                                ? " Types without a rate are not counted."
-                                : "");
+    advise_monthly_describe_limits(input, &a->total[FLEET_TODAY], &text);
     results_page_line(page);
     results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
 }

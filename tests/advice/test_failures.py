@@ -343,6 +343,8 @@ class Deadlines(Case):
         advice = self.advice('--deadline', '10 h')
         for each in advice['deaths']:
             self.assertEqual(each['today']['deadline_missed'], each['today']['unfinished'])
+        self.assertIn('20 of 20 runs still miss the deadline',
+                      prose(self.screen('--deadline', '1 min').split('runs each')[0]))
         too_early = self.advice('--deadline', '1 min')
         self.assertEqual(too_early['no_failure']['today']['deadline_missed'], 20)
 

@@ -96,6 +96,8 @@ class Monthly(unittest.TestCase):
         self.assertIsNone(self.user.json(*ADVISE, '--runs', 4)['month_today'])
         advised = self.user.run(*ADVISE, '--runs', 4, '--crashes', '1 a month')
         screen = ' '.join(advised.stdout.split())
+        self.assertEqual('failed runs cost more than shown' in screen,
+                         'Runs that fail or hang 0 ' not in screen)
         self.assertRegex(screen, r'once in 24 h \(assumed.*which is [\d.]+% of the time')
         self.assertIn('no monthly estimate',
                       self.user.run(*ADVISE, '--runs', 4, '--crashes', '100 an hour').stdout)
