@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The experiment behind every comparison of configurations: one job, and trials that each combine a
-// configuration with a failure. All trials have the same seeds, whose failure times are spread
-// evenly over the job, so any two can be compared run by run.
+// The experiment behind the advisor and statistical baselines: one job, and trials that each
+// combine a configuration with a failure. All trials have the same seeds, whose failure times are
+// spread evenly over the job, so any two can be compared run by run.
 //
 // The trials become the cases of a campaign_many, which the caller executes. Adjacent trials with
 // the same configuration share their fault-free runs, so list the failures of each one together.
