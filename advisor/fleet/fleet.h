@@ -23,6 +23,7 @@ struct fleet_source {
     struct results_text path, text;
     struct scenario_overrides overrides;
     uint64_t memory_bytes;            // that a run may take
+    bool has_fixes; // a run that is too slow then speaks against the fixes, not against the job
     char failure[FLEET_MESSAGE_SIZE]; // of a run
 };
 

@@ -22,7 +22,8 @@ static enum advise_status execute_here(void *context, struct campaign_many *camp
         const struct campaign_many_run *run = &campaign->runs[i];
         int64_t faultless_ns;
         if (!run->ended ||
-            !results_record_cost(&run->record, RESULTS_COST_FAULTLESS, &faultless_ns)) {
+            (!source->has_fixes &&
+             !results_record_cost(&run->record, RESULTS_COST_FAULTLESS, &faultless_ns))) {
             (void)snprintf(source->failure, sizeof(source->failure), "%s",
                            run->ended ? "the job does not finish, even without a failure"
                                       : run->failure);
@@ -184,7 +185,7 @@ void fleet_work_simulate(const struct campaign_fleet *fleet, uint32_t index,
     const struct fleet_job *job = &fleet->jobs[index];
     struct advise_variant variant = *request->variant;
     struct advise_trials trials = {{NULL}};
-    struct fleet_source source = {0};
+    struct fleet_source source = {.has_fixes = variant.plan != NULL};
     struct advise_job opened;
     unsigned types = 0;
     for (uint32_t i = 0; i < request->n_trials; i++) {

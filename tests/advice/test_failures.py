@@ -438,14 +438,14 @@ spec:
 cluster:'''))
         self.assertNotIn(RESTART, values(self.user.json('advise', '--jobs', 'jobs', *FLINK)))
 
-    def test_a_skipped_job_does_not_count_as_slowed_down(self):
+    def test_a_slow_fix_does_not_exclude_a_job_from_the_folder(self):
         self.configure({**S3, 'parallelism.default': 2})
         (self.user.folder / 'jobs').mkdir()
         self.user.write('jobs/limited.yaml', self.WIDE + 'stop-at: 30 min\n')
         self.user.write('jobs/wide.yaml', self.WIDE)
         advice = self.user.json('advise', '--jobs', 'jobs', *FLINK)
         self.assertEqual(values(advice)['parallelism.default'], '40')
-        self.assertNotIn('slower', [each['harm'] for each in advice['withheld']])
+        self.assertEqual((len(advice['jobs']), advice['left_out']), (2, []))
 
     def test_recovery_is_judged_with_the_raised_timeouts(self):
         paste_property.check(2054, self.user, tunes=False)
