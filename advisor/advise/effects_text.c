@@ -85,7 +85,7 @@ static void describe_gain(const struct advice *advice, struct results_text *text
                       !advice_has_cost(advice, SCENARIO_FAILURE_KILLED);
     bool is_safe = bad_before > 0 && bad_after == 0;
     if (is_safe) {
-        results_text_format(text, "no simulated run fails%s", is_cheaper ? ", and " : "");
+        results_text_format(text, "all runs finish%s", is_cheaper ? ", and " : "");
     }
     if (is_cheaper) {
         results_text_format(text, "a crash costs %s instead of %s",
