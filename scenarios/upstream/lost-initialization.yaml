@@ -1,9 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Not a test of Flink's, but a hazard that none of them covers (4.12 of our specification, H7 with
-# H24). The last middle's finish at 30 s is forced out to the store; the event that initializes the
-# sink is only buffered. The master dies in between. Its successor finds both stages finished, never
-# initializes the sink, and the job hangs until the simulation stops it.
+# None of Flink's tests covers this hang (`recoup help FIRST-SECOND`). The event of the last middle
+# subtask is flushed at 30 s, but the event that initializes the sink is only buffered when the
+# JobManager crashes. Its successor finds both stages finished and never initializes the sink.
 version: 1
 base: base.yaml
 name: lost-initialization
