@@ -138,7 +138,7 @@ static const char *evidence_level(const struct advice *advice, const struct haza
     if (advice->job.input.path == NULL) {
         return "read";
     }
-    bool is_simulated = hazard->example != NULL || hazard == hazard_find("TUNING") ||
+    bool is_simulated = hazard_is_simulated(hazard) || hazard == hazard_find("TUNING") ||
                         hazard == hazard_find("TIMEOUTS");
     return hazard->is_verified ? "seen" : is_simulated ? "simulated" : "read";
 }

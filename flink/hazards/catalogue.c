@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "flink/hazards/bugs.h"
 #include "flink/hazards/check.h"
 #include "models/invariants.h"
 #include "scenarios/loader/loader.h"
@@ -147,6 +148,12 @@ static void complete(struct hazard_check *check)
     }
     allow_for_fragment(check->context, finding);
     find_suppression(check->context, finding);
+}
+
+bool hazard_is_simulated(const struct hazard *hazard)
+{
+    const struct hazard_bug *bug = hazard_bug_next(hazard, NULL);
+    return hazard->example != NULL || (bug != NULL && bug->scenario != NULL);
 }
 
 static bool is_removed_by_policy(const struct hazard_context *context, const struct hazard *hazard)

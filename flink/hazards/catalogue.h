@@ -44,7 +44,7 @@ struct hazard {
     const char *cost;           // of the remedy, in general terms; may be NULL
     const char *caveat;         // may be NULL
     const char *residual;       // how it can still occur with job recovery and all fixes; or NULL
-    const char *example;        // arguments of `recoup run` that provoke it; may be NULL
+    const char *example;        // arguments of `recoup run` that provoke it, unless a bug has them
     const char *example_result; // a phrase of that run's output
     const char *estimate;       // the scenario key on which its simulated rate rests; may be NULL
     const char *estimate_event; // of which that key is the probability, as a clause
@@ -129,6 +129,8 @@ uint32_t hazard_count(void);
 const struct hazard *hazard_at(uint32_t index);
 // The entry with this name, in any case; NULL if there is none.
 const struct hazard *hazard_find(const char *name);
+// Whether a scenario shows the hazard: its example, or that of one of its bugs.
+bool hazard_is_simulated(const struct hazard *hazard);
 // Whether `number`, in any case, is a word of `numbers`. Either may be NULL.
 bool hazard_numbers_include(const char *numbers, const char *number);
 // Copies an entry's first H-number into `number` and returns it; NULL if it has none.

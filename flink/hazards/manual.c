@@ -3,7 +3,9 @@
 // The catalogue as help texts and as a page of the manual.
 #include <ctype.h>
 #include <stdio.h>
+#include <string.h>
 
+#include "flink/hazards/bugs.h"
 #include "flink/hazards/print.h"
 
 #define HELP_LABEL_COLUMNS 10u
@@ -32,6 +34,39 @@ static struct sections sections_of(const struct hazard *hazard)
                               {"Evidence", hazard->evidence}}};
 }
 
+// `quote` surrounds code.
+static void add_defect(const struct hazard_bug *bug, const char *quote, struct results_text *text)
+{
+    for (size_t i = 0; i < HAZARD_BUG_METHODS_MAX && bug->methods[i] != NULL; i++) {
+        results_text_format(text, "%s%s%s%s", i == 0 ? "" : ", ", quote, bug->methods[i], quote);
+    }
+    results_text_format(text, " (Flink %s). %s", bug->versions, bug->change);
+}
+
+static void add_command(const struct hazard_bug *bug, struct results_text *text)
+{
+    results_text_format(text, "recoup %s bugs/%s", bug->needs_explain ? "explain" : "run",
+                        bug->scenario);
+}
+
+// Commands are not wrapped, so that they can be pasted.
+static void print_bug_help(const struct hazard_bug *bug, struct results_page *page)
+{
+    struct results_text defect = {0};
+    add_defect(bug, "", &defect);
+    results_page_line(page);
+    results_page_paragraph(page, "Bug", HELP_LABEL_COLUMNS, RESULTS_PLAIN, &defect);
+    results_text_format(page->text, "%-*s", (int)HELP_LABEL_COLUMNS, "Scenario");
+    if (bug->scenario != NULL) {
+        add_command(bug, page->text);
+    } else {
+        results_text_add(page->text, "Recoup does not simulate this bug.");
+    }
+    results_text_format(page->text, "\n%-*s%s%s\n", (int)HELP_LABEL_COLUMNS, "Policy",
+                        bug->policy != NULL ? "--set " : "",
+                        bug->policy != NULL ? bug->policy : "No policy of hardened fixes it.");
+}
+
 void hazard_print_help(const struct hazard *hazard, struct results_page *page)
 {
     const struct sections sections = sections_of(hazard);
@@ -47,6 +82,9 @@ void hazard_print_help(const struct hazard *hazard, struct results_page *page)
             results_page_wrap(page, sections.list[i].label, HELP_LABEL_COLUMNS, RESULTS_PLAIN,
                               sections.list[i].text);
         }
+    }
+    for (const struct hazard_bug *bug = NULL; (bug = hazard_bug_next(hazard, bug)) != NULL;) {
+        print_bug_help(bug, page);
     }
     if (is_lint_rule(hazard)) {
         results_text_format(
@@ -66,6 +104,29 @@ void hazard_print_index(struct results_page *page)
     results_text_add(page->text, "\nFor details, run for example: recoup help K8S-RACE\n");
 }
 
+static void print_bug(const struct hazard *hazard, const struct hazard_bug *bug,
+                      struct results_text *text)
+{
+    results_text_add(text, "- **Bug**: ");
+    if (strcmp(bug->rule, hazard->name) != 0) {
+        results_text_format(text, "The same as in %s.\n", bug->rule);
+        return;
+    }
+    add_defect(bug, "`", text);
+    if (bug->scenario != NULL) {
+        results_text_add(text, " Scenario: `");
+        add_command(bug, text);
+        results_text_add(text, "`.");
+    } else {
+        results_text_add(text, " Not simulated.");
+    }
+    if (bug->policy != NULL) {
+        results_text_format(text, " Policy: `--set %s`.\n", bug->policy);
+    } else {
+        results_text_add(text, " No policy.\n");
+    }
+}
+
 static void print_entry(const struct hazard *hazard, struct results_text *text)
 {
     const struct sections sections = sections_of(hazard);
@@ -77,6 +138,9 @@ static void print_entry(const struct hazard *hazard, struct results_text *text)
             results_text_format(text, "- **%s**: %s\n", sections.list[i].label,
                                 sections.list[i].text);
         }
+    }
+    for (const struct hazard_bug *bug = NULL; (bug = hazard_bug_next(hazard, bug)) != NULL;) {
+        print_bug(hazard, bug, text);
     }
     if (hazard->numbers != NULL) {
         results_text_format(text, "- **In JSON and SQL**: %s\n", hazard->numbers);
@@ -99,7 +163,12 @@ void hazard_print_manual(struct results_text *text)
               "configuration, and\n"
               "[`recoup advise`](tuning.md) computes the fixes for your job.\n"
               "[The experiments on Flink](accuracy.md) have their own page. Run the "
-              "commands under Reproduce in a clone of the repository.\n");
+              "commands under Reproduce in a clone of the repository.\n\n"
+              "A **Bug** line marks a defect in Flink's code. It names the methods in "
+              "flink-runtime, the change that they need, the smallest scenario, and the "
+              "[policy](reference/scenario.md#policies) of `hardened` that fixes that scenario. "
+              "The methods were read in Flink " HAZARD_BUG_VERSIONS_READ ". The changes were not "
+              "tested in Flink.\n");
     for (unsigned group = 0; group < sizeof(groups) / sizeof(groups[0]); group++) {
         results_text_format(text, "\n## %s\n", groups[group]);
         for (uint32_t i = 0, n = hazard_count(); i < n; i++) {

@@ -154,7 +154,7 @@ static void put_findings(struct results_text *out, const struct scenario *scenar
         const struct hazard_finding *finding = &report.findings[i];
 
         // The page has only the options that are simulated, so it can check only such rules.
-        if (hazard_finding_is_open(finding) && finding->hazard->example != NULL) {
+        if (hazard_finding_is_open(finding) && hazard_is_simulated(finding->hazard)) {
             results_json_object(&json);
             results_json_put_string(&json, "rule", finding->hazard->name);
             results_json_put_string(&json, "severity", hazard_severity_name(finding->severity));

@@ -7,7 +7,7 @@ if(RECOUP_SANITIZE OR RECOUP_COVERAGE)
 else()
     set(seeds 1-100)
 endif()
-foreach(folder . ideal upstream tpcds)
+foreach(folder . bugs ideal upstream tpcds)
     string(REPLACE "." "purpose" name ${folder})
     add_test(NAME campaign.${name} COMMAND ${Python3_EXECUTABLE}
         ${PROJECT_SOURCE_DIR}/scripts/campaign --recoup $<TARGET_FILE:recoup> --seeds ${seeds}

@@ -26,7 +26,7 @@ class Hazards(unittest.TestCase):
 
     def test_examples_show_their_result(self):
         examples = re.findall(r'`recoup (run .+)` prints "(.+)"', PAGE)
-        self.assertGreater(len(examples), 20)
+        self.assertGreater(len(examples), 10)
         for command, expected in examples:
             done = recoup(*shlex.split(command))
             with self.subTest(command):

@@ -87,9 +87,6 @@ static const struct hazard store_hang = {
     .cost = "In every run, stages without their own parallelism use parallelism.default, whatever "
             "their input size.",
     .caveat = "A job that sets the parallelism of every stage is not affected.",
-    .example = "scenarios/upstream/lost-initialization.yaml --set storage=s3 --set 'faults=[{at: "
-               "32 s, kill: master}]'",
-    .example_result = "DID NOT FINISH",
     .is_verified = true,
     .has_policy = true,
     .applies = store_hang_applies,
@@ -204,8 +201,6 @@ static const struct hazard first_second = {
               "previous stage's file can block the log for 0.4 s.",
     .cost = "Up to ten flushes per second in every run.",
     .residual = "A crash just after the start of the job or of a stage can hang the job.",
-    .example = "scenarios/defaults.yaml --set 'faults=[{at: 500 ms, kill: master}]'",
-    .example_result = "DID NOT FINISH",
     .is_partial = true,
     .fix = shorter_flush_fix,
 };
@@ -268,8 +263,6 @@ static const struct hazard write_error = {
     .evidence = "Flink 1.20.5: 3 of 3.",
     .remedy = "Alert on the log message `Do not record events any more`.",
     .residual = "One failed write stops event logging for the rest of the run.",
-    .example = "scenarios/write-error.yaml",
-    .example_result = "Recovered 0 of 88 finished subtasks",
 };
 
 static const struct hazard log_damage = {
@@ -285,8 +278,6 @@ static const struct hazard log_damage = {
                 "stages, and a record of an unknown type failed the job.",
     .remedy = "Keep " KEY_STORAGE_DIR
               " on replicated storage. `recoup store verify` examines a copy of the log.",
-    .example = "scenarios/zombie-master.yaml",
-    .example_result = "LOG-DAMAGE",
 };
 
 static const struct hazard log_growth = {

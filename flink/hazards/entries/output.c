@@ -31,8 +31,6 @@ static const struct hazard input_twice = {
     .remedy = "Disable job recovery until the job uses a connector with the Source API (FLIP-27).",
     .cost = "A crash then restarts the job from the beginning. To keep job recovery, replace the "
             "InputFormat source instead.",
-    .example = "scenarios/input-format-source.yaml",
-    .example_result = "WRONG OUTPUT",
     .is_verified = true,
     .applies = input_twice_applies,
     .fix = input_twice_fix,

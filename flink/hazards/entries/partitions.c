@@ -107,8 +107,6 @@ static const struct hazard race = {
     .estimate = "estimates.address-removed",
     .estimate_event = "the old leader's address is removed in time, which avoids the issue",
     .estimate_overrides = "ha.old-address",
-    .example = "scenarios/kubernetes-new-leader-first.yaml",
-    .example_result = "FAILED after",
     .is_verified = true,
     .has_policy = true,
     .applies = race_applies,
@@ -157,8 +155,6 @@ static const struct hazard registration = {
     .estimate = "estimates.busy-master",
     .estimate_event = "the new JobManager is short of CPU time",
     .estimate_overrides = "cluster.asked|cluster.reconnect",
-    .example = "scenarios/workers-asked-twice.yaml",
-    .example_result = "FAILED after",
     .is_verified = true,
     .has_policy = true,
     .applies = registration_applies,
@@ -248,8 +244,6 @@ static const struct hazard timer = {
             "is not released as idle. A TaskManager without a JobManager also runs that long. Both "
             "can keep pods allocated.",
     .caveat = "The disks need room for the partitions of abandoned jobs.",
-    .example = "validation/flink/observations/in-process/no-finish-timer.yaml",
-    .example_result = "FAILED after",
     .is_verified = true,
     .has_policy = true,
     .applies = timer_applies,
@@ -354,8 +348,6 @@ static const struct hazard master_wakes = {
                 "in Flink's source.",
     .remedy = "Kill a JobManager that freezes, and check its host, memory and GC logs. With a "
               "restart strategy the job survives, but finished work runs again.",
-    .example = "validation/flink/observations/zookeeper/master-hangs-over-session.yaml",
-    .example_result = "FAILED after",
     .explains = wakes_explains,
 };
 
@@ -440,8 +432,6 @@ static const struct hazard left_overs = {
         "it did not wait for. They stay on the TaskManagers' disks until the job ends.",
     .evidence = "Flink 1.20.5: 16 shuffle files instead of 8 in the last stage, in 2 of 2 crashes.",
     .remedy = "Provide disk space for the output of all stages at once.",
-    .example = "scenarios/two-masters-in-a-row.yaml --set profile=flink-1.20",
-    .example_result = "LEFT-OVERS",
 };
 
 const struct hazard *const hazards_of_partitions[] = {

@@ -298,8 +298,6 @@ static const struct hazard twice = {
                 "after a restart, and 1 of 5 with a fixed order.",
     .remedy = "After a second failure, check the job's output or run the job again.",
     .residual = "A second failure in the same run can lose or duplicate rows.",
-    .example = "validation/flink/observations/in-process/twice-finished-with-outputs.yaml",
-    .example_result = "TWICE",
 };
 
 static const struct hazard accumulator = {

@@ -101,8 +101,6 @@ static const struct hazard heap = {
               "that a setting needs.",
     .cost = "A longer pause loses more finished work in a crash.",
     .caveat = "The need covers one job. On a session cluster, add that of the other jobs.",
-    .example = "scenarios/heap.yaml",
-    .example_result = "ran out of heap",
     .has_policy = true,
     .applies = heap_applies,
     .fix = heap_fix,
@@ -173,8 +171,6 @@ static const struct hazard frame_size = {
               "largest report. Write it as 32m or 33554432b; with the unit mb, Flink does not "
               "start.",
     .cost = "Larger messages take more memory while they are sent.",
-    .example = "scenarios/frame-size.yaml",
-    .example_result = "FRAME-SIZE",
     .has_policy = true,
     .applies = frame_size_applies,
     .fix = frame_size_fix,

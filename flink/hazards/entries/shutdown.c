@@ -139,8 +139,6 @@ static const struct hazard stop = {
               "for the job, and for kubernetes.operator.jm-deployment.shutdown-ttl (default 1 "
               "day), so shorten that option. Nothing protects against a change of the "
               "FlinkDeployment. On YARN, use a queue without preemption.",
-    .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, terminate: master}'",
-    .example_result = "Recovered 0 of 1,057 finished subtasks",
     .is_verified = true,
     .is_advice_only = true,
     .has_policy = true,

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "flink/hazards/bugs.h"
+
+#include <string.h>
+
+#define ALL_VERSIONS "1.20.0 to 2.3.0"
+
+static const struct hazard_bug bugs[] = {
+    {.rule = "STORE-HANG",
+     .methods = {"AdaptiveBatchScheduler.DefaultBatchJobRecoveryContext#onRecoveringFinished"},
+     .versions = ALL_VERSIONS,
+     .change = "Call initializeVerticesIfPossible before scheduling.",
+     .scenario = "store-hang",
+     .policy = "recoup.recovery.liveness-checks=true"},
+    {.rule = "FIRST-SECOND",
+     .other_rule = "FLUSH-LONG",
+     .methods = {"AdaptiveBatchScheduler.DefaultBatchJobRecoveryContext#onRecoveringFinished"},
+     .versions = ALL_VERSIONS,
+     .change = "Call initializeVerticesIfPossible before scheduling, and finish a job whose "
+               "subtasks have all finished.",
+     .scenario = "first-second",
+     .policy = "recoup.recovery.liveness-checks=true"},
+    {.rule = "NOT-FLUSHED",
+     .methods = {"FsBatchFlushOutputStream#flush"},
+     .versions = ALL_VERSIONS,
+     .change = "Also flush when the buffer is empty, because a large record bypasses it.",
+     .scenario = "not-flushed",
+     .policy = "recoup.event-store.framing=contiguous"},
+    {.rule = "WRITE-ERROR",
+     .methods = {"FileSystemJobEventStore#writeEventRunnable", "FileSystemJobEventStore#start"},
+     .versions = ALL_VERSIONS,
+     .change = "Instead of staying corrupted, write the job's state to a new file and continue.",
+     .scenario = "write-error",
+     .policy = "recoup.event-store.on-error=rearm"},
+    {.rule = "LOG-DAMAGE",
+     .methods = {"FileSystemJobEventStore#openNewOutputStream",
+                 "FileSystemJobEventStore#readEvent"},
+     .versions = ALL_VERSIONS,
+     .change = "Name files by leader, and ignore what a leader wrote after its successor's "
+               "replay.",
+     .scenario = "two-writers",
+     .policy = "recoup.event-store.fencing=true"},
+    {.rule = "K8S-RACE",
+     .other_rule = "LEADER-FIRST",
+     .methods = {"TaskExecutor#establishJobManagerConnection"},
+     .versions = ALL_VERSIONS,
+     .change = "Keep the partitions when a new leader replaces the connection.",
+     .scenario = "k8s-race",
+     .policy = "recoup.worker.retention=by-job"},
+    {.rule = "STOP",
+     .methods = {"TaskExecutor#disconnectJobManager"},
+     .versions = ALL_VERSIONS,
+     .change = "Keep the partitions if the job is only suspended.",
+     .scenario = "stop",
+     .policy = "recoup.worker.retention=by-job"},
+    {.rule = "MASTER-WAKES",
+     .methods = {"TaskExecutor#disconnectJobManager"},
+     .versions = ALL_VERSIONS,
+     .change = "Pass the caller's JobMasterId, and ignore a former leader.",
+     .scenario = "master-wakes",
+     .needs_explain = true},
+    {.rule = "REG-TWICE",
+     .methods = {"JobMaster#registerTaskManager",
+                 "JobMaster#fetchAndRetainPartitionWithMetricsOnTaskManager"},
+     .versions = ALL_VERSIONS,
+     .change = "Request one report per TaskManager, and never release a tracked partition "
+               "because of a late report.",
+     .scenario = "reg-twice",
+     .policy = "recoup.recovery.late-report=adopt"},
+    {.rule = "WORKER-TIMER",
+     .methods = {"TaskExecutor#disconnectJobManagerConnection"},
+     .versions = ALL_VERSIONS,
+     .change = "Cancel the cleanup timer when the job's next leader connects.",
+     .scenario = "worker-timer",
+     .policy = "recoup.worker.retention-timer=keyed"},
+    {.rule = "LEFT-OVERS",
+     .methods = {"Execution#recoverExecution"},
+     .versions = ALL_VERSIONS,
+     .change = "Report the subtask to PartitionGroupReleaseStrategy, as DefaultExecutionGraph "
+               "does for other finished subtasks.",
+     .scenario = "left-overs",
+     .policy = "recoup.partitions.release-recovered=true"},
+    {.rule = "REPORT-RACE",
+     .methods = {"JobMaster#fetchAndRetainPartitionWithMetricsOnTaskManager"},
+     .versions = ALL_VERSIONS,
+     .change = "Handle the report on the main thread, because fetchedPartitionsWithMetrics is a "
+               "HashMap."},
+    {.rule = "FRAME-SIZE",
+     .methods = {"JobMaster#fetchAndRetainPartitionWithMetricsOnTaskManager",
+                 "TaskExecutor#getAndRetainPartitionWithMetrics"},
+     .versions = ALL_VERSIONS,
+     .change = "Handle a failed request, and split a large report.",
+     .scenario = "frame-size"},
+    {.rule = "HEAP",
+     .methods = {"DefaultBatchJobRecoveryHandler#replayOneEvent"},
+     .versions = ALL_VERSIONS,
+     .change = "Keep only the snapshots that the recovery can use, and clear "
+               "executionVertexFinishedEventMap afterwards.",
+     .scenario = "heap"},
+    {.rule = "SHUFFLE",
+     .methods = {"DefaultInputConsumableDecider#isConsumedPartitionGroupConsumable"},
+     .versions = "1.20.0 to 1.20.5",
+     .change = "Count a FINISHED producer as scheduled, as Flink 2.0.0 does.",
+     .scenario = "hybrid-shuffle"},
+    {.rule = "TWICE",
+     .methods = {"AdaptiveBatchScheduler#resetForNewExecutions",
+                 "DefaultBatchJobRecoveryHandler#finalizeReplay"},
+     .versions = ALL_VERSIONS,
+     .change = "Log the subtasks that a recovery resets or discards, before scheduling.",
+     .scenario = "twice",
+     .policy = "recoup.recovery.log-resets=true"},
+    {.rule = "TWICE",
+     .methods = {"AdaptiveBatchScheduler#maybeRestartTasks"},
+     .versions = ALL_VERSIONS,
+     .change = "When a whole source restarts, also restart the consumers of all its subtasks.",
+     .scenario = "twice-closure",
+     .policy = "recoup.recovery.closure=fixpoint"},
+    {.rule = "ACCUMULATOR",
+     .methods = {"ExecutionVertexFinishedEvent.Serializer#deserialize"},
+     .versions = ALL_VERSIONS,
+     .change = "Use the job's class loader instead of the system class loader."},
+    {.rule = "INPUT-TWICE",
+     .methods =
+         {"DefaultBatchJobRecoveryHandler#determineVerticesForResetAfterRestoreOpCoordinator"},
+     .versions = ALL_VERSIONS,
+     .change = "Restart a vertex with an InputSplitSource like one whose coordinator has no "
+               "batch snapshot.",
+     .scenario = "input-twice"},
+};
+
+const struct hazard_bug *hazard_bug_next(const struct hazard *hazard,
+                                         const struct hazard_bug *previous)
+{
+    const struct hazard_bug *end = bugs + sizeof(bugs) / sizeof(bugs[0]);
+    for (const struct hazard_bug *bug = previous != NULL ? previous + 1 : bugs; bug < end; bug++) {
+        if (strcmp(bug->rule, hazard->name) == 0 ||
+            (bug->other_rule != NULL && strcmp(bug->other_rule, hazard->name) == 0)) {
+            return bug;
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,83 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 2
+baseline: bug-first-second
+scenario: ce39f984b30fc2abe179ee5f8025158a
+recoup: '0.2.0'
+model: 4
+reasons:
+  - {recoup: '0.2.0', why: 'The first baseline.'}
+runs:
+  - seed: 1
+    state: TIMEOUT
+    events: 17
+    fingerprint: 50daf29db8d84291f545d900da31ab91
+    layers:
+      F1: cb50a6f038e93d5e405730da288c07d4
+      F2: d2a334ac67455a76a804a6cae0e75801
+      F3: dffdbf84fc75d3b2a3aca52c984eec62
+      F4: 0741294b7f7079f5193ab212d1b71158
+      F5: d86009a67a7197e8d9ce3aa777688534
+      F6: 31435050baa7daf10f8c72eda408c726
+    spacing: 16
+    points: [
+      efcbad8282f49c54]
+metrics:
+  events: {values: [17], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [901010000000], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [10250500000], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [890759500000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [10250500000], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [0], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [1], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [900510000000], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [250000000], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [0], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [250000000], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [4000500000], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [1], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [0], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [0], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-flush: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [6], better: lower, tolerance: 1%, gate: false}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [896010000000], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [25174016], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [25174016], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [250000000], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -1,0 +1,83 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 2
+baseline: bug-hybrid-shuffle
+scenario: 38288f02277f6f46c587038e5649dfc0
+recoup: '0.2.0'
+model: 4
+reasons:
+  - {recoup: '0.2.0', why: 'The first baseline.'}
+runs:
+  - seed: 1
+    state: TIMEOUT
+    events: 30
+    fingerprint: 73ecd1cc4e45df438e4510104e6f9cac
+    layers:
+      F1: bdf10a0642ab92acf27911a59b5036fa
+      F2: d2a334ac67455a76a804a6cae0e75801
+      F3: 547a9623f8fd65597f7f84f09d64ed8d
+      F4: cd5e11a4d53a295d7fde49b78a492963
+      F5: bb79938aabbd617c5d25813d848737be
+      F6: bf5193ca339c8696de767ecfc72a7834
+    spacing: 16
+    points: [
+      eae4e8b21d40c190]
+metrics:
+  events: {values: [30], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [1106020000000], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [20501000000], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [1085519000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [20501000000], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [2], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [2], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [1091020000000], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [14499500000], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [0], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [14499500000], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [4000500000], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [3], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [4937], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [1], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [4937], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-flush: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [12], better: lower, tolerance: 1%, gate: false}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [1101009000000], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [11000000], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [25185096], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [25185096], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [2888], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [4499500000], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [10000000000], better: lower, tolerance: 1%, gate: false}

@@ -1,0 +1,83 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 2
+baseline: bug-k8s-race
+scenario: c07854e41cff5405c8ffee667222defc
+recoup: '0.2.0'
+model: 4
+reasons:
+  - {recoup: '0.2.0', why: 'The first baseline.'}
+runs:
+  - seed: 1
+    state: FAILED
+    events: 29
+    fingerprint: c7726d150285d28788e379b89a717dc9
+    layers:
+      F1: 4809bff1dbe310560bb92b67b631d3a6
+      F2: 8141d73cf48f21c4849565477848c214
+      F3: b6c847ecfb5a863066c135886b716d5c
+      F4: cd5e11a4d53a295d7fde49b78a492963
+      F5: b86c6eb45d3cc6f2b686c057df156499
+      F6: 76f12fe13e3630fc4a017d5f3375cb14
+    spacing: 16
+    points: [
+      662055274dcb11ad]
+metrics:
+  events: {values: [29], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [59791759457], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [20501000000], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [39290759457], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [59791759457], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [2], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [3], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [21841259457], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [37199500000], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [0], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [37199500000], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [5500500000], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [3], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [4926], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [1], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [4926], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-flush: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [12], better: lower, tolerance: 1%, gate: false}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [37950500000], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [11000000], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [25185096], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [25185096], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [2888], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [22700000000], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [4499500000], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [10000000000], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}

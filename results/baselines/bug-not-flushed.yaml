@@ -1,0 +1,83 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 2
+baseline: bug-not-flushed
+scenario: 8af3e4e0e35af24a52db566a56a33733
+recoup: '0.2.0'
+model: 4
+reasons:
+  - {recoup: '0.2.0', why: 'The first baseline.'}
+runs:
+  - seed: 1
+    state: FINISHED
+    events: 17
+    fingerprint: 374bd163f2272aec6dc5fda316732f02
+    layers:
+      F1: a909d59a1c174e2c8957256bb919264b
+      F2: 3258ca92e0a00944b2987a9d949e807c
+      F3: 0459c44b5333534060c58f5cec9f698b
+      F4: ab045ee809fde126991508afb4536870
+      F5: 8c2ea6a652d8c2a01d16c470ea43452e
+      F6: da19f59a436aba4c966bd270454f2a0b
+    spacing: 16
+    points: [
+      6bd2b2c23d552ed0]
+metrics:
+  events: {values: [17], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [20501000000], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [20501000000], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [0], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [0], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [2], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [2], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [0], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [0], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [20000000000], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [20000000000], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [0], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [3], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [4201804], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [5], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [2], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [4194296], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [5], better: lower, tolerance: 1%, gate: false}
+  io-requests-flush: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [11], better: lower, tolerance: 1%, gate: false}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [20501000000], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [39862272], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [37765120], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -1,0 +1,83 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 2
+baseline: bug-twice
+scenario: 499fcdbda90c6ed2b806c3cdefd43da6
+recoup: '0.2.0'
+model: 4
+reasons:
+  - {recoup: '0.2.0', why: 'The first baseline.'}
+runs:
+  - seed: 1
+    state: FINISHED
+    events: 73
+    fingerprint: 13df042f8d4cf59d73fbec005f57da10
+    layers:
+      F1: d478a747590b01f79138ef4ea787129a
+      F2: e0df3d7ff56eb08dcf16bc006750fb5c
+      F3: 03f064af64943e8bde4f9ad81be59dd0
+      F4: 33cdef2a645922d671fb7c012480e2bc
+      F5: 887e9d9dd6fb41fe221f37330894b737
+      F6: 54137a5db0a7d9a4b0e17eb057a9db09
+    spacing: 16
+    points: [
+      52e758a2030b0aa6, b832fd66f08f36b0, ebf37ec0a613cf1f, ac36941c873c7101]
+metrics:
+  events: {values: [73], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [74761500000], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [30751500000], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [44010000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [44010000000], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [3], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [8], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [4], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [2], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [10020000000], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [3], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [62738500000], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [30000000000], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [32738500000], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [8001000000], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [7], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [20528], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [7], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [7], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [5], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [17697], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [6], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [7], better: lower, tolerance: 1%, gate: false}
+  io-requests-flush: {values: [7], better: lower, tolerance: 1%, gate: false}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [6], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [29], better: lower, tolerance: 1%, gate: false}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [64761500000], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [25190400], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [25190400], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [2738500000], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [30000000000], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}

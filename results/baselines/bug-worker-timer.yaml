@@ -1,0 +1,83 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 2
+baseline: bug-worker-timer
+scenario: b8033ac958ad73aa1da3f9c7904aa401
+recoup: '0.2.0'
+model: 4
+reasons:
+  - {recoup: '0.2.0', why: 'The first baseline.'}
+runs:
+  - seed: 1
+    state: FINISHED
+    events: 31
+    fingerprint: addbf922444147b4f349f0cba655b4a8
+    layers:
+      F1: 1246ebe48b42105541bec528d8cac3b9
+      F2: d2a334ac67455a76a804a6cae0e75801
+      F3: 75d7e730c353163b25108ae3a44e7b3d
+      F4: de8ce3947fd09c90dccdd55963882cf9
+      F5: eaca339f08e4827689ea867493e41ea7
+      F6: dcaa4f0783e0ec8fc9c589ab787b9d13
+    spacing: 16
+    points: [
+      8cd2a40ac02ac96a]
+metrics:
+  events: {values: [31], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [320511000000], better: lower, tolerance: 1%, gate: true}
+  faultless-makespan: {values: [310501000000], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [10010000000], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [10010000000], better: lower, tolerance: 1%, gate: false}
+  tasks: {values: [2], better: neither, tolerance: 1%, gate: false}
+  attempts: {values: [3], better: lower, tolerance: 1%, gate: false}
+  tasks-rerun: {values: [0], better: lower, tolerance: 1%, gate: true}
+  tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
+  splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
+  failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
+  outage: {values: [5010000000], better: lower, tolerance: 1%, gate: true}
+  finished-forgotten: {values: [0], better: lower, tolerance: 1%, gate: true}
+  busy: {values: [314750000000], better: lower, tolerance: 1%, gate: false}
+  useful: {values: [310000000000], better: neither, tolerance: 1%, gate: false}
+  lost-work: {values: [4750000000], better: lower, tolerance: 1%, gate: true}
+  orphaned: {values: [4000500000], better: lower, tolerance: 1%, gate: false}
+  io-event-store-events: {values: [4], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [8274], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-event-store-flushes: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-event-store-files: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-event-store-snapshots: {values: [1], better: neither, tolerance: 1%, gate: false}
+  io-event-store-snapshot-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [1600], better: lower, tolerance: 1%, gate: false}
+  io-replay-reads: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-create: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-append: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-flush: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
+  io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [16], better: lower, tolerance: 1%, gate: false}
+  io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [315511000000], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}
+  heap-needed: {values: [25182441], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [25182208], better: lower, tolerance: 1%, gate: false}
+  partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.running-at-crash: {values: [4750000000], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-disabled: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recovery-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.recording-stopped: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-recorded: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.log-damaged: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.not-snapshotted: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.coordinator-unsupported: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.worker-late: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-released: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
+  lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}

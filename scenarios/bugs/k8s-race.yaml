@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 1
+name: bug-k8s-race
+about: The TaskManager finds the new leader before the old one times out, and releases its partition.
+profile: flink-1.20
+config:
+  execution.batch.job-recovery.enabled: true
+cluster: {workers: 1, slots: 1, reconnect: 10 ms}
+preset: kubernetes-standby
+ha: {old-address: replaced}
+estimates: {asked-late: 0%}
+storage: ideal
+job:
+  stages:
+    - {name: map, parallelism: 1, duration: 10 s, output: 1 mb}
+    - {name: reduce, parallelism: 1, duration: 10 s, inputs: [{from: map}]}
+faults:
+  - {at: 15 s, kill: jobmanager}
+expect: {allow: [FAILED, known-issues]}
