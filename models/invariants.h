@@ -25,6 +25,17 @@ const struct model_invariant_info *model_invariant_info(uint32_t index);
 // The row of an id, or NULL.
 const struct model_invariant_info *model_invariant_find(const char *id);
 
+// Where the part of an invariant that its own check cannot see in a run is checked instead.
+struct model_invariant_coverage {
+    const char *id;
+    const char *reason;     // why a run does not show that part, as a sentence
+    const char *implied_by; // a checked invariant that implies it; NULL: see `test_file`
+    const char *test_file;  // in the repository; NULL with `implied_by`
+    const char *test_name;  // a function in that file
+};
+// The coverage of an id. NULL if runs check all of the invariant.
+const struct model_invariant_coverage *model_invariant_coverage(const char *id);
+
 // Whether the policies of a configuration permit a hazard ("H19").
 struct model_config;
 bool model_hazard_active(const struct model_config *config, const char *hazard);

@@ -5,6 +5,7 @@
 #define RECOUP_MODELS_CHECKS_INTERNAL_H
 
 #include "models/checks/reference.h"
+#include "models/checks/watch.h"
 #include "models/world.h"
 
 // Marks in `held`: the attempt was held as finished, and is not now.
@@ -90,6 +91,8 @@ struct model_invariant_private {
     int64_t instant_ns; // busy loop
     uint64_t instant_event;
     bool instant_reported;
+
+    struct invariant_watch watch;
 };
 
 static inline const struct invariant_shadow *invariant_shadow_of(const struct model_world *w,

@@ -157,6 +157,7 @@ int invariants_init(struct model_world *w)
     sim_chunks_init(&own->takings, w->arena, sizeof(struct invariant_taking), TAKINGS_CHUNK_SHIFT);
     sim_chunks_init(&own->incarnations, w->arena, sizeof(struct invariant_incarnation),
                     INCARNATIONS_CHUNK_SHIFT);
+    watch_init(w);
     own->idle_since_ns = -1;
     own->waited_until_ns = -1;
     w->invariants.on = w->error == 0;

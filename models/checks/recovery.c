@@ -522,6 +522,7 @@ void invariants_recovered(struct model_world *w)
     check_wait(w);
     check_acceptance(w);
     check_parallelism(w);
+    watch_recovered(w, comparable(w));
     invariants_check_retention(w);
     if (incarnation->recovered) {
         invariants_report(w, "R6", NULL, "JobManager %u reports a second recovery",

@@ -566,6 +566,8 @@ static void reference_file_read(struct model_world *w, struct reference_log *sca
         c.at = whole ? c.frame_end : c.at;
     }
     reference_settle(&c);
+    reference->bytes += whole ? c.at : file->valid;
+    reference->ends_torn = c.torn;
     // An empty file of Flink's framing is whole; one with a header is not.
     if (!whole || c.torn || (file->limit != UINT64_MAX && c.at < file->limit)) {
         reference->damaged++;
@@ -583,7 +585,8 @@ static int reference_prepare(struct model_world *w)
     reference->read = true;
     reference->failed = reference->gap = false;
     reference->damaged = 0;
-    reference->records = 0;
+    reference->records = reference->bytes = 0;
+    reference->ends_torn = false;
     if (w->n_attempts > reference->capacity || reference->attempt_bits == NULL) {
         reference->capacity = w->n_attempts + w->n_attempts / 2 + 64;
         reference->attempt_bits = world_alloc(w, reference->capacity, 1);

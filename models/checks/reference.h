@@ -47,7 +47,9 @@ struct model_reference {
     bool failed;           // the log cannot be replayed
     bool gap;              // a file is missing in the sequence of names
     uint32_t damaged;      // files cut short
+    bool ends_torn;        // the last file that counts ends within a record
     uint64_t records;
+    uint64_t bytes;     // of all whole records, with their framing and the file headers
     uint32_t *readable; // per incarnation: see reference_readable_event
     uint32_t readable_capacity;
     // With invariants on: the state that follows, by the active order of replay [0], and by the

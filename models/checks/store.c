@@ -330,6 +330,7 @@ void invariants_event(struct model_world *w, const struct recoup_event *event,
     if (!w->invariants.on || !invariants_reserve(w)) {
         return;
     }
+    watch_step(w, event, update);
     if (event->type == RECOUP_EVENT_SUBTASK_FINISHED) {
         invariants_check_snapshot(w, event->subtask_finished.stage, update);
     } else if (event->type == RECOUP_EVENT_WORKER_LOST) {

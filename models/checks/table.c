@@ -11,10 +11,10 @@ static const struct model_invariant_info invariants[] = {
     {"S1", "no acknowledged event is ever missing from replay", "H5", true},
     {"S2", "replay of one JobManager's log is a prefix of what it wrote", "H8 H9 H19", true},
     {"S3", "the replayed state equals that of an independent reader", "H8 H9 H19", true},
-    {"S4", "a torn or corrupt tail is detected, reported once, and ignored", "H8 H10", false},
+    {"S4", "a torn or corrupt tail is detected, reported once, and ignored", "", true},
     {"S5", "corruption before an acknowledged event is reported, never skipped silently",
      "H8 H9 H19", true},
-    {"S6", "bytes consumed are the bytes of decoded events and their framing", "", false},
+    {"S6", "bytes consumed are the bytes of decoded events and their framing", "", true},
     {"S7", "every log that JobManagers wrote can be decoded", "H5 H9 H11", true},
     {"S8", "the bytes waiting to be written stay within their limit", "", true},
     {"S9", "the oldest event that is not durable is at most a flush interval and one I/O old",
@@ -25,16 +25,16 @@ static const struct model_invariant_info invariants[] = {
     {"S12", "no file has two writers, and a fenced writer's bytes are never replayed", "H16", true},
     {"S13", "file indices strictly increase; a gap in the listing is never the end of the log",
      "H12", true},
-    {"S14", "clean-up removes only this job's files, and only after a final state", "", false},
+    {"S14", "clean-up removes only this job's files, and only after a final state", "", true},
     {"S15", "store calls obey the profile and the order of one file", "", true},
     {"S16", "all bytes written are stored, lost with their writer, or removed", "", true},
     {"N1", "two snapshots of one component are a min-pause apart, except the forced ones", "",
      true},
-    {"N2", "a snapshot becomes usable only with the event that refers to it", "", false},
-    {"N3", "state from snapshot and later events is the state from all events", "", false},
+    {"N2", "a snapshot becomes usable only with the event that refers to it", "", true},
+    {"N3", "state from snapshot and later events is the state from all events", "", true},
     {"N4", "incremental chains have no missing base", "H27", false},
-    {"N5", "a failed or late snapshot changes nothing recoverable", "H4", false},
-    {"N6", "snapshot bytes stay within the budget that min-pause implies", "", false},
+    {"N5", "a failed or late snapshot changes nothing recoverable", "", true},
+    {"N6", "snapshot bytes stay within the budget that min-pause implies", "", true},
     {"R1", "the recovered state is that of the latest legal recovery point", "H2 H19 H20", true},
     {"R2", "recovery is idempotent: recovering twice is recovering once", "H2 H19 H20", true},
     {"R3", "any number of crashes during a recovery gives the same final state", "", false},
@@ -49,7 +49,7 @@ static const struct model_invariant_info invariants[] = {
     {"R12", "the phases of a failover add up to its duration", "", true},
     {"R13", "the JobManager does not run out of heap", "H41", true},
     {"T1", "no subtask finishes twice without a reset in between", "H19 H21 H2", true},
-    {"T2", "a reset also resets all subtasks that consumed the result", "H29", false},
+    {"T2", "a reset also resets all subtasks that consumed the result", "H29", true},
     {"T3", "a subtask starts only when its inputs are available", "", true},
     {"T4", "no consumer mixes partitions of two attempts of one producer", "H29", true},
     {"T5", "attempt ids are never reused", "", true},
@@ -73,6 +73,34 @@ static const struct model_invariant_info invariants[] = {
     {"L4", "the event queue is never empty while work remains", "H7 H18 H24 H40", true},
     {"L5", "no busy loop occurs at one instant of simulated time", "", true},
 };
+
+static const struct model_invariant_coverage coverages[] = {
+    {"S14", "A run ends before the final clean-up.", NULL, "tests/testing/test_ending.c",
+     "power_loss"},
+    {"N4", "librecoup stores only complete snapshots.", "N2", NULL, NULL},
+    {"N5", "No simulated snapshot is late.", NULL, "tests/recovery/log/test_store.c",
+     "late_snapshot_follows"},
+    {"R3", "It compares several recoveries.", NULL, "tests/testing/test_power_loss.c",
+     "crash_in_recovery_leads_to_the_same_state"},
+    {"R8", "It compares several recoveries.", NULL, "tests/models/checks/test_across_runs.c",
+     "R8_a_longer_log_restores_no_less"},
+    {"R11", "No simulated JobManager writes an unknown type.", NULL,
+     "tests/recovery/log/test_reader.c", "hardened_unknown_type"},
+    {"L2", "A scenario states the limit in expect.outage, and R5 bounds the waits.", NULL,
+     "tests/docs/test_invariants.py", "test_a_long_outage_fails_its_expectation"},
+    {"L3", "A simulated JobManager crashes only when a fault is injected.", NULL,
+     "tests/models/checks/test_across_runs.c", "L3_crashes_without_progress_leave_nothing_behind"},
+};
+
+const struct model_invariant_coverage *model_invariant_coverage(const char *id)
+{
+    for (size_t i = 0; i < sizeof(coverages) / sizeof(coverages[0]); i++) {
+        if (strcmp(coverages[i].id, id) == 0) {
+            return &coverages[i];
+        }
+    }
+    return NULL;
+}
 
 uint32_t model_invariant_count(void)
 {

@@ -793,7 +793,9 @@ static void N1_a_snapshot_is_skipped_or_early(void **state)
     invariants_event(o.w, &finish, &without);
     assert_u64(o.w->invariants.total, 0);
     invariants_event(o.w, &finish, &with);
-    found(&o, "N1", 1);
+    assert_u64(oracle_found(&o, "N1"), 1);
+    assert_u64(oracle_found(&o, "N6"), 1); // an early snapshot also exceeds the budget
+    assert_u64(o.w->invariants.total, 2);
     oracle_end(&o);
 }
 

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Compares what a replay consumed and reported with the independent reader (S4, S6). S3 compares
+// only the resulting state, which hides a lost record that a later one overrides.
+#include "models/checks/internal.h"
+#include "sim/banned.h"
+
+static void check_tail(struct model_world *w, const struct recoup_stats *stats)
+{
+    uint32_t reports = w->invariants.own->watch.loss_reports;
+
+    if (reports > 1 || (reports == 0 && w->invariants.reference->ends_torn)) {
+        invariants_report(w, "S4", NULL, "JobManager %u reports a damaged end of the log %u times",
+                          w->master.incarnation, reports);
+    } else if (w->invariants.reference->ends_torn && stats->records_damaged == 0) {
+        invariants_report(w, "S4", NULL,
+                          "JobManager %u does not count the torn end of the log as damage",
+                          w->master.incarnation);
+    }
+}
+
+static void check_consumed(struct model_world *w, const struct recoup_stats *stats)
+{
+    const struct model_reference *reference = w->invariants.reference;
+    // A reader also reads damaged bytes, and with fencing it reads the head of a file twice.
+    bool is_exact =
+        reference->damaged == 0 && w->config->options.policy[RECOUP_POLICY_FENCING] == 0;
+
+    if (stats->events_replayed != reference->records || stats->replay_bytes < reference->bytes ||
+        (is_exact && stats->replay_bytes != reference->bytes)) {
+        invariants_report(w, "S6", NULL,
+                          "JobManager %u replays %llu records from %llu bytes, but the log has "
+                          "%llu records in %llu bytes",
+                          w->master.incarnation, (unsigned long long)stats->events_replayed,
+                          (unsigned long long)stats->replay_bytes,
+                          (unsigned long long)reference->records,
+                          (unsigned long long)reference->bytes);
+    }
+}
+
+void watch_check_replay_totals(struct model_world *w)
+{
+    struct recoup_stats stats;
+
+    SIM_ASSERT(w->invariants.reference->read);
+    recoup_stats(w->master.job, &stats);
+    check_tail(w, &stats);
+    check_consumed(w, &stats);
+}

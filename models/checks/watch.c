@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Passes the steps of the leading master to the checks of watch.h.
+#include <string.h>
+
+#include "models/checks/internal.h"
+#include "sim/banned.h"
+
+#define SNAPSHOTS_CHUNK_SHIFT 6u
+
+void watch_init(struct model_world *w)
+{
+    struct invariant_watch *watch = &w->invariants.own->watch;
+    uint32_t n_stages = w->config->n_stages;
+
+    sim_chunks_init(&watch->restores.snapshots, w->arena, sizeof(struct watch_snapshot),
+                    SNAPSHOTS_CHUNK_SHIFT);
+    // A stage has at most one coordinator.
+    watch->restores.restored = world_alloc(w, n_stages, sizeof(uint64_t));
+    watch->closure.edge_seen = world_alloc(w, w->n_edges + 1, sizeof(uint64_t));
+    watch->closure.stage_only = world_alloc(w, n_stages, sizeof(bool));
+}
+
+bool watch_has_wrong_restore(const struct model_world *w)
+{
+    static const char *const ids[] = {"S1", "S2", "S3", "S12", "R1", "R2", "T9"};
+
+    for (uint32_t i = 0; i < w->invariants.n_findings; i++) {
+        for (size_t k = 0; k < sizeof(ids) / sizeof(ids[0]); k++) {
+            if (strcmp(w->invariants.findings[i].invariant, ids[k]) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+// The master starts, or discards all that it had restored.
+static void start_over(struct model_world *w)
+{
+    struct invariant_watch *watch = &w->invariants.own->watch;
+
+    memset(watch->restores.restored, 0, w->config->n_stages * sizeof(uint64_t));
+    memset(watch->closure.stage_only, 0, w->config->n_stages * sizeof(bool));
+    watch->restores.failed_event = 0;
+    watch->loss_reports = 0;
+    watch->budget.is_forced = true;
+}
+
+static void watch_action(struct model_world *w, const struct recoup_action *action)
+{
+    struct invariant_watch *watch = &w->invariants.own->watch;
+
+    if (action->type == RECOUP_ACTION_REMOVE) {
+        watch_check_removal(w, action);
+    } else if (action->type == RECOUP_ACTION_RESTORE_COORDINATOR) {
+        watch_snapshot_restored(w, action);
+    } else if (action->type == RECOUP_ACTION_RESET_SUBTASKS) {
+        watch_note_reset(w, action);
+    } else if (action->type == RECOUP_ACTION_RECORDS_LOST) {
+        watch->loss_reports++;
+    } else if (action->type == RECOUP_ACTION_ADOPT_SUBTASKS) {
+        watch->budget.is_forced = true;
+    } else if (action->type == RECOUP_ACTION_RECOVERY_FAILED) {
+        start_over(w);
+    }
+}
+
+void watch_step(struct model_world *w, const struct recoup_event *event,
+                const struct recoup_update *update)
+{
+    struct invariant_watch *watch = &w->invariants.own->watch;
+    bool takes_snapshot = false;
+
+    if (w->master.running &&
+        watch->closure.takings_seen < sim_chunks_count(&w->invariants.own->takings)) {
+        watch_check_closure(w);
+    }
+    if (event->type == RECOUP_EVENT_START) {
+        start_over(w);
+    } else if (event->type == RECOUP_EVENT_SNAPSHOT) {
+        watch_snapshot_delivered(w, event);
+        watch->budget.is_forced = watch->budget.is_forced || event->snapshot.failed;
+    }
+    for (uint32_t i = 0; i < update->n_actions; i++) {
+        if (update->actions[i].type == RECOUP_ACTION_TAKE_SNAPSHOT) {
+            takes_snapshot = true;
+            watch_snapshot_requested(w, event, update, &update->actions[i]);
+        } else {
+            watch_action(w, &update->actions[i]);
+        }
+    }
+    if (event->type == RECOUP_EVENT_SUBTASK_FINISHED) {
+        watch_check_budget(w, event->subtask_finished.stage, takes_snapshot);
+    }
+    if (watch->restores.failed_event != 0) {
+        watch_check_failed_snapshot(w);
+    }
+}
+
+void watch_recovered(struct model_world *w, bool is_comparable)
+{
+    if (is_comparable && !w->invariants.reference->failed) {
+        watch_check_replay_totals(w);
+        watch_check_restored_snapshots(w);
+    }
+    watch_check_restored_splits(w);
+}
