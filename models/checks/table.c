@@ -78,7 +78,7 @@ static const struct model_invariant_coverage coverages[] = {
     {"S14", "A run ends before the final clean-up.", NULL, "tests/testing/test_ending.c",
      "power_loss"},
     {"N4", "librecoup stores only complete snapshots.", "N2", NULL, NULL},
-    {"N5", "No simulated snapshot is late.", NULL, "tests/recovery/log/test_store.c",
+    {"N5", "Simulated snapshots take no time.", NULL, "tests/recovery/log/test_store.c",
      "late_snapshot_follows"},
     {"R3", "It compares several recoveries.", NULL, "tests/testing/test_power_loss.c",
      "crash_in_recovery_leads_to_the_same_state"},

@@ -15,6 +15,25 @@ static int print_text(FILE *out, struct results_text *text)
     return ok ? 0 : -1;
 }
 
+static void put_coverage(struct results_json *writer,
+                         const struct model_invariant_coverage *coverage)
+{
+    results_json_put_string(writer, "implied_by", coverage != NULL ? coverage->implied_by : NULL);
+    results_json_put_string(writer, "test_file", coverage != NULL ? coverage->test_file : NULL);
+    results_json_put_string(writer, "test_name", coverage != NULL ? coverage->test_name : NULL);
+}
+
+static void add_coverage(struct results_text *text, bool is_checked,
+                         const struct model_invariant_coverage *coverage)
+{
+    if (coverage != NULL && coverage->implied_by != NULL) {
+        results_text_format(text, " [implied by %s]", coverage->implied_by);
+    } else if (coverage != NULL) {
+        results_text_format(text, " [%s checked in runs; tested in %s]",
+                            is_checked ? "partly" : "not", coverage->test_file);
+    }
+}
+
 int results_list_invariants(FILE *out, bool json)
 {
     struct results_text text;
@@ -34,12 +53,14 @@ int results_list_invariants(FILE *out, bool json)
             results_json_put_string(&writer, "sentence", info->sentence);
             results_json_put_string(&writer, "hazards", info->hazards);
             results_json_put_bool(&writer, "checked", info->checked);
+            put_coverage(&writer, model_invariant_coverage(info->id));
             results_json_end_object(&writer);
         } else {
-            results_text_format(&text, "%-4s %s%s%s%s%s\n", info->id, info->sentence,
+            results_text_format(&text, "%-4s %s%s%s%s", info->id, info->sentence,
                                 info->hazards[0] != '\0' ? " [Flink can violate it: " : "",
-                                info->hazards, info->hazards[0] != '\0' ? "]" : "",
-                                info->checked ? "" : " [not checked in runs]");
+                                info->hazards, info->hazards[0] != '\0' ? "]" : "");
+            add_coverage(&text, info->checked, model_invariant_coverage(info->id));
+            results_text_char(&text, '\n');
         }
     }
     if (json) {

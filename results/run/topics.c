@@ -62,10 +62,30 @@ static bool can_violate(const struct hazard *hazard, const struct model_invarian
     return false;
 }
 
+static void print_coverage(const struct model_invariant_info *invariant, struct results_page *page)
+{
+    const struct model_invariant_coverage *coverage = model_invariant_coverage(invariant->id);
+    struct results_text text = {0};
+    if (coverage == NULL) {
+        results_text_add(&text, "It is checked in runs.");
+    } else if (coverage->implied_by != NULL) {
+        results_text_format(&text, "It follows from %s, which is checked in runs: %s",
+                            coverage->implied_by, coverage->reason);
+    } else {
+        results_text_format(&text, "%s %s The test is %s in %s.",
+                            invariant->checked ? "Runs check a part of it."
+                                               : "Runs do not check it.",
+                            coverage->reason, coverage->test_name, coverage->test_file);
+    }
+    results_page_line(page);
+    results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
+}
+
 static void print_invariant(const struct model_invariant_info *invariant, struct results_page *page)
 {
     const char *heading = "\nKnown issues that violate it:\n";
     define(page, invariant->id, "invariant", invariant->sentence);
+    print_coverage(invariant, page);
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         if (can_violate(hazard_at(i), invariant)) {
             results_text_add(page->text, heading);

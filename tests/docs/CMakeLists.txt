@@ -23,3 +23,5 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT RECOUP_SANITIZE)
     add_test(NAME docs.sweeps COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/sweeps.py
         --recoup $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
 endif()
+add_test(NAME docs.invariants COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TARGET_FILE:recoup>
+    ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_invariants.py)
