@@ -205,6 +205,10 @@ void recoup__job_opened(struct recoup_job *job)
         job->nothing = true;
         break;
     case RECOUP__OPENED_LOG:
+        if (job->failing) { // a stale listing or a former master has left files after the wipe
+            fail_without_wipe(job, job->failure);
+            return;
+        }
         if (job->has_replay) {
             recoup__replay_end(&job->replay);
         }

@@ -423,6 +423,33 @@ static void TheHostRunsOutOfMemory(void **state)
     master_put_away(&master);
 }
 
+// A former master can write to the directory while its successor wipes a damaged log.
+static void ALogThatReappearsAfterAWipeIsNotRecovered(void **state)
+{
+    static struct master master;
+    struct disk disk;
+    struct disk intact;
+    (void)state;
+    disk_init(&disk);
+    master_init(&master, &disk, &graph, RECOUP_PROFILE_FLINK_1_20);
+    record(&master);
+    master_crash(&master);
+    disk_copy(&intact, &disk);
+    disk.files[0].data[3] = 0x7f; // an unknown record type
+    master.hold_io = true;
+    master_restart(&master, 2);
+    while (disk.made) {
+        master_io(&master);
+    }
+    disk = intact;
+    master.hold_io = false;
+    master_settle(&master);
+    assert_string_equal(master.trace, "ask on\nask off\nrecovery failed RECOUP_EVERSION\n"
+                                      "protection lost RECOUP_EVERSION\n");
+    assert_int_equal(recoup_phase(master.job), RECOUP_PHASE_RUNNING);
+    master_put_away(&master);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -436,6 +463,7 @@ int main(void)
         cmocka_unit_test(NothingBehindALostFinishIsDurable),
         cmocka_unit_test(AnAnswerThatIsNoneIsRefused),
         cmocka_unit_test(TheHostRunsOutOfMemory),
+        cmocka_unit_test(ALogThatReappearsAfterAWipeIsNotRecovered),
     };
     return cmocka_run_group_tests_name("job faults", tests, NULL, NULL);
 }
