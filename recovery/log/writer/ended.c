@@ -91,6 +91,9 @@ static void appended(struct recoup__store *store)
                                     ? recoup__waits_of(store, task->sequence)
                                     : NULL);
         }
+    } else {
+        // Recording stopped during the append. The next one must not report an earlier event.
+        writer->complete = writer->appended;
     }
 }
 
@@ -195,10 +198,10 @@ static void removed(struct recoup__store *store, int error)
 {
     struct recoup__writer *writer = &store->writer;
 
-    // A stop, giving the log up, or the next checkpoint may have ended the removals while this one
-    // was under way.
+    // A stop, giving the log up, a full queue or the next checkpoint may have ended the removals
+    // while this one was under way.
     RECOUP_ASSERT(store->n_files > 0 && writer->remove_end <= store->n_files);
-    RECOUP_ASSERT(RECOUP_ERGO(store->state == RECOUP__STORE_OPEN &&
+    RECOUP_ASSERT(RECOUP_ERGO(store->state == RECOUP__STORE_OPEN && writer->accepting &&
                                   writer->checkpoint == RECOUP__CHECKPOINT_NONE,
                               writer->remove_end > 0));
     if (error != 0) {
