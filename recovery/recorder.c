@@ -483,6 +483,33 @@ static void put_event(struct recoup_recorder *recorder, const struct recoup_even
     }
 }
 
+// True if a pointer is NULL although its size is not 0. The format cannot express that, and the
+// step rejects such an event without any effect.
+static bool lacks_data(const struct recoup_event *event)
+{
+    switch ((unsigned)event->type) {
+    case RECOUP_EVENT_IO:
+        for (uint32_t i = 0; i < event->io.n_names; i++) {
+            if (event->io.names == NULL || event->io.names[i] == NULL) {
+                return true;
+            }
+        }
+        return false;
+    case RECOUP_EVENT_SUBTASK_FINISHED:
+        return event->subtask_finished.payload == NULL && event->subtask_finished.payload_bytes > 0;
+    case RECOUP_EVENT_SUBTASKS_FAILED:
+        return event->subtasks_failed.ranges == NULL && event->subtasks_failed.n_ranges > 0;
+    case RECOUP_EVENT_SNAPSHOT:
+        return !event->snapshot.failed && event->snapshot.data == NULL && event->snapshot.size > 0;
+    case RECOUP_EVENT_WORKER_REPORT:
+        return event->worker_report.partitions == NULL && event->worker_report.n_partitions > 0;
+    case RECOUP_EVENT_ADOPTION:
+        return event->adoption.ranges == NULL && event->adoption.n_ranges > 0;
+    default:
+        return false;
+    }
+}
+
 int recoup_recorder_step(struct recoup_recorder *recorder, struct recoup_job *job, int64_t now_ns,
                          const struct recoup_event *event, struct recoup_update *update)
 {
@@ -492,7 +519,8 @@ int recoup_recorder_step(struct recoup_recorder *recorder, struct recoup_job *jo
     int code;
 
     RECOUP_ASSERT(recorder != NULL);
-    if (recorder->error != 0 || job == NULL || event == NULL || update == NULL) {
+    if (recorder->error != 0 || job == NULL || event == NULL || update == NULL ||
+        lacks_data(event)) {
         return recoup_step(job, now_ns, event, update);
     }
     put(recorder, (uint64_t)event->type);

@@ -60,7 +60,8 @@ int recoup_recorder_init(struct recoup_recorder *recorder, const struct recoup_c
                          recoup_recorder_write *write, void *context);
 void recoup_recorder_release(struct recoup_recorder *recorder); // accepts a zeroed one
 
-// recoup_step(), recorded. Returns what recoup_step() returns.
+// recoup_step(), recorded. Returns what recoup_step() returns. An event that is rejected because of
+// a NULL pointer is not recorded.
 int recoup_recorder_step(struct recoup_recorder *recorder, struct recoup_job *job, int64_t now_ns,
                          const struct recoup_event *event, struct recoup_update *update);
 
