@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support_host.h"
 
+#include "guarded_memory.h"
+
 // ---------------------------------------------------------------------------------------------
 // Memory
 
@@ -16,7 +18,7 @@ static void *host_allocate(void *context, size_t size)
         host->largest = size;
     }
     host->live_blocks++;
-    return malloc(size);
+    return guarded_allocate(size);
 }
 
 static void host_release_memory(void *context, void *memory, size_t size)
@@ -24,10 +26,9 @@ static void host_release_memory(void *context, void *memory, size_t size)
     struct host *host = context;
 
     if (memory != NULL) {
-        memset(memory, 0xdd, size);  // whoever still reads it shall notice
         assert_true(host->live_blocks > 0);
         host->live_blocks--;
-        free(memory);
+        guarded_release(memory, size);
     }
 }
 

@@ -8,7 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "recovery/log/padding.h"
 #include "tests/check.h"
+#include "tests/guarded_memory.h"
 
 void disk_init(struct disk *disk)
 {
@@ -43,6 +45,13 @@ void disk_crash(struct disk *disk)
     }
 }
 
+void disk_remove(struct disk *disk, struct disk_file *file)
+{
+    free(file->data);
+    memmove(file, file + 1, (size_t)(&disk->files[disk->n] - (file + 1)) * sizeof *file);
+    disk->n--;
+}
+
 size_t disk_bytes(const struct disk *disk)
 {
     size_t n = 0;
@@ -62,15 +71,30 @@ static struct disk_file *find(struct disk *disk, const char *name)
     return NULL;
 }
 
+// Appends zeros if `data` is NULL.
 static void append(struct disk_file *file, const void *data, size_t size)
 {
     uint8_t *grown = realloc(file->data, file->size + size + 1);
     if (grown == NULL) {
         abort();
     }
-    memcpy(grown + file->size, data, size);
+    if (data != NULL) {
+        memcpy(grown + file->size, data, size);
+    } else {
+        memset(grown + file->size, 0, size);
+    }
     file->data = grown;
     file->size += size;
+}
+
+static void append_padded(struct disk_file *file, const struct recoup__padded *padded)
+{
+    const uint8_t *bytes = padded->bytes;
+    for (uint32_t i = 0; i < padded->n_runs; i++) {
+        append(file, bytes, padded->runs[i].bytes);
+        append(file, NULL, padded->runs[i].zeros);
+        bytes += padded->runs[i].bytes;
+    }
 }
 
 static void *allocate(void *context, size_t size)
@@ -80,7 +104,7 @@ static void *allocate(void *context, size_t size)
         return NULL;
     }
     master->bytes += (int64_t)size;
-    return malloc(size);
+    return guarded_allocate(size);
 }
 
 static void release(void *context, void *memory, size_t size)
@@ -88,8 +112,7 @@ static void release(void *context, void *memory, size_t size)
     struct master *master = context;
     if (memory != NULL) {
         master->bytes -= (int64_t)size;
-        memset(memory, 0xdd, size); // the size must be right, and nobody may look again
-        free(memory);
+        guarded_release(memory, size);
     }
 }
 
@@ -122,7 +145,7 @@ void master_init(struct master *master, struct disk *disk, const struct recoup_g
     master->fail_error = RECOUP_EIO;
 }
 
-int master_create(struct master *master)
+struct recoup_config master_config(struct master *master)
 {
     struct recoup_config config = {.graph = &master->graph,
                                    .options = &master->options,
@@ -131,6 +154,12 @@ int master_create(struct master *master)
     config.allocator.allocate = allocate;
     config.allocator.release = release;
     config.allocator.context = master;
+    return config;
+}
+
+int master_create(struct master *master)
+{
+    struct recoup_config config = master_config(master);
     int rc = recoup_create(&config, &master->job);
     if (rc == RECOUP_ENOMEM && master->allocations > master->allocation_fails) {
         rc = recoup_create(&config, &master->job);
@@ -401,7 +430,8 @@ int master_step_once(struct master *master, const struct recoup_event *event)
 {
     struct recoup_update update;
     const char *refusal = recoup_refusal(master->job, event);
-    int rc = recoup_step(master->job, master->now_ns, event, &update);
+    int rc = master->step != NULL ? master->step(master, event, &update)
+                                  : recoup_step(master->job, master->now_ns, event, &update);
     if (master->now_ns >= master->stepped_ns) {
         check_refusal(refusal, rc);
     }
@@ -443,14 +473,35 @@ static void make_durable(struct master *master, struct disk_file *file)
     }
 }
 
-// The effect of the operation under way on the disk. `share` in percent: how much of an append.
-static int take_effect(struct master *master, unsigned share, struct recoup_event *event,
+static int take_append(struct master *master, struct disk_file *file, unsigned share)
+{
+    const struct recoup_action *io = &master->io;
+    size_t before = file->size;
+    if (master->padded) {
+        append_padded(file, io->io.data);
+    } else {
+        append(file, io->io.data, io->io.size);
+    }
+    assert_u64(file->size - before, io->io.size);
+    if (share == 100) {
+        file->event_last = io->io.event_last;
+    } else {
+        file->size = before + io->io.size * share / 100;
+        file->durable = file->size; // a torn write may well reach the disk
+    }
+    return 0;
+}
+
+int master_take_effect(struct master *master, unsigned share, struct recoup_event *event,
                        const char **names)
 {
     struct recoup_action *io = &master->io;
     struct disk *disk = master->disk;
     struct disk_file *file = find(disk, io->io.file);
     enum recoup_durable_at at = master->storage.durable_at;
+    if (file == NULL && io->type >= RECOUP_ACTION_APPEND && io->type <= RECOUP_ACTION_READ) {
+        return RECOUP_ENOENT;
+    }
     switch ((int)io->type) {
     case RECOUP_ACTION_MKDIR:
         disk->made = true;
@@ -474,13 +525,7 @@ static int take_effect(struct master *master, unsigned share, struct recoup_even
         strcpy(file->name, io->io.file);
         return 0;
     case RECOUP_ACTION_APPEND:
-        append(file, io->io.data, io->io.size * share / 100);
-        if (share == 100) {
-            file->event_last = io->io.event_last;
-        } else {
-            file->durable = file->size; // a torn write may well reach the disk
-        }
-        return 0;
+        return take_append(master, file, share);
     case RECOUP_ACTION_FLUSH:
     case RECOUP_ACTION_SYNC:
     case RECOUP_ACTION_CLOSE:
@@ -491,9 +536,6 @@ static int take_effect(struct master *master, unsigned share, struct recoup_even
         }
         return 0;
     case RECOUP_ACTION_READ:
-        if (file == NULL) {
-            return RECOUP_ENOENT;
-        }
         if (io->io.offset < file->size) {
             size_t left = file->size - (size_t)io->io.offset;
             event->io.data = file->data + io->io.offset;
@@ -501,10 +543,11 @@ static int take_effect(struct master *master, unsigned share, struct recoup_even
         }
         return 0;
     default:
+        if (io->io.file[0] == '\0' && disk->n > 0) {
+            return RECOUP_EEXIST;
+        }
         if (file != NULL) {
-            free(file->data);
-            memmove(file, file + 1, (size_t)(&disk->files[disk->n] - (file + 1)) * sizeof *file);
-            disk->n--;
+            disk_remove(disk, file);
         }
         disk->made = io->io.file[0] == '\0' ? false : disk->made;
         return 0;
@@ -524,9 +567,9 @@ void master_io(struct master *master)
     if (operation >= master->fail_from && operation < master->fail_to) {
         event.io.error = master->fail_error;
     } else if (!dies || master->crash_moment == MOMENT_AFTER) {
-        event.io.error = take_effect(master, 100, &event, names);
+        event.io.error = master_take_effect(master, 100, &event, names);
     } else if (master->crash_moment == MOMENT_MID && master->io.type == RECOUP_ACTION_APPEND) {
-        take_effect(master, 50, &event, names);
+        master_take_effect(master, 50, &event, names);
     }
     if (dies) {
         master->crashed = true;

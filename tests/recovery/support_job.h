@@ -37,6 +37,7 @@ void disk_release(struct disk *disk);
 void disk_copy(struct disk *to, const struct disk *from);
 // Forgets what no durable operation has covered.
 void disk_crash(struct disk *disk);
+void disk_remove(struct disk *disk, struct disk_file *file);
 size_t disk_bytes(const struct disk *disk);
 
 enum moment { MOMENT_BEFORE, MOMENT_MID, MOMENT_AFTER };
@@ -115,7 +116,11 @@ struct master {
     struct recoup_partition held[MASTER_LIST_MAX];
     unsigned n_held;
     void (*on_event)(void *context, const struct recoup_event *event, uint64_t number);
+    // Called instead of recoup_step(); may be NULL.
+    int (*step)(struct master *master, const struct recoup_event *event,
+                struct recoup_update *update);
     void *context;
+    bool padded; // the data of an APPEND is a struct recoup__padded
 };
 
 // A master without a job: storage durable at flush, snapshots and resets answered at once.
@@ -124,6 +129,8 @@ void master_init(struct master *master, struct disk *disk, const struct recoup_g
 // Creates the job and steps START.
 int master_start(struct master *master, uint64_t epoch);
 int master_create(struct master *master);
+// What master_create() creates the job from.
+struct recoup_config master_config(struct master *master);
 // The master dies (or is put away); the disk keeps what is durable.
 void master_crash(struct master *master);
 // The end of a test: the master dies, has released all memory, and the disk goes with it.
@@ -139,6 +146,10 @@ int master_step_once(struct master *master, const struct recoup_event *event);
 void master_settle(struct master *master);
 // Carries out the operation under way, and steps its end.
 void master_io(struct master *master);
+// Applies the operation under way to the disk, of an append only `share` percent. Returns its error
+// and fills in the rest of `event`. `names` has room for DISK_FILES_MAX.
+int master_take_effect(struct master *master, unsigned share, struct recoup_event *event,
+                       const char **names);
 // Goes on to `now_ns`, with every timer on the way.
 void master_advance(struct master *master, int64_t now_ns);
 
