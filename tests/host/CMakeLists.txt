@@ -33,10 +33,12 @@ target_include_directories(host_calls PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(host_calls PRIVATE recoup_flags recoup_host)
 # The names are the linker's, not ours.
 target_compile_options(host_calls PUBLIC $<$<C_COMPILER_ID:Clang>:-Wno-reserved-identifier>)
-foreach(target host_test_calls host_test_two_processes)
+foreach(target host_test_calls host_test_call_order host_test_two_processes)
     target_link_libraries(${target} PRIVATE host_calls)
     foreach(call open openat fdopendir readdir mkdir rmdir unlinkat write pread fsync fdatasync
             close)
         target_link_options(${target} PRIVATE LINKER:--wrap=${call})
     endforeach()
 endforeach()
+# This test replaces the library's steps by a script.
+target_link_options(host_test_commands PRIVATE LINKER:--wrap=recoup_step)

@@ -11,6 +11,7 @@
 #include <pthread.h>
 #include <signal.h>
 #include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
@@ -27,6 +28,7 @@ static struct {
     unsigned count;
     const char *name; // of the call that met it
     bool over;
+    char trace[256];
 } calls = {.mutex = PTHREAD_MUTEX_INITIALIZER, .let_go = PTHREAD_COND_INITIALIZER};
 
 static void arm(enum calls_fault fault, unsigned nth, const char *only, int os_error,
@@ -41,6 +43,7 @@ static void arm(enum calls_fault fault, unsigned nth, const char *only, int os_e
     calls.count = 0;
     calls.name = NULL;
     calls.over = false;
+    calls.trace[0] = '\0';
     pthread_mutex_unlock(&calls.mutex);
 }
 
@@ -93,6 +96,11 @@ const char *calls_name(void)
     return name;
 }
 
+const char *calls_trace(void)
+{
+    return calls.trace;
+}
+
 // Lasts until it is let go, or over.
 static void stall(void)
 {
@@ -116,6 +124,10 @@ static bool meets(const char *name)
     bool fails = false;
 
     pthread_mutex_lock(&calls.mutex);
+    size_t used = strlen(calls.trace);
+    if (used + strlen(name) + 1 < sizeof calls.trace) {
+        snprintf(calls.trace + used, sizeof calls.trace - used, "%s ", name);
+    }
     if (calls.fault != CALLS_NONE && (calls.only == NULL || strcmp(calls.only, name) == 0)) {
         calls.count++;
         if (calls.count == calls.nth) {

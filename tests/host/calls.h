@@ -27,5 +27,8 @@ void calls_let_go(void);
 bool calls_met(void);         // the fault has happened, or has begun
 bool calls_over(void);        // a stall has ended
 const char *calls_name(void); // of the call that it happened to, "" for none
+// The names of the calls since the last of the functions that set a fault, each followed by a
+// space. Only the first 255 characters are kept. For tests with one thread.
+const char *calls_trace(void);
 
 #endif
