@@ -8,7 +8,7 @@ set(source_tests
     "lint\\..*" tidy.files docs.links
     ".*\\.finds_planted_sins" scenarios.schema install.old_sqlite_is_refused
     campaign.script_fails_when_it_should validation.targets_fail_when_they_should
-    flink.fails_when_it_should cli.fuzz_patches_apply)
+    flink.fails_when_it_should cli.fuzz_patches_apply recovery.mutation)
 # These simulate thousands of runs to check results, which takes minutes under the sanitizers.
 # Shorter tests run the same commands there.
 set(optimized_tests
@@ -27,7 +27,7 @@ set(slow_tests
     "determinism\\..*" models.test_properties compatibility.fuzz_database report.page
     campaign.tpcds flink.observations campaign.upstream report.command fleet.folders
     advice.failures advice.monthly agreement.commands cli.test_signals cli.test_advise
-    host.test_calls sim.test_queue_oracle
+    host.test_calls sim.test_queue_oracle recovery.job.test_random_host
     testing.test_two_masters testing.test_power_loss cli.test_check_command)
 
 function(list_tests directory result)
