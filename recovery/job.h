@@ -113,6 +113,8 @@ struct recoup_job {
     uint64_t recovery_point_event;
     bool broken_reported;
     bool silent; // RECORDS_LOST is not told; see recoup__job_as_before()
+    bool may_miss_partitions; // a worker can hold some that the state does not know
+    bool asks_only_in_replay; // see recoup__job_as_before()
 };
 
 // job.c

@@ -13,78 +13,109 @@
 #define SECOND INT64_C(1000000000)
 
 static const struct recoup_policy_info policies[RECOUP_POLICY_COUNT] = {
-    [RECOUP_POLICY_ON_ERROR] = CHOICE("event-store.on-error", "stop", "rearm", "H1 H2",
+    [RECOUP_POLICY_ON_ERROR] = CHOICE(
+        "event-store.on-error", "stop", "rearm", "H1 H2",
         "After a storage error, resumes logging in a new file with a checkpoint. Each error costs "
         "one write of the job's state."),
-    [RECOUP_POLICY_SYNC] = CHOICE("event-store.sync", "never", "recovery-points", "H5",
+    [RECOUP_POLICY_SYNC] = CHOICE(
+        "event-store.sync", "never", "recovery-points", "H5",
         "Syncs at recovery points and stage ends if the storage needs it. Costs one sync each."),
-    [RECOUP_POLICY_ROLL] = CHOICE("event-store.roll", "stage-end", "recovery-points", "H6",
+    [RECOUP_POLICY_ROLL] = CHOICE(
+        "event-store.roll", "stage-end", "recovery-points", "H6",
         "If only closed files are durable, also closes them at recovery points and after a minute. "
         "Costs more files."),
-    [RECOUP_POLICY_BOUNDARY] = CHOICE("event-store.boundary", "buffered", "durable-unit", "H7",
+    [RECOUP_POLICY_BOUNDARY] = CHOICE(
+        "event-store.boundary", "buffered", "durable-unit", "H7",
         "Persists a stage's last subtask together with the stages that it initializes. Costs one "
         "write per stage."),
-    [RECOUP_POLICY_CHECKSUM] = BOOLEAN("event-store.checksum", "H8",
+    [RECOUP_POLICY_CHECKSUM] = BOOLEAN(
+        "event-store.checksum", "H8",
         "Protects every record and file header with an XXH3 checksum. Costs 8 bytes per record."),
-    [RECOUP_POLICY_FRAMING] = CHOICE("event-store.framing", "three-writes", "contiguous", "H13 H14",
+    [RECOUP_POLICY_FRAMING] = CHOICE(
+        "event-store.framing", "three-writes", "contiguous", "H13 H14",
         "Writes each record in one piece with a sequence number, and also flushes records larger "
         "than the buffer. Costs 16 bytes per record and 64 per file."),
-    [RECOUP_POLICY_COMPACTION] = CHOICE("event-store.compaction", "never", "stage-end", "H15",
+    [RECOUP_POLICY_COMPACTION] = CHOICE(
+        "event-store.compaction", "never", "stage-end", "H15",
         "Replaces the log with a checkpoint at a stage end once the log has doubled. At most "
         "doubles the bytes written."),
-    [RECOUP_POLICY_FENCING] = BOOLEAN("event-store.fencing", "H16",
+    [RECOUP_POLICY_FENCING] = BOOLEAN(
+        "event-store.fencing", "H16",
         "Names files by epoch and ignores the late writes of a deposed JobManager. Costs one "
         "record per JobManager and one listing per removal."),
-    [RECOUP_POLICY_RESET_EARLY] = BOOLEAN("event-store.reset-early", "H21",
+    [RECOUP_POLICY_RESET_EARLY] = BOOLEAN(
+        "event-store.reset-early", "H21",
         "Records a reset immediately, instead of after cancellation and the restart delay."),
-    [RECOUP_POLICY_SNAPSHOT_TIMEOUT] = {
-        "snapshot.timeout", RECOUP_POLICY_DURATION, {NULL}, 0, 10 * SECOND, "H3",
-        "Limits the wait for a snapshot (0: no limit). A late snapshot is written as a separate "
-        "record."},
-    [RECOUP_POLICY_SNAPSHOT_FAILURE] = CHOICE("snapshot.on-failure", "stop-recording", "skip", "H4",
+    [RECOUP_POLICY_SNAPSHOT_TIMEOUT] =
+        {"snapshot.timeout",
+         RECOUP_POLICY_DURATION,
+         {NULL},
+         0,
+         10 * SECOND,
+         "H3",
+         "Limits the wait for a snapshot (0: no limit). A late snapshot is written as a separate "
+         "record."},
+    [RECOUP_POLICY_SNAPSHOT_FAILURE] = CHOICE(
+        "snapshot.on-failure", "stop-recording", "skip", "H4",
         "Records a finished subtask without its failed snapshot, instead of reporting a storage "
         "error. Costs one recovery point."),
-    [RECOUP_POLICY_HOLES] = CHOICE("replay.holes", "skip", "prefix", "H9",
+    [RECOUP_POLICY_HOLES] = CHOICE(
+        "replay.holes", "skip", "prefix", "H9",
         "Ends a JobManager's log at the first damaged record, instead of skipping to the next "
         "file. Later records are lost."),
-    [RECOUP_POLICY_ON_DAMAGE] = CHOICE("replay.on-damage", "wipe", "keep-prefix", "H11",
-        "Recovers the readable prefix of a damaged log, instead of deleting the log."),
-    [RECOUP_POLICY_ON_GAP] = CHOICE("replay.on-gap", "end-of-log", "error", "H12",
+    [RECOUP_POLICY_ON_DAMAGE] =
+        CHOICE("replay.on-damage", "wipe", "keep-prefix", "H11",
+               "Recovers the readable prefix of a damaged log, instead of deleting the log."),
+    [RECOUP_POLICY_ON_GAP] = CHOICE(
+        "replay.on-gap", "end-of-log", "error", "H12",
         "Rejects a log with a missing file, instead of reading up to the gap. An operator must "
         "then intervene."),
-    [RECOUP_POLICY_EMPTY] = CHOICE("replay.empty", "any-entry", "complete-record", "H18",
+    [RECOUP_POLICY_EMPTY] = CHOICE(
+        "replay.empty", "any-entry", "complete-record", "H18",
         "Recovers only from a log with a complete record, instead of from any directory entry."),
-    [RECOUP_POLICY_ORDER] = CHOICE("replay.order", "first-finish", "log", "H20",
+    [RECOUP_POLICY_ORDER] = CHOICE(
+        "replay.order", "first-finish", "log", "H20",
         "Replays a subtask that finished twice at its last position in the log, instead of its "
         "first."),
-    [RECOUP_POLICY_GRAPH_CHECK] = BOOLEAN("replay.graph-check", "H26",
-        "Rejects the log of another job or plan. Needs contiguous framing."),
-    [RECOUP_POLICY_LOG_RESETS] = BOOLEAN("recovery.log-resets", "H19",
-        "Persists the resets of a recovery before scheduling, unless logging has stopped "
-        "permanently. Costs one write per recovery."),
-    [RECOUP_POLICY_TRIM] = CHOICE("recovery.trim", "all", "coordinator-stages", "H22",
+    [RECOUP_POLICY_GRAPH_CHECK] =
+        BOOLEAN("replay.graph-check", "H26",
+                "Rejects the log of another job or plan. Needs contiguous framing."),
+    [RECOUP_POLICY_LOG_RESETS] =
+        BOOLEAN("recovery.log-resets", "H19",
+                "Persists the resets of a recovery before scheduling, unless logging has stopped "
+                "permanently. Costs one write per recovery."),
+    [RECOUP_POLICY_TRIM] = CHOICE(
+        "recovery.trim", "all", "coordinator-stages", "H22",
         "Discards subtasks after the last recovery point only in stages with a coordinator."),
-    [RECOUP_POLICY_LIVENESS_CHECKS] = BOOLEAN("recovery.liveness-checks", "H24",
-        "After each recovery, initializes all ready stages and checks whether the job has "
-        "finished. This prevents hangs."),
-    [RECOUP_POLICY_CLOSURE] = CHOICE("recovery.closure", "stage-only", "fixpoint", "H29",
+    [RECOUP_POLICY_LIVENESS_CHECKS] =
+        BOOLEAN("recovery.liveness-checks", "H24",
+                "After each recovery, initializes all ready stages and checks whether the job has "
+                "finished. This prevents hangs."),
+    [RECOUP_POLICY_CLOSURE] = CHOICE(
+        "recovery.closure", "stage-only", "fixpoint", "H29",
         "When a stage restarts because of its coordinator, also resets all downstream subtasks."),
-    [RECOUP_POLICY_LATE_REPORT] = CHOICE("recovery.late-report", "release", "adopt", "H30",
+    [RECOUP_POLICY_LATE_REPORT] = CHOICE(
+        "recovery.late-report", "release", "adopt", "H30",
         "Uses partitions that are reported after the recovery timeout, instead of releasing them. "
         "Their reruns are cancelled."),
-    [RECOUP_POLICY_LATE_WORKER] = CHOICE("recovery.late-worker", "ignore", "ask", "H31",
-        "Also asks TaskManagers that register after the recovery timeout for their partitions."),
-    [RECOUP_POLICY_WAIT] = CHOICE("recovery.wait", "fixed", "extend", "H32",
+    [RECOUP_POLICY_LATE_WORKER] = CHOICE(
+        "recovery.late-worker", "ignore", "ask", "H31",
+        "Asks TaskManagers for their partitions whenever they register after a failure, not only "
+        "during the recovery timeout."),
+    [RECOUP_POLICY_WAIT] = CHOICE(
+        "recovery.wait", "fixed", "extend", "H32",
         "Extends the wait until every TaskManager can have noticed the failure. A lost TaskManager "
         "then delays the recovery longer."),
-    [RECOUP_POLICY_OPTIONAL] = CHOICE("recovery.optional", "forget", "adopt", "H33",
+    [RECOUP_POLICY_OPTIONAL] = CHOICE(
+        "recovery.optional", "forget", "adopt", "H33",
         "Tracks partitions that the recovery did not wait for, so that they are used or released."),
     [RECOUP_POLICY_RELEASE_AFTER] = CHOICE(
         "partitions.release-after", "finish", "recovery-point", "H23",
         "Keeps a partition until a durable recovery point covers its consumers. Costs disk space "
         "on TaskManagers."),
-    [RECOUP_POLICY_RELEASE_RECOVERED] = BOOLEAN("partitions.release-recovered", "H34",
-        "Counts recovered subtasks when it decides which partitions to release."),
+    [RECOUP_POLICY_RELEASE_RECOVERED] =
+        BOOLEAN("partitions.release-recovered", "H34",
+                "Counts recovered subtasks when it decides which partitions to release."),
 };
 
 const struct recoup_policy_info *recoup_policy_info(enum recoup_policy policy)

@@ -21,10 +21,10 @@ enum recoup__entry_kind {
 };
 
 // Versions of recordings that can be replayed. Up to 2 the library wrote its log in format version
-// 1 from the start, and did not tell RECORDS_LOST.
+// 1 from the start, and did not tell RECORDS_LOST. Up to 3 it asked workers only in a replay.
 #define RECOUP__RECORDING_VERSION_FIRST 2u
-// Makes a job that has not started yet do as it did then.
-void recoup__job_as_before(struct recoup_job *job);
+// Makes a job that has not started yet do as in the library that wrote this version.
+void recoup__job_as_before(struct recoup_job *job, uint32_t version);
 
 // The running check after an entry.
 uint64_t recoup__entry_chain(uint64_t chain, const uint8_t prefix[RECOUP__ENTRY_PREFIX],

@@ -112,12 +112,13 @@ int recoup_create(const struct recoup_config *config, struct recoup_job **job)
     return 0;
 }
 
-void recoup__job_as_before(struct recoup_job *job)
+void recoup__job_as_before(struct recoup_job *job, uint32_t version)
 {
     RECOUP_ASSERT(job != NULL);
     RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
-    job->silent = true;
-    if (job->store != NULL) {
+    job->asks_only_in_replay = version <= 3;
+    job->silent = version <= 2;
+    if (version <= 2 && job->store != NULL) {
         recoup__store_write_first_version(job->store);
     }
 }
@@ -205,6 +206,7 @@ static int step_start(struct recoup_job *job, const struct recoup_event *event)
         }
     }
     job->epoch = event->start.epoch;
+    job->may_miss_partitions = !event->start.first;
     job->start_ns = job->now_ns;
     if (job->store != NULL) {
         recoup__job_move(job, RECOUP_PHASE_OPENING);
@@ -316,6 +318,7 @@ static int step_loss(struct recoup_job *job, const struct recoup_event *event, u
         recoup__job_forget_worker(job, event->worker_lost.worker);
     } else {
         recoup__job_worker_lost(job, event->worker_lost.worker);
+        job->may_miss_partitions = true; // the worker may only have paused
     }
     return 0;
 }
@@ -393,6 +396,22 @@ static int dispatch(struct recoup_job *job, const struct recoup_event *event, ui
     }
 }
 
+// A replay turns asking on. Without one, the partitions of an earlier master or of a worker that
+// returns would stay until the job ends.
+static int ask_for_missed_partitions(struct recoup_job *job)
+{
+    if (!job->may_miss_partitions || job->asking || job->asks_only_in_replay ||
+        job->memory.broken != 0 || recoup__job_policy(job, RECOUP_POLICY_LATE_WORKER) == 0) {
+        return 0;
+    }
+    int rc = recoup__actions_reserve(&job->actions, 1);
+    if (rc == 0) {
+        job->asking = true;
+        recoup__actions_push(&job->actions, RECOUP_ACTION_ASK_WORKERS)->ask_workers.on = true;
+    }
+    return rc;
+}
+
 // What follows from any event: recovery goes on, partitions become releasable, a stop is complete.
 // Without memory it is left for a later step; the deadline then asks for one.
 static int follow_up(struct recoup_job *job)
@@ -414,6 +433,7 @@ static int follow_up(struct recoup_job *job)
     if (rc == 0 && job->phase == RECOUP_PHASE_RUNNING) {
         rc = recoup__actions_reserve(&job->actions, 1);
         rc = rc == 0 ? recoup__releases_drain(&job->releases, &job->actions) : rc;
+        rc = rc == 0 ? ask_for_missed_partitions(job) : rc;
     }
     if (rc == 0 && recoup__adopt_due(job)) {
         rc = recoup__adopt_ask(job);

@@ -37,7 +37,8 @@
 //       masters never collide.
 //   D9  After ASK_WORKERS(on), every worker that is connected or connects is asked for the
 //       partitions it holds, and each answer is stepped as WORKER_REPORT, also an empty one; after
-//       ASK_WORKERS(off) none is asked.
+//       ASK_WORKERS(off) none is asked. If a worker returns after WORKER_LOST, the engine itself
+//       releases the partitions that it reports of attempts which this master has reset.
 //   D10 Sinks are committed, and inputs dropped, only up to the DURABLE watermark, or on RELEASE.
 //       DURABLE says that the log keeps a finish, not that no reset takes it back: where what a
 //       subtask has read is made anew, it runs again, under this master or the next. So a commit

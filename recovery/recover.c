@@ -22,6 +22,8 @@ static void stop_asking(struct recoup_job *job)
     RECOUP_ASSERT(job->phase != RECOUP_PHASE_RUNNING);
     if (recoup__job_policy(job, RECOUP_POLICY_LATE_WORKER) == 0) {
         ask(job, false);
+    } else if (!job->asks_only_in_replay) {
+        job->asking = false; // what was reported is forgotten, so the running job asks again
     }
 }
 

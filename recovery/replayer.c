@@ -306,8 +306,8 @@ static int open_recording(struct recoup_replayer *replayer, struct recoup_replay
         return RECOUP_ECORRUPT;
     }
     error = entry.kind == RECOUP__ENTRY_CONFIG ? create_job(replayer, &entry) : RECOUP_ECORRUPT;
-    if (error == 0 && version == RECOUP__RECORDING_VERSION_FIRST) {
-        recoup__job_as_before(replayer->job);
+    if (error == 0) {
+        recoup__job_as_before(replayer->job, version);
     }
     if (error != 0) {
         (void)stop(replayer, out,

@@ -190,6 +190,7 @@ static void break_report(struct watched *w)
     struct recoup_event event = {.type = RECOUP_EVENT_WORKER_REPORT};
     struct recoup_update update;
 
+    w->duties.asking = false; // as after ASK_WORKERS(off), which `hardened` never sends
     recoup_duties_worker(&w->duties, 7, true);
     event.worker_report.worker = 7;
     (void)recoup_duties_step(&w->duties, w->engine.job, w->engine.now_ns, &event, &update);
