@@ -23,7 +23,7 @@ static int exit_code(const struct explore *explore)
     if (explore->n_findings > 0) { // unexplained findings come first
         return explore->findings[0].failure.hazard[0] == '\0' ? CLI_BUG : CLI_FAILED;
     }
-    if (explore->n_suspects > 0) {
+    if (explore->outcomes.bad > 0) {
         return CLI_FAILED;
     }
     bool is_complete = explore->runs == explore->runs_planned && explore->runs_incomplete == 0;
@@ -85,7 +85,7 @@ const struct cli_command cli_explore = {
     .summary = "Find the crash times that fail, hang or corrupt a job",
     .about = "Replaces the scenario's faults with a JobManager crash before, during and after "
              "every operation of the job event store, and at 100 evenly spaced times.\n\n"
-             "The exit code is 1 if it finds a known issue, and 3 if it finds an unexplained "
+             "The exit code is 1 if it finds a bad outcome or a known issue, and 3 if it finds an unexplained "
              "invariant violation or a run aborts.\n\n",
     .options = explore_options,
     .n_options = sizeof(explore_options) / sizeof(explore_options[0]),

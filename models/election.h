@@ -34,6 +34,7 @@ struct model_election {
     int64_t down_until_ns;      // the service is down: nobody is given leadership, no claim expires
     bool suspended;             // the last leader and the workers lost the service together
     bool node_lost;             // the last leader died with its node
+    bool got_sigterm;           // the last leader shuts down because it was told to
     bool stops_workers;         // the last leader stops the workers as it shuts down
     int64_t *deaths_ns;         // when processes of masters died; grows
     uint32_t deaths, deaths_capacity;

@@ -279,7 +279,7 @@ static void end_node_workers(struct model_world *w, uint32_t fault)
         if (worker == MODEL_NONE || w->ended) {
             return;
         }
-        worker_kill(w, worker, fault_of(w, fault)->drains_node);
+        worker_kill(w, worker, fault_of(w, fault)->drains_node, MODEL_ROOT_WORKER_LOST);
     }
 }
 
@@ -300,6 +300,7 @@ static void send_sigterm(struct model_world *w, uint32_t fault)
 
     SIM_ASSERT(fault_of(w, fault)->kind == MODEL_FAULT_TERMINATE);
     if (!master->dies_on_sigterm) {
+        w->election.got_sigterm = true;
         w->election.stops_workers = master->stops_workers;
         master_terminate(w, grace_ns);
     } else if (master->is_pid_1) {
@@ -352,7 +353,7 @@ static void strike_worker(struct model_world *w, uint32_t fault, uint32_t worker
     if (f->kind == MODEL_FAULT_FREEZE) {
         worker_freeze(w, worker, f->lasts_ns);
     } else {
-        worker_kill(w, worker, f->kind == MODEL_FAULT_TERMINATE);
+        worker_kill(w, worker, f->kind == MODEL_FAULT_TERMINATE, MODEL_ROOT_WORKER_LOST);
     }
 }
 

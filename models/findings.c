@@ -9,7 +9,7 @@
 
 static bool same_kind(const struct model_finding *a, const struct model_finding *b)
 {
-    return a->invariant == b->invariant && a->hazard == b->hazard;
+    return a->invariant == b->invariant && a->hazard == b->hazard && a->root == b->root;
 }
 
 // True when none of the first `n` is of its kind.

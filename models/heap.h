@@ -75,8 +75,7 @@ struct model_heap {
     bool is_writer_failing, has_writer_failed;
     // Of the run:
     uint64_t kept_most_bytes, subtasks_most, peak_bytes, after_replay_bytes, largest_report_bytes;
-    bool is_log_cut;     // logging has stopped for want of heap
-    bool is_report_lost; // one has exceeded the frame size
+    bool is_log_cut; // logging has stopped for want of heap
 };
 
 struct model_world;

@@ -64,18 +64,11 @@ void reference_read(struct model_world *w);
 // A Finished record of the attempt is readable. False before the first reference_read.
 bool reference_readable(const struct model_world *w, uint32_t attempt);
 
-// Adds a finding; `invariant` must be an id of the table. The hazard is chosen by the active
-// policies: the first of the invariant's hazards whose policy has Flink's value; NULL when none
-// has. In `message` each of %u, %lu, %llu stands for the next of a and b (at most two); no other
-// conversion is known.
-void invariants_finding(struct model_world *w, const char *invariant, const char *message,
-                        uint64_t a, uint64_t b);
-
-// The hazard that explains a breach of `invariant` under the active policies: `prefer` ("H20", may
-// be NULL) if its policy has Flink's value, else the first of the invariant's hazards whose policy
-// has; NULL when none has, or when `prefer` is "": nothing excuses it. Static text.
-const char *invariants_hazard(const struct model_world *w, const char *invariant,
-                              const char *prefer);
+// Adds a finding; `invariant` must be an id of the table. `hazard` ("H19") names a known issue only
+// if the caller has seen that issue's mechanism touch what the finding is about. With NULL, or an
+// issue that the policies exclude, the finding is unexplained.
+void invariants_report(struct model_world *w, const char *invariant, const char *hazard,
+                       const char *format, ...) __attribute__((format(printf, 4, 5), cold));
 // True if the policy of the hazard ("H19") has Flink's value now.
 bool invariants_hazard_active(const struct model_world *w, const char *hazard);
 
@@ -99,13 +92,19 @@ void invariants_attempt_reset(struct model_world *w, uint32_t attempt);
 // The master is gone now; its job still exists if it had one.
 void invariants_master_died(struct model_world *w, uint32_t incarnation);
 void invariants_durable(struct model_world *w, uint32_t incarnation, uint64_t event);
-// A worker that is connected drops by itself all that it holds, the outputs of these attempts, for
-// a hazard (W1).
-void invariants_worker_drops(struct model_world *w, uint32_t worker, const char *hazard,
+// A worker that is connected drops by itself all that it holds, the outputs of these attempts (W1).
+void invariants_worker_drops(struct model_world *w, uint32_t worker, enum model_root_cause root,
                              const uint32_t *attempts, uint32_t n_attempts);
+// The master asks a worker for its partitions (W4).
+void invariants_worker_asked(struct model_world *w, uint32_t worker);
+// The answer has so many bytes, and exceeds the frame size (W7).
+void invariants_report_lost(struct model_world *w, uint32_t worker, uint64_t bytes);
 // A worker's report is about to be stepped into the present master.
 void invariants_worker_report(struct model_world *w, uint32_t worker,
                               const struct recoup_partition *partitions, uint32_t n);
+// A master has decided a stage's parallelism, and recorded it as `event` (0: not) (L1).
+void invariants_stage_initialized(struct model_world *w, uint32_t stage, uint32_t incarnation,
+                                  uint64_t event);
 // After replay and before any reset: subtask states are what was marked finished (S1-S3, R1, R2).
 void invariants_replayed(struct model_world *w);
 // RECOVERY_FAILED after that: nothing of it counts.
@@ -135,11 +134,22 @@ void invariants_zombie_finished(struct model_world *w, uint32_t attempt);
 struct model_file;
 void invariants_name_taken(struct model_world *w, uint32_t incarnation,
                            const struct model_file *taken);
+// A file now holds the records up to `event`.
+void invariants_file_appended(struct model_world *w, const struct model_file *file, uint64_t event);
+// A file is about to lose records that its writer had stored.
+enum model_file_fate {
+    MODEL_FILE_INTACT,
+    MODEL_FILE_REPLACED,  // by another master's file of that name
+    MODEL_FILE_WIPED,     // by a master that could not recover from the log
+    MODEL_FILE_LOST_POWER // with the host that cached it
+};
+void invariants_file_harmed(struct model_world *w, const struct model_file *file,
+                            enum model_file_fate fate);
 // After an I/O operation of `incarnation` has failed (S13, S15).
 void invariants_io_failed(struct model_world *w, const struct recoup_action *action,
                           uint32_t incarnation);
 // The run has ended; after ledger_finish, outage_finish and storage_finish (T10, W4, S16, L1).
-// Hands the findings over.
+// Hands the findings over. Diagnoses a hang even when invariants are off.
 void invariants_finish(struct model_world *w, struct model_result *result);
 
 #endif

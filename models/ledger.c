@@ -351,9 +351,9 @@ static void ledger_settle_held(struct model_world *w, uint32_t attempt)
     SIM_ASSERT(w->state == MODEL_JOB_FINISHED);
     SIM_ASSERT(a->end_ns >= a->start_ns);
     if (a->cause != MODEL_CAUSE_COUNT) {
-        invariants_finding(w, "T8",
-                           "attempt %llu is held at the job's end, but was counted as lost for "
-                           "cause %llu",
+        invariants_report(w, "T8", NULL,
+                           "attempt %u is held at the job's end, but was counted as lost for "
+                           "cause %u",
                            attempt, a->cause);
         ledger_regain(w, attempt);
     }
@@ -371,8 +371,8 @@ static void ledger_settle_rest(struct model_world *w, uint32_t attempt)
         return;
     }
     if (w->state == MODEL_JOB_FINISHED) {
-        invariants_finding(w, "T8",
-                           "attempt %llu of subtask %llu is neither held at the job's end nor lost "
+        invariants_report(w, "T8", NULL,
+                           "attempt %u of subtask %u is neither held at the job's end nor lost "
                            "for a cause",
                            attempt, a->gid);
     }
@@ -444,19 +444,19 @@ static void ledger_check(struct model_world *w)
         sum.attempts += ledger->lost[i].attempts;
     }
     if (busy_ns != ledger->busy_ns || useful_ns != ledger->useful_ns) {
-        invariants_finding(w, "T8",
-                           "busy time is %llu ns in the ledger but %llu ns over all attempts",
-                           (uint64_t)ledger->busy_ns, (uint64_t)busy_ns);
+        invariants_report(w, "T8", NULL,
+                           "busy time is %lld ns in the ledger but %lld ns over all attempts",
+                           (long long)ledger->busy_ns, (long long)busy_ns);
     }
     if (recount.ns != ledger->lost_ns || sum.ns != ledger->lost_ns ||
         recount.attempts != sum.attempts) {
-        invariants_finding(w, "T8", "lost work is %llu ns by cause but %llu ns over all attempts",
-                           (uint64_t)sum.ns, (uint64_t)recount.ns);
+        invariants_report(w, "T8", NULL, "lost work is %lld ns by cause but %lld ns over all attempts",
+                           (long long)sum.ns, (long long)recount.ns);
     }
     if (ledger->useful_ns + ledger->lost_ns != ledger->busy_ns) {
-        invariants_finding(w, "T8", "useful and lost work are %llu ns, busy time is %llu ns",
-                           (uint64_t)(ledger->useful_ns + ledger->lost_ns),
-                           (uint64_t)ledger->busy_ns);
+        invariants_report(w, "T8", NULL, "useful and lost work are %lld ns, busy time is %lld ns",
+                           (long long)(ledger->useful_ns + ledger->lost_ns),
+                           (long long)ledger->busy_ns);
     }
 }
 

@@ -73,6 +73,7 @@ struct model_drop {
     int64_t time_ns;
     uint32_t attempt; // as in model_loss
     enum model_drop_reason reason;
+    enum model_root_cause root; // unknown if the partition was no longer needed
 };
 
 // A fault that struck.
@@ -120,7 +121,8 @@ void observe_dispatch(struct model_world *w, const struct sim_event *event);
 void observe_draw(struct model_world *w, uint32_t stream, uint64_t entity, uint64_t n,
                   int64_t value);
 void observe_loss(struct model_world *w, uint32_t attempt, enum model_cause cause, bool regained);
-void observe_drop(struct model_world *w, uint32_t attempt, enum model_drop_reason reason);
+void observe_drop(struct model_world *w, uint32_t attempt, enum model_drop_reason reason,
+                  enum model_root_cause root);
 void observe_strike(struct model_world *w, uint32_t fault, uint32_t worker);
 
 #endif

@@ -17,6 +17,21 @@ int output_init(struct model_world *w)
     return w->error;
 }
 
+// A more recent log prevents the duplicates only if the log is why every such writer ran again.
+static void note_recommit(struct model_world *w, const struct model_attempt *earlier)
+{
+    bool is_missed =
+        earlier->cause == MODEL_CAUSE_NOT_RECORDED || earlier->cause == MODEL_CAUSE_NOT_SNAPSHOTTED;
+
+    if (w->recommit.incident == MODEL_INCIDENT_NONE ||
+        (w->recommit.incident == MODEL_INCIDENT_COMMITTED_AFTER_REPLAY && !is_missed)) {
+        w->recommit = incident_now(w,
+                                   is_missed ? MODEL_INCIDENT_COMMITTED_AFTER_REPLAY
+                                             : MODEL_INCIDENT_COMMITTED_AFTER_RESET,
+                                   MODEL_ROOT_SINK_TWICE);
+    }
+}
+
 // Committing the same files again changes nothing, but each attempt of a writer uses new names.
 static void commit_writer(struct model_world *w, uint32_t gid)
 {
@@ -24,6 +39,9 @@ static void commit_writer(struct model_world *w, uint32_t gid)
     uint32_t attempt = w->subtasks[gid].attempt;
 
     if (attempt != MODEL_NONE && (commit->count == 0 || commit->attempt != attempt)) {
+        if (commit->count > 0) {
+            note_recommit(w, world_attempt(w, commit->attempt));
+        }
         commit->attempt = attempt;
         commit->count++;
     }
@@ -87,9 +105,33 @@ static uint32_t count_read_twice(const struct model_world *w, const struct model
     return stage->parallelism - of_last;
 }
 
+// When the last JobManager that ran the stage began to assign its splits again.
+static int64_t reread_ns(const struct model_world *w, const struct model_world_stage *stage)
+{
+    const struct model_attempt *first = NULL;
+
+    for (uint32_t i = 0; i < stage->parallelism; i++) {
+        const struct model_attempt *a = world_attempt(w, w->subtasks[stage->gid_first + i].attempt);
+
+        if (first == NULL || a->incarnation > first->incarnation ||
+            (a->incarnation == first->incarnation && a->start_ns < first->start_ns)) {
+            first = a;
+        }
+    }
+    return first != NULL ? first->start_ns : 0;
+}
+
 static uint32_t finished_attempt(const struct model_world *w, uint32_t gid)
 {
     return w->subtasks[gid].attempt;
+}
+
+// The stages come in the order of their data, so the first one that is wrong is the cause.
+static void diagnose(struct model_world *w, struct model_diagnosis diagnosis)
+{
+    if (w->incidents.outcome.incident == MODEL_INCIDENT_NONE) {
+        w->incidents.outcome = diagnosis;
+    }
 }
 
 void output_finish(struct model_world *w, struct model_result *result)
@@ -101,11 +143,18 @@ void output_finish(struct model_world *w, struct model_result *result)
         uint32_t read = spec->source.is_input_format ? count_read_twice(w, stage) : 0;
 
         if (committed > 0) {
+            // Or the stage ran again with fewer subtasks, which wrote the rows of the others.
+            diagnose(w, w->recommit.incident != MODEL_INCIDENT_NONE
+                            ? w->recommit
+                            : incident_now(w, MODEL_INCIDENT_COMMITTED_AFTER_RESET,
+                                           MODEL_ROOT_SINK_TWICE));
             invariants_report(w, "T7", "H38",
                               "the rows of %u of %u subtasks of %s were committed twice", committed,
                               stage->parallelism, spec->name);
         }
         if (read > 0) {
+            diagnose(w, (struct model_diagnosis){MODEL_INCIDENT_SPLITS_READ_TWICE,
+                                                 MODEL_ROOT_INPUT_TWICE, reread_ns(w, stage)});
             invariants_report(w, "T11", "H39",
                               "the splits of %u of %u subtasks of %s were read twice", read,
                               stage->parallelism, spec->name);
@@ -114,6 +163,13 @@ void output_finish(struct model_world *w, struct model_result *result)
         if (w->master.incarnation > 1) {
             struct model_split_census census = splits_census(w, i, finished_attempt);
 
+            if (census.repeating > 0 || census.missing > 0) {
+                struct invariant_taint taint = invariant_stage_taint(w, i);
+
+                diagnose(w, (struct model_diagnosis){
+                                MODEL_INCIDENT_STALE_STATE_RESTORED, taint.blame.root,
+                                taint.blame.hazard != NULL ? taint.at_ns : w->now_ns});
+            }
             read += census.repeating;
             result->splits_missing += census.missing;
         }

@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "models/config.h"
+#include "models/diagnosis.h"
 
 enum model_job_state {
     MODEL_JOB_RUNNING,
@@ -88,7 +89,8 @@ struct model_fired {
 
 struct model_finding {
     const char *invariant; // "R2", static
-    const char *hazard;    // "H19", static; NULL when no active policy explains it
+    const char *hazard;    // "H19", static; NULL unless the run shows that mechanism
+    enum model_root_cause root; // its rule; several rules can share an H-number
     int64_t at_ns;
     uint64_t event; // sequence number of the simulation event
     bool without_faults; // event and time are of the run without faults beside this one
@@ -113,6 +115,7 @@ struct model_usual_io {
 
 struct model_result {
     enum model_job_state state;
+    struct model_diagnosis diagnosis; // of a bad outcome; no part of the fingerprint
     int64_t makespan_ns;
     bool limited;    // ended by events_max
     uint64_t events; // simulation events dispatched

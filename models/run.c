@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/outcome.h"
 #include "models/world.h"
 
 #include "sim/banned.h"
@@ -140,6 +141,10 @@ static int fill_result(struct model_world *w, struct model_result *r)
     }
     output_finish(w, r);
     invariants_finish(w, r);
+    r->diagnosis = w->incidents.outcome;
+    SIM_ASSERT((r->diagnosis.incident == MODEL_INCIDENT_NONE) ==
+                   (model_result_outcome(r) == MODEL_OUTCOME_FINISHED) ||
+               w->error != 0);
     if (w->error != 0)
         return w->error;
     trace_attempts(w);
@@ -230,6 +235,7 @@ static bool next_event(struct model_world *w, struct sim_event *event)
         prefix_save(w);
         found = sim_queue_pop(&w->queue, event);
     }
+    w->is_exhausted = !found;
     if (w->stop_ns != INT64_MAX && (!found || event->time_ns > w->stop_ns)) {
         *event = limit_event(w);
         found = true;

@@ -26,6 +26,9 @@ void schedule_worker_usable(struct model_world *w,
 void schedule_worker_gone(struct model_world *w, uint32_t worker); // none may be used
 void schedule_slot_free(struct model_world *w, uint32_t worker, uint32_t slot);
 void schedule_clear(struct model_world *w); // a new master knows of nothing
+// With hybrid shuffle, Flink 1.20 waits until this JobManager has scheduled each producer. It never
+// schedules a recovered one. Counts those among `count` subtasks.
+uint32_t schedule_unscheduled_producers(const struct model_world *w, uint32_t gid, uint32_t count);
 void schedule_recompute(
     struct model_world *w); // readiness of every subtask, from the library's state
 // One more of the stage is finished, or with it all of them: its consumers may be ready.

@@ -50,8 +50,6 @@ void storage_complete(struct model_world *w, uint32_t serial, uint32_t incarnati
 
 // The leading master, which the caller kills next, dies of a power loss.
 void storage_lose_power(struct model_world *w);
-// Whether a power loss has taken bytes or files that a new client would have found.
-bool storage_is_damaged(const struct model_world *w);
 
 // The client process of `incarnation` is gone now (killed, or its leadership is lost): the
 // operation under way has no effect, and what its profile does not keep is lost. May be called

@@ -63,7 +63,6 @@ struct model_storage_state {
     bool directory;                 // exists
     bool has_cache;                 // a power loss can take kept bytes
     bool loses_power;               // with the leading master, which is about to die
-    bool is_damaged;                // a power loss has taken kept bytes or a name
     uint64_t names_created;
     uint64_t names_synced;          // the names of files up to this number survive a power loss
     uint64_t power_draws;

@@ -23,6 +23,7 @@
 #include <stdint.h>
 
 #include "models/config.h"
+#include "models/diagnosis.h"
 #include "models/held.h"
 #include "recovery/recoup.h"
 #include "sim/arena.h"
@@ -57,7 +58,7 @@ struct model_worker {
     int64_t reported_ns;        // its last answer to the question for its partitions; -1: none
     int64_t disconnected_ns;
     int64_t expired_ns;         // when it last dropped all after its full retention time; -1: never
-    int64_t early_ns;           // when the timer of an earlier disconnect did so (H36); -1: never
+    struct model_diagnosis disruption; // why it last died, or it and its master gave each other up
 };
 
 struct model_workers {
@@ -81,8 +82,8 @@ int workers_init(struct model_world *w);   // all alive, connected to incarnatio
 // The process dies now: what it runs ends (worker-failure), what it holds is lost. Graceful: it
 // says good-bye to its master, who notices one latency later; else the master notices by failed
 // heartbeats. No-op when it is dead. A graceful end takes no time: a worker that is told to stop
-// cancels its tasks at once.
-void worker_kill(struct model_world *w, uint32_t worker, bool graceful);
+// cancels its tasks at once. `root` is why it dies.
+void worker_kill(struct model_world *w, uint32_t worker, bool graceful, enum model_root_cause root);
 void worker_back(struct model_world *w, uint32_t worker);  // event: a new process, without data
 // The process does nothing for so long (a long collection, a stopped host): what it runs takes that
 // much longer, and what reaches it waits.
@@ -97,7 +98,8 @@ void worker_occupy(struct model_world *w, uint32_t attempt);
 // Its slot is free again, also for the master if it may use it. No-op when it has none (any more).
 void worker_vacate(struct model_world *w, uint32_t attempt);
 void worker_hold(struct model_world *w, uint32_t attempt);     // its output is complete and kept
-void worker_release(struct model_world *w, uint32_t attempt);  // ordered by the master; at once
+// Ordered by a master; at once. `why` is zeroed if the partition is no longer needed.
+void worker_release(struct model_world *w, uint32_t attempt, struct model_diagnosis why);
 // Event: the order to cancel arrived. An attempt that did not finish in the eyes of its master is
 // lost for downstream-of-reset; its output, if complete, is dropped.
 void worker_cancel(struct model_world *w, uint32_t attempt);
@@ -108,7 +110,8 @@ void workers_abandon_slots(struct model_world *w, uint32_t worker);
 // The master will not accept the finishes that the worker has reported: they count as lost.
 void workers_discard_finishes(struct model_world *w, uint32_t worker);
 // Ends what the worker runs for a master that is gone (orphans), and drops or keeps what it holds.
-void worker_disconnect(struct model_world *w, uint32_t worker, bool keep_partitions);
+void worker_disconnect(struct model_world *w, uint32_t worker, bool keep_partitions,
+                       struct model_diagnosis why);
 void worker_retention_expired(struct model_world *w, uint32_t worker, uint64_t life);  // event
 void worker_task_ended(struct model_world *w, uint32_t worker); // one that had begun to run
 // A worker that has met a new leader lets go of what it holds.
@@ -133,6 +136,8 @@ void worker_master_goodbye(struct model_world *w, uint32_t worker, uint64_t life
 void workers_leader_published(struct model_world *w);
 // Event: a master wakes up that hung for longer than it led.
 void workers_old_master_wakes(struct model_world *w, uint32_t incarnation);
+// It learns that its master is gone, and drops its partitions only without job recovery.
+void worker_notices_loss(struct model_world *w, uint32_t worker);
 // Event: its heartbeat timeout.
 void worker_notice(struct model_world *w, uint32_t worker, uint64_t life);
 // It sees the leader's address and registers with it.

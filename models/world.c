@@ -151,6 +151,15 @@ void world_end(struct model_world *w, enum model_job_state state)
         outage_end(w);
 }
 
+void world_end_badly(struct model_world *w, enum model_job_state state,
+                     struct model_diagnosis diagnosis)
+{
+    SIM_ASSERT(state != MODEL_JOB_FINISHED);
+    if (!w->ended)
+        w->incidents.outcome = diagnosis;
+    world_end(w, state);
+}
+
 // --- set-up -------------------------------------------------------------------------------------
 
 static int init_edges(struct model_world *w)
@@ -251,6 +260,7 @@ int world_init(struct model_world *w, const struct model_config *config,
         (w->last_draws = world_alloc(w, MODEL_STREAMS, sizeof(*w->last_draws))) == NULL)
         return SIM_ENOMEM;
     duration_init(w);
+    incidents_init(w);
     if ((error = init_parts(w)) != 0)
         return error;
     SIM_ASSERT(w->n_subtasks > 0);

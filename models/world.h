@@ -216,6 +216,7 @@ struct model_world_stage {
 #include "models/election.h"
 #include "models/fault.h"
 #include "models/heap.h"
+#include "models/incidents.h"
 #include "models/invariants.h"
 #include "models/ledger.h"
 #include "models/master.h"
@@ -242,6 +243,7 @@ struct model_world {
     uint64_t events; // dispatched
     int error;       // first SIM_E... that made going on impossible (out of memory); 0
     bool limited;    // ended by events_max
+    bool is_exhausted; // no event is left
     bool ended;      // the job reached its final state, or the run its limit
     enum model_job_state state;
     int64_t end_ns;
@@ -255,6 +257,7 @@ struct model_world {
     uint32_t n_subtasks;            // capacity of all stages
     struct model_subtask *subtasks; // by gid
     struct model_commit *commits;   // by gid; NULL: the job has no committer
+    struct model_diagnosis recommit; // why a writer was committed again; zeroed: none was
     uint64_t *subpartitions;        // scratch of a parallelism's decision (parallelism.c)
     struct sim_chunks attempts;     // struct model_attempt
     uint32_t n_attempts;
@@ -270,6 +273,7 @@ struct model_world {
     struct model_storage_state storage;
     struct model_election election;
     struct model_faults faults;
+    struct model_incidents incidents;
     struct model_ledger ledger;
     struct model_outage outage;
     struct model_invariant_state invariants;
@@ -322,5 +326,8 @@ bool world_happens(struct model_world *w, int64_t probability_nano, enum model_s
 
 // The job's end: from whoever decides it. Only the first call counts.
 void world_end(struct model_world *w, enum model_job_state state);
+// The same, with the cause of a state other than FINISHED.
+void world_end_badly(struct model_world *w, enum model_job_state state,
+                     struct model_diagnosis diagnosis);
 
 #endif

@@ -52,7 +52,6 @@ struct model_zombies {
     uint32_t alive;
     uint32_t newest; // greatest incarnation that ever was one, 0: none
     bool removed;    // one removed or replaced a file since the present master started
-    bool replaced;   // an object was replaced by another master's, at any time
 };
 
 // The master is cut off now; its job and its operation become those of a zombie. wakes_ns > 0: it

@@ -94,21 +94,6 @@ void advice_review_plan(struct advice *advice)
 
 // --- what the runs show --------------------------------------------------------------------------
 
-static uint32_t count_caused(const struct campaign_many *campaign, uint32_t trial,
-                             const struct hazard *hazard)
-{
-    const struct scenario *scenario = &campaign->cases[trial].scenario;
-    const struct hazard_context context = hazard_context_of_scenario(scenario);
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < campaign->n_seeds; i++) {
-        const struct campaign_many_run *run = &campaign->runs[trial * campaign->n_seeds + i];
-        n += run->ended && results_record_outcome(&run->record) != MODEL_OUTCOME_FINISHED &&
-             (results_record_shows(&context, &run->record, hazard) ||
-              results_record_failure_rule(&scenario->config, &run->record) == hazard);
-    }
-    return n;
-}
-
 static void add_observed_risk(struct advice *advice, const struct hazard *hazard, uint32_t runs)
 {
     const struct hazard_context context = advice_context_with_plan(advice);
@@ -124,7 +109,7 @@ static void add_observed_risk(struct advice *advice, const struct hazard *hazard
     }
     hazard_remedy(&context, hazard, &finding);
     finding.severity = HAZARD_WARNING;
-    results_text_format(&text, "Occurred in %" PRIu32 " of the runs with a bad outcome: %s.", runs,
+    results_text_format(&text, "Caused %" PRIu32 " of the bad outcomes: %s.", runs,
                         hazard->title);
     if (finding.accepted != NULL) {
         results_text_format(&text,
@@ -139,6 +124,21 @@ static void add_observed_risk(struct advice *advice, const struct hazard *hazard
         advice->risks.findings[index] = finding;
     } else {
         append(advice, &advice->risks, &finding);
+    }
+}
+
+static void add_observed_risks(struct advice *advice, const struct campaign_many *campaign,
+                               uint32_t n_trials)
+{
+    struct results_causes causes = {0};
+    for (uint32_t i = 0; i < n_trials * campaign->n_seeds; i++) {
+        causes.runs[campaign->runs[i].record.facts.diagnosis.root] += campaign->runs[i].ended;
+    }
+    for (int root = 0; root < MODEL_ROOT_COUNT; root++) {
+        const struct hazard *hazard = hazard_of_root((enum model_root_cause)root);
+        if (hazard != NULL && causes.runs[root] > 0) {
+            add_observed_risk(advice, hazard, causes.runs[root]);
+        }
     }
 }
 
@@ -195,15 +195,7 @@ void advice_review_runs(struct advice *advice)
     if (advise_job_run(&advice->job, &(struct advise_variant){.plan = &advice->plan}, &request,
                        &campaign)) {
         find_loss(advice, &campaign);
-        for (uint32_t h = 0, n = hazard_count(); request.checks_invariants && h < n; h++) {
-            uint32_t runs = 0;
-            for (uint32_t trial = 0; trial < request.n_failures; trial++) {
-                runs += count_caused(&campaign, trial, hazard_at(h));
-            }
-            if (runs > 0) {
-                add_observed_risk(advice, hazard_at(h), runs);
-            }
-        }
+        add_observed_risks(advice, &campaign, request.n_failures);
     }
     campaign_many_release(&campaign);
 }

@@ -235,8 +235,11 @@ static void find_causes(struct judge_verdict *v, const struct story *story,
     bool taken_back = recovered && !v->hangs && f->taken_back > 0;
 
     if (recovered && v->hangs) {
-        // The same causes, told apart in the same way, as for a simulated hang.
-        add(v, hazard_identify(&v->context, "H7")->name, f->evidence[SIGN_RECOVERED],
+        // A log does not show why the start of a stage was not stored.
+        const char *rule = hazard_applies(&v->context, hazard_find("STORE-HANG"))   ? "STORE-HANG"
+                           : hazard_applies(&v->context, hazard_find("FLUSH-LONG")) ? "FLUSH-LONG"
+                                                                                    : "FIRST-SECOND";
+        add(v, rule, f->evidence[SIGN_RECOVERED],
             !v->configured && f->finished > 0 ? "or STORE-HANG, on an object store"
             : v->may_be_cut ? "likely; check that the job is RUNNING with no running subtask"
                             : NULL);

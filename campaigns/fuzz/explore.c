@@ -245,8 +245,7 @@ static bool done(void *context, uint64_t run, const struct campaign_outcome *out
         e->runs_incomplete++;
     } else if (e->verdict.has_result) {
         point->outcomes[run % FUZZ_PHASES] = (uint8_t)e->verdict.outcome;
-        e->runs_bad_by_design +=
-            e->verdict.outcome != MODEL_OUTCOME_FINISHED && e->verdict.n_failures == 0;
+        results_outcomes_add(&e->outcomes, e->verdict.outcome, e->verdict.cause);
     }
     if (e->crashes < e->depth) {
         plan_second_crashes(e, point);
@@ -272,25 +271,6 @@ static bool drain(void *context)
     return e->events.drain(e->events.context);
 }
 
-// A job that Flink gives up as configured violates no invariant, so only the linter can name the
-// cause. Issues with an H-number are excluded, because a violation would have shown them.
-static bool find_suspects(struct explore *e)
-{
-    const struct hazard_context context = hazard_context_of_scenario(e->scenario);
-    struct hazard_report report = {0};
-    e->suspects = calloc(hazard_count(), sizeof(const struct hazard *));
-    bool ok = e->suspects != NULL && hazard_lint(&context, &report);
-    for (uint32_t i = 0; ok && i < hazard_count(); i++) {
-        const struct hazard_finding *finding = hazard_report_find(&report, hazard_at(i));
-        if (finding != NULL && finding->severity == HAZARD_ERROR &&
-            finding->hazard->numbers == NULL && hazard_finding_is_open(finding)) {
-            e->suspects[e->n_suspects++] = finding->hazard;
-        }
-    }
-    hazard_report_release(&report);
-    return ok;
-}
-
 enum explore_status explore_run(struct explore *e)
 {
     struct campaign_pool_options options = {.workers = e->workers};
@@ -307,9 +287,6 @@ enum explore_status explore_run(struct explore *e)
         e->next = 0;
         result = campaign_pool_run(&options, &tasks, e->message, sizeof(e->message));
     }
-    if (e->runs_bad_by_design > 0 && !find_suspects(e)) {
-        return fail(e, "out of memory");
-    }
     return result == CAMPAIGN_STOPPED   ? fail(e, "out of memory")
            : result == CAMPAIGN_OUTSIDE ? EXPLORE_SYSTEM_ERROR
                                         : EXPLORE_OK;
@@ -319,6 +296,5 @@ void explore_release(struct explore *e)
 {
     free(e->points);
     free(e->findings);
-    free((void *)e->suspects);
     sim_arena_release(&e->arena);
 }

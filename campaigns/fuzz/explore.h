@@ -9,6 +9,7 @@
 #include "campaigns/many.h"
 #include "flink/hazards/catalogue.h"
 #include "models/prefix.h"
+#include "results/run/cost.h"
 #include "util/page.h"
 
 #define EXPLORE_TIMED_POINTS 100u
@@ -50,9 +51,7 @@ struct explore {
     struct explore_finding *findings; // in the order of fuzz_failure_compare
     uint32_t n_findings;
     uint64_t runs, runs_planned, runs_incomplete;
-    uint64_t runs_bad_by_design;    // with a bad outcome, but without an invariant violation
-    const struct hazard **suspects; // the known issues in the configuration that can explain them
-    uint32_t n_suspects;
+    struct results_outcomes outcomes;
     char message[512]; // why a function failed
 
     // Private.

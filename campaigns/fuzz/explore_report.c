@@ -104,38 +104,19 @@ static void add_windows(const struct timeline *t, uint32_t crashes, uint8_t outc
     results_text_release(&lines);
 }
 
-static void add_suspects(const struct explore *e, struct results_page *page)
-{
-    if (e->n_suspects > 0) {
-        results_text_format(page->text,
-                            "\nKnown issues in the configuration that can explain %" PRIu64
-                            " of the runs\n",
-                            e->runs_bad_by_design);
-    }
-    for (uint32_t i = 0; i < e->n_suspects; i++) {
-        struct results_text words = {0};
-        results_text_format(&words, "%s: %s.", e->suspects[i]->name, e->suspects[i]->title);
-        results_page_paragraph(page, "", 2, RESULTS_PLAIN, &words);
-    }
-}
-
 static void add_findings(const struct explore *e, struct results_page *page)
 {
-    struct hazard_context context = hazard_context_of_scenario(e->scenario);
-    const struct hazard *first = e->n_suspects > 0 ? e->suspects[0] : NULL;
+    enum model_root_cause causes[MODEL_ROOT_COUNT];
+    const struct hazard *first =
+        results_causes_sort(&e->outcomes.causes, causes) > 0 ? hazard_of_root(causes[0]) : NULL;
     results_text_add(page->text, e->n_findings > 0 ? "\nInvariant violations\n"
                                                    : "\nNo invariant was violated.\n");
     for (uint32_t i = 0; i < e->n_findings; i++) {
         const struct explore_finding *finding = &e->findings[i];
-        const char *number = finding->failure.hazard;
-        const struct hazard *hazard = hazard_identify(&context, number);
+        const struct hazard *hazard = hazard_of_root(finding->failure.root);
         struct results_text words = {0};
-        if (hazard != NULL) {
-            results_text_add(&words, hazard->name);
-            first = first != NULL ? first : hazard;
-        } else {
-            results_text_add(&words, number[0] != '\0' ? number : "UNEXPLAINED");
-        }
+        results_text_add(&words, hazard != NULL ? hazard->name : "UNEXPLAINED");
+        first = first != NULL ? first : hazard;
         results_text_format(&words, " in %" PRIu64 " of the runs. ", finding->runs);
         fuzz_failure_describe(&finding->failure, &words);
         results_page_paragraph(page, "", 2, RESULTS_PLAIN, &words);
@@ -186,7 +167,7 @@ void explore_report(const struct explore *e, const struct results_style *style,
             add_windows(&t, crashes, (uint8_t)outcome, text);
         }
     }
-    add_suspects(e, &page);
+    results_causes_print(&e->outcomes.causes, &page);
     add_findings(e, &page);
     free(t.order);
 }

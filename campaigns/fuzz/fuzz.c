@@ -162,7 +162,7 @@ static bool search_done(void *context, uint64_t run, const struct campaign_outco
     fuzz->runs++;
     fuzz->runs_incomplete += fuzz_verdict_is_incomplete(verdict) ? 1 : 0;
     if (verdict->has_result) {
-        results_outcomes_add(&fuzz->outcomes, verdict->outcome);
+        results_outcomes_add(&fuzz->outcomes, verdict->outcome, verdict->cause);
     }
     for (uint32_t i = 0; i < draw.n_faults; i++) {
         if (verdict->phases[i] != FUZZ_NOT_FIRED) {
@@ -307,27 +307,6 @@ static bool shrink_done(void *context, uint64_t item, const struct campaign_outc
     return group->body != NULL || fail(fuzz, "out of memory");
 }
 
-// Several catalogue entries can share an H-number; the scenario decides between them.
-static void identify(const struct fuzz *fuzz, struct fuzz_group *group)
-{
-    struct scenario scenario = {0};
-    struct results_text text = {0};
-    struct fuzz_draw draw;
-    int status = SCENARIO_ENOMEM;
-    if (fuzz->given != NULL || group->body == NULL) {
-        status = draw_run(fuzz, group->examples[0].run, &draw, &scenario);
-    } else {
-        results_text_format(&text, "version: 1\nname: fuzz\n%s", group->body);
-        const char *string = results_text_string(&text);
-        status = scenario_parse(&scenario, "shrunk.yaml", string, strlen(string), NULL);
-    }
-    struct hazard_context context = status == SCENARIO_OK ? hazard_context_of_scenario(&scenario)
-                                                          : hazard_context_of_config(NULL);
-    group->hazard = hazard_identify(&context, group->failure.hazard);
-    scenario_release(&scenario);
-    results_text_release(&text);
-}
-
 bool fuzz_shrink_all(struct fuzz *fuzz)
 {
     struct campaign_tasks tasks = {.context = fuzz,
@@ -340,9 +319,6 @@ bool fuzz_shrink_all(struct fuzz *fuzz)
         if (!run_pool(fuzz, &tasks, fuzz->n_groups, 1)) {
             return false;
         }
-    }
-    for (uint32_t i = 0; i < fuzz->n_groups; i++) {
-        identify(fuzz, &fuzz->groups[i]);
     }
     return true;
 }

@@ -26,7 +26,6 @@ struct fuzz_group { // the runs with one failure
     bool is_pending;      // it has yet to be shrunk
     struct fuzz_shrunk shrunk;
     char *body;                  // of the shrunk scenario; NULL if there is none
-    const struct hazard *hazard; // NULL: unexplained, or not in the catalogue
     struct results_text path;    // of its file; empty if there is none
 };
 

@@ -17,11 +17,11 @@ static void add_heading(const struct fuzz_group *group, struct results_page *pag
 {
     struct results_text words = {0};
     bool is_known = group->failure.hazard[0] != '\0';
-    if (group->hazard != NULL) {
-        results_text_format(&words, "%s: %s", group->hazard->name, group->hazard->title);
+    if (is_known) {
+        results_text_format(&words, "%s: %s", model_root_cause_name(group->failure.root),
+                            results_root_title(group->failure.root));
     } else {
-        results_text_add(&words, is_known ? group->failure.hazard
-                                          : "UNEXPLAINED: these failures match no known issue");
+        results_text_add(&words, "UNEXPLAINED: these failures match no known issue");
     }
     results_page_line(page);
     results_page_paragraph(page, "", 0, is_known ? RESULTS_YELLOW : RESULTS_RED, &words);
@@ -105,9 +105,9 @@ static void add_next_steps(const struct fuzz_group *group, struct results_text *
         text->failed = text->failed || path.failed;
         results_text_release(&path);
     }
-    if (group->hazard != NULL) {
+    if (group->failure.root != MODEL_ROOT_UNKNOWN) {
         results_text_format(text, "For the fix of a known issue: recoup help %s\n",
-                            group->hazard->name);
+                            model_root_cause_name(group->failure.root));
     }
 }
 
@@ -127,10 +127,7 @@ void fuzz_report(const struct fuzz *fuzz, const struct results_style *style,
                         fuzz->n_groups, plural(fuzz->n_groups), n_unexplained, fuzz->runs,
                         plural(fuzz->runs), fuzz->seed);
     results_outcomes_describe(&fuzz->outcomes, &words);
-    results_text_add(&words, fuzz->outcomes.bad > 0
-                                 ? "; this includes expected failures, such as a lost TaskManager "
-                                   "without a restart strategy, which are not listed."
-                                 : ".");
+    results_text_char(&words, '.');
     if (fuzz->runs_incomplete > 0) {
         results_text_format(&words,
                             " %" PRIu64 " of the runs reached events-max or ran out of memory; "
@@ -138,11 +135,10 @@ void fuzz_report(const struct fuzz *fuzz, const struct results_style *style,
                             fuzz->runs_incomplete);
     }
     results_page_paragraph(&page, "", 0, RESULTS_PLAIN, &words);
+    results_causes_print(&fuzz->outcomes.causes, &page);
     for (uint32_t i = 0; i < fuzz->n_groups; i++) {
         const struct fuzz_group *group = &fuzz->groups[i];
-        if (i == 0 || group->hazard != group[-1].hazard ||
-            (group->hazard == NULL &&
-             strcmp(group->failure.hazard, group[-1].failure.hazard) != 0)) {
+        if (i == 0 || group->failure.root != group[-1].failure.root) {
             add_heading(group, &page);
         }
         add_group(fuzz, group, &page);

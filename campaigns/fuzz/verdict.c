@@ -14,7 +14,8 @@
 
 int fuzz_failure_compare(const struct fuzz_failure *a, const struct fuzz_failure *b)
 {
-    int order = (int)strlen(a->hazard) - (int)strlen(b->hazard);
+    int order = (int)a->root - (int)b->root;
+    order = order != 0 ? order : (int)strlen(a->hazard) - (int)strlen(b->hazard);
     order = order != 0 ? order : strcmp(a->hazard, b->hazard);
     order = order != 0 ? order : strcmp(a->invariant, b->invariant);
     return order != 0 ? order : strcmp(a->site, b->site);
@@ -53,10 +54,11 @@ const struct fuzz_failure *fuzz_verdict_find(const struct fuzz_verdict *verdict,
 }
 
 static void add_failure(struct fuzz_verdict *verdict, const char *invariant, const char *hazard,
-                        const char *message)
+                        enum model_root_cause root, const char *message)
 {
     struct fuzz_failure *failure = &verdict->failures[verdict->n_failures];
     memset(failure, 0, sizeof(*failure));
+    failure->root = root;
     (void)snprintf(failure->invariant, sizeof(failure->invariant), "%s", invariant);
     (void)snprintf(failure->hazard, sizeof(failure->hazard), "%s", hazard != NULL ? hazard : "");
     (void)snprintf(failure->message, sizeof(failure->message), "%.*s", (int)strcspn(message, "\n"),
@@ -79,28 +81,14 @@ static uint8_t phase_at(const struct model_result *result, int64_t at_ns)
     return 0;
 }
 
-// A job may wait forever if its cluster does not replace a lost process.
-static bool may_wait_forever(const struct scenario *scenario)
-{
-    for (uint32_t i = 0; i < scenario->n_values; i++) {
-        const struct scenario_value *value = &scenario->values[i];
-        if (strcmp(value->value, "never") == 0 && (strcmp(value->path, "cluster.restart") == 0 ||
-                                                   strcmp(value->path, "master.restart") == 0 ||
-                                                   strcmp(value->path, "master.replace") == 0)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void read_result(const struct scenario *scenario, const struct model_result *result,
+static void read_result(const struct model_result *result,
                         struct fuzz_verdict *verdict)
 {
-    bool has_hang = false;
     verdict->has_result = true;
     verdict->is_limited = result->limited;
     verdict->state = result->state;
     verdict->outcome = model_result_outcome(result);
+    verdict->cause = result->diagnosis.root;
     verdict->duration_ns = result->makespan_ns;
     verdict->events = result->events;
     if (result->n_failovers > 0) {
@@ -114,12 +102,12 @@ static void read_result(const struct scenario *scenario, const struct model_resu
     }
     for (uint32_t i = 0; i < result->n_findings; i++) {
         const struct model_finding *finding = &result->findings[i];
-        add_failure(verdict, finding->invariant, finding->hazard, finding->message);
-        has_hang = has_hang || finding->invariant[0] == 'L';
+        add_failure(verdict, finding->invariant, finding->hazard, finding->root, finding->message);
     }
-    if (verdict->outcome == MODEL_OUTCOME_HUNG && !has_hang && !result->limited &&
-        !may_wait_forever(scenario)) {
-        add_failure(verdict, FUZZ_NO_END, NULL, "the job does not end after the last fault");
+    // The limit of a fuzzed run leaves ample time after the last fault.
+    if (verdict->cause == MODEL_ROOT_STOP_AT) {
+        add_failure(verdict, FUZZ_NO_END, NULL, MODEL_ROOT_UNKNOWN,
+                    "the job does not end after the last fault");
     }
 }
 
@@ -135,9 +123,9 @@ void fuzz_verdict_read(const struct scenario *scenario, int error,
     clear(verdict);
     verdict->n_stages = scenario->config.n_stages;
     if (error == 0) {
-        read_result(scenario, result, verdict);
+        read_result(result, verdict);
     } else if (error != SIM_ENOMEM) {
-        add_failure(verdict, FUZZ_ABORT, NULL, sim_strerror(error));
+        add_failure(verdict, FUZZ_ABORT, NULL, MODEL_ROOT_UNKNOWN, sim_strerror(error));
     }
 }
 
@@ -181,7 +169,7 @@ void fuzz_verdict_receive(const struct campaign_outcome *outcome, struct fuzz_ve
         memcpy(verdict, outcome->bytes, outcome->size);
     } else if (outcome->end == CAMPAIGN_CRASHED) {
         struct fuzz_failure *failure = &verdict->failures[0];
-        add_failure(verdict, FUZZ_ABORT, NULL, "");
+        add_failure(verdict, FUZZ_ABORT, NULL, MODEL_ROOT_UNKNOWN, "");
         find_site(outcome->errors, failure);
         (void)snprintf(failure->message, sizeof(failure->message), "the simulator %s %d%s%s",
                        outcome->signal != 0 ? "is killed by signal" : "exits with code",

@@ -15,10 +15,11 @@
 #define FUZZ_ABORT "abort"   // in place of an invariant: the simulator crashed
 #define FUZZ_NO_END "no-end" // the job did not end, and no invariant says so
 
-// Two failures are the same if their invariant, hazard and site are.
+// Two failures are the same if their invariant, hazard, root cause and site are.
 struct fuzz_failure {
     char invariant[8];
     char hazard[8]; // "H18"; "" if no hazard explains it
+    enum model_root_cause root;
     char site[48];  // the file and line of an abort, or ""
     char message[192];
 };
@@ -29,6 +30,7 @@ struct fuzz_verdict {
     bool is_limited; // it reached the scenario's events-max
     enum model_job_state state;
     enum model_outcome outcome;
+    enum model_root_cause cause; // of a bad outcome
     int64_t duration_ns;
     uint64_t events;
     uint32_t n_stages;
@@ -58,7 +60,7 @@ bool fuzz_judge_isolated(const struct scenario *scenario, struct sim_arena *aren
 void fuzz_verdict_send(const struct fuzz_verdict *verdict, struct campaign_reply *reply);
 // Reads the verdict of an item whose reply is one verdict, or whose process died.
 void fuzz_verdict_receive(const struct campaign_outcome *outcome, struct fuzz_verdict *verdict);
-// Orders failures: unexplained ones first, then by hazard, invariant and site. 0: the same.
+// Orders failures: unexplained ones first, then by rule, hazard, invariant and site. 0: the same.
 int fuzz_failure_compare(const struct fuzz_failure *a, const struct fuzz_failure *b);
 // Returns the verdict's instance of a failure, or NULL.
 const struct fuzz_failure *fuzz_verdict_find(const struct fuzz_verdict *verdict,

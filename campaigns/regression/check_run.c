@@ -83,6 +83,12 @@ static uint32_t judge(const struct campaign_check_item *item, const struct model
         }
     }
     code = verdict.ok ? code : CAMPAIGN_CODE_FAILED;
+    if (!verdict.ok && result->diagnosis.incident != MODEL_INCIDENT_NONE) {
+        results_text_format(details, "the outcome is %s.",
+                            model_outcome_name(model_result_outcome(result)));
+        results_diagnosis_describe(&item->scenario.config, &result->diagnosis, details);
+        results_text_char(details, '\n');
+    }
     for (uint32_t i = 0; verdict.unexplained && i < result->n_findings; i++) {
         const struct model_finding *finding = &result->findings[i];
 

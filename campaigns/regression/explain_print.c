@@ -8,6 +8,7 @@
 #include "campaigns/regression/explain_timeline.h"
 #include "flink/hazards/keys.h"
 #include "flink/hazards/print.h"
+#include "results/run/diagnosis.h"
 #include "results/run/loss_causes.h"
 #include "results/run/run.h"
 #include "sim/time_units.h"
@@ -181,15 +182,7 @@ static void put_end(const struct campaign_explain *e, struct results_text *text)
     if (result->state == MODEL_JOB_FINISHED) {
         results_text_add(text, "The job finishes");
     } else if (result->state == MODEL_JOB_FAILED) {
-        static const char *const reasons[] = {
-            [RESULTS_FAILURE_NO_HA] = "high availability is disabled",
-            [RESULTS_FAILURE_YARN] = "yarn.application-attempts allows no further JobManager",
-            [RESULTS_FAILURE_HEAP] = "the JobManager runs out of heap",
-            [RESULTS_FAILURE_NO_RESTART] = "restart-strategy.type is none",
-            [RESULTS_FAILURE_RESTARTS_USED] = "the restart strategy allows no more restarts"};
-
-        results_text_format(text, "The job fails because %s",
-                            reasons[results_failure_of(&e->scenario->config, result)]);
+        results_text_add(text, "The job fails");
     } else if (result->state == MODEL_JOB_SUSPENDED) {
         results_text_add(text, "The job stays suspended because no JobManager takes over");
     } else {
@@ -266,6 +259,7 @@ static void print_outcome(const struct campaign_explain *e, struct results_page 
         put_count(&text, result->tasks_duplicated, "subtask");
         results_text_char(&text, '.');
     }
+    results_diagnosis_describe(&e->scenario->config, &result->diagnosis, &text);
     results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
     results_page_line(page);
 }
@@ -320,7 +314,8 @@ static const struct hazard *print_fixes_of(const struct campaign_timeline *t,
         struct results_text text = {0};
         struct hazard_finding finding;
 
-        if (rule == NULL || rule->severity != severity || !is_first_of_rule(t, i)) {
+        if (rule == NULL || rule->severity != severity || !is_first_of_rule(t, i) ||
+            rule == hazard_of_root(t->explain->result.diagnosis.root)) {
             continue;
         }
         if (first == NULL && is_first) {
@@ -336,11 +331,21 @@ static const struct hazard *print_fixes_of(const struct campaign_timeline *t,
 
 static void print_fixes(const struct campaign_timeline *t, struct results_page *page)
 {
-    const struct hazard *worst = NULL;
+    enum model_root_cause root = t->explain->result.diagnosis.root;
+    const struct hazard *worst = hazard_of_root(root);
 
+    if (root != MODEL_ROOT_UNKNOWN) {
+        struct results_text text = {0};
+
+        results_page_line(page);
+        results_root_remedy(&t->context, root, &text);
+        results_page_paragraph(page, model_root_cause_name(root), HAZARD_LABEL_COLUMNS,
+                               RESULTS_PLAIN, &text);
+    }
     for (int severity = HAZARD_ERROR; severity <= HAZARD_NOTE; severity++) {
         const struct hazard *first =
-            print_fixes_of(t, (enum hazard_severity)severity, worst == NULL, page);
+            print_fixes_of(t, (enum hazard_severity)severity,
+ worst == NULL && root == MODEL_ROOT_UNKNOWN, page);
 
         worst = worst != NULL ? worst : first;
     }

@@ -121,11 +121,10 @@ static void put_loss(const struct model_loss *loss, const struct stage_names *na
                         results_instant(instant, loss->time_ns), model_cause_name(loss->cause));
 }
 
-static void put_finding(const struct scenario *scenario, const struct model_finding *finding,
+static void put_finding(const struct model_finding *finding,
                         struct results_text *text)
 {
-    const struct hazard_context context = hazard_context_of_scenario(scenario);
-    const struct hazard *hazard = hazard_identify(&context, finding->hazard);
+    const struct hazard *hazard = hazard_of_root(finding->root);
     char instant[RESULTS_INSTANT_SIZE];
 
     results_text_format(text, "%s (%s) at %s, event %" PRIu64 ": %s", finding->invariant,
@@ -143,7 +142,7 @@ static void tell_list(const struct campaign_explain *e, const struct stage_names
     }
     for (uint32_t i = 0; i < e->result.n_findings; i++) {
         results_text_format(text, "  %" PRIu32 "  ", i + 1);
-        put_finding(e->scenario, &e->result.findings[i], text);
+        put_finding(&e->result.findings[i], text);
         results_text_char(text, '\n');
     }
     if (e->result.findings_total > e->result.n_findings) {

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "results/run/loss_causes.h"
+#include "results/run/rules.h"
 #include "results/run/run.h"
 #include "util/array.h"
 #include "util/sort.h"
@@ -14,6 +15,7 @@ struct group {
     int64_t first_ns;
     int64_t lost_ns;
     uint64_t count;
+    enum model_root_cause root; // of the first drop that has one
     bool is_needed; // of drops: the JobManager missed at least one of the partitions
 };
 
@@ -62,64 +64,23 @@ static const struct model_finding *finding_at(const struct campaign_explain *e,
     return NULL;
 }
 
-// The graceful shutdown or freeze of a JobManager that made the TaskManagers disconnect.
-static const struct hazard *disconnect_rule(const struct campaign_timeline *t, uint32_t period)
+static const struct hazard *drop_rule(const struct campaign_timeline *t, enum model_root_cause root)
 {
-    const struct model_config *config = &t->explain->scenario->config;
-
-    if (!config->options.recovery_enabled) {
-        return results_loss_rule(&t->context, &t->lint, &t->explain->result,
-                                 MODEL_CAUSE_RECOVERY_DISABLED);
-    }
-    if (!config->worker_policy.recovery_enabled) {
-        return hazard_find("WORKERS-OFF");
-    }
-    for (uint32_t i = period; i > 0; i--) {
-        const struct model_fault *fault = &config->faults[t->explain->strikes[i - 1].fault];
-
-        if (fault->process == MODEL_PROCESS_MASTER && fault->kind == MODEL_FAULT_TERMINATE) {
-            return hazard_find("STOP");
-        }
-        if (fault->process == MODEL_PROCESS_MASTER && fault->kind == MODEL_FAULT_FREEZE) {
-            return hazard_find("MASTER-WAKES");
-        }
-    }
-    return hazard_find("LEADER-FIRST");
-}
-
-static const struct hazard *drop_rule(const struct campaign_timeline *t,
-                                      enum model_drop_reason reason, uint32_t period,
-                                      int64_t time_ns)
-{
-    switch (reason) {
-    case MODEL_DROP_KILLED:
-        return hazard_find("WORKER-LOST");
-    case MODEL_DROP_DISCONNECT:
-        return disconnect_rule(t, period);
-    case MODEL_DROP_NEW_LEADER:
-        return hazard_identify(&t->context, "H35");
-    case MODEL_DROP_TIMER:
-    case MODEL_DROP_EXPIRED:
-        return hazard_find("WORKER-TIMER");
-    case MODEL_DROP_ORDERED:
-    case MODEL_DROP_REASONS:
-        break;
-    }
-    // A JobManager that releases a partition that is still needed violates an invariant.
-    const struct model_finding *finding = finding_at(t->explain, "W3", time_ns);
-
-    return finding != NULL ? hazard_identify(&t->context, finding->hazard) : NULL;
+    return root == MODEL_ROOT_RECOVERY_OFF
+               ? results_loss_rule(&t->context, &t->lint, &t->explain->result,
+                                   MODEL_CAUSE_RECOVERY_DISABLED)
+               : hazard_of_root(root);
 }
 
 static struct campaign_entry drop_entry(const struct campaign_timeline *t, uint32_t reason,
-                                        uint32_t period, const struct group *group)
+                                        const struct group *group)
 {
     return (struct campaign_entry){
         .kind = CAMPAIGN_ENTRY_DROP,
         .time_ns = group->first_ns,
         .index = reason,
         .count = group->count,
-        .rule = drop_rule(t, (enum model_drop_reason)reason, period, group->first_ns)};
+        .rule = drop_rule(t, group->root)};
 }
 
 static struct campaign_entry loss_entry(const struct campaign_timeline *t, uint32_t cause,
@@ -157,6 +118,7 @@ static void group_attempts(const struct campaign_explain *e, struct period *peri
             struct group *drops = &periods[period_of(e, a->drop.number)].drops[a->drop.reason];
 
             join(drops, a->drop.time_ns, 0);
+            drops->root = drops->root != MODEL_ROOT_UNKNOWN ? drops->root : a->drop.root;
             drops->is_needed = drops->is_needed || a->loss.cause != MODEL_CAUSE_JOB_FAILED;
         }
     }
@@ -191,7 +153,7 @@ static void add_lost_work(struct campaign_timeline *t)
 
             if (drops->count > 0 && !repeats_chosen(e, reason, p) &&
                 (drops->is_needed || violates_retention(e, drops->first_ns))) {
-                add(t, drop_entry(t, reason, p, drops));
+                add(t, drop_entry(t, reason, drops));
             }
         }
         // The end of the job has its own entry.
@@ -219,9 +181,9 @@ static void add_chosen_attempt(struct campaign_timeline *t, const struct campaig
                                        .time_ns = loss->start_ns + loss->ns});
     }
     if (campaign_attempt_was_dropped(a)) {
-        const struct group dropped = {.first_ns = a->drop.time_ns, .count = 1};
+        const struct group dropped = {.first_ns = a->drop.time_ns, .count = 1, .root = a->drop.root};
 
-        add(t, drop_entry(t, a->drop.reason, period_of(t->explain, a->drop.number), &dropped));
+        add(t, drop_entry(t, a->drop.reason, &dropped));
     }
     add(t, loss_entry(t, loss->cause, &one));
     for (uint32_t i = first; i < t->count; i++) {
@@ -268,11 +230,7 @@ static bool is_covered(const struct campaign_timeline *t, const struct model_fin
     for (uint32_t i = 0; i < t->count; i++) {
         const struct campaign_entry *entry = &t->entries[i];
 
-        // Of the rules that share a number, a drop names the one that applied.
-        if (entry->rule != NULL &&
-            (entry->rule == rule ||
-             (entry->kind == CAMPAIGN_ENTRY_DROP &&
-              hazard_numbers_include(entry->rule->numbers, finding->hazard)))) {
+        if (rule != NULL && entry->rule == rule) {
             return true;
         }
         if (rule == NULL && entry->kind == CAMPAIGN_ENTRY_FINDING && entry->rule == NULL &&
@@ -290,7 +248,7 @@ static void add_findings(struct campaign_timeline *t)
 
     for (uint32_t i = 0; i < e->result.n_findings; i++) {
         const struct model_finding *finding = &e->result.findings[i];
-        const struct hazard *rule = hazard_identify(&t->context, finding->hazard);
+        const struct hazard *rule = hazard_of_root(finding->root);
 
         if (finding == e->finding || (e->finding == NULL && !is_covered(t, finding, rule))) {
             add(t, (struct campaign_entry){.kind = CAMPAIGN_ENTRY_FINDING,
@@ -304,20 +262,18 @@ static void add_findings(struct campaign_timeline *t)
 
 static void add_end(struct campaign_timeline *t)
 {
-    static const char *const rules[] = {[RESULTS_FAILURE_NO_HA] = "NO-HA",
-                                        [RESULTS_FAILURE_YARN] = "YARN-ONCE",
-                                        [RESULTS_FAILURE_HEAP] = "HEAP",
-                                        [RESULTS_FAILURE_NO_RESTART] = "NO-RESTART",
-                                        [RESULTS_FAILURE_RESTARTS_USED] = NULL};
     const struct model_result *result = &t->explain->result;
-    const char *rule = result->state == MODEL_JOB_SUSPENDED ? "NO-SUCCESSOR" : NULL;
+    enum model_root_cause root = result->diagnosis.root;
 
-    if (result->state == MODEL_JOB_FAILED) {
-        rule = rules[results_failure_of(&t->explain->scenario->config, result)];
+    // What the restart strategy failed to survive has its own entry.
+    if (model_incident_is_restartable(result->diagnosis.incident)) {
+        root = MODEL_ROOT_NO_RESTART;
+    } else if (result->state == MODEL_JOB_FINISHED || result->state == MODEL_JOB_TIMEOUT) {
+        root = MODEL_ROOT_UNKNOWN;
     }
     add(t, (struct campaign_entry){.kind = CAMPAIGN_ENTRY_END,
                                    .time_ns = result->makespan_ns,
-                                   .rule = rule != NULL ? hazard_find(rule) : NULL});
+                                   .rule = hazard_of_root(root)});
 }
 
 static bool entry_before(const void *left, const void *right, const void *context)
@@ -354,8 +310,10 @@ void campaign_timeline_build(struct campaign_timeline *timeline,
 {
     const struct campaign_attempt *chosen = explain->lost;
 
-    *timeline = (struct campaign_timeline){
-        .explain = explain, .context = hazard_context_of_scenario(explain->scenario)};
+    *timeline =
+        (struct campaign_timeline){.explain = explain,
+                                   .context = results_run_context(&(struct results_run){
+                                       .scenario = explain->scenario, .result = &explain->result})};
     timeline->failed = !hazard_lint(&timeline->context, &timeline->lint);
     if (explain->finding != NULL && explain->finding->without_faults) {
         add_findings(timeline); // all other records belong to the run with faults

@@ -330,6 +330,15 @@ static void judge(struct campaign_paired *paired)
     }
 }
 
+static void count_causes(const struct campaign_paired *paired, struct campaign_paired_type *type)
+{
+    for (uint32_t i = 0; i < paired->n_pairs; i++) {
+        if (type->after[i].outcome > type->before[i].values[SCENARIO_MEASURE_OUTCOME]) {
+            type->causes.runs[type->after[i].cause]++;
+        }
+    }
+}
+
 bool campaign_paired_compare(struct campaign_paired *paired,
                              const struct scenario_baseline *baseline,
                              const struct campaign_sample *sample)
@@ -363,8 +372,9 @@ bool campaign_paired_compare(struct campaign_paired *paired,
         judge(paired);
     }
     for (uint32_t i = 0; ok && i < n_types; i++) {
-        ok = paired->types[i].ratings[SCENARIO_MEASURE_OUTCOME] < CAMPAIGN_RATING_UNCERTAIN ||
-             campaign_paired_find_causes(paired, &paired->types[i]);
+        if (paired->types[i].ratings[SCENARIO_MEASURE_OUTCOME] >= CAMPAIGN_RATING_UNCERTAIN) {
+            count_causes(paired, &paired->types[i]);
+        }
     }
     return ok;
 }

@@ -23,13 +23,6 @@ enum campaign_rating {
     CAMPAIGN_RATING_WORSE
 };
 
-#define CAMPAIGN_CAUSES_MAX 3u
-
-struct campaign_cause {
-    const struct hazard *hazard;
-    uint32_t runs; // with a worse outcome in which it occurred; 0: only the linter suggests it
-};
-
 struct campaign_paired_type {
     enum scenario_failure_type type;
     const struct scenario_baseline_crash *before;
@@ -39,8 +32,7 @@ struct campaign_paired_type {
     // That of a measure which is not judged on this type is TOLERATED.
     enum campaign_rating ratings[SCENARIO_MEASURE_COUNT];
     enum model_outcome outcome; // that the rating of the outcomes is about, with all worse ones
-    struct campaign_cause causes[CAMPAIGN_CAUSES_MAX]; // the most frequent first
-    uint32_t n_causes;
+    struct results_causes causes; // of the runs whose outcome is worse
 };
 
 struct campaign_paired {
@@ -78,9 +70,6 @@ uint32_t campaign_paired_count(const struct campaign_paired_type *type, enum mod
 enum campaign_rating campaign_paired_rating(const struct campaign_paired_type *type);
 // Whether a change since the baseline has brought in a known issue.
 bool campaign_paired_brings_in(const struct campaign_paired *paired, const struct hazard *hazard);
-// Finds the known issues behind the worse outcomes of a type. Returns false when out of memory.
-bool campaign_paired_find_causes(const struct campaign_paired *paired,
-                                 struct campaign_paired_type *type);
 
 // Returns the word for a rating, in text and JSON.
 const char *campaign_rating_name(enum campaign_rating rating);

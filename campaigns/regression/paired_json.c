@@ -64,10 +64,12 @@ static void put_type(const struct campaign_paired *paired, const struct campaign
     }
     results_json_key(json, "causes");
     results_json_array(json);
-    for (uint32_t i = 0; i < type->n_causes; i++) {
+    enum model_root_cause roots[MODEL_ROOT_COUNT];
+    uint32_t n = results_causes_sort(&type->causes, roots);
+    for (uint32_t i = 0; i < n && roots[i] != MODEL_ROOT_UNKNOWN; i++) {
         results_json_object(json);
-        results_json_put_string(json, "rule", type->causes[i].hazard->name);
-        results_json_put_u64(json, "runs", type->causes[i].runs);
+        results_json_put_string(json, "rule", model_root_cause_name(roots[i]));
+        results_json_put_u64(json, "runs", type->causes.runs[roots[i]]);
         results_json_end_object(json);
     }
     results_json_end_array(json);

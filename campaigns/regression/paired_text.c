@@ -95,25 +95,24 @@ static void put_verdict(const struct campaign_paired *paired, struct results_tex
     results_text_char(text, '\n');
 }
 
-// The linter's hints are left to the warnings, where a baseline can show which of them are new.
 static void put_causes(const struct campaign_paired *paired, struct results_text *text)
 {
-    const struct campaign_paired_type *type = &paired->types[paired->main_type];
-    bool is_observed = type->causes[0].runs > 0;
+    const struct results_causes *causes = &paired->types[paired->main_type].causes;
+    enum model_root_cause roots[MODEL_ROOT_COUNT];
+    uint32_t n = results_causes_sort(causes, roots);
 
-    if (type->n_causes == 0 || (!is_observed && paired->n_types > 1)) {
-        return;
+    for (uint32_t i = 0; i < n; i++) {
+        const char *name = model_root_cause_name(roots[i]);
+
+        results_text_format(text, "%s%s in %" PRIu32 " run%s",
+                            i > 0 ? ", " : "causes in the runs that got worse: ",
+                            name != NULL ? name : "unknown", causes->runs[roots[i]],
+                            causes->runs[roots[i]] == 1 ? "" : "s");
     }
-    results_text_add(text, is_observed ? "known issues in the runs that got worse: "
-                                       : "possible cause: ");
-    for (uint32_t i = 0; i < type->n_causes; i++) {
-        results_text_format(text, "%s%s", i > 0 ? ", " : "", type->causes[i].hazard->name);
-        if (is_observed) {
-            results_text_format(text, " in %" PRIu32 " run%s", type->causes[i].runs,
-                                type->causes[i].runs == 1 ? "" : "s");
-        }
+    if (n > 0 && model_root_cause_is_rule(roots[0])) {
+        results_text_format(text, " (recoup help %s)", model_root_cause_name(roots[0]));
     }
-    results_text_format(text, " (recoup help %s)\n", type->causes[0].hazard->name);
+    results_text_add(text, n > 0 ? "\n" : "");
 }
 
 void campaign_paired_text(const struct campaign_paired *paired, struct results_text *text)

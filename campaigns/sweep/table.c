@@ -118,7 +118,7 @@ static void print_notes(const struct survey *survey, struct results_page *page)
 
     if (survey->outcomes.bad > 0) {
         results_text_add(&text, "In the whole sweep, ");
-        results_outcomes_describe(&survey->outcomes, &text);
+        results_outcomes_explain(&survey->outcomes, &text);
         results_text_add(&text, ". ");
     }
     results_text_add(&text,

@@ -19,7 +19,6 @@ struct hazard_bug {
     const char *change;   // what Flink should do instead, in sentences
     const char *scenario; // its name in scenarios/bugs/; NULL: the bug is not simulated
     const char *policy;   // "KEY=VALUE" of `hardened` that fixes the scenario; NULL: none does
-    bool needs_explain;   // it violates no invariant, so only `recoup explain` names the rule
 };
 
 // The bug of a known issue that follows `previous`, or its first one for NULL. Returns NULL after

@@ -175,20 +175,30 @@ static bool evaluate(struct hazard_check *check)
     return true;
 }
 
-const struct hazard *hazard_identify(const struct hazard_context *context, const char *number)
+const struct hazard *hazard_of_root(enum model_root_cause root)
 {
+    return model_root_cause_is_rule(root) ? hazard_find(model_root_cause_name(root)) : NULL;
+}
+
+enum model_root_cause hazard_root_of_number(const char *number)
+{
+    const struct hazard *found = NULL;
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
-        const struct hazard *hazard = hazard_at(i);
-        if (!hazard_numbers_include(hazard->numbers, number)) {
-            continue;
-        }
-        struct hazard_finding finding;
-        struct hazard_check check = begin(context, hazard, &finding);
-        if (hazard->explains == NULL || hazard->explains(&check, number)) {
-            return hazard;
+        if (hazard_numbers_include(hazard_at(i)->numbers, number)) {
+            if (found != NULL) {
+                return MODEL_ROOT_UNKNOWN;
+            }
+            found = hazard_at(i);
         }
     }
-    return NULL;
+    return model_root_cause_named(found != NULL ? found->name : NULL);
+}
+
+bool hazard_applies(const struct hazard_context *context, const struct hazard *hazard)
+{
+    struct hazard_finding finding;
+    struct hazard_check check = begin(context, hazard, &finding);
+    return evaluate(&check) && finding.exemption == NULL;
 }
 
 void hazard_remedy(const struct hazard_context *context, const struct hazard *hazard,

@@ -15,6 +15,7 @@
 #define RECOUP_FLINK_HAZARDS_CATALOGUE_H
 
 #include "flink/hazards/job.h"
+#include "models/diagnosis.h"
 #include "scenarios/config/config.h"
 #include "scenarios/loader/scenario.h"
 
@@ -41,6 +42,7 @@ struct hazard {
     const char *description; // this and the following are sentences
     const char *evidence;
     const char *remedy;         // in general terms; `fix` computes the values
+    const char *last_resort;    // what is left to do when `fix` has nothing to add; may be NULL
     const char *cost;           // of the remedy, in general terms; may be NULL
     const char *caveat;         // may be NULL
     const char *residual;       // how it can still occur with job recovery and all fixes; or NULL
@@ -61,8 +63,6 @@ struct hazard {
     bool (*applies_to)(struct hazard_check *check, const struct config_setting *setting);
     // Why this job cannot be affected, or NULL if it can. NULL: every job can be.
     const char *(*exemption)(const struct hazard_job *job);
-    // Whether it is the cause of an H-number that it shares with a later entry. NULL: it is.
-    bool (*explains)(struct hazard_check *check, const char *number);
     // Computes the options and their cost. NULL: no option helps.
     void (*fix)(struct hazard_check *check);
 };
@@ -136,8 +136,13 @@ bool hazard_numbers_include(const char *numbers, const char *number);
 // Copies an entry's first H-number into `number` and returns it; NULL if it has none.
 #define HAZARD_NUMBER_SIZE 8u
 const char *hazard_first_number(const struct hazard *hazard, char number[HAZARD_NUMBER_SIZE]);
-// The cause of an invariant violation with this H-number. NULL for NULL, "" or an unknown number.
-const struct hazard *hazard_identify(const struct hazard_context *context, const char *number);
+// The entry of a root cause. NULL if that is unknown or a key of the scenario.
+const struct hazard *hazard_of_root(enum model_root_cause root);
+// The root cause of a violation that an earlier release stored with only an H-number. Unknown if
+// several rules share the number, and for NULL.
+enum model_root_cause hazard_root_of_number(const char *number);
+// Whether the configuration has the hazard's condition, and the job is not exempt.
+bool hazard_applies(const struct hazard_context *context, const struct hazard *hazard);
 
 // The remedy for a hazard that occurred. It has no options if none helps or all are set.
 void hazard_remedy(const struct hazard_context *context, const struct hazard *hazard,

@@ -184,19 +184,6 @@ bool hazard_has_restart_strategy(struct hazard_check *check)
     return !hazard_value_is(check, KEY_RESTART, "none|off|disable");
 }
 
-bool hazard_has_fault(const struct hazard_check *check, enum model_fault_kind kind,
-                      enum model_fault_process process)
-{
-    const struct scenario *scenario = check->context->scenario;
-    for (uint32_t i = 0; scenario != NULL && i < scenario->config.n_faults; i++) {
-        const struct model_fault *fault = &scenario->config.faults[i];
-        if (fault->kind == kind && fault->process == process) {
-            return true;
-        }
-    }
-    return false;
-}
-
 // --- the finding ---------------------------------------------------------------------------------
 
 void hazard_locate(struct hazard_check *check, enum config_role role, const char *key)

@@ -58,9 +58,6 @@ bool hazard_is_streaming(struct hazard_check *check);
 bool hazard_is_shared(const struct hazard_context *context);
 // Whether a failed task is restarted.
 bool hazard_has_restart_strategy(struct hazard_check *check);
-// Whether the scenario injects this kind of fault into this kind of process.
-bool hazard_has_fault(const struct hazard_check *check, enum model_fault_kind kind,
-                      enum model_fault_process process);
 
 // Sets the finding's message, and its position to that of `key`.
 void hazard_describe(struct hazard_check *check, const char *key, const char *format, ...)

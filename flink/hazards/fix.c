@@ -176,12 +176,17 @@ void hazard_overrides_add(struct hazard_overrides *overrides, const char *format
     overrides->sets[overrides->n_sets++] = text.data;
 }
 
-// A scenario may name its election and storage itself. They must not contradict the new options.
+// A scenario may state its election, storage and registrations itself. They must not contradict the
+// new options.
 static void follow_option(struct hazard_overrides *overrides, const struct scenario *scenario,
                           const struct hazard_option *option, const char *key)
 {
     if (strcmp(key, KEY_HA_TYPE) == 0) {
         hazard_overrides_add(overrides, "ha=%s", option->value);
+    }
+    if (strcmp(key, KEY_INITIAL_TIMEOUT) == 0 && scenario != NULL &&
+        scenario->config.cluster.asked == MODEL_ASKED_TWICE) {
+        hazard_overrides_add(overrides, "cluster.asked=by-time");
     }
     const struct scenario_storage_scheme *scheme =
         strcmp(key, KEY_STORAGE_DIR) == 0 ? scenario_storage_scheme_of(option->value) : NULL;

@@ -89,10 +89,10 @@ void hazard_suppressions_json(const struct hazard_context *context,
     results_json_end_array(json);
 }
 
-void hazard_violation_json(const struct hazard_context *context, const char *number,
+void hazard_violation_json(const struct hazard_context *context, enum model_root_cause root,
                            struct results_json *json)
 {
-    const struct hazard *hazard = hazard_identify(context, number);
+    const struct hazard *hazard = hazard_of_root(root);
     struct hazard_finding finding = {0};
     char line[HAZARD_TEXT_SIZE];
     char page[64];

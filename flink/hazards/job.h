@@ -6,6 +6,7 @@
 #define RECOUP_FLINK_HAZARDS_JOB_H
 
 #include "models/config.h"
+#include "models/diagnosis.h"
 
 #define HAZARD_PAUSES 20u
 
@@ -24,6 +25,7 @@ struct hazard_job {
     int64_t restart_ns;   // a high estimate of the time until the next JobManager runs
     int64_t reconnect_ns; // a high estimate of the time that a TaskManager needs to register
     uint32_t workers;
+    bool incidents[MODEL_INCIDENT_COUNT]; // simulated: those behind its bad outcomes
     uint64_t report_bytes;              // an estimate of the largest partition report
     uint64_t heap_bytes[HAZARD_PAUSES]; // an estimate of the heap for each of the usual pauses
 };

@@ -45,8 +45,7 @@ static void add_defect(const struct hazard_bug *bug, const char *quote, struct r
 
 static void add_command(const struct hazard_bug *bug, struct results_text *text)
 {
-    results_text_format(text, "recoup %s bugs/%s", bug->needs_explain ? "explain" : "run",
-                        bug->scenario);
+    results_text_format(text, "recoup run bugs/%s", bug->scenario);
 }
 
 // Commands are not wrapped, so that they can be pasted.

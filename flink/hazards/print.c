@@ -77,8 +77,11 @@ static void print_fix_sentence(const char *label, const struct hazard_fix *fix,
 void hazard_print_remedy(const struct hazard_finding *finding, struct results_text *text)
 {
     const struct hazard *hazard = finding->hazard;
-    bool is_fixed = hazard->fix != NULL && !hazard->is_partial && finding->message[0] == '\0';
-    if (finding->fix.n_options == 0 && is_fixed) {
+    // The general remedy names the options, so it must not be printed where they are set.
+    bool is_fixed = hazard->fix != NULL && finding->message[0] == '\0';
+    if (finding->fix.n_options == 0 && hazard->last_resort != NULL) {
+        results_text_add(text, hazard->last_resort);
+    } else if (finding->fix.n_options == 0 && is_fixed) {
         results_text_format(text, "The usual fix is already applied; see recoup help %s.",
                             hazard->name);
     } else if (finding->fix.n_options == 0) {

@@ -67,9 +67,9 @@ void hazard_fix_json(const struct hazard_context *context, const struct hazard_f
 // Writes the comments of a plan as the array "suppressions".
 void hazard_suppressions_json(const struct hazard_context *context,
                               const struct hazard_report *plan, struct results_json *json);
-// Writes rule, what, line, lines, cost and page for the H-number of an invariant violation, which
-// may be NULL, into the open object.
-void hazard_violation_json(const struct hazard_context *context, const char *number,
+// Writes rule, what, line, lines, cost and page for the root cause of an invariant violation into
+// the open object.
+void hazard_violation_json(const struct hazard_context *context, enum model_root_cause root,
                            struct results_json *json);
 
 // The result of lint for one configuration.

@@ -5,17 +5,6 @@
 #include "models/checks/internal.h"
 #include "sim/banned.h"
 
-void watch_note_reset(struct model_world *w, const struct recoup_action *action)
-{
-    for (uint32_t i = 0; w->master.running && i < action->reset_subtasks.n_ranges; i++) {
-        const struct recoup_reset_range *reset = &action->reset_subtasks.ranges[i];
-
-        if (reset->reason == RECOUP_RESET_COORDINATOR_UNSUPPORTED) {
-            w->invariants.own->watch.closure.stage_only[reset->range.stage] = true;
-        }
-    }
-}
-
 // The first finished consumer of `producer` on an edge, or MODEL_NONE.
 static uint32_t finished_consumer(const struct model_world *w, const struct recoup_edge_spec *edge,
                                   uint32_t producer)
@@ -37,16 +26,16 @@ static uint32_t finished_consumer(const struct model_world *w, const struct reco
     return MODEL_NONE;
 }
 
-static void report(struct model_world *w, uint32_t stage, uint32_t producer, uint32_t consumer)
+static void report(struct model_world *w, uint32_t producer, uint32_t consumer)
 {
-    bool is_stage_only =
-        w->invariants.own->watch.closure.stage_only[stage] && invariants_hazard_active(w, "H29");
+    struct invariant_blame blame = invariant_mixing_blame(w, invariant_held(w, consumer));
 
-    if (!watch_has_wrong_restore(w)) {
-        invariants_report(w, "T2", is_stage_only ? "H29" : "",
-                          "%s[%u] stays finished although its input %s[%u] was reset",
-                          invariant_stage_name(w, consumer), invariant_index(w, consumer),
-                          invariant_stage_name(w, producer), invariant_index(w, producer));
+    // Any other known issue has restored the wrong subtasks, which is already reported.
+    if (blame.hazard == NULL || blame.hazard == invariant_blame(w, "H29").hazard) {
+        invariants_report_blamed(w, "T2", blame,
+                                 "%s[%u] stays finished although its input %s[%u] was reset",
+                                 invariant_stage_name(w, consumer), invariant_index(w, consumer),
+                                 invariant_stage_name(w, producer), invariant_index(w, producer));
     }
 }
 
@@ -67,7 +56,7 @@ static bool check_producer(struct model_world *w, const struct model_attempt *pr
         *seen = end;
         uint32_t consumer = finished_consumer(w, edge, producer->gid);
         if (consumer != MODEL_NONE) {
-            report(w, producer->stage, producer->gid, consumer);
+            report(w, producer->gid, consumer);
             return false;
         }
     }

@@ -1,120 +1,109 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which known issues the policies of a configuration permit.
+// The known issues by H-number: which policies permit each, and the rule that it belongs to.
 #include <string.h>
 
 #include "models/checks/internal.h"
 #include "sim/banned.h"
 
-// Hazards and the policies that remove them. Those that no build shows (H10, H13 in part, H17, H25,
-// H27, H28: "always") have none, and so explain nothing.
-struct invariant_hazard {
-    const char *id;
-    int policy; // enum recoup_policy, or one of the worker's
-};
-
+// Conditions other than a policy of librecoup.
 enum {
-    HAZARD_NONE = -1,
-    HAZARD_H35 = -2,
-    HAZARD_H36 = -3,
-    HAZARD_H37 = -4,
-    HAZARD_OF_CONNECTOR = -5, // no policy of the recovery code removes it
-    HAZARD_H40 = -6,
-    HAZARD_OF_FLINK = -7 // of its JVM and its RPC, which only its profiles have
+    NEVER = -1, // no build has it
+    ALWAYS = -2,
+    IN_FLINK = -3, // its JVM and its RPC
+    RETENTION_BY_CONNECTION = -4,
+    RETENTION_TIMER_UNKEYED = -5,
+    WORKER_RECOVERY_OFF = -6,
+    HYBRID_SHUFFLE = -7
 };
 
-static const struct invariant_hazard hazards[] = {
-    {"H1", RECOUP_POLICY_ON_ERROR},
-    {"H2", RECOUP_POLICY_ON_ERROR},
-    {"H3", RECOUP_POLICY_SNAPSHOT_TIMEOUT},
-    {"H4", RECOUP_POLICY_SNAPSHOT_FAILURE},
-    {"H5", RECOUP_POLICY_SYNC},
-    {"H6", RECOUP_POLICY_ROLL},
-    {"H7", RECOUP_POLICY_BOUNDARY},
-    {"H8", RECOUP_POLICY_CHECKSUM},
-    {"H9", RECOUP_POLICY_HOLES},
-    {"H10", HAZARD_NONE},
-    {"H11", RECOUP_POLICY_ON_DAMAGE},
-    {"H12", RECOUP_POLICY_ON_GAP},
-    {"H13", RECOUP_POLICY_FRAMING},
-    {"H14", RECOUP_POLICY_FRAMING},
-    {"H15", RECOUP_POLICY_COMPACTION},
-    {"H16", RECOUP_POLICY_FENCING},
-    {"H17", HAZARD_NONE},
-    {"H18", RECOUP_POLICY_EMPTY},
-    {"H19", RECOUP_POLICY_LOG_RESETS},
-    {"H20", RECOUP_POLICY_ORDER},
-    {"H21", RECOUP_POLICY_RESET_EARLY},
-    {"H22", RECOUP_POLICY_TRIM},
-    {"H23", RECOUP_POLICY_RELEASE_AFTER},
-    {"H24", RECOUP_POLICY_LIVENESS_CHECKS},
-    {"H25", HAZARD_NONE},
-    {"H26", RECOUP_POLICY_GRAPH_CHECK},
-    {"H27", HAZARD_NONE},
-    {"H28", HAZARD_NONE},
-    {"H29", RECOUP_POLICY_CLOSURE},
-    {"H30", RECOUP_POLICY_LATE_REPORT},
-    {"H31", RECOUP_POLICY_LATE_WORKER},
-    {"H32", RECOUP_POLICY_WAIT},
-    {"H33", RECOUP_POLICY_OPTIONAL},
-    {"H34", RECOUP_POLICY_RELEASE_RECOVERED},
-    {"H35", HAZARD_H35},
-    {"H36", HAZARD_H36},
-    {"H37", HAZARD_H37},
-    {"H38", HAZARD_OF_CONNECTOR},
-    {"H39", HAZARD_OF_CONNECTOR},
-    {"H40", HAZARD_H40},
-    {"H41", HAZARD_OF_FLINK},
-    {"H42", HAZARD_OF_FLINK},
+struct known_issue {
+    const char *id;
+    int condition;              // enum recoup_policy, or one of the above
+    enum model_root_cause root; // unknown if the check must tell it, or no check reports the issue
 };
 
-static const struct invariant_hazard *hazard_find(const char *id, size_t size)
-{
-    SIM_ASSERT(size > 0);
-    for (size_t i = 0; i < sizeof(hazards) / sizeof(hazards[0]); i++) {
-        if (strlen(hazards[i].id) == size && memcmp(hazards[i].id, id, size) == 0) {
-            return &hazards[i];
-        }
-    }
-    SIM_ASSERT(id != NULL);
-    return NULL;
-}
+static const struct known_issue issues[] = {
+    {"H1", RECOUP_POLICY_ON_ERROR, MODEL_ROOT_WRITE_ERROR},
+    {"H2", RECOUP_POLICY_ON_ERROR, MODEL_ROOT_WRITE_ERROR},
+    {"H3", RECOUP_POLICY_SNAPSHOT_TIMEOUT, MODEL_ROOT_WRITE_ERROR},
+    {"H4", RECOUP_POLICY_SNAPSHOT_FAILURE, MODEL_ROOT_WRITE_ERROR},
+    {"H5", RECOUP_POLICY_SYNC, MODEL_ROOT_LOG_DAMAGE},
+    {"H6", RECOUP_POLICY_ROLL, MODEL_ROOT_UNKNOWN},
+    {"H7", RECOUP_POLICY_BOUNDARY, MODEL_ROOT_UNKNOWN},
+    {"H8", RECOUP_POLICY_CHECKSUM, MODEL_ROOT_LOG_DAMAGE},
+    {"H9", RECOUP_POLICY_HOLES, MODEL_ROOT_LOG_DAMAGE},
+    {"H10", NEVER, MODEL_ROOT_LOG_DAMAGE},
+    {"H11", RECOUP_POLICY_ON_DAMAGE, MODEL_ROOT_LOG_DAMAGE},
+    {"H12", RECOUP_POLICY_ON_GAP, MODEL_ROOT_LOG_DAMAGE},
+    {"H13", RECOUP_POLICY_FRAMING, MODEL_ROOT_LOG_DAMAGE},
+    {"H14", RECOUP_POLICY_FRAMING, MODEL_ROOT_NOT_FLUSHED},
+    {"H15", RECOUP_POLICY_COMPACTION, MODEL_ROOT_UNKNOWN},
+    {"H16", RECOUP_POLICY_FENCING, MODEL_ROOT_LOG_DAMAGE},
+    {"H17", NEVER, MODEL_ROOT_STOP},
+    {"H18", RECOUP_POLICY_EMPTY, MODEL_ROOT_UNKNOWN},
+    {"H19", RECOUP_POLICY_LOG_RESETS, MODEL_ROOT_TWICE},
+    {"H20", RECOUP_POLICY_ORDER, MODEL_ROOT_TWICE},
+    {"H21", RECOUP_POLICY_RESET_EARLY, MODEL_ROOT_LOG_DAMAGE},
+    {"H22", RECOUP_POLICY_TRIM, MODEL_ROOT_UNKNOWN},
+    {"H23", RECOUP_POLICY_RELEASE_AFTER, MODEL_ROOT_NOT_FLUSHED},
+    {"H24", RECOUP_POLICY_LIVENESS_CHECKS, MODEL_ROOT_UNKNOWN},
+    {"H25", NEVER, MODEL_ROOT_LOG_DAMAGE},
+    {"H26", RECOUP_POLICY_GRAPH_CHECK, MODEL_ROOT_LOG_DAMAGE},
+    {"H27", NEVER, MODEL_ROOT_LOG_DAMAGE},
+    {"H28", NEVER, MODEL_ROOT_UNKNOWN},
+    {"H29", RECOUP_POLICY_CLOSURE, MODEL_ROOT_TWICE},
+    {"H30", RECOUP_POLICY_LATE_REPORT, MODEL_ROOT_UNKNOWN},
+    {"H31", RECOUP_POLICY_LATE_WORKER, MODEL_ROOT_LEFT_OVERS},
+    {"H32", RECOUP_POLICY_WAIT, MODEL_ROOT_WAIT_SHORT},
+    {"H33", RECOUP_POLICY_OPTIONAL, MODEL_ROOT_LEFT_OVERS},
+    {"H34", RECOUP_POLICY_RELEASE_RECOVERED, MODEL_ROOT_LEFT_OVERS},
+    {"H35", RETENTION_BY_CONNECTION, MODEL_ROOT_UNKNOWN},
+    {"H36", RETENTION_TIMER_UNKEYED, MODEL_ROOT_WORKER_TIMER},
+    {"H37", WORKER_RECOVERY_OFF, MODEL_ROOT_WORKERS_OFF},
+    {"H38", ALWAYS, MODEL_ROOT_SINK_TWICE},
+    {"H39", ALWAYS, MODEL_ROOT_INPUT_TWICE},
+    {"H40", HYBRID_SHUFFLE, MODEL_ROOT_SHUFFLE},
+    {"H41", IN_FLINK, MODEL_ROOT_HEAP},
+    {"H42", IN_FLINK, MODEL_ROOT_FRAME_SIZE},
+};
 
-static bool hazard_active(const struct model_config *config, const struct invariant_hazard *hazard)
+static const struct known_issue *find_issue(const char *id)
 {
-    const struct model_worker_policy *worker = &config->worker_policy;
-    const struct recoup_policy_info *info;
+    size_t number = 0;
 
-    SIM_ASSERT(hazard != NULL);
-    if (hazard->policy == HAZARD_H35) {
-        return !worker->retention_by_job;
+    SIM_ALWAYS(id[0] == 'H');
+    for (const char *digit = id + 1; *digit != '\0'; digit++) {
+        number = number * 10 + (size_t)(*digit - '0');
     }
-    if (hazard->policy == HAZARD_H36) {
-        return !worker->retention_timer_keyed;
-    }
-    if (hazard->policy == HAZARD_H37) {
-        return !worker->recovery_enabled;
-    }
-    if (hazard->policy == HAZARD_H40) {
-        return config->hybrid_hangs;
-    }
-    if (hazard->policy == HAZARD_OF_FLINK) {
-        return config->profile == RECOUP_PROFILE_FLINK_1_20;
-    }
-    if (hazard->policy == HAZARD_NONE || hazard->policy == HAZARD_OF_CONNECTOR) {
-        return hazard->policy == HAZARD_OF_CONNECTOR;
-    }
-    info = recoup_policy_info((enum recoup_policy)hazard->policy);
-    SIM_ASSERT(info->flink != info->hardened);
-    return config->options.policy[hazard->policy] == info->flink;
+    SIM_ALWAYS(number >= 1 && number <= sizeof(issues) / sizeof(issues[0]));
+    SIM_ASSERT(strcmp(issues[number - 1].id, id) == 0);
+    return &issues[number - 1];
 }
 
 bool model_hazard_active(const struct model_config *config, const char *hazard)
 {
-    const struct invariant_hazard *found = hazard_find(hazard, strlen(hazard));
+    int condition = find_issue(hazard)->condition;
 
-    SIM_ASSERT(found != NULL);
-    return hazard_active(config, found);
+    switch (condition) {
+    case NEVER:
+        return false;
+    case ALWAYS:
+        return true;
+    case IN_FLINK:
+        return config->profile == RECOUP_PROFILE_FLINK_1_20;
+    case RETENTION_BY_CONNECTION:
+        return !config->worker_policy.retention_by_job;
+    case RETENTION_TIMER_UNKEYED:
+        return !config->worker_policy.retention_timer_keyed;
+    case WORKER_RECOVERY_OFF:
+        return !config->worker_policy.recovery_enabled;
+    case HYBRID_SHUFFLE:
+        return config->hybrid_hangs;
+    default:
+        return config->options.policy[condition] ==
+               recoup_policy_info((enum recoup_policy)condition)->flink;
+    }
 }
 
 bool invariants_hazard_active(const struct model_world *w, const char *hazard)
@@ -122,33 +111,18 @@ bool invariants_hazard_active(const struct model_world *w, const char *hazard)
     return model_hazard_active(w->config, hazard);
 }
 
-const char *invariants_hazard(const struct model_world *w, const char *invariant,
-                              const char *prefer)
+struct invariant_blame invariant_blame_as(const struct model_world *w, const char *hazard,
+                                          enum model_root_cause root)
 {
-    const struct model_invariant_info *info = model_invariant_find(invariant);
-    const struct invariant_hazard *hazard;
-    const char *at;
+    if (hazard == NULL || !model_hazard_active(w->config, hazard)) {
+        return (struct invariant_blame){0};
+    }
+    SIM_ASSERT(root != MODEL_ROOT_UNKNOWN);
+    return (struct invariant_blame){find_issue(hazard)->id, root};
+}
 
-    SIM_ASSERT(info != NULL);
-    if (prefer != NULL && prefer[0] == '\0') {
-        return NULL;
-    }
-    if (prefer != NULL) {
-        hazard = hazard_find(prefer, strlen(prefer));
-        SIM_ASSERT(hazard != NULL);
-        if (hazard_active(w->config, hazard)) {
-            return hazard->id;
-        }
-    }
-    for (at = info->hazards; *at != '\0';) {
-        size_t size = strcspn(at, " ");
-
-        hazard = hazard_find(at, size);
-        SIM_ASSERT(hazard != NULL);
-        if (hazard_active(w->config, hazard)) {
-            return hazard->id;
-        }
-        at += size + (at[size] == ' ' ? 1 : 0);
-    }
-    return NULL;
+struct invariant_blame invariant_blame(const struct model_world *w, const char *hazard)
+{
+    return invariant_blame_as(w, hazard,
+                              hazard != NULL ? find_issue(hazard)->root : MODEL_ROOT_UNKNOWN);
 }

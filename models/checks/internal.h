@@ -4,6 +4,7 @@
 #ifndef RECOUP_MODELS_CHECKS_INTERNAL_H
 #define RECOUP_MODELS_CHECKS_INTERNAL_H
 
+#include "models/checks/evidence.h"
 #include "models/checks/reference.h"
 #include "models/checks/watch.h"
 #include "models/world.h"
@@ -14,6 +15,7 @@
 // What the hooks have told of an attempt (model_attempt.checks).
 #define INVARIANT_FINISHED 1u // its finish was accepted once
 #define INVARIANT_RELEASED 2u // a master ordered its partition to be released
+#define INVARIANT_LATE 4u     // only a master that had lost its leadership saw its finish
 
 enum invariant_how {       // an attempt was taken back
     INVARIANT_FORGOTTEN,   // by a replay: trimmed, not recorded, unreadable
@@ -25,9 +27,12 @@ enum invariant_how {       // an attempt was taken back
 struct invariant_shadow { // of an attempt whose finish or output has a history
     uint32_t taking;      // 1 + index of its last taking back, 0: none or held again
     uint32_t reported;    // incarnation to which a worker last reported its partition in time
+    uint32_t tracked;     // last incarnation that took its partition over from a report
     uint32_t adopted;       // incarnation that holds it as finished again, 0: none
     uint32_t adopted_event; // the event of that in its log, 0: not recorded
     uint32_t zombie_reset;  // last incarnation that reset it while cut off, 0: none
+    bool is_tracked_late;   // by a master that was running already
+    bool is_optional;       // when it was reported, its consumers counted as finished (H33)
 };
 
 struct invariant_taking {
@@ -36,13 +41,20 @@ struct invariant_taking {
     uint32_t event;       // last event that this incarnation had accepted by then
     uint32_t how;         // enum invariant_how
     uint32_t rerun_event; // its last event when it ran the subtask again, 0: it has not
+    struct invariant_blame blame; // of a forgotten one: what destroyed or hid its record
 };
 
 struct invariant_incarnation {
     uint64_t accepted; // last event number given
     uint64_t acked;    // last event reported durable
+    uint64_t sealed;   // last of them that carries a recovery point
     uint64_t lost_at;  // last event accepted when recording stopped
     bool lost;         // recording is off
+    enum model_root_cause lost_root; // and why
+    uint64_t unflushed_event; // last one of an append that bypassed the buffer, until a flush; or 0
+    int64_t stopped_ns;       // when it died, or froze for the last time
+    bool has_io_error;
+    bool has_failed_snapshot;
     bool replaced;     // a checkpoint took the place of events that were lost
     uint64_t fence; // last event of it that its first successor read
     bool fenced;    // a successor has read its log, and recovered
@@ -54,6 +66,24 @@ struct invariant_incarnation {
     int64_t snapshot_ns; // time of its last snapshot
 };
 
+struct invariant_worker {
+    uint32_t lost_by;            // the master that lost it after its last report, 0: none
+    uint32_t report_lost_to;     // the last master that missed a report for its size, 0: none
+    uint32_t asked_registration; // the last of its registrations in which it was asked, 0: none
+};
+
+struct invariant_stage_start { // the last record of it; zeroed: there is none
+    uint32_t incarnation;
+    uint64_t event; // 0: recording was off
+    int64_t at_ns;
+};
+
+struct invariant_omission { // what the last recovery should have done next, and did not
+    struct invariant_blame blame;
+    struct model_diagnosis diagnosis;
+    uint32_t stage; // that it did not initialize, or MODEL_NONE
+};
+
 struct model_invariant_private {
     uint32_t *held;            // by gid: attempt held; TAKEN: the last one; MODEL_NONE
     struct sim_chunks lineages; // by attempt: a digest of those whose output it consumed (T10)
@@ -62,19 +92,20 @@ struct model_invariant_private {
     struct sim_chunks incarnations;
     uint64_t takings_first; // of the present incarnation's recovery
     uint32_t *slots;        // by slot: the last attempt to start there, until it is seen ended
-    uint32_t *lost_by;      // by worker: the master that lost it after its last report, 0: none
+    struct invariant_worker *workers;
+    struct invariant_stage_start *stage_starts;
+    struct sim_chunks files;        // struct invariant_file, by number
+    struct invariant_taint *taints; // by gid, then by stage; NULL before the first
+    struct invariant_omission omission;
+    int64_t recovered_ns; // when the last master began to schedule
+    int64_t finished_ns;  // when a finish last completed a stage
     uint32_t *parallelism;  // by stage: with which attempts of it last started
-    uint8_t *stage_recovered; // W4, at the end: 0 not looked up, 1 no subtask recovered, 2 some
     uint32_t *cursor;       // by edge: the producer that is looked at next
     uint32_t *limits;       // by stage, scratch
     uint32_t *limits_log;
-    bool gap_seen;       // a replay ended at a missing file
-    const char *phantom; // hazard of the first phantom of the run
     uint64_t late_report_event; // the last event in which a worker reported after the wait
     uint32_t late_reporter;     // that worker
-    bool wiping;         // a master has begun to remove the log (H11)
     bool adopting;       // the update at hand adopts: its hook looks at what it tracks
-    bool stage_only;     // a stage was restarted without what had consumed it (H29)
 
     char file[MODEL_FILE_NAME_MAX]; // that the present incarnation writes
     bool file_open;
@@ -143,17 +174,17 @@ static inline bool invariants_reserve(struct model_world *w)
                ? w->error == 0
                : invariants_reserve_more(w);
 }
-void invariants_report(struct model_world *w, const char *invariant, const char *prefer,
-                       const char *format, ...) __attribute__((format(printf, 4, 5), cold));
+void invariants_report_blamed(struct model_world *w, const char *invariant,
+                              struct invariant_blame blame, const char *format, ...)
+    __attribute__((format(printf, 4, 5), cold));
 uint32_t invariant_index(const struct model_world *w, uint32_t gid); // within its stage
 const char *invariant_stage_name(const struct model_world *w, uint32_t gid);
 void invariant_hold(struct model_world *w, uint32_t attempt);
-void invariant_take(struct model_world *w, uint32_t attempt, enum invariant_how how);
+// Returns the record of it; NULL when out of memory.
+struct invariant_taking *invariant_take(struct model_world *w, uint32_t attempt,
+                                        enum invariant_how how);
 
 // invariants_lineage.c
-// What makes two attempts of one subtask count: a phantom, or else a stage that was restarted
-// without its consumers; "" if neither ever was, so that nothing explains it.
-const char *invariant_mixing_hazard(const struct model_world *w);
 uint64_t invariant_mix(uint32_t gid, uint32_t attempt);
 uint64_t invariant_inputs_lineage_anew(struct model_world *w, uint32_t index, uint32_t gid);
 // That of the inputs that the subtask has now. Subtasks that read all of other stages share it.
@@ -179,7 +210,15 @@ void invariants_check_release(struct model_world *w, const struct recoup_partiti
                               struct invariant_consumed *known);
 void invariants_check_missing(struct model_world *w, const struct recoup_range *range);
 void invariants_check_retention(struct model_world *w); // W1
-void invariants_check_leaks(struct model_world *w);     // W4
+// Whether the attempt's partition is on a worker that is registered with the present master.
+bool invariant_is_on_worker(const struct model_world *w, uint32_t attempt);
+
+// leaks.c
+void invariants_check_leaks(struct model_world *w); // W4
+
+// hangs.c
+void invariants_note_omission(struct model_world *w); // at RECOVERED
+void invariants_check_hang(struct model_world *w);    // L1, L4; sets the run's diagnosis
 
 // snapshots.c
 // N1, after the step that reported a finish of `stage`.

@@ -19,6 +19,7 @@
 #define LINEAGES_AHEAD 32u
 #define TAKINGS_CHUNK_SHIFT 8u
 #define INCARNATIONS_CHUNK_SHIFT 5u
+#define FILES_CHUNK_SHIFT 5u
 
 // Events at one instant of virtual time beyond which it is a busy loop (L5): this many, and so many
 // more for each subtask and worker, since a job of zero durations may run in one instant.
@@ -27,69 +28,49 @@
 
 // --- findings ------------------------------------------------------------------------------------
 
-static void finding_add(struct model_world *w, const char *invariant, const char *prefer,
-                        const char *message)
+__attribute__((format(printf, 4, 0))) static void
+finding_add(struct model_world *w, const char *invariant, struct invariant_blame blame,
+            const char *format, va_list arguments)
 {
     struct model_invariant_state *state = &w->invariants;
-    const struct model_invariant_info *info = model_invariant_find(invariant);
     struct model_finding finding;
 
+    if (!state->on) {
+        return;
+    }
+    const struct model_invariant_info *info = model_invariant_find(invariant);
     SIM_ALWAYS_AT(info != NULL, w->now_ns);
     SIM_ASSERT(info->checked);
     state->total++;
     memset(&finding, 0, sizeof(finding));
     finding.invariant = info->id;
-    finding.hazard = invariants_hazard(w, invariant, prefer);
+    finding.hazard = blame.hazard;
+    finding.root = blame.root;
     finding.at_ns = w->now_ns;
     finding.event = w->events;
-    snprintf(finding.message, sizeof(finding.message), "%s", message);
+    vsnprintf(finding.message, sizeof(finding.message), format, arguments);
     model_findings_keep(state->findings, &state->n_findings, &finding);
     sim_trace_instant(w->options->trace, MODEL_TRACK_MASTER, 0, info->id, w->now_ns);
 }
 
-void invariants_report(struct model_world *w, const char *invariant, const char *prefer,
+void invariants_report(struct model_world *w, const char *invariant, const char *hazard,
                        const char *format, ...)
 {
-    char message[sizeof(((struct model_finding *)NULL)->message)];
     va_list arguments;
 
-    SIM_ASSERT(format != NULL);
-    if (!w->invariants.on) {
-        return;
-    }
     va_start(arguments, format);
-    vsnprintf(message, sizeof(message), format, arguments);
+    finding_add(w, invariant, invariant_blame(w, hazard), format, arguments);
     va_end(arguments);
-    SIM_ASSERT(message[0] != '\0');
-    finding_add(w, invariant, prefer, message);
 }
 
-void invariants_finding(struct model_world *w, const char *invariant, const char *message,
-                        uint64_t a, uint64_t b)
+void invariants_report_blamed(struct model_world *w, const char *invariant,
+                              struct invariant_blame blame, const char *format, ...)
 {
-    char text[sizeof(((struct model_finding *)NULL)->message)];
-    const uint64_t values[2] = {a, b};
-    uint32_t used = 0;
-    size_t n = 0;
+    va_list arguments;
 
-    SIM_ASSERT(message != NULL);
-    if (!w->invariants.on) {
-        return;
-    }
-    while (*message != '\0' && n + 24 < sizeof(text)) {
-        if (*message != '%') {
-            text[n++] = *message++;
-            continue;
-        }
-        message += 1 + strspn(message + 1, "l");
-        SIM_ALWAYS(*message == 'u' && used < 2);
-        message++;
-        n += (size_t)snprintf(text + n, sizeof(text) - n, "%llu",
-                              (unsigned long long)values[used++]);
-    }
-    text[n] = '\0';
-    SIM_ASSERT(n > 0);
-    finding_add(w, invariant, NULL, text);
+    va_start(arguments, format);
+    finding_add(w, invariant, blame, format, arguments);
+    va_end(arguments);
 }
 
 uint32_t invariant_index(const struct model_world *w, uint32_t gid)
@@ -146,9 +127,9 @@ int invariants_init(struct model_world *w)
     SIM_ASSERT(config->cluster.workers <= UINT32_MAX / config->cluster.slots);
     own->held = array_of(w, w->n_subtasks, MODEL_NONE);
     own->slots = array_of(w, config->cluster.workers * config->cluster.slots, MODEL_NONE);
-    own->lost_by = array_of(w, config->cluster.workers, 0);
+    own->workers = world_alloc(w, config->cluster.workers, sizeof(*own->workers));
     own->parallelism = array_of(w, config->n_stages, 0);
-    own->stage_recovered = world_alloc(w, config->n_stages, 1);
+    own->stage_starts = world_alloc(w, config->n_stages, sizeof(*own->stage_starts));
     own->limits = array_of(w, config->n_stages, 0);
     own->limits_log = array_of(w, config->n_stages, 0);
     own->cursor = array_of(w, w->n_edges, 0);
@@ -158,6 +139,7 @@ int invariants_init(struct model_world *w)
     sim_chunks_init(&own->incarnations, w->arena, sizeof(struct invariant_incarnation),
                     INCARNATIONS_CHUNK_SHIFT);
     watch_init(w);
+    sim_chunks_init(&own->files, w->arena, sizeof(struct invariant_file), FILES_CHUNK_SHIFT);
     own->idle_since_ns = -1;
     own->waited_until_ns = -1;
     w->invariants.on = w->error == 0;
@@ -230,7 +212,8 @@ void invariant_hold(struct model_world *w, uint32_t attempt)
     SIM_DEBUG_ASSERT(invariant_held(w, gid) == attempt);
 }
 
-void invariant_take(struct model_world *w, uint32_t attempt, enum invariant_how how)
+struct invariant_taking *invariant_take(struct model_world *w, uint32_t attempt,
+                                        enum invariant_how how)
 {
     struct model_invariant_private *own = w->invariants.own;
     uint32_t gid = world_attempt(w, attempt)->gid;
@@ -240,7 +223,7 @@ void invariant_take(struct model_world *w, uint32_t attempt, enum invariant_how 
     SIM_ASSERT(invariant_held(w, gid) == attempt);
     if (taking == NULL || shadow == NULL) {
         w->error = SIM_ENOMEM;
-        return;
+        return NULL;
     }
     taking->attempt = attempt;
     taking->incarnation = w->master.incarnation;
@@ -250,6 +233,7 @@ void invariant_take(struct model_world *w, uint32_t attempt, enum invariant_how 
     shadow->taking = (uint32_t)sim_chunks_count(&own->takings);
     invariant_add_to_sum(w, world_attempt(w, attempt)->stage, 0 - invariant_mix(gid, attempt));
     SIM_ASSERT(invariant_held(w, gid) == MODEL_NONE);
+    return taking;
 }
 
 // --- attempts ------------------------------------------------------------------------------------
@@ -312,14 +296,6 @@ void invariants_expect_slot(const struct model_world *w, uint32_t attempt)
     __builtin_prefetch(&w->invariants.own->held[a->gid]);
 }
 
-// Without a phantom in the run no hazard explains that a subtask finishes twice.
-static const char *phantom_hazard(const struct model_world *w)
-{
-    SIM_ASSERT(w->invariants.on);
-    SIM_ASSERT(w->invariants.own != NULL);
-    return w->invariants.own->phantom != NULL ? w->invariants.own->phantom : "";
-}
-
 // A master records a reset before it runs the subtask again, whatever its policies.
 static void note_rerun(struct model_world *w, uint32_t attempt)
 {
@@ -347,11 +323,11 @@ static void check_rerun(struct model_world *w, uint32_t attempt)
     SIM_ASSERT(before < w->n_attempts);
     note_rerun(w, before);
     if (before == held) {
-        invariants_report(w, "T9", phantom_hazard(w),
+        invariants_report(w, "T9", NULL,
                           "%s[%u] runs again (attempt %u) although attempt %u counts as finished",
                           invariant_stage_name(w, gid), invariant_index(w, gid), attempt, before);
     } else if (world_attempt(w, before)->cause == MODEL_CAUSE_COUNT) {
-        invariants_report(w, "T9", phantom_hazard(w),
+        invariants_report(w, "T9", NULL,
                           "%s[%u] runs again (attempt %u), but attempt %u has no cause of loss",
                           invariant_stage_name(w, gid), invariant_index(w, gid), attempt, before);
     }
@@ -386,7 +362,7 @@ static void check_finish(struct model_world *w, uint32_t attempt)
 
     SIM_ASSERT(a->incarnation > 0);
     if (held != MODEL_NONE) {
-        invariants_report(w, "T1", phantom_hazard(w),
+        invariants_report(w, "T1", NULL,
                           "%s[%u] finishes with attempt %u while attempt %u counts as finished",
                           invariant_stage_name(w, a->gid), invariant_index(w, a->gid), attempt,
                           held);
@@ -423,7 +399,7 @@ void invariants_attempt_finished(struct model_world *w, uint32_t attempt)
     SIM_ASSERT(w->master.alive);
     check_finish(w, attempt);
     if (*invariant_lineage(w, attempt) != invariant_inputs_lineage(w, a->stage, a->gid)) {
-        invariants_report(w, "T4", invariant_mixing_hazard(w),
+        invariants_report_blamed(w, "T4", invariant_mixing_blame(w, attempt),
                           "%s[%u]: an input was reset or produced again while attempt %u ran",
                           invariant_stage_name(w, a->gid), invariant_index(w, a->gid), attempt);
     }
@@ -445,7 +421,7 @@ void invariants_attempt_adopted(struct model_world *w, uint32_t attempt, uint32_
         return;
     }
     if (invariant_held(w, a->gid) != MODEL_NONE || (a->checks & INVARIANT_FINISHED) == 0) {
-        invariants_report(w, "T1", phantom_hazard(w),
+        invariants_report(w, "T1", NULL,
                           "%s[%u] is restored with attempt %u, which never finished or competes "
                           "with another attempt",
                           invariant_stage_name(w, a->gid), invariant_index(w, a->gid), attempt);
@@ -470,7 +446,7 @@ void invariants_check_adopted(struct model_world *w, uint32_t attempt)
     }
     SIM_ASSERT(invariant_held(w, gid) != MODEL_NONE);
     if (*invariant_lineage(w, attempt) != invariant_inputs_lineage(w, a->stage, gid)) {
-        invariants_report(w, "T4", invariant_mixing_hazard(w),
+        invariants_report_blamed(w, "T4", invariant_mixing_blame(w, attempt),
                           "%s[%u] is restored with attempt %u, whose inputs have been replaced",
                           invariant_stage_name(w, gid), invariant_index(w, gid), attempt);
     }
@@ -495,75 +471,6 @@ void invariants_attempt_reset(struct model_world *w, uint32_t attempt)
 }
 
 // --- the end -------------------------------------------------------------------------------------
-
-// What may still happen by itself: nothing runs, nothing is being reset, and workers are there.
-static bool stuck(const struct model_world *w)
-{
-    bool worker = false;
-
-    SIM_ASSERT(w->ended);
-    if (!w->master.alive || !w->master.running) {
-        return false;
-    }
-    if (w->master.n_resets > 0) {
-        return false;
-    }
-    for (uint32_t gid = 0; gid < w->n_subtasks; gid++) {
-        if (w->subtasks[gid].state == MODEL_SUBTASK_ACTIVE ||
-            w->subtasks[gid].state == MODEL_SUBTASK_CANCELING) {
-            return false;
-        }
-    }
-    for (uint32_t i = 0; i < w->config->cluster.workers; i++) {
-        worker = worker || (w->workers.list[i].alive &&
-                            w->workers.list[i].registered == w->master.incarnation);
-    }
-    SIM_ASSERT(w->config->cluster.workers > 0);
-    return worker;
-}
-
-// Which of the hazards behind a hang it looks like.
-static const char *hang_hazard(const struct model_world *w, uint32_t *initialized,
-                               uint32_t *unfinished)
-{
-    *initialized = *unfinished = 0;
-    for (uint32_t s = 0; s < w->config->n_stages; s++) {
-        const struct model_world_stage *stage = &w->stages[s];
-
-        *initialized += stage->parallelism > 0 ? 1u : 0u;
-        for (uint32_t i = 0; i < stage->parallelism; i++) {
-            uint8_t state = w->subtasks[stage->gid_first + i].state;
-
-            *unfinished += state == MODEL_SUBTASK_FINISHED ? 0u : 1u;
-        }
-    }
-    SIM_ASSERT(*initialized <= w->config->n_stages);
-    SIM_ASSERT(*unfinished <= w->n_subtasks);
-    if (*initialized == 0) {
-        return "H18"; // an empty log: nothing was ever initialized
-    }
-    if (w->config->hybrid_hangs && *unfinished > 0) {
-        return "H40";
-    }
-    return *initialized < w->config->n_stages ? "H7" : "H24";
-}
-
-// L1: the run came to its limit with nothing left that could happen.
-static void check_hang(struct model_world *w, const struct model_result *result)
-{
-    uint32_t initialized;
-    uint32_t unfinished;
-    const char *hazard;
-
-    SIM_ASSERT(w->ended);
-    if (w->state != MODEL_JOB_TIMEOUT || result->limited || !stuck(w)) {
-        return;
-    }
-    hazard = hang_hazard(w, &initialized, &unfinished);
-    invariants_report(w, sim_queue_count(&w->queue) == 0 ? "L4" : "L1", hazard,
-                      "the job hangs with %u of %u stages initialized and %u unfinished subtask%s",
-                      initialized, w->config->n_stages, unfinished, unfinished == 1 ? "" : "s");
-}
 
 // L5. Mostly time has moved on since the last look.
 void invariants_check_instant(struct model_world *w)
@@ -608,6 +515,9 @@ static void hand_over(struct model_world *w, struct model_result *result)
 void invariants_finish(struct model_world *w, struct model_result *result)
 {
     SIM_ASSERT(w->ended);
+    if (w->state == MODEL_JOB_TIMEOUT) {
+        invariants_check_hang(w);
+    }
     if (!w->invariants.on || !invariants_reserve(w)) {
         return;
     }
@@ -615,7 +525,6 @@ void invariants_finish(struct model_world *w, struct model_result *result)
         invariants_check_lineage(w);
         invariants_check_leaks(w);
     }
-    check_hang(w, result);
     invariants_check_store(w);
     hand_over(w, result);
     SIM_ASSERT(result->n_findings <= result->findings_total);

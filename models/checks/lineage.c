@@ -25,21 +25,6 @@ uint64_t invariant_mix(uint32_t gid, uint32_t attempt)
     return mix64(((uint64_t)gid << 32 | attempt) + UINT64_C(0x9e3779b97f4a7c15));
 }
 
-const char *invariant_mixing_hazard(const struct model_world *w)
-{
-    const struct model_invariant_private *own = w->invariants.own;
-
-    SIM_ASSERT(w->invariants.on);
-    if (own->phantom != NULL) {
-        return own->phantom;
-    }
-    // A replaced file takes events from the middle of the log, so consumers outlive producers.
-    if (w->zombies.replaced && invariants_hazard_active(w, "H16")) {
-        return "H16";
-    }
-    return own->stage_only ? "H29" : "";
-}
-
 // The sum over the producers of one consumer on a point-wise edge.
 static uint64_t pointwise_sum(struct model_world *w, const struct recoup_edge_spec *edge,
                               uint32_t consumer)
@@ -175,9 +160,8 @@ static void recompute_sums(struct model_world *w)
 static void check_stage(struct model_world *w, uint32_t s)
 {
     const struct model_world_stage *stage = &w->stages[s];
-    uint32_t bad = 0;
+    struct invariant_tally mixed = {0};
     uint32_t missing = 0;
-    uint32_t first_bad = MODEL_NONE;
 
     SIM_ASSERT(s < w->config->n_stages);
     for (uint32_t gid = stage->gid_first; gid < stage->gid_first + stage->parallelism; gid++) {
@@ -186,22 +170,22 @@ static void check_stage(struct model_world *w, uint32_t s)
         if (held == MODEL_NONE) {
             missing++;
         } else if (*invariant_lineage(w, held) != invariant_inputs_lineage(w, s, gid)) {
-            first_bad = bad++ == 0 ? gid : first_bad;
+            invariant_tally_add(&mixed, invariant_mixing_blame(w, held), gid, held);
         }
     }
     if (missing > 0 || stage->parallelism == 0) {
-        invariants_report(w, "T10", invariant_mixing_hazard(w),
+        invariants_report(w, "T10", NULL,
                           "the job is finished, but %u of %u subtasks of stage %s are not", missing,
                           stage->parallelism, w->config->stages[s].name);
     }
-    if (bad > 0) {
-        SIM_ASSERT(first_bad != MODEL_NONE);
-        invariants_report(w, "T10", invariant_mixing_hazard(w),
-                          "%u subtask%s of stage %s read inputs that were later replaced; the "
-                          "first is %s[%u], attempt %u",
-                          bad, bad == 1 ? "" : "s", w->config->stages[s].name,
-                          w->config->stages[s].name, first_bad - stage->gid_first,
-                          invariant_held(w, first_bad));
+    for (const struct invariant_tally_row *row = mixed.rows; row < mixed.rows + mixed.n_rows;
+         row++) {
+        invariants_report_blamed(w, "T10", row->blame,
+                                 "%u subtask%s of stage %s read inputs that were later replaced; "
+                                 "the first is %s[%u], attempt %u",
+                                 row->n, row->n == 1 ? "" : "s", w->config->stages[s].name,
+                                 w->config->stages[s].name, row->gid - stage->gid_first,
+                                 row->attempt);
     }
 }
 
@@ -209,16 +193,17 @@ static void check_stage(struct model_world *w, uint32_t s)
 static void check_splits(struct model_world *w, const struct model_coordinator_state *coordinator)
 {
     struct model_split_census census = splits_census(w, coordinator->stage, invariant_held);
+    struct invariant_blame blame = invariant_stage_taint(w, coordinator->stage).blame;
 
     if (census.missing > 0) {
-        invariants_report(w, "T10", invariant_mixing_hazard(w),
+        invariants_report_blamed(w, "T10", blame,
                           "%u of %u splits of source %s are missing from the result; the first is "
                           "split %u",
                           census.missing, coordinator->splits,
                           w->config->stages[coordinator->stage].name, census.first_missing);
     }
     if (census.repeated > 0) {
-        invariants_report(w, "T10", invariant_mixing_hazard(w),
+        invariants_report_blamed(w, "T10", blame,
                           "%u of %u splits of source %s are in the result more than once; the "
                           "first is split %u",
                           census.repeated, coordinator->splits,

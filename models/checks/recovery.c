@@ -10,50 +10,31 @@
 #include "models/checks/internal.h"
 #include "sim/banned.h"
 
-// What one replay shows, counted, with the first case of each.
-struct tally {
-    uint32_t n;
-    uint32_t gid;
-    uint32_t attempt;
-};
-
-static void tally_add(struct tally *tally, uint32_t gid, uint32_t attempt)
+static void tally_add(struct invariant_tally *tally, uint32_t gid, uint32_t attempt)
 {
-    SIM_ASSERT(attempt != MODEL_NONE || gid != MODEL_NONE);
-    if (tally->n == 0) {
-        tally->gid = gid;
-        tally->attempt = attempt;
-    }
-    tally->n++;
-    SIM_ASSERT(tally->n > 0);
+    invariant_tally_add(tally, (struct invariant_blame){0}, gid, attempt);
 }
 
-static void tally_report(struct model_world *w, const struct tally *tally, const char *invariant,
-                         const char *prefer, const char *what)
+// A subtask in the wrong state explains what follows from it.
+static void tally_tainted(struct model_world *w, struct invariant_tally *tally,
+                          struct invariant_blame blame, uint32_t gid, uint32_t attempt)
 {
-    SIM_ASSERT(what != NULL);
-    if (tally->n == 0) {
-        return;
-    }
-    SIM_ASSERT(tally->gid < w->n_subtasks);
-    invariants_report(w, invariant, prefer, "JobManager %u: %u subtask%s %s; the first is "
-                                            "%s[%u]%s%d",
-                      w->master.incarnation, tally->n, tally->n == 1 ? "" : "s", what,
-                      invariant_stage_name(w, tally->gid), invariant_index(w, tally->gid),
-                      tally->attempt != MODEL_NONE ? ", attempt " : ", no attempt ",
-                      tally->attempt != MODEL_NONE ? (int)tally->attempt : -1);
+    invariant_tally_add(tally, blame, gid, attempt);
+    invariant_taint(w, gid, blame);
 }
 
-// Notes the hazard of the first phantom of the run, which explains what follows from it.
-static void note_phantom(struct model_world *w, const struct tally *tally, const char *invariant,
-                         const char *prefer, const char *what)
+static void tally_report(struct model_world *w, const struct invariant_tally *tally,
+                         const char *invariant, const char *what)
 {
-    SIM_ASSERT(prefer != NULL);
-    if (tally->n > 0 && w->invariants.own->phantom == NULL) {
-        w->invariants.own->phantom = prefer;
+    for (const struct invariant_tally_row *row = tally->rows; row < tally->rows + tally->n_rows;
+         row++) {
+        invariants_report_blamed(
+            w, invariant, row->blame, "JobManager %u: %u subtask%s %s; the first is %s[%u]%s%d",
+            w->master.incarnation, row->n, row->n == 1 ? "" : "s", what,
+            invariant_stage_name(w, row->gid), invariant_index(w, row->gid),
+            row->attempt != MODEL_NONE ? ", attempt " : ", no attempt ",
+            row->attempt != MODEL_NONE ? (int)row->attempt : -1);
     }
-    tally_report(w, tally, invariant, prefer, what);
-    SIM_ASSERT(SIM_ERGO(tally->n > 0, w->invariants.own->phantom != NULL));
 }
 
 static uint32_t marked(const struct model_world *w, uint32_t gid)
@@ -77,20 +58,6 @@ static bool comparable(const struct model_world *w)
 
 // --- S1, S2: the store ---------------------------------------------------------------------------
 
-// A power loss takes only what is not durable, which no policy acknowledges: H5 excuses nothing.
-static const char *lost_hazard(const struct model_world *w)
-{
-    SIM_ASSERT(comparable(w));
-    if (w->invariants.reference->gap) {
-        return "H12";
-    }
-    if (w->zombies.replaced && invariants_hazard_active(w, "H16")) {
-        return "H16";
-    }
-    // A master died while it removed a log that it could not read: what it left is a shorter log.
-    return w->invariants.own->wiping && invariants_hazard_active(w, "H11") ? "H11" : "";
-}
-
 // A master that is cut off still owns the log until a successor has recovered. Its checkpoint
 // rightly omits what it has reset.
 static bool reset_by_zombie(struct model_world *w, uint32_t attempt)
@@ -100,10 +67,19 @@ static bool reset_by_zombie(struct model_world *w, uint32_t attempt)
     return zombie != 0 && !invariant_incarnation_of(w, zombie)->fenced;
 }
 
+// A power loss takes only what is not durable, which no policy acknowledges, so it excuses nothing.
+static struct invariant_blame lost_blame(struct model_world *w, uint32_t incarnation,
+                                         uint32_t event)
+{
+    struct invariant_blame blame = invariant_records_blame(w, incarnation, event, event);
+
+    return blame.hazard == invariant_blame(w, "H9").hazard ? (struct invariant_blame){0} : blame;
+}
+
 static void check_readable(struct model_world *w)
 {
-    struct tally lost = {0, MODEL_NONE, MODEL_NONE};
-    struct tally hole = {0, MODEL_NONE, MODEL_NONE};
+    struct invariant_tally lost = {0};
+    struct invariant_tally hole = {0};
 
     SIM_ASSERT(comparable(w));
     for (uint32_t gid = 0; gid < w->n_subtasks; gid++) {
@@ -120,21 +96,21 @@ static void check_readable(struct model_world *w)
             continue;
         }
         if (event <= invariant_incarnation_of(w, incarnation)->acked) {
-            tally_add(&lost, gid, held);
+            invariant_tally_add(&lost, lost_blame(w, incarnation, event), gid, held);
         } else if (event < reference_readable_event(w, incarnation)) {
-            tally_add(&hole, gid, held);
+            // It runs again, while later finishes that consumed its first attempt may still count.
+            tally_tainted(w, &hole, invariant_records_blame(w, incarnation, event, event), gid,
+                          held);
         }
     }
-    tally_report(w, &lost, "S1", lost_hazard(w),
+    tally_report(w, &lost, "S1",
                  "acknowledged as durable but missing from the log");
     // A master that refuses the log has said more than that.
     if (!invariant_incarnation_of(w, w->master.incarnation)->told) {
-        tally_report(w, &lost, "S5", lost_hazard(w),
+        tally_report(w, &lost, "S5",
                      "acknowledged as durable and then lost without a report");
     }
-    // They run again, while later finishes that consumed their first attempts may still count.
-    note_phantom(w, &hole, "S2", "H9", "missing from the middle of a JobManager's log");
-    SIM_ASSERT(lost.n <= w->n_subtasks);
+    tally_report(w, &hole, "S2", "missing from the middle of a JobManager's log");
 }
 
 // --- R1: the reference model ---------------------------------------------------------------------
@@ -143,7 +119,7 @@ static void check_readable(struct model_world *w)
 // carried it: the coordinator has their splits again.
 static void check_cover(struct model_world *w)
 {
-    struct tally bare = {0, MODEL_NONE, MODEL_NONE};
+    struct invariant_tally bare = {0};
 
     SIM_ASSERT(comparable(w));
     if (!invariants_hazard_active(w, "H20")) {
@@ -160,21 +136,20 @@ static void check_cover(struct model_world *w)
         struct reference_cover cover = reference_cover_of(w, i);
         for (uint32_t gid = w->stages[s].gid_first; gid < end; gid++) {
             if (marked(w, gid) != MODEL_NONE && reference_cover_forgotten(w, cover, gid)) {
-                tally_add(&bare, gid, marked(w, gid));
+                tally_tainted(w, &bare, invariant_blame(w, "H20"), gid, marked(w, gid));
             }
         }
     }
-    note_phantom(w, &bare, "R1", "H20",
+    tally_report(w, &bare, "R1",
                  "restored without the covering snapshot");
-    SIM_ASSERT(bare.n <= w->n_subtasks);
 }
 
 static void check_reference(struct model_world *w)
 {
     struct model_invariant_private *own = w->invariants.own;
-    struct tally more = {0, MODEL_NONE, MODEL_NONE};
-    struct tally other = {0, MODEL_NONE, MODEL_NONE};
-    struct tally order = {0, MODEL_NONE, MODEL_NONE};
+    struct invariant_tally more = {0};
+    struct invariant_tally other = {0};
+    struct invariant_tally order = {0};
 
     SIM_ASSERT(comparable(w));
     reference_limits(w, false, own->limits);
@@ -188,23 +163,26 @@ static void check_reference(struct model_world *w)
 
             if (is != should) {
                 tally_add(is == MODEL_NONE ? &other : &more, gid, is == MODEL_NONE ? should : is);
-            } else if (is != MODEL_NONE &&
-                       reference_entry_under(w, gid, true, own->limits_log[s]) != is) {
-                tally_add(&order, gid, is);
+            } else if (reference_entry_under(w, gid, true, own->limits_log[s]) == is) {
+                continue;
+            } else if (is != MODEL_NONE) {
+                tally_tainted(w, &order, invariant_blame(w, "H20"), gid, is);
+            } else {
+                invariant_taint(w, gid, invariant_blame(w, "H20")); // its consumers may be restored
             }
         }
     }
-    note_phantom(w, &order, "R1", "H20", "restored from after the last recovery point");
+    tally_report(w, &order, "R1", "restored from after the last recovery point");
     // Divergence: the policies are those of the reference model, too, so they explain nothing.
-    if (more.n + other.n > 0) {
-        const struct tally *first = more.n > 0 ? &more : &other;
+    if (more.n_rows + other.n_rows > 0) {
+        const struct invariant_tally_row *first = more.n_rows > 0 ? more.rows : other.rows;
 
-        invariants_report(w, "S3", "",
+        invariants_report(w, "S3", NULL,
                           "JobManager %u and the reference model disagree about %u of the "
                           "subtasks; the first is %s[%u], attempt %u, which is %s",
-                          w->master.incarnation, more.n + other.n,
+                          w->master.incarnation, more.rows[0].n + other.rows[0].n,
                           invariant_stage_name(w, first->gid), invariant_index(w, first->gid),
-                          first->attempt, more.n > 0 ? "restored" : "not restored");
+                          first->attempt, more.n_rows > 0 ? "restored" : "not restored");
     }
 }
 
@@ -295,10 +273,31 @@ static enum phantom phantom_of(struct model_world *w, uint32_t attempt)
                : PHANTOM_RUNNING;
 }
 
+static struct invariant_blame phantom_blame(struct model_world *w, enum phantom phantom,
+                                            uint32_t attempt)
+{
+    if (phantom == PHANTOM_ZOMBIE) {
+        // Or the successor went on before it had said durably how much of the log counts.
+        return invariant_blame(w, invariants_hazard_active(w, "H16") ? "H16" : "H19");
+    }
+    const struct invariant_taking *taking =
+        sim_chunks_at(&w->invariants.own->takings, invariant_shadow_of(w, attempt)->taking - 1);
+
+    if (phantom == PHANTOM_RECOVERY) {
+        // A log that was taken for shorter than it is may come to light again.
+        return taking->blame.hazard != NULL ? taking->blame : invariant_blame(w, "H19");
+    }
+    if (phantom == PHANTOM_RERUN) {
+        // The file with the record of the reset is gone, and later ones are intact.
+        return invariant_records_blame(w, taking->incarnation, taking->event, taking->rerun_event);
+    }
+    return invariant_blame(w, phantom == PHANTOM_RUNNING ? "H21" : "H2");
+}
+
 static void check_history(struct model_world *w)
 {
-    struct tally tallies[PHANTOMS] = {{0, MODEL_NONE, MODEL_NONE}};
-    struct tally invented = {0, MODEL_NONE, MODEL_NONE};
+    struct invariant_tally tallies[PHANTOMS] = {0};
+    struct invariant_tally invented = {0};
 
     SIM_ASSERT(w->invariants.on);
     for (uint32_t gid = 0; gid < w->n_subtasks; gid++) {
@@ -311,29 +310,36 @@ static void check_history(struct model_world *w)
         if (world_attempt(w, is)->gid != gid ||
             (world_attempt(w, is)->checks & INVARIANT_FINISHED) == 0) {
             tally_add(&invented, gid, is);
-        } else if (phantom_of(w, is) != PHANTOM_NONE) {
-            tally_add(&tallies[phantom_of(w, is)], gid, is);
+            continue;
+        }
+        enum phantom phantom = phantom_of(w, is);
+        if (phantom != PHANTOM_NONE) {
+            tally_tainted(w, &tallies[phantom], phantom_blame(w, phantom, is), gid, is);
         }
     }
-    tally_report(w, &invented, "S2", "", "restored from an attempt that never finished");
-    // A log that was taken for shorter than it is may come to light again.
-    note_phantom(w, &tallies[PHANTOM_RECOVERY], "R2", w->invariants.own->gap_seen ? "H12" : "H19",
+    tally_report(w, &invented, "S2", "restored from an attempt that never finished");
+    tally_report(w, &tallies[PHANTOM_RECOVERY], "R2",
                  "restored despite a reset by an earlier recovery");
-    // Or the successor went on before it had said durably how much of the log counts.
-    note_phantom(w, &tallies[PHANTOM_ZOMBIE], "S12",
-                 invariants_hazard_active(w, "H16") ? "H16" : "H19",
+    tally_report(w, &tallies[PHANTOM_ZOMBIE], "S12",
                  "restored from a deposed JobManager's late writes");
-    note_phantom(w, &tallies[PHANTOM_RUNNING], "T9", "H21",
+    tally_report(w, &tallies[PHANTOM_RUNNING], "T9",
                  "restored despite a reset by an earlier JobManager");
-    if (tallies[PHANTOM_RERUN].n > 0) {
-        // A power loss can destroy the record of the reset and leave later files intact.
-        bool is_hole = storage_is_damaged(w) && invariants_hazard_active(w, "H9");
-
-        note_phantom(w, &tallies[PHANTOM_RERUN], "T9", is_hole ? "H9" : lost_hazard(w),
-                     "restored although the log continues after the restart");
-    }
-    note_phantom(w, &tallies[PHANTOM_UNPROTECTED], "R1", "H2",
+    tally_report(w, &tallies[PHANTOM_RERUN], "T9",
+                 "restored although the log continues after the restart");
+    tally_report(w, &tallies[PHANTOM_UNPROTECTED], "R1",
                  "restored despite a reset while logging was off");
+}
+
+// Records what destroyed or hid the record of a finish that the replay lacks, if anything did.
+static void forget(struct model_world *w, uint32_t attempt)
+{
+    const struct model_attempt *a = world_attempt(w, attempt);
+    struct invariant_taking *taking = invariant_take(w, attempt, INVARIANT_FORGOTTEN);
+
+    if (taking != NULL && a->event != 0 && comparable(w) && !reference_readable(w, attempt)) {
+        taking->blame = invariant_records_blame(w, a->incarnation, a->event, a->event);
+        invariant_taint(w, a->gid, taking->blame);
+    }
 }
 
 // The shadow state follows the replay.
@@ -349,7 +355,7 @@ static void follow(struct model_world *w)
             continue;
         }
         if (held != MODEL_NONE) {
-            invariant_take(w, held, INVARIANT_FORGOTTEN);
+            forget(w, held);
         }
         if (is != MODEL_NONE && world_attempt(w, is)->gid == gid) {
             invariant_hold(w, is);
@@ -371,12 +377,11 @@ void invariants_replayed(struct model_world *w)
         check_reference(w);
         check_cover(w);
     } else if (comparable(w)) {
-        invariants_report(w, "S3", "",
+        invariants_report(w, "S3", NULL,
                           "JobManager %u replays a log that the reference model rejects",
                           w->master.incarnation);
     }
     if (comparable(w) && w->invariants.reference->gap) {
-        w->invariants.own->gap_seen = true;
         invariants_report(w, "S13", "H12",
                           "JobManager %u treats a missing file as the end of the log",
                           w->master.incarnation);
@@ -404,7 +409,7 @@ void invariants_recovery_void(struct model_world *w)
 // R7: from nothing, or from a failed recovery, nothing is kept.
 static void check_clean_start(struct model_world *w)
 {
-    struct tally kept = {0, MODEL_NONE, MODEL_NONE};
+    struct invariant_tally kept = {0};
 
     SIM_ASSERT(w->master.alive);
     if (!w->master.failed && !w->master.todo.nothing_there) {
@@ -415,14 +420,13 @@ static void check_clean_start(struct model_world *w)
             tally_add(&kept, gid, marked(w, gid));
         }
     }
-    SIM_ASSERT(kept.n <= w->n_subtasks);
-    tally_report(w, &kept, "R7", "", "restored although the job restarts from the beginning");
+    tally_report(w, &kept, "R7", "restored although the job restarts from the beginning");
 }
 
 // R1: the library and the world agree on who is finished.
 static void check_agreement(struct model_world *w)
 {
-    struct tally differ = {0, MODEL_NONE, MODEL_NONE};
+    struct invariant_tally differ = {0};
 
     SIM_ASSERT(w->master.job != NULL);
     for (uint32_t s = 0; s < w->config->n_stages; s++) {
@@ -439,8 +443,7 @@ static void check_agreement(struct model_world *w)
             }
         }
     }
-    SIM_ASSERT(differ.n <= w->n_subtasks);
-    tally_report(w, &differ, "R1", "", "in different states in the library and the simulation");
+    tally_report(w, &differ, "R1", "in different states in the library and the simulation");
 }
 
 // R5: the wait for workers is bounded by its timeout, or by how long a worker may be unaware.
@@ -524,6 +527,8 @@ void invariants_recovered(struct model_world *w)
     check_parallelism(w);
     watch_recovered(w, comparable(w));
     invariants_check_retention(w);
+    invariants_note_omission(w);
+    w->invariants.own->recovered_ns = w->now_ns;
     if (incarnation->recovered) {
         invariants_report(w, "R6", NULL, "JobManager %u reports a second recovery",
                           w->master.incarnation);

@@ -305,6 +305,7 @@ static uint32_t reference_check_gaps(struct model_world *w, struct reference_fil
         if (files[i].gap && ends &&
             (i > 0 || reference_policy(w, RECOUP_POLICY_COMPACTION) == 0)) {
             w->invariants.reference->gap = true;
+            w->invariants.reference->gap_index = files[i].index;
             return i;
         }
     }
@@ -642,6 +643,14 @@ bool reference_readable(const struct model_world *w, uint32_t attempt)
     SIM_ASSERT(SIM_ERGO(reference->read, reference->attempt_bits != NULL));
     return reference->read && attempt < reference->n_attempts &&
            (reference->attempt_bits[attempt] & 1u) != 0;
+}
+
+bool reference_has_stage(const struct model_world *w, uint32_t stage)
+{
+    const struct model_reference *reference = w->invariants.reference;
+
+    return reference->read && reference->pictures_ready &&
+           reference->pictures[0].parallelism[stage] != 0;
 }
 
 uint32_t reference_readable_event(const struct model_world *w, uint32_t incarnation)

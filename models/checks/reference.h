@@ -46,6 +46,7 @@ struct model_reference {
     uint32_t capacity;     // of attempt_bits
     bool failed;           // the log cannot be replayed
     bool gap;              // a file is missing in the sequence of names
+    uint64_t gap_index;    // of the first file after it
     uint32_t damaged;      // files cut short
     bool ends_torn;        // the last file that counts ends within a record
     uint64_t records;
@@ -63,6 +64,9 @@ struct model_reference {
 // True if `name` is that of a file of the log under the active policies; what it says.
 bool reference_file_name(const struct model_world *w, const char *name, uint64_t *epoch,
                          uint64_t *index);
+
+// Whether the log has the start of a stage. Only with invariants on.
+bool reference_has_stage(const struct model_world *w, uint32_t stage);
 
 // A lower bound of the last readable event of an incarnation, from its Finished and Reset records.
 // 0: none.

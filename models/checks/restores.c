@@ -186,7 +186,8 @@ static void check_enumerator(struct model_world *w, const struct model_coordinat
         if (splits_digest(c, c->held[i], false) == splits_digest(c, read, true)) {
             continue;
         }
-        if (!watch_has_wrong_restore(w)) {
+        // A known issue that has restored the wrong subtasks is already reported.
+        if (invariant_stage_taint(w, c->stage).blame.hazard == NULL) {
             invariants_report(w, "N3", NULL, "JobManager %u: the restored enumerator %s %s[%u]",
                               w->master.incarnation,
                               attempt != MODEL_NONE ? "has other splits than those read by"

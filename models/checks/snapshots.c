@@ -34,7 +34,7 @@ void invariants_check_snapshot(struct model_world *w, uint32_t stage,
 
     // The pause before a master's first snapshot depends on the uptime of its host.
     if ((is_last || master->has_snapshot) && is_taken != is_due) {
-        invariants_report(w, "N1", "", "JobManager %u %s when a subtask of stage %s finishes",
+        invariants_report(w, "N1", NULL, "JobManager %u %s when a subtask of stage %s finishes",
                           w->master.incarnation,
                           is_due ? "skips a snapshot that is due" : "takes a snapshot too early",
                           w->config->stages[stage].name);

@@ -27,7 +27,7 @@ void invariants_durable(struct model_world *w, uint32_t incarnation, uint64_t ev
     if (event > kept && !own->replaced) {
         bool cached = w->config->storage.durable_at == RECOUP_DURABLE_AT_SYNC;
 
-        invariants_report(w, "S1", cached ? "H5" : "",
+        invariants_report(w, "S1", cached ? "H5" : NULL,
                           "JobManager %u treats event %llu as durable, but the storage has events "
                           "only up to %llu",
                           incarnation, (unsigned long long)event, (unsigned long long)kept);
@@ -44,6 +44,13 @@ void invariants_durable(struct model_world *w, uint32_t incarnation, uint64_t ev
                           "%llu",
                           incarnation, (unsigned long long)event, (unsigned long long)own->lost_at);
     }
+    if (w->config->options.policy[RECOUP_POLICY_RELEASE_AFTER] != 0 && !w->ended) {
+        struct recoup_stats stats;
+
+        recoup_stats(w->master.job, &stats);
+        own->sealed =
+            stats.recovery_point_event <= event ? stats.recovery_point_event : own->sealed;
+    }
     own->acked = event > own->acked ? event : own->acked;
     own->accepted = event > own->accepted ? event : own->accepted;
     SIM_ASSERT(own->accepted >= own->acked);
@@ -51,48 +58,24 @@ void invariants_durable(struct model_world *w, uint32_t incarnation, uint64_t ev
 
 // --- actions -------------------------------------------------------------------------------------
 
-static bool store_error_fired(const struct model_world *w)
-{
-    SIM_ASSERT(w->config->n_faults == 0 || w->faults.state != NULL);
-    for (uint32_t i = 0; i < w->config->n_faults; i++) {
-        if (w->config->faults[i].kind == MODEL_FAULT_STORE_ERROR && w->faults.state[i].fired) {
-            return true;
-        }
-    }
-    SIM_ASSERT(w->config->n_faults <= MODEL_FAULTS_MAX);
-    return false;
-}
-
-// True if an operation failed that can leave a file missing: a creation cannot.
-static bool file_error_fired(const struct model_world *w)
-{
-    SIM_ASSERT(w->config->n_faults == 0 || w->faults.state != NULL);
-    for (uint32_t i = 0; i < w->config->n_faults; i++) {
-        const struct model_fault *fault = &w->config->faults[i];
-
-        if (fault->kind == MODEL_FAULT_STORE_ERROR && fault->op != MODEL_STORAGE_CREATE &&
-            w->faults.state[i].fired) {
-            return true;
-        }
-    }
-    SIM_ASSERT(w->config->n_faults <= MODEL_FAULTS_MAX);
-    return false;
-}
-
 // S11: recording stops for good, and Flink leaves a line in its log.
 static void protection_ends(struct model_world *w, const struct recoup_action *action)
 {
     struct invariant_incarnation *own = invariant_incarnation_of(w, w->master.incarnation);
-    const char *hazard = store_error_fired(w) ? "H1" : "H4";
+    const char *hazard = own->has_io_error ? "H1" : own->has_failed_snapshot ? "H4" : NULL;
+    enum model_root_cause root = hazard == NULL              ? MODEL_ROOT_UNKNOWN
+                                 : w->heap.has_writer_failed ? MODEL_ROOT_HEAP
+                                                             : MODEL_ROOT_WRITE_ERROR;
 
     SIM_ASSERT(action->type == RECOUP_ACTION_PROTECTION_LOST);
     own->lost = true;
+    own->lost_root = root;
     own->lost_at = own->accepted;
     if (w->config->options.policy[RECOUP_POLICY_ON_ERROR] == 0) {
-        invariants_report(w, "S11", hazard,
-                          "JobManager %u silently stops logging after event %llu (%s)",
-                          w->master.incarnation, (unsigned long long)own->lost_at,
-                          recoup_error_name(action->protection_lost.error));
+        invariants_report_blamed(w, "S11", invariant_blame_as(w, hazard, root),
+                                 "JobManager %u silently stops logging after event %llu (%s)",
+                                 w->master.incarnation, (unsigned long long)own->lost_at,
+                                 recoup_error_name(action->protection_lost.error));
     }
     SIM_ASSERT(own->lost_at == own->accepted);
 }
@@ -107,12 +90,13 @@ static void protection_returns(struct model_world *w)
     SIM_ASSERT(!own->lost);
 }
 
-static const char *refusal_hazard(const struct model_world *w, int error)
+// A log that has lost a file or a record can be refused for the gap, for the damage itself, or for
+// later records that depend on what replay has skipped.
+static const char *refusal_hazard(struct model_world *w, int error)
 {
-    if (!storage_is_damaged(w)) {
-        return "";
+    if (invariant_log_blame(w).hazard == NULL) {
+        return NULL;
     }
-    // Otherwise replay has skipped a torn record on which later files depend.
     return error == RECOUP_EGAP ? "H5" : error == RECOUP_ECORRUPT ? "H11" : "H9";
 }
 
@@ -123,14 +107,12 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
 
     SIM_ASSERT(w->master.incarnation > 0);
     if (own->failed || own->recovered) {
-        invariants_report(w, "R6", "H25", "JobManager %u reports a failed recovery after it had %s",
+        invariants_report(w, "R6", NULL, "JobManager %u reports a failed recovery after it had %s",
                           w->master.incarnation, own->recovered ? "recovered" : "failed already");
     }
     // S7: only an operation that fails can make a log unreadable, or a power loss under policies
     // that do not prepare for it. A storage that takes too long says nothing about the log.
-    if (action->recovery_failed.error != RECOUP_ETIMEDOUT &&
-        (action->recovery_failed.error == RECOUP_EGAP ? !file_error_fired(w)
-                                                      : !store_error_fired(w))) {
+    if (action->recovery_failed.error != RECOUP_ETIMEDOUT && !own->has_io_error) {
         invariants_report(w, "S7", refusal_hazard(w, action->recovery_failed.error),
                           "JobManager %u rejects the log of its predecessors (%s)",
                           w->master.incarnation, recoup_error_name(action->recovery_failed.error));
@@ -179,11 +161,21 @@ static void check_location(struct model_world *w, const struct recoup_partition 
                           "not reported it",
                           w->master.incarnation, attempt, invariant_stage_name(w, a->gid),
                           partition->subtask, partition->worker);
-    } else if (w->invariants.own->lost_by[a->worker] == w->master.incarnation) {
+    } else if (w->invariants.own->workers[a->worker].lost_by == w->master.incarnation) {
         invariants_report(w, "W2", NULL, "JobManager %u tracks attempt %u of %s[%u] on the lost "
                                          "TaskManager %u",
                           w->master.incarnation, attempt, invariant_stage_name(w, a->gid),
                           partition->subtask, a->worker);
+    }
+}
+
+static void note_tracked(struct model_world *w, uint32_t attempt)
+{
+    struct invariant_shadow *shadow = invariant_shadow_change(w, attempt);
+
+    if (shadow != NULL) {
+        shadow->tracked = w->master.incarnation;
+        shadow->is_tracked_late = w->master.running;
     }
 }
 
@@ -201,6 +193,7 @@ static void check_partitions(struct model_world *w, const struct recoup_action *
         } else if (action->type == RECOUP_ACTION_TRACK) {
             check_track(w, partition);
             check_location(w, partition);
+            note_tracked(w, (uint32_t)partition->attempt);
         } else {
             invariants_check_release(w, partition, &consumed);
         }
@@ -210,13 +203,19 @@ static void check_partitions(struct model_world *w, const struct recoup_action *
 
 static void check_reset(struct model_world *w, const struct recoup_action *action)
 {
+    uint32_t restarted = MODEL_NONE; // the stage that was last seen to restart as a whole
+
     SIM_ASSERT(action->type == RECOUP_ACTION_RESET_SUBTASKS);
     for (uint32_t i = 0; i < action->reset_subtasks.n_ranges; i++) {
         const struct recoup_reset_range *range = &action->reset_subtasks.ranges[i];
 
-        if (w->master.running && range->reason == RECOUP_RESET_COORDINATOR_UNSUPPORTED &&
-            invariants_hazard_active(w, "H29")) {
-            w->invariants.own->stage_only = true;
+        const struct model_world_stage *stage = &w->stages[range->range.stage];
+        bool is_stage_only = w->master.running && range->range.stage != restarted &&
+                             range->reason == RECOUP_RESET_COORDINATOR_UNSUPPORTED;
+
+        restarted = is_stage_only ? range->range.stage : restarted;
+        for (uint32_t k = 0; is_stage_only && k < stage->parallelism; k++) {
+            invariant_taint(w, stage->gid_first + k, invariant_blame(w, "H29"));
         }
         if (w->master.running || !w->master.settled) {
             continue;
@@ -271,6 +270,7 @@ static int64_t due_after(const struct model_invariant_private *own, int64_t sinc
 static void check_age(struct model_world *w)
 {
     struct model_invariant_private *own = w->invariants.own;
+    const struct invariant_incarnation *master = invariant_incarnation_of(w, w->master.incarnation);
     const struct recoup_options *options = &w->config->options;
     struct recoup_stats stats;
     int64_t due_ns;
@@ -289,8 +289,8 @@ static void check_age(struct model_world *w)
     due_ns = due_after(own, stats.oldest_not_durable_ns, options->flush_interval_ns);
     // A frozen master cannot keep a deadline.
     due_ns = w->master.thaws_ns > due_ns ? w->master.thaws_ns : due_ns;
-    if (w->now_ns > due_ns && own->idle_since_ns <= due_ns && !store_error_fired(w)) {
-        invariants_report(w, "S9", "H14",
+    if (w->now_ns > due_ns && own->idle_since_ns <= due_ns && !master->has_io_error) {
+        invariants_report(w, "S9", master->unflushed_event != 0 ? "H14" : NULL,
                           "JobManager %u: an event accepted at %lld ns is not durable at %lld ns, "
                           "although the storage has been idle since %lld ns",
                           w->master.incarnation, (long long)stats.oldest_not_durable_ns,
@@ -324,6 +324,16 @@ static void check_waiting(struct model_world *w, const struct recoup_update *upd
     SIM_ASSERT(own->idle_since_ns <= w->now_ns);
 }
 
+static void note_finish(struct model_world *w, uint32_t stage)
+{
+    struct recoup_stage state;
+
+    recoup_stage(w->master.job, stage, &state);
+    if (state.finished == state.parallelism) {
+        w->invariants.own->finished_ns = w->now_ns;
+    }
+}
+
 void invariants_event(struct model_world *w, const struct recoup_event *event,
                       const struct recoup_update *update)
 {
@@ -333,12 +343,18 @@ void invariants_event(struct model_world *w, const struct recoup_event *event,
     watch_step(w, event, update);
     if (event->type == RECOUP_EVENT_SUBTASK_FINISHED) {
         invariants_check_snapshot(w, event->subtask_finished.stage, update);
+        note_finish(w, event->subtask_finished.stage);
+    } else if (event->type == RECOUP_EVENT_STAGE_INITIALIZED) {
+        invariants_stage_initialized(w, event->stage_initialized.stage, w->master.incarnation,
+                                     update->event);
+    } else if (event->type == RECOUP_EVENT_SNAPSHOT && event->snapshot.failed) {
+        invariant_incarnation_of(w, w->master.incarnation)->has_failed_snapshot = true;
     } else if (event->type == RECOUP_EVENT_WORKER_LOST) {
         SIM_ASSERT(event->worker_lost.worker < w->config->cluster.workers);
-        w->invariants.own->lost_by[event->worker_lost.worker] = w->master.incarnation;
+        w->invariants.own->workers[event->worker_lost.worker].lost_by = w->master.incarnation;
     } else if (event->type == RECOUP_EVENT_WORKER_REPORT) {
         SIM_ASSERT(event->worker_report.worker < w->config->cluster.workers);
-        w->invariants.own->lost_by[event->worker_report.worker] = 0;
+        w->invariants.own->workers[event->worker_report.worker].lost_by = 0;
     }
 }
 
@@ -352,7 +368,7 @@ void invariants_update(struct model_world *w, const struct recoup_update *update
     own = invariant_incarnation_of(w, w->master.incarnation);
     SIM_ASSERT(update->n_actions == 0 || update->actions != NULL);
     if (update->event != 0 && update->event <= own->accepted) {
-        invariants_report(w, "S2", "", "JobManager %u assigns event number %llu after %llu",
+        invariants_report(w, "S2", NULL, "JobManager %u assigns event number %llu after %llu",
                           w->master.incarnation, (unsigned long long)update->event,
                           (unsigned long long)own->accepted);
     } else if (update->event != 0) {
@@ -393,7 +409,7 @@ static void check_create(struct model_world *w, const char *name, uint32_t incar
     }
     if (known && own->file[0] != '\0' && own->file_incarnation == incarnation &&
         (index < own->file_index || (index == own->file_index && !own->file_failed))) {
-        invariants_report(w, "S13", "", "JobManager %u creates file %s after file %s", incarnation,
+        invariants_report(w, "S13", NULL, "JobManager %u creates file %s after file %s", incarnation,
                           name, own->file);
     }
     SIM_ASSERT(strlen(name) < sizeof(own->file));
@@ -421,8 +437,15 @@ static void check_write(struct model_world *w, const struct recoup_action *actio
         invariants_report(w, "S15", NULL, "JobManager %u writes to file %s after closing it",
                           incarnation, action->io.file);
     }
+    // H14: Flink's flush timer looks only at the buffer, which a larger record bypasses.
+    struct invariant_incarnation *writer = invariant_incarnation_of(w, incarnation);
     if (action->type == RECOUP_ACTION_APPEND) {
         own->appended += action->io.size;
+        if (action->io.size >= w->config->options.write_buffer_bytes) {
+            writer->unflushed_event = action->io.event_last > 0 ? action->io.event_last : 1;
+        }
+    } else {
+        writer->unflushed_event = 0;
     }
     if (action->type == RECOUP_ACTION_CLOSE) {
         own->file_open = false;
@@ -431,7 +454,7 @@ static void check_write(struct model_world *w, const struct recoup_action *actio
 
 void invariants_io(struct model_world *w, const struct recoup_action *action, uint32_t incarnation)
 {
-    if (!w->invariants.on) {
+    if (!w->invariants.on || !invariants_reserve(w)) {
         return;
     }
     SIM_ASSERT(action->type <= RECOUP_ACTION_REMOVE);
@@ -443,7 +466,7 @@ void invariants_io(struct model_world *w, const struct recoup_action *action, ui
     }
     if (writes(action->type) && (!w->master.alive || incarnation != w->master.incarnation ||
                                  incarnation != w->election.incarnation)) {
-        invariants_report(w, "R10", "H16", "JobManager %u writes to the log while JobManager %u "
+        invariants_report(w, "R10", NULL, "JobManager %u writes to the log while JobManager %u "
                                            "leads",
                           incarnation, w->election.incarnation);
     }
@@ -452,10 +475,6 @@ void invariants_io(struct model_world *w, const struct recoup_action *action, ui
         invariants_report(w, "S15", NULL, "JobManager %u syncs file %s on an object store",
                                           incarnation,
                           action->io.file);
-    }
-    if (action->type == RECOUP_ACTION_REMOVE && w->master.job != NULL &&
-        recoup_phase(w->master.job) == RECOUP_PHASE_OPENING) {
-        w->invariants.own->wiping = true;
     }
     if (action->type == RECOUP_ACTION_CREATE) {
         check_create(w, action->io.file, incarnation);
@@ -481,18 +500,15 @@ void invariants_zombie_io(struct model_world *w, const struct recoup_action *act
     if (action->type == RECOUP_ACTION_APPEND) {
         w->invariants.own->appended += action->io.size;
     }
-    if (action->type == RECOUP_ACTION_REMOVE && recoup_phase(zombie->job) == RECOUP_PHASE_OPENING) {
-        w->invariants.own->wiping = true;
-    }
     if (fencing && action->type != RECOUP_ACTION_REMOVE &&
         (!reference_file_name(w, action->io.file, &epoch, &index) ||
          epoch != zombie->incarnation)) {
-        invariants_report(w, "S12", "", "JobManager %u writes to file %s, which has another epoch",
+        invariants_report(w, "S12", NULL, "JobManager %u writes to file %s, which has another epoch",
                           zombie->incarnation, action->io.file);
     }
     if (fencing && zombie->saw_successor &&
         (action->type == RECOUP_ACTION_CREATE || action->type == RECOUP_ACTION_REMOVE)) {
-        invariants_report(w, "R10", "",
+        invariants_report(w, "R10", NULL,
                           "JobManager %u creates or removes file %s after listing a successor's "
                           "file",
                           zombie->incarnation, action->io.file);
@@ -550,7 +566,7 @@ void invariants_zombie_finished(struct model_world *w, uint32_t attempt)
 {
     SIM_ASSERT(world_attempt(w, attempt)->state == MODEL_ATTEMPT_ENDED);
     if (w->invariants.on) {
-        world_attempt(w, attempt)->checks |= INVARIANT_FINISHED;
+        world_attempt(w, attempt)->checks |= INVARIANT_FINISHED | INVARIANT_LATE;
     }
 }
 
@@ -578,6 +594,9 @@ void invariants_io_failed(struct model_world *w, const struct recoup_action *act
                   w->config->storage.durable_at == RECOUP_DURABLE_AT_CLOSE;
 
     SIM_ASSERT(incarnation > 0);
+    if (w->invariants.on && invariants_reserve(w)) {
+        invariant_incarnation_of(w, incarnation)->has_io_error = true;
+    }
     // (A file that its master creates after it has lost the leadership was never noted.)
     if (w->invariants.on && (closes || action->type == RECOUP_ACTION_CREATE) &&
         own->file_incarnation == incarnation && strcmp(own->file, action->io.file) == 0) {
@@ -599,6 +618,8 @@ void invariants_master_died(struct model_world *w, uint32_t incarnation)
     }
     own = invariant_incarnation_of(w, incarnation);
     SIM_ASSERT(incarnation == w->master.incarnation);
+    own->stopped_ns = w->master.thaws_ns > w->now_ns && w->master.frozen_ns > 0 ? w->master.froze_ns
+                                                                                : w->now_ns;
     w->invariants.own->idle_since_ns = -1;
     w->invariants.own->waiting = false;
     w->invariants.own->waited_until_ns = -1;

@@ -18,21 +18,6 @@ void watch_init(struct model_world *w)
     // A stage has at most one coordinator.
     watch->restores.restored = world_alloc(w, n_stages, sizeof(uint64_t));
     watch->closure.edge_seen = world_alloc(w, w->n_edges + 1, sizeof(uint64_t));
-    watch->closure.stage_only = world_alloc(w, n_stages, sizeof(bool));
-}
-
-bool watch_has_wrong_restore(const struct model_world *w)
-{
-    static const char *const ids[] = {"S1", "S2", "S3", "S12", "R1", "R2", "T9"};
-
-    for (uint32_t i = 0; i < w->invariants.n_findings; i++) {
-        for (size_t k = 0; k < sizeof(ids) / sizeof(ids[0]); k++) {
-            if (strcmp(w->invariants.findings[i].invariant, ids[k]) == 0) {
-                return true;
-            }
-        }
-    }
-    return false;
 }
 
 // The master starts, or discards all that it had restored.
@@ -41,7 +26,6 @@ static void start_over(struct model_world *w)
     struct invariant_watch *watch = &w->invariants.own->watch;
 
     memset(watch->restores.restored, 0, w->config->n_stages * sizeof(uint64_t));
-    memset(watch->closure.stage_only, 0, w->config->n_stages * sizeof(bool));
     watch->restores.failed_event = 0;
     watch->loss_reports = 0;
     watch->budget.is_forced = true;
@@ -55,8 +39,6 @@ static void watch_action(struct model_world *w, const struct recoup_action *acti
         watch_check_removal(w, action);
     } else if (action->type == RECOUP_ACTION_RESTORE_COORDINATOR) {
         watch_snapshot_restored(w, action);
-    } else if (action->type == RECOUP_ACTION_RESET_SUBTASKS) {
-        watch_note_reset(w, action);
     } else if (action->type == RECOUP_ACTION_RECORDS_LOST) {
         watch->loss_reports++;
     } else if (action->type == RECOUP_ACTION_ADOPT_SUBTASKS) {

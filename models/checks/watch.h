@@ -32,7 +32,6 @@ struct watch_budget {
 struct watch_closure {
     uint64_t takings_seen;
     uint64_t *edge_seen; // by edge: takings_seen after the last check of all its consumers
-    bool *stage_only;    // by stage: this master restarted it because of its coordinator
 };
 
 struct invariant_watch {
@@ -51,9 +50,6 @@ void watch_step(struct model_world *w, const struct recoup_event *event,
                 const struct recoup_update *update);
 // At RECOVERED. `is_comparable`: the independent reader has read what this master replayed.
 void watch_recovered(struct model_world *w, bool is_comparable);
-// Whether the run has reported that a master restored the wrong subtasks. Checks of derived state
-// would only repeat that violation.
-bool watch_has_wrong_restore(const struct model_world *w);
 
 // --- the checks ----------------------------------------------------------------------------------
 
@@ -77,8 +73,6 @@ void watch_check_restored_snapshots(struct model_world *w);
 void watch_check_restored_splits(struct model_world *w);
 // N6, after a step that reported a finish of `stage`.
 void watch_check_budget(struct model_world *w, uint32_t stage, bool takes_snapshot);
-// Records a RESET_SUBTASKS action.
-void watch_note_reset(struct model_world *w, const struct recoup_action *action);
 // T2, for the resets that were carried out since the last call.
 void watch_check_closure(struct model_world *w);
 

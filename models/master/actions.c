@@ -99,7 +99,7 @@ static void release(struct model_world *w, const struct recoup_partition *partit
         return; // jobmanager.partition.release-during-job-execution: false
     for (uint32_t i = 0; i < n; i++) {
         SIM_ALWAYS(attempt_index(partitions[i].attempt) < w->n_attempts);
-        worker_release(w, attempt_index(partitions[i].attempt));
+        worker_release(w, attempt_index(partitions[i].attempt), w->incidents.release);
     }
 }
 

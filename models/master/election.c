@@ -164,7 +164,10 @@ void election_leader_gone(struct model_world *w, bool graceful)
     (void)sim_queue_cancel(&w->queue, e->start);
     e->start = SIM_NO_HANDLE;
     if (w->config->ha.kind == MODEL_HA_NONE || attempts_are_over(w)) {
-        world_end(w, MODEL_JOB_FAILED);
+        world_end_badly(w, MODEL_JOB_FAILED,
+                        incident_now(w, MODEL_INCIDENT_JOBMANAGER_LOST,
+                                     w->config->ha.kind == MODEL_HA_NONE ? MODEL_ROOT_NO_HA
+                                                                         : MODEL_ROOT_YARN_ONCE));
         return;
     }
     SIM_ASSERT(!sim_queue_pending(&w->queue, e->handle));
@@ -283,7 +286,9 @@ void election_lost(struct model_world *w)
         tell_workers(w, w->now_ns);
     }
     if (!contender_at(w, &there_ns)) {
-        world_end(w, MODEL_JOB_SUSPENDED);
+        world_end_badly(w, MODEL_JOB_SUSPENDED,
+                        (struct model_diagnosis){MODEL_INCIDENT_JOBMANAGER_LOST,
+                                                 MODEL_ROOT_NO_SUCCESSOR, e->died_ns});
         return;
     }
     e->handle = world_push_cancellable(w, noticed_ns(w, there_ns), MODEL_EVENT_LEADERSHIP_GRANTED,
@@ -351,7 +356,7 @@ void election_granted(struct model_world *w)
     e->incarnation++;
     e->leading = true;
     e->held_until_ns = e->back_ns = 0;
-    e->suspended = e->node_lost = e->stops_workers = false;
+    e->suspended = e->node_lost = e->stops_workers = e->got_sigterm = false;
     e->granted_ns = w->now_ns;
     outage_enter(w, MODEL_PHASE_START);
     start_ns = world_sample(w, &w->config->master.start, MODEL_STREAM_MASTER_START, 0,

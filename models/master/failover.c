@@ -146,7 +146,7 @@ void failover_reset(struct model_world *w, const struct recoup_action *action)
     if (!action->reset_subtasks.confirm)
         return;
     if (!restart_allowed(w)) {
-        world_end(w, MODEL_JOB_FAILED);
+        incident_fails_job(w, w->incidents.failure);
         return;
     }
     m->recompute = true;
@@ -277,6 +277,7 @@ void master_attempt_refused(struct model_world *w, uint32_t index)
 
     SIM_ASSERT(attempt->state == MODEL_ATTEMPT_ENDED);
     SIM_ASSERT(attempt->incarnation == w->master.incarnation);
+    incident_mark(w, index, w->workers.list[attempt->worker].disruption);
     world_push(w, w->now_ns + w->config->cluster.refused_ns, MODEL_EVENT_FAILURE_REPORT, index,
                MODEL_INPUTS_THERE);
 }
@@ -296,6 +297,9 @@ static void step_partition_lost(struct model_world *w, uint32_t stage, uint32_t 
     event.partition_lost.attempt = state.attempt;
     event.partition_lost.worker = state.worker;
     master_step(w, &event);
+    // The consumer may have missed the output of an earlier attempt. Flink goes by the subtask, and
+    // releases the present one.
+    worker_release(w, (uint32_t)state.attempt, (struct model_diagnosis){0});
 }
 
 void master_failure_report(struct model_world *w, uint32_t index, uint64_t missing)
@@ -310,6 +314,7 @@ void master_failure_report(struct model_world *w, uint32_t index, uint64_t missi
         return;
     worker_vacate(w, index);
     schedule_deploy(w); // Flink gives the slot to the next task before it sees what follows
+    w->incidents.failure = incident_of(w, index);
     if (missing != MODEL_INPUTS_THERE)
         step_partition_lost(w, (uint32_t)(missing >> 32), (uint32_t)missing);
     if (m->alive && m->running && w->subtasks[attempt->gid].state == MODEL_SUBTASK_ACTIVE &&
@@ -353,6 +358,7 @@ void master_worker_lost(struct model_world *w, uint32_t worker)
     schedule_worker_gone(w, worker);
     if (m->job == NULL || m->terminating)
         return;
+    w->incidents.failure = w->workers.list[worker].disruption;
     fail_subtasks_of(w, worker);
     event.worker_lost.worker = worker;
     if (m->alive && !w->ended)
@@ -396,7 +402,11 @@ void failover_global(struct model_world *w)
     m->subtasks_total = 0;
     coordinators_fresh(w);
     if (!restart_allowed(w)) {
-        world_end(w, MODEL_JOB_FAILED);
+        // Only Flink's policy gives up a log that a second try could read.
+        bool is_deleted = invariants_hazard_active(w, "H11");
+        incident_fails_job(w, incident_now(w, MODEL_INCIDENT_RECOVERY_FAILED,
+                                           is_deleted ? MODEL_ROOT_LOG_DAMAGE
+                                                      : MODEL_ROOT_NO_RESTART));
         return;
     }
     m->todo.recovered = true;

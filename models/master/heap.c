@@ -51,7 +51,7 @@ static uint64_t resident_bytes(const struct model_heap *heap)
 
 // Notes that the master needs so much besides what it keeps. False: its heap is stated, and
 // smaller.
-static bool fits(struct model_world *w, uint64_t bytes, const char *message)
+static bool fits(struct model_world *w, uint64_t bytes, const char *occasion)
 {
     struct model_heap *heap = &w->heap;
     uint64_t limit = w->config->master.heap_bytes;
@@ -60,8 +60,15 @@ static bool fits(struct model_world *w, uint64_t bytes, const char *message)
     heap->peak_bytes = larger(heap->peak_bytes, bytes);
     if (limit == 0 || bytes <= limit)
         return true;
-    invariants_finding(w, "R13", message, w->master.incarnation, limit);
+    invariants_report(w, "R13", "H41", "JobManager %u runs out of its %llu bytes of heap %s",
+                      w->master.incarnation, (unsigned long long)limit, occasion);
     return false;
+}
+
+static void fail_job(struct model_world *w)
+{
+    world_end_badly(w, MODEL_JOB_FAILED,
+                    incident_now(w, MODEL_INCIDENT_OUT_OF_HEAP, MODEL_ROOT_HEAP));
 }
 
 // So many bytes of snapshots, as they lie in the heap.
@@ -84,9 +91,9 @@ static bool replay(struct model_world *w, uint64_t size)
     heap->after_replay_bytes = resident_bytes(heap);
     uint64_t record = heap_array_bytes(w->config, smaller(heap->read_bytes, heap->largest_bytes));
     if (fits(w, HEAP_READ_COPIES * record,
-             "JobManager %u runs out of its %llu bytes of heap while it replays the event log"))
+             "while it replays the event log"))
         return true;
-    world_end(w, MODEL_JOB_FAILED);
+    fail_job(w);
     return false;
 }
 
@@ -108,7 +115,7 @@ static void enqueue(struct model_world *w, const struct recoup_event *event)
     if (!fits(w,
               smaller(in_heap(heap, heap->queued_bytes), heap->kept_peak_bytes) +
                   HEAP_WRITE_COPIES * heap_array_bytes(w->config, bytes),
-              "JobManager %u runs out of its %llu bytes of heap while it writes snapshots"))
+              "while it writes snapshots"))
         heap->is_writer_failing = heap->has_writer_failed = heap->is_log_cut = true;
 }
 
@@ -119,9 +126,9 @@ bool heap_takes(struct model_world *w, const struct recoup_event *event)
     SIM_ASSERT(heap->applies);
     heap->subtasks_most = larger(heap->subtasks_most, w->master.subtasks_total);
     if (event->type == RECOUP_EVENT_START &&
-        !fits(w, 0, "JobManager %u runs out of its %llu bytes of heap while it lists the splits")) {
+        !fits(w, 0, "while it lists the splits")) {
         heap->is_log_cut = true;
-        world_end(w, MODEL_JOB_FAILED);
+        fail_job(w);
         return false;
     }
     if (event->type == RECOUP_EVENT_IO && event->io.data != NULL)
@@ -169,8 +176,8 @@ void heap_report_received(struct model_world *w, uint64_t bytes)
     if (!w->heap.applies)
         return;
     w->heap.reported_bytes += bytes;
-    if (!fits(w, 0, "JobManager %u runs out of its %llu bytes of heap on the partition reports"))
-        world_end(w, MODEL_JOB_FAILED);
+    if (!fits(w, 0, "on the partition reports"))
+        fail_job(w);
 }
 
 void heap_log_removed(struct model_world *w)

@@ -106,6 +106,21 @@ static int64_t asking_ns(const struct model_timeouts *timeouts)
     return sum_ns;
 }
 
+// Passes the reason why an input is missing on to the attempt that fails of it. Flink releases a
+// consumed partition, and a restarted consumer then needs one more restart to get it back.
+static void inherit_incident(struct model_world *w, uint32_t index, uint64_t missing)
+{
+    const struct model_subtask *producer =
+        &w->subtasks[w->stages[missing >> 32].gid_first + (uint32_t)missing];
+    struct model_diagnosis diagnosis = producer->state == MODEL_SUBTASK_FINISHED
+                                           ? incident_of(w, producer->attempt)
+                                           : (struct model_diagnosis){0};
+
+    if (diagnosis.incident == MODEL_INCIDENT_NONE)
+        diagnosis = incident_now(w, MODEL_INCIDENT_PARTITION_RELEASED, MODEL_ROOT_NO_RESTART);
+    incident_mark(w, index, diagnosis);
+}
+
 bool inputs_found(struct model_world *w, uint32_t index)
 {
     const struct model_attempt *attempt = world_attempt(w, index);
@@ -114,6 +129,7 @@ bool inputs_found(struct model_world *w, uint32_t index)
     SIM_DEBUG_ASSERT(attempt->state == MODEL_ATTEMPT_RUNNING);
     if (missing == MODEL_INPUTS_THERE)
         return true;
+    inherit_incident(w, index, missing);
     int64_t left_ns = lost_with_worker(w, missing) ? 0 : asking_ns(&w->config->timeouts);
     if (left_ns == 0)
         master_attempt_failed(w, index, missing);
@@ -165,7 +181,9 @@ void inputs_worker_died(struct model_world *w, uint32_t worker)
             !still_reads(w, world_attempt(w, attempt)))
             continue;
         uint64_t missing = missing_input(w, world_attempt(w, attempt));
-        if (missing != MODEL_INPUTS_THERE && lost_with_worker(w, missing))
+        if (missing != MODEL_INPUTS_THERE && lost_with_worker(w, missing)) {
+            inherit_incident(w, attempt, missing);
             cut(w, attempt);
+        }
     }
 }

@@ -221,12 +221,13 @@ static void outage_check(struct model_world *w)
             sum_ns += failover->phase_ns[phase];
         }
         if (sum_ns != failover->outage_ns) {
-            invariants_finding(w, "R12", "phases sum up to %llu ns in an outage of %llu ns",
-                               (uint64_t)sum_ns, (uint64_t)failover->outage_ns);
+            invariants_report(w, "R12", NULL, "phases sum up to %lld ns in an outage of %lld ns",
+                              (long long)sum_ns, (long long)failover->outage_ns);
         }
         if (failover->at_ns < free_from_ns) {
-            invariants_finding(w, "R12", "failover %llu began at %llu ns, within the outage before",
-                               i, (uint64_t)failover->at_ns);
+            invariants_report(w, "R12", NULL,
+                              "failover %u began at %lld ns, within the outage before", i,
+                              (long long)failover->at_ns);
         }
         free_from_ns = failover->at_ns + failover->outage_ns;
     }

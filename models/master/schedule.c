@@ -110,9 +110,7 @@ static bool stage_complete(const struct model_world *w, uint32_t stage)
     return state.initialized && state.finished == state.parallelism;
 }
 
-// With hybrid shuffle, Flink 1.20 waits until this JobManager has scheduled each producer. It never
-// schedules a recovered one.
-static uint32_t unscheduled_producers(const struct model_world *w, uint32_t gid, uint32_t count)
+uint32_t schedule_unscheduled_producers(const struct model_world *w, uint32_t gid, uint32_t count)
 {
     uint32_t n = 0;
 
@@ -135,7 +133,7 @@ static uint32_t unfinished_producers(const struct model_world *w,
     for (uint32_t i = first; i < first + count; i++)
         unfinished +=
             w->subtasks[producer->gid_first + i].state == MODEL_SUBTASK_FINISHED ? 0u : 1u;
-    return unfinished + unscheduled_producers(w, producer->gid_first + first, count);
+    return unfinished + schedule_unscheduled_producers(w, producer->gid_first + first, count);
 }
 
 // A waiting subtask whose inputs are complete becomes ready.
@@ -164,7 +162,7 @@ static void recompute_stage(struct model_world *w, uint32_t index)
             continue;
         if (!stage_complete(w, edge->producer))
             stage->blocked_inputs++;
-        if (unscheduled_producers(w, producer->gid_first, producer->parallelism) > 0)
+        if (schedule_unscheduled_producers(w, producer->gid_first, producer->parallelism) > 0)
             stage->blocked_inputs++;
     }
     for (uint32_t i = 0; i < stage->parallelism; i++) {

@@ -110,7 +110,8 @@ static void release(struct model_world *w, const struct model_zombie *z,
     if (z->snapshots == NULL || !w->config->release_partitions)
         return;
     for (uint32_t i = 0; i < action->partitions.n_partitions; i++)
-        worker_release(w, (uint32_t)action->partitions.partitions[i].attempt);
+        worker_release(w, (uint32_t)action->partitions.partitions[i].attempt,
+                       incident_now(w, MODEL_INCIDENT_PARTITION_RELEASED, MODEL_ROOT_MASTER_WAKES));
 }
 
 // What is done of an update: operations; and if it hung, snapshots of the coordinators that it has
@@ -295,7 +296,8 @@ static void initialize_stages(struct model_world *w, struct model_zombie *z,
         w->stages[i].parallelism = master_decide_parallelism(w, i);
         event.stage_initialized.stage = i;
         event.stage_initialized.parallelism = w->stages[i].parallelism;
-        step(w, z, &event);
+        uint32_t incarnation = z->incarnation;
+        invariants_stage_initialized(w, i, incarnation, step(w, z, &event));
     }
 }
 

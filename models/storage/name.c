@@ -87,7 +87,7 @@ static void show(struct model_world *w, struct model_file *file)
 
         if (other != NULL) {
             invariants_name_taken(w, file->incarnation, other);
-            w->zombies.replaced = true;
+            invariants_file_harmed(w, other, MODEL_FILE_REPLACED);
             w->zombies.removed = w->zombies.removed || other->listed == w->master.incarnation;
             storage_name_remove(w, other);
         }

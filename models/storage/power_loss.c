@@ -134,7 +134,7 @@ static bool apply(struct model_world *w, struct model_file *file, const struct s
 
     SIM_ASSERT(file->synced <= size && size <= file->kept);
     SIM_ASSERT(survivor->exists || size == 0);
-    s->is_damaged = s->is_damaged || !survivor->exists || size < file->kept;
+    bool is_damaged = !survivor->exists || size < file->kept;
     // The first byte of the mask decides for everything before it that was not synced.
     bool is_zeroed = survivor->mask_bytes > 0 && survivor->mask[0] != KEPT;
     uint64_t masked = survivor->mask_bytes > 0 ? survivor->mask_at : size;
@@ -143,7 +143,7 @@ static bool apply(struct model_world *w, struct model_file *file, const struct s
         return false;
     }
     while (bytes.size < masked) {
-        s->is_damaged = true;
+        is_damaged = true;
         if (!model_file_append_padded(
                 &s->pool, &bytes, NULL, 0,
                 (size_t)(masked - bytes.size < INT32_MAX ? masked - bytes.size : INT32_MAX))) {
@@ -158,12 +158,15 @@ static bool apply(struct model_world *w, struct model_file *file, const struct s
         for (size_t i = 0; i < n; i++) {
             if (at + i >= file->synced && survivor->mask[at + i - masked] != KEPT) {
                 buffer[i] = 0;
-                s->is_damaged = true;
+                is_damaged = true;
             }
         }
         if (!model_file_append(&s->pool, &bytes, buffer, n)) {
             return false;
         }
+    }
+    if (is_damaged) {
+        invariants_file_harmed(w, file, MODEL_FILE_LOST_POWER);
     }
     model_file_clear(&s->pool, &file->bytes);
     s->bytes_lost += file->kept - size;

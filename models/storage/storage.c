@@ -281,6 +281,7 @@ static int do_append(struct model_world *w, struct model_file *file,
     s->bytes_appended += size;
     if (size == action->io.size) {
         storage_name_mark(w, file, action->io.event_last);
+        invariants_file_appended(w, file, action->io.event_last);
     }
     if (s->keep == MODEL_KEEP_APPENDED) {
         storage_name_keep(w, file, file->bytes.size);
@@ -368,6 +369,19 @@ static int do_read(struct model_world *w, const struct model_storage_operation *
     return 0;
 }
 
+// A master that removes files before it has begun its own log has given up a recovery.
+static void note_wiped(struct model_world *w, uint32_t incarnation, const char *name)
+{
+    const struct model_zombie *zombie = zombie_of(w, incarnation);
+    const struct recoup_job *job = zombie != NULL ? zombie->job : w->master.job;
+
+    for (uint32_t i = 0; recoup_phase(job) == RECOUP_PHASE_OPENING && i < w->storage.n_files; i++) {
+        if (name[0] == '\0' || strcmp(name, w->storage.files[i]->name) == 0) {
+            invariants_file_harmed(w, w->storage.files[i], MODEL_FILE_WIPED);
+        }
+    }
+}
+
 static int do_remove(struct model_world *w, const struct model_storage_operation *operation)
 {
     struct model_storage_state *s = &w->storage;
@@ -375,6 +389,7 @@ static int do_remove(struct model_world *w, const struct model_storage_operation
     struct model_file *file;
 
     SIM_ASSERT(operation->op == MODEL_STORAGE_REMOVE);
+    note_wiped(w, operation->incarnation, name);
     if (name[0] == '\0') {
         storage_name_remove_all(w);
         return 0;
@@ -602,11 +617,6 @@ uint64_t storage_durable_event(const struct model_world *w, uint32_t incarnation
 
     SIM_ASSERT(SIM_ERGO(s->durable_capacity > 0, s->durable != NULL));
     return incarnation < s->durable_capacity ? s->durable[incarnation] : 0;
-}
-
-bool storage_is_damaged(const struct model_world *w)
-{
-    return w->storage.is_damaged;
 }
 
 uint32_t storage_file_count(const struct model_world *w)

@@ -29,6 +29,29 @@ static bool keeps_always(const struct model_world *w)
     return w->config->worker_policy.recovery_enabled && w->config->worker_policy.retention_by_job;
 }
 
+static struct model_diagnosis disconnect_incident(const struct model_world *w,
+                                                  enum model_root_cause root)
+{
+    return incident_now(w, MODEL_INCIDENT_TASKMANAGER_DISCONNECTED, root);
+}
+
+// Without job recovery, a worker drops its partitions however it learns that its master is gone.
+static struct model_diagnosis master_gone_incident(const struct model_world *w,
+                                                   enum model_root_cause root)
+{
+    if (!keeps_when_noticed(w)) {
+        root =
+            w->config->options.recovery_enabled ? MODEL_ROOT_WORKERS_OFF : MODEL_ROOT_RECOVERY_OFF;
+    }
+    return disconnect_incident(w, root);
+}
+
+void worker_notices_loss(struct model_world *w, uint32_t worker)
+{
+    worker_disconnect(w, worker, keeps_when_noticed(w),
+                      master_gone_incident(w, MODEL_ROOT_UNKNOWN));
+}
+
 // --- heartbeats ---------------------------------------------------------------------------------
 
 // The first heartbeat request to a worker at or after an instant. They are sent every interval,
@@ -158,10 +181,11 @@ void worker_master_silent(struct model_world *w, uint32_t worker, uint64_t life)
         return;
     }
     SIM_ASSERT(w->master.thaws_ns >= w->now_ns);
+    self->disruption = incident_now(w, MODEL_INCIDENT_JOBMANAGER_PAUSED, MODEL_ROOT_GC_PAUSE);
     workers_discard_finishes(w, worker);
     if (!self->frozen) {
         workers_abandon_slots(w, worker);
-        worker_disconnect(w, worker, keeps_when_noticed(w));
+        worker_disconnect(w, worker, keeps_when_noticed(w), self->disruption);
     }
     world_push(w, w->master.thaws_ns, MODEL_EVENT_WORKER_DEAD_NOTICED, worker, self->registrations);
 }
@@ -186,12 +210,15 @@ void workers_master_disconnects(struct model_world *w)
 
         if (w->election.stops_workers && self->alive) {
             if (self->connected) {
-                worker_disconnect(w, i, false);
+                worker_disconnect(w, i, false, disconnect_incident(w, MODEL_ROOT_STOP));
             }
-            worker_kill(w, i, true);
+            worker_kill(w, i, true, MODEL_ROOT_STOP);
         }
         forget(w, i);
         if (counts_on(w, self)) {
+            // A master also says good-bye when it gives up its leadership.
+            self->disruption = master_gone_incident(
+                w, w->election.got_sigterm ? MODEL_ROOT_STOP : MODEL_ROOT_LEADER_FIRST);
             world_push(w, w->now_ns + worker_latency_to_worker(w, i),
                        is_notified_by_election(w, i) ? MODEL_EVENT_WORKER_NOTICE
                                                      : MODEL_EVENT_MASTER_GOODBYE,
@@ -207,7 +234,7 @@ void worker_master_goodbye(struct model_world *w, uint32_t worker, uint64_t life
     if (self->connected && life == worker_life(self)) {
         SIM_ASSERT(self->alive);
         SIM_ASSERT(!w->master.alive || self->leader != w->master.incarnation);
-        worker_disconnect(w, worker, keeps_always(w));
+        worker_disconnect(w, worker, keeps_always(w), self->disruption);
     }
 }
 
@@ -218,7 +245,7 @@ void worker_notice(struct model_world *w, uint32_t worker, uint64_t life)
     if (self->connected && life == worker_life(self)) {
         SIM_ASSERT(self->alive);
         SIM_ASSERT(!w->master.alive || self->leader != w->master.incarnation);
-        worker_disconnect(w, worker, keeps_when_noticed(w));
+        worker_notices_loss(w, worker);
     }
 }
 
@@ -233,7 +260,7 @@ void workers_told(struct model_world *w)
         if (self->frozen) {
             self->told = true;
         } else if (self->connected && !(w->master.alive && counts_on(w, self))) {
-            worker_disconnect(w, i, keeps_when_noticed(w));
+            worker_notices_loss(w, i);
         }
     }
     if (w->workers.telling == 0 && w->workers.published != 0) {
@@ -454,7 +481,10 @@ void worker_register(struct model_world *w, uint32_t worker, uint64_t arg)
     }
     if (self->connected) {
         // It "found a new job leader": the new master is told what it holds before that goes.
-        worker_disconnect(w, worker, true);
+        bool is_race = w->config->ha.kind == MODEL_HA_KUBERNETES && !w->election.graceful;
+        worker_disconnect(
+            w, worker, true,
+            master_gone_incident(w, is_race ? MODEL_ROOT_K8S_RACE : MODEL_ROOT_LEADER_FIRST));
         self->dropping = !keeps_always(w);
     }
     begin_connection(w, self);
@@ -559,12 +589,15 @@ void worker_dead_noticed(struct model_world *w, uint32_t worker, uint64_t regist
         self->registrations != registration) {
         return;  // its master is gone, or the worker came back first
     }
+    if (self->connected) { // else it has died, and a new process may have frozen since
+        self->disruption = incident_now(w, MODEL_INCIDENT_TASKMANAGER_PAUSED, MODEL_ROOT_GC_PAUSE);
+    }
     if (self->frozen || self->connected) {
         workers_abandon_slots(w, worker);
     }
     // A frozen master handles an expired timeout only when it thaws, which may be after the worker.
     if (self->connected && !self->frozen) {
-        worker_disconnect(w, worker, keeps_always(w));
+        worker_disconnect(w, worker, keeps_always(w), self->disruption);
     }
     lose_registration(w, worker);
     if (self->alive && !self->frozen && w->master.alive && !w->ended && w->workers.published != 0) {
@@ -588,7 +621,7 @@ void workers_old_master_wakes(struct model_world *w, uint32_t incarnation)
             continue;
         }
         workers_abandon_slots(w, i);
-        worker_disconnect(w, i, keeps_always(w));
+        worker_disconnect(w, i, keeps_always(w), disconnect_incident(w, MODEL_ROOT_MASTER_WAKES));
         lose_registration(w, i);
         if (w->master.alive && !w->ended && w->workers.published != 0) {
             worker_leader_seen(w, i, w->workers.published);

@@ -36,8 +36,10 @@ void worker_thaw(struct model_world *w, uint32_t worker)
 
     SIM_ASSERT(self->alive && self->frozen);
     self->frozen = false;
-    if (self->connected && (self->told || given_up))
-        worker_disconnect(w, worker, w->config->worker_policy.recovery_enabled);
+    if (self->connected && given_up)
+        worker_disconnect(w, worker, w->config->worker_policy.recovery_enabled, self->disruption);
+    else if (self->connected && self->told)
+        worker_notices_loss(w, worker);
     self->told = false;
     if (w->workers.published != 0 && w->workers.published != self->refused_by &&
         (!self->connected || self->leader != w->workers.published))

@@ -20,6 +20,7 @@ void worker_ask_times(struct model_world *w, uint32_t worker, uint32_t times)
 
     SIM_ASSERT(w->master.alive);
     SIM_ASSERT(self->registered == w->master.incarnation);
+    invariants_worker_asked(w, worker);
     // A worker that is not connected is dead, and the question reaches nobody.
     for (uint32_t i = 0; i < times && self->connected; i++) {
         at_ns += worker_latency_to_worker(w, worker);
@@ -126,11 +127,7 @@ static bool report_arrives(struct model_world *w, uint32_t worker, uint32_t n)
         w->heap.largest_report_bytes = bytes;
     }
     if (bytes > model_frame_bytes(w->config)) {
-        w->heap.is_report_lost = true;
-        invariants_finding(w, "W7",
-                           "the partition report of TaskManager %u has %llu bytes, which exceeds "
-                           "pekko.framesize",
-                           worker, bytes);
+        invariants_report_lost(w, worker, bytes);
         return false;
     }
     // A second report of a worker replaces its first, and a late one is not kept.
@@ -138,6 +135,34 @@ static bool report_arrives(struct model_world *w, uint32_t worker, uint32_t n)
         heap_report_received(w, bytes);
     }
     return !w->ended;
+}
+
+// Flink has a worker drop everything in a report that comes after the wait for workers.
+static struct model_diagnosis late_release(const struct model_world *w,
+                                           const struct model_worker *self)
+{
+    if (w->master.job == NULL || recoup_phase(w->master.job) <= RECOUP_PHASE_WAITING ||
+        w->config->options.policy[RECOUP_POLICY_LATE_REPORT] != 0) {
+        return (struct model_diagnosis){0};
+    }
+    return incident_now(w, MODEL_INCIDENT_PARTITION_RELEASED,
+                        self->reported_ns >= self->connected_ns ? MODEL_ROOT_REG_TWICE
+                                                                : MODEL_ROOT_WAIT_SHORT);
+}
+
+// The library cannot tell the output of an attempt that this master has reset from that of one
+// whose finish is on its way, so the engine releases it (duty D9).
+static void release_superseded(struct model_world *w, uint32_t n)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        uint32_t index = (uint32_t)w->workers.report[i].attempt;
+        const struct model_attempt *a = world_attempt(w, index);
+
+        if (a->incarnation == w->master.incarnation && a->state == MODEL_ATTEMPT_FINISHED &&
+            w->subtasks[a->gid].attempt != index) {
+            worker_release(w, index, (struct model_diagnosis){0});
+        }
+    }
 }
 
 void worker_report(struct model_world *w, uint32_t worker, uint64_t life)
@@ -160,9 +185,12 @@ void worker_report(struct model_world *w, uint32_t worker, uint64_t life)
     event.worker_report.n_partitions = list_held(w, self);
     event.worker_report.partitions = w->workers.report;
     if (report_arrives(w, worker, event.worker_report.n_partitions)) {
+        w->incidents.release = late_release(w, self);
         self->reported_ns = w->now_ns;
         invariants_worker_report(w, worker, w->workers.report, event.worker_report.n_partitions);
         master_step(w, &event);
+        w->incidents.release = (struct model_diagnosis){0};
+        release_superseded(w, event.worker_report.n_partitions);
     }
     if (self->dropping && self->alive) {
         worker_drop(w, worker);

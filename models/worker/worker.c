@@ -26,7 +26,7 @@ int workers_init(struct model_world *w)
         workers->list[i] = (struct model_worker){
             .alive = true, .connected = true, .usable = true, .leader = 1, .registered = 1,
             .connection = 1, .registrations = 1, .held = {.older = MODEL_NONE},
-            .reported_ns = -1, .expired_ns = -1, .early_ns = -1};
+            .reported_ns = -1, .expired_ns = -1};
     }
     for (size_t i = 0; i < slots; i++) {
         workers->slot_attempt[i] = MODEL_NONE;
@@ -129,32 +129,35 @@ void worker_hold(struct model_world *w, uint32_t attempt)
 }
 
 // A held partition is gone, for ever.
-static void drop(struct model_world *w, uint32_t attempt, enum model_drop_reason reason)
+static void drop(struct model_world *w, uint32_t attempt, enum model_drop_reason reason,
+                 struct model_diagnosis why)
 {
     struct model_attempt *a = world_attempt(w, attempt);
 
     SIM_ASSERT(a->partition == MODEL_PARTITION_HELD);
     SIM_ASSERT(reason < MODEL_DROP_REASONS);
     a->partition = reason == MODEL_DROP_KILLED ? MODEL_PARTITION_LOST : MODEL_PARTITION_RELEASED;
+    if (why.incident != MODEL_INCIDENT_NONE) {
+        incident_mark(w, attempt, why);
+    }
     if (w->observer != NULL) {
-        observe_drop(w, attempt, reason);
+        observe_drop(w, attempt, reason, why.root);
     }
     schedule_partition_gone(w, attempt);
 }
 
-void worker_release(struct model_world *w, uint32_t attempt)
+void worker_release(struct model_world *w, uint32_t attempt, struct model_diagnosis why)
 {
     SIM_ASSERT(attempt < w->n_attempts);
     // A worker that is gone cannot drop anything, nor one that the master only thinks is there.
     if (world_attempt(w, attempt)->partition == MODEL_PARTITION_HELD) {
         SIM_ASSERT(worker_of(w, world_attempt(w, attempt)->worker)->alive);
-        drop(w, attempt, MODEL_DROP_ORDERED);
+        drop(w, attempt, MODEL_DROP_ORDERED, why);
     }
 }
 
-// `hazard`: why outputs go that the master may count on; NULL: the worker is dead or on its own.
 static void drop_all(struct model_world *w, uint32_t worker, enum model_drop_reason reason,
-                     const char *hazard)
+                     struct model_diagnosis why)
 {
     struct model_worker *self = worker_of(w, worker);
 
@@ -162,12 +165,13 @@ static void drop_all(struct model_world *w, uint32_t worker, enum model_drop_rea
         return;
     }
     uint32_t n = held_list(w, self, w->workers.report_attempts);
-    if (hazard != NULL) {
-        invariants_worker_drops(w, worker, hazard, w->workers.report_attempts, n);
+    // In the other cases the worker is dead or on its own, so no master counts on its outputs.
+    if (reason == MODEL_DROP_NEW_LEADER || reason == MODEL_DROP_TIMER) {
+        invariants_worker_drops(w, worker, why.root, w->workers.report_attempts, n);
     }
     for (uint32_t i = 0; i < n; i++) {
         SIM_ASSERT(world_attempt(w, w->workers.report_attempts[i])->worker == worker);
-        drop(w, w->workers.report_attempts[i], reason);
+        drop(w, w->workers.report_attempts[i], reason, why);
     }
     held_clear(w, self);
     SIM_ASSERT(self->listed == 0);
@@ -193,7 +197,7 @@ void worker_cancel(struct model_world *w, uint32_t attempt)
     }
     a->state = MODEL_ATTEMPT_ENDED;
     if (a->partition == MODEL_PARTITION_HELD) {
-        drop(w, attempt, MODEL_DROP_ORDERED);
+        drop(w, attempt, MODEL_DROP_ORDERED, (struct model_diagnosis){0});
     }
     worker_vacate(w, attempt);
     worker_task_ended(w, a->worker);
@@ -209,7 +213,7 @@ void worker_displaced(struct model_world *w, uint32_t attempt)
     if (a->state == MODEL_ATTEMPT_ORPHANED) {
         end_orphan(w, attempt);
     } else if (a->partition == MODEL_PARTITION_HELD) {
-        drop(w, attempt, MODEL_DROP_ORDERED); // it came to its end first
+        drop(w, attempt, MODEL_DROP_ORDERED, (struct model_diagnosis){0}); // it came to its end first
     }
     SIM_ASSERT(a->state == MODEL_ATTEMPT_ENDED);
     if (w->master.running && !w->ended) {
@@ -275,14 +279,14 @@ void workers_discard_finishes(struct model_world *w, uint32_t worker)
         ledger_lose_unfinished(w, attempt, MODEL_CAUSE_WORKER_FAILURE);
         a->state = MODEL_ATTEMPT_ENDED;
         if (a->partition == MODEL_PARTITION_HELD) {
-            drop(w, attempt, MODEL_DROP_ORDERED);
+            drop(w, attempt, MODEL_DROP_ORDERED, (struct model_diagnosis){0});
         }
     }
 }
 
 // --- death and return ---------------------------------------------------------------------------
 
-void worker_kill(struct model_world *w, uint32_t worker, bool graceful)
+void worker_kill(struct model_world *w, uint32_t worker, bool graceful, enum model_root_cause root)
 {
     const struct model_cluster *cluster = &w->config->cluster;
     struct model_worker *self = worker_of(w, worker);
@@ -298,7 +302,8 @@ void worker_kill(struct model_world *w, uint32_t worker, bool graceful)
             kill_attempt(w, attempt);
         }
     }
-    drop_all(w, worker, MODEL_DROP_KILLED, NULL);
+    self->disruption = incident_now(w, MODEL_INCIDENT_TASKMANAGER_LOST, root);
+    drop_all(w, worker, MODEL_DROP_KILLED, self->disruption);
     worker_death_unnoticed(w, worker, graceful);
     w->coordinators.worker_died_ns = w->now_ns;
     self->alive = false;
@@ -337,7 +342,8 @@ void worker_back(struct model_world *w, uint32_t worker)
 
 // --- disconnects --------------------------------------------------------------------------------
 
-void worker_disconnect(struct model_world *w, uint32_t worker, bool keep_partitions)
+void worker_disconnect(struct model_world *w, uint32_t worker, bool keep_partitions,
+                       struct model_diagnosis why)
 {
     const struct model_timeouts *timeouts = &w->config->timeouts;
     struct model_worker *self = worker_of(w, worker);
@@ -356,8 +362,9 @@ void worker_disconnect(struct model_world *w, uint32_t worker, bool keep_partiti
     self->connected = false;
     self->connection++;
     self->disconnected_ns = w->now_ns;
+    self->disruption = why;
     if (!keep_partitions) {
-        drop_all(w, worker, MODEL_DROP_DISCONNECT, NULL);
+        drop_all(w, worker, MODEL_DROP_DISCONNECT, why);
         return;
     }
     self->in_cleanup = true;
@@ -375,7 +382,8 @@ void worker_drop(struct model_world *w, uint32_t worker)
     SIM_ASSERT(self->dropping);
     self->dropping = false;
     self->in_cleanup = false;
-    drop_all(w, worker, MODEL_DROP_NEW_LEADER, "H35");
+    drop_all(w, worker, MODEL_DROP_NEW_LEADER,
+             incident_now(w, MODEL_INCIDENT_PARTITION_RELEASED, self->disruption.root));
 }
 
 // --- the retention timer ------------------------------------------------------------------------
@@ -398,6 +406,11 @@ static bool awaits_tasks(struct model_world *w, uint32_t worker)
     return false;
 }
 
+static struct model_diagnosis timer_incident(const struct model_world *w)
+{
+    return incident_now(w, MODEL_INCIDENT_PARTITION_RELEASED, MODEL_ROOT_WORKER_TIMER);
+}
+
 // The outputs of running tasks go, too: each fails when it writes, which is at its end here.
 static void close_outputs(struct model_world *w, uint32_t worker)
 {
@@ -407,6 +420,7 @@ static void close_outputs(struct model_world *w, uint32_t worker)
 
         if (attempt != MODEL_NONE && runs(w, attempt)) {
             world_attempt(w, attempt)->closed = true;
+            incident_mark(w, attempt, timer_incident(w));
         }
     }
     SIM_ASSERT(worker_of(w, worker)->alive);
@@ -421,8 +435,7 @@ void worker_task_ended(struct model_world *w, uint32_t worker)
         return;
     }
     self->clearing = false;
-    self->early_ns = w->now_ns;
-    drop_all(w, worker, MODEL_DROP_TIMER, "H36");
+    drop_all(w, worker, MODEL_DROP_TIMER, timer_incident(w));
     close_outputs(w, worker);
 }
 
@@ -446,7 +459,7 @@ void worker_retention_expired(struct model_world *w, uint32_t worker, uint64_t l
     int64_t alone_ns = self->connected ? 0 : w->now_ns - self->disconnected_ns;
     if (!self->connected && alone_ns >= w->config->timeouts.worker_registration_timeout_ns) {
         self->expired_ns = w->now_ns;
-        drop_all(w, worker, MODEL_DROP_EXPIRED, NULL);
+        drop_all(w, worker, MODEL_DROP_EXPIRED, timer_incident(w));
         return;
     }
     self->clearing = true;

@@ -99,7 +99,7 @@ static int drop_outcomes(struct results_database *database)
                                           "PRAGMA writable_schema = OFF;");
 }
 
-// Version 3 had no outcomes and no effective delay.
+// Version 3 had no outcomes and no effective delay, and version 4 no causes.
 static int from_version_3(struct results_database *database)
 {
     struct results_text sql;
@@ -110,6 +110,7 @@ static int from_version_3(struct results_database *database)
     }
     results_text_init(&sql);
     results_schema_outcomes(&sql);
+    results_schema_causes(&sql);
     results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
                         RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
     return results_database_execute_text(database, &sql);

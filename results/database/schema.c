@@ -116,6 +116,14 @@ void results_schema_outcomes(struct results_text *sql)
                           " (effective_delay_ns) VIRTUAL;\n");
 }
 
+void results_schema_causes(struct results_text *sql)
+{
+    results_text_add(sql, "ALTER TABLE run ADD COLUMN job_cause_name TEXT;"
+                          "ALTER TABLE run ADD COLUMN job_cause_event TEXT;"
+                          "ALTER TABLE run ADD COLUMN job_cause_at_ns INTEGER;"
+                          "ALTER TABLE finding ADD COLUMN rule TEXT;\n");
+}
+
 static void schema_details(struct results_text *sql)
 {
     results_text_add(
@@ -222,6 +230,7 @@ void results_schema(struct results_text *sql)
     schema_run(sql);
     results_schema_outcomes(sql);
     schema_details(sql);
+    results_schema_causes(sql);
     schema_metrics(sql);
     results_schema_summary(sql);
 }

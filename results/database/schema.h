@@ -15,6 +15,8 @@ void results_schema_summary(struct results_text *sql);
 // Adds the columns job_outcome and effective_delay_ns to `run`. They are computed when read, so
 // they take no space and are not part of the content hash.
 void results_schema_outcomes(struct results_text *sql);
+// Adds the columns for the causes of bad outcomes and violations.
+void results_schema_causes(struct results_text *sql);
 // The views. `columns`: SQL that selects a point's value of each axis; `names`: these columns of
 // v_point. Both start with ", " unless they are empty.
 void results_schema_views(struct results_text *sql, const char *columns, const char *names);

@@ -19,8 +19,8 @@ static void run_insert_sql(struct results_text *sql)
     for (uint32_t i = 0; i < RESULTS_COLUMN_COUNT; i++) {
         results_text_format(sql, ", %s", results_column(i)->name);
     }
-    results_text_add(sql, ") VALUES(?");
-    results_text_repeat(sql, ", ?", 13 + 6 + RESULTS_COLUMN_COUNT);
+    results_text_add(sql, ", job_cause_name, job_cause_event, job_cause_at_ns) VALUES(?");
+    results_text_repeat(sql, ", ?", 13 + 6 + RESULTS_COLUMN_COUNT + 3);
     results_text_add(sql, ")");
 }
 
@@ -46,7 +46,7 @@ int results_writer_init(struct results_writer *writer, struct results_database *
                            "INSERT INTO failover VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"
                            " ?)");
     results_statement_init(&writer->finding, connection,
-                           "INSERT INTO finding VALUES(?, ?, ?, ?, ?, ?, ?)");
+                           "INSERT INTO finding VALUES(?, ?, ?, ?, ?, ?, ?, ?)");
     results_statement_init(&writer->execution, connection,
                            "INSERT INTO execution VALUES(?, ?, ?, ?, ?, ?, ?)");
     return code == SQLITE_OK ? results_database_build(database, &writer->build) : code;
@@ -78,6 +78,13 @@ static void bind_run(struct results_statement *s, const char *version,
         } else {
             results_statement_i64(s, facts->values[i].value);
         }
+    }
+    results_statement_text(s, model_root_cause_name(facts->diagnosis.root));
+    results_statement_text(s, model_incident_name(facts->diagnosis.incident));
+    if (facts->diagnosis.incident == MODEL_INCIDENT_NONE) {
+        results_statement_null(s);
+    } else {
+        results_statement_i64(s, facts->diagnosis.at_ns);
     }
 }
 
@@ -130,6 +137,7 @@ static void add_findings(struct results_statement *s, const struct results_recor
         results_statement_i64(s, f->at_ns);
         results_statement_u64(s, f->event);
         results_statement_text(s, f->message);
+        results_statement_text(s, model_root_cause_name(f->root));
         results_statement_execute(s);
     }
 }

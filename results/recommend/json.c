@@ -242,7 +242,7 @@ static void put_findings(struct writer *w)
         results_json_put_string(&w->json, "hazard", f->hazard[0] != '\0' ? f->hazard : NULL);
         results_json_put_u64(&w->json, "runs", f->runs);
         if (w->r->review.restored) {
-            hazard_violation_json(&w->r->review.context, f->hazard, &w->json);
+            hazard_violation_json(&w->r->review.context, f->root, &w->json);
         }
         results_json_end_object(&w->json);
     }

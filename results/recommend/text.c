@@ -608,9 +608,8 @@ static void tell_tradeoff(struct teller *t, const struct tradeoff *tradeoff)
 static void tell_failures(struct teller *t, const struct tradeoff *tradeoff)
 {
     struct results_text text = {0};
-    struct hazard_context context = hazard_context_of_config(NULL);
 
-    tradeoff_describe_failures(tradeoff, &context, &text);
+    tradeoff_describe_failures(tradeoff, &text);
     if (text.size > 0 || text.failed) {
         results_page_paragraph(&t->page, "", 0, RESULTS_BOLD, &text);
     }

@@ -99,9 +99,7 @@ struct tradeoff_column {
 uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
                           struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX]);
 // Appends sentences on the bad outcomes of the current and the balanced setting, if there are any.
-// `context` identifies their rules where the database lacks a part of the scenario.
-void tradeoff_describe_failures(const struct tradeoff *tradeoff,
-                                const struct hazard_context *context, struct results_text *text);
+void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends a sentence on the gain of the fixes, if it is clear, and then the result.
 void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends sentences on the gain and the cost of the balanced setting, and on its confirmation.

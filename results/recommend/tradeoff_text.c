@@ -56,80 +56,7 @@ uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
 
 // --- failures ------------------------------------------------------------------------------------
 
-// Appends " (K8S-RACE, REG-TWICE)": the rules that can explain the point's bad outcomes. Returns
-// whether there are any.
-static bool name_rules(const struct hazard_context *context, const struct survey_point *point,
-                       struct results_text *text)
-{
-    uint32_t named = 0;
-    for (uint32_t i = 0; i < point->n_violations; i++) {
-        const struct hazard *rule = hazard_identify(context, point->violations[i].hazard);
-        bool is_new = rule != NULL && point->violations[i].bad_runs > 0 &&
-                      (rule->severity == HAZARD_ERROR ||
-                       point->violations[i].bad_runs == point->violations[i].runs);
-        for (uint32_t k = 0; is_new && k < i; k++) {
-            is_new = point->violations[k].bad_runs == 0 ||
-                     hazard_identify(context, point->violations[k].hazard) != rule;
-        }
-        if (is_new) {
-            results_text_format(text, "%s%s", named++ == 0 ? " (" : ", ", rule->name);
-        }
-    }
-    results_text_add(text, named > 0 ? ")" : "");
-    return named > 0;
-}
-
-// A job can fail without violating an invariant. One of its settings has then ended it. After a
-// failover, the errors that lint finds are why it came to that.
-static void name_setting(const struct hazard_context *context, const struct survey_point *point,
-                         struct results_text *text)
-{
-    const struct model_config *config = &context->scenario->config;
-    struct hazard_report report;
-    if (point->heap_stated_bytes != 0 && survey_exceeds_heap(point)) {
-        results_text_add(text, " (HEAP)");
-        return;
-    }
-    if (point->n_failover > 0 &&
-        (config->ha.kind == MODEL_HA_NONE || config->master.attempts == 1)) {
-        results_text_add(text, config->ha.kind == MODEL_HA_NONE ? " (NO-HA)" : " (YARN-ONCE)");
-        return;
-    }
-    results_text_add(text, config->restart.kind == MODEL_RESTART_NONE
-                               ? " for lack of a restart strategy (NO-RESTART"
-                               : " at the restart limit (NO-RESTART");
-    text->failed = !hazard_lint(context, &report) || text->failed;
-    for (uint32_t i = 0, named = 0; point->n_failover > 0 && i < report.n_findings; i++) {
-        const struct hazard_finding *finding = &report.findings[i];
-        if (finding->severity == HAZARD_ERROR && hazard_finding_is_open(finding) &&
-            hazard_report_find(&report, finding->hazard) == finding) {
-            results_text_format(text, "%s%s", named++ == 0 ? "; lint also reports " : ", ",
-                                finding->hazard->name);
-        }
-    }
-    results_text_char(text, ')');
-    hazard_report_release(&report);
-}
-
-static void describe_point(const struct survey *survey, const struct survey_point *point,
-                           const struct hazard_context *fallback, struct results_text *text)
-{
-    struct survey_review review;
-    text->failed = survey_review_init(&review, survey, point) != 0 || text->failed;
-    results_outcomes_describe(&point->outcomes, text);
-    const struct hazard_context *context = review.restored ? &review.context : fallback;
-    // The fallback has the current settings, which the other points have changed.
-    bool is_current = survey->current != SURVEY_NONE && point == &survey->points[survey->current];
-    bool is_known = review.restored || (is_current && context->scenario != NULL);
-    if (!name_rules(context, point, text) && is_known &&
-        point->outcomes.counts[MODEL_OUTCOME_FAILED] == point->outcomes.bad) {
-        name_setting(context, point, text);
-    }
-    survey_review_release(&review);
-}
-
-void tradeoff_describe_failures(const struct tradeoff *tradeoff,
-                                const struct hazard_context *context, struct results_text *text)
+void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_text *text)
 {
     const struct survey *survey = tradeoff->survey;
     const struct survey_point *balanced = &survey->points[tradeoff->balanced];
@@ -138,7 +65,7 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff,
     if (current != NULL && current->outcomes.bad > 0) {
         begin_sentence(text);
         results_text_add(text, "With the current settings, ");
-        describe_point(survey, current, context, text);
+        results_outcomes_explain(&current->outcomes, text);
         results_text_char(text, '.');
         if (fixes_matter(survey)) {
             results_text_add(text, " The other columns include the fixes below.");
@@ -152,7 +79,7 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff,
         results_text_add(text, current != NULL && current->outcomes.bad > 0
                                    ? "Even with the balanced setting, "
                                    : "With the balanced setting, ");
-        describe_point(survey, balanced, context, text);
+        results_outcomes_explain(&balanced->outcomes, text);
         results_text_char(text, '.');
     }
     results_text_add(text, survey->tuning > 0 ? " `recoup advise` lists the remaining risks."
@@ -468,7 +395,7 @@ void tradeoff_print(const struct tradeoff *tradeoff, const struct tradeoff_chang
                     struct results_page *page)
 {
     struct results_text text = {0};
-    tradeoff_describe_failures(tradeoff, &changes->context, &text);
+    tradeoff_describe_failures(tradeoff, &text);
     if (text.size > 0 || text.failed) {
         results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
     }

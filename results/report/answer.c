@@ -126,9 +126,9 @@ void overview_headline(const struct overview *overview, enum overview_markup mar
     bool html = markup == OVERVIEW_HTML;
     struct results_text lines = {0};
     if (survey->n_points > 1) {
-        tradeoff_describe_failures(&overview->tradeoff, &overview->changes.context, &lines);
+        tradeoff_describe_failures(&overview->tradeoff, &lines);
         if (lines.size == 0 && survey->outcomes.bad > 0) {
-            results_outcomes_describe(&survey->outcomes, &lines);
+            results_outcomes_explain(&survey->outcomes, &lines);
             results_text_format(&lines, ", in %u of %u settings.", survey->n_bad_points,
                                 survey->n_points);
         }

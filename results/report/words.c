@@ -135,7 +135,7 @@ void overview_diagnostics(const struct overview *overview, struct results_text *
     warn_rules(survey, &survey->points[overview->focus.center], text);
     if (survey->outcomes.bad > 0 && survey->n_points > 1) {
         results_text_add(text, "Over all settings, ");
-        results_outcomes_describe(&survey->outcomes, text);
+        results_outcomes_explain(&survey->outcomes, text);
         results_text_add(text, ".\n");
     }
     if (survey->outcomes.bad > 0) {

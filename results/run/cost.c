@@ -157,9 +157,11 @@ bool results_run_effective_delay(const struct results_run *run, int64_t *delay_n
     return true;
 }
 
-void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome outcome)
+void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome outcome,
+                          enum model_root_cause root)
 {
     outcomes->runs++;
+    outcomes->causes.runs[root] += outcome != MODEL_OUTCOME_FINISHED ? 1 : 0;
     outcomes->bad += outcome != MODEL_OUTCOME_FINISHED ? 1 : 0;
     outcomes->counts[outcome]++;
 }
@@ -196,6 +198,12 @@ void results_outcomes_describe(const struct results_outcomes *outcomes, struct r
     }
 }
 
+void results_outcomes_explain(const struct results_outcomes *outcomes, struct results_text *text)
+{
+    results_outcomes_describe(outcomes, text);
+    results_causes_describe(&outcomes->causes, text);
+}
+
 void results_outcomes_json(const struct results_outcomes *outcomes, struct results_json *json)
 {
     results_json_key(json, "outcomes");
@@ -204,6 +212,7 @@ void results_outcomes_json(const struct results_outcomes *outcomes, struct resul
         results_json_put_u64(json, model_outcome_name((enum model_outcome)i), outcomes->counts[i]);
     }
     results_json_end_object(json);
+    results_causes_json(&outcomes->causes, json);
 }
 
 void results_deadline_json(const struct results_summary *summary, struct results_json *json)
@@ -262,7 +271,7 @@ void results_summary_describe(const struct results_summary *summary, struct resu
     const struct results_spread *delay = &summary->costs[RESULTS_COST_EFFECTIVE_DELAY];
     char value[RESULTS_UNITS_SIZE];
 
-    results_outcomes_describe(&summary->outcomes, text);
+    results_outcomes_explain(&summary->outcomes, text);
     results_text_add(text, ". Mean per run: ");
     if (delay->n > 0) {
         results_text_format(text, "effective delay %s, ",

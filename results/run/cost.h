@@ -6,6 +6,7 @@
 #define RECOUP_RESULTS_RUN_COST_H
 
 #include "models/outcome.h"
+#include "results/run/diagnosis.h"
 #include "results/run/record.h"
 #include "util/page.h"
 
@@ -68,16 +69,20 @@ struct results_outcomes {
     uint32_t runs;
     uint32_t bad; // runs with any outcome except FINISHED
     uint32_t counts[MODEL_OUTCOME_COUNT];
+    struct results_causes causes; // of the bad ones
 };
 
-// Counts one run.
-void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome outcome);
+// Counts one run. `root` is the cause of a bad outcome.
+void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome outcome,
+                          enum model_root_cause root);
 // Returns the share of bad outcomes in [0, 1], or 0 without runs.
 double results_outcomes_bad_share(const struct results_outcomes *outcomes);
 // Appends "15 of 40 runs failed", "15 of 40 runs failed and 2 hung" or "0 of 40 runs failed or
 // hung".
 void results_outcomes_describe(const struct results_outcomes *outcomes, struct results_text *text);
-// Writes the member "outcomes", with one count per outcome, into the open JSON object.
+// The same, followed by the causes: "15 of 40 runs failed (K8S-RACE)".
+void results_outcomes_explain(const struct results_outcomes *outcomes, struct results_text *text);
+// Writes the members "outcomes", with one count per outcome, and "causes" into the open object.
 struct results_json;
 void results_outcomes_json(const struct results_outcomes *outcomes, struct results_json *json);
 

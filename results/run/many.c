@@ -27,7 +27,7 @@ static void count_finding(struct results_many_summary *s,
 
     for (uint32_t i = 0; i < s->n_findings; i++, f++) {
         if (strcmp(f->invariant, finding->invariant) == 0 &&
-            strcmp(f->hazard, finding->hazard) == 0) {
+            strcmp(f->hazard, finding->hazard) == 0 && f->root == finding->root) {
             f->runs++;
             return;
         }
@@ -35,6 +35,7 @@ static void count_finding(struct results_many_summary *s,
     if (s->n_findings < RESULTS_MANY_FINDINGS_MAX) {
         memcpy(f->invariant, finding->invariant, sizeof(f->invariant));
         memcpy(f->hazard, finding->hazard, sizeof(f->hazard));
+        f->root = finding->root;
         f->runs = 1;
         f->seed = seed;
         s->n_findings++;
@@ -51,7 +52,8 @@ static void count_findings(struct results_many_summary *s, const struct results_
 
         for (uint32_t k = 0; k < i && !seen; k++) {
             seen = strcmp(record->findings[k].invariant, finding->invariant) == 0 &&
-                   strcmp(record->findings[k].hazard, finding->hazard) == 0;
+                   strcmp(record->findings[k].hazard, finding->hazard) == 0 &&
+                   record->findings[k].root == finding->root;
         }
         if (!seen) {
             count_finding(s, finding, seed);
@@ -85,6 +87,11 @@ void results_many_count(const struct results_many *many, struct results_many_sum
             count_run(summary, many->records[i], many->seeds[i]);
         } else if (summary->failed++ == 0) {
             summary->failed_seed = many->seeds[i];
+        }
+    }
+    for (uint32_t i = many->n; i > 0; i--) {
+        if (many->records[i - 1] != NULL) {
+            summary->cause_seeds[many->records[i - 1]->facts.diagnosis.root] = many->seeds[i - 1];
         }
     }
     if (summary->n > 0) {

@@ -35,6 +35,7 @@ struct results_many_cause {
 struct results_many_finding {
     char invariant[16];
     char hazard[16];
+    enum model_root_cause root;
     uint32_t runs;
     uint64_t seed; // of the first run
 };
@@ -47,6 +48,7 @@ struct results_many_summary {
     uint32_t unmet;                   // that did not meet the expectations
     uint32_t failed;                  // that left no result
     uint64_t unmet_seed, failed_seed; // the first
+    uint64_t cause_seeds[MODEL_ROOT_COUNT]; // the first of each cause of a bad outcome
     uint64_t worst_seed;              // the largest delay, or makespan
     struct results_summary overall;
     struct results_many_cause causes[MODEL_CAUSE_COUNT];

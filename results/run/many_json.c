@@ -66,6 +66,7 @@ static void put_run(struct results_json *json, const struct results_record *reco
     results_json_put_string(json, "state",
                             model_job_state_name((enum model_job_state)record->facts.state));
     results_json_put_string(json, "outcome", model_outcome_name(results_record_outcome(record)));
+    results_diagnosis_json(&record->facts.diagnosis, json);
     results_json_key(json, "fingerprint");
     results_json_hex(json, record->facts.fingerprint, sizeof(record->facts.fingerprint));
     results_json_put_bool(json, "expectations_met", record->facts.expectations_met);
@@ -135,7 +136,7 @@ static void put_findings(struct results_json *json, const struct results_many *m
         results_json_put_u64(json, "runs", f->runs);
         results_json_put_u64(json, "first_seed", f->seed);
         struct hazard_context context = hazard_context_of_scenario(many->scenario);
-        hazard_violation_json(&context, f->hazard, json);
+        hazard_violation_json(&context, f->root, json);
         results_json_end_object(json);
     }
     results_json_end_array(json);

@@ -169,15 +169,34 @@ static void findings(struct results_page *page, const struct results_many *many,
                      const struct results_many_summary *s)
 {
     struct hazard_context context = hazard_context_of_scenario(many->scenario);
+    const struct results_causes *causes = &s->overall.outcomes.causes;
     struct results_violation violations[RESULTS_MANY_FINDINGS_MAX];
+    enum model_root_cause roots[MODEL_ROOT_COUNT];
     struct results_text lines = {0};
+    uint32_t n = 0;
 
+    for (uint32_t i = 0; i < many->n; i++) {
+        if (many->records[i] != NULL) {
+            context.job.incidents[many->records[i]->facts.diagnosis.incident] = true;
+        }
+    }
+    // A bad outcome of unknown cause is among the problems, as an unexplained violation.
+    for (uint32_t i = 0, count = results_causes_sort(causes, roots); i < count; i++) {
+        const struct results_violation cause = {"", "", roots[i], causes->runs[roots[i]],
+                                                s->cause_seeds[roots[i]]};
+
+        results_violations_describe(&context, &cause, roots[i] != MODEL_ROOT_UNKNOWN, s->n, &lines);
+    }
+    results_violations_print(page, "Causes", REPORT_INDENT, &lines);
     for (uint32_t i = 0; i < s->n_findings; i++) {
         const struct results_many_finding *f = &s->findings[i];
 
-        violations[i] = (struct results_violation){f->invariant, f->hazard, f->runs, f->seed, 0};
+        if (f->root == MODEL_ROOT_UNKNOWN || causes->runs[f->root] == 0) {
+            violations[n++] =
+                (struct results_violation){f->invariant, f->hazard, f->root, f->runs, f->seed};
+        }
     }
-    results_violations_describe(&context, violations, s->n_findings, s->n, &lines);
+    results_violations_describe(&context, violations, n, s->n, &lines);
     results_violations_print(page, "Problems", REPORT_INDENT, &lines);
 }
 
@@ -209,11 +228,6 @@ static void warnings(struct results_page *page, const struct results_many *many,
         results_text_format(words, " produced no result (first: seed %" PRIu64 ").",
                             s->failed_seed);
         note(page, RESULTS_RED, words);
-    }
-    if (s->censored > 0) {
-        runs_text(words, s->censored);
-        results_text_add(words, " reached the time limit or event limit and counted as hung.");
-        note(page, RESULTS_YELLOW, words);
     }
     if (s->n > 0 && s->hit == 0) {
         results_text_format(words, "No %s failed, so these runs say nothing about recovery.",

@@ -44,6 +44,7 @@ static void write_findings(const struct model_result *r, struct results_text *by
         (void)snprintf(finding.invariant, sizeof(finding.invariant), "%s", f->invariant);
         (void)snprintf(finding.hazard, sizeof(finding.hazard), "%s",
                        f->hazard != NULL ? f->hazard : "");
+        finding.root = f->root;
         finding.at_ns = f->at_ns;
         finding.event = f->event;
         (void)snprintf(finding.message, sizeof(finding.message), "%s", f->message);
@@ -64,6 +65,7 @@ void results_record_write(const struct results_run *run, struct results_text *by
     facts.expectations_met = run->verdict->ok;
     facts.unexplained = run->verdict->unexplained;
     facts.limited = r->limited;
+    facts.diagnosis = r->diagnosis;
     memcpy(facts.fingerprint, r->fingerprint, sizeof(facts.fingerprint));
     memcpy(facts.layers, r->layers, sizeof(facts.layers));
     facts.findings_total = r->findings_total;
@@ -116,39 +118,4 @@ void results_record_release(struct results_record *record)
 {
     free(record->memory);
     memset(record, 0, sizeof(*record));
-}
-
-bool results_record_shows(const struct hazard_context *context, const struct results_record *record,
-                          const struct hazard *hazard)
-{
-    for (uint32_t i = 0; i < record->facts.n_findings; i++) {
-        const char *number = record->findings[i].hazard;
-        if (hazard_numbers_include(hazard->numbers, number) &&
-            hazard_identify(context, number) == hazard) {
-            return true;
-        }
-    }
-    return false;
-}
-
-const struct hazard *results_record_failure_rule(const struct model_config *config,
-                                                 const struct results_record *record)
-{
-    static const char *const rules[] = {[RESULTS_FAILURE_NO_HA] = "NO-HA",
-                                        [RESULTS_FAILURE_YARN] = "YARN-ONCE",
-                                        [RESULTS_FAILURE_HEAP] = "HEAP",
-                                        [RESULTS_FAILURE_NO_RESTART] = "NO-RESTART",
-                                        [RESULTS_FAILURE_RESTARTS_USED] = "NO-RESTART"};
-    uint32_t n = record->facts.n_failovers;
-    struct model_failover last = n > 0 ? record->failovers[n - 1] : (struct model_failover){0};
-    const struct model_result result = {
-        .makespan_ns = record->facts.values[RESULTS_COLUMN_job_makespan_ns].value,
-        .jobmanager.heap_peak_bytes =
-            (uint64_t)record->facts.values[RESULTS_COLUMN_jobmanager_heap_peak_bytes].value,
-        .failovers = &last,
-        .n_failovers = n > 0};
-
-    return record->facts.state == MODEL_JOB_FAILED
-               ? hazard_find(rules[results_failure_of(config, &result)])
-               : NULL;
 }

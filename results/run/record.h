@@ -8,7 +8,6 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "flink/hazards/catalogue.h"
 #include "results/run/columns.h"
 #include "results/run/run.h"
 #include "util/text.h"
@@ -23,6 +22,7 @@ struct results_record_lost {
 struct results_record_finding {
     char invariant[16];
     char hazard[16]; // "" without one
+    enum model_root_cause root;
     int64_t at_ns;
     uint64_t event;
     char message[192];
@@ -37,6 +37,7 @@ struct results_record_facts {
     bool expectations_met;
     bool unexplained; // a finding that no active policy explains
     bool limited;     // cut at the limit of events
+    struct model_diagnosis diagnosis;
     uint8_t fingerprint[16];
     uint8_t layers[6][16];
     uint64_t findings_total;
@@ -63,11 +64,5 @@ void results_record_write(const struct results_run *run, struct results_text *by
 // cases.
 bool results_record_read(struct results_record *record, const void *bytes, size_t size);
 void results_record_release(struct results_record *record); // accepts a zeroed one
-// Whether one of the run's findings is due to this hazard.
-bool results_record_shows(const struct hazard_context *context, const struct results_record *record,
-                          const struct hazard *hazard);
-// The rule of the setting that ended a FAILED run, such as NO-RESTART. NULL for other runs.
-const struct hazard *results_record_failure_rule(const struct model_config *config,
-                                                 const struct results_record *record);
 
 #endif

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "flink/hazards/print.h"
+#include "results/run/diagnosis.h"
 #include "results/run/report_parts.h"
 #include "results/run/rules.h"
 #include "util/units.h"
@@ -294,16 +295,17 @@ static void report_outage(struct results_page *page, const struct results_run *r
 
 // --- findings, expectations ----------------------------------------------------------------------
 
-// True when no earlier finding has the same cause or, without one, the same invariant. `count` says
+// True when no earlier finding has the same rule or, without one, the same invariant. `count` says
 // how many there are.
-static bool finding_is_first(const struct model_result *r, const struct hazard *const *causes,
-                             uint32_t index, uint32_t *count)
+static bool finding_is_first(const struct model_result *r, uint32_t index, uint32_t *count)
 {
+    const struct model_finding *finding = &r->findings[index];
+
     *count = 0;
     for (uint32_t i = 0; i < r->n_findings; i++) {
-        bool same = causes[i] == causes[index] &&
-                    (causes[i] != NULL ||
-                     strcmp(r->findings[i].invariant, r->findings[index].invariant) == 0);
+        bool same = r->findings[i].root == finding->root &&
+                    (finding->hazard != NULL ||
+                     strcmp(r->findings[i].invariant, finding->invariant) == 0);
 
         if (same && i < index) {
             return false;
@@ -348,27 +350,44 @@ static void describe_violation(const struct model_finding *f, uint32_t count,
     results_text_char(words, '.');
 }
 
-static void print_finding(struct results_page *page, const struct results_run *run,
-                          const struct hazard *hazard, const struct model_finding *f,
-                          uint32_t count, struct results_text *words)
+// `f` is NULL for a cause that violates no invariant, such as a setting.
+static void print_problem(struct results_page *page, const struct results_run *run,
+                          enum model_root_cause root, const struct model_finding *f, uint32_t count,
+                          struct results_text *words)
 {
     const struct hazard_context context = results_run_context(run);
-    struct hazard_finding remedy;
+    bool is_known = root != MODEL_ROOT_UNKNOWN;
+    bool has_details = f != NULL && (!is_known || run->is_verbose);
 
-    if (hazard != NULL) {
-        results_text_format(words, "%s: %s.%s", hazard->name, hazard->title,
-                            run->is_verbose ? " " : "");
+    if (is_known) {
+        results_text_format(words, "%s: %s.%s", model_root_cause_name(root),
+                            results_root_title(root), has_details ? " " : "");
     }
-    if (hazard == NULL || run->is_verbose) {
+    if (has_details) {
         describe_violation(f, count, words);
     }
-    results_report_paragraph(page, "Problem", f->hazard != NULL ? RESULTS_YELLOW : RESULTS_RED,
-                             words);
-    if (hazard != NULL) {
-        hazard_remedy(&context, hazard, &remedy);
-        hazard_print_remedy(&remedy, words);
+    results_report_paragraph(page,
+                             is_known && root == run->result->diagnosis.root ? "Cause" : "Problem",
+                             is_known ? RESULTS_YELLOW : RESULTS_RED, words);
+    if (is_known) {
+        results_root_remedy(&context, root, words);
         results_report_paragraph(page, "", RESULTS_PLAIN, words);
     }
+}
+
+static void report_cause(struct results_page *page, const struct results_run *run,
+                         struct results_text *words)
+{
+    const struct model_result *r = run->result;
+    uint32_t index = 0;
+    uint32_t count = 0;
+
+    while (index < r->n_findings && r->findings[index].root != r->diagnosis.root) {
+        index++;
+    }
+    bool is_violation = index < r->n_findings && finding_is_first(r, index, &count);
+    print_problem(page, run, r->diagnosis.root, is_violation ? &r->findings[index] : NULL, count,
+                  words);
 }
 
 static void report_findings(struct results_page *page, const struct results_run *run,
@@ -378,20 +397,17 @@ static void report_findings(struct results_page *page, const struct results_run 
     uint32_t shown = 0;
     uint32_t count;
 
-    if (r->findings_total == 0) {
-        return;
+    if (r->diagnosis.root != MODEL_ROOT_UNKNOWN) {
+        report_cause(page, run, words);
+        shown++;
     }
-    const struct hazard_context context = results_run_context(run);
-    const struct hazard *causes[MODEL_FINDINGS_MAX];
+    for (uint32_t i = 0; i < r->n_findings; i++) {
+        const struct model_finding *f = &r->findings[i];
+        bool is_bug = f->hazard == NULL; // which is always shown
 
-    for (uint32_t i = 0; i < r->n_findings; i++) {
-        causes[i] = hazard_identify(&context, r->findings[i].hazard);
-    }
-    for (uint32_t i = 0; i < r->n_findings; i++) {
-        // A bug is always shown.
-        if (finding_is_first(r, causes, i, &count) &&
-            (shown++ < limits->findings || r->findings[i].hazard == NULL)) {
-            print_finding(page, run, causes[i], &r->findings[i], count, words);
+        if ((is_bug || f->root != r->diagnosis.root) && finding_is_first(r, i, &count) &&
+            (shown++ < limits->findings || is_bug)) {
+            print_problem(page, run, f->root, f, count, words);
         }
     }
     if (shown > limits->findings) {

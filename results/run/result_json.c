@@ -2,6 +2,7 @@
 #include "results/run/result_json.h"
 
 #include "results/run/cost.h"
+#include "results/run/diagnosis.h"
 #include "flink/hazards/print.h"
 #include "results/run/rules.h"
 #include "util/json.h"
@@ -50,6 +51,7 @@ static void write_job(const struct results_run *run, struct results_json *json)
     results_json_object(json);
     results_json_put_string(json, "state", model_job_state_name(r->state));
     results_json_put_string(json, "outcome", model_outcome_name(model_result_outcome(r)));
+    results_diagnosis_json(&r->diagnosis, json);
     results_json_put_i64(json, "makespan_ns", r->makespan_ns);
     put_i64_or_null(json, "faultless_makespan_ns", run->faultless_known,
                     run->faultless_makespan_ns);
@@ -233,7 +235,7 @@ static void write_findings(const struct results_run *run, struct results_json *j
         if (i == 0) {
             context = results_run_context(run);
         }
-        hazard_violation_json(&context, f->hazard, json);
+        hazard_violation_json(&context, f->root, json);
         results_json_end_object(json);
     }
     results_json_end_array(json);

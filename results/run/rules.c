@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/run/rules.h"
 
+#include "results/run/diagnosis.h"
 #include "results/run/run.h"
 
 #include <inttypes.h>
@@ -8,21 +9,22 @@
 
 #include "flink/hazards/print.h"
 
-static void describe_rule(const struct hazard_context *context, const struct hazard *rule,
+static void describe_rule(const struct hazard_context *context,
                           const struct results_violation *violation, const char *qualifier,
                           uint32_t total_runs, struct results_text *lines)
 {
-    struct hazard_finding finding;
+    const char *name = model_root_cause_name(violation->root);
 
-    results_text_format(lines,
-                        "%s in %s%" PRIu32 " of %" PRIu32 " runs (for example seed %" PRIu64 "): ",
-                        rule != NULL ? rule->name : "A violation", qualifier, violation->runs,
-                        total_runs, violation->seed);
-    if (rule != NULL) {
-        hazard_remedy(context, rule, &finding);
-        results_text_format(lines, "%s. ", rule->title);
-        hazard_print_remedy(&finding, lines);
-        if (context->scenario != NULL) {
+    results_text_format(
+        lines, "%s in %s%" PRIu32 " of %" PRIu32 " runs (for example seed %" PRIu64 "): ",
+        name != NULL ? name : "A violation", qualifier, violation->runs, total_runs,
+        violation->seed);
+    if (name != NULL && context != NULL) {
+        const struct hazard *rule = hazard_of_root(violation->root);
+
+        results_text_format(lines, "%s. ", results_root_title(violation->root));
+        results_root_remedy(context, violation->root, lines);
+        if (context->scenario != NULL && rule != NULL) {
             hazard_print_estimate(context->scenario, rule, lines);
         }
     } else if (violation->hazard[0] != '\0') {
@@ -41,20 +43,19 @@ void results_violations_describe(const struct hazard_context *context,
 {
     for (uint32_t i = 0; i < n; i++) {
         const struct results_violation *one = &violations[i];
-        const struct hazard *rule = context != NULL ? hazard_identify(context, one->hazard) : NULL;
         bool most_frequent = true;
         bool shared = false;
 
         // One rule can violate several invariants, in the same runs or in others.
-        for (uint32_t k = 0; rule != NULL && k < n; k++) {
-            if (k != i && hazard_identify(context, violations[k].hazard) == rule) {
+        for (uint32_t k = 0; one->root != MODEL_ROOT_UNKNOWN && k < n; k++) {
+            if (k != i && violations[k].root == one->root) {
                 shared = true;
                 most_frequent = most_frequent && (one->runs > violations[k].runs ||
                                                   (one->runs == violations[k].runs && i < k));
             }
         }
         if (most_frequent) {
-            describe_rule(context, rule, one, shared && one->runs < total_runs ? "at least " : "",
+            describe_rule(context, one, shared && one->runs < total_runs ? "at least " : "",
                           total_runs, lines);
         }
     }
@@ -105,5 +106,6 @@ struct hazard_context results_run_context(const struct results_run *run)
     if (report_bytes > context.job.report_bytes) {
         context.job.report_bytes = report_bytes;
     }
+    context.job.incidents[run->result->diagnosis.incident] = true;
     return context;
 }

@@ -11,9 +11,9 @@
 struct results_violation {
     const char *invariant;
     const char *hazard; // the H-number; "": no known hazard explains it
+    enum model_root_cause root; // unknown also if an earlier release stored an ambiguous number
     uint32_t runs;
     uint64_t seed; // of one of those runs
-    uint32_t bad_runs; // of them; only known in a survey
 };
 
 // Appends one line per rule, with its name, frequency and remedy. `context` is NULL if the scenario
@@ -31,7 +31,7 @@ const struct hazard_finding *results_rule_rejecting(const struct hazard_report *
 // Returns whether a finding is open although its rule was not open in `before`.
 bool results_rule_is_new(const struct hazard_finding *finding, const struct hazard_report *before);
 
-// The context of a run's scenario, with the heap and the report size that the run has shown.
+// The context of a run's scenario, with what the run has shown about the job.
 struct results_run;
 struct hazard_context results_run_context(const struct results_run *run);
 

@@ -37,18 +37,6 @@ const char *results_master(enum recoup_profile profile);
 // "kill", "terminate", "store-error".
 const char *results_fault_kind_name(const struct model_fault *fault);
 
-// Why a job ended as FAILED.
-enum results_failure {
-    RESULTS_FAILURE_NO_HA,        // its master died without leader election
-    RESULTS_FAILURE_YARN,         // its master died for the last time that YARN allows
-    RESULTS_FAILURE_HEAP,         // its master ran out of heap
-    RESULTS_FAILURE_NO_RESTART,   // a failure occurred without a restart strategy
-    RESULTS_FAILURE_RESTARTS_USED // the restart strategy gave up
-};
-// Returns that reason for a result whose state is FAILED.
-enum results_failure results_failure_of(const struct model_config *config,
-                                        const struct model_result *result);
-
 // Appends why a fault never fired: "because the job ended earlier, at 35.6 s".
 void results_why_not_fired(const struct model_config *config, const struct model_result *result,
                            const struct model_fired *fired, struct results_text *text);

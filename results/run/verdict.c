@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The headline of a run: how the job ended, and after which fault.
-#include "flink/hazards/catalogue.h"
+// The headline of a run: how the job ended, after which fault, and why.
+#include "results/run/diagnosis.h"
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
 #include "util/units.h"
@@ -88,70 +88,6 @@ static void describe_finished(const struct results_run *run, struct results_text
     }
 }
 
-enum results_failure results_failure_of(const struct model_config *config,
-                                        const struct model_result *result)
-{
-    bool with_master = result->n_failovers > 0 &&
-                       result->failovers[result->n_failovers - 1].at_ns == result->makespan_ns;
-
-    if (config->master.heap_bytes != 0 &&
-        result->jobmanager.heap_peak_bytes > config->master.heap_bytes) {
-        return RESULTS_FAILURE_HEAP;
-    }
-    if (config->ha.kind == MODEL_HA_NONE && result->n_failovers > 0) {
-        return RESULTS_FAILURE_NO_HA;
-    }
-    if (config->master.attempts > 0 && with_master) {
-        return RESULTS_FAILURE_YARN;
-    }
-    return config->restart.kind == MODEL_RESTART_NONE ? RESULTS_FAILURE_NO_RESTART
-                                                      : RESULTS_FAILURE_RESTARTS_USED;
-}
-
-static const char *why_not_finished(const struct results_run *run)
-{
-    static const char *const failures[] = {
-        [RESULTS_FAILURE_NO_HA] = "High availability is disabled, so the job cannot recover.",
-        [RESULTS_FAILURE_YARN] = "yarn.application-attempts allows no further JobManager.",
-        [RESULTS_FAILURE_HEAP] = "The JobManager ran out of heap (HEAP).",
-        [RESULTS_FAILURE_NO_RESTART] = "The job cannot restart: restart-strategy.type is none.",
-        [RESULTS_FAILURE_RESTARTS_USED] = "The restart strategy allows no more restarts."};
-    const struct model_result *r = run->result;
-
-    if (r->limited) {
-        return "The simulation stopped at its event limit.";
-    }
-    if (r->state == MODEL_JOB_FAILED) {
-        return failures[results_failure_of(&run->scenario->config, r)];
-    }
-    return r->state == MODEL_JOB_SUSPENDED ? "No JobManager takes over the job."
-                                           : "The simulation stopped at its time limit.";
-}
-
-// A missing or exhausted restart strategy ends a job only after something else has gone wrong.
-static void name_known_issue(const struct results_run *run, struct results_text *text)
-{
-    const struct model_result *r = run->result;
-    enum results_failure failure = results_failure_of(&run->scenario->config, r);
-    const struct hazard *worst = NULL;
-
-    if (r->state != MODEL_JOB_FAILED || failure == RESULTS_FAILURE_NO_HA ||
-        failure == RESULTS_FAILURE_YARN || failure == RESULTS_FAILURE_HEAP) {
-        return;
-    }
-    for (uint32_t i = 0; i < r->n_findings; i++) {
-        const struct hazard_context context = hazard_context_of_scenario(run->scenario);
-        const struct hazard *hazard = hazard_identify(&context, r->findings[i].hazard);
-
-        if (hazard != NULL && (worst == NULL || hazard->severity < worst->severity)) {
-            worst = hazard;
-        }
-    }
-    if (worst != NULL) {
-        results_text_format(text, " It hit the known issue %s: %s.", worst->name, worst->title);
-    }
-}
-
 void results_run_verdict(const struct results_run *run, struct results_text *text)
 {
     const struct model_result *r = run->result;
@@ -166,10 +102,6 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
     }
     describe_faults(run, text);
     results_text_char(text, '.');
-    if (r->state != MODEL_JOB_FINISHED) {
-        name_known_issue(run, text);
-        results_text_format(text, " %s", why_not_finished(run));
-    }
     if (r->splits_missing > 0) {
         results_text_add(text, " WRONG OUTPUT: it lacks the rows of ");
         results_report_plural(text, r->splits_missing, "split");
@@ -180,4 +112,5 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
         results_report_plural(text, r->tasks_duplicated, "subtask");
         results_text_char(text, '.');
     }
+    results_diagnosis_describe(&run->scenario->config, &r->diagnosis, text);
 }

@@ -44,7 +44,7 @@ bool results_spread_of(const int64_t *values, const uint32_t *positions, size_t 
 struct results_observation results_observe(const struct results_record *record, uint64_t seed)
 {
     struct results_observation run = {
-        .seed = seed, .position = record->position, .outcome = results_record_outcome(record)};
+        .seed = seed, .position = record->position, .outcome = results_record_outcome(record), .cause = record->facts.diagnosis.root};
 
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         run.has_cost[cost] = results_record_cost(record, (enum results_cost)cost, &run.costs[cost]);
@@ -73,7 +73,7 @@ bool results_summarize_runs(const struct results_observation *runs, size_t n, in
     memset(summary, 0, sizeof(*summary));
     summary->deadline_ns = deadline_ns;
     for (size_t i = 0; i < n; i++) {
-        results_outcomes_add(&summary->outcomes, runs[i].outcome);
+        results_outcomes_add(&summary->outcomes, runs[i].outcome, runs[i].cause);
         summary->deadline_missed +=
             deadline_ns > 0 && (!runs[i].has_cost[RESULTS_COST_MAKESPAN] ||
                                 runs[i].costs[RESULTS_COST_MAKESPAN] > deadline_ns);

@@ -182,7 +182,7 @@ static void read_run(const struct survey *survey, struct survey_run *run, sqlite
     run->position = survey->is_stratified ? model_crash_position((uint64_t)run->seed) : 0;
     run->failovers = (uint32_t)sqlite3_column_int64(row, 3);
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
-        int column = 8 + (int)m;
+        int column = 9 + (int)m;
         bool cut = (m == SURVEY_MAKESPAN || m == SURVEY_OUTAGE) &&
                    (run->outcome == MODEL_OUTCOME_HUNG || run->outcome == MODEL_OUTCOME_FAILED);
 
@@ -195,9 +195,10 @@ static void read_run(const struct survey *survey, struct survey_run *run, sqlite
 static void count_run(struct survey *survey, struct survey_point *point, sqlite3_stmt *row)
 {
     enum model_outcome outcome = point->runs[point->n_runs].outcome;
+    enum model_root_cause root = model_root_cause_named(results_column_text(row, 8));
 
-    results_outcomes_add(&point->outcomes, outcome);
-    results_outcomes_add(&survey->outcomes, outcome);
+    results_outcomes_add(&point->outcomes, outcome, root);
+    results_outcomes_add(&survey->outcomes, outcome, root);
     point->n_runs++;
     point->n_unmet += sqlite3_column_int64(row, 5) == 0 ? 1 : 0;
     point->n_findings += sqlite3_column_int64(row, 6) > 0 ? 1 : 0;
@@ -230,7 +231,7 @@ static int find_usual_io(struct survey *survey)
 static void runs_query(const struct survey *survey, struct results_text *sql)
 {
     results_text_add(sql, "SELECT run.id, run.point_id, run.seed, job_failovers, job_outcome,"
-                          " expectations_met, findings_total, replication");
+                          " expectations_met, findings_total, replication, job_cause_name");
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         results_text_format(sql, ", %s", survey_metric_expression(survey, (enum survey_metric)m));
     }
@@ -269,11 +270,10 @@ static int load_runs(struct survey *survey)
     return results_statement_release(&s);
 }
 
-#define VIOLATIONS_SQL                                                                             \
-    "SELECT run.point_id, invariant, hazard, count(DISTINCT run_id), min(seed),"                   \
-    " count(DISTINCT iif(job_outcome = 'finished', NULL, run_id)) FROM finding"                    \
-    " JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id WHERE %s"                  \
-    " GROUP BY 1, 2, 3 ORDER BY 1, 4 DESC, 2, 3"
+#define VIOLATIONS_SQL \
+    "SELECT run.point_id, invariant, hazard, count(DISTINCT run_id), min(seed), rule" \
+    " FROM finding JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id WHERE %s" \
+    " GROUP BY 1, 2, 3, 6 ORDER BY 1, 4 DESC, 2, 3, 6"
 
 static int load_violations(struct survey *survey)
 {
@@ -293,7 +293,9 @@ static int load_violations(struct survey *survey)
         all[i].hazard = survey_column(survey, &s, 2);
         all[i].runs = (uint32_t)sqlite3_column_int64(s.statement, 3);
         all[i].seed = (uint64_t)sqlite3_column_int64(s.statement, 4);
-        all[i].bad_runs = (uint32_t)sqlite3_column_int64(s.statement, 5);
+        all[i].root = sqlite3_column_type(s.statement, 5) != SQLITE_NULL
+                          ? model_root_cause_named(results_column_text(s.statement, 5))
+                          : hazard_root_of_number(all[i].hazard);
         if (index != SURVEY_NONE && survey->points[index].n_violations++ == 0) {
             survey->points[index].violations = &all[i];
         }

@@ -189,6 +189,25 @@ static void judge_unexpected(const struct model_result *result, uint32_t at,
                    finding->hazard != NULL ? finding->hazard : "no known cause");
 }
 
+// One known issue can violate several invariants, and a later release may check more of them.
+static bool follows_from_expected(const struct scenario *scenario,
+                                  const struct model_result *result, const char *invariant)
+{
+    bool is_expected_root[MODEL_ROOT_COUNT] = {false};
+    for (uint32_t i = 0; i < result->n_findings; i++) {
+        is_expected_root[result->findings[i].root] |=
+            result->findings[i].hazard != NULL &&
+            is_expected(scenario, result->findings[i].invariant);
+    }
+    for (uint32_t i = 0; i < result->n_findings; i++) {
+        if (strcmp(result->findings[i].invariant, invariant) == 0 &&
+            !is_expected_root[result->findings[i].root]) {
+            return false;
+        }
+    }
+    return true;
+}
+
 // Whether a finding fails the scenario, once for each invariant. Without `expect` nobody said what
 // should happen, and only what no policy explains does.
 static bool is_unexpected(const struct scenario *scenario, const struct model_result *result,
@@ -198,7 +217,8 @@ static bool is_unexpected(const struct scenario *scenario, const struct model_re
     bool explained;
     (void)findings_of(result, invariant, &explained);
     bool strict = scenario->expects && !scenario->allows_known_issues;
-    return (strict || !explained) && is_first(result, at) && !is_expected(scenario, invariant);
+    return (strict || !explained) && is_first(result, at) && !is_expected(scenario, invariant) &&
+           !follows_from_expected(scenario, result, invariant);
 }
 
 int scenario_evaluate(const struct scenario *scenario, const struct model_result *result,

@@ -420,7 +420,8 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_EXPECT, "state", SCENARIO_CHOICE, "FINISHED|FAILED|SUSPENDED|TIMEOUT", 0, 0,
      "FINISHED", 0, NONE, NONE, "The job's final state.", NULL},
     {SCENARIO_SECTION_EXPECT, "findings", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
-     "Invariants that must be violated.", NULL},
+     "Invariants that must be violated. Others may be, if the same known issues violate them.",
+     NULL},
     {SCENARIO_SECTION_EXPECT, "allow", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
      "Results that may also occur: final states, and `known-issues` for invariant violations that "
      "a known issue explains. Use it where the result depends on the seed.",

@@ -124,7 +124,7 @@ class Restarts(Case):
         self.assertEqual(self.advice()['lines'], [])
         screen = prose(self.screen())
         self.assertNotIn('No change is recommended', screen)
-        self.assertRegex(screen, r'NO-RESTART Occurred in \d+ .* Line 10 suppresses the fix')
+        self.assertRegex(screen, r'NO-RESTART Caused \d+ .* Line 10 suppresses the fix')
         self.configure(SAFE)
         self.assertIn('No change is recommended', self.screen())
 
@@ -162,7 +162,7 @@ class OtherFaults(Case):
         self.configure({**SAFE, **THREE_RESTARTS})
         screen = self.text('sweep', 'job.yaml', *FLINK, '--failure', 'worker-lost', '--runs', 8,
                            '--vary', 'min-pause=1min')
-        self.assertRegex(screen, r'runs failed at the restart limit \(NO-RESTART\)')
+        self.assertRegex(screen, r'runs failed \(NO-RESTART\)')
         self.assertIn(RESTART + ': exponential-delay', screen)
 
     def test_a_curve_has_the_chosen_type_and_repeats_as_printed(self):

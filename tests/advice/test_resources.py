@@ -153,7 +153,7 @@ class Heap(Case):
         stated = sets(PAUSE + '=0s', MEMORY + 'process.size=1600m')
         self.assertIn('ran out of heap',
                       words(self.user.run('run', 'job.yaml', *stated, codes=(0, 1))))
-        self.assertIn('The job fails because the JobManager runs out of heap',
+        self.assertIn('Cause: HEAP. At 12 min 20 s, the JobManager ran out of heap',
                       words(self.user.run('explain', 'job.yaml', *stated, codes=(0, 1))))
         self.assertEqual(self.findings('job.yaml', *stated)['HEAP']['hazard'], 'H41')
         self.assertNotIn('HEAP', self.findings('job.yaml'))

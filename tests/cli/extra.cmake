@@ -38,6 +38,8 @@ add_test(NAME cli.drill COMMAND Python3::Interpreter
 # The timeline of `recoup explain`, and the file types of `recoup lint`.
 add_test(NAME cli.explain COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_explain.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+add_test(NAME cli.causes COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_causes.py $<TARGET_FILE:recoup>)
 add_test(NAME cli.first_scenario COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_first_scenario.py $<TARGET_FILE:recoup>
     ${PROJECT_SOURCE_DIR})

@@ -31,11 +31,12 @@ class Explain(unittest.TestCase):
 
     def test_a_failure_has_its_rule_and_option(self):
         text = explain(TIMER)
-        self.assert_order(text, 'timer failed after', '02:00  The JobManager is killed.',
+        self.assert_order(text, 'timer failed after', 'Cause: WORKER-TIMER',
+                          '02:00  The JobManager is killed.',
                           'release', 'taskmanager.registration.timeout (5 min)', '(WORKER-TIMER)',
-                          'The job fails because restart-strategy.type is none (NO-RESTART)',
+                          'The job fails (NO-RESTART)',
                           'Fix: taskmanager.registration.timeout: 1 d')
-        self.assertLess(len(text.splitlines()), 16)
+        self.assertLess(len(text.splitlines()), 18)
         self.assertNotRegex(text, r'event \d|\bW1\b|\bH36\b')
         fixed = explain(TIMER, '--set', 'taskmanager.registration.timeout=1d')
         self.assertIn('timer finished after', fixed)

@@ -66,7 +66,7 @@ class FirstScenario(unittest.TestCase):
 
     def test_a_failed_run_names_its_cause_and_the_explain_command(self):
         command = 'run etl.yaml --config config.yaml --invariants on'
-        self.assertRegex(self.prose(command), 'known issue K8S-RACE.*The job cannot restart')
+        self.assertRegex(self.prose(command), 'Cause: K8S-RACE.*The job cannot restart')
         explain = re.search(r'To see why: .* (explain .*)', self.screen(command))[1]
         self.assertEqual(explain, 'explain etl.yaml --config config.yaml')
         self.assertIn('(K8S-RACE)', self.prose(explain))

@@ -157,7 +157,7 @@ static void unmet_expectations_are_exit_code_1(void **state)
     support_program_call(&p, CALL("run", SHIPPED, "--runs", "3", "--set", "events-max=100", "--set",
                                   "expect={state: TIMEOUT}"));
     assert_code(&p, 4);
-    assert_has(p.out, "3 runs reached the time limit or event limit");
+    assert_has(p.out, "3 of 3 runs hung (events-max)");
     support_program_release(&p);
 }
 

@@ -28,9 +28,9 @@ NOT_BUGS = {
 METHOD = r'[A-Z][\w.]+#[a-z]\w+'
 BUG = re.compile(
     rf'Bug {METHOD}(?:, {METHOD})* \(Flink \d+\.\d+\.\d+ to \d+\.\d+\.\d+\)\. [A-Z].+\. '
-    r'Scenario (?:recoup (run|explain) (bugs/\S+)|Recoup does not simulate this bug\.) '
+    r'Scenario (?:recoup run (bugs/\S+)|Recoup does not simulate this bug\.) '
     r'Policy (?:--set (recoup\.\S+=\S+)|No policy of hardened fixes it\.)')
-Bug = collections.namedtuple('Bug', 'rule command scenario policy')
+Bug = collections.namedtuple('Bug', 'rule scenario policy')
 
 
 def recoup(*arguments):
@@ -44,12 +44,12 @@ def bug_paragraphs(rule):
     return [' '.join(text.split()) for text in paragraphs if text.startswith('Bug ')]
 
 
-def reported_rules(bug, scenario, *arguments):
-    """The rules of the run's invariant violations, or those that its explanation names."""
-    if bug.command == 'explain':
-        return set(re.findall(r'\(([A-Z-]+)\)', recoup('explain', scenario, *arguments).stdout))
-    output = recoup('run', scenario, '--format', 'json', *arguments).stdout
-    return {finding['rule'] for finding in json.loads(output)['findings']}
+def reported_rules(scenario, *arguments):
+    """The rules of the run's invariant violations, and the cause of its outcome."""
+    result = json.loads(recoup('run', scenario, '--format', 'json', *arguments).stdout)
+    cause = result['job']['cause']
+    return {finding['rule'] for finding in result['findings']} | ({cause['name']} if cause
+                                                                  else set())
 
 
 def final_state(*arguments):
@@ -98,7 +98,7 @@ class Bugs(unittest.TestCase):
     def test_the_scenario_reports_the_rule(self):
         for bug in self.simulated:
             with self.subTest(bug.scenario):
-                self.assertIn(bug.rule, reported_rules(bug, bug.scenario))
+                self.assertIn(bug.rule, reported_rules(bug.scenario))
 
     def test_the_policy_alone_fixes_the_scenario(self):
         for bug in filter(lambda bug: bug.policy, self.simulated):
@@ -113,12 +113,7 @@ class Bugs(unittest.TestCase):
         options = [word for policy in hardened_policies() for word in ('--set', policy)]
         for bug in filter(lambda bug: not bug.policy, self.simulated):
             with self.subTest(bug.scenario):
-                if bug.command == 'run':
-                    self.assertIn(bug.rule, reported_rules(bug, bug.scenario, *options))
-                else:
-                    # The policies keep the partitions, but the running tasks still fail.
-                    self.assertEqual('FAILED', final_state(bug.scenario, *options, '--set',
-                                                           'restart-strategy.type=none'))
+                self.assertIn(bug.rule, reported_rules(bug.scenario, *options))
 
     def test_no_part_of_a_scenario_can_be_removed(self):
         with tempfile.TemporaryDirectory() as folder:
@@ -127,7 +122,7 @@ class Bugs(unittest.TestCase):
                 text = (FOLDER.parent / f'{bug.scenario}.yaml').read_text(encoding='utf-8')
                 for part, smaller in reductions(text):
                     path.write_text(smaller, encoding='utf-8')
-                    self.assertFalse(bug.rule in reported_rules(bug, str(path)) and
+                    self.assertFalse(bug.rule in reported_rules(str(path)) and
                                      final_state(str(path)) == final_state(bug.scenario),
                                      f'{bug.scenario} does not need {part}')
 

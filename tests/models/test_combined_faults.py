@@ -36,6 +36,9 @@ class CombinedFaults(unittest.TestCase):
         self.assertIn("WORKER-LOST", report)
         self.assertNotIn("WAIT-SHORT", report)
 
+    def test_successor_finds_no_log(self):
+        self.assertEqual(self.violations("successor-finds-no-log"), set())
+
     def test_partitioned_master_checkpoints(self):
         self.assertEqual(self.violations("partitioned-master-checkpoints"), set())
 

@@ -256,7 +256,7 @@ class Report(unittest.TestCase):
         connection = sqlite3.connect(path)
         connection.execute("UPDATE run SET state = 'TIMEOUT' WHERE id = 1")
         connection.execute("UPDATE run SET state = 'FAILED', findings_total = 1 WHERE id = 13")
-        connection.execute("INSERT INTO finding VALUES(13, 0, 'R2', NULL, 5, 6, 'message')")
+        connection.execute("INSERT INTO finding VALUES(13, 0, 'R2', NULL, 5, 6, '', NULL)")
         for n, state in enumerate(('planned', 'crashed', 'crashed', 'timeout', 'differs')):
             databases.insert(connection, 'plan', {
                 'run_key': state + str(n), 'point_id': 1, 'seed': n, 'replication': 100 + n,

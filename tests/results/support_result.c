@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #define _XOPEN_SOURCE 700
 #include "support_result.h"
+#include "flink/hazards/catalogue.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -176,6 +177,7 @@ void support_find(struct support_run *s, const char *invariant, const char *haza
 
     f->invariant = invariant;
     f->hazard = hazard;
+    f->root = hazard_root_of_number(hazard);
     f->at_ns = at_ns;
     f->event = 1234;
     copy_text(f->message, sizeof(f->message), message);

@@ -275,7 +275,7 @@ class Runs(SweepCase):
 
     def test_a_bug_is_exit_code_3(self):
         self.sweep()
-        self.ask("INSERT INTO finding SELECT min(id), 0, 'T1', NULL, 0, 0, 'x' FROM run")
+        self.ask("INSERT INTO finding SELECT min(id), 0, 'T1', NULL, 0, 0, 'x', NULL FROM run")
         self.sweep(code=3, words=['violated an invariant for no known reason'])
 
     def test_until_an_interval_is_narrow(self):

@@ -257,17 +257,22 @@ static bool yarn_once_applies(struct hazard_check *check)
 
 static void yarn_once_fix(struct hazard_check *check)
 {
-    hazard_set(check, HAZARD_JOBMANAGER, KEY_YARN_ATTEMPTS, "10");
+    const struct scenario *scenario = check->context->scenario;
+    if (scenario == NULL || scenario->config.master.attempts < 10) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_YARN_ATTEMPTS, "10");
+    }
 }
 
 static const struct hazard yarn_once = {
     .name = "YARN-ONCE",
     .severity = HAZARD_ERROR,
-    .title = "YARN ends the application at the first crash",
+    .title = "YARN starts no further JobManager, so a crash ends the job",
     .description =
         "yarn.application-attempts includes the first start, so a value of 1 permits no restart.",
     .evidence = "Flink's documentation; simulated.",
     .remedy = "Increase yarn.application-attempts where the cluster is deployed.",
+    .last_resort = "The JobManager failed more often than " KEY_YARN_ATTEMPTS
+                   " allows. Raise it further, or find out why the JobManager fails.",
     .cost = "A JobManager that always crashes is started up to 10 times. YARN caps the value at "
             "yarn.resourcemanager.am.max-attempts (default 2).",
     .example =

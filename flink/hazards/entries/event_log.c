@@ -52,13 +52,6 @@ static bool store_hang_applies(struct hazard_check *check)
             hazard_value(check, KEY_DEFAULT_PARALLELISM).number < 0);
 }
 
-static bool store_hang_explains(struct hazard_check *check, const char *number)
-{
-    const struct hazard_job *job = &check->context->job;
-    (void)number;
-    return store_hang_applies(check) && (!job->is_known || job->auto_parallelism != 0);
-}
-
 static void store_hang_fix(struct hazard_check *check)
 {
     hazard_set(check, HAZARD_CLIENT, KEY_AUTO_PARALLELISM, "false");
@@ -91,7 +84,6 @@ static const struct hazard store_hang = {
     .has_policy = true,
     .applies = store_hang_applies,
     .exemption = fixed_parallelism_exemption,
-    .explains = store_hang_explains,
     .fix = store_hang_fix,
 };
 
@@ -141,12 +133,6 @@ static bool flush_long_applies(struct hazard_check *check)
     return true;
 }
 
-static bool flush_long_explains(struct hazard_check *check, const char *number)
-{
-    (void)number;
-    return flush_long_applies(check);
-}
-
 static void flush_long_fix(struct hazard_check *check)
 {
     if (hazard_value(check, KEY_FLUSH_INTERVAL).number > NS_PER_S) {
@@ -173,7 +159,6 @@ static const struct hazard flush_long = {
     .is_partial = true,
     .has_policy = true,
     .applies = flush_long_applies,
-    .explains = flush_long_explains,
     .fix = flush_long_fix,
 };
 
@@ -199,28 +184,41 @@ static const struct hazard first_second = {
     .remedy = "Cancel and resubmit a job that hangs. A " KEY_FLUSH_INTERVAL
               " of 100 ms shortens the window, but no interval closes it: on HDFS, closing the "
               "previous stage's file can block the log for 0.4 s.",
+    .last_resort = "No option removes the remaining risk. Cancel and resubmit a job that hangs.",
     .cost = "Up to ten flushes per second in every run.",
     .residual = "A crash just after the start of the job or of a stage can hang the job.",
     .is_partial = true,
     .fix = shorter_flush_fix,
 };
 
+static void not_flushed_fix(struct hazard_check *check)
+{
+    flush_long_fix(check);
+    if (check->context->job.incidents[MODEL_INCIDENT_STAGE_NOT_INITIALIZED] &&
+        hazard_value(check, KEY_BUFFER_SIZE).number < INT64_C(1) << 20) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_BUFFER_SIZE, "1 mb");
+        hazard_cost(&check->finding->fix, "The start of a stage then fits into the buffer.");
+    }
+}
+
 static const struct hazard not_flushed = {
     .name = "NOT-FLUSHED",
     .numbers = "H23 H14",
     .severity = HAZARD_NOTE,
-    .title = "subtasks run again because their events were not yet flushed",
+    .title = "a crash loses the events that are not yet flushed",
     .description =
         "A task-finished event stays in the write buffer until the next flush. A record that is "
-        "larger than the buffer can stay longer. Flink releases the subtask's input at once, so "
+        "larger than the buffer can stay longer, and a lost start of a stage hangs the job. Flink "
+        "releases the subtask's input at once, so "
         "after a crash the producers may run again too. The new JobManager first waits for their "
         "partitions, and a longer worker recovery timeout only prolongs that wait.",
     .evidence = "Flink 1.20.5: observed in three runs with a snapshot pause of 0 s. In one "
                 "comparison, a flush interval of 10 ms gained nothing over 1 s.",
     .remedy = "Keep " KEY_FLUSH_INTERVAL " at 1 s or less. No option removes this loss completely.",
+    .last_resort = "No option removes this loss completely.",
     .cost = "Up to one flush per second in every run, as by default.",
     .is_partial = true,
-    .fix = flush_long_fix,
+    .fix = not_flushed_fix,
 };
 
 // --- events that are missing or wrong ------------------------------------------------------------
@@ -259,7 +257,8 @@ static const struct hazard write_error = {
     .title = "event logging stops at the first error",
     .description = "Flink stops recording after one failed write or source snapshot, and a slow "
                    "snapshot blocks the log. A later crash loses everything that finished since. "
-                   "Subtasks that were reset in the meantime can count as finished.",
+                   "Subtasks that were reset in the meantime can count as finished, and the job "
+                   "can hang as in FIRST-SECOND.",
     .evidence = "Flink 1.20.5: 3 of 3.",
     .remedy = "Alert on the log message `Do not record events any more`.",
     .residual = "One failed write stops event logging for the rest of the run.",
@@ -277,7 +276,8 @@ static const struct hazard log_damage = {
     .evidence = "Flink 1.20.5, one run each: a torn record and a missing file lost all later "
                 "stages, and a record of an unknown type failed the job.",
     .remedy = "Keep " KEY_STORAGE_DIR
-              " on replicated storage. `recoup store verify` examines a copy of the log.",
+              " on replicated storage. With a restart strategy, a job whose log is unreadable "
+              "starts over instead of failing. `recoup store verify` examines a copy of the log.",
 };
 
 static const struct hazard log_growth = {

@@ -63,7 +63,10 @@ static bool sink_twice_applies(struct hazard_check *check)
 static void sink_twice_fix(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
-    if (!can_narrow_window(check) || !hazard_heap_fits(context, 0)) {
+    // A more recent log does not keep a writer from being reset.
+    bool is_after_reset = context->job.incidents[MODEL_INCIDENT_COMMITTED_AFTER_RESET] &&
+                          !context->job.incidents[MODEL_INCIDENT_COMMITTED_AFTER_REPLAY];
+    if (!can_narrow_window(check) || !hazard_heap_fits(context, 0) || is_after_reset) {
         return;
     }
     if (hazard_value(check, KEY_MIN_PAUSE).number > 0) {
@@ -93,6 +96,7 @@ static const struct hazard sink_twice = {
     .remedy = "After a failover, check the output, or delete it and run the job again. With the "
               "event log on replicated HDFS, a snapshot pause of 0 s and a short flush interval "
               "narrow the window, if the heap is large enough for that pause (HEAP).",
+    .last_resort = "After a failover, check the output, or delete it and run the job again.",
     .cost = "Every finished subtask then writes a snapshot of all sources.",
     .example = "scenarios/file-sink-commits-twice.yaml",
     .example_result = "WRONG OUTPUT",

@@ -4,7 +4,6 @@
 #include "flink/hazards/check.h"
 #include "util/units.h"
 
-#define KEY_INITIAL_TIMEOUT "cluster.registration.initial-timeout"
 #define KEY_MAX_TIMEOUT "cluster.registration.max-timeout"
 #define KEY_RETENTION "taskmanager.registration.timeout"
 #define KEY_REPLACEMENT "resourcemanager.taskmanager-registration.timeout"
@@ -38,12 +37,6 @@ static bool race_applies(struct hazard_check *check)
                     hazard_duration(heartbeat_ns).text,
                     hazard_duration(hazard_value(check, KEY_LEASE).number).text);
     return heartbeat_ns > earliest_election_ns(check);
-}
-
-static bool race_explains(struct hazard_check *check, const char *number)
-{
-    (void)number;
-    return race_applies(check);
 }
 
 // The default heartbeat if the current one is longer, otherwise one that fits into the lease.
@@ -110,7 +103,6 @@ static const struct hazard race = {
     .is_verified = true,
     .has_policy = true,
     .applies = race_applies,
-    .explains = race_explains,
     .fix = race_fix,
 };
 
@@ -135,6 +127,11 @@ static void registration_fix(struct hazard_check *check)
     }
     hazard_cost(&check->finding->fix, "A lost registration is retried after %s.",
                 hazard_duration(timeout_ns).text);
+    const struct scenario *scenario = check->context->scenario;
+    if (scenario != NULL && scenario->config.cluster.asked == MODEL_ASKED_TWICE) {
+        hazard_cost(&check->finding->fix,
+                    "This scenario forces the issue, so also remove cluster.asked from it.");
+    }
 }
 
 static const struct hazard registration = {
@@ -311,7 +308,7 @@ static void wait_fix(struct hazard_check *check)
 
 static const struct hazard wait_short = {
     .name = "WAIT-SHORT",
-    .numbers = "H32 H31",
+    .numbers = "H32",
     .severity = HAZARD_WARNING,
     .title = "TaskManagers report their partitions too late",
     .description = "A new JobManager waits for the previous TaskManagers until " KEY_WORKER_WAIT
@@ -328,12 +325,6 @@ static const struct hazard wait_short = {
     .fix = wait_fix,
 };
 
-static bool wakes_explains(struct hazard_check *check, const char *number)
-{
-    (void)number;
-    return hazard_has_fault(check, MODEL_FAULT_FREEZE, MODEL_PROCESS_MASTER);
-}
-
 static const struct hazard master_wakes = {
     .name = "MASTER-WAKES",
     .numbers = "H35",
@@ -348,7 +339,6 @@ static const struct hazard master_wakes = {
                 "in Flink's source.",
     .remedy = "Kill a JobManager that freezes, and check its host, memory and GC logs. With a "
               "restart strategy the job survives, but finished work runs again.",
-    .explains = wakes_explains,
 };
 
 static const struct hazard leader_first = {
@@ -373,6 +363,35 @@ static bool gc_pause_applies(struct hazard_check *check)
     return timeout_ns < 20 * NS_PER_S;
 }
 
+// Without a scenario, the length of the pauses is unknown.
+static void gc_pause_fix(struct hazard_check *check)
+{
+    const struct scenario *scenario = check->context->scenario;
+    int64_t pause_ns = 0;
+    for (uint32_t i = 0; scenario != NULL && i < scenario->config.n_faults; i++) {
+        const struct model_fault *fault = &scenario->config.faults[i];
+        if (fault->kind == MODEL_FAULT_FREEZE && fault->lasts_ns > pause_ns) {
+            pause_ns = fault->lasts_ns;
+        }
+    }
+    // The timeout counts from the last heartbeat before the pause.
+    int64_t timeout_ns =
+        round_up(pause_ns + hazard_value(check, KEY_HEARTBEAT_INTERVAL).number + 1, 10 * NS_PER_S);
+    if (pause_ns == 0 || hazard_value(check, KEY_HEARTBEAT_TIMEOUT).number >= timeout_ns) {
+        return;
+    }
+    hazard_raise(check, HAZARD_CLUSTER, KEY_HEARTBEAT_TIMEOUT, timeout_ns);
+    hazard_cost(&check->finding->fix, "A process that hangs is noticed only after %s.",
+                hazard_duration(timeout_ns).text);
+    if (hazard_recovers(check) && hazard_ha(check) == MODEL_HA_KUBERNETES &&
+        timeout_ns > earliest_election_ns(check)) {
+        int64_t lease_ns =
+            timeout_ns + hazard_value(check, KEY_LEASE_RETRY).number + HAZARD_LEASE_MARGIN_NS;
+        hazard_raise(check, HAZARD_JOBMANAGER, KEY_LEASE, lease_ns);
+        hazard_cost(&check->finding->fix, "The lease prevents K8S-RACE, and delays each failover.");
+    }
+}
+
 static const struct hazard gc_pause = {
     .name = "GC-PAUSE",
     .severity = HAZARD_NOTE,
@@ -383,10 +402,12 @@ static const struct hazard gc_pause = {
                    "running task.",
     .evidence = "Flink's documentation; simulated.",
     .remedy = "Keep heartbeat.timeout above the longest pause in your GC logs.",
+    .last_resort = "heartbeat.timeout must exceed the longest pause in your GC logs.",
     .example = "scenarios/tpcds/q72-faultless.yaml --set heartbeat.timeout=10s --set "
                "heartbeat.interval=2s --fault '{at: 50%, freeze: worker, for: 15 s}'",
     .example_result = "FAILED after",
     .applies = gc_pause_applies,
+    .fix = gc_pause_fix,
 };
 
 static void zookeeper_break_fix(struct hazard_check *check)
@@ -424,12 +445,14 @@ static const struct hazard worker_lost = {
 
 static const struct hazard left_overs = {
     .name = "LEFT-OVERS",
-    .numbers = "H33 H34",
+    .numbers = "H33 H34 H31",
     .severity = HAZARD_NOTE,
-    .title = "unused partitions stay on disk after a failover",
+    .title = "unused partitions stay on disk until the job ends",
     .description =
         "A new JobManager does not release partitions that were consumed before the crash or that "
-        "it did not wait for. They stay on the TaskManagers' disks until the job ends.",
+        "it did not wait for. A TaskManager that registers outside the wait, for example after a "
+        "pause, is not asked for its partitions at all. They stay on the TaskManagers' disks until "
+        "the job ends.",
     .evidence = "Flink 1.20.5: 16 shuffle files instead of 8 in the last stage, in 2 of 2 crashes.",
     .remedy = "Provide disk space for the output of all stages at once.",
 };

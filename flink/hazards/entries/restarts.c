@@ -77,9 +77,19 @@ static bool restarts_are_unlimited(struct hazard_check *check)
     return hazard_value_is(check, KEY_BACKOFF_ATTEMPTS, "infinite|2147483647");
 }
 
+// Until the JobManager notices a lost TaskManager, each restart deploys to it and fails. The first
+// ATTEMPTS_STEP pauses of the default backoff last almost two minutes, and each further one a
+// minute.
+static int64_t attempts_until_noticed(struct hazard_check *check)
+{
+    int64_t minutes = hazard_value(check, KEY_HEARTBEAT_TIMEOUT).number / (60 * NS_PER_S);
+    bool needs_timeout = hazard_value(check, "heartbeat.rpc-failure-threshold").number <= 0;
+    return needs_timeout && minutes > 0 ? ATTEMPTS_STEP + minutes : 0;
+}
+
 static int64_t needed_attempts(struct hazard_check *check)
 {
-    int64_t failures = FAILURES_PER_SLOT * slots_per_worker(check);
+    int64_t failures = FAILURES_PER_SLOT * slots_per_worker(check) + attempts_until_noticed(check);
     return (failures + ATTEMPTS_STEP - 1) / ATTEMPTS_STEP * ATTEMPTS_STEP;
 }
 
@@ -143,6 +153,9 @@ static const struct hazard no_restart = {
     .remedy = "Set " KEY_RESTART " to exponential-delay, and " KEY_BACKOFF_ATTEMPTS
               " to twice the slots of a TaskManager, but at least 10. On a cluster that other jobs "
               "share, set both for the batch job alone.",
+    .last_resort =
+        "The job had more failures than the restart strategy allows. Raise " KEY_BACKOFF_ATTEMPTS
+        " further, or find out why so many tasks fail.",
     .cost = "Use it only if the sinks tolerate retries. A job with a permanent error fails later.",
     .caveat = "Sinks that are neither transactional nor idempotent can write results twice.",
     .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, kill: worker}'",

@@ -87,13 +87,6 @@ static bool stop_applies(struct hazard_check *check)
     return hazard_recovers(check) && !has_xrs(check) && !is_too_short;
 }
 
-static bool stop_explains(struct hazard_check *check, const char *number)
-{
-    return strcmp(number, "H17") == 0 ||
-           (hazard_has_fault(check, MODEL_FAULT_TERMINATE, MODEL_PROCESS_MASTER) &&
-            !has_xrs(check));
-}
-
 static void stop_fix(struct hazard_check *check)
 {
     struct scenario_flink_value current = hazard_value(check, KEY_JVM_OPTIONS);
@@ -143,7 +136,6 @@ static const struct hazard stop = {
     .is_advice_only = true,
     .has_policy = true,
     .applies = stop_applies,
-    .explains = stop_explains,
     .fix = stop_fix,
 };
 

@@ -15,6 +15,6 @@ void __wrap_ledger_finish(struct model_world *w, struct model_result *result)
     __real_ledger_finish(w, result);
     if (w->config->n_faults > 0 &&
         w->options->without_faults == (strcmp(w->config->name, "twin") == 0)) {
-        invariants_finding(w, "T8", "a planted gap of %llu ns in the ledger, %llu attempts", 7, 0);
+        invariants_report(w, "T8", NULL, "a planted gap of 7 ns in the ledger, 0 attempts");
     }
 }

@@ -46,6 +46,11 @@ static const struct simulated {
      WORK_NOT_RECOVERED,
      false,
      {"config." KEY_WORKER_WAIT "=1s", "cluster.reconnect=4s"}},
+    {"GC-PAUSE",
+     BAD_OUTCOME,
+     false,
+     {"config.heartbeat.timeout=10s", "config.heartbeat.interval=2s",
+      "faults=[{at: 60%, freeze: worker, for: 70 s}]"}},
     {"ZOOKEEPER-BREAK", FAILOVER, false, {"faults=[{at: 60%, restart: zookeeper, for: 2 s}]"}},
     {"STORE-HANG",
      BAD_OUTCOME,
@@ -152,7 +157,6 @@ struct tally {
 
 static struct tally simulate(const struct simulated *row, struct scenario *scenario)
 {
-    const struct hazard_context context = hazard_context_of_scenario(scenario);
     const struct model_run_options options = {.invariants = MODEL_INVARIANTS_ON};
     struct tally tally = {0};
     struct sim_arena arena;
@@ -167,8 +171,7 @@ static struct tally simulate(const struct simulated *row, struct scenario *scena
                         (row->harm == WORK_NOT_RECOVERED && result.finished_forgotten > 0) ||
                         (row->harm == FAILOVER && result.n_failovers > 0);
         for (uint32_t i = 0; i < result.n_findings; i++) {
-            tally.named +=
-                hazard_identify(&context, result.findings[i].hazard) == hazard_find(row->name);
+            tally.named += hazard_of_root(result.findings[i].root) == hazard_find(row->name);
         }
         model_result_release(&result);
     }

@@ -54,28 +54,22 @@ static void the_table_is_sound(void **state)
     oracle_end(&o);
 }
 
-// The hazard is the preferred one, else the first that is active, else none.
+// No known issue takes the blame unless the check names it, and its policy is Flink's.
 static void a_hazard_is_named_if_its_policy_is_flinks(void **state)
 {
     struct oracle o;
-    int64_t *policy;
 
     (void)state;
     begin(&o, RECOUP_PROFILE_FLINK_1_20, 0);
-    policy = o.test.config.options.policy;
-    assert_string_equal(invariants_hazard(o.w, "R2", "H19"), "H19");
-    assert_string_equal(invariants_hazard(o.w, "R2", NULL), "H2");
-    policy[RECOUP_POLICY_ON_ERROR] = 1;
-    assert_string_equal(invariants_hazard(o.w, "R2", NULL), "H19");
-    policy[RECOUP_POLICY_LOG_RESETS] = 1;
-    assert_string_equal(invariants_hazard(o.w, "R2", "H19"), "H20");
-    assert_null(invariants_hazard(o.w, "R2", ""));
-    policy[RECOUP_POLICY_ORDER] = 1;
-    assert_null(invariants_hazard(o.w, "R2", "H19"));
-    assert_null(invariants_hazard(o.w, "T8", NULL));
-    assert_string_equal(invariants_hazard(o.w, "W1", NULL), "H35");
-    o.test.config.worker_policy.retention_by_job = true;
-    assert_string_equal(invariants_hazard(o.w, "W1", NULL), "H36");
+    invariants_report(o.w, "R2", "H19", "named");
+    invariants_report(o.w, "R2", NULL, "not named");
+    o.test.config.options.policy[RECOUP_POLICY_LOG_RESETS] = 1;
+    invariants_report(o.w, "R2", "H19", "excluded");
+    assert_string_equal(o.w->invariants.findings[0].hazard, "H19");
+    assert_int_equal(o.w->invariants.findings[0].root, MODEL_ROOT_TWICE);
+    assert_null(o.w->invariants.findings[1].hazard);
+    assert_null(o.w->invariants.findings[2].hazard);
+    assert_int_equal(o.w->invariants.findings[2].root, MODEL_ROOT_UNKNOWN);
     oracle_end(&o);
 }
 
@@ -88,7 +82,7 @@ static void findings_are_kept_up_to_a_limit(void **state)
     (void)state;
     begin(&o, RECOUP_PROFILE_HARDENED, 10 * SECOND);
     for (uint32_t i = 0; i < MODEL_FINDINGS_MAX + 10; i++)
-        invariants_finding(o.w, "W6", "slot %u of %llu", i, 77);
+        invariants_report(o.w, "W6", NULL, "slot %u of 77", i);
     assert_string_equal(o.w->invariants.findings[3].message, "slot 3 of 77");
     assert_time_ns(o.w->invariants.findings[3].at_ns, o.w->now_ns);
     invariants_finish(o.w, &result);
@@ -108,14 +102,14 @@ static void a_bug_is_kept_among_many_findings(void **state)
     begin(&o, RECOUP_PROFILE_FLINK_1_20, 10 * SECOND);
     last = &o.w->invariants.findings[MODEL_FINDINGS_MAX - 1];
     for (uint32_t i = 0; i < MODEL_FINDINGS_MAX + 10; i++)
-        invariants_finding(o.w, "W1", "explained %u", i, 0);
+        invariants_report(o.w, "W1", "H36", "explained %u", i);
     assert_string_equal(last->message, "explained 255");
     assert_non_null(last->hazard);
-    invariants_finding(o.w, "T8", "a bug", 0, 0);
+    invariants_report(o.w, "T8", NULL, "a bug");
     assert_string_equal(last->message, "a bug");
     assert_null(last->hazard);
-    invariants_finding(o.w, "T8", "another bug", 0, 0);
-    invariants_finding(o.w, "W1", "explained again", 0, 0);
+    invariants_report(o.w, "T8", NULL, "another bug");
+    invariants_report(o.w, "W1", "H36", "explained again");
     assert_string_equal(last->message, "a bug");
     assert_u64(o.w->invariants.total, MODEL_FINDINGS_MAX + 13);
     oracle_end(&o);
@@ -131,17 +125,17 @@ static void a_late_kind_of_finding_is_kept(void **state)
     (void)state;
     begin(&o, RECOUP_PROFILE_FLINK_1_20, 10 * SECOND);
     found = &o.w->invariants;
-    invariants_finding(o.w, "T8", "the first, of %u", 1, 0);
+    invariants_report(o.w, "T8", NULL, "the first, of %u", 1);
     for (uint32_t i = 0; i < MODEL_FINDINGS_MAX + 10; i++)
-        invariants_finding(o.w, "R2", "number %u", i, 0);
+        invariants_report(o.w, "R2", "H19", "number %u", i);
     assert_u64(found->n_findings, MODEL_FINDINGS_MAX);
     assert_string_equal(found->findings[MODEL_FINDINGS_MAX - 1].message, "number 254");
-    invariants_finding(o.w, "W6", "slot %u", 5, 0);
+    invariants_report(o.w, "W6", NULL, "slot %u", 5);
     assert_string_equal(found->findings[MODEL_FINDINGS_MAX - 1].message, "slot 5");
     assert_null(found->findings[MODEL_FINDINGS_MAX - 1].hazard);
     assert_string_equal(found->findings[MODEL_FINDINGS_MAX - 2].message, "number 253");
-    invariants_finding(o.w, "W6", "slot %u", 6, 0);
-    invariants_finding(o.w, "T1", "task %u", 7, 0);
+    invariants_report(o.w, "W6", NULL, "slot %u", 6);
+    invariants_report(o.w, "T1", NULL, "task %u", 7);
     assert_u64(found->n_findings, MODEL_FINDINGS_MAX);
     assert_u64(found->total, MODEL_FINDINGS_MAX + 14);
     assert_string_equal(found->findings[0].message, "the first, of 1");
@@ -334,7 +328,10 @@ static void S11_recording_ends_silently(void **state)
     begin(&o, RECOUP_PROFILE_FLINK_1_20, 1500 * MILLI);
     step_update(&o, &lost);
     assert_u64(oracle_found(&o, "S11"), 1);
-    assert_string_equal(oracle_hazard(&o, "S11"), "H4");  // no operation failed
+    assert_null(oracle_hazard(&o, "S11")); // neither an operation nor a snapshot failed
+    invariant_incarnation_of(o.w, 1)->has_failed_snapshot = true;
+    step_update(&o, &lost);
+    assert_string_equal(oracle_hazard(&o, "S11"), "H4");
     oracle_end(&o);
 }
 
@@ -397,7 +394,7 @@ static void S15_R4_R10_S13_operations_break_the_rules(void **state)
     io.type = RECOUP_ACTION_REMOVE;
     invariants_io(o.w, &io, 3);
     assert_u64(oracle_found(&o, "R10"), 1);
-    assert_string_equal(oracle_hazard(&o, "R10"), "H16");
+    assert_null(oracle_hazard(&o, "R10")); // H16 needs a master that is cut off
     oracle_end(&o);
 }
 
@@ -505,6 +502,12 @@ static void S2_a_finish_is_invented(void **state)
     oracle_end(&o);
 }
 
+static void harm_files(struct oracle *o, enum model_file_fate fate)
+{
+    for (uint32_t i = 0; i < o->w->storage.n_files; i++)
+        invariants_file_harmed(o->w, o->w->storage.files[i], fate);
+}
+
 static void S1_an_acknowledged_event_is_gone(void **state)
 {
     struct oracle o;
@@ -527,8 +530,12 @@ static void S1_an_acknowledged_event_is_gone(void **state)
     mark(&o, 0, 0);
     mark(&o, 1, 1);
     invariants_replayed(o.w);
-    assert_u64(oracle_found(&o, "S2"), 1);  // holes, which Flink's reader tolerates
-    assert_string_equal(oracle_hazard(&o, "S2"), "H9");
+    assert_u64(oracle_found(&o, "S2"), 1);
+    assert_null(oracle_hazard(&o, "S2"));
+    oracle_forget(&o);
+    harm_files(&o, MODEL_FILE_LOST_POWER);
+    invariants_replayed(o.w);
+    assert_string_equal(oracle_hazard(&o, "S2"), "H9"); // holes, which Flink's reader tolerates
     oracle_end(&o);
 }
 
@@ -565,13 +572,48 @@ static void S1_a_zombie_reset_excuses_only_its_subtasks_until_it_is_fenced(void 
     oracle_end(&o);
 }
 
+static void S1_a_replaced_file_explains_only_its_own_records(void **state)
+{
+    const struct model_file other = {.name = "events.7", .number = 8, .incarnation = 1};
+    struct oracle o;
+
+    (void)state;
+    begin_waiting(&o, RECOUP_PROFILE_FLINK_1_20);
+    invariants_file_appended(o.w, &other, 1000);
+    invariants_file_harmed(o.w, &other, MODEL_FILE_REPLACED);
+    replay_without_a_record(&o);
+    assert_u64(oracle_found(&o, "S1"), 1);
+    assert_null(oracle_hazard(&o, "S1"));
+    oracle_forget(&o);
+    harm_files(&o, MODEL_FILE_REPLACED);
+    replay_without_a_record(&o);
+    assert_string_equal(oracle_hazard(&o, "S1"), "H16");
+    oracle_end(&o);
+}
+
+// A wrong restore of one subtask explains its consumers until then, and no others.
+static void a_taint_explains_only_what_it_touched(void **state)
+{
+    struct oracle o;
+
+    (void)state;
+    begin(&o, RECOUP_PROFILE_FLINK_1_20, 1500 * MILLI);
+    uint32_t consumer = o.w->subtasks[2].attempt;
+    invariant_taint(o.w, 3, invariant_blame(o.w, "H19"));
+    assert_null(invariant_mixing_blame(o.w, consumer).hazard);
+    invariant_taint(o.w, 0, invariant_blame(o.w, "H20"));
+    assert_string_equal(invariant_mixing_blame(o.w, consumer).hazard, "H20");
+    assert_null(invariant_mixing_blame(o.w, o.w->subtasks[1].attempt).hazard);
+    oracle_end(&o);
+}
+
 static void S1_a_shared_file_name_excuses_nothing_with_fencing(void **state)
 {
     struct oracle o;
 
     (void)state;
     begin_waiting(&o, RECOUP_PROFILE_HARDENED);
-    o.w->zombies.replaced = true;
+    harm_files(&o, MODEL_FILE_REPLACED);
     replay_without_a_record(&o);
     assert_u64(oracle_found(&o, "S1"), 1);
     assert_null(oracle_hazard(&o, "S1"));
@@ -669,7 +711,7 @@ static void T9_H21_explains_no_reset_that_is_missing_after_the_restart(void **st
     mark(&o, 1, 1);
     invariants_replayed(o.w);
     found(&o, "T9", 1);
-    o.w->storage.is_damaged = true;
+    harm_files(&o, MODEL_FILE_LOST_POWER);
     invariant_shadow_change(o.w, 0)->taking = 1;
     invariants_replayed(o.w);
     assert_string_equal(oracle_hazard(&o, "T9"), "H9");
@@ -935,6 +977,8 @@ static void L1_the_job_hangs(void **state)
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(the_table_is_sound),
+    cmocka_unit_test(S1_a_replaced_file_explains_only_its_own_records),
+    cmocka_unit_test(a_taint_explains_only_what_it_touched),
     cmocka_unit_test(a_hazard_is_named_if_its_policy_is_flinks),
     cmocka_unit_test(findings_are_kept_up_to_a_limit),
     cmocka_unit_test(a_bug_is_kept_among_many_findings),

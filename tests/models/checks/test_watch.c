@@ -158,7 +158,7 @@ static void N3_the_enumerator_contradicts_the_finished_subtasks(void **state)
     watch_recovered(o.w, true);
     found(&o, "N3", "unfinished subtask a[0]");
 
-    invariants_report(o.w, "R2", NULL, "the cause");
+    invariant_taint(o.w, 1, (struct invariant_blame){"H19", MODEL_ROOT_TWICE});
     watch_recovered(o.w, true);
     assert_u64(oracle_found(&o, "N3"), 0);
     oracle_end(&o);
@@ -277,7 +277,7 @@ static void T2_H29_explains_only_the_stage_that_restarted(void **state)
         begin_consumed(&o, RECOUP_PROFILE_FLINK_1_20, RECOUP_POINTWISE);
         action.reset_subtasks.ranges = &range;
         action.reset_subtasks.n_ranges = 1;
-        plant(&o, NULL, action);
+        invariants_update(o.w, &(struct recoup_update){.actions = &action, .n_actions = 1});
         reset(&o, 0);
         plant_nothing(&o, NULL);
         assert_u64(oracle_found(&o, "T2"), 1);

@@ -432,9 +432,9 @@ static void released_partitions_leave_the_list(void **state)
     step_until(&run_, 20 * SECOND);
     assert_u64(w->workers.list[0].listed, 3);
     assert_u64(w->workers.list[0].held.attempts[2], 2);
-    worker_release(w, 1);
+    worker_release(w, 1, (struct model_diagnosis){0});
     assert_int_equal(world_attempt(w, 1)->partition, MODEL_PARTITION_RELEASED);
-    worker_release(w, 1);
+    worker_release(w, 1, (struct model_diagnosis){0});
     worker_ask(w, 0);
     step_until(&run_, 21 * SECOND);
     assert_u64(w->workers.report[0].subtask, 2);
@@ -542,7 +542,7 @@ static void deployments_to_the_dead_are_refused(void **state)
     step_until(&run_, 10 * SECOND);
     // Worker 0 has finished its first task, and dies while the report is on its way.
     assert_int_equal(world_attempt(w, 0)->state, MODEL_ATTEMPT_REPORTING);
-    worker_kill(w, 0, false);
+    worker_kill(w, 0, false, MODEL_ROOT_WORKER_LOST);
     step_until(&run_, w->now_ns + 60 * MILLI);
     // The report arrived all the same, and the freed slot was used again.
     assert_int_equal(world_attempt(w, 0)->state, MODEL_ATTEMPT_FINISHED);

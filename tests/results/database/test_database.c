@@ -196,7 +196,9 @@ static void every_scalar_of_the_result_is_a_column(void **state)
         json_object_foreach(skip_it ? NULL : va, b, vb)
         {
             (void)snprintf(column, sizeof(column), "%s_%s", a, b);
-            if (!json_is_object(vb)) {
+            if (strcmp(column, "job_cause") == 0) {
+                assert_column(path, "job_cause_name", vb); // null, since the job has finished
+            } else if (!json_is_object(vb)) {
                 assert_column(path, column, vb);
                 compared++;
             }

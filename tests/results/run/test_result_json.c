@@ -89,7 +89,7 @@ static void every_key_of_the_contract_is_there(void **state)
                 "expectations assumed not_modelled");
     assert_keys(result, "fingerprint_layers", "F1 F2 F3 F4 F5 F6");
     assert_keys(result, "job",
-                "state outcome "
+                "state outcome cause "
                 "makespan_ns faultless_makespan_ns delay_ns effective_delay_ns "
                 "tasks attempts tasks_rerun "
                 "tasks_duplicated splits_missing "

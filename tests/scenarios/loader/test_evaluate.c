@@ -166,9 +166,10 @@ static void Findings(void **state)
 {
     struct model_result r;
     struct model_lost lost[2 * MODEL_CAUSE_COUNT];
-    struct model_finding findings[3] = {{.invariant = "R2", .hazard = "H19"},
-                                        {.invariant = "T9", .hazard = "H19"},
-                                        {.invariant = "R2", .hazard = "H19"}};
+    struct model_finding findings[3] = {
+        {.invariant = "R2", .hazard = "H19", .root = MODEL_ROOT_TWICE},
+        {.invariant = "T9", .hazard = "H21", .root = MODEL_ROOT_LOG_DAMAGE},
+        {.invariant = "R2", .hazard = "H19", .root = MODEL_ROOT_TWICE}};
     struct scenario s;
     struct scenario_verdict v;
     (void)state;
@@ -185,8 +186,12 @@ static void Findings(void **state)
     assert_text(outcome(&v, "findings", 1)->text, "a violation of T1 was expected and did not "
                                                   "occur");
     assert_int_equal(outcome(&v, "findings", 2)->kind, SCENARIO_OUTCOME_UNEXPECTED);
-    assert_text(outcome(&v, "findings", 2)->text, "1 unexpected violation of T9 (H19)");
+    assert_text(outcome(&v, "findings", 2)->text, "1 unexpected violation of T9 (H21)");
     assert_true(outcome(&v, "findings", 2)->explained);
+    scenario_verdict_release(&v);
+    findings[1].root = MODEL_ROOT_TWICE; // another violation by the expected issue
+    assert_int_equal(scenario_evaluate(&s, &r, 0, &v), SCENARIO_OK);
+    assert_u64(v.n_outcomes, 3);
     scenario_verdict_release(&v);
     scenario_release(&s);
     support_load_more(&s, ""); // who expects nothing is told, not failed

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "models/checks/evidence.h"
+
+#include "models/checks/internal.h"
+#include "sim/banned.h"
+
+void invariant_tally_add(struct invariant_tally *tally, struct invariant_blame blame, uint32_t gid,
+                         uint32_t attempt)
+{
+    struct invariant_tally_row *row = tally->rows;
+
+    while (row < tally->rows + tally->n_rows &&
+           (row->blame.hazard != blame.hazard || row->blame.root != blame.root)) {
+        row++;
+    }
+    if (row == tally->rows + tally->n_rows) {
+        SIM_ALWAYS(tally->n_rows < INVARIANT_TALLY_ROWS);
+        *row = (struct invariant_tally_row){.blame = blame, .gid = gid, .attempt = attempt};
+        tally->n_rows++;
+    }
+    row->n++;
+}
+
+// --- files ---------------------------------------------------------------------------------------
+
+static struct invariant_file *file_entry(struct model_world *w, const struct model_file *file)
+{
+    struct sim_chunks *files = &w->invariants.own->files;
+    uint64_t epoch = 0;
+
+    SIM_ASSERT(file->number > 0);
+    while (sim_chunks_count(files) < file->number) {
+        if (sim_chunks_push(files) == NULL) {
+            w->error = SIM_ENOMEM;
+            return NULL;
+        }
+    }
+    struct invariant_file *entry = sim_chunks_at(files, file->number - 1);
+    if (entry->incarnation == 0) {
+        entry->incarnation = file->incarnation;
+        (void)reference_file_name(w, file->name, &epoch, &entry->index); // S15 reports other names
+    }
+    return entry;
+}
+
+void invariants_file_appended(struct model_world *w, const struct model_file *file, uint64_t event)
+{
+    struct invariant_file *entry = w->invariants.on ? file_entry(w, file) : NULL;
+
+    if (entry != NULL && event > entry->last_event) {
+        entry->last_event = event;
+    }
+}
+
+void invariants_file_harmed(struct model_world *w, const struct model_file *file,
+                            enum model_file_fate fate)
+{
+    struct invariant_file *entry = w->invariants.on ? file_entry(w, file) : NULL;
+
+    if (entry != NULL) {
+        entry->fate = fate;
+    }
+}
+
+static struct invariant_blame file_blame(const struct model_world *w,
+                                         const struct invariant_file *file)
+{
+    const struct model_reference *reference = w->invariants.reference;
+
+    switch (file->fate) {
+    case MODEL_FILE_REPLACED:
+        return invariant_blame(w, "H16");
+    case MODEL_FILE_WIPED:
+        return invariant_blame(w, "H11");
+    case MODEL_FILE_LOST_POWER:
+        return invariant_blame(w, "H9");
+    case MODEL_FILE_INTACT:
+        break;
+    }
+    return invariant_blame(w, reference->gap && file->index >= reference->gap_index ? "H12" : NULL);
+}
+
+struct invariant_blame invariant_records_blame(struct model_world *w, uint32_t incarnation,
+                                               uint64_t first_event, uint64_t last_event)
+{
+    const struct sim_chunks *files = &w->invariants.own->files;
+    struct invariant_blame blame = {0};
+
+    SIM_ASSERT(first_event <= last_event);
+    for (uint64_t i = 0; i < sim_chunks_count(files) && blame.hazard == NULL; i++) {
+        const struct invariant_file *file = sim_chunks_at(files, i);
+
+        if (file->incarnation != incarnation || file->last_event < first_event) {
+            continue;
+        }
+        blame = file_blame(w, file);
+        if (file->last_event >= last_event) {
+            break;
+        }
+    }
+    return blame;
+}
+
+struct invariant_blame invariant_log_blame(struct model_world *w)
+{
+    const struct sim_chunks *files = &w->invariants.own->files;
+    struct invariant_blame blame = {0};
+
+    for (uint64_t i = sim_chunks_count(files); i > 0 && blame.hazard == NULL; i--) {
+        const struct invariant_file *file = sim_chunks_at(files, i - 1);
+
+        blame = file->incarnation != 0 ? file_blame(w, file) : blame;
+    }
+    return blame;
+}
+
+// --- taints --------------------------------------------------------------------------------------
+
+void invariant_taint(struct model_world *w, uint32_t gid, struct invariant_blame blame)
+{
+    struct model_invariant_private *own = w->invariants.own;
+
+    if (blame.hazard == NULL) {
+        return;
+    }
+    if (own->taints == NULL) {
+        own->taints =
+            world_alloc(w, (size_t)w->n_subtasks + w->config->n_stages, sizeof(*own->taints));
+    }
+    if (own->taints != NULL) {
+        own->taints[gid] = (struct invariant_taint){blame, w->now_ns, w->n_attempts};
+        own->taints[w->n_subtasks + world_stage_of(w, gid)] = own->taints[gid];
+    }
+}
+
+static struct invariant_blame producers_blame(const struct model_world *w,
+                                              const struct recoup_edge_spec *edge, uint32_t attempt)
+{
+    const struct invariant_taint *taints = w->invariants.own->taints;
+    const struct model_world_stage *producer = &w->stages[edge->producer];
+    const struct model_world_stage *consumer = &w->stages[edge->consumer];
+    uint32_t first = w->n_subtasks + edge->producer;
+    uint32_t count = 1;
+
+    if (edge->exchange == RECOUP_POINTWISE) {
+        recoup_pointwise_producers(producer->parallelism, consumer->parallelism,
+                                   world_attempt(w, attempt)->gid - consumer->gid_first, &first,
+                                   &count);
+        first += producer->gid_first;
+    }
+    for (uint32_t i = first; i < first + count; i++) {
+        if (attempt < taints[i].n_attempts) {
+            return taints[i].blame;
+        }
+    }
+    return (struct invariant_blame){0};
+}
+
+struct invariant_blame invariant_mixing_blame(const struct model_world *w, uint32_t attempt)
+{
+    const struct invariant_taint *taints = w->invariants.own->taints;
+    const struct model_attempt *a = world_attempt(w, attempt);
+    const struct model_world_stage *stage = &w->stages[a->stage];
+    struct invariant_blame blame = {0};
+
+    if (taints == NULL) {
+        return blame;
+    }
+    // H29 has reset the subtask itself, so it explains only its consumers.
+    if (attempt < taints[a->gid].n_attempts &&
+        taints[a->gid].blame.hazard != invariant_blame(w, "H29").hazard) {
+        return taints[a->gid].blame;
+    }
+    for (uint32_t e = 0; e < stage->n_in_edges && blame.hazard == NULL; e++) {
+        blame = producers_blame(w, &w->edges[stage->in_edges[e]], attempt);
+    }
+    return blame;
+}
+
+struct invariant_taint invariant_subtask_taint(const struct model_world *w, uint32_t gid)
+{
+    const struct invariant_taint *taints = w->invariants.own->taints;
+
+    return taints != NULL ? taints[gid] : (struct invariant_taint){0};
+}
+
+struct invariant_taint invariant_stage_taint(const struct model_world *w, uint32_t stage)
+{
+    const struct invariant_taint *taints = w->invariants.on ? w->invariants.own->taints : NULL;
+
+    for (uint32_t i = 0; taints != NULL && i < w->stages[stage].parallelism; i++) {
+        const struct model_subtask *subtask = &w->subtasks[w->stages[stage].gid_first + i];
+
+        if (subtask->state == MODEL_SUBTASK_FINISHED &&
+            subtask->attempt < taints[w->n_subtasks + stage].n_attempts) {
+            return taints[w->n_subtasks + stage];
+        }
+    }
+    return (struct invariant_taint){0};
+}

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/run/diagnosis.h"
+
+#include <inttypes.h>
+
+#include "flink/hazards/print.h"
+#include "sim/assert.h"
+#include "util/sort.h"
+#include "util/units.h"
+
+static const char *const incidents[MODEL_INCIDENT_COUNT] = {
+    [MODEL_INCIDENT_JOBMANAGER_LOST] = "the JobManager failed",
+    [MODEL_INCIDENT_OUT_OF_HEAP] = "the JobManager ran out of heap",
+    [MODEL_INCIDENT_RECOVERY_FAILED] = "the new JobManager could not read the event log",
+    [MODEL_INCIDENT_TASKMANAGER_LOST] = "a TaskManager was lost",
+    [MODEL_INCIDENT_TASKMANAGER_PAUSED] = "a paused TaskManager missed heartbeat.timeout",
+    [MODEL_INCIDENT_JOBMANAGER_PAUSED] = "the paused JobManager missed heartbeat.timeout",
+    [MODEL_INCIDENT_TASKMANAGER_DISCONNECTED] = "a TaskManager disconnected from the JobManager",
+    [MODEL_INCIDENT_PARTITION_RELEASED] = "the job lost a partition that it still needed",
+    [MODEL_INCIDENT_STAGE_NOT_INITIALIZED] =
+        "the new JobManager recovered a log without the start of a stage, and never started it",
+    [MODEL_INCIDENT_COMPLETION_MISSED] =
+        "the new JobManager recovered all subtasks as finished, and never ended the job",
+    [MODEL_INCIDENT_CONSUMER_NOT_SCHEDULED] =
+        "the new JobManager recovered a producer, and never scheduled its consumers",
+    [MODEL_INCIDENT_STALLED] = "the job had nothing left to run, but had not finished",
+    [MODEL_INCIDENT_NO_TASKMANAGER] = "the job was still waiting for a TaskManager",
+    [MODEL_INCIDENT_LIMIT_REACHED] = "the simulation reached its limit",
+    [MODEL_INCIDENT_COMMITTED_AFTER_REPLAY] =
+        "the sink committed again the rows of a writer whose finish the recovery had missed",
+    [MODEL_INCIDENT_COMMITTED_AFTER_RESET] =
+        "the sink committed again the rows of a writer that had been reset",
+    [MODEL_INCIDENT_SPLITS_READ_TWICE] = "the new JobManager began to assign all splits again",
+    [MODEL_INCIDENT_STALE_STATE_RESTORED] =
+        "a recovery left a source's splits and its finished subtasks out of step",
+};
+
+// The root causes that are keys of a scenario.
+static const struct {
+    const char *title, *remedy;
+} settings[MODEL_ROOT_COUNT] = {
+    [MODEL_ROOT_WORKER_RESTART] = {"lost TaskManagers are never replaced",
+                                   "Set cluster.restart to the time that a replacement takes."},
+    [MODEL_ROOT_STOP_AT] = {"the simulation stopped at its time limit while the job was running",
+                            "Raise stop-at to see how the job ends."},
+    [MODEL_ROOT_EVENTS_MAX] = {"the simulation stopped at its event limit",
+                               "Raise events-max to see how the job ends."},
+};
+
+// The setting that turned the incident into the end of the job, or NULL.
+static const char *consequence(const struct model_config *config,
+                               const struct model_diagnosis *diagnosis)
+{
+    if (model_incident_is_restartable(diagnosis->incident)) {
+        return config->restart.kind == MODEL_RESTART_NONE
+                   ? "The job cannot restart: restart-strategy.type is none."
+                   : "The restart strategy allows no more restarts.";
+    }
+    if (diagnosis->root == MODEL_ROOT_NO_HA) {
+        return "High availability is disabled, so the job cannot recover.";
+    }
+    if (diagnosis->root == MODEL_ROOT_YARN_ONCE) {
+        return "yarn.application-attempts allows no further JobManager.";
+    }
+    return diagnosis->root == MODEL_ROOT_NO_SUCCESSOR ? "No JobManager takes over the job." : NULL;
+}
+
+void results_diagnosis_describe(const struct model_config *config,
+                                const struct model_diagnosis *diagnosis, struct results_text *text)
+{
+    const char *name = model_root_cause_name(diagnosis->root);
+    const char *end = consequence(config, diagnosis);
+    char time[RESULTS_UNITS_SIZE];
+
+    if (diagnosis->incident == MODEL_INCIDENT_NONE) {
+        return;
+    }
+    results_text_format(text, " Cause: %s. At %s, %s.", name != NULL ? name : "unknown",
+                        results_duration(time, diagnosis->at_ns), incidents[diagnosis->incident]);
+    if (end != NULL) {
+        results_text_format(text, " %s", end);
+    }
+}
+
+void results_diagnosis_json(const struct model_diagnosis *diagnosis, struct results_json *json)
+{
+    results_json_key(json, "cause");
+    if (diagnosis->incident == MODEL_INCIDENT_NONE) {
+        results_json_null(json);
+        return;
+    }
+    results_json_object(json);
+    results_json_put_string(json, "name", model_root_cause_name(diagnosis->root));
+    results_json_put_string(json, "event", model_incident_name(diagnosis->incident));
+    results_json_put_i64(json, "at_ns", diagnosis->at_ns);
+    results_json_end_object(json);
+}
+
+const char *results_root_title(enum model_root_cause root)
+{
+    const struct hazard *rule = hazard_of_root(root);
+
+    SIM_ASSERT(root != MODEL_ROOT_UNKNOWN);
+    return rule != NULL ? rule->title : settings[root].title;
+}
+
+void results_root_remedy(const struct hazard_context *context, enum model_root_cause root,
+                         struct results_text *text)
+{
+    const struct hazard *rule = hazard_of_root(root);
+    struct hazard_finding finding;
+
+    SIM_ASSERT(root != MODEL_ROOT_UNKNOWN);
+    if (rule == NULL) {
+        results_text_add(text, settings[root].remedy);
+        return;
+    }
+    hazard_remedy(context, rule, &finding);
+    hazard_print_remedy(&finding, text);
+}
+
+static bool is_more_frequent(const void *a, const void *b, const void *context)
+{
+    const struct results_causes *causes = context;
+
+    return causes->runs[*(const enum model_root_cause *)a] >
+           causes->runs[*(const enum model_root_cause *)b];
+}
+
+uint32_t results_causes_sort(const struct results_causes *causes,
+                             enum model_root_cause sorted[MODEL_ROOT_COUNT])
+{
+    uint32_t n = 0;
+
+    for (int root = MODEL_ROOT_UNKNOWN + 1; root < MODEL_ROOT_COUNT; root++) {
+        if (causes->runs[root] > 0) {
+            sorted[n++] = (enum model_root_cause)root;
+        }
+    }
+    util_sort(sorted, n, sizeof(*sorted), is_more_frequent, causes);
+    if (causes->runs[MODEL_ROOT_UNKNOWN] > 0) {
+        sorted[n++] = MODEL_ROOT_UNKNOWN;
+    }
+    return n;
+}
+
+void results_causes_describe(const struct results_causes *causes, struct results_text *text)
+{
+    enum model_root_cause sorted[MODEL_ROOT_COUNT];
+    uint32_t n = results_causes_sort(causes, sorted);
+
+    if (n == 0 || sorted[0] == MODEL_ROOT_UNKNOWN) {
+        return;
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        const char *name = model_root_cause_name(sorted[i]);
+
+        results_text_format(text, "%s%s", i == 0 ? " (" : ", ",
+                            name != NULL ? name : "an unknown cause");
+        if (n > 1) {
+            results_text_format(text, " in %" PRIu32, causes->runs[sorted[i]]);
+        }
+    }
+    results_text_char(text, ')');
+}
+
+void results_causes_print(const struct results_causes *causes, struct results_page *page)
+{
+    enum model_root_cause sorted[MODEL_ROOT_COUNT];
+    uint32_t n = results_causes_sort(causes, sorted);
+
+    results_text_add(page->text, n > 0 ? "\nCauses of the bad outcomes\n" : "");
+    for (uint32_t i = 0; i < n; i++) {
+        struct results_text words = {0};
+        bool is_known = sorted[i] != MODEL_ROOT_UNKNOWN;
+        uint32_t runs = causes->runs[sorted[i]];
+
+        results_text_format(&words, "%s in %" PRIu32 " run%s: %s.",
+                            is_known ? model_root_cause_name(sorted[i]) : "UNEXPLAINED", runs,
+                            runs == 1 ? "" : "s",
+                            is_known ? results_root_title(sorted[i]) : "this is a bug in Recoup");
+        results_page_paragraph(page, "", 2, is_known ? RESULTS_PLAIN : RESULTS_RED, &words);
+    }
+}
+
+void results_causes_json(const struct results_causes *causes, struct results_json *json)
+{
+    enum model_root_cause sorted[MODEL_ROOT_COUNT];
+
+    results_json_key(json, "causes");
+    results_json_array(json);
+    for (uint32_t i = 0, n = results_causes_sort(causes, sorted); i < n; i++) {
+        results_json_object(json);
+        results_json_put_string(json, "name", model_root_cause_name(sorted[i]));
+        results_json_put_u64(json, "runs", causes->runs[sorted[i]]);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}

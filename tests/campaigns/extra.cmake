@@ -1,0 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+target_link_options(campaigns_test_planted PRIVATE LINKER:--wrap=recoup_step,--wrap=schedule_finished)
+target_compile_options(campaigns_test_planted PRIVATE
+    $<$<C_COMPILER_ID:Clang>:-Wno-reserved-identifier>)
