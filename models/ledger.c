@@ -352,9 +352,9 @@ static void ledger_settle_held(struct model_world *w, uint32_t attempt)
     SIM_ASSERT(a->end_ns >= a->start_ns);
     if (a->cause != MODEL_CAUSE_COUNT) {
         invariants_report(w, "T8", NULL,
-                           "attempt %u is held at the job's end, but was counted as lost for "
-                           "cause %u",
-                           attempt, a->cause);
+                          "attempt %u is held at the job's end, but was counted as lost for "
+                          "cause %u",
+                          attempt, a->cause);
         ledger_regain(w, attempt);
     }
     w->ledger.useful_ns += a->end_ns - a->start_ns;
@@ -372,9 +372,9 @@ static void ledger_settle_rest(struct model_world *w, uint32_t attempt)
     }
     if (w->state == MODEL_JOB_FINISHED) {
         invariants_report(w, "T8", NULL,
-                           "attempt %u of subtask %u is neither held at the job's end nor lost "
-                           "for a cause",
-                           attempt, a->gid);
+                          "attempt %u of subtask %u is neither held at the job's end nor lost "
+                          "for a cause",
+                          attempt, a->gid);
     }
     ledger_lose(w, attempt, MODEL_CAUSE_JOB_FAILED);
 }
@@ -445,18 +445,19 @@ static void ledger_check(struct model_world *w)
     }
     if (busy_ns != ledger->busy_ns || useful_ns != ledger->useful_ns) {
         invariants_report(w, "T8", NULL,
-                           "busy time is %lld ns in the ledger but %lld ns over all attempts",
-                           (long long)ledger->busy_ns, (long long)busy_ns);
+                          "busy time is %lld ns in the ledger but %lld ns over all attempts",
+                          (long long)ledger->busy_ns, (long long)busy_ns);
     }
     if (recount.ns != ledger->lost_ns || sum.ns != ledger->lost_ns ||
         recount.attempts != sum.attempts) {
-        invariants_report(w, "T8", NULL, "lost work is %lld ns by cause but %lld ns over all attempts",
-                           (long long)sum.ns, (long long)recount.ns);
+        invariants_report(w, "T8", NULL,
+                          "lost work is %lld ns by cause but %lld ns over all attempts",
+                          (long long)sum.ns, (long long)recount.ns);
     }
     if (ledger->useful_ns + ledger->lost_ns != ledger->busy_ns) {
         invariants_report(w, "T8", NULL, "useful and lost work are %lld ns, busy time is %lld ns",
-                           (long long)(ledger->useful_ns + ledger->lost_ns),
-                           (long long)ledger->busy_ns);
+                          (long long)(ledger->useful_ns + ledger->lost_ns),
+                          (long long)ledger->busy_ns);
     }
 }
 

@@ -236,8 +236,11 @@ void observe_drop(struct model_world *w, uint32_t attempt, enum model_drop_reaso
                   enum model_root_cause root)
 {
     const struct model_observer *observer = w->observer;
-    struct model_drop drop = {
-        .number = w->events, .time_ns = w->now_ns, .attempt = attempt, .reason = reason, .root = root};
+    struct model_drop drop = {.number = w->events,
+                              .time_ns = w->now_ns,
+                              .attempt = attempt,
+                              .reason = reason,
+                              .root = root};
 
     SIM_ASSERT(observer != NULL);
     SIM_ASSERT(reason < MODEL_DROP_REASONS);

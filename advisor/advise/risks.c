@@ -109,8 +109,7 @@ static void add_observed_risk(struct advice *advice, const struct hazard *hazard
     }
     hazard_remedy(&context, hazard, &finding);
     finding.severity = HAZARD_WARNING;
-    results_text_format(&text, "Caused %" PRIu32 " of the bad outcomes: %s.", runs,
-                        hazard->title);
+    results_text_format(&text, "Caused %" PRIu32 " of the bad outcomes: %s.", runs, hazard->title);
     if (finding.accepted != NULL) {
         results_text_format(&text,
                             " Line %" PRIu32 " suppresses the fix. If the job sets the fix itself, "

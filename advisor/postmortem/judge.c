@@ -236,9 +236,10 @@ static void find_causes(struct judge_verdict *v, const struct story *story,
 
     if (recovered && v->hangs) {
         // A log does not show why the start of a stage was not stored.
-        const char *rule = hazard_applies(&v->context, hazard_find("STORE-HANG"))   ? "STORE-HANG"
-                           : hazard_applies(&v->context, hazard_find("FLUSH-LONG")) ? "FLUSH-LONG"
-                                                                                    : "FIRST-SECOND";
+        const char *rule = hazard_applies(&v->context, hazard_find("STORE-HANG")) ? "STORE-HANG"
+                           : hazard_applies(&v->context, hazard_find("FLUSH-LONG"))
+                               ? "FLUSH-LONG"
+                               : "FIRST-SECOND";
         add(v, rule, f->evidence[SIGN_RECOVERED],
             !v->configured && f->finished > 0 ? "or STORE-HANG, on an object store"
             : v->may_be_cut ? "likely; check that the job is RUNNING with no running subtask"

@@ -81,8 +81,7 @@ static uint8_t phase_at(const struct model_result *result, int64_t at_ns)
     return 0;
 }
 
-static void read_result(const struct model_result *result,
-                        struct fuzz_verdict *verdict)
+static void read_result(const struct model_result *result, struct fuzz_verdict *verdict)
 {
     verdict->has_result = true;
     verdict->is_limited = result->limited;

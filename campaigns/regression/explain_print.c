@@ -343,9 +343,8 @@ static void print_fixes(const struct campaign_timeline *t, struct results_page *
                                RESULTS_PLAIN, &text);
     }
     for (int severity = HAZARD_ERROR; severity <= HAZARD_NOTE; severity++) {
-        const struct hazard *first =
-            print_fixes_of(t, (enum hazard_severity)severity,
- worst == NULL && root == MODEL_ROOT_UNKNOWN, page);
+        const struct hazard *first = print_fixes_of(
+            t, (enum hazard_severity)severity, worst == NULL && root == MODEL_ROOT_UNKNOWN, page);
 
         worst = worst != NULL ? worst : first;
     }

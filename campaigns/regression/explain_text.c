@@ -121,8 +121,7 @@ static void put_loss(const struct model_loss *loss, const struct stage_names *na
                         results_instant(instant, loss->time_ns), model_cause_name(loss->cause));
 }
 
-static void put_finding(const struct model_finding *finding,
-                        struct results_text *text)
+static void put_finding(const struct model_finding *finding, struct results_text *text)
 {
     const struct hazard *hazard = hazard_of_root(finding->root);
     char instant[RESULTS_INSTANT_SIZE];

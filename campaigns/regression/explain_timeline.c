@@ -75,12 +75,11 @@ static const struct hazard *drop_rule(const struct campaign_timeline *t, enum mo
 static struct campaign_entry drop_entry(const struct campaign_timeline *t, uint32_t reason,
                                         const struct group *group)
 {
-    return (struct campaign_entry){
-        .kind = CAMPAIGN_ENTRY_DROP,
-        .time_ns = group->first_ns,
-        .index = reason,
-        .count = group->count,
-        .rule = drop_rule(t, group->root)};
+    return (struct campaign_entry){.kind = CAMPAIGN_ENTRY_DROP,
+                                   .time_ns = group->first_ns,
+                                   .index = reason,
+                                   .count = group->count,
+                                   .rule = drop_rule(t, group->root)};
 }
 
 static struct campaign_entry loss_entry(const struct campaign_timeline *t, uint32_t cause,
@@ -181,7 +180,8 @@ static void add_chosen_attempt(struct campaign_timeline *t, const struct campaig
                                        .time_ns = loss->start_ns + loss->ns});
     }
     if (campaign_attempt_was_dropped(a)) {
-        const struct group dropped = {.first_ns = a->drop.time_ns, .count = 1, .root = a->drop.root};
+        const struct group dropped = {
+            .first_ns = a->drop.time_ns, .count = 1, .root = a->drop.root};
 
         add(t, drop_entry(t, a->drop.reason, &dropped));
     }

@@ -104,10 +104,10 @@ static void put_causes(const struct campaign_paired *paired, struct results_text
     for (uint32_t i = 0; i < n; i++) {
         const char *name = model_root_cause_name(roots[i]);
 
-        results_text_format(text, "%s%s in %" PRIu32 " run%s",
-                            i > 0 ? ", " : "causes in the runs that got worse: ",
-                            name != NULL ? name : "unknown", causes->runs[roots[i]],
-                            causes->runs[roots[i]] == 1 ? "" : "s");
+        results_text_format(
+            text, "%s%s in %" PRIu32 " run%s",
+            i > 0 ? ", " : "causes in the runs that got worse: ", name != NULL ? name : "unknown",
+            causes->runs[roots[i]], causes->runs[roots[i]] == 1 ? "" : "s");
     }
     if (n > 0 && model_root_cause_is_rule(roots[0])) {
         results_text_format(text, " (recoup help %s)", model_root_cause_name(roots[0]));

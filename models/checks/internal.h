@@ -97,15 +97,15 @@ struct model_invariant_private {
     struct sim_chunks files;        // struct invariant_file, by number
     struct invariant_taint *taints; // by gid, then by stage; NULL before the first
     struct invariant_omission omission;
-    int64_t recovered_ns; // when the last master began to schedule
-    int64_t finished_ns;  // when a finish last completed a stage
+    int64_t recovered_ns;   // when the last master began to schedule
+    int64_t finished_ns;    // when a finish last completed a stage
     uint32_t *parallelism;  // by stage: with which attempts of it last started
     uint32_t *cursor;       // by edge: the producer that is looked at next
     uint32_t *limits;       // by stage, scratch
     uint32_t *limits_log;
     uint64_t late_report_event; // the last event in which a worker reported after the wait
     uint32_t late_reporter;     // that worker
-    bool adopting;       // the update at hand adopts: its hook looks at what it tracks
+    bool adopting;              // the update at hand adopts: its hook looks at what it tracks
 
     char file[MODEL_FILE_NAME_MAX]; // that the present incarnation writes
     bool file_open;

@@ -28,9 +28,10 @@
 
 // --- findings ------------------------------------------------------------------------------------
 
-__attribute__((format(printf, 4, 0))) static void
-finding_add(struct model_world *w, const char *invariant, struct invariant_blame blame,
-            const char *format, va_list arguments)
+__attribute__((format(printf, 4, 0))) static void finding_add(struct model_world *w,
+                                                              const char *invariant,
+                                                              struct invariant_blame blame,
+                                                              const char *format, va_list arguments)
 {
     struct model_invariant_state *state = &w->invariants;
     struct model_finding finding;
@@ -362,10 +363,9 @@ static void check_finish(struct model_world *w, uint32_t attempt)
 
     SIM_ASSERT(a->incarnation > 0);
     if (held != MODEL_NONE) {
-        invariants_report(w, "T1", NULL,
-                          "%s[%u] finishes with attempt %u while attempt %u counts as finished",
-                          invariant_stage_name(w, a->gid), invariant_index(w, a->gid), attempt,
-                          held);
+        invariants_report(
+            w, "T1", NULL, "%s[%u] finishes with attempt %u while attempt %u counts as finished",
+            invariant_stage_name(w, a->gid), invariant_index(w, a->gid), attempt, held);
     }
     if ((a->checks & INVARIANT_FINISHED) != 0) {
         invariants_report(w, "T5", NULL, "attempt %u of %s[%u] finishes for the second time",
@@ -399,9 +399,10 @@ void invariants_attempt_finished(struct model_world *w, uint32_t attempt)
     SIM_ASSERT(w->master.alive);
     check_finish(w, attempt);
     if (*invariant_lineage(w, attempt) != invariant_inputs_lineage(w, a->stage, a->gid)) {
-        invariants_report_blamed(w, "T4", invariant_mixing_blame(w, attempt),
-                          "%s[%u]: an input was reset or produced again while attempt %u ran",
-                          invariant_stage_name(w, a->gid), invariant_index(w, a->gid), attempt);
+        invariants_report_blamed(
+            w, "T4", invariant_mixing_blame(w, attempt),
+            "%s[%u]: an input was reset or produced again while attempt %u ran",
+            invariant_stage_name(w, a->gid), invariant_index(w, a->gid), attempt);
     }
     held = invariant_held(w, a->gid);
     if (held != MODEL_NONE) {
@@ -446,9 +447,10 @@ void invariants_check_adopted(struct model_world *w, uint32_t attempt)
     }
     SIM_ASSERT(invariant_held(w, gid) != MODEL_NONE);
     if (*invariant_lineage(w, attempt) != invariant_inputs_lineage(w, a->stage, gid)) {
-        invariants_report_blamed(w, "T4", invariant_mixing_blame(w, attempt),
-                          "%s[%u] is restored with attempt %u, whose inputs have been replaced",
-                          invariant_stage_name(w, gid), invariant_index(w, gid), attempt);
+        invariants_report_blamed(
+            w, "T4", invariant_mixing_blame(w, attempt),
+            "%s[%u] is restored with attempt %u, whose inputs have been replaced",
+            invariant_stage_name(w, gid), invariant_index(w, gid), attempt);
     }
 }
 

@@ -8,7 +8,7 @@
 // What the finished consumers of a partition have in common.
 struct consumers {
     bool is_known;
-    bool any_recovered;  // from the log of an earlier JobManager
+    bool any_recovered;        // from the log of an earlier JobManager
     uint32_t last_stage_event; // the last event of their stages in the present log; 0: none
 };
 
@@ -140,7 +140,8 @@ void invariants_check_leaks(struct model_world *w)
         if (!invariant_is_on_worker(w, i) || (a->checks & INVARIANT_RELEASED) != 0) {
             continue;
         }
-        by_stage = by_stage != NULL ? by_stage : world_alloc(w, w->config->n_stages, sizeof(*by_stage));
+        by_stage =
+            by_stage != NULL ? by_stage : world_alloc(w, w->config->n_stages, sizeof(*by_stage));
         if (by_stage != NULL && judge(w, by_stage, i, &hazard) == LEAK) {
             invariant_tally_add(&tally, invariant_blame(w, hazard), a->gid, i);
         }

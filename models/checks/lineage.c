@@ -196,18 +196,20 @@ static void check_splits(struct model_world *w, const struct model_coordinator_s
     struct invariant_blame blame = invariant_stage_taint(w, coordinator->stage).blame;
 
     if (census.missing > 0) {
-        invariants_report_blamed(w, "T10", blame,
-                          "%u of %u splits of source %s are missing from the result; the first is "
-                          "split %u",
-                          census.missing, coordinator->splits,
-                          w->config->stages[coordinator->stage].name, census.first_missing);
+        invariants_report_blamed(
+            w, "T10", blame,
+            "%u of %u splits of source %s are missing from the result; the first is "
+            "split %u",
+            census.missing, coordinator->splits, w->config->stages[coordinator->stage].name,
+            census.first_missing);
     }
     if (census.repeated > 0) {
-        invariants_report_blamed(w, "T10", blame,
-                          "%u of %u splits of source %s are in the result more than once; the "
-                          "first is split %u",
-                          census.repeated, coordinator->splits,
-                          w->config->stages[coordinator->stage].name, census.first_repeated);
+        invariants_report_blamed(
+            w, "T10", blame,
+            "%u of %u splits of source %s are in the result more than once; the "
+            "first is split %u",
+            census.repeated, coordinator->splits, w->config->stages[coordinator->stage].name,
+            census.first_repeated);
     }
 }
 

@@ -28,12 +28,12 @@ static void tally_report(struct model_world *w, const struct invariant_tally *ta
 {
     for (const struct invariant_tally_row *row = tally->rows; row < tally->rows + tally->n_rows;
          row++) {
-        invariants_report_blamed(
-            w, invariant, row->blame, "JobManager %u: %u subtask%s %s; the first is %s[%u]%s%d",
-            w->master.incarnation, row->n, row->n == 1 ? "" : "s", what,
-            invariant_stage_name(w, row->gid), invariant_index(w, row->gid),
-            row->attempt != MODEL_NONE ? ", attempt " : ", no attempt ",
-            row->attempt != MODEL_NONE ? (int)row->attempt : -1);
+        invariants_report_blamed(w, invariant, row->blame,
+                                 "JobManager %u: %u subtask%s %s; the first is %s[%u]%s%d",
+                                 w->master.incarnation, row->n, row->n == 1 ? "" : "s", what,
+                                 invariant_stage_name(w, row->gid), invariant_index(w, row->gid),
+                                 row->attempt != MODEL_NONE ? ", attempt " : ", no attempt ",
+                                 row->attempt != MODEL_NONE ? (int)row->attempt : -1);
     }
 }
 
@@ -103,12 +103,10 @@ static void check_readable(struct model_world *w)
                           held);
         }
     }
-    tally_report(w, &lost, "S1",
-                 "acknowledged as durable but missing from the log");
+    tally_report(w, &lost, "S1", "acknowledged as durable but missing from the log");
     // A master that refuses the log has said more than that.
     if (!invariant_incarnation_of(w, w->master.incarnation)->told) {
-        tally_report(w, &lost, "S5",
-                     "acknowledged as durable and then lost without a report");
+        tally_report(w, &lost, "S5", "acknowledged as durable and then lost without a report");
     }
     tally_report(w, &hole, "S2", "missing from the middle of a JobManager's log");
 }
@@ -140,8 +138,7 @@ static void check_cover(struct model_world *w)
             }
         }
     }
-    tally_report(w, &bare, "R1",
-                 "restored without the covering snapshot");
+    tally_report(w, &bare, "R1", "restored without the covering snapshot");
 }
 
 static void check_reference(struct model_world *w)

@@ -62,7 +62,9 @@ void invariants_durable(struct model_world *w, uint32_t incarnation, uint64_t ev
 static void protection_ends(struct model_world *w, const struct recoup_action *action)
 {
     struct invariant_incarnation *own = invariant_incarnation_of(w, w->master.incarnation);
-    const char *hazard = own->has_io_error ? "H1" : own->has_failed_snapshot ? "H4" : NULL;
+    const char *hazard = own->has_io_error || own->failed ? "H1"
+                         : own->has_failed_snapshot       ? "H4"
+                                                          : NULL;
     enum model_root_cause root = hazard == NULL              ? MODEL_ROOT_UNKNOWN
                                  : w->heap.has_writer_failed ? MODEL_ROOT_HEAP
                                                              : MODEL_ROOT_WRITE_ERROR;
@@ -409,8 +411,8 @@ static void check_create(struct model_world *w, const char *name, uint32_t incar
     }
     if (known && own->file[0] != '\0' && own->file_incarnation == incarnation &&
         (index < own->file_index || (index == own->file_index && !own->file_failed))) {
-        invariants_report(w, "S13", NULL, "JobManager %u creates file %s after file %s", incarnation,
-                          name, own->file);
+        invariants_report(w, "S13", NULL, "JobManager %u creates file %s after file %s",
+                          incarnation, name, own->file);
     }
     SIM_ASSERT(strlen(name) < sizeof(own->file));
     memcpy(own->file, name, strlen(name) + 1);
@@ -466,8 +468,9 @@ void invariants_io(struct model_world *w, const struct recoup_action *action, ui
     }
     if (writes(action->type) && (!w->master.alive || incarnation != w->master.incarnation ||
                                  incarnation != w->election.incarnation)) {
-        invariants_report(w, "R10", NULL, "JobManager %u writes to the log while JobManager %u "
-                                           "leads",
+        invariants_report(w, "R10", NULL,
+                          "JobManager %u writes to the log while JobManager %u "
+                          "leads",
                           incarnation, w->election.incarnation);
     }
     if (action->type == RECOUP_ACTION_SYNC && (w->config->storage.kind == MODEL_STORAGE_S3 ||
@@ -503,7 +506,8 @@ void invariants_zombie_io(struct model_world *w, const struct recoup_action *act
     if (fencing && action->type != RECOUP_ACTION_REMOVE &&
         (!reference_file_name(w, action->io.file, &epoch, &index) ||
          epoch != zombie->incarnation)) {
-        invariants_report(w, "S12", NULL, "JobManager %u writes to file %s, which has another epoch",
+        invariants_report(w, "S12", NULL,
+                          "JobManager %u writes to file %s, which has another epoch",
                           zombie->incarnation, action->io.file);
     }
     if (fencing && zombie->saw_successor &&
@@ -618,8 +622,8 @@ void invariants_master_died(struct model_world *w, uint32_t incarnation)
     }
     own = invariant_incarnation_of(w, incarnation);
     SIM_ASSERT(incarnation == w->master.incarnation);
-    own->stopped_ns = w->master.thaws_ns > w->now_ns && w->master.frozen_ns > 0 ? w->master.froze_ns
-                                                                                : w->now_ns;
+    own->stopped_ns =
+        w->master.thaws_ns > w->now_ns && w->master.frozen_ns > 0 ? w->master.froze_ns : w->now_ns;
     w->invariants.own->idle_since_ns = -1;
     w->invariants.own->waiting = false;
     w->invariants.own->waited_until_ns = -1;

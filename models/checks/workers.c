@@ -228,8 +228,8 @@ void invariants_check_release(struct model_world *w, const struct recoup_partiti
     bool held = invariant_held(w, a->gid) == attempt || w->invariants.own->adopting;
     // H30 only explains the release of what a late or repeated report has just listed.
     const struct model_diagnosis *late = &w->incidents.release;
-    bool is_late = late->incident != MODEL_INCIDENT_NONE &&
-                   w->invariants.own->late_reporter == a->worker;
+    bool is_late =
+        late->incident != MODEL_INCIDENT_NONE && w->invariants.own->late_reporter == a->worker;
     struct invariant_blame blame = invariant_blame_as(w, is_late ? "H30" : NULL, late->root);
 
     if (known->stage != partition->stage) {
@@ -238,14 +238,15 @@ void invariants_check_release(struct model_world *w, const struct recoup_partiti
     }
     if (held && holds_it && !known->wholly && !consumed(w, a->gid)) {
         invariants_report_blamed(w, "W3", blame,
-                          "the partition of %s[%u] (attempt %u) is released before all its "
-                          "consumers have finished",
-                          invariant_stage_name(w, a->gid), partition->subtask, attempt);
+                                 "the partition of %s[%u] (attempt %u) is released before all its "
+                                 "consumers have finished",
+                                 invariant_stage_name(w, a->gid), partition->subtask, attempt);
     } else if (!holds_it && still_wanted(w, attempt)) {
-        invariants_report_blamed(w, "W3", blame,
-                          "TaskManager %u reports the partition of %s[%u] late and must release "
-                          "it, although no rerun has started",
-                          a->worker, invariant_stage_name(w, a->gid), partition->subtask);
+        invariants_report_blamed(
+            w, "W3", blame,
+            "TaskManager %u reports the partition of %s[%u] late and must release "
+            "it, although no rerun has started",
+            a->worker, invariant_stage_name(w, a->gid), partition->subtask);
     }
 }
 
@@ -274,8 +275,11 @@ static struct invariant_blame drop_blame(const struct model_world *w, enum model
                             root == MODEL_ROOT_STOP || root == MODEL_ROOT_MASTER_WAKES ||
                             root == MODEL_ROOT_GC_PAUSE;
 
-    return invariant_blame_as(
-        w, root == MODEL_ROOT_WORKER_TIMER ? "H36" : is_by_connection ? "H35" : NULL, root);
+    return invariant_blame_as(w,
+                              root == MODEL_ROOT_WORKER_TIMER ? "H36"
+                              : is_by_connection              ? "H35"
+                                                              : NULL,
+                              root);
 }
 
 void invariants_check_retention(struct model_world *w)
@@ -328,11 +332,12 @@ void invariants_worker_drops(struct model_world *w, uint32_t worker, enum model_
     }
     if (n > 0) {
         SIM_ASSERT(first != MODEL_NONE);
-        invariants_report_blamed(w, "W1", drop_blame(w, root),
-                          "TaskManager %u releases %u partition%s that JobManager %u needs; the "
-                          "first is attempt %u of %s[%u]",
-                          worker, n, n == 1 ? "" : "s", w->master.incarnation, first,
-                          invariant_stage_name(w, world_attempt(w, first)->gid),
-                          invariant_index(w, world_attempt(w, first)->gid));
+        invariants_report_blamed(
+            w, "W1", drop_blame(w, root),
+            "TaskManager %u releases %u partition%s that JobManager %u needs; the "
+            "first is attempt %u of %s[%u]",
+            worker, n, n == 1 ? "" : "s", w->master.incarnation, first,
+            invariant_stage_name(w, world_attempt(w, first)->gid),
+            invariant_index(w, world_attempt(w, first)->gid));
     }
 }

@@ -404,9 +404,9 @@ void failover_global(struct model_world *w)
     if (!restart_allowed(w)) {
         // Only Flink's policy gives up a log that a second try could read.
         bool is_deleted = invariants_hazard_active(w, "H11");
-        incident_fails_job(w, incident_now(w, MODEL_INCIDENT_RECOVERY_FAILED,
-                                           is_deleted ? MODEL_ROOT_LOG_DAMAGE
-                                                      : MODEL_ROOT_NO_RESTART));
+        incident_fails_job(
+            w, incident_now(w, MODEL_INCIDENT_RECOVERY_FAILED,
+                            is_deleted ? MODEL_ROOT_LOG_DAMAGE : MODEL_ROOT_NO_RESTART));
         return;
     }
     m->todo.recovered = true;

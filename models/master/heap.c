@@ -90,8 +90,7 @@ static bool replay(struct model_world *w, uint64_t size)
     heap->replayed_bytes = smaller(in_heap(heap, heap->read_bytes), heap->kept_peak_bytes);
     heap->after_replay_bytes = resident_bytes(heap);
     uint64_t record = heap_array_bytes(w->config, smaller(heap->read_bytes, heap->largest_bytes));
-    if (fits(w, HEAP_READ_COPIES * record,
-             "while it replays the event log"))
+    if (fits(w, HEAP_READ_COPIES * record, "while it replays the event log"))
         return true;
     fail_job(w);
     return false;
@@ -125,8 +124,7 @@ bool heap_takes(struct model_world *w, const struct recoup_event *event)
 
     SIM_ASSERT(heap->applies);
     heap->subtasks_most = larger(heap->subtasks_most, w->master.subtasks_total);
-    if (event->type == RECOUP_EVENT_START &&
-        !fits(w, 0, "while it lists the splits")) {
+    if (event->type == RECOUP_EVENT_START && !fits(w, 0, "while it lists the splits")) {
         heap->is_log_cut = true;
         fail_job(w);
         return false;

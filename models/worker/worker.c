@@ -23,10 +23,16 @@ int workers_init(struct model_world *w)
     }
     held_init(w);
     for (uint32_t i = 0; i < cluster->workers; i++) {
-        workers->list[i] = (struct model_worker){
-            .alive = true, .connected = true, .usable = true, .leader = 1, .registered = 1,
-            .connection = 1, .registrations = 1, .held = {.older = MODEL_NONE},
-            .reported_ns = -1, .expired_ns = -1};
+        workers->list[i] = (struct model_worker){.alive = true,
+                                                 .connected = true,
+                                                 .usable = true,
+                                                 .leader = 1,
+                                                 .registered = 1,
+                                                 .connection = 1,
+                                                 .registrations = 1,
+                                                 .held = {.older = MODEL_NONE},
+                                                 .reported_ns = -1,
+                                                 .expired_ns = -1};
     }
     for (size_t i = 0; i < slots; i++) {
         workers->slot_attempt[i] = MODEL_NONE;
@@ -213,7 +219,8 @@ void worker_displaced(struct model_world *w, uint32_t attempt)
     if (a->state == MODEL_ATTEMPT_ORPHANED) {
         end_orphan(w, attempt);
     } else if (a->partition == MODEL_PARTITION_HELD) {
-        drop(w, attempt, MODEL_DROP_ORDERED, (struct model_diagnosis){0}); // it came to its end first
+        drop(w, attempt, MODEL_DROP_ORDERED,
+             (struct model_diagnosis){0}); // it came to its end first
     }
     SIM_ASSERT(a->state == MODEL_ATTEMPT_ENDED);
     if (w->master.running && !w->ended) {

@@ -18,13 +18,14 @@ reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
+  - {recoup: '0.2.0', why: 'After a failed recovery, the master asks the workers again and releases their partitions.'}
 runs:
   - seed: 1
     state: FINISHED
-    events: 2218
-    fingerprint: 61c235eb7fd21dc043adfee8527d5150
+    events: 2238
+    fingerprint: b8f4f07e3f0b378fc203856e259f2742
     layers:
-      F1: 798077191512ce716e7317a808f37837
+      F1: fd8aad5a21436cb0b6b21f5090711068
       F2: 83d58190aba44674fdbe56a397cf821e
       F3: 80352699de47c8e0ab44b189d7d709cf
       F4: ffc7e31cd33062204ac6580f410050a4
@@ -34,11 +35,11 @@ runs:
     points: [
       0452bb504cd5939a, e8d1bd544cd5939a, b9f21dc84cd5939a, af468e054cd5939a,
       2f484dfd88cf91fa, 625e5b0588cf91fa, 756977b7f41981fb, e3153b79c8115f0e,
-      e79bca83ada3ea37, b81468ec5c0ab796, b1759c725c0ab796, b462131b5c0ab796,
-      bdf537e05c0ab796, 1a92e7925c0ab796, c8dda6f25c0ab796, b6ffd16c5c0ab796,
-      760962dc5c0ab796]
+      e79bca83ada3ea37, 473f4ff65c0ab796, e4252b635c0ab796, 3853a8315c0ab796,
+      e926a6995c0ab796, 94b335575c0ab796, 53305ae65c0ab796, bda2d66b5c0ab796,
+      ddc6b73b5c0ab796]
 metrics:
-  events: {values: [2218], better: neither, tolerance: 1%, gate: false}
+  events: {values: [2238], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [445520842925], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59035489622], better: lower, tolerance: 1%, gate: false}
   delay: {values: [386485353303], better: lower, tolerance: 1%, gate: true}

@@ -173,6 +173,10 @@ static void crash_line(struct results_page *page, const struct results_crash_cur
                            results_record_outcome(record) == MODEL_OUTCOME_WRONG_OUTPUT
                                ? "WRONG OUTPUT"
                                : model_job_state_name((enum model_job_state)record->facts.state));
+        const char *root = model_root_cause_name(record->facts.diagnosis.root);
+        if (root != NULL) {
+            results_text_format(page->text, " (%s)", root);
+        }
     } else if (cause < MODEL_CAUSE_COUNT) {
         results_text_add(page->text, model_cause_name((enum model_cause)cause));
     }
@@ -261,6 +265,7 @@ static void put_point(struct results_json *json, const struct results_crash_curv
     results_json_put_string(json, "state",
                             model_job_state_name((enum model_job_state)record->facts.state));
     results_json_put_string(json, "outcome", model_outcome_name(results_record_outcome(record)));
+    results_diagnosis_json(&record->facts.diagnosis, json);
     results_json_key(json, "fingerprint");
     results_json_hex(json, record->facts.fingerprint, sizeof(record->facts.fingerprint));
     for (size_t m = 0; m < DATA_METRICS; m++) {

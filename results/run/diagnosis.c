@@ -11,7 +11,7 @@
 static const char *const incidents[MODEL_INCIDENT_COUNT] = {
     [MODEL_INCIDENT_JOBMANAGER_LOST] = "the JobManager failed",
     [MODEL_INCIDENT_OUT_OF_HEAP] = "the JobManager ran out of heap",
-    [MODEL_INCIDENT_RECOVERY_FAILED] = "the new JobManager could not read the event log",
+    [MODEL_INCIDENT_RECOVERY_FAILED] = "the new JobManager could not use the event log",
     [MODEL_INCIDENT_TASKMANAGER_LOST] = "a TaskManager was lost",
     [MODEL_INCIDENT_TASKMANAGER_PAUSED] = "a paused TaskManager missed heartbeat.timeout",
     [MODEL_INCIDENT_JOBMANAGER_PAUSED] = "the paused JobManager missed heartbeat.timeout",

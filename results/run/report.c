@@ -303,9 +303,9 @@ static bool finding_is_first(const struct model_result *r, uint32_t index, uint3
 
     *count = 0;
     for (uint32_t i = 0; i < r->n_findings; i++) {
-        bool same = r->findings[i].root == finding->root &&
-                    (finding->hazard != NULL ||
-                     strcmp(r->findings[i].invariant, finding->invariant) == 0);
+        bool same =
+            r->findings[i].root == finding->root &&
+            (finding->hazard != NULL || strcmp(r->findings[i].invariant, finding->invariant) == 0);
 
         if (same && i < index) {
             return false;

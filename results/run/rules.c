@@ -15,10 +15,10 @@ static void describe_rule(const struct hazard_context *context,
 {
     const char *name = model_root_cause_name(violation->root);
 
-    results_text_format(
-        lines, "%s in %s%" PRIu32 " of %" PRIu32 " runs (for example seed %" PRIu64 "): ",
-        name != NULL ? name : "A violation", qualifier, violation->runs, total_runs,
-        violation->seed);
+    results_text_format(lines,
+                        "%s in %s%" PRIu32 " of %" PRIu32 " runs (for example seed %" PRIu64 "): ",
+                        name != NULL ? name : "A violation", qualifier, violation->runs, total_runs,
+                        violation->seed);
     if (name != NULL && context != NULL) {
         const struct hazard *rule = hazard_of_root(violation->root);
 

@@ -43,8 +43,10 @@ bool results_spread_of(const int64_t *values, const uint32_t *positions, size_t 
 
 struct results_observation results_observe(const struct results_record *record, uint64_t seed)
 {
-    struct results_observation run = {
-        .seed = seed, .position = record->position, .outcome = results_record_outcome(record), .cause = record->facts.diagnosis.root};
+    struct results_observation run = {.seed = seed,
+                                      .position = record->position,
+                                      .outcome = results_record_outcome(record),
+                                      .cause = record->facts.diagnosis.root};
 
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         run.has_cost[cost] = results_record_cost(record, (enum results_cost)cost, &run.costs[cost]);

@@ -270,9 +270,9 @@ static int load_runs(struct survey *survey)
     return results_statement_release(&s);
 }
 
-#define VIOLATIONS_SQL \
-    "SELECT run.point_id, invariant, hazard, count(DISTINCT run_id), min(seed), rule" \
-    " FROM finding JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id WHERE %s" \
+#define VIOLATIONS_SQL                                                                             \
+    "SELECT run.point_id, invariant, hazard, count(DISTINCT run_id), min(seed), rule"              \
+    " FROM finding JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id WHERE %s"     \
     " GROUP BY 1, 2, 3, 6 ORDER BY 1, 4 DESC, 2, 3, 6"
 
 static int load_violations(struct survey *survey)

@@ -52,7 +52,7 @@ replications: {RUNS}
 measure: [delay]
 """
 OUTCOMES = {'FINISHED': 'finished', 'FAILED': 'failed', 'SUSPENDED': 'failed', 'TIMEOUT': 'hung'}
-SUMMARY = re.compile(r'\d+ of \d+ runs [a-z0-9 ]+\. Mean per run: .*? written\.')
+SUMMARY = re.compile(r'\d+ of \d+ runs [\w (),-]+\. Mean per run: .*? written\.')
 
 
 def effective_delay(state, duration, faultless):

@@ -414,7 +414,10 @@ static void the_curve_in_every_format(void **state)
     support_program_call(&other, CALL("curve", TINY, "--points", "8", "-j", "3"));
     assert_code(&p, 0);
     assert_text(p.out, other.out);
-    assert_has(p.out, "tiny (flink-1.20): 2 of 8 runs hung. Mean per run: effective delay 4.38 s");
+    assert_has(p.out,
+               "tiny (flink-1.20): 2 of 8 runs hung (FIRST-SECOND). Mean per run: effective");
+    assert_has(p.out, "delay 4.38 s");
+    assert_has(p.out, "TIMEOUT (FIRST-SECOND)");
     assert_has(p.out, "8 runs with one JobManager crash each");
     assert_has(p.out, " run ");
     assert_has(p.out, " --set 'faults=[{at: 250 ms, kill: master}]'\n");
@@ -441,7 +444,7 @@ static void crashes_that_the_job_does_not_survive(void **state)
     (void)state;
     support_program_call(&p, CALL("curve", SHIPPED, "--points", "2", "--set", "ha=none"));
     assert_code(&p, 0);
-    assert_has(p.out, "2 of 2 runs failed.");
+    assert_has(p.out, "2 of 2 runs failed (NO-HA).");
     assert_has(p.out, "FAILED");
     support_program_release(&p);
     support_program_call(

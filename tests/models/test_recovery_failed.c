@@ -142,8 +142,8 @@ static void InTimeNothingIsVoid(void **state)
     world_drop(&t);
 }
 
-// The next master finds the log as the first one left it, and recovers what still lies on workers:
-// what the fall-back lost counts again, and its own unrecorded work does not.
+// The next master finds the log as the first one left it. The fall-back has released the partitions
+// that it did not use, so their producers run again.
 static void TheNextMasterRecoversTheOldLog(void **state)
 {
     struct model_test t;
@@ -158,8 +158,9 @@ static void TheNextMasterRecoversTheOldLog(void **state)
     assert_u64(t.result.n_failovers, 2);
     assert_int_equal(t.result.failovers[0].result, MODEL_FAILOVER_RESTARTED);
     assert_int_equal(t.result.failovers[1].result, MODEL_FAILOVER_RECOVERED);
-    assert_time_ns(t.result.makespan_ns, DEATH_NS + ACCEPT_NS + 15 * SECOND);
+    assert_time_ns(t.result.makespan_ns, DEATH_NS + ACCEPT_NS + 28 * SECOND);
     assert_u64(lost_attempts(&t, MODEL_CAUSE_RECOVERY_FAILED), 0);
+    assert_u64(lost_attempts(&t, MODEL_CAUSE_PARTITION_RELEASED), 4);
     assert_time_ns(t.result.useful_ns, 80 * SECOND);
     no_findings(&t);
     world_drop(&t);

@@ -46,11 +46,7 @@ static const struct simulated {
      WORK_NOT_RECOVERED,
      false,
      {"config." KEY_WORKER_WAIT "=1s", "cluster.reconnect=4s"}},
-    {"GC-PAUSE",
-     BAD_OUTCOME,
-     false,
-     {"config.heartbeat.timeout=10s", "config.heartbeat.interval=2s",
-      "faults=[{at: 60%, freeze: worker, for: 70 s}]"}},
+    {"GC-PAUSE", BAD_OUTCOME, false, {"faults=[{at: 60%, freeze: worker, for: 11 min}]"}},
     {"ZOOKEEPER-BREAK", FAILOVER, false, {"faults=[{at: 60%, restart: zookeeper, for: 2 s}]"}},
     {"STORE-HANG",
      BAD_OUTCOME,
@@ -197,8 +193,10 @@ static void check_case(const struct simulated *row, size_t variant)
     const struct hazard_context context = hazard_context_of_scenario(&provoked);
     const struct tally before = simulate(row, &provoked);
     hazard_remedy(&context, hazard, &finding);
-    assert_int_equal(is_reported(&context, row->name),
-                     hazard->applies != NULL && !hazard->is_advice_only);
+    // A configuration does not show how long the pauses are.
+    assert_int_equal(is_reported(&context, row->name), hazard->applies != NULL &&
+                                                           !hazard->is_advice_only &&
+                                                           hazard != hazard_find("GC-PAUSE"));
     for (int i = 0; i < (finding.alternative.n_options > 0 ? 2 : 1); i++) {
         struct scenario fixed;
         load(row, timeouts[variant], &context, i == 0 ? &finding.fix : &finding.alternative,

@@ -2,7 +2,7 @@
 version: 1
 name: successor-finds-no-log
 about: A master that finds no log must still have its predecessor's partitions released.
-config: {execution.batch.job-recovery.enabled: true}
+config: {execution.batch.job-recovery.enabled: true, restart-strategy.type: exponential-delay}
 profile: hardened
 cluster: {workers: 1, slots: 1}
 job: {stages: [

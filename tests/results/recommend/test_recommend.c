@@ -638,7 +638,7 @@ static void findings_are_told(void **state)
            "INSERT INTO finding SELECT id, 1, 'L1', NULL, 1, 1, '', NULL FROM run WHERE seed = 1");
     answer(&r, path, &question, RECOMMEND_FOUND);
     assert_u64(r.n_findings, 2);
-    assert_told(&r, "A violation in 3 of 4 runs");
+    assert_told(&r, "TWICE in 3 of 4 runs");
     assert_told(&r, "run `recoup lint`");
     assert_told(&r, "invariant L1 is violated");
     recommendation_release(&r);

@@ -210,6 +210,8 @@ static void the_job_fails_with_a_bug(void **state)
     (void)state;
     support_run_init(&s);
     s.result.state = MODEL_JOB_FAILED;
+    s.result.diagnosis = (struct model_diagnosis){MODEL_INCIDENT_RECOVERY_FAILED,
+                                                  MODEL_ROOT_LOG_DAMAGE, 500 * SUPPORT_S};
     for (uint32_t stage = 0; stage < SUPPORT_STAGES; stage++) {
         for (uint32_t cause = 0; cause < 3; cause++) {
             support_lose(&s, stage, (enum model_cause)cause, (100 + cause) * SUPPORT_S, 3);
@@ -252,19 +254,24 @@ static void a_job_that_does_not_finish_says_why(void **state)
     (void)state;
     support_run_init(&s);
     s.result.state = MODEL_JOB_FAILED;
-    config->ha.kind = MODEL_HA_NONE;
-    assert_verdict(&s,
-                   "FAILED after a JobManager crash at 6 min 40 s. High availability is disabled");
-    s.result.n_failovers = 0;
+    s.result.diagnosis =
+        (struct model_diagnosis){MODEL_INCIDENT_JOBMANAGER_LOST, MODEL_ROOT_NO_HA, 400 * SUPPORT_S};
+    assert_verdict(&s, "FAILED after a JobManager crash at 6 min 40 s. Cause: NO-HA. At 6 min "
+                       "40 s, the JobManager failed. High availability is disabled");
+    s.result.diagnosis.incident = MODEL_INCIDENT_PARTITION_RELEASED;
+    s.result.diagnosis.root = MODEL_ROOT_K8S_RACE;
     config->restart.kind = MODEL_RESTART_NONE;
     assert_verdict(&s, "The job cannot restart: restart-strategy.type is none.");
-    config->ha.kind = MODEL_HA_KUBERNETES;
     config->restart.kind = MODEL_RESTART_FIXED_DELAY;
     assert_verdict(&s, "The restart strategy allows no more restarts.");
     s.result.state = MODEL_JOB_TIMEOUT;
-    assert_verdict(&s, "DID NOT FINISH after a JobManager crash at 6 min 40 s. The simulation");
+    for (int incident = MODEL_INCIDENT_NONE + 1; incident < MODEL_INCIDENT_COUNT; incident++) {
+        s.result.diagnosis = (struct model_diagnosis){.incident = (enum model_incident)incident};
+        assert_verdict(&s, "DID NOT FINISH after a JobManager crash at 6 min 40 s. Cause: unknown");
+    }
     s.result.state = MODEL_JOB_SUSPENDED;
-    assert_verdict(&s, "SUSPENDED after a JobManager crash at 6 min 40 s. No JobManager takes");
+    s.result.diagnosis.root = MODEL_ROOT_NO_SUCCESSOR;
+    assert_verdict(&s, "No JobManager takes over the job.");
 }
 
 static void a_run_that_ends_without_a_master_has_no_subtasks(void **state)
