@@ -48,6 +48,7 @@ struct model_storage_mark {
 struct model_storage_operation {  // the one under way
     bool busy;
     bool torn;               // a kill of the master strikes in its midst
+    bool is_wipe;            // a removal by a master that has given up its recovery
     uint32_t serial;
     uint32_t incarnation;
     enum model_storage_op op;

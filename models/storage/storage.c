@@ -151,6 +151,13 @@ static struct model_storage_operation *operation_of(struct model_world *w, uint3
     return zombie != NULL ? &zombie->operation : &w->storage.operation;
 }
 
+static bool is_opening(struct model_world *w, uint32_t incarnation)
+{
+    const struct model_zombie *zombie = zombie_of(w, incarnation);
+
+    return recoup_phase(zombie != NULL ? zombie->job : w->master.job) == RECOUP_PHASE_OPENING;
+}
+
 void storage_issue(struct model_world *w, const struct recoup_action *action,
                    uint32_t incarnation)
 {
@@ -189,6 +196,7 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
         .busy = true, .torn = fault.torn, .serial = s->serial, .incarnation = incarnation,
         .op = op, .error = fault.error, .issued_ns = w->now_ns, .nth = fault.nth,
         .action = *action};
+    operation->is_wipe = op == MODEL_STORAGE_REMOVE && is_opening(w, incarnation);
     feed(w, action, op, incarnation);
     world_push(w, w->now_ns + latency_ns, MODEL_EVENT_IO_DONE, s->serial, incarnation);
 }
@@ -369,13 +377,9 @@ static int do_read(struct model_world *w, const struct model_storage_operation *
     return 0;
 }
 
-// A master that removes files before it has begun its own log has given up a recovery.
-static void note_wiped(struct model_world *w, uint32_t incarnation, const char *name)
+static void note_wiped(struct model_world *w, const char *name)
 {
-    const struct model_zombie *zombie = zombie_of(w, incarnation);
-    const struct recoup_job *job = zombie != NULL ? zombie->job : w->master.job;
-
-    for (uint32_t i = 0; recoup_phase(job) == RECOUP_PHASE_OPENING && i < w->storage.n_files; i++) {
+    for (uint32_t i = 0; i < w->storage.n_files; i++) {
         if (name[0] == '\0' || strcmp(name, w->storage.files[i]->name) == 0) {
             invariants_file_harmed(w, w->storage.files[i], MODEL_FILE_WIPED);
         }
@@ -389,7 +393,9 @@ static int do_remove(struct model_world *w, const struct model_storage_operation
     struct model_file *file;
 
     SIM_ASSERT(operation->op == MODEL_STORAGE_REMOVE);
-    note_wiped(w, operation->incarnation, name);
+    if (operation->is_wipe) {
+        note_wiped(w, name);
+    }
     if (name[0] == '\0') {
         storage_name_remove_all(w);
         return 0;

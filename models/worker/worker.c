@@ -357,6 +357,9 @@ void worker_disconnect(struct model_world *w, uint32_t worker, bool keep_partiti
 
     SIM_ASSERT(self->alive);
     SIM_ASSERT(self->connected);
+    if (self->dropping) {
+        worker_drop(w, worker); // the release does not wait for a master that is gone
+    }
     for (uint32_t slot = 0; slot < w->config->cluster.slots; slot++) {
         uint32_t attempt = slots_of(w, worker)[slot];
 

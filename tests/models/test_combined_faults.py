@@ -156,6 +156,15 @@ class CombinedFaults(unittest.TestCase):
     def test_partitioned_master_fills_read_claim(self):
         self.assertEqual(self.violations("partitioned-master-fills-read-claim"), set())
 
+    def test_stopped_master_completes_wipe(self):
+        self.assertLessEqual({("S1", "H11"), ("S5", "H11")},
+                             self.violations("stopped-master-completes-wipe"))
+
+    def test_master_dies_before_asking(self):
+        # The TaskManager releases the partition before the third master can count on it.
+        job = self.result("master-dies-before-asking")["job"]
+        self.assertEqual((job["outcome"], job["tasks_rerun"]), ("finished", 1))
+
     def test_count_limits_a_repeating_fault(self):
         result = self.result("power-loss", "--set", "faults=[{every: 5 s, count: 3, kill: master}]")
         self.assertEqual(len(result["failovers"]), 3)
