@@ -192,6 +192,7 @@ static void a_long_queue_leaves_time_for_the_loop(void **state)
     assert_u64(uv_timer_get_due_in(&engine.host->timer), 0);
     assert_int_equal(uv_run(&engine.loop, UV_RUN_NOWAIT), 0);
     assert_int_equal(script.events, 0);
+    assert_false(uv_is_active((uv_handle_t *)&engine.host->timer)); // the job has no deadline
     engine_release(&engine);
 }
 

@@ -2,6 +2,7 @@
 //
 // Each limit of the interface, with the last value that is accepted and the first that is not.
 #include "recovery/job.h"
+#include "recovery/log/format.h"
 #include "recovery/recorder.h"
 #include "tests/check.h"
 #include "tests/plain_memory.h"
@@ -136,6 +137,83 @@ static void limits_of_records(void **state)
     assert_int_equal(recoup__record_size(&record, &size), RECOUP_ELIMIT);
 }
 
+static void limit_of_a_read(void **state)
+{
+    struct recoup_allocator allocator = plain_memory();
+    struct recoup__memory memory;
+    struct recoup__scanner scanner;
+
+    (void)state;
+    recoup__memory_init(&memory, &allocator);
+    recoup__scanner_init(&scanner, &memory);
+    recoup__scanner_begin(&scanner, &(struct recoup__format){0});
+    assert_int_equal(recoup__scanner_feed(&scanner, "", UINT32_MAX / 2 + 1), RECOUP_ELIMIT);
+    recoup__scanner_release(&scanner);
+}
+
+struct tape {
+    uint8_t bytes[8192];
+    size_t size;
+};
+
+static int keep(void *context, const void *bytes, size_t size)
+{
+    struct tape *tape = context;
+
+    assert_true(size <= sizeof tape->bytes - tape->size);
+    memcpy(tape->bytes + tape->size, bytes, size);
+    tape->size += size;
+    return 0;
+}
+
+// The replayer rejects a count that the rest of the entry could not hold. Here one list at a time
+// fills the entry, with items of the smallest size.
+static void recordings_of_dense_graphs_are_read(void **state)
+{
+    enum { N = 120 };
+    struct recoup_stage_spec stages[N];
+    struct recoup_edge_spec edges[N * 8];
+    struct recoup_coordinator_spec coordinators[N * 8] = {{0}};
+
+    (void)state;
+    for (uint32_t i = 0; i < N * 8; i++) {
+        stages[i % N] = (struct recoup_stage_spec){1, 0};
+        edges[i] = (struct recoup_edge_spec){i % 60, 60 + i / 60, RECOUP_POINTWISE};
+    }
+    for (unsigned list = 0; list < 3; list++) {
+        struct tape tape = {.size = 0};
+        struct recoup_recorder recorder;
+        struct recoup_replayer *replayer;
+        struct recoup_replay replay;
+        struct setup s;
+
+        set_up(&s);
+        s.graph = (struct recoup_graph){
+            {1}, N, stages, list == 1 ? N * 8 : 0, edges, list == 2 ? N * 8 : 0, coordinators};
+        assert_int_equal(recoup_recorder_init(&recorder, &s.config, keep, &tape), 0);
+        recoup_recorder_release(&recorder);
+        assert_int_equal(
+            recoup_replayer_create(tape.bytes, tape.size, &s.config.allocator, &replayer, &replay),
+            0);
+        recoup_replayer_destroy(replayer);
+    }
+}
+
+// Names that are not fenced parse as epoch 0, which is a valid epoch.
+static void other_names_do_not_fence_the_first_epoch(void **state)
+{
+    struct master *master = *state;
+    struct disk disk = {.files = {{.name = "notes.txt"}, {.name = "events.7"}}, .n = 2};
+    struct setup s;
+
+    set_up(&s);
+    master_init(master, &disk, &s.graph, RECOUP_PROFILE_HARDENED);
+    master->options.policy[RECOUP_POLICY_ON_GAP] = 0;
+    assert_int_equal(master_start(master, 0), 0);
+    assert_true(master->recovered && master->n_lost == 0);
+    master_put_away(master);
+}
+
 static int discard(void *context, const void *bytes, size_t size)
 {
     assert_true(context == NULL && bytes != NULL && size > 0);
@@ -258,6 +336,9 @@ int main(int argc, char **argv)
         cmocka_unit_test(limits_of_options),
         cmocka_unit_test(limits_of_the_graph),
         cmocka_unit_test(limits_of_records),
+        cmocka_unit_test(limit_of_a_read),
+        cmocka_unit_test(recordings_of_dense_graphs_are_read),
+        cmocka_unit_test_prestate(other_names_do_not_fence_the_first_epoch, &master),
         cmocka_unit_test_prestate(a_missing_array_is_rejected_also_while_recording, &master),
         cmocka_unit_test_prestate(the_payload_has_a_limit, &master),
         cmocka_unit_test_prestate(a_failed_internal_check_is_reported_once, &master),

@@ -409,6 +409,43 @@ static void AFailedRecoveryOffersNothing(void **state)
     assert_true(master_finished(master, 0, 3));
 }
 
+// Neither subtask can be adopted without the other.
+static void AnswersDoNotAddUp(void **state)
+{
+    struct world *world = *state;
+    struct master *master = &world->master;
+
+    report(world, 3);
+    uint32_t adoption = master->adoption;
+    for (uint32_t stage = 0; stage < 2; stage++) {
+        master->adoption = adoption;
+        assert_int_equal(master_adopt(master, &(struct recoup_range){stage, 3, 1}, 1), 0);
+    }
+    assert_string_equal(master->trace, "offer 0.3+1 1.3+1\n");
+}
+
+// The first stage was read as a whole and is released. It counts again with all its readers.
+static void AnAllToAllInputMayBeGone(void **state)
+{
+    static const struct recoup_edge_spec all[] = {{0, 1, RECOUP_ALL_TO_ALL},
+                                                  {1, 2, RECOUP_ALL_TO_ALL}};
+    struct world *world = *state;
+    struct master *master = &world->master;
+
+    master_put_away(master);
+    master_init(master, &world->disk, &(struct recoup_graph){{6}, 3, stages, 2, all, 0, NULL},
+                RECOUP_PROFILE_HARDENED);
+    master->options.policy[RECOUP_POLICY_WAIT] = 0;
+    assert_int_equal(master_start(master, 1), 0);
+    for (uint32_t s = 0; s < 3; s++) {
+        assert_int_equal(master_initialize(master, s, 4), 0);
+    }
+    record(master, 0);
+    without_worker_3(world);
+    report(world, 3);
+    assert_non_null(strstr(master->trace, "adopt 0.0+4 1.0+4\n"));
+}
+
 #define IN(world, test) cmocka_unit_test_setup_teardown(test, world, close_world)
 
 int main(void)
@@ -428,6 +465,8 @@ int main(void)
         IN(open_without_3, AFailedRerunChangesNothing),
         IN(open_world, NotBehindACoordinatorThatForgot),
         IN(open_holding, AnswersAreChecked),
+        IN(open_holding, AnswersDoNotAddUp),
+        IN(open_world, AnAllToAllInputMayBeGone),
         cmocka_unit_test(EveryAllocationMayFail),
         IN(open_world, AFailedRecoveryOffersNothing),
     };

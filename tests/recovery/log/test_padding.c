@@ -130,6 +130,8 @@ static void any_sizes_go_together(void **state)
                 host_finish(host, i, 0);
             }
             host_stop(host, false);
+            host->on_record_error = RECOUP_ENOMEM; // the scanner goes back to this record
+            host->on_record_at = 1 + buffer % 9;
             read_back(host, 9);
         }
     }
