@@ -48,7 +48,7 @@ struct model_storage_mark {
 struct model_storage_operation {  // the one under way
     bool busy;
     bool torn;               // a kill of the master strikes in its midst
-    bool is_wipe;            // a removal by a master that has given up its recovery
+    bool is_opening;         // its master had not opened the log yet, or had given up on it
     uint32_t serial;
     uint32_t incarnation;
     enum model_storage_op op;

@@ -51,7 +51,7 @@ struct model_zombies {
     struct model_zombie *list; // MODEL_ZOMBIES_MAX; NULL until there is one
     uint32_t alive;
     uint32_t newest; // greatest incarnation that ever was one, 0: none
-    bool removed;    // one removed or replaced a file since the present master started
+    bool removed;    // a file that the present master may have replayed is gone or replaced
 };
 
 // The master is cut off now; its job and its operation become those of a zombie. wakes_ns > 0: it

@@ -118,8 +118,8 @@ void recoup__job_as_before(struct recoup_job *job, uint32_t version)
     RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
     job->asks_only_in_replay = version <= 3;
     job->silent = version <= 2;
-    if (version <= 2 && job->store != NULL) {
-        recoup__store_write_first_version(job->store);
+    if (job->store != NULL) {
+        recoup__store_as_before(job->store, version);
     }
 }
 

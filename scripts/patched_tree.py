@@ -32,7 +32,7 @@ def fuzz_failures(code: int, report: str) -> dict[str, int]:
     """Returns the first run of each unexplained failure in a report of `recoup fuzz`."""
     if code in (0, 1, 4):
         return {}
-    section = report.partition('UNEXPLAINED')[2].split('\n\n')[0]
+    section = report.partition('\nUNEXPLAINED:')[2].split('\n\n')[0]
     failures = FAILURE.findall(' '.join(section.split()))
     if code != 3 or not failures:
         raise Error(f'recoup fuzz exited with code {code}:\n{report}')

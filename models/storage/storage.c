@@ -192,18 +192,24 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
     }
     storage_count_requests(w, action, op, parts);
     s->serial++;
-    *operation = (struct model_storage_operation){
-        .busy = true, .torn = fault.torn, .serial = s->serial, .incarnation = incarnation,
-        .op = op, .error = fault.error, .issued_ns = w->now_ns, .nth = fault.nth,
-        .action = *action};
-    operation->is_wipe = op == MODEL_STORAGE_REMOVE && is_opening(w, incarnation);
+    *operation = (struct model_storage_operation){.busy = true,
+                                                  .torn = fault.torn,
+                                                  .serial = s->serial,
+                                                  .incarnation = incarnation,
+                                                  .op = op,
+                                                  .error = fault.error,
+                                                  .issued_ns = w->now_ns,
+                                                  .nth = fault.nth,
+                                                  .is_opening = is_opening(w, incarnation),
+                                                  .action = *action};
     feed(w, action, op, incarnation);
     world_push(w, w->now_ns + latency_ns, MODEL_EVENT_IO_DONE, s->serial, incarnation);
 }
 
 // --- effects; each returns 0 or the error that the operation reports ----------------------------
 
-static int do_list(struct model_world *w, uint32_t incarnation, struct recoup_event *event)
+static int do_list(struct model_world *w, const struct model_storage_operation *operation,
+                   struct recoup_event *event)
 {
     struct model_storage_state *s = &w->storage;
     const char **names;
@@ -219,8 +225,9 @@ static int do_list(struct model_world *w, uint32_t incarnation, struct recoup_ev
     for (uint32_t i = 0; i < s->n_files; i++) {
         SIM_ASSERT(s->files[i]->visible);
         s->names[i] = s->files[i]->name;
-        if (incarnation == w->master.incarnation) {
-            s->files[i]->listed = incarnation;
+        // A later listing only looks for a successor, and the master reads nothing that it finds.
+        if (operation->incarnation == w->master.incarnation && operation->is_opening) {
+            s->files[i]->listed = operation->incarnation;
         }
     }
     event->io.names = s->names;
@@ -393,8 +400,10 @@ static int do_remove(struct model_world *w, const struct model_storage_operation
     struct model_file *file;
 
     SIM_ASSERT(operation->op == MODEL_STORAGE_REMOVE);
-    if (operation->is_wipe) {
+    if (operation->is_opening) {
         note_wiped(w, name);
+    } else if (w->zombies.newest > 0 && !w->master.settled) {
+        w->zombies.removed = true; // a compaction, before the log is read again for comparison
     }
     if (name[0] == '\0') {
         storage_name_remove_all(w);
@@ -482,7 +491,7 @@ static int do_operation(struct model_world *w, const struct model_storage_operat
         w->storage.directory = true;
         return 0;
     case MODEL_STORAGE_LIST:
-        return do_list(w, operation->incarnation, event);
+        return do_list(w, operation, event);
     case MODEL_STORAGE_CREATE:
         return do_create(w, operation);
     case MODEL_STORAGE_READ:

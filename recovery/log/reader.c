@@ -929,6 +929,9 @@ static void operation_failed(struct recoup__store *store, int64_t now_ns, int er
         give_up(store, now_ns, RECOUP_EFENCED);  // this name is taken, or the claim is gone
         return;
     }
+    if (reader->phase == RECOUP__READER_CLAIM_CLOSE && !store->skips_failed_claim) {
+        recoup__writer_not_closed(store);
+    }
     if (claiming) {
         // The directory may have gone with the log of an ended job.
         recoup__writer_forget_file(&store->writer);

@@ -107,10 +107,11 @@ void recoup__store_destroy(struct recoup__store *store)
     recoup__release(store->memory, store, sizeof *store);
 }
 
-void recoup__store_write_first_version(struct recoup__store *store)
+void recoup__store_as_before(struct recoup__store *store, uint32_t recording_version)
 {
     RECOUP_ASSERT(store->state == RECOUP__STORE_CLOSED);
-    store->version = 1;
+    store->version = recording_version <= 2 ? 1 : store->version;
+    store->skips_failed_claim = recording_version <= 3;
 }
 
 void recoup__store_flush_again(struct recoup__store *store)

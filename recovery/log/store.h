@@ -128,8 +128,10 @@ struct recoup__store;
 int recoup__store_create(const struct recoup__store_config *config, struct recoup__store **store);
 void recoup__store_destroy(struct recoup__store *store);  // accepts NULL
 
-// Files are written in format version 1 whatever the log holds. Before the store is opened.
-void recoup__store_write_first_version(struct recoup__store *store);
+// Behaves as the release that made a recording of this version. Up to 2, files are written in
+// format version 1 whatever the log holds. Up to 3, the name of a claim whose close failed is not
+// used again. Before the store is opened.
+void recoup__store_as_before(struct recoup__store *store, uint32_t recording_version);
 
 // After an error the buffer is flushed once more: see imitation.h. Before the store is opened.
 void recoup__store_flush_again(struct recoup__store *store);

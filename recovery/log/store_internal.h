@@ -256,6 +256,7 @@ struct recoup__store {
     enum recoup__store_state state;
     uint64_t epoch;
     uint32_t version;  // of the format that files are written in
+    bool skips_failed_claim; // see recoup__store_as_before()
     bool first;      // the job never had another master
     int64_t now_ns;  // of the last call
     struct recoup__io io;
@@ -352,6 +353,9 @@ void recoup__writer_created(struct recoup__store *store, int64_t now_ns);
 // The creation under way has failed. True if the name turns out to have come into being with an
 // earlier attempt of this master that was reported to have failed: the next name is free.
 bool recoup__writer_not_created(struct recoup__store *store, int error);
+// The close under way has failed. Where a file exists only once it is closed, it may not exist:
+// nothing in it has been acknowledged, and its name is used again, as after a failed creation.
+void recoup__writer_not_closed(struct recoup__store *store);
 void recoup__writer_forget_file(struct recoup__writer *writer);
 int recoup__writer_reserve(struct recoup__store *store, uint32_t n, size_t bytes);
 int recoup__writer_reserve_preface(struct recoup__store *store);  // for the extents that there are

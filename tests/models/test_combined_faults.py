@@ -165,6 +165,15 @@ class CombinedFaults(unittest.TestCase):
         job = self.result("master-dies-before-asking")["job"]
         self.assertEqual((job["outcome"], job["tasks_rerun"]), ("finished", 1))
 
+    def test_claim_close_fails_then_checkpoint_is_cut(self):
+        self.assertEqual(self.violations("claim-close-fails-checkpoint-cut"), set())
+
+    def test_late_file_is_listed_after_replay(self):
+        self.assertEqual(self.violations("late-file-listed-after-replay"), set())
+
+    def test_compaction_before_recovery_ends(self):
+        self.assertEqual(self.violations("compaction-before-recovery-ends"), set())
+
     def test_count_limits_a_repeating_fault(self):
         result = self.result("power-loss", "--set", "faults=[{every: 5 s, count: 3, kill: master}]")
         self.assertEqual(len(result["failovers"]), 3)

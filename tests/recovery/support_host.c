@@ -498,7 +498,7 @@ int host_start(struct host *host)
         pad(host);
     }
     if (host->first_version) {
-        recoup__store_write_first_version(host->store);
+        recoup__store_as_before(host->store, 2);
     }
     if (host->flushes_again) {
         recoup__store_flush_again(host->store);
