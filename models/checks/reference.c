@@ -129,7 +129,7 @@ static uint64_t reference_header_at(struct reference_cursor *c, uint64_t start)
     return !checksum || reference_checksum(c, start, 56, 0) == c->seed ? version : 0;
 }
 
-// Goes to the first record: of those that stand twice, to the second copy.
+// Goes to the first record: of those that stand twice, to the second copy. See reference_begin().
 static bool reference_header(struct reference_cursor *c)
 {
     uint64_t version = reference_header_at(c, 0);
@@ -202,11 +202,37 @@ static bool reference_frame(struct reference_cursor *c)
                             reference_number(c, 8);
 }
 
+// Whether the copy of the leading records at `start` is whole. Leaves the cursor there.
+static bool reference_copy_is_whole(struct reference_cursor *c, uint64_t start)
+{
+    bool whole = true;
+
+    for (c->at = start; whole && c->at < start + c->twice; c->at = c->frame_end) {
+        whole = reference_frame(c) && c->frame_end <= start + c->twice;
+    }
+    c->at = start;
+    c->ended = false;
+    return whole;
+}
+
+// The first copy of the leading records counts only if it is whole and the second is not.
 static bool reference_begin(struct reference_cursor *c)
 {
     SIM_ASSERT(c->at == 0);
     SIM_ASSERT(!c->ended);
-    return reference_policy(c->w, RECOUP_POLICY_FRAMING) == 0 || reference_header(c);
+    if (reference_policy(c->w, RECOUP_POLICY_FRAMING) == 0) {
+        return true;
+    }
+    if (!reference_header(c)) {
+        return false;
+    }
+    uint64_t second = c->at;
+
+    if (c->twice > 0 && !reference_copy_is_whole(c, second)) {
+        c->skipped_copy = reference_copy_is_whole(c, second - c->twice) ? second : 0;
+        c->at = c->skipped_copy != 0 ? second - c->twice : second;
+    }
+    return true;
 }
 
 bool reference_next(struct reference_cursor *c)
@@ -218,6 +244,7 @@ bool reference_next(struct reference_cursor *c)
         c->torn = start < c->end;
         return false;
     }
+    c->frame_end += c->frame_end == c->skipped_copy ? c->twice : 0;
     SIM_ASSERT(c->body <= c->body_end);
     SIM_ASSERT(c->frame_end <= c->end);
     c->start = start;

@@ -56,6 +56,7 @@ struct reference_cursor {
     uint64_t seed;     // of the file's checksums
     uint64_t epoch;    // of the file's header
     uint64_t twice;    // bytes of records behind it that stand twice
+    uint64_t skipped_copy; // offset of their second copy if that is damaged; otherwise 0
     bool replaces;     // the checkpoint at hand replaces all before it, whatever it says
     uint32_t previous; // type of the record before, 0 at the start of the file
     uint32_t type;     // of the record at hand, and where it stands

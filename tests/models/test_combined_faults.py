@@ -174,6 +174,9 @@ class CombinedFaults(unittest.TestCase):
     def test_compaction_before_recovery_ends(self):
         self.assertEqual(self.violations("compaction-before-recovery-ends"), set())
 
+    def test_power_loss_damages_second_copy(self):
+        self.assertEqual(self.violations("power-loss-damages-second-copy"), set())
+
     def test_count_limits_a_repeating_fault(self):
         result = self.result("power-loss", "--set", "faults=[{every: 5 s, count: 3, kill: master}]")
         self.assertEqual(len(result["failovers"]), 3)
