@@ -136,6 +136,8 @@ void invariants_name_taken(struct model_world *w, uint32_t incarnation,
                            const struct model_file *taken);
 // A file now holds the records up to `event`.
 void invariants_file_appended(struct model_world *w, const struct model_file *file, uint64_t event);
+// A power loss has removed the file's name.
+void invariants_file_vanished(struct model_world *w, const struct model_file *file);
 // A file is about to lose records that its writer had stored.
 enum model_file_fate {
     MODEL_FILE_INTACT,

@@ -48,7 +48,19 @@ void invariants_file_appended(struct model_world *w, const struct model_file *fi
     struct invariant_file *entry = w->invariants.on ? file_entry(w, file) : NULL;
 
     if (entry != NULL && event > entry->last_event) {
+        struct invariant_incarnation *writer = invariant_incarnation_of(w, file->incarnation);
+
         entry->last_event = event;
+        // librecoup also numbers records of its own, which no step returns.
+        writer->accepted = event > writer->accepted ? event : writer->accepted;
+    }
+}
+
+void invariants_file_vanished(struct model_world *w, const struct model_file *file)
+{
+    if (w->invariants.on && invariants_reserve(w) &&
+        invariant_incarnation_of(w, file->incarnation)->has_io_error) {
+        w->invariants.own->has_lost_abandoned_file = true;
     }
 }
 
@@ -133,41 +145,61 @@ void invariant_taint(struct model_world *w, uint32_t gid, struct invariant_blame
     }
 }
 
-static struct invariant_blame producers_blame(const struct model_world *w,
+// A restored attempt outlives its input if the record of a producer was destroyed, even if no
+// master in between knew either of them.
+static struct invariant_blame destroyed_producer_blame(struct model_world *w, uint32_t attempt,
+                                                       uint32_t first_gid, uint32_t n_gids)
+{
+    struct invariant_blame blame = {0};
+
+    if (world_attempt(w, attempt)->incarnation == w->master.incarnation) {
+        return blame;
+    }
+    for (uint32_t i = 0; i < attempt && blame.hazard == NULL; i++) {
+        const struct model_attempt *a = world_attempt(w, i);
+
+        if (a->gid - first_gid < n_gids && a->event != 0 && !reference_readable(w, i)) {
+            blame = invariant_records_blame(w, a->incarnation, a->event, a->event);
+        }
+    }
+    return blame;
+}
+
+static struct invariant_blame producers_blame(struct model_world *w,
                                               const struct recoup_edge_spec *edge, uint32_t attempt)
 {
     const struct invariant_taint *taints = w->invariants.own->taints;
     const struct model_world_stage *producer = &w->stages[edge->producer];
     const struct model_world_stage *consumer = &w->stages[edge->consumer];
-    uint32_t first = w->n_subtasks + edge->producer;
-    uint32_t count = 1;
+    bool is_pointwise = edge->exchange == RECOUP_POINTWISE;
+    uint32_t first = 0;
+    uint32_t count = producer->capacity;
 
-    if (edge->exchange == RECOUP_POINTWISE) {
+    if (is_pointwise) {
         recoup_pointwise_producers(producer->parallelism, consumer->parallelism,
                                    world_attempt(w, attempt)->gid - consumer->gid_first, &first,
                                    &count);
-        first += producer->gid_first;
     }
-    for (uint32_t i = first; i < first + count; i++) {
-        if (attempt < taints[i].n_attempts) {
-            return taints[i].blame;
+    first += producer->gid_first;
+    for (uint32_t i = 0; taints != NULL && i < (is_pointwise ? count : 1); i++) {
+        uint32_t index = is_pointwise ? first + i : w->n_subtasks + edge->producer;
+
+        if (attempt < taints[index].n_attempts) {
+            return taints[index].blame;
         }
     }
-    return (struct invariant_blame){0};
+    return destroyed_producer_blame(w, attempt, first, count);
 }
 
-struct invariant_blame invariant_mixing_blame(const struct model_world *w, uint32_t attempt)
+struct invariant_blame invariant_mixing_blame(struct model_world *w, uint32_t attempt)
 {
     const struct invariant_taint *taints = w->invariants.own->taints;
     const struct model_attempt *a = world_attempt(w, attempt);
     const struct model_world_stage *stage = &w->stages[a->stage];
     struct invariant_blame blame = {0};
 
-    if (taints == NULL) {
-        return blame;
-    }
     // H29 has reset the subtask itself, so it explains only its consumers.
-    if (attempt < taints[a->gid].n_attempts &&
+    if (taints != NULL && attempt < taints[a->gid].n_attempts &&
         taints[a->gid].blame.hazard != invariant_blame(w, "H29").hazard) {
         return taints[a->gid].blame;
     }

@@ -65,7 +65,7 @@ struct invariant_taint {
 // unexplained `blame` explains nothing later.
 void invariant_taint(struct model_world *w, uint32_t gid, struct invariant_blame blame);
 // Returns what explains that the attempt consumed other inputs than those that count now.
-struct invariant_blame invariant_mixing_blame(const struct model_world *w, uint32_t attempt);
+struct invariant_blame invariant_mixing_blame(struct model_world *w, uint32_t attempt);
 // Returns the last taint of a subtask, or a zeroed one.
 struct invariant_taint invariant_subtask_taint(const struct model_world *w, uint32_t gid);
 // Returns the last taint of a stage, unless all its finished attempts are newer; else a zeroed one.

@@ -114,7 +114,11 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
     }
     // S7: only an operation that fails can make a log unreadable, or a power loss under policies
     // that do not prepare for it. A storage that takes too long says nothing about the log.
-    if (action->recovery_failed.error != RECOUP_ETIMEDOUT && !own->has_io_error) {
+    // A file that was abandoned after an error is not synced, and its loss can leave a real gap.
+    bool is_real_gap = action->recovery_failed.error == RECOUP_EGAP &&
+                       w->invariants.own->has_lost_abandoned_file &&
+                       w->invariants.reference->failed;
+    if (action->recovery_failed.error != RECOUP_ETIMEDOUT && !own->has_io_error && !is_real_gap) {
         invariants_report(w, "S7", refusal_hazard(w, action->recovery_failed.error),
                           "JobManager %u rejects the log of its predecessors (%s)",
                           w->master.incarnation, recoup_error_name(action->recovery_failed.error));

@@ -173,6 +173,7 @@ static bool apply(struct model_world *w, struct model_file *file, const struct s
     file->bytes = bytes;
     file->kept = file->synced = size;
     if (!survivor->exists) {
+        invariants_file_vanished(w, file);
         storage_name_remove(w, file);
     }
     return true;

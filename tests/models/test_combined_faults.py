@@ -177,6 +177,18 @@ class CombinedFaults(unittest.TestCase):
     def test_power_loss_damages_second_copy(self):
         self.assertEqual(self.violations("power-loss-damages-second-copy"), set())
 
+    def test_late_sync_after_recovery_timed_out(self):
+        self.assertNotIn("Invariant", run("late-sync-after-timeout", command="explain").stdout)
+
+    def test_power_loss_removes_abandoned_files(self):
+        report = run("power-loss-removes-abandoned-files", command="explain").stdout
+        self.assertIn("could not use the event log", " ".join(report.split()))
+        self.assertNotIn("Invariant", report)
+
+    def test_woken_masters_restore_consumers_only(self):
+        report = json.loads(run("woken-masters-restore-consumers-only", "--format", "json").stdout)
+        self.assertIn(("T10", "H16"), {(f["invariant"], f["hazard"]) for f in report["findings"]})
+
     def test_count_limits_a_repeating_fault(self):
         result = self.result("power-loss", "--set", "faults=[{every: 5 s, count: 3, kill: master}]")
         self.assertEqual(len(result["failovers"]), 3)
