@@ -187,13 +187,21 @@ static void check_enumerator(struct model_world *w, const struct model_coordinat
             continue;
         }
         // A known issue that has restored the wrong subtasks is already reported.
-        if (invariant_stage_taint(w, c->stage).blame.hazard == NULL) {
-            invariants_report(w, "N3", NULL, "JobManager %u: the restored enumerator %s %s[%u]",
-                              w->master.incarnation,
-                              attempt != MODEL_NONE ? "has other splits than those read by"
-                                                    : "keeps splits for the unfinished subtask",
-                              w->config->stages[c->stage].name, i);
+        if (invariant_stage_taint(w, c->stage).blame.hazard != NULL) {
+            return;
         }
+        // The snapshot that covers a restored finish precedes it in its master's log.
+        const struct model_attempt *a = attempt != MODEL_NONE ? world_attempt(w, attempt) : NULL;
+        struct invariant_blame blame = a != NULL && a->event != 0
+                                           ? invariant_records_blame(w, a->incarnation, 1, a->event)
+                                           : (struct invariant_blame){0};
+
+        invariant_taint(w, stage->gid_first + i, blame);
+        invariants_report_blamed(w, "N3", blame, "JobManager %u: the restored enumerator %s %s[%u]",
+                                 w->master.incarnation,
+                                 a != NULL ? "has other splits than those read by"
+                                           : "keeps splits for the unfinished subtask",
+                                 w->config->stages[c->stage].name, i);
         return;
     }
 }

@@ -32,7 +32,7 @@ static const struct model_invariant_info invariants[] = {
     {"N1", "two snapshots of one component are a min-pause apart, except the forced ones", "",
      true},
     {"N2", "a snapshot becomes usable only with the event that refers to it", "", true},
-    {"N3", "state from snapshot and later events is the state from all events", "", true},
+    {"N3", "state from snapshot and later events is the state from all events", "H9", true},
     {"N4", "incremental chains have no missing base", "H27", false},
     {"N5", "a failed or late snapshot changes nothing recoverable", "", true},
     {"N6", "snapshot bytes stay within the budget that min-pause implies", "", true},

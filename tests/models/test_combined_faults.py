@@ -189,6 +189,12 @@ class CombinedFaults(unittest.TestCase):
         report = json.loads(run("woken-masters-restore-consumers-only", "--format", "json").stdout)
         self.assertIn(("T10", "H16"), {(f["invariant"], f["hazard"]) for f in report["findings"]})
 
+    def test_power_loss_takes_snapshot(self):
+        report = json.loads(run("power-loss-takes-snapshot", "--format", "json").stdout)
+        self.assertEqual(report["job"]["outcome"], "wrong-output")
+        self.assertLessEqual({("N3", "H9"), ("T10", "H9")},
+                             {(f["invariant"], f["hazard"]) for f in report["findings"]})
+
     def test_count_limits_a_repeating_fault(self):
         result = self.result("power-loss", "--set", "faults=[{every: 5 s, count: 3, kill: master}]")
         self.assertEqual(len(result["failovers"]), 3)
