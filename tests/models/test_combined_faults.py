@@ -178,7 +178,9 @@ class CombinedFaults(unittest.TestCase):
         self.assertEqual(self.violations("power-loss-damages-second-copy"), set())
 
     def test_late_sync_after_recovery_timed_out(self):
-        self.assertNotIn("Invariant", run("late-sync-after-timeout", command="explain").stdout)
+        report = json.loads(run("late-sync-after-timeout", "--format", "json").stdout)
+        self.assertEqual(report["job"]["cause"]["event"], "recovery-failed")
+        self.assertEqual(report["findings"], [])
 
     def test_power_loss_removes_abandoned_files(self):
         report = run("power-loss-removes-abandoned-files", command="explain").stdout
