@@ -216,7 +216,7 @@ void workers_master_disconnects(struct model_world *w)
         }
         forget(w, i);
         if (counts_on(w, self)) {
-            // A master also says good-bye when it gives up its leadership.
+            // A master also disconnects its workers when it loses the leadership.
             self->disruption = master_gone_incident(
                 w, w->election.got_sigterm ? MODEL_ROOT_STOP : MODEL_ROOT_LEADER_FIRST);
             world_push(w, w->now_ns + worker_latency_to_worker(w, i),
