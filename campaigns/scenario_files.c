@@ -3,6 +3,8 @@
 #include "campaigns/scenario_files.h"
 #include "scenarios/loader/outline.h"
 #include "util/array.h"
+#include "util/input/held.h"
+#include "util/input/input.h"
 #include "util/sort.h"
 
 #include <dirent.h>
@@ -40,7 +42,7 @@ enum campaign_kind campaign_kind_of(const char *path)
     struct scenario_outline outline;
 
     // A pipe is read once, by whoever wants what is in it.
-    if (stat(path, &status) != 0 || !S_ISREG(status.st_mode)) {
+    if (util_input_stat(path, &status) != 0 || !S_ISREG(status.st_mode)) {
         return CAMPAIGN_KIND_OTHER;
     }
     scenario_outline_read(&outline, path);
@@ -339,7 +341,7 @@ bool campaign_files_find(struct campaign_files *files, const char *const *paths,
     for (uint32_t i = 0; ok && i < n_paths; i++) {
         struct stat status;
 
-        if (stat(paths[i], &status) != 0) {
+        if (util_input_stat(paths[i], &status) != 0) {
             ok = fail(files, paths[i], strerror(errno));
         } else if (S_ISDIR(status.st_mode)) {
             ok = walk(files, paths[i]);
@@ -421,7 +423,7 @@ static char *folder_above(const char *folder)
 
 char *campaign_baselines_folder(const char *scenario_path, bool *exists)
 {
-    const char *slash = strrchr(scenario_path, '/');
+    const char *slash = util_is_url(scenario_path) ? NULL : strrchr(scenario_path, '/');
     char *own = slash == NULL            ? print_path(".", "", "")
                 : slash == scenario_path ? print_path("/", "", "")
                                          : strndup(scenario_path, (size_t)(slash - scenario_path));

@@ -262,6 +262,7 @@ void cli_arguments_release(struct cli_arguments *arguments)
     for (uint32_t i = 0; i < arguments->n_shipped; i++) {
         free(arguments->shipped[i]);
     }
+    util_held_release(&arguments->held);
     free(arguments->shipped);
     free(arguments->words);
     free(arguments->given);

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "util/input/held.h"
 #include "util/text.h"
 
 #define CLI_OPTIONS_MAX 24u     // of one command
@@ -101,6 +102,7 @@ struct cli_arguments {
     uint32_t n_shipped;
     struct cli_given *given; // in the order of the command line
     uint32_t n_given;
+    struct util_held held; // what the URLs among them stand for, cli/urls.h
     bool help;
 };
 

@@ -2,12 +2,14 @@
 #define _XOPEN_SOURCE 700
 #include "cli/fleet.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "advisor/fleet/fleet.h"
 #include "cli/output.h"
+#include "cli/urls.h"
 
 struct fleet_command {
     struct cli_many *shared;
@@ -15,6 +17,8 @@ struct fleet_command {
     struct campaign_fleet campaign;
     struct fleet_answer answer;
     struct results_text database; // its path, where none is given
+    struct fleet_server server;
+    struct results_text url; // of its jobs; empty for a folder
 };
 
 static int read_options(struct fleet_command *c)
@@ -29,15 +33,53 @@ static int read_options(struct fleet_command *c)
         return CLI_USAGE;
     }
     if (c->input->config == NULL) {
-        cli_complain("--jobs requires --config FILE, the Flink configuration that the jobs run "
-                     "with");
+        cli_complain("--jobs requires --config, the Flink configuration that the jobs run with: "
+                     "a file, or the URL of their JobManager or of one of the jobs");
         return CLI_USAGE;
     }
     return cli_output_files(arguments, &file, 1);
 }
 
-// FOLDER.db in the working directory, where no database is named.
-static int find_database(struct fleet_command *c)
+// Fetches all jobs before the database is opened. That is HOST-PORT.db by default.
+static int fetch_jobs(struct fleet_command *c)
+{
+    struct campaign_many_events events = cli_many_events(c->shared, "jobs");
+    struct results_text errors = {0};
+    struct rest_address address;
+    struct rest_client client;
+    int code = cli_urls_prepare(c->answer.folder, &address, &client, &errors);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    enum rest_status status =
+        address.job[0] == '\0'
+            ? fleet_server_fetch(&c->server, &client, &address, &events)
+            : rest_complain(&client, REST_REFUSED, address.base, "",
+                            "--jobs takes a server, but the URL names one job; remove --jobs or "
+                            "the job's ID");
+    cli_many_close_line(c->shared);
+    if (status == REST_OK && c->server.n_others > 0) {
+        cli_complain("skipped jobs that are not finished batch jobs: %u",
+                     (unsigned)c->server.n_others);
+    }
+    if (status == REST_OK && c->server.n_jobs == 0) {
+        status = rest_complain(&client, REST_REFUSED, address.base, "",
+                               "the server has no finished batch job");
+    }
+    for (const char *at = strstr(address.base, "//") + 2; *at != '\0' && *at != '/'; at++) {
+        bool is_plain = isalnum((unsigned char)*at) || *at == '.';
+        results_text_bytes(&c->database, is_plain ? at : "-", is_plain || c->database.size > 0);
+    }
+    results_text_add(&c->database, ".db");
+    results_text_format(&c->url, "%s/jobs", address.base);
+    c->answer.folder = results_text_string(&c->url);
+    errors.failed = errors.failed || c->url.failed || c->database.failed;
+    return cli_urls_conclude(&client, status);
+}
+
+// The database is FOLDER.db in the working directory by default.
+static int find_folder(struct fleet_command *c)
 {
     char *folder = realpath(c->answer.folder, NULL);
 
@@ -48,10 +90,6 @@ static int find_database(struct fleet_command *c)
     results_text_add(&c->database, strrchr(folder, '/') + 1);
     results_text_add(&c->database, c->database.size > 0 ? ".db" : "jobs.db");
     free(folder);
-    c->answer.database = cli_arguments_value(c->shared->arguments, "db");
-    if (c->answer.database == NULL) {
-        c->answer.database = results_text_string(&c->database);
-    }
     return CLI_DONE;
 }
 
@@ -77,6 +115,7 @@ static int print(struct fleet_command *c)
 static int run(struct fleet_command *c)
 {
     struct campaign_fleet_options options = {.folder = c->answer.folder,
+                                             .server = c->url.size > 0 ? &c->server : NULL,
                                              .database = c->answer.database,
                                              .input = *c->input,
                                              .workers = c->shared->workers,
@@ -113,7 +152,7 @@ static int answer(struct fleet_command *c)
     }
     code = print(c);
     if (c->answer.n_order == 0 && !c->answer.interrupted) {
-        cli_complain("%s: the folder contains no job that can be simulated", c->answer.folder);
+        cli_complain("%s contains no job that can be simulated", c->answer.folder);
         return cli_worse(code, CLI_USAGE);
     }
     code = cli_worse(code, c->answer.interrupted ? CLI_INCOMPLETE : CLI_DONE);
@@ -133,13 +172,18 @@ int cli_fleet(struct cli_many *shared, const struct advise_input *input)
     c->input = input;
     code = read_options(c);
     if (code == CLI_DONE) {
-        code = find_database(c);
+        code = util_is_url(c->answer.folder) ? fetch_jobs(c) : find_folder(c);
     }
     if (code == CLI_DONE) {
+        const char *given = cli_arguments_value(shared->arguments, "db");
+
+        c->answer.database = given != NULL ? given : results_text_string(&c->database);
         code = answer(c);
     }
     fleet_answer_release(&c->answer);
     campaign_fleet_release(&c->campaign);
+    fleet_server_release(&c->server);
+    results_text_release(&c->url);
     results_text_release(&c->database);
     free(c);
     return code;

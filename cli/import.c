@@ -2,21 +2,25 @@
 //
 // `recoup import`: recorded jobs as scenarios.
 #define _XOPEN_SOURCE 700
+#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli/job.h"
 #include "cli/output.h"
 #include "cli/program.h"
+#include "cli/urls.h"
 #include "importers/import.h"
 
 #define SPLITS_MAX 100000000
 
 static const struct cli_option import_options[] = {
-    {"o", "DIR", CLI_TEXT, false,
-     "output folder, or a .yaml file for one job (the working "
-     "directory)"},
-    {"config", "FILE", CLI_TEXT, false, "Flink configuration that the scenarios refer to"},
+    {"o", "PATH", CLI_TEXT, false,
+     "output folder (the working directory), or NAME.yaml for one job"},
+    {"config", "FILE", CLI_TEXT, false,
+     "Flink configuration for the scenarios, or a cluster's URL"},
     CLI_OVERLAY_OPTION,
     {"exact", NULL, CLI_FLAG, false, "write all subtask times to a CSV file next to the scenario"},
     {"splits", "N", CLI_NUMBER(1, SPLITS_MAX), false,
@@ -49,17 +53,41 @@ static uint32_t list_layers(const struct cli_arguments *arguments, const char **
     return layers[0] != NULL || n > 0 ? n + 1 : 0;
 }
 
+// Returns the name of the file if the value of -o is one, and NULL for a folder.
+static const char *output_file(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    const char *name = slash != NULL ? slash + 1 : path;
+    const char *dot = strrchr(name, '.');
+    struct stat status;
+    bool is_yaml = dot != NULL && dot != name &&
+                   (strcasecmp(dot, ".yaml") == 0 || strcasecmp(dot, ".yml") == 0);
+
+    return is_yaml && !(stat(path, &status) == 0 && S_ISDIR(status.st_mode)) ? name : NULL;
+}
+
+// The folder that -o names or implies, from malloc.
+static char *output_folder(const char *path, const char *file)
+{
+    if (path == NULL || file == path) {
+        return strdup(".");
+    }
+    return file == NULL ? strdup(path)
+                        : strndup(path, file > path + 1 ? (size_t)(file - path) - 1 : 1);
+}
+
 static int import_execute(const struct cli_program *program, const struct cli_arguments *arguments)
 {
     bool named = arguments->n_words > 1 && is_kind(arguments->words[0]);
-    const char *folder = cli_arguments_value(arguments, "o");
+    const char *output = cli_arguments_value(arguments, "o");
     bool exact = cli_arguments_value(arguments, "exact") != NULL;
     const char *layers[CLI_ARGUMENTS_MAX + 1];
     uint64_t splits = cli_arguments_number(arguments, "splits", 0);
     struct results_import_request request = {.files = arguments->words + (named ? 1 : 0),
                                              .n_files = arguments->n_words - (named ? 1 : 0),
                                              .kind = named ? arguments->words[0] : NULL,
-                                             .folder = folder != NULL ? folder : ".",
+                                             .output = output != NULL ? output_file(output) : NULL,
+                                             .held = &arguments->held,
                                              .configs = layers,
                                              .n_configs = list_layers(arguments, layers),
                                              .exact = exact,
@@ -75,9 +103,16 @@ static int import_execute(const struct cli_program *program, const struct cli_ar
         cli_complain("--overlay needs --config FILE");
         return CLI_USAGE;
     }
+    char *folder = output_folder(output, request.output);
+    if (folder == NULL) {
+        cli_complain("out of memory");
+        return CLI_OUTSIDE;
+    }
+    request.folder = folder;
     results_text_init(&errors);
     results_text_init(&page);
     outcome = results_import(&request, &page, &errors);
+    free(folder);
     cli_complain_lines(&errors);
     code = page.size > 0 ? cli_output_page(&page) : CLI_DONE;
     results_text_release(&errors);
@@ -89,10 +124,13 @@ static int import_execute(const struct cli_program *program, const struct cli_ar
 
 const struct cli_command cli_import = {
     .name = "import",
-    .usage = "[KIND] FILE... [--config FILE] [-o DIR]",
+    .usage = "[KIND] FILE|URL... [--config FILE] [-o PATH]",
     .summary = "Create a scenario from a completed Flink or Spark job",
     .about =
-        "The format is detected automatically. Specify KIND to require one format:\n\n"
+        "URL is a finished job on a history server or JobManager: http://HOST:PORT/jobs/ID, or its "
+        "address in the web UI. " CLI_URLS_HELP "\n\n"
+        "The format of a FILE is detected automatically, and - is standard input. Specify KIND to "
+        "require one format:\n\n"
         "  flink      History Server archives, or REST responses from /jobs/ID. For exact\n"
         "             times, add /jobs/ID/vertices/ID and its /subtasktimes.\n"
         "  spark      Event logs, or folders of rolled event logs.\n"
@@ -106,14 +144,15 @@ const struct cli_command cli_import = {
         "between its runs.\n\n"
         "An archive's Flink version and recovery options are kept. SQL, host names, paths and "
         "secrets are not. With --config, the scenario refers to that file instead of the archive's "
-        "options, so `recoup check` notices changes to it.\n\n"
+        "options, so `recoup check` notices changes to it. The options of --config URL are copied, "
+        "so that the scenario runs offline.\n\n"
         "No file is overwritten. If a file is not a recorded job, the others are still imported "
         "and the exit code is 2.\n\n",
     .options = import_options,
     .n_options = sizeof(import_options) / sizeof(import_options[0]),
     .words_min = 1,
     .words_max = CLI_ARGUMENTS_MAX,
-    .missing = "no file given: recoup import FILE...",
+    .missing = "no file or URL given: recoup import FILE...",
     .examples = "recoup import nightly-etl.json  # write nightly-etl.yaml\n"
                 "recoup import nightly-etl.json --config hdfs.yaml -o jobs  # use your "
                 "configuration, and write to the folder jobs\n",

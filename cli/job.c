@@ -12,13 +12,15 @@
 #include "cli/lint_config.h"
 #include "cli/output.h"
 #include "importers/import.h"
+#include "util/input/input.h"
 
 // A file without a name, such as the one that replaces a shell's pipe, cannot be found again.
+// A URL has been fetched, and stays in memory.
 static bool can_be_reopened(const char *path)
 {
     struct stat status;
-    return strcmp(path, "-") != 0 && stat(path, &status) == 0 && S_ISREG(status.st_mode) &&
-           status.st_nlink > 0;
+    return util_is_url(path) || (strcmp(path, "-") != 0 && stat(path, &status) == 0 &&
+                                 S_ISREG(status.st_mode) && status.st_nlink > 0);
 }
 
 // Each simulation reads the configuration, but a pipe can be read only once.
@@ -62,7 +64,8 @@ static char *path_for_scenario(const struct cli_job *job, const char *path, cons
 {
     bool is_in_working_directory = job->path != NULL && strchr(job->path, '/') == NULL;
     bool is_copy = path == job->copy;
-    char *file = !is_copy && is_in_working_directory ? strdup(path) : realpath(path, NULL);
+    bool is_as_given = util_is_url(path) || (!is_copy && is_in_working_directory);
+    char *file = is_as_given ? strdup(path) : realpath(path, NULL);
     char *found = NULL;
     struct results_text whole = {0};
     if (file != NULL) {
@@ -106,12 +109,12 @@ static int apply_overlays(struct cli_job *job)
 }
 
 // `given` is FILE or FILE#NAME.
-static int read_config(struct cli_job *job, const char *given)
+static int read_config(struct cli_job *job, const struct util_held *held, const char *given)
 {
     const char *name = strrchr(given, '#');
     char *path = strndup(given, name != NULL ? (size_t)(name - given) : strlen(given));
     int error =
-        path != NULL ? cli_read_config(&job->file, path, job->overlays.n > 0) : CONFIG_ENOMEM;
+        path != NULL ? cli_read_config(&job->file, held, path, job->overlays.n > 0) : CONFIG_ENOMEM;
     int code = error == CONFIG_ENOMEM ? CLI_OUTSIDE : CLI_USAGE;
     cli_complain_config(&job->file);
     int applied = error == CONFIG_OK ? apply_overlays(job) : CLI_DONE;
@@ -132,16 +135,19 @@ static int read_config(struct cli_job *job, const char *given)
     return code;
 }
 
-static int import(struct cli_job *job)
+static int import(struct cli_job *job, const struct util_held *held)
 {
+    const struct util_held_input *fetched = util_held_find(held, job->path);
     struct results_text errors = {0};
     struct stat status;
-    bool is_file = stat(job->path, &status) == 0 && S_ISREG(status.st_mode);
-    if ((is_file ? campaign_kind_of(job->path) == CAMPAIGN_KIND_OTHER
-                 : results_import_is_job_folder(job->path)) &&
-        !results_import_scenario(job->path, &job->imported, &errors)) {
-        cli_complain("warning: the simulation does not reproduce the recorded duration of this "
-                     "job; `recoup import` shows the details");
+    bool is_file = util_input_stat(job->path, &status) == 0 && S_ISREG(status.st_mode);
+    if (fetched != NULL) {
+        results_text_bytes(&job->imported, fetched->text.data, fetched->text.size);
+        errors.failed = job->imported.failed;
+    } else if ((is_file ? campaign_kind_of(job->path) == CAMPAIGN_KIND_OTHER
+                        : results_import_is_job_folder(job->path)) &&
+               !results_import_scenario(job->path, &job->imported, &errors)) {
+        cli_complain(CLI_JOB_INEXACT);
     }
     int code = errors.failed ? CLI_OUTSIDE : errors.size > 0 ? CLI_USAGE : CLI_DONE;
     cli_complain_lines(&errors);
@@ -155,8 +161,9 @@ static bool is_one_job(const struct cli_arguments *arguments)
 {
     struct stat status;
     const char *path = arguments->words[0];
-    return arguments->n_words == 1 && stat(path, &status) == 0 &&
-           (S_ISREG(status.st_mode) || results_import_is_job_folder(path));
+    return arguments->n_words == 1 &&
+           (util_is_url(path) || (util_input_stat(path, &status) == 0 &&
+                                  (S_ISREG(status.st_mode) || results_import_is_job_folder(path))));
 }
 
 // Returns false after a message if one of several paths is a recorded job.
@@ -164,7 +171,8 @@ static bool has_only_scenarios(const struct cli_arguments *arguments)
 {
     for (uint32_t i = 0; i < arguments->n_words; i++) {
         const char *path = arguments->words[i];
-        const char *what = can_be_reopened(path) && campaign_kind_of(path) == CAMPAIGN_KIND_OTHER
+        const char *what = util_is_url(path) ? "a recorded job"
+                           : can_be_reopened(path) && campaign_kind_of(path) == CAMPAIGN_KIND_OTHER
                                ? results_import_what(path)
                                : NULL;
         if (what != NULL) {
@@ -187,9 +195,9 @@ int cli_job_open(struct cli_job *job, const struct cli_arguments *arguments)
             return CLI_USAGE;
         }
     }
-    int code = job->path != NULL ? import(job) : CLI_DONE;
+    int code = job->path != NULL ? import(job, &arguments->held) : CLI_DONE;
     code = code == CLI_DONE ? cli_overlays_read(&job->overlays, arguments) : code;
-    return code == CLI_DONE && config != NULL ? read_config(job, config) : code;
+    return code == CLI_DONE && config != NULL ? read_config(job, &arguments->held, config) : code;
 }
 
 void cli_job_release(struct cli_job *job)

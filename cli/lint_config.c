@@ -47,8 +47,14 @@ static char *read_input(size_t *size)
     return text;
 }
 
-int cli_read_config(struct config_file *file, const char *path, bool is_layer)
+int cli_read_config(struct config_file *file, const struct util_held *held, const char *path,
+                    bool is_layer)
 {
+    const struct util_held_input *fetched = util_held_find(held, path);
+    if (fetched != NULL) {
+        return (is_layer ? config_parse_layer : config_parse)(file, path, fetched->text.data,
+                                                              fetched->text.size);
+    }
     bool is_input = strcmp(path, "-") == 0;
     size_t size = 0;
     char *text = is_input ? read_input(&size) : NULL;
@@ -77,7 +83,8 @@ int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments 
         const struct cli_given *given = &arguments->given[i];
         if (strcmp(arguments->command->options[given->option].name, "overlay") == 0) {
             struct config_file *file = &overlays->files[overlays->n++];
-            code = cli_worse(code, exit_code(cli_read_config(file, given->value, true)));
+            code = cli_worse(
+                code, exit_code(cli_read_config(file, &arguments->held, given->value, true)));
             cli_complain_config(file);
         }
     }
@@ -140,10 +147,10 @@ static void check_allowances(const struct config_file *file, const struct config
     }
 }
 
-static void read_file(struct checkup *checkup, const char *path)
+static void read_file(struct checkup *checkup, const struct util_held *held, const char *path)
 {
     checkup->errors[checkup->n_files] =
-        cli_read_config(&checkup->files[checkup->n_files], path, checkup->overlays.n > 0);
+        cli_read_config(&checkup->files[checkup->n_files], held, path, checkup->overlays.n > 0);
     checkup->n_files++;
 }
 
@@ -299,11 +306,11 @@ int cli_lint_config(const struct cli_arguments *arguments, const char *const *pa
     for (uint32_t i = 0; i < arguments->n_given; i++) {
         const struct cli_given *given = &arguments->given[i];
         if (strcmp(arguments->command->options[given->option].name, "config") == 0) {
-            read_file(&checkup, given->value);
+            read_file(&checkup, &arguments->held, given->value);
         }
     }
     for (uint32_t i = 0; i < n_paths; i++) {
-        read_file(&checkup, paths[i]);
+        read_file(&checkup, &arguments->held, paths[i]);
     }
     for (uint32_t i = 0; i < checkup.n_files; i++) {
         examine(&checkup, &checkup.files[i], checkup.errors[i]);

@@ -11,8 +11,9 @@
 int cli_lint_config(const struct cli_arguments *arguments, const char *const *paths,
                     uint32_t n_paths);
 
-// config_read, for which "-" is standard input.
-int cli_read_config(struct config_file *file, const char *path, bool is_layer);
+// config_read, for which "-" is standard input and a URL is in `held`.
+int cli_read_config(struct config_file *file, const struct util_held *held, const char *path,
+                    bool is_layer);
 
 // The files of --overlay, in order.
 struct cli_overlays {

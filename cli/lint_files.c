@@ -10,6 +10,7 @@
 
 #include "campaigns/scenario_files.h"
 #include "scenarios/config/config.h"
+#include "util/input/held.h"
 
 #define KEY_SIZE 160u // longer than any option of Flink
 
@@ -70,6 +71,9 @@ enum cli_lint_type cli_lint_type_of(const char *path)
     struct config_file file;
     struct stat status;
 
+    if (util_is_url(path)) {
+        return CLI_LINT_CONFIG;
+    }
     if (stat(path, &status) != 0 || !S_ISREG(status.st_mode) || access(path, R_OK) != 0) {
         return CLI_LINT_SCENARIO;
     }

@@ -29,9 +29,9 @@ int cli_many_init(struct cli_many *many, const struct cli_program *program,
 {
     memset(many, 0, sizeof(*many));
     if (arguments->n_words > 0 && arguments->command != &cli_sweep &&
-        (strcmp(arguments->words[0], "-") == 0 || cli_pipes_is(arguments->words[0]))) {
+        cli_pipes_is(arguments->words[0])) {
         cli_complain("%s can be read only once, but each run reads the scenario; save it as a file",
-                     arguments->words[0][0] == '-' ? "standard input" : arguments->words[0]);
+                     arguments->words[0]);
         return CLI_USAGE;
     }
     many->program = program;

@@ -89,6 +89,7 @@ int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_argu
     overrides->scenario.sets = overrides->sets.sets;
     overrides->scenario.n_sets = overrides->sets.n_sets;
     overrides->scenario.faults = overrides->faults;
+    overrides->scenario.held = &arguments->held;
     collect_config_words(&overrides->config_words, arguments);
     overrides->scenario.text = job->imported.size > 0 ? &job->imported : NULL;
     if (overrides->sets.failed || overrides->config_words.failed) {
@@ -107,26 +108,6 @@ void cli_overrides_release(struct cli_overrides *overrides)
     memset(overrides, 0, sizeof(*overrides));
 }
 
-// All of standard input; the loader says so where it is too much for a scenario.
-static int load_input(struct scenario *scenario, const struct scenario_overrides *overrides)
-{
-    struct results_text text;
-    char chunk[16384];
-    size_t got;
-    int error;
-
-    results_text_init(&text);
-    do {
-        got = fread(chunk, 1, sizeof(chunk), stdin);
-        results_text_bytes(&text, chunk, got);
-    } while (got == sizeof(chunk) && text.size <= SCENARIO_FILE_BYTES_MAX);
-    error = text.failed
-                ? SCENARIO_ENOMEM
-                : scenario_parse(scenario, "-", results_text_string(&text), text.size, overrides);
-    results_text_release(&text);
-    return error;
-}
-
 int cli_load_scenario(struct scenario *scenario, const struct cli_arguments *arguments)
 {
     const char *path = arguments->words[0];
@@ -134,10 +115,7 @@ int cli_load_scenario(struct scenario *scenario, const struct cli_arguments *arg
     int code = cli_overrides_collect(&overrides, arguments);
 
     if (code == CLI_DONE) {
-        int error = strcmp(path, "-") == 0 ? load_input(scenario, &overrides.scenario)
-                                           : scenario_load(scenario, path, &overrides.scenario);
-
-        code = cli_complain_scenario(scenario, error);
+        code = cli_complain_scenario(scenario, scenario_load(scenario, path, &overrides.scenario));
     }
     cli_overrides_release(&overrides);
     return code;

@@ -73,18 +73,15 @@ static bool copy(int from, FILE *to)
     return fflush(to) == 0;
 }
 
-static int keep(const char *path)
+static int replace_with_file(int descriptor, const char *path)
 {
-    int descriptor = descriptor_of(path);
     FILE *file;
     bool kept;
 
-    if (descriptor < 0 || !is_readable_pipe(descriptor)) {
-        return CLI_DONE;
-    }
     file = tmpfile();
     // The path names the file from now on, and each who opens it reads it from its start.
-    kept = file != NULL && copy(descriptor, file) && dup2(fileno(file), descriptor) == descriptor;
+    kept = file != NULL && copy(descriptor, file) && lseek(fileno(file), 0, SEEK_SET) == 0 &&
+           dup2(fileno(file), descriptor) == descriptor;
     if (!kept) {
         cli_complain("cannot buffer the input from %s: %s; save it as a file", path,
                      strerror(errno));
@@ -95,9 +92,46 @@ static int keep(const char *path)
     return kept ? CLI_DONE : CLI_OUTSIDE;
 }
 
+static int keep(const char *path)
+{
+    int descriptor = descriptor_of(path);
+
+    return descriptor >= 0 && is_readable_pipe(descriptor) ? replace_with_file(descriptor, path)
+                                                           : CLI_DONE;
+}
+
+// Standard input may also be a terminal, a socket, or a file of which a part has been read.
+static int keep_standard_input(const struct cli_arguments *arguments)
+{
+    const struct cli_command *command = arguments->command;
+    uint32_t n_jobs = 0;
+    uint32_t n_configs = 0;
+
+    if (command->job == CLI_NO_JOB && command != &cli_import && command != &cli_lint) {
+        return CLI_DONE;
+    }
+    for (uint32_t i = 0; i < arguments->n_words; i++) {
+        n_jobs += strcmp(arguments->words[i], "-") == 0 ? 1 : 0;
+    }
+    for (uint32_t i = 0; i < arguments->n_given; i++) {
+        const char *name = command->options[arguments->given[i].option].name;
+
+        if (strcmp(arguments->given[i].value, "-") == 0) {
+            n_jobs += strcmp(name, "job") == 0 ? 1 : 0;
+            n_configs += strcmp(name, "config") == 0 || strcmp(name, "overlay") == 0 ? 1 : 0;
+        }
+    }
+    if (n_jobs > 0 && n_configs > 0) {
+        cli_complain("standard input (-) cannot be both the job and the configuration; save one "
+                     "of them as a file");
+        return CLI_USAGE;
+    }
+    return n_jobs > 0 ? replace_with_file(STDIN_FILENO, "standard input") : CLI_DONE;
+}
+
 int cli_pipes_keep(const struct cli_arguments *arguments)
 {
-    int code = CLI_DONE;
+    int code = keep_standard_input(arguments);
 
     for (uint32_t i = 0; code == CLI_DONE && i < arguments->n_words; i++) {
         code = keep(arguments->words[i]);

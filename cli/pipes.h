@@ -8,7 +8,8 @@
 #include "cli/command.h"
 
 // Puts a file in the place of each pipe that a word or an option names as /dev/fd/N and that can be
-// read. Returns an exit code, after a message if that is not CLI_DONE.
+// read, and in the place of standard input if a job is "-". Returns an exit code, after a message
+// if that is not CLI_DONE.
 int cli_pipes_keep(const struct cli_arguments *arguments);
 
 // True for a pipe with a name of its own (mkfifo), which stays one: it can be read once.

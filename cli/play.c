@@ -37,7 +37,7 @@ static bool read_module(struct results_text *module)
 static void choose_path(const struct cli_arguments *arguments, struct results_text *path)
 {
     const char *given = cli_arguments_value(arguments, "o");
-    const char *word = arguments->words[0];
+    const char *word = strcmp(arguments->words[0], "-") != 0 ? arguments->words[0] : "job";
     const char *slash = strrchr(word, '/');
     const char *name = slash != NULL ? slash + 1 : word;
     const char *dot = strrchr(name, '.');

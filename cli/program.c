@@ -10,6 +10,7 @@
 #include "cli/output.h"
 #include "cli/pipes.h"
 #include "cli/shipped.h"
+#include "cli/urls.h"
 #include "importers/import.h"
 #include "models/version.h"
 #include "recoup_commit.h"
@@ -113,6 +114,10 @@ static int unknown_command(const char *name)
     struct cli_nearest nearest;
     bool option = name[0] == '-';
 
+    if (strstr(name, "://") != NULL) { // it may contain credentials
+        cli_complain("a command must come before the URL, as in: recoup advise URL");
+        return CLI_USAGE;
+    }
     if (strcmp(name, "init") == 0) {
         cli_complain("there is no init command. To get started:\n"
                      "  recoup import ARCHIVE -o job.yaml  # create a scenario from a past job\n"
@@ -207,8 +212,8 @@ static void hint_shipped(const struct cli_arguments *arguments, int code)
     char folder[CLI_PATH_SIZE];
 
     if (code == CLI_USAGE && arguments->command->takes_scenario && arguments->n_words > 0 &&
-        strcmp(arguments->words[0], "-") != 0 && access(arguments->words[0], F_OK) != 0 &&
-        cli_shipped_folder(folder)) {
+        strcmp(arguments->words[0], "-") != 0 && !util_is_url(arguments->words[0]) &&
+        access(arguments->words[0], F_OK) != 0 && cli_shipped_folder(folder)) {
         cli_complain("to see the bundled scenarios, run: recoup list scenarios");
     }
 }
@@ -234,6 +239,7 @@ static int execute(const struct cli_program *program, const struct cli_command *
 
     results_text_init(&errors);
     if (!cli_arguments_parse(&arguments, command, argc, argv, &errors)) {
+        scenario_mask_urls(errors.data, errors.size);
         cli_complain_lines(&errors);
     } else if (arguments.help) {
         code = command_help(command);
@@ -242,6 +248,7 @@ static int execute(const struct cli_program *program, const struct cli_command *
         code = CLI_OUTSIDE;
     } else {
         code = cli_pipes_keep(&arguments);
+        code = code == CLI_DONE ? cli_urls_fetch(&arguments) : code;
         if (code == CLI_DONE && is_other_kind(&arguments)) {
             code = CLI_USAGE;
         } else if (code == CLI_DONE) {
@@ -270,6 +277,9 @@ static int dispatch(const struct cli_program *program, int argc, char **argv)
         return print_text(print_version);
     }
     command = cli_command_find(argv[1]);
+    if (strcmp(argv[1], "-") == 0) {
+        return unknown_command(argv[1]);
+    }
     if (command == NULL && campaign_kind_of(argv[1]) != CAMPAIGN_KIND_OTHER) {
         return execute(program, &cli_run, argc - 1, argv + 1); // recoup my.yaml
     }

@@ -240,7 +240,7 @@ static void name_database(struct sweep_command *c, uint32_t attempt)
 {
     const char *path = c->arguments->words[0];
     const char *name = strrchr(path, '/') != NULL ? strrchr(path, '/') + 1 : path;
-    size_t length = strcspn(name, ".");
+    size_t length = strcmp(path, "-") != 0 ? strcspn(name, ".") : 0;
     struct campaign_sweep_options *options = &c->sweeper.options;
     struct results_text *text = &c->default_database;
 

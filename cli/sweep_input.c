@@ -12,10 +12,11 @@
 #include "cli/sweeper.h"
 #include "importers/import.h"
 
-static int load(struct scenario_sweep *sweep, const char *path, const struct results_text *text)
+static int load(struct scenario_sweep *sweep, const char *path, const struct results_text *text,
+                const struct util_held *held)
 {
     int code = cli_complain_sweep(
-        sweep, scenario_sweep_import(sweep, path, text, results_import_scenario));
+        sweep, scenario_sweep_import(sweep, path, text, results_import_scenario, held));
     cli_complain_sweep_messages(sweep->warnings, sweep->n_warnings, "warning");
     return code;
 }
@@ -33,7 +34,7 @@ static int load_file(const struct cli_arguments *arguments, struct scenario_swee
             return CLI_USAGE;
         }
     }
-    return load(sweep, arguments->words[0], NULL);
+    return load(sweep, arguments->words[0], NULL, NULL);
 }
 
 static int collect_axes(const struct cli_arguments *arguments, struct hazard_overrides *vary)
@@ -106,7 +107,7 @@ int cli_sweep_load(struct cli_advisor *advisor, struct scenario_sweep *sweep)
         return load_file(arguments, sweep);
     }
     int code = write_default_sweep(advisor, is_printed, &text);
-    code = code == CLI_DONE ? load(sweep, ADVICE_SWEEP_NAME, &text) : code;
+    code = code == CLI_DONE ? load(sweep, ADVICE_SWEEP_NAME, &text, &arguments->held) : code;
     code = code == CLI_DONE && is_printed ? cli_output_result(&text) : code;
     results_text_release(&text);
     return code;

@@ -7,6 +7,7 @@
 #include "importers/flink_setup.h"
 #include "importers/read.h"
 #include "models/config.h"
+#include "scenarios/config/config.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/storage_profiles.h"
@@ -56,6 +57,9 @@ static const char *anonymise(const struct scenario_option *option, const char *v
     static const char *const ha_types[] = {"NONE", "zookeeper", "kubernetes"};
     static const char plain[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789 ._-";
+    if (strcmp(value, CONFIG_MASKED) == 0) {
+        return NULL;
+    }
     if (strcmp(option->key, "high-availability.type") == 0) {
         int type = scenario_flink_ha_type(value);
         return type >= 0 ? ha_types[type] : NULL;
@@ -163,4 +167,19 @@ void import_flink_config(struct import_job *job, const json_t *entries)
                                    is_set_to(entries, "jobmanager.scheduler", "Default|Ng");
     job->failed = job->failed || flink->options.failed;
     flink->is_rejected = !job->failed && !can_be_simulated(&flink->options);
+}
+
+void import_flink_use_cluster(struct import_job *job, const json_t *entries)
+{
+    // Slots and parallelism stay those of the recorded run.
+    struct import_job cluster = {0};
+    import_flink_config(&cluster, entries);
+    import_flink_version(&job->flink,
+                         import_string(json_array_get(entries, 0), CONFIG_VERSION_ENTRY));
+    results_text_release(&job->flink.options);
+    job->flink.options = cluster.flink.options;
+    job->flink.omitted_options = cluster.flink.omitted_options;
+    job->flink.is_rejected = cluster.flink.is_rejected;
+    job->flink.is_from_url = true;
+    job->failed = job->failed || cluster.failed;
 }

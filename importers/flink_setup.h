@@ -10,6 +10,12 @@
 // free text.
 void import_flink_config(struct import_job *job, const json_t *entries);
 
+// Replaces the job's options and version with those of a cluster, as rest_fetch_config gives them.
+void import_flink_use_cluster(struct import_job *job, const json_t *entries);
+
+// Sets the version from a text such as "1.20.5". Changes nothing if the text is no version.
+void import_flink_version(struct import_flink *flink, const char *text);
+
 // Reads the Flink version and the installed connectors from the JobManager's class path.
 void import_flink_classpath(struct import_job *job, const json_t *classpath);
 

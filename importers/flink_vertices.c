@@ -45,19 +45,23 @@ static unsigned classify_jar(const char *name)
     return 0;
 }
 
+void import_flink_version(struct import_flink *flink, const char *text)
+{
+    size_t major = strspn(text, "0123456789");
+    size_t minor = text[major] == '.' ? strspn(text + major + 1, "0123456789") : 0;
+    size_t size = major + 1 + minor;
+    if (major > 0 && minor > 0 && size < sizeof flink->version) {
+        memcpy(flink->version, text, size);
+        flink->version[size] = '\0';
+    }
+}
+
 // `name` is flink-dist-2.3.0.jar or flink-dist_2.12-1.14.6.jar.
 static void read_version(struct import_flink *flink, const char *name)
 {
     const char *dash = strchr(name + strlen("flink-dist"), '-');
-    if (dash == NULL) {
-        return;
-    }
-    size_t major = strspn(dash + 1, "0123456789");
-    size_t minor = dash[1 + major] == '.' ? strspn(dash + 2 + major, "0123456789") : 0;
-    size_t size = major + 1 + minor;
-    if (major > 0 && minor > 0 && size < sizeof flink->version) {
-        memcpy(flink->version, dash + 1, size);
-        flink->version[size] = '\0';
+    if (dash != NULL) {
+        import_flink_version(flink, dash + 1);
     }
 }
 

@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 
 #include "importers/config_path.h"
+#include "importers/flink_setup.h"
 #include "importers/folder.h"
 #include "importers/read.h"
 #include "importers/report.h"
@@ -42,6 +43,7 @@ struct importing {
     struct record *records;
     uint32_t n_records, records_capacity;
     struct results_text config_file; // as the scenarios name it
+    json_t *cluster;                 // the options of --config URL, which the scenarios contain
     json_t *names;   // of the scenarios so far, each with the path of its record
     json_t *folders; // of the rolled event logs so far, as keys
     bool is_brief; // one line per job
@@ -95,8 +97,9 @@ static bool write_file(struct importing *m, const char *path, const struct resul
         if (holds(path, text)) {
             return true;
         }
-        complain(m, path, "already exists with other content; move it, or specify another folder "
-                          "with -o");
+        complain(m, path,
+                 "already exists with other content; move it, or specify another file "
+                 "or folder with -o");
         return false;
     }
     error = results_replace_file(path, text, m->request->unique);
@@ -172,6 +175,12 @@ static bool write_job(struct importing *m, const struct import_job *job,
 // Numbers the names of different records that would otherwise be the same.
 static bool choose_name(struct importing *m, const char *path, struct outputs *o)
 {
+    const char *output = m->request->output;
+    if (output != NULL) {
+        results_text_bytes(&o->stem, output, (size_t)(strrchr(output, '.') - output));
+        import_name(&o->name, results_text_string(&o->stem));
+        return !o->name.failed && !o->stem.failed;
+    }
     import_name(&o->name, path);
     import_file_stem(&o->stem, path);
     size_t name_size = o->name.size;
@@ -200,6 +209,10 @@ static void finish_job(struct importing *m, struct import_job *job, const char *
     job->splits = m->request->splits;
     job->config_file = m->config_file.size > 0 ? results_text_string(&m->config_file) : NULL;
     good = good && import_shape_find(&shape, job, path, m->errors) && !job->failed;
+    if (good && m->cluster != NULL) {
+        import_flink_use_cluster(job, m->cluster);
+        good = !job->failed;
+    }
     char *copy = good ? strdup(path) : NULL;
     if (copy != NULL && UTIL_ARRAY_RESERVE(m->records, m->records_capacity, m->n_records + 1)) {
         m->records[m->n_records++] = (struct record){*job, shape, copy};
@@ -225,7 +238,8 @@ static void write_record(struct importing *m, struct record *record,
 
     job->failed = !good;
     if (good) {
-        put_path(&o.path, m, results_text_string(&o.stem), ".yaml");
+        put_path(&o.path, m, results_text_string(&o.stem),
+                 m->request->output != NULL ? strrchr(m->request->output, '.') : ".yaml");
         put_path(&o.table_path, m, results_text_string(&o.name), ".csv");
         good = write_job(m, job, &record->shape, &o, &report);
     }
@@ -251,6 +265,14 @@ static void write_records(struct importing *m)
     if (samples == NULL) {
         results_text_add(m->errors, "out of memory\n");
         worsen(m, RESULTS_IMPORT_UNWRITTEN);
+    }
+    if (m->request->output != NULL && m->n_records > 1) {
+        import_complain(m->errors, &(struct import_place){m->request->output, 0, 0},
+                        "one file cannot hold %" PRIu32 " jobs; specify a folder with -o",
+                        m->n_records);
+        worsen(m, RESULTS_IMPORT_INVALID);
+        free(samples);
+        samples = NULL;
     }
     for (uint32_t i = 0; samples != NULL && i < m->n_records; i++) {
         samples[i] = import_sample_of(&m->records[i].job);
@@ -413,7 +435,10 @@ static const char *family_of(enum import_kind kind)
 static void take_file(struct importing *m, const char *path, bool is_named)
 {
     json_t *document;
-    enum import_kind kind = import_recognise(path, &document, m->errors);
+    const struct util_held_input *fetched = util_held_find(m->request->held, path);
+    enum import_kind kind =
+        fetched != NULL ? import_recognise_fetched(path, &fetched->text, &document, m->errors)
+                        : import_recognise(path, &document, m->errors);
     struct import_job job;
 
     if (kind <= IMPORT_OTHER) {
@@ -489,6 +514,26 @@ static void take_path(struct importing *m, const char *path)
     globfree(&found);
 }
 
+// Scenarios run offline, so they get a copy of a cluster's options. False after a message.
+static bool copy_cluster(struct importing *m, const struct util_held_input *cluster)
+{
+    struct import_json json = {0};
+
+    if (m->request->n_configs > 1) {
+        complain(m, cluster->name,
+                 "import cannot combine a URL with --overlay; import the job "
+                 "with the URL alone, and edit the scenario's options");
+        return false;
+    }
+    m->cluster = import_json_parse(&json, cluster->text.data, cluster->text.size, 0);
+    if (m->cluster == NULL) {
+        import_complain_json(m->errors, &(struct import_place){cluster->name, 0, 0}, &json);
+        note_memory(m);
+        worsen(m, RESULTS_IMPORT_INVALID);
+    }
+    return m->cluster != NULL;
+}
+
 // Finds the path by which the scenarios refer to --config. False after a message.
 static bool locate_config(struct importing *m)
 {
@@ -496,6 +541,13 @@ static bool locate_config(struct importing *m)
 
     if (r->n_configs == 0) {
         return true;
+    }
+    for (uint32_t i = 0; i < r->n_configs; i++) {
+        const struct util_held_input *cluster = util_held_find(r->held, r->configs[i]);
+
+        if (cluster != NULL) {
+            return copy_cluster(m, cluster);
+        }
     }
     if (!import_config_is_valid(r->configs, r->n_configs, m->errors) ||
         (make_folder(m) &&
@@ -542,6 +594,7 @@ enum results_imported results_import(const struct results_import_request *reques
         json_decref(m.parts[i].document);
     }
     free(m.parts);
+    json_decref(m.cluster);
     json_decref(m.names);
     json_decref(m.folders);
     results_text_release(&m.config_file);

@@ -5,6 +5,7 @@
 #ifndef RECOUP_IMPORTERS_IMPORT_H
 #define RECOUP_IMPORTERS_IMPORT_H
 
+#include "util/input/held.h"
 #include "util/text.h"
 
 enum results_imported {
@@ -18,6 +19,8 @@ struct results_import_request {
     uint32_t n_files;
     const char *kind;   // "flink", "spark", "wfcommons", "csv"; NULL: as recognised
     const char *folder; // that takes the scenarios; made if it is not there
+    const char *output; // the file in `folder` for the only job; NULL: named after the record
+    const struct util_held *held; // the archives and the configuration of URLs; may be NULL
     const char *const *configs; // their Flink configuration, FILE or FILE#NAME, and its overlays
     uint32_t n_configs;
     bool exact;         // each subtask keeps its own time, in a table beside the scenario
@@ -66,6 +69,13 @@ bool results_import_is_job_folder(const char *path);
 // if the scenario does not reproduce the recorded duration.
 bool results_import_scenario(const char *path, struct results_text *scenario,
                              struct results_text *errors);
+
+// results_import_scenario for the archive that was fetched from a URL.
+bool results_import_fetched_scenario(const char *url, const struct results_text *archive,
+                                     struct results_text *scenario, struct results_text *errors);
+// results_import_job for such an archive. Returns false after a message.
+bool results_import_fetched_job(struct results_import_job *job, const char *url,
+                                const struct results_text *archive, struct results_text *errors);
 
 // What recorded job a file holds, "an event log of Spark"; NULL: none. For commands that were given
 // one in the place of a scenario.

@@ -42,6 +42,7 @@ struct import_flink {
     struct results_text options; // lines of the scenario's `config`
     uint32_t omitted_options;    // modelled, but set to a value that Recoup does not support
     bool is_rejected;            // `options` do not load, and are written as comments
+    bool is_from_url;            // `options` are those of --config URL, not of the archive
     char version[8];             // "2.3"
     unsigned jars;               // kinds of connectors on the class path
     uint32_t slots;

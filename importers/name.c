@@ -43,6 +43,7 @@ static size_t read_letter(const char *text, unsigned *code)
 
 static void put_name(struct results_text *name, const char *path, bool is_ascii)
 {
+    path = strcmp(path, "-") == 0 ? "job" : path;
     size_t end = strlen(path);
 
     while (end > 0 && path[end - 1] == '/') {

@@ -37,6 +37,9 @@ enum import_kind import_table_kind(const char *head);
 // json_decref, and NULL for the others. IMPORT_UNKNOWN and IMPORT_OTHER come after a message;
 // `errors` may be NULL.
 enum import_kind import_recognise(const char *path, json_t **json, struct results_text *errors);
+// The same for a job that was fetched, which is an archive.
+enum import_kind import_recognise_fetched(const char *url, const struct results_text *archive,
+                                          json_t **json, struct results_text *errors);
 // "a history-server archive of Flink".
 const char *import_kind_text(enum import_kind kind);
 

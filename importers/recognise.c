@@ -233,6 +233,18 @@ enum import_kind import_recognise(const char *path, json_t **json, struct result
     return kind;
 }
 
+enum import_kind import_recognise_fetched(const char *url, const struct results_text *archive,
+                                          json_t **json, struct results_text *errors)
+{
+    struct import_json parser = {0};
+
+    *json = import_json_parse(&parser, archive->data, archive->size, 0);
+    if (*json == NULL) {
+        import_complain_json(errors, &(struct import_place){url, 0, 0}, &parser);
+    }
+    return *json != NULL ? IMPORT_FLINK_ARCHIVE : IMPORT_UNKNOWN;
+}
+
 const char *results_import_what(const char *path)
 {
     struct results_text room = {0};

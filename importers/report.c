@@ -226,7 +226,7 @@ void import_report(struct results_text *page, const struct import_report *r, boo
     put_setup(page, r->job);
     put_notes(page, r);
     put_assumed(page, r);
-    results_text_add(page, r->job->config_file != NULL
+    results_text_add(page, r->job->config_file != NULL || r->job->flink.is_from_url
                                ? "Next      recoup advise "
                                : "Next      recoup advise --config YOUR-FLINK.yaml ");
     results_shell_file(page, r->path);

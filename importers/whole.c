@@ -139,14 +139,12 @@ static bool convert(struct results_import_job *whole, const char *path, enum imp
     return good;
 }
 
-static bool read_scenario(const char *path, struct results_text *scenario,
-                          struct results_text *errors)
+// Releases the document.
+static bool make_scenario(const char *path, enum import_kind kind, json_t *document,
+                          struct results_text *scenario, struct results_text *errors)
 {
     struct results_import_job whole = {0};
     struct results_text name = {0};
-    json_t *document;
-    enum import_kind kind =
-        import_recognise(path, &document, import_begins_as_record(path) ? errors : NULL);
 
     if (kind <= IMPORT_OTHER) {
         json_decref(document);
@@ -170,10 +168,34 @@ bool results_import_scenario(const char *path, struct results_text *scenario,
                              struct results_text *errors)
 {
     struct results_text room = {0};
+    const char *file = import_resolve(path, &room);
+    json_t *document;
+    enum import_kind kind =
+        import_recognise(file, &document, import_begins_as_record(file) ? errors : NULL);
 
-    bool is_reproduced = read_scenario(import_resolve(path, &room), scenario, errors);
+    bool is_reproduced = make_scenario(file, kind, document, scenario, errors);
     results_text_release(&room);
     return is_reproduced;
+}
+
+bool results_import_fetched_scenario(const char *url, const struct results_text *archive,
+                                     struct results_text *scenario, struct results_text *errors)
+{
+    json_t *document;
+    enum import_kind kind = import_recognise_fetched(url, archive, &document, errors);
+
+    return make_scenario(url, kind, document, scenario, errors);
+}
+
+bool results_import_fetched_job(struct results_import_job *whole, const char *url,
+                                const struct results_text *archive, struct results_text *errors)
+{
+    json_t *document;
+    enum import_kind kind = import_recognise_fetched(url, archive, &document, errors);
+
+    *whole = (struct results_import_job){.start_ns = RESULTS_IMPORT_NO_TIME,
+                                         .end_ns = RESULTS_IMPORT_NO_TIME};
+    return kind != IMPORT_UNKNOWN && convert(whole, url, kind, document, NAME, errors);
 }
 
 static enum results_import_found read_whole(struct results_import_job *whole, const char *path,

@@ -238,7 +238,8 @@ static void put_config(struct writer *w)
         return;
     }
     if (flink->options.size > 0 && !flink->is_rejected) {
-        results_text_add(w->text, "config:  # from the archive\n");
+        results_text_format(w->text, "config:  # from the %s\n",
+                            flink->is_from_url ? "cluster" : "archive");
         results_text_bytes(w->text, flink->options.data, flink->options.size);
         return;
     }

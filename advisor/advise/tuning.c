@@ -316,8 +316,8 @@ static void run_sweep(struct advice *advice)
     struct results_text text = {0};
     advice_write_sweep(advice, job->input.path, &text);
     if (job->status == ADVISE_OK) {
-        int error =
-            scenario_sweep_import(&sweep, ADVICE_SWEEP_NAME, &text, results_import_scenario);
+        int error = scenario_sweep_import(&sweep, ADVICE_SWEEP_NAME, &text, results_import_scenario,
+                                          job->input.overrides->held);
         if (advise_job_check(job, error != SCENARIO_ENOMEM)) {
             job->status =
                 job->input.sweep(job->input.execute_context, &sweep, adopt_balanced, advice);

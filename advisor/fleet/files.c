@@ -153,11 +153,28 @@ static bool name_before(const void *left, const void *right, const void *context
     return strcmp(a->name, b->name) < 0;
 }
 
+static bool add_fetched(struct walk *walk, const struct fleet_server *server)
+{
+    const struct stat none = {0};
+    bool ok = true;
+
+    for (uint32_t i = 0; ok && i < server->n_jobs; i++) {
+        char *name = strdup(server->jobs[i].id);
+
+        ok = name != NULL ? add_file(walk, name, &none)
+                          : fail(walk, walk->fleet->options.folder, "out of memory");
+    }
+    return ok;
+}
+
 bool fleet_files_find(struct campaign_fleet *fleet)
 {
     struct walk walk = {.fleet = fleet};
     bool ok;
 
+    if (fleet->options.server != NULL) {
+        return add_fetched(&walk, fleet->options.server);
+    }
     if (stat(fleet->options.database, &walk.database) != 0) {
         memset(&walk.database, 0, sizeof(walk.database));
     }

@@ -205,7 +205,8 @@ static bool check_configuration(struct campaign_fleet *fleet)
     results_text_add(&fleet->probe_text,
                      "version: 1\nname: probe\ncluster: {workers: 1, slots: 1}\n"
                      "job: {stages: [{name: work, parallelism: 1, duration: 1 s}]}\n");
-    fleet->probe = (struct scenario_overrides){.text = &fleet->probe_text};
+    fleet->probe =
+        (struct scenario_overrides){.text = &fleet->probe_text, .held = input.overrides->held};
     input.overrides = &fleet->probe;
     input.path = "probe";
     return advise_job_check(&fleet->advice.job, !fleet->probe_text.failed) &&

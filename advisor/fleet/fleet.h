@@ -6,11 +6,13 @@
 #define RECOUP_ADVISOR_FLEET_FLEET_H
 
 #include "advisor/fleet/answer.h"
+#include "advisor/fleet/server.h"
 
 #define CAMPAIGN_FLEET_FILES_MAX 100000u
 
 struct campaign_fleet_options { // everything here is borrowed
-    const char *folder;
+    const char *folder;         // of a server: BASE/jobs
+    const struct fleet_server *server; // NULL: the jobs are the files in the folder
     const char *database;
     struct advise_input input; // with a configuration and without a job
     bool has_given_seeds;      // otherwise each of several jobs gets fewer runs than a single one

@@ -8,8 +8,8 @@
 #include "advisor/fleet/store.h"
 #include "campaigns/pool/pool.h"
 
-// files.c: all files below the folder but hidden ones, in the order of their names. False with a
-// message.
+// files.c: all files below the folder but hidden ones, or the server's jobs, in the order of their
+// names. False with a message.
 bool fleet_files_find(struct campaign_fleet *fleet);
 
 // The trials of a variant that one pass simulates.
@@ -27,6 +27,10 @@ void fleet_work_read(const struct campaign_fleet *fleet, const struct fleet_job 
 // the struct advise_runs of each trial follow.
 void fleet_work_simulate(const struct campaign_fleet *fleet, uint32_t index,
                          const struct fleet_request *request, struct campaign_reply *reply);
+
+// Copies the first of the errors about the job at `path`, without that path.
+void fleet_take_message(char message[FLEET_MESSAGE_SIZE], const char *path,
+                        struct results_text *errors);
 
 // Opens a job. `source` starts zeroed, must outlive `opened`, and is to be released.
 enum advise_status fleet_job_open(const struct campaign_fleet *fleet, const struct fleet_job *job,

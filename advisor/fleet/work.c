@@ -96,6 +96,39 @@ static bool is_table_of_scenario(const char *path)
     return campaign_kind_of(scenario) == CAMPAIGN_KIND_SCENARIO;
 }
 
+void fleet_take_message(char message[FLEET_MESSAGE_SIZE], const char *path,
+                        struct results_text *errors)
+{
+    const char *text = errors->failed ? "out of memory" : results_text_string(errors);
+    size_t size = strlen(path);
+    // The message is printed on one line after the name of the file.
+    text += strncmp(text, path, size) == 0 ? size + strspn(text + size, ": ") : 0;
+    (void)snprintf(message, FLEET_MESSAGE_SIZE, "%.*s", (int)strcspn(text, "\n"), text);
+}
+
+static void take_recording(const struct results_import_job *recorded, struct fleet_facts *facts)
+{
+    facts->is_inexact = recorded->is_inexact;
+    facts->stages = recorded->stages;
+    facts->subtasks = recorded->subtasks;
+    facts->slots = recorded->slots;
+    facts->start_ns = recorded->start_ns;
+    facts->end_ns = recorded->end_ns;
+    facts->makespan_ns = recorded->makespan_ns;
+}
+
+static void read_fetched(const struct fleet_fetched *fetched, struct results_text *scenario,
+                         struct fleet_facts *facts)
+{
+    if (fetched->problem[0] != '\0') {
+        facts->state = FLEET_OUT;
+        memcpy(facts->message, fetched->problem, sizeof(facts->message));
+        return;
+    }
+    results_text_bytes(scenario, fetched->job.scenario.data, fetched->job.scenario.size);
+    take_recording(&fetched->job, facts);
+}
+
 static void read_recording(const char *path, struct results_import_job *recorded,
                            struct fleet_facts *facts)
 {
@@ -106,21 +139,10 @@ static void read_recording(const char *path, struct results_import_job *recorded
     } else if (found == RESULTS_IMPORT_OTHER) {
         facts->state = FLEET_OTHER;
     } else if (found == RESULTS_IMPORT_NONE) {
-        const char *text = errors.failed ? "out of memory" : results_text_string(&errors);
-        size_t size = strlen(path);
-        // The message is printed on one line after the name of the file.
-        text += strncmp(text, path, size) == 0 ? size + strspn(text + size, ": ") : 0;
         facts->state = FLEET_OUT;
-        (void)snprintf(facts->message, sizeof(facts->message), "%.*s", (int)strcspn(text, "\n"),
-                       text);
+        fleet_take_message(facts->message, path, &errors);
     } else {
-        facts->is_inexact = recorded->is_inexact;
-        facts->stages = recorded->stages;
-        facts->subtasks = recorded->subtasks;
-        facts->slots = recorded->slots;
-        facts->start_ns = recorded->start_ns;
-        facts->end_ns = recorded->end_ns;
-        facts->makespan_ns = recorded->makespan_ns;
+        take_recording(recorded, facts);
     }
     results_text_release(&errors);
 }
@@ -162,7 +184,10 @@ void fleet_work_read(const struct campaign_fleet *fleet, const struct fleet_job 
     struct results_import_job recorded = {0};
     struct results_text path = {0};
     results_text_format(&path, "%s/%s", fleet->options.folder, job->name);
-    if (campaign_kind_of(results_text_string(&path)) != CAMPAIGN_KIND_SCENARIO) {
+    if (fleet->options.server != NULL) {
+        read_fetched(&fleet->options.server->jobs[job - fleet->jobs], &recorded.scenario,
+                     &found.facts);
+    } else if (campaign_kind_of(results_text_string(&path)) != CAMPAIGN_KIND_SCENARIO) {
         read_recording(results_text_string(&path), &recorded, &found.facts);
     }
     const char *scenario = results_text_string(&recorded.scenario);

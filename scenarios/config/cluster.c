@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "scenarios/config/parts.h"
+#include "util/secrets.h"
 
 #define PROBLEMS_MAX 1000u
 #define PROBLEM_BYTES 512u
@@ -166,6 +167,31 @@ static const struct config_setting *for_client(struct config_reader *reader, uin
     return copy;
 }
 
+// Whether the value is only a placeholder. Warns if it may matter.
+static bool is_unknown(struct config_reader *reader, const struct config_block *block,
+                       const struct config_setting *setting)
+{
+    if (strcmp(setting->value, CONFIG_MASKED) == 0) {
+        if (!scenario_key_is_secret(setting->key) && config_key_is_flink(setting->key)) {
+            config_complain(reader, false, setting->line, setting->column,
+                            "Flink masks the value of '%s', so it is skipped; supply it with "
+                            "--overlay FILE",
+                            setting->key);
+        }
+        return true;
+    }
+    // A running cluster has no templates left.
+    if (block->wrapper == CONFIG_WRAPPER_ANSWER ||
+        (strstr(setting->value, "{{") == NULL && strstr(setting->value, "${") == NULL)) {
+        return false;
+    }
+    config_complain(reader, false, setting->line, setting->column,
+                    "the value of '%s' is a template and is skipped; use the rendered file "
+                    "(helm template, docker compose config)",
+                    setting->key);
+    return true;
+}
+
 void config_setting_add(struct config_reader *reader, uint32_t cluster,
                         const struct config_setting *setting)
 {
@@ -199,11 +225,7 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
                         setting->key);
         return;
     }
-    if (strstr(setting->value, "{{") != NULL || strstr(setting->value, "${") != NULL) {
-        config_complain(reader, false, setting->line, setting->column,
-                        "the value of '%s' is a template and is skipped; use the rendered file "
-                        "(helm template, docker compose config)",
-                        setting->key);
+    if (is_unknown(reader, &to->blocks[setting->block], setting)) {
         to->later_keys = grow(reader->memory, to->later_keys, to->config.n_later_keys,
                               &to->later_capacity, sizeof(*to->later_keys));
         to->later_keys[to->config.n_later_keys++] = setting->key;

@@ -12,6 +12,14 @@ struct scenario_file *scenario_file_read(struct scenario_loader *loader, const c
                                          const char *written, size_t limit,
                                          struct scenario_place place)
 {
+    const struct util_held_input *held = util_held_find(loader->held, path);
+    if (held != NULL) {
+        struct scenario_file *file =
+            scenario_file_text(loader, scenario_copy_text(&loader->memory, path), "",
+                               held->text.data, held->text.size);
+        file->is_imported = held->is_imported;
+        return file;
+    }
     struct util_input_status status;
     size_t size;
     const char *text = util_input_load(&loader->memory, path, limit, &size, &status);
@@ -61,7 +69,7 @@ struct scenario_file *scenario_file_text(struct scenario_loader *loader, const c
 const char *scenario_folder_of(struct scenario_loader *loader, const char *path)
 {
     const char *slash = strrchr(path, '/');
-    if (slash == NULL) {
+    if (slash == NULL || util_is_url(path)) {
         return "";
     }
     return scenario_copy(&loader->memory, path, (size_t)(slash - path) + 1);
@@ -105,7 +113,7 @@ const char *scenario_path_tidy(struct scenario_loader *loader, const char *path)
 const char *scenario_path_join(struct scenario_loader *loader, const struct scenario_file *file,
                                const char *path)
 {
-    if (path[0] == '/' || file == NULL || file->folder[0] == '\0') {
+    if (path[0] == '/' || file == NULL || file->folder[0] == '\0' || util_is_url(path)) {
         return path;
     }
     return scenario_print(&loader->memory, "%s%s", file->folder, path);

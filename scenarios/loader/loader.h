@@ -130,6 +130,7 @@ struct scenario_loader {
     struct scenario_node *root;
     const char *preset;
     uint32_t files;                    // number of files so far
+    const struct util_held *held;      // may be NULL
 
     struct scenario_message errors[SCENARIO_ERRORS_MAX];
     uint32_t error_order[SCENARIO_ERRORS_MAX];
@@ -288,6 +289,7 @@ struct scenario_source {
     const char *path;
     const char *folder;                       // relative paths inside changed values start here
     const struct scenario_node *root;
+    const struct util_held *held;
     struct scenario_secret *secrets;          // of the files that were read
     uint32_t files;                           // how many
     const struct scenario_file *changes_file; // where the changes stand

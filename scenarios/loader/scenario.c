@@ -130,6 +130,7 @@ static void load(struct scenario_loader *loader, const char *path, const char *t
                  const struct scenario_overrides *overrides)
 {
     const struct scenario_file *file;
+    loader->held = overrides != NULL ? overrides->held : NULL;
     if (text == NULL) {
         file = scenario_file_read(loader, path, path, SCENARIO_FILE_BYTES_MAX, scenario_no_place());
     } else if (size > SCENARIO_FILE_BYTES_MAX) {
@@ -164,6 +165,7 @@ static void load_source(struct scenario_loader *loader, const struct scenario_so
     struct scenario_file *file = NULL;
     loader->secrets = source->secrets;
     loader->files = source->files;
+    loader->held = source->held;
     if (source->changes_file != NULL) {
         file = scenario_allocate(&loader->memory, sizeof(*file));
         *file = *source->changes_file;

@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "models/result.h"
+#include "util/input/held.h"
 #include "util/secrets.h"
 #include "util/text.h"
 
@@ -109,6 +110,7 @@ struct scenario_overrides {
     uint64_t seed;
     const struct results_text *text; // replaces the content of the file; may be NULL
     const struct scenario_failure *failure; // replaces the JobManager faults; may be NULL
+    const struct util_held *held;           // read instead of files of these names; may be NULL
 };
 
 // Loads the scenario file at `path`. Returns 0; SCENARIO_INVALID: `scenario->errors` says why (exit

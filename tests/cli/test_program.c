@@ -89,7 +89,7 @@ static void what_was_meant(void **state)
     assert_text(p.out, q.out);
     support_program_release(&p);
     support_program_release(&q);
-    assert_usage(CALL("run", "-", "--runs", "2"), "save it as a file");
+    assert_usage(CALL("run", "-", "--config", "-"), "save one of them as a file");
     assert_usage(CALL("run", RECOUP_SOURCE_DIR "/scenarios/sweeps/flush-interval.yaml"),
                  "is a sweep file, not a scenario; use: recoup sweep ");
     assert_usage(CALL("init"), "\n  recoup import ");

@@ -11,6 +11,7 @@
 
 #include "util/array.h"
 #include "util/input/codec.h"
+#include "util/input/held.h"
 #include "util/input/limits.h"
 
 #define CHUNK_BYTES ((size_t)1 << 17)
@@ -32,20 +33,37 @@ static bool read_raw(struct util_input *input)
 {
     input->raw_at = input->raw_size = 0;
     while (!input->ended && input->raw_size < CHUNK_BYTES) {
-        ssize_t got = read(input->fd, input->raw + input->raw_size, CHUNK_BYTES - input->raw_size);
+        char *into = input->raw + input->raw_size;
+        size_t room = CHUNK_BYTES - input->raw_size;
+        ssize_t got = input->is_standard ? pread(input->fd, into, room, (off_t)input->read_bytes)
+                                         : read(input->fd, into, room);
         if (got < 0 && errno != EINTR) {
             return fail(input, UTIL_INPUT_UNREADABLE, strerror(errno));
         }
         input->ended = got == 0;
         input->raw_size += got > 0 ? (size_t)got : 0;
+        input->read_bytes += got > 0 ? (uint64_t)got : 0;
     }
     return input->raw_size > 0;
+}
+
+int util_input_stat(const char *path, struct stat *status)
+{
+    return strcmp(path, "-") == 0 ? fstat(STDIN_FILENO, status) : stat(path, status);
 }
 
 bool util_input_open(struct util_input *input, const char *path)
 {
     struct stat status;
-    *input = (struct util_input){.fd = open(path, O_RDONLY | O_CLOEXEC)};
+    bool is_standard = strcmp(path, "-") == 0;
+    *input = (struct util_input){.fd = is_standard ? dup(STDIN_FILENO)
+                                                   : open(path, O_RDONLY | O_CLOEXEC),
+                                 .is_standard = is_standard};
+    if (input->fd < 0 && util_is_url(path)) {
+        return fail(input, UTIL_INPUT_UNREADABLE,
+                    "a URL works only on the command line, as a job or with --config; to save a "
+                    "job, use `recoup import URL`");
+    }
     if (input->fd < 0) {
         return fail(input, UTIL_INPUT_UNREADABLE, strerror(errno));
     }

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/stat.h>
 
 #include "util/decode.h"
 #include "util/region.h"
@@ -32,6 +33,8 @@ struct util_input {
     bool has_long_lines; // set by the caller: the limit for lines is LIMIT_LONG_LINE_MIB
 
     int fd;
+    bool is_standard;
+    uint64_t read_bytes;
     const struct util_codec *codec; // NULL if the file is not compressed
     void *codec_state;
     struct util_decoder decoder;
@@ -46,7 +49,10 @@ struct util_input {
 };
 
 // Opens `path`. Returns false and sets `error` if that fails. Close the input in both cases.
+// "-" is standard input from its start, which must be a file; cli/pipes.h makes it one.
 bool util_input_open(struct util_input *input, const char *path);
+// stat, for a path as util_input_open takes it.
+int util_input_stat(const char *path, struct stat *status);
 // Releases the input. Accepts one that is zeroed except for an `fd` of -1.
 void util_input_close(struct util_input *input);
 // Copies up to `size` bytes and returns their number, which is 0 at the end and after an error.

@@ -35,6 +35,10 @@
     200000                         // nodes that aliases may add to one visit per byte of a file
 #define LIMIT_CONFIG_SETTINGS 4096 // of one cluster; more is an error
 
+#define LIMIT_RESPONSE_MIB 64  // of Flink's REST API
+#define LIMIT_VERTICES_MIB 512 // all responses about the vertices of one job
+#define LIMIT_REQUEST_S 60     // unless RECOUP_TIMEOUT is set
+
 #define LIMIT_JSON_DEPTH 512
 // The estimated memory of parsed JSON may be LIMIT_JSON_FREE_MIB plus LIMIT_JSON_RATIO times the
 // size of the text, and at most LIMIT_JSON_MIB.

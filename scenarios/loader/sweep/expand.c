@@ -22,6 +22,7 @@ static struct scenario_source source_of(const struct sweep_reader *reader, uint3
     return (struct scenario_source){.path = t->path,
                                     .folder = t->folder,
                                     .root = t->root,
+                                    .held = reader->loader.held,
                                     .secrets = reader->loader.secrets,
                                     .files = reader->loader.files,
                                     .changes_file = reader->file};

@@ -54,7 +54,8 @@ static int out_of_memory(struct scenario_sweep *sweep)
 }
 
 static int load_sweep(struct scenario_sweep *sweep, const char *path, const char *text, size_t size,
-                      scenario_importer *importer, uint64_t fail_at, uint64_t *allocations)
+                      scenario_importer *importer, const struct util_held *held, uint64_t fail_at,
+                      uint64_t *allocations)
 {
     memset(sweep, 0, sizeof(*sweep));
     struct sweep_reader *reader = calloc(1, sizeof(*reader));
@@ -66,6 +67,7 @@ static int load_sweep(struct scenario_sweep *sweep, const char *path, const char
     reader->loader.scenario = &reader->self;
     reader->sweep = sweep;
     reader->importer = importer;
+    reader->loader.held = held;
     sweep->memory = reader;
     if (setjmp(reader->loader.memory.out) != 0) {
         return out_of_memory(sweep);
@@ -83,14 +85,15 @@ static int load_sweep(struct scenario_sweep *sweep, const char *path, const char
 int sweep_load_counted(struct scenario_sweep *sweep, const char *path, const char *text,
                        size_t size, uint64_t fail_at, uint64_t *allocations)
 {
-    return load_sweep(sweep, path, text, size, NULL, fail_at, allocations);
+    return load_sweep(sweep, path, text, size, NULL, NULL, fail_at, allocations);
 }
 
 int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
-                          const struct results_text *text, scenario_importer *importer)
+                          const struct results_text *text, scenario_importer *importer,
+                          const struct util_held *held)
 {
     return load_sweep(sweep, file, text != NULL ? text->data : NULL, text != NULL ? text->size : 0,
-                      importer, 0, NULL);
+                      importer, held, 0, NULL);
 }
 
 int scenario_sweep_load(struct scenario_sweep *sweep, const char *path)

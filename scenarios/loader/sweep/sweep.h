@@ -127,8 +127,10 @@ int scenario_sweep_parse(struct scenario_sweep *sweep, const char *file, const c
 typedef bool scenario_importer(const char *path, struct results_text *scenario,
                                struct results_text *errors);
 // Loads a sweep whose scenario files may be recorded jobs. Without `text`, it reads the file.
+// `held` is as in struct scenario_overrides, and must outlive the sweep.
 int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
-                          const struct results_text *text, scenario_importer *importer);
+                          const struct results_text *text, scenario_importer *importer,
+                          const struct util_held *held);
 void scenario_sweep_release(struct scenario_sweep *sweep); // accepts a zeroed sweep
 
 // --- runs ----------------------------------------------------------------------------------------
