@@ -51,6 +51,7 @@ struct invariant_incarnation {
     uint64_t lost_at;  // last event accepted when recording stopped
     bool lost;         // recording is off
     enum model_root_cause lost_root; // and why
+    struct invariant_blame lost_blame; // the known issue that stopped it
     uint64_t unflushed_event; // last one of an append that bypassed the buffer, until a flush; or 0
     int64_t stopped_ns;       // when it died, or froze for the last time
     bool has_io_error;

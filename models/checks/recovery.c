@@ -76,6 +76,16 @@ static struct invariant_blame lost_blame(struct model_world *w, uint32_t incarna
     return blame.hazard == invariant_blame(w, "H9").hazard ? (struct invariant_blame){0} : blame;
 }
 
+// A failed write drops its records, while the close that follows it may still write later ones.
+static struct invariant_blame hole_blame(struct model_world *w, uint32_t incarnation,
+                                         uint32_t event)
+{
+    const struct invariant_incarnation *writer = invariant_incarnation_of(w, incarnation);
+    struct invariant_blame blame = invariant_records_blame(w, incarnation, event, event);
+
+    return blame.hazard == NULL && writer->has_io_error && writer->lost ? writer->lost_blame : blame;
+}
+
 static void check_readable(struct model_world *w)
 {
     struct invariant_tally lost = {0};
@@ -99,8 +109,7 @@ static void check_readable(struct model_world *w)
             invariant_tally_add(&lost, lost_blame(w, incarnation, event), gid, held);
         } else if (event < reference_readable_event(w, incarnation)) {
             // It runs again, while later finishes that consumed its first attempt may still count.
-            tally_tainted(w, &hole, invariant_records_blame(w, incarnation, event, event), gid,
-                          held);
+            tally_tainted(w, &hole, hole_blame(w, incarnation, event), gid, held);
         }
     }
     tally_report(w, &lost, "S1", "acknowledged as durable but missing from the log");
@@ -196,7 +205,7 @@ enum phantom {
 };
 
 // True if the log holds something recorded after the decision.
-static bool contradicted(const struct model_world *w, const struct invariant_taking *taking)
+static bool contradicted(struct model_world *w, const struct invariant_taking *taking)
 {
     SIM_ASSERT(taking->incarnation > 0);
     SIM_ASSERT(taking->incarnation <= w->master.incarnation);
@@ -204,7 +213,8 @@ static bool contradicted(const struct model_world *w, const struct invariant_tak
         return true;
     }
     for (uint32_t i = taking->incarnation + 1; i < w->master.incarnation; i++) {
-        if (reference_readable_event(w, i) > 0) {
+        // A master that replayed only after it was cut off has not seen the decision either.
+        if (invariant_incarnation_of(w, i)->replayed && reference_readable_event(w, i) > 0) {
             return true;
         }
     }
@@ -339,6 +349,18 @@ static void forget(struct model_world *w, uint32_t attempt)
     }
 }
 
+// Only a deposed master saw such a finish. A replay that reads and omits it has reset it too.
+static void forget_late_finish(struct model_world *w, uint32_t gid)
+{
+    uint32_t logged = reference_entry_under(w, gid, true, UINT32_MAX);
+
+    if (logged != MODEL_NONE && (world_attempt(w, logged)->checks & INVARIANT_LATE) != 0 &&
+        invariant_shadow_of(w, logged)->taking == 0) {
+        invariant_hold(w, logged);
+        forget(w, logged);
+    }
+}
+
 // The shadow state follows the replay.
 static void follow(struct model_world *w)
 {
@@ -348,14 +370,15 @@ static void follow(struct model_world *w)
         uint32_t held = invariant_held(w, gid);
         uint32_t is = marked(w, gid);
 
-        if (held == is) {
-            continue;
-        }
-        if (held != MODEL_NONE) {
+        if (held != is && held != MODEL_NONE) {
             forget(w, held);
         }
-        if (is != MODEL_NONE && world_attempt(w, is)->gid == gid) {
+        if (held != is && is != MODEL_NONE && world_attempt(w, is)->gid == gid) {
             invariant_hold(w, is);
+        }
+        if (is == MODEL_NONE && w->zombies.newest > 0 && comparable(w) &&
+            !w->invariants.reference->failed) {
+            forget_late_finish(w, gid);
         }
     }
 }

@@ -114,10 +114,11 @@ void watch_check_failed_snapshot(struct model_world *w)
 static bool has_its_event(const struct model_world *w, const struct watch_snapshot *snapshot)
 {
     const struct model_invariant_private *own = w->invariants.own;
-    uint32_t taking = invariant_shadow_of(w, snapshot->attempt)->taking;
+    const struct invariant_shadow *shadow = invariant_shadow_of(w, snapshot->attempt);
 
-    return reference_readable(w, snapshot->attempt) ||
-           (taking != 0 && taking <= own->takings_first);
+    // An adopted attempt had been reset before.
+    return reference_readable(w, snapshot->attempt) || shadow->adopted != 0 ||
+           (shadow->taking != 0 && shadow->taking <= own->takings_first);
 }
 
 static void check_restored(struct model_world *w, uint32_t coordinator, uint64_t digest)

@@ -74,7 +74,8 @@ static void protection_ends(struct model_world *w, const struct recoup_action *a
     own->lost_root = root;
     own->lost_at = own->accepted;
     if (w->config->options.policy[RECOUP_POLICY_ON_ERROR] == 0) {
-        invariants_report_blamed(w, "S11", invariant_blame_as(w, hazard, root),
+        own->lost_blame = invariant_blame_as(w, hazard, root);
+        invariants_report_blamed(w, "S11", own->lost_blame,
                                  "JobManager %u silently stops logging after event %llu (%s)",
                                  w->master.incarnation, (unsigned long long)own->lost_at,
                                  recoup_error_name(action->protection_lost.error));

@@ -197,6 +197,20 @@ class CombinedFaults(unittest.TestCase):
         self.assertLessEqual({("N3", "H9"), ("T10", "H9")},
                              {(f["invariant"], f["hazard"]) for f in report["findings"]})
 
+    def test_late_finish_omitted_then_restored(self):
+        report = json.loads(run("late-finish-omitted-then-restored", "--format", "json").stdout)
+        self.assertEqual({(f["invariant"], f["hazard"]) for f in report["findings"]},
+                         {("R2", "H19"), ("T10", "H19")})
+
+    def test_failed_flush_leaves_hole(self):
+        self.assertEqual(self.violations("failed-flush-leaves-hole"), {("S11", "H1"), ("S2", "H1")})
+
+    def test_adoption_lost_after_checkpoint(self):
+        self.assertEqual(self.violations("adoption-lost-after-checkpoint"), set())
+
+    def test_partitioned_master_replays(self):
+        self.assertEqual(self.violations("partitioned-master-replays"), set())
+
     def test_count_limits_a_repeating_fault(self):
         result = self.result("power-loss", "--set", "faults=[{every: 5 s, count: 3, kill: master}]")
         self.assertEqual(len(result["failovers"]), 3)
