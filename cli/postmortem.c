@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `recoup postmortem`: what the logs tell of a crash.
+// `recoup postmortem`: how the jobs in Flink's logs ended, and why.
 #include <string.h>
 
 #include "advisor/postmortem/postmortem.h"
@@ -8,7 +8,8 @@
 #include "cli/program.h"
 
 static const struct cli_option postmortem_options[] = {
-    {"scenario", "FILE", CLI_TEXT, false, "compare the logs with the prediction for this scenario"},
+    {"scenario", "JOB", CLI_TEXT, false,
+     "compare each failover with the prediction for a scenario or recorded job"},
     {"format", "text|json", CLI_CHOICE("text|json"), false, "output format (text)"},
 };
 
@@ -44,18 +45,20 @@ static int postmortem_execute(const struct cli_program *program,
 const struct cli_command cli_postmortem = {
     .name = "postmortem",
     .usage = "LOG... [OPTION]...",
-    .summary = "Analyse the Flink logs of a real failover",
+    .summary = "Explain from Flink's logs why a job failed or lost work",
     .about =
-        "Specify the logs of the old and the new JobManager and of the TaskManagers, in any order. "
-        "Each line must begin with a timestamp. Flink's default log level, INFO, is sufficient.\n\n"
-        "For each failover, the report shows the outage by phase, the number of recovered "
-        "subtasks, the known issues that caused any loss, and their fixes. It also reports a job "
-        "that hangs or whose output may contain duplicate rows.\n\n",
+        "Each LOG is a file or a folder with the logs of one cluster. Include every JobManager "
+        "that ran the job, and the TaskManagers if you have their logs. Files may be rotated or "
+        "compressed. Flink's default log level, INFO, is sufficient.\n\n"
+        "For each job, the report shows the final state, the lost work, the cause with its log "
+        "line, and the remedy. For each JobManager failover, it adds the outage by phase and the "
+        "number of recovered subtasks. It also reports a job that hangs or whose output may "
+        "contain duplicate rows. The exit code is 0 whatever the state of the jobs.\n\n",
     .options = postmortem_options,
     .n_options = sizeof(postmortem_options) / sizeof(postmortem_options[0]),
     .words_min = 1,
     .words_max = CLI_ARGUMENTS_MAX,
     .missing = "no log given: recoup postmortem LOG...",
-    .examples = "recoup postmortem crash/*.log  # show what a failover cost, and why\n",
+    .examples = "recoup postmortem crash  # show why the job in this folder failed\n",
     .execute = postmortem_execute,
 };

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #define QUIET_MS 10000 // a job that recovered and started nothing for so long hangs
+#define WRITE_MS 1000  // a flush may take this long, for example while HDFS closes a file
 
 static bool seen(const struct story_failover *f, enum sign sign)
 {
@@ -26,13 +27,42 @@ static uint32_t before_death(const struct story *story, const struct story_failo
     return STORY_NONE;
 }
 
+// An event of the new JobManager from the time in which it read the event log.
+static uint32_t during_replay(const struct story *story, const struct story_failover *f,
+                              enum sign sign)
+{
+    uint32_t process = story->events[f->after].process;
+
+    for (uint32_t i = f->after; i < story->n_events && story->events[i].process == process; i++) {
+        const struct story_event *e = &story->events[i];
+
+        if (e->sign == sign && e->at_ms >= f->recovers_ms &&
+            (f->replayed_ms == 0 || e->at_ms <= f->replayed_ms)) {
+            return i;
+        }
+    }
+    return STORY_NONE;
+}
+
+void judge_remedy(const struct hazard_context *context, const struct hazard *hazard, int64_t job_ns,
+                  struct hazard_finding *finding)
+{
+    struct hazard_context with_job = *context;
+
+    if (job_ns > 0) {
+        with_job.job = (struct hazard_job){
+            .is_known = true, .max_duration_ns = job_ns, .fixed_duration_ns = job_ns};
+    }
+    hazard_remedy(&with_job, hazard, finding);
+}
+
 static void add(struct judge_verdict *v, const char *name, uint32_t evidence, const char *doubt)
 {
     const struct hazard *hazard = hazard_find(name);
 
     SIM_ASSERT(hazard != NULL && v->n_causes < JUDGE_CAUSES_MAX);
     struct judge_cause *cause = &v->causes[v->n_causes++];
-    hazard_remedy(&v->context, hazard, &cause->finding);
+    hazard_remedy(&v->logged.context, hazard, &cause->finding);
     cause->evidence = evidence;
     cause->doubt = doubt;
 }
@@ -40,12 +70,12 @@ static void add(struct judge_verdict *v, const char *name, uint32_t evidence, co
 // The value that the JobManager logged for an option, or Flink's default.
 static struct scenario_flink_value value_of(const struct judge_verdict *v, const char *key)
 {
-    return hazard_lookup(&v->context, CONFIG_MASTER, key);
+    return hazard_lookup(&v->logged.context, CONFIG_MASTER, key);
 }
 
 static bool is_object_store(const struct judge_verdict *v)
 {
-    struct hazard_check check = {.context = &v->context};
+    struct hazard_check check = {.context = &v->logged.context};
 
     return hazard_is_object_store(&check);
 }
@@ -61,35 +91,94 @@ static const char *cause_of_lost_events(const struct judge_verdict *v)
                : "NOT-FLUSHED";
 }
 
-// Nothing was recovered at all.
-static bool judge_log(struct judge_verdict *v, const struct story_failover *f)
+// Why the new JobManager could not read the event log. Returns false if it could.
+static bool judge_replay(struct judge_verdict *v, const struct story *story,
+                         const struct story_failover *f)
 {
-    if (seen(f, SIGN_REPLAY_FAILED)) {
-        add(v, seen(f, SIGN_CLASS_MISSING) ? "ACCUMULATOR" : "LOG-DAMAGE",
-            f->evidence[SIGN_REPLAY_FAILED], NULL);
-    } else if (f->recovers_ms == 0 && f->finished > 0) {
-        bool off = v->configured && value_of(v, KEY_RECOVERY).number == 0;
+    bool has_failed = seen(f, SIGN_REPLAY_FAILED);
+    bool is_unfinished = f->recovers_ms != 0 && f->replayed_ms == 0 && !story_is_settled(f);
+    uint32_t memory = during_replay(story, f, SIGN_OUT_OF_MEMORY);
+    uint32_t class = during_replay(story, f, SIGN_CLASS_MISSING);
 
-        add(v,
-            off                  ? "RECOVERY-OFF"
-            : is_object_store(v) ? "OPEN-FILE"
-                                 : "LOCAL-DISK",
-            STORY_NONE,
-            v->configured ? NULL
-                          : "or recovery was disabled: the new JobManager did not look for an "
-                            "event log");
+    if (!has_failed && !(is_unfinished && memory != STORY_NONE)) {
+        return false;
+    }
+    if (memory == STORY_NONE) {
+        add(v, class != STORY_NONE ? "ACCUMULATOR" : "LOG-DAMAGE", f->evidence[SIGN_REPLAY_FAILED],
+            NULL);
+    } else if (log_failure_of(story->events[memory].text) == LOG_FAILURE_HEAP) {
+        add(v, "HEAP", memory, NULL);
+    } else {
+        v->unexplained = "the JobManager ran out of memory other than heap during the replay";
+    }
+    return true;
+}
+
+// Flink logs no exception for a recovery that fails after the replay.
+static void judge_failed_recovery(struct judge_verdict *v, const struct story_failover *f)
+{
+    if (seen(f, SIGN_REPORT_TIMEOUT) && !seen(f, SIGN_PARTITIONS)) {
+        add(v, "REPORT-RACE", f->evidence[SIGN_RECOVERY_FAILED],
+            "likely; the wait for partition reports timed out, and the recovery failed at once");
+    } else {
+        v->unexplained = "the recovery failed, and Flink does not log why";
+    }
+}
+
+// Why the new JobManager did not look for an event log.
+static void judge_fresh_start(struct judge_verdict *v, const struct story *story,
+                              const struct story_failover *f)
+{
+    if (strcmp(story->events[f->before].job, story->events[f->after].job) != 0) {
+        v->unexplained = "the job has a new ID despite high availability, so it was submitted "
+                         "again or its high-availability data was deleted";
+    } else if (!v->logged.is_known) {
+        v->unexplained = "job recovery was disabled, or the new JobManager found no event log";
+    } else if (value_of(v, KEY_RECOVERY).number == 0) {
+        add(v, "RECOVERY-OFF", STORY_NONE, NULL);
+    } else if (is_object_store(v)) {
+        add(v, "OPEN-FILE", STORY_NONE, NULL);
+    } else if (hazard_applies(&v->logged.context, hazard_find("LOCAL-DISK"))) {
+        add(v, "LOCAL-DISK", STORY_NONE, "likely; the new JobManager found no event log");
+    } else {
+        v->unexplained = "the new JobManager found no event log";
+    }
+}
+
+// Returns whether nothing was recovered at all.
+static bool judge_log(struct judge_verdict *v, const struct story *story,
+                      const struct story_failover *f)
+{
+    if (judge_replay(v, story, f)) {
+        return true;
+    }
+    if (v->recovery_failed) {
+        judge_failed_recovery(v, f);
+    } else if (f->recovers_ms == 0 &&
+               logged_config_lacks_ha(&v->logged, &story->events[f->after])) {
+        add(v, "NO-HA", f->after, NULL);
+    } else if (f->recovers_ms == 0 && f->finished > 0 && story_is_settled(f)) {
+        judge_fresh_start(v, story, f);
     } else {
         return false;
     }
     return true;
 }
 
+// Whether partitions were missing before the loss of a TaskManager could explain that.
+static bool misses_output(const struct story *story, const struct story_failover *f, enum sign sign)
+{
+    return seen(f, sign) &&
+           (f->worker_lost_ms == 0 || story->events[f->evidence[sign]].at_ms < f->worker_lost_ms);
+}
+
 // The event that shows an output deleted which had been made under the new JobManager, or still
 // was: not the crash took it, but a timer that the crash had started. STORY_NONE: there is none.
 static uint32_t find_timer(const struct story *story, const struct story_failover *f)
 {
-    const struct story_event *gone =
-        seen(f, SIGN_OUTPUT_GONE) ? &story->events[f->evidence[SIGN_OUTPUT_GONE]] : NULL;
+    const struct story_event *gone = misses_output(story, f, SIGN_OUTPUT_GONE)
+                                         ? &story->events[f->evidence[SIGN_OUTPUT_GONE]]
+                                         : NULL;
     uint32_t master = story->events[f->after].process;
 
     for (uint32_t i = f->after;
@@ -102,7 +191,8 @@ static uint32_t find_timer(const struct story *story, const struct story_failove
             return f->evidence[SIGN_OUTPUT_GONE];
         }
     }
-    return f->evidence[SIGN_OUTPUT_CLOSED];
+    return misses_output(story, f, SIGN_OUTPUT_CLOSED) ? f->evidence[SIGN_OUTPUT_CLOSED]
+                                                       : STORY_NONE;
 }
 
 // Whether a TaskManager of the job wrote its last line before the new JobManager led, and others
@@ -151,11 +241,11 @@ static void add_timer(struct judge_verdict *v, const struct story *story,
 {
     const int64_t limit_ms = 3650 * NS_PER_DAY / NS_PER_MS;
     int64_t ms = story->events[evidence].at_ms - story->events[f->before].at_ms;
-    int64_t ns = (ms < 0 ? 0 : ms < limit_ms ? ms : limit_ms) * NS_PER_MS;
 
-    v->context.job =
-        (struct hazard_job){.is_known = true, .max_duration_ns = ns, .fixed_duration_ns = ns};
     add(v, "WORKER-TIMER", evidence, NULL);
+    struct judge_cause *cause = &v->causes[v->n_causes - 1];
+    cause->job_ns = (ms < 1 ? 1 : ms < limit_ms ? ms : limit_ms) * NS_PER_MS;
+    judge_remedy(&v->logged.context, cause->finding.hazard, cause->job_ns, &cause->finding);
 }
 
 // Why the recovery took back subtasks that had finished.
@@ -227,23 +317,76 @@ static void judge_duplicates(struct judge_verdict *v, const struct story_failove
     }
 }
 
+// The last event at which the old JobManager had to record the start of a stage.
+static uint32_t find_stage_start(const struct story *story, const struct story_failover *f)
+{
+    uint32_t process = story->events[f->before].process;
+    uint32_t found = f->begins_late ? STORY_NONE : f->before;
+
+    for (uint32_t i = f->before; i < story->n_events && story->events[i].process == process; i++) {
+        if (story->events[i].sign == SIGN_PARALLELISM && story->events[i].at_ms <= f->death_ms) {
+            found = i;
+        }
+    }
+    return found;
+}
+
+// A job hangs if the event log lacks the start of a stage. The age of that start at the crash shows
+// where it was: in the write buffer, or in a file that the storage does not expose.
+static void judge_stage_start(struct judge_verdict *v, const struct story *story,
+                              const struct story_failover *f)
+{
+    uint32_t ended = before_death(story, f, SIGN_RECORDING_ENDS);
+    uint32_t start = find_stage_start(story, f);
+    int64_t age_ms = start != STORY_NONE ? f->death_ms - story->events[start].at_ms : INT64_MAX;
+    int64_t flush_ms = value_of(v, KEY_FLUSH_INTERVAL).number / NS_PER_MS;
+    bool is_decided = start != STORY_NONE && story->events[start].sign == SIGN_PARALLELISM;
+    const char *doubt =
+        v->may_be_cut ? "likely; check that the job is RUNNING with no running subtask" : NULL;
+
+    if (ended != STORY_NONE) {
+        add(v, "WRITE-ERROR", ended, doubt);
+    } else if (is_decided && is_object_store(v)) {
+        add(v, "STORE-HANG", start, doubt);
+    } else if (age_ms <= flush_ms + WRITE_MS) {
+        add(v, flush_ms > 1000 && age_ms > 1000 ? "FLUSH-LONG" : "FIRST-SECOND", start,
+            f->how == STORY_DEATH_SILENT ? "likely; the exact time of the crash is unknown"
+                                         : doubt);
+    } else if (is_decided) {
+        add(v, "STORE-HANG", start,
+            v->logged.is_known
+                ? "likely; this stage start was flushed but lost, as on an object store"
+                : "or FLUSH-LONG; the log does not show the configuration");
+    } else {
+        v->unexplained = "the old log shows no start of a stage that the crash could have lost";
+    }
+}
+
+// Whether a restart would have got the job past its failure.
+static bool failed_by_failover(const struct story *story, const struct story_failover *f)
+{
+    for (uint32_t i = f->evidence[SIGN_NO_RESTART]; i > f->after; i--) {
+        const struct log_trace *trace = story->events[i].trace;
+
+        if (trace != NULL) {
+            return trace->kind == LOG_FAILURE_UNKNOWN || trace->kind == LOG_FAILURE_RECOVERY ||
+                   trace->kind == LOG_FAILURE_PARTITION_LOST ||
+                   trace->kind == LOG_FAILURE_WORKER_LOST || seen(f, SIGN_OUTPUT_CLOSED) ||
+                   (f->how == STORY_DEATH_HUNG && seen(f, SIGN_CUT_OFF));
+        }
+    }
+    return true;
+}
+
 static void find_causes(struct judge_verdict *v, const struct story *story,
                         const struct story_failover *f)
 {
     uint32_t timer = find_timer(story, f);
-    bool recovered = !judge_log(v, f);
+    bool recovered = !judge_log(v, story, f);
     bool taken_back = recovered && !v->hangs && f->taken_back > 0;
 
     if (recovered && v->hangs) {
-        // A log does not show why the start of a stage was not stored.
-        const char *rule = hazard_applies(&v->context, hazard_find("STORE-HANG")) ? "STORE-HANG"
-                           : hazard_applies(&v->context, hazard_find("FLUSH-LONG"))
-                               ? "FLUSH-LONG"
-                               : "FIRST-SECOND";
-        add(v, rule, f->evidence[SIGN_RECOVERED],
-            !v->configured && f->finished > 0 ? "or STORE-HANG, on an object store"
-            : v->may_be_cut ? "likely; check that the job is RUNNING with no running subtask"
-                            : NULL);
+        judge_stage_start(v, story, f);
     }
     if (taken_back && !v->failed) {
         judge_recovery(v, story, f);
@@ -260,7 +403,7 @@ static void find_causes(struct judge_verdict *v, const struct story *story,
     if (taken_back && v->failed) { // what ended the job comes before what only cost time
         judge_recovery(v, story, f);
     }
-    if (v->failed && seen(f, SIGN_NO_RESTART)) {
+    if (v->failed && seen(f, SIGN_NO_RESTART) && failed_by_failover(story, f)) {
         add(v, "NO-RESTART", f->evidence[SIGN_NO_RESTART], NULL);
     }
 }
@@ -269,14 +412,14 @@ static void find_causes(struct judge_verdict *v, const struct story *story,
 static void judge_hang(struct judge_verdict *v, const struct story *story,
                        const struct story_failover *f, const char *end)
 {
-    if (f->running_ms == 0 || f->works_ms != 0) {
+    if (f->running_ms == 0 || f->works_ms != 0 || f->recovers_ms == 0 || v->recovery_failed) {
         return;
     }
     if (strcmp(end, "RUNNING") == 0) {
         int64_t last_ms = story->processes[story->events[f->after].process].last_ms;
 
         v->may_be_cut = last_ms - f->running_ms <= QUIET_MS;
-        v->hangs = !v->may_be_cut || f->recovers_ms != 0;
+        v->hangs = true;
     } else if (strncmp(end, "CANCEL", strlen("CANCEL")) == 0 || strcmp(end, "SUSPENDED") == 0) {
         v->hangs = story->events[f->end].at_ms - f->running_ms > QUIET_MS;
     }
@@ -290,28 +433,22 @@ void judge(struct judge_verdict *verdict, const struct story *story,
     const char *end = failover->end == STORY_NONE ? "" : story->events[failover->end].state;
 
     memset(verdict, 0, sizeof *verdict);
-    verdict->configured =
-        master->settings.size > 0 &&
-        config_parse(&verdict->file, "flink-conf.yaml", master->settings.data,
-                     master->settings.size) == CONFIG_OK;
-    if (verdict->configured) {
-        verdict->config = verdict->file.configs[0];
-        verdict->config.version = master->version;
-    }
-    verdict->context = hazard_context_of_config(verdict->configured ? &verdict->config : NULL);
+    logged_config_read(&verdict->logged, master, NULL);
+    verdict->recovery_failed = seen(failover, SIGN_RECOVERY_FAILED);
     verdict->failed = strcmp(end, "FAILED") == 0 || strcmp(end, "FAILING") == 0;
     judge_hang(verdict, story, failover, end);
     verdict->may_duplicate = !verdict->failed && failover->written_twice + failover->read_twice > 0;
     // The log may end before a consumer misses them.
-    verdict->dropped = failover->finished > 0 &&
-                       (seen(failover, SIGN_OUTPUT_GONE) || seen(failover, SIGN_NEW_LEADER) ||
-                        (seen(failover, SIGN_LATE_REPORT) && failover->missing == 0));
+    verdict->dropped =
+        failover->finished > 0 && !verdict->recovery_failed &&
+        (misses_output(story, failover, SIGN_OUTPUT_GONE) || seen(failover, SIGN_NEW_LEADER) ||
+         (seen(failover, SIGN_LATE_REPORT) && failover->missing == 0));
     judge_duplicates(verdict, failover);
     find_causes(verdict, story, failover);
 }
 
 void judge_release(struct judge_verdict *verdict)
 {
-    config_release(&verdict->file);
+    logged_config_release(&verdict->logged);
     memset(verdict, 0, sizeof *verdict);
 }

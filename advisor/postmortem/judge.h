@@ -4,14 +4,14 @@
 #ifndef RECOUP_ADVISOR_POSTMORTEM_JUDGE_H
 #define RECOUP_ADVISOR_POSTMORTEM_JUDGE_H
 
-#include "flink/hazards/catalogue.h"
-#include "flink/logs/story.h"
+#include "advisor/postmortem/logged_config.h"
 
 #define JUDGE_CAUSES_MAX 8u
 
 struct judge_cause {
     struct hazard_finding finding; // with the remedy for the logged configuration
     uint32_t evidence;             // event; STORY_NONE: it follows from what is not in the logs
+    int64_t job_ns;                // WORKER-TIMER: the job took at least this long; otherwise 0
     const char *doubt;             // what else it may be; NULL: the evidence is plain
 };
 
@@ -23,15 +23,18 @@ struct judge_verdict {
     bool hangs;   // it recovered and then did nothing
     bool may_be_cut; // or its log was cut just after the recovery
     bool may_duplicate; // the output may contain rows twice
-    bool configured; // the logs hold the configuration
-    struct config_file file; // as the new JobManager logged it
-    struct config config;    // the same with the version of Flink
-    struct hazard_context context;
+    bool recovery_failed;
+    const char *unexplained;     // what the logs do not give a cause for; NULL: nothing
+    struct logged_config logged; // by the new JobManager
 };
 
 // To be released in any case.
 void judge(struct judge_verdict *verdict, const struct story *story,
            const struct story_failover *failover);
 void judge_release(struct judge_verdict *verdict);
+
+// The remedy for a cause under any configuration.
+void judge_remedy(const struct hazard_context *context, const struct hazard *hazard, int64_t job_ns,
+                  struct hazard_finding *finding);
 
 #endif

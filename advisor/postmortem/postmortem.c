@@ -5,15 +5,13 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
-#include "advisor/postmortem/judge.h"
+#include "advisor/postmortem/log_files.h"
+#include "advisor/postmortem/outcome_print.h"
 #include "advisor/postmortem/predict.h"
-#include "flink/hazards/print.h"
 #include "scenarios/loader/scenario.h"
 #include "sim/time_units.h"
 #include "util/json.h"
-#include "util/shown.h"
 #include "util/units.h"
 
 #define DAY_MS INT64_C(86400000)
@@ -56,40 +54,14 @@ static void find_phases(const struct story_failover *f, const struct model_failo
 
 // --- text ----------------------------------------------------------------------------------------
 
-// "13:05:12.345", in the zone of the log.
-static void put_clock(struct results_text *page, int64_t ms)
+// "on 2026-12-18 ", if that is not the day on which the job started.
+static void put_day(struct results_text *page, int64_t ms, int64_t start_ms)
 {
-    int64_t day_ms = ms % DAY_MS;
-
-    results_text_format(page, "%02" PRId64 ":%02" PRId64 ":%02" PRId64 ".%03" PRId64,
-                        day_ms / 3600000, day_ms / 60000 % 60, day_ms / 1000 % 60, day_ms % 1000);
-}
-
-// "on 2026-12-18 ", where the deaths were not all on one day.
-static void put_day(struct results_text *page, const struct story *story, int64_t ms)
-{
-    time_t seconds = (time_t)(ms / 1000);
-    struct tm day;
-    bool differs = false;
-
-    for (uint32_t i = 0; i < story->n_failovers; i++) {
-        differs = differs || story->failovers[i].death_ms / DAY_MS != ms / DAY_MS;
+    if (ms / DAY_MS != start_ms / DAY_MS) {
+        results_text_add(page, "on ");
+        outcome_print_date(ms, page);
+        results_text_char(page, ' ');
     }
-    if (differs && gmtime_r(&seconds, &day) != NULL) {
-        results_text_format(page, "on %04d-%02d-%02d ", day.tm_year + 1900, day.tm_mon + 1,
-                            day.tm_mday);
-    }
-}
-
-static void put_quote(struct results_text *page, const struct story *story, uint32_t event)
-{
-    const struct story_event *e = &story->events[event];
-
-    results_text_add(page, "          ");
-    results_shown(page, story->processes[e->file].file);
-    results_text_format(page, ":%" PRIu64 ": ", e->line);
-    results_shown(page, e->text != NULL ? e->text : "");
-    results_text_char(page, '\n');
 }
 
 static void put_outage(struct results_text *page, const struct story_failover *f,
@@ -108,11 +80,11 @@ static void put_outage(struct results_text *page, const struct story_failover *f
                         end_ms != 0 && f->how == STORY_DEATH_SILENT ? "at most " : "",
                         end_ms == 0 ? "not completed" : results_duration(duration,
                                                             (end_ms - f->death_ms) * NS_PER_MS));
-    put_clock(page, f->death_ms);
+    outcome_print_clock(f->death_ms, page);
     results_text_format(page, " (%s", how[f->how]);
     if (f->how == STORY_DEATH_HUNG) {
         results_text_add(page, " until ");
-        put_clock(page, f->back_ms);
+        outcome_print_clock(f->back_ms, page);
     }
     results_text_add(page, ")\n");
     find_phases(f, predicted, phases);
@@ -143,6 +115,13 @@ static void put_kept(struct results_text *page, const struct judge_verdict *v,
 {
     if (f->finished == 0) {
         results_text_add(page, "Recovered no subtask had finished\n");
+        return;
+    }
+    if (v->recovery_failed) {
+        results_text_format(page,
+                            "Recovered 0 of %" PRIu32 " finished subtasks; the recovery "
+                            "failed%s\n",
+                            f->finished, v->failed ? ", and the job FAILED" : "");
         return;
     }
     if (!v->failed && !story_is_settled(f)) {
@@ -188,41 +167,7 @@ static void put_cause(struct results_text *page, const struct story *story,
     if (cause->doubt != NULL) {
         results_text_format(page, "          %s\n", cause->doubt);
     }
-    if (cause->evidence != STORY_NONE) {
-        put_quote(page, story, cause->evidence);
-    }
-}
-
-static void put_lines(struct results_text *text, const struct judge_verdict *v)
-{
-    const struct results_style style = {.width = RESULTS_PAGE_WIDTH_MAX};
-    struct results_page page;
-    const char *label = "Fix";
-
-    results_page_init(&page, text, &style);
-    for (uint32_t i = 0; i < v->n_causes; i++) {
-        const struct hazard_finding *finding = &v->causes[i].finding;
-        struct results_text remedy = {0};
-
-        for (uint32_t k = 0; k < finding->fix.n_options; k++) {
-            const struct hazard_option *option = &finding->fix.options[k];
-
-            results_text_format(text, "%-10s%s: %s  # ", label, option->key, option->value);
-            hazard_print_processes(option->processes, text);
-            results_text_char(text, '\n');
-            label = "";
-        }
-        results_text_add(&remedy, finding->fix.cost);
-        if (finding->fix.n_options == 0) {
-            hazard_print_remedy(finding, &remedy);
-        } else if (!v->configured) {
-            results_text_add(&remedy, " These values assume Flink's default configuration.");
-        } else if (finding->hazard == hazard_find("RECOVERY-OFF")) {
-            results_text_format(&remedy, " %s", finding->message);
-        }
-        results_page_paragraph(&page, label, 10, RESULTS_PLAIN, &remedy);
-        label = "";
-    }
+    outcome_print_quote(outcome_quote_of(story, cause->evidence), page);
 }
 
 static void put_missing(struct results_text *page, const struct story *story,
@@ -236,29 +181,34 @@ static void put_missing(struct results_text *page, const struct story *story,
         results_text_add(page, ";\n"
                                "          what the TaskManagers did (add their logs)");
     }
-    if (!v->configured) {
+    if (!v->logged.is_known) {
         results_text_add(page, "; the configuration");
     }
     results_text_char(page, '\n');
 }
 
 static void put_failover(struct results_text *page, const struct story *story,
-                         const struct story_failover *f, const struct model_failover *predicted)
+                         const struct story_run *run, const struct story_failover *f,
+                         const struct model_failover *predicted)
 {
-    const struct story_event *after = &story->events[f->after];
+    const char *old_id = story->events[f->before].job;
     struct judge_verdict verdict;
 
     judge(&verdict, story, f);
-    results_text_format(page, "Job %s: its JobManager %s ", after->job,
+    results_text_format(page, "\nThe JobManager %s ",
                         f->how == STORY_DEATH_STOPPED ? "shut down"
                         : f->how == STORY_DEATH_HUNG  ? "hung"
                                                       : "crashed");
-    put_day(page, story, f->death_ms);
+    put_day(page, f->death_ms, story->events[run->first].at_ms);
     results_text_add(page, f->how == STORY_DEATH_SILENT ? "after " : "at ");
-    put_clock(page, f->death_ms);
-    results_text_format(page, "%s%s\n",
-                        story->processes[after->process].version[0] != '\0' ? ", Flink " : "",
-                        story->processes[after->process].version);
+    outcome_print_clock(f->death_ms, page);
+    results_text_add(page, ".\n");
+    if (strcmp(old_id, story->events[f->after].job) != 0) {
+        results_text_format(page,
+                            "Restart   the application started again under a new job ID; "
+                            "the old one was\n          %s\n",
+                            old_id);
+    }
     put_outage(page, f, predicted);
     put_kept(page, &verdict, f);
     if (f->begins_late) {
@@ -270,7 +220,9 @@ static void put_failover(struct results_text *page, const struct story *story,
     for (uint32_t i = 0; i < verdict.n_causes; i++) {
         put_cause(page, story, &verdict.causes[i]);
     }
-    put_lines(page, &verdict);
+    if (verdict.unexplained != NULL) {
+        results_text_format(page, "Cause     unknown: %s\n", verdict.unexplained);
+    }
     put_missing(page, story, f, &verdict);
     judge_release(&verdict);
 }
@@ -350,6 +302,7 @@ static void json_failover(struct results_json *json, const struct story *story,
     }
     results_json_put_u64(json, "finished", f->finished);
     results_json_put_u64(json, "ran_again", f->rerun);
+    results_json_put_bool(json, "recovery_failed", verdict.recovery_failed);
     results_json_put_bool(json, "outputs_deleted", verdict.dropped);
     results_json_put_bool(json, "log_begins_late", f->begins_late);
     results_json_put_bool(json, "hangs", verdict.hangs);
@@ -363,42 +316,63 @@ static void json_failover(struct results_json *json, const struct story *story,
 
 // --- the whole -----------------------------------------------------------------------------------
 
-static void put_story(struct results_text *page, const struct story *story,
-                      const struct model_result *predicted, bool asked, bool json)
+static const struct model_failover *prediction(const struct model_result *predicted,
+                                               uint32_t failover)
 {
-    struct results_json out;
+    return failover < predicted->n_failovers ? &predicted->failovers[failover] : NULL;
+}
 
-    results_json_init(&out, page);
-    if (json) {
-        results_json_object(&out);
-        results_json_key(&out, "failovers");
-        results_json_array(&out);
-    }
-    for (uint32_t i = 0; i < story->n_failovers; i++) {
-        const struct model_failover *p =
-            i < predicted->n_failovers ? &predicted->failovers[i] : NULL;
+static void put_run(struct results_text *page, const struct story *story,
+                    const struct story_run *run, const struct model_result *predicted)
+{
+    struct outcome outcome;
 
-        if (json) {
-            json_failover(&out, story, &story->failovers[i], p);
-        } else {
-            results_text_add(page, i > 0 ? "\n" : "");
-            put_failover(page, story, &story->failovers[i], p);
-        }
+    outcome_of_run(&outcome, story, run);
+    outcome_print_summary(&outcome, story, run, page);
+    if (story->orphan == run->first) {
+        results_text_add(page, "Note      The failover cannot be analysed without the old "
+                               "JobManager's log.\n");
     }
-    if (json) {
-        results_json_end_array(&out);
-        results_json_end_object(&out);
-        results_text_char(page, '\n');
-    } else if (story->n_failovers == 0) {
-        results_text_add(page, story->n_jobs == 0
-                                   ? "No job starts in these logs. Add the JobManager logs.\n"
-                               : story->orphan != STORY_NONE
-                                   ? "The failover cannot be analysed without the old JobManager's "
-                                     "log.\n"
-                                   : "These logs show no failover. Specify the logs of both the "
-                                     "old and the new JobManager.\n");
+    outcome_print_causes(&outcome, page);
+    for (uint32_t i = run->first_failover; i < run->first_failover + run->n_failovers; i++) {
+        put_failover(page, story, run, &story->failovers[i], prediction(predicted, i));
+    }
+    results_text_add(page, run->n_failovers > 0 && outcome.advice.size > 0 ? "\n" : "");
+    outcome_print_remedies(&outcome, page);
+    page->failed = page->failed || outcome.failed;
+    outcome_release(&outcome);
+}
+
+static void put_startup(struct results_text *page, const struct story *story)
+{
+    struct outcome outcome;
+
+    if (outcome_of_startup(&outcome, story)) {
+        results_text_add(page, "The JobManager FAILED, and no job starts in these logs.\n");
+        outcome_print_causes(&outcome, page);
+        outcome_print_remedies(&outcome, page);
+    } else {
+        results_text_add(page, "No job starts in these logs. Add the JobManager logs.\n");
+    }
+    page->failed = page->failed || outcome.failed;
+    outcome_release(&outcome);
+}
+
+static void put_story(struct results_text *page, const struct story *story,
+                      const struct model_result *predicted, bool asked)
+{
+    for (uint32_t i = 0; i < story->n_runs; i++) {
+        results_text_add(page, i > 0 ? "\n" : "");
+        put_run(page, story, &story->runs[i], predicted);
+    }
+    if (story->n_runs == 0) {
+        put_startup(page, story);
+    }
+    if (asked && story->n_failovers == 0) {
+        results_text_add(page, "\nPredicted nothing, because these logs show no JobManager "
+                               "failover\n");
     } else if (asked && predicted->n_failovers < story->n_failovers) {
-        results_text_add(page, "Predicted the simulated job ends before the last of these "
+        results_text_add(page, "\nPredicted the simulated job ends before the last of these "
                                "failures\n");
     } else if (story->n_together > 1) {
         results_text_format(page, "\nNote      %" PRIu32 " jobs were recovered together. Flink's "
@@ -407,6 +381,38 @@ static void put_story(struct results_text *page, const struct story *story,
                                   "job.\n",
                             story->n_together);
     }
+}
+
+static void json_story(struct results_text *page, const struct story *story,
+                       const struct model_result *predicted)
+{
+    struct results_json json;
+    struct outcome outcome;
+
+    results_json_init(&json, page);
+    results_json_object(&json);
+    results_json_key(&json, "jobs");
+    results_json_array(&json);
+    for (uint32_t i = 0; i < story->n_runs; i++) {
+        outcome_of_run(&outcome, story, &story->runs[i]);
+        outcome_json(&outcome, story, &story->runs[i], &json);
+        page->failed = page->failed || outcome.failed;
+        outcome_release(&outcome);
+    }
+    results_json_end_array(&json);
+    if (story->n_runs == 0) {
+        (void)outcome_of_startup(&outcome, story);
+        outcome_causes_json(&outcome, &json);
+        outcome_release(&outcome);
+    }
+    results_json_key(&json, "failovers");
+    results_json_array(&json);
+    for (uint32_t i = 0; i < story->n_failovers; i++) {
+        json_failover(&json, story, &story->failovers[i], prediction(predicted, i));
+    }
+    results_json_end_array(&json);
+    results_json_end_object(&json);
+    results_text_char(page, '\n');
 }
 
 // A crash of which nothing is told, as the log of the JobManager that died is missing.
@@ -431,12 +437,13 @@ enum results_postmortem results_postmortem(const char *const *files, uint32_t n_
                                            struct results_text *page, struct results_text *errors)
 {
     struct model_result predicted = {.n_failovers = 0};
+    struct log_files found = {0};
     struct story story;
     enum results_postmortem outcome = RESULTS_POSTMORTEM_TOLD;
 
     memset(&story, 0, sizeof story);
     for (uint32_t i = 0; i < n_files; i++) {
-        if (!story_read(&story, files[i], errors)) {
+        if (!log_files_read(&found, &story, files[i], errors)) {
             outcome = RESULTS_POSTMORTEM_INVALID;
         }
     }
@@ -450,10 +457,15 @@ enum results_postmortem results_postmortem(const char *const *files, uint32_t n_
         if (story.orphan != STORY_NONE) {
             complain_of_orphan(&story, errors);
         }
-        put_story(page, &story, &predicted, scenario != NULL, json);
+        if (json) {
+            json_story(page, &story, &predicted);
+        } else {
+            put_story(page, &story, &predicted, scenario != NULL);
+        }
         outcome = story.n_failovers == 0 ? RESULTS_POSTMORTEM_QUIET : outcome;
     }
     model_result_release(&predicted);
     story_release(&story);
+    log_files_release(&found);
     return outcome;
 }

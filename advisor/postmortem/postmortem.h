@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// After the crash: what the logs of JobManagers and TaskManagers tell of it.
+// Explains how jobs ended, from the logs of their JobManagers and TaskManagers.
 #ifndef RECOUP_ADVISOR_POSTMORTEM_POSTMORTEM_H
 #define RECOUP_ADVISOR_POSTMORTEM_POSTMORTEM_H
 
@@ -8,14 +8,14 @@
 
 enum results_postmortem {
     RESULTS_POSTMORTEM_TOLD,
-    RESULTS_POSTMORTEM_QUIET,   // no JobManager was followed by another one
+    RESULTS_POSTMORTEM_QUIET,   // reported as well, but the logs show no failover
     RESULTS_POSTMORTEM_INVALID, // a file is no log, or cannot be read; `errors` says which
     RESULTS_POSTMORTEM_NO_MEMORY
 };
 
-// Reads the logs, in any order, and appends each failover: the outage by phase, what was kept, why
-// the rest was not, and the lines against it; as text, or as one JSON object. `scenario`: a file
-// whose prediction is put beside it; NULL: none.
+// Reads logs and folders of logs, in any order. Appends each job's final state, lost work, causes,
+// failovers and remedies, as text or as one JSON object. `scenario`: a scenario or a recorded job
+// whose prediction is added to the failovers; NULL: none.
 enum results_postmortem results_postmortem(const char *const *files, uint32_t n_files,
                                            const char *scenario, bool json,
                                            struct results_text *page, struct results_text *errors);

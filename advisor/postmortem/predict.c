@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "campaigns/scenario_files.h"
+#include "importers/import.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/scenario.h"
 #include "scenarios/loader/storage_profiles.h"
@@ -65,10 +67,11 @@ static void add_set(struct sets *sets, const char *key, const char *value)
 }
 
 // What the scenario says of Flink and the JobManager had not read is Flink's default.
-static void write_defaults(const char *path, const struct config *logged, struct sets *sets)
+static void write_defaults(const char *path, const struct scenario_overrides *overrides,
+                           const struct config *logged, struct sets *sets)
 {
     struct scenario scenario;
-    bool good = scenario_load(&scenario, path, NULL) == SCENARIO_OK; // else told by the first run
+    bool good = scenario_load(&scenario, path, overrides) == SCENARIO_OK; // a run reports errors
 
     for (uint32_t i = 0; good && i < scenario.n_values; i++) {
         const struct scenario_value *value = &scenario.values[i];
@@ -88,7 +91,8 @@ static void write_defaults(const char *path, const struct config *logged, struct
 }
 
 // What the new JobManager had read, as far as Recoup models it: it counts for the scenario's job.
-static void write_sets(const struct story *story, const char *scenario, struct sets *sets)
+static void write_sets(const struct story *story, const char *scenario,
+                       const struct scenario_overrides *overrides, struct sets *sets)
 {
     static const char enabled[] = "execution.batch.job-recovery.enabled";
     const struct story_event *after = &story->events[story->failovers[0].after];
@@ -106,7 +110,7 @@ static void write_sets(const struct story *story, const char *scenario, struct s
         }
     }
     if (known) {
-        write_defaults(scenario, &file.configs[0], sets);
+        write_defaults(scenario, overrides, &file.configs[0], sets);
     }
     if (known && config_find(&file.configs[0], CONFIG_MASTER, enabled) == NULL) {
         add_set(sets, enabled, "false");
@@ -184,26 +188,52 @@ static bool strike(struct trial *t, struct model_result *result)
     return good && (finished_of(result) != UINT64_MAX || try_at(t, best_ms, result));
 }
 
+// Imports a recorded job, and leaves `imported` empty for a scenario. False after a message.
+static bool open_job(const char *path, struct results_text *imported, struct results_text *errors)
+{
+    size_t size = errors->size;
+
+    if (campaign_kind_of(path) == CAMPAIGN_KIND_OTHER) {
+        bool is_exact = results_import_scenario(path, imported, errors);
+
+        if (errors->size > size || errors->failed) {
+            return false;
+        }
+        results_text_add(errors, is_exact ? ""
+                                          : "warning: the simulation does not reproduce the "
+                                            "recorded duration of this job; `recoup import` "
+                                            "shows the details\n");
+    }
+    return true;
+}
+
 bool predict(struct model_result *result, const char *scenario, const struct story *story,
              struct results_text *errors)
 {
     struct trial t = {.story = story, .scenario = scenario, .errors = errors};
     struct sets sets = {.n = 0};
+    struct results_text imported = {0};
     bool good;
 
     memset(result, 0, sizeof *result);
+    if (!open_job(scenario, &imported, errors)) {
+        results_text_release(&imported);
+        return false;
+    }
+    t.overrides.text = imported.size > 0 ? &imported : NULL;
     t.texts = calloc((size_t)story->n_failovers + 1, FAULT_SIZE);
     t.faults = calloc((size_t)story->n_failovers + 1, sizeof *t.faults);
     good = t.texts != NULL && t.faults != NULL;
     if (good && story->n_failovers > 0) {
-        write_sets(story, scenario, &sets);
-        t.overrides = (struct scenario_overrides){.faults = t.faults,
-                                                  .n_faults = story->n_failovers,
-                                                  .sets = sets.list,
-                                                  .n_sets = sets.n};
+        write_sets(story, scenario, &t.overrides, &sets);
+        t.overrides.faults = t.faults;
+        t.overrides.n_faults = story->n_failovers;
+        t.overrides.sets = sets.list;
+        t.overrides.n_sets = sets.n;
         good = strike(&t, result);
     }
     results_text_release(&sets.texts);
+    results_text_release(&imported);
     free(t.texts);
     free(t.faults);
     return good;

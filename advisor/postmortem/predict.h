@@ -7,7 +7,7 @@
 #include "flink/logs/story.h"
 #include "models/result.h"
 
-// Runs the scenario with the deaths of the story in the place of its own faults: the first when as
+// Runs the scenario or recorded job with the deaths of the story as its faults: the first when as
 // many subtasks have finished as had then, others as long after it as they were. `result` has a
 // failover for each that came in time; to be released. False after a message.
 bool predict(struct model_result *result, const char *scenario, const struct story *story,

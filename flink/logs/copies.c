@@ -124,8 +124,7 @@ static void drop_told(struct story *story, const uint32_t *holders)
         struct story_event *event = &story->events[i];
 
         if (is_told(story, holders, event->process, event->at_ms)) {
-            free(event->text);
-            free(event->job);
+            story_event_release(event);
         } else {
             story->events[n_events++] = *event;
         }

@@ -65,6 +65,12 @@ static bool put_time(struct results_text *text, const json_t *object)
     return true;
 }
 
+static bool is_trace(const char *text)
+{
+    return strstr(text, "Exception: ") != NULL || strstr(text, "Error: ") != NULL ||
+           strstr(text, "\n\tat ") != NULL;
+}
+
 // An exception: its text as one member, or its name and message and those of its causes.
 static void put_exception(struct results_text *text, const json_t *value)
 {
@@ -74,11 +80,12 @@ static void put_exception(struct results_text *text, const json_t *value)
         const char *key;
         json_t *part;
 
-        if (name != NULL && message != NULL) {
-            results_text_format(text, "\n%s: %s", name, message);
+        if (name != NULL && (message != NULL || i > 0)) {
+            results_text_format(text, "\n%s%s: %s", i > 0 ? "Caused by: " : "", name,
+                                message != NULL ? message : "");
         }
         json_object_foreach((json_t *)value, key, part) {
-            if (json_is_string(part) && strstr(json_string_value(part), "Exception: ") != NULL) {
+            if (json_is_string(part) && is_trace(json_string_value(part))) {
                 results_text_format(text, "\n%s", json_string_value(part));
             }
         }
@@ -120,7 +127,7 @@ static bool put_entry(struct results_text *text, json_t *object)
     json_object_foreach((json_t *)entry, key, value) {
         const char *string = json_string_value(value);
 
-        if (string != NULL && value != message && strstr(string, "Exception: ") != NULL) {
+        if (string != NULL && value != message && is_trace(string)) {
             results_text_format(text, "\n%s", string);
         }
         put_exception(text, value);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "flink/logs/graphs.h"
+#include "flink/logs/runs.h"
 #include "util/array.h"
 
 #include <inttypes.h>
@@ -48,7 +49,7 @@ bool story_find_graphs(struct story *story)
         struct story_graph *graph;
 
         job = i > 0 && event->process != story->events[i - 1].process ? NULL : job;
-        job = begins_graph(event) ? event->job : job;
+        job = begins_graph(event) || story_is_cut_start(event) ? event->job : job;
         if (event->graph == 0) {
             continue;
         }
@@ -60,7 +61,11 @@ bool story_find_graphs(struct story *story)
         event->graph = number;
         graph = &story->graphs[number - 1];
         // The next JobManager tells of it, too, among those of other jobs that it recovers.
-        if (job != NULL && event->at_ms < graph->at_ms && graph->process != event->process + 1) {
+        if (event->sign == SIGN_GRAPH) {
+            graph->job = event->job;
+            graph->is_named = true;
+        } else if (job != NULL && !graph->is_named && event->at_ms < graph->at_ms &&
+                   graph->process != event->process + 1) {
             graph->job = job;
             graph->at_ms = event->at_ms;
         }

@@ -3,8 +3,11 @@
 #include "flink/logs/signs.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "flink/logs/trace.h"
 
 // All of these read the same in 1.20.1, 2.0.0, 2.1.0, 2.2.0 and 2.3.0, and are written at INFO or
 // above, as by Flink's own logging configuration. The first row that fits counts.
@@ -22,6 +25,7 @@ static const struct sign_row rows[] = {
     {SIGN_PARTITIONS, "Partitions to be released: ", "missed partitions: [", "1.20"},
     {SIGN_RECOVERED, "successfully recovered from JM failover", NULL, "1.20"},
     {SIGN_RECOVERY_FAILED, "recover failed from JM failover", NULL, "1.20"},
+    {SIGN_JOB_CREATED, "Initializing job '", "' (", "1.20"},
     {SIGN_JOB_STATE, "Job ", " switched from state ", "1.20"},
     {SIGN_DEPLOYS, "Deploying ", " with attempt id ", "1.20"},
     {SIGN_SUBTASK_STATE, ") switched from ", " to ", "1.20"},
@@ -37,6 +41,16 @@ static const struct sign_row rows[] = {
     {SIGN_KEEPS_OUTPUTS, "Waiting for ", " mills for job ", "1.20"},
     {SIGN_CUT_OFF, "Closing TaskExecutor connection ", "leader changed to new address", "1.20"},
     {SIGN_CLASS_MISSING, "ClassNotFoundException", NULL, "1.20"},
+    {SIGN_OUT_OF_MEMORY, "java.lang.OutOfMemoryError", NULL, "1.20"},
+    {SIGN_FATAL, "Fatal error occurred ", NULL, "1.20"},
+    {SIGN_FATAL, "FATAL: Thread '", "Stopping the process", "1.20"},
+    {SIGN_JOB_ENDS, "Job ", " reached terminal state ", "1.20"},
+    {SIGN_GRAPH, "Created execution graph ", " for job ", "1.20"},
+    {SIGN_PARALLELISM, "Parallelism of JobVertex: ", " is decided to be ", "1.20"},
+    {SIGN_CHECKPOINT, "Completed checkpoint ", " for job ", "1.20"},
+    {SIGN_GLOBAL_FAILURE, "Trying to recover from a global failure", NULL, "1.20"},
+    {SIGN_REPORT_TIMEOUT, "Timeout occurred after ", " while fetching partition", "1.20"},
+    {SIGN_WORKER_ENDED, "Worker ", " is terminated. Diagnostics: ", "1.20"},
 };
 
 #define N_ROWS (sizeof rows / sizeof rows[0])
@@ -48,7 +62,7 @@ const struct sign_row *sign_row_at(uint32_t index)
 
 // --- what it tells -------------------------------------------------------------------------------
 
-// The last 32 hexadecimal digits in brackets or behind a blank, before `end`.
+// The first word of 32 hexadecimal digits.
 static void read_job(struct sign_line *found, const char *text)
 {
     for (const char *at = text; *at != '\0'; at++) {
@@ -79,21 +93,24 @@ static void read_attempt(struct sign_line *found, const char *text)
             }
             memcpy(half, at - 32, 16);
             found->graph = strtoull(half, NULL, 16);
-            found->subtask = (uint32_t)strtoul(at + 34, NULL, 10);
+            char *end;
+            found->subtask = (uint32_t)strtoul(at + 34, &end, 10);
+            found->attempt = *end == '_' ? (uint32_t)strtoul(end + 1, NULL, 10) : 0;
             found->has_subtask = true;
             return;
         }
     }
 }
 
-// The word behind the last " to ": "switched from RUNNING to FINISHED on tm1."
-static void read_state(struct sign_line *found, const char *switched)
+// The word behind `marker`, such as " to " in "switched from RUNNING to FINISHED on tm1."
+static void read_state(struct sign_line *found, const char *text, const char *marker)
 {
-    const char *to = strstr(switched, " to ");
-    size_t size = to == NULL ? 0 : strspn(to + 4, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+    const char *at = strstr(text, marker);
+    const char *state = at == NULL ? "" : at + strlen(marker);
+    size_t size = strspn(state, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
 
     size = size < sizeof found->state ? size : sizeof found->state - 1;
-    memcpy(found->state, to == NULL ? "" : to + 4, size);
+    memcpy(found->state, state, size);
     found->state[size] = '\0';
 }
 
@@ -133,20 +150,82 @@ static bool is_application_state(const char *line, const char *job)
     return false;
 }
 
+// Reads "NAME (ID)" or "'NAME' (ID)". A name may itself contain something like an ID.
+static void read_named_job(struct sign_line *found, const char *name)
+{
+    const char *id = NULL;
+
+    for (const char *at = strchr(name, '('); at != NULL; at = strchr(at + 1, '(')) {
+        id = strspn(at + 1, "0123456789abcdef") == 32 && at[33] == ')' ? at : id;
+    }
+    if (id == NULL) {
+        return;
+    }
+    memcpy(found->job, id + 1, 32);
+    size_t size = id > name ? (size_t)(id - name) - 1 : 0;
+    size_t quote = size >= 2 && name[0] == '\'' && name[size - 1] == '\'' ? 1 : 0;
+    log_copy_name(found->name, sizeof found->name, name + quote, size - 2 * quote);
+}
+
+// Reads "... - NAME (1/4) (ATTEMPT) switched from RUNNING to FAILED on WORKER @ HOST".
+static void read_failed_subtask(struct sign_line *found, const char *line, const char *switched)
+{
+    const char *dash = strstr(line, " - ");
+    const char *name = dash != NULL && dash < switched        ? dash + 3
+                       : isdigit((unsigned char)line[0]) != 0 ? line + strcspn(line, " ") + 1
+                                                              : line;
+    const char *end = switched;
+    const char *on = strstr(switched, " to FAILED on ");
+    const char *worker = on != NULL ? on + strlen(" to FAILED on ") : "";
+
+    while (end > name && *end != '(') {
+        end--;
+    }
+    log_copy_name(found->name, sizeof found->name, name, end > name ? (size_t)(end - name) - 1 : 0);
+    (void)snprintf(found->text, sizeof found->text, "%.*s",
+                   worker[0] == '[' ? 0 : (int)strcspn(worker, " \r\n"), worker);
+}
+
+static void read_job_details(struct sign_line *found, const char *at, const char *then)
+{
+    if (found->sign == SIGN_JOB_STARTS || found->sign == SIGN_JOB_CREATED) {
+        read_named_job(found, at[0] == '(' ? at : strchr(at, '\''));
+    } else if (found->sign == SIGN_JOB_STATE) {
+        read_named_job(found, at[0] == '(' ? at : at + strlen("Job "));
+        read_state(found, then, " to ");
+    } else if (found->sign == SIGN_STEPS_DOWN) {
+        read_named_job(found, at);
+        found->name[0] = '\0';
+    } else if (found->sign == SIGN_JOB_ENDS) {
+        read_job(found, at);
+        read_state(found, then, " state ");
+    } else if (found->sign == SIGN_NEW_LEADER) {
+        read_job(found, at);
+    } else if (found->sign == SIGN_CHECKPOINT || found->sign == SIGN_GRAPH) {
+        read_job(found, then);
+    }
+    if (found->sign == SIGN_GRAPH && found->job[0] != '\0') {
+        char half[17] = {0};
+
+        memcpy(half, at + strlen("Created execution graph "), 16);
+        found->graph = strtoull(half, NULL, 16);
+    }
+}
+
 static void read_details(struct sign_line *found, const char *line, const char *at,
                          const char *then)
 {
-    size_t size = strcspn(at, "\r\n");
-
-    size = size < SIGN_TEXT_SIZE ? size : SIGN_TEXT_SIZE - 1;
-    memcpy(found->text, at, size);
-    found->text[size] = '\0';
-    if (found->sign == SIGN_JOB_STARTS || found->sign == SIGN_JOB_STATE ||
-        found->sign == SIGN_STEPS_DOWN || found->sign == SIGN_NEW_LEADER) {
-        read_job(found, at);
+    if (found->sign == SIGN_SETTING) { // its value is never printed
+        (void)snprintf(found->text, sizeof found->text, "%.*s", (int)strcspn(at, "\r\n"), at);
+    } else if (found->sign != SIGN_SUBTASK_STATE && found->sign != SIGN_DEPLOYS) {
+        log_copy_message(found->text, sizeof found->text, at, strcspn(at, "\r\n"));
     }
-    if (found->sign == SIGN_JOB_STATE || found->sign == SIGN_SUBTASK_STATE) {
-        read_state(found, found->sign == SIGN_JOB_STATE ? then : at);
+    read_job_details(found, at, then);
+    if (found->sign == SIGN_SUBTASK_STATE) {
+        read_state(found, at, " to ");
+    }
+    if (found->sign == SIGN_SUBTASK_STATE && strcmp(found->state, "FAILED") == 0) {
+        read_failed_subtask(found, line, at);
     }
     if (found->sign == SIGN_SUBTASK_STATE || found->sign == SIGN_DEPLOYS ||
         found->sign == SIGN_OUTPUT_GONE) {

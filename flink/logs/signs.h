@@ -14,26 +14,36 @@
 enum sign {
     SIGN_NONE,
     // any process
-    SIGN_PROCESS,  // it starts, and says its version
-    SIGN_SETTING,  // of the configuration that it read
+    SIGN_PROCESS, // it starts, and says its version
+    SIGN_SETTING, // of the configuration that it read
     SIGN_SIGTERM,
+    SIGN_FATAL, // an error ends it
+    SIGN_OUT_OF_MEMORY,
     // JobManager
-    SIGN_LEADS,           // this process leads
-    SIGN_JOB_STARTS,      // under a new JobMaster
+    SIGN_LEADS,      // this process leads
+    SIGN_JOB_STARTS, // under a new JobMaster
     SIGN_STEPS_DOWN,
-    SIGN_RECOVERS,        // there is an event log
-    SIGN_SOURCE_ANEW,     // it cannot snapshot its splits
+    SIGN_RECOVERS,    // there is an event log
+    SIGN_SOURCE_ANEW, // it cannot snapshot its splits
     SIGN_REPLAYED,
     SIGN_REPLAY_FAILED,
-    SIGN_PARTITIONS,      // which outputs are missing
+    SIGN_PARTITIONS, // which outputs are missing
     SIGN_RECOVERED,
     SIGN_RECOVERY_FAILED,
     SIGN_JOB_STATE,
     SIGN_DEPLOYS,
     SIGN_SUBTASK_STATE,
-    SIGN_LATE_REPORT,     // a worker's outputs are deleted
+    SIGN_LATE_REPORT, // a worker's outputs are deleted
     SIGN_RECORDING_ENDS,
     SIGN_NO_RESTART,
+    SIGN_JOB_CREATED, // before it starts, which it may never do
+    SIGN_JOB_ENDS,
+    SIGN_GRAPH, // the execution graph of a job
+    SIGN_PARALLELISM,
+    SIGN_CHECKPOINT, // so the job is a streaming job
+    SIGN_GLOBAL_FAILURE,
+    SIGN_REPORT_TIMEOUT,
+    SIGN_WORKER_ENDED, // as Kubernetes or YARN reports it
     // TaskManager
     SIGN_OUTPUT_GONE,
     SIGN_OUTPUT_CLOSED,   // deleted while it was being written
@@ -42,7 +52,7 @@ enum sign {
     SIGN_LEADER_LOST,     // told by the election
     SIGN_NEW_LEADER,      // met while the old one seemed to live
     SIGN_KEEPS_OUTPUTS,
-    SIGN_CUT_OFF,         // by a JobManager that had hung, and does not know of the new one
+    SIGN_CUT_OFF, // by a JobManager that had hung, and does not know of the new one
     SIGN_CLASS_MISSING,
     SIGNS
 };
@@ -57,7 +67,8 @@ struct sign_row {
 // The table; NULL behind its end.
 const struct sign_row *sign_row_at(uint32_t index);
 
-#define SIGN_TEXT_SIZE 160u
+#define SIGN_TEXT_SIZE 400u
+#define SIGN_NAME_SIZE 200u
 
 // Operators that the name of a vertex shows.
 enum sign_role { SIGN_ROLE_WRITER = 1, SIGN_ROLE_COMMITTER = 2, SIGN_ROLE_INPUT_FORMAT = 4 };
@@ -71,13 +82,15 @@ struct sign_line {
     uint64_t vertex[2];    // of a subtask
     uint64_t graph;        // which run of a job the subtask's attempt is of
     uint32_t subtask;
+    uint32_t attempt;
     unsigned roles; // of the subtask: enum sign_role
     bool has_subtask;
     bool of_worker;        // it tells of the subtask as the TaskManager that runs it does
     uint32_t count;        // PARTITIONS: how many are missing
     char state[16];        // that a job or a subtask switched to
     char job[33];          // where the line names it
-    char text[SIGN_TEXT_SIZE]; // from the sign on, cut
+    char text[SIGN_TEXT_SIZE]; // from the sign on, cut; of a failed subtask, its TaskManager
+    char name[SIGN_NAME_SIZE]; // of a job or a failed subtask, cut; "": not said
 };
 
 // Reads a line; false where it has neither a sign nor a time.

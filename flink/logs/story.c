@@ -11,6 +11,7 @@
 #include "flink/logs/graphs.h"
 #include "flink/logs/lines.h"
 #include "flink/logs/rolled.h"
+#include "flink/logs/runs.h"
 #include "flink/logs/subtasks.h"
 #include "importers/import.h"
 #include "scenarios/loader/scenario.h"
@@ -93,13 +94,23 @@ static void add_event(struct story *story, uint32_t process, const struct sign_l
                                   .vertex = {line->vertex[0], line->vertex[1]},
                                   .graph = line->graph,
                                   .subtask = line->subtask,
+                                  .attempt = line->attempt,
                                   .count = line->count,
                                   .roles = line->roles,
                                   .has_subtask = line->has_subtask,
                                   .of_worker = line->of_worker};
     memcpy(event->state, line->state, sizeof event->state);
-    event->text = of_subtask ? NULL : copy(story, line->text);
+    event->text = of_subtask && line->text[0] == '\0' ? NULL : copy(story, line->text);
     event->job = line->job[0] == '\0' ? NULL : copy(story, line->job);
+    event->name = line->name[0] == '\0' ? NULL : copy(story, line->name);
+}
+
+void story_event_release(struct story_event *event)
+{
+    free(event->text);
+    free(event->job);
+    free(event->name);
+    free(event->trace);
 }
 
 // "1.20.1" of "Starting StandaloneSessionClusterEntrypoint (Version: 1.20.1, Scala: ...".
@@ -110,6 +121,9 @@ static void note_version(struct story_process *process, const char *text)
 
     size = size < sizeof process->version ? size : sizeof process->version - 1;
     process->is_worker = strstr(text, "TaskManager") != NULL; // or a TaskManagerRunner
+    process->is_application =
+        strstr(text, "ApplicationCluster") != NULL || strstr(text, "JobCluster") != NULL;
+    process->on_kubernetes = strstr(text, " Starting Kubernetes") != NULL;
     memcpy(process->version, at == NULL ? "" : at + 10, size);
     process->version[size] = '\0';
 }
@@ -165,9 +179,12 @@ static void note_time(struct story *story, struct story_process *process,
 static void note_leader(struct story *story, struct story_process *process,
                         const struct sign_line *line, uint64_t number)
 {
-    bool deploys = line->sign == SIGN_DEPLOYS ||
-                   (line->sign == SIGN_SUBTASK_STATE && line->has_subtask && !line->of_worker);
+    bool deploys =
+        line->sign == SIGN_DEPLOYS ||
+        (line->sign == SIGN_JOB_STATE && process->version[0] == '\0' && !process->creates) ||
+        (line->sign == SIGN_SUBTASK_STATE && line->has_subtask && !line->of_worker);
 
+    process->creates = process->creates || line->sign == SIGN_JOB_CREATED;
     process->cut = process->cut || (!process->leads && deploys);
     if (!process->leads && process->cut) {
         struct sign_line start = {.sign = SIGN_JOB_STARTS};
@@ -175,6 +192,12 @@ static void note_leader(struct story *story, struct story_process *process,
         add_event(story, (uint32_t)(process - story->processes), &start, number);
     }
     process->leads = process->leads || process->cut || line->sign == SIGN_JOB_STARTS;
+}
+
+static bool may_have_trace(const struct sign_line *line)
+{
+    return line->sign == SIGN_FATAL || line->sign == SIGN_GLOBAL_FAILURE ||
+           (strncmp(line->state, "FAIL", strlen("FAIL")) == 0 && !line->of_worker);
 }
 
 static void take_line(struct story *story, struct story_process *process,
@@ -191,6 +214,28 @@ static void take_line(struct story *story, struct story_process *process,
     } else if (line->sign != SIGN_NONE) {
         note_leader(story, process, line, number);
         add_event(story, (uint32_t)(process - story->processes), line, number);
+    }
+    if (may_have_trace(line) && !story->failed) {
+        process->traced = story->n_events;
+    }
+}
+
+// Adds a line to the stack trace of the last failure, or ends that trace.
+static void take_trace(struct story *story, struct story_process *process,
+                       const struct log_line *line, struct sign_line *found)
+{
+    found->timed = found->timed && !log_trace_is_header(line->text);
+    if (found->timed && (found->time.collected || !process->stamped)) {
+        process->traced = 0;
+    }
+    if (process->traced == 0) {
+        return;
+    }
+    struct story_event *event = &story->events[process->traced - 1];
+    event->trace = event->trace != NULL ? event->trace : calloc(1, sizeof *event->trace);
+    story->failed = story->failed || event->trace == NULL;
+    if (event->trace != NULL) {
+        log_trace_add(event->trace, line->text, line->number);
     }
 }
 
@@ -210,13 +255,13 @@ static bool read_lines(struct story *story, const char *path, struct log_lines *
 
     while (!story->failed && log_lines_next(lines, &line)) {
         struct sign_line found;
-        struct story_process *process;
+        bool tells = sign_read(&found, line.text, line.size);
+        struct story_process *process = process_of(story, first, path, lines->source, &found);
 
-        if (!sign_read(&found, line.text, line.size)) {
-            continue;
-        }
-        process = process_of(story, first, path, lines->source, &found);
         if (process != NULL) {
+            take_trace(story, process, &line, &found);
+        }
+        if (process != NULL && tells) {
             timed = timed || found.timed;
             take_line(story, process, &found, line.number);
         }
@@ -231,8 +276,7 @@ static void forget(struct story *story, uint32_t processes, uint32_t events, uin
         results_text_release(&story->processes[i].settings);
     }
     for (uint32_t i = events; i < story->n_events; i++) {
-        free(story->events[i].text);
-        free(story->events[i].job);
+        story_event_release(&story->events[i]);
     }
     story->n_processes = processes;
     story->n_events = events;
@@ -258,7 +302,7 @@ static bool take_lines(struct story *story, const char *path, struct log_lines *
                : timed ? "its newest line comes first; save it oldest first, or reverse it with tac"
                        : "no line has a date and time; use a format such as 2026-12-18 "
                          "13:05:12,345";
-    if (timed && steps < 0) {
+    if (!timed || steps < 0) {
         forget(story, processes, events, silences);
     }
     return timed && steps >= 0;
@@ -298,6 +342,7 @@ void story_release(struct story *story)
     free(story->processes);
     free(story->events);
     free(story->failovers);
+    free(story->runs);
     free(story->silences);
     free(story->graphs);
     memset(story, 0, sizeof *story);
@@ -311,13 +356,15 @@ static bool is_continued(const struct story_event *start)
     return start->job == NULL && start->file != start->process;
 }
 
-// A log that begins in the midst of a job does not name it: it is the one that started next.
+// A log that begins in the midst of a job may never name it: it is then the one that the next
+// JobManager started.
 static void name_starts(struct story *story, const uint32_t *starts, uint32_t n)
 {
     for (uint32_t i = n; i > 0; i--) {
         struct story_event *event = &story->events[starts[i - 1]];
 
-        if (event->job == NULL && i < n && story->events[starts[i]].job != NULL) {
+        if (event->job == NULL && i < n && story->events[starts[i]].job != NULL &&
+            story->events[starts[i]].process != event->process) {
             event->job = copy(story, story->events[starts[i]].job);
         }
     }
@@ -332,9 +379,14 @@ static bool starts_before(const void *left, const void *right, const void *conte
     return events[a].at_ms != events[b].at_ms ? events[a].at_ms < events[b].at_ms : a < b;
 }
 
+static const char *first_id(const struct story_event *start)
+{
+    return start->first_job != NULL ? start->first_job : start->job != NULL ? start->job : "";
+}
+
 static int compare_jobs(const struct story_event *a, const struct story_event *b)
 {
-    return strcmp(a->job != NULL ? a->job : "", b->job != NULL ? b->job : "");
+    return strcmp(first_id(a), first_id(b));
 }
 
 static bool job_before(const void *left, const void *right, const void *context)
@@ -362,6 +414,7 @@ static uint32_t find_starts(struct story *story, uint32_t **starts)
     }
     util_sort(*starts, n, sizeof **starts, starts_before, story->events);
     name_starts(story, *starts, n);
+    story_link_restarts(story, *starts, n);
     return n;
 }
 
@@ -413,7 +466,7 @@ static void find_death(const struct story *story, struct story_failover *f)
         bool own = e->process == before->process;
 
         if (e->at_ms < before->at_ms || e->at_ms > after->at_ms ||
-            story_is_foreign(story, e, after->job)) {
+            story_is_foreign(story, e, before->job)) {
             continue;
         }
         if (own && (e->sign == SIGN_SIGTERM || e->sign == SIGN_STEPS_DOWN) &&
@@ -431,13 +484,28 @@ static void find_death(const struct story *story, struct story_failover *f)
 
 bool story_is_scheduled(const struct story_event *event)
 {
-    return event->sign == SIGN_DEPLOYS ||
-           (event->sign == SIGN_SUBTASK_STATE && strcmp(event->state, "SCHEDULED") == 0);
+    static const char *const states[] = {"SCHEDULED", "DEPLOYING", "INITIALIZING", "RUNNING"};
+
+    for (size_t i = 0; i < sizeof states / sizeof states[0]; i++) {
+        if (event->sign == SIGN_SUBTASK_STATE && !event->of_worker &&
+            strcmp(event->state, states[i]) == 0) {
+            return true;
+        }
+    }
+    return event->sign == SIGN_DEPLOYS;
 }
 
 static void note_first(int64_t *ms, int64_t at_ms)
 {
     *ms = *ms == 0 || at_ms < *ms ? at_ms : *ms;
+}
+
+// Whether the job lost a TaskManager here. That explains the partitions that are missing later.
+static bool loses_worker(const struct story_event *e)
+{
+    return e->sign == SIGN_WORKER_ENDED ||
+           (e->trace != NULL && (e->trace->kind == LOG_FAILURE_WORKER_LOST ||
+                                 e->trace->kind == LOG_FAILURE_CONTAINER_MEMORY));
 }
 
 // What the new JobManager says, and what its workers do, until `until_ms`.
@@ -472,6 +540,8 @@ static void find_phases(const struct story *story, struct story_failover *f, int
             f->missing = e->count;
         } else if (own && story_is_scheduled(e)) {
             note_first(&f->works_ms, e->at_ms);
+        } else if (own && f->running_ms != 0 && loses_worker(e)) {
+            note_first(&f->worker_lost_ms, e->at_ms);
         }
     }
 }
@@ -520,6 +590,12 @@ static void follow(struct story *story, struct subtasks *finished, struct duplic
         f->rerun += lost;
         f->taken_back += lost;
     }
+    if (f->evidence[SIGN_RECOVERY_FAILED] != STORY_NONE) {
+        // Flink then discards what it has replayed, although it still logs a success.
+        f->rerun = f->finished;
+        f->taken_back = f->finished;
+        subtasks_release(&duplicates->kept_input);
+    }
     duplicates_conclude(duplicates, f);
     story->failed = story->failed || duplicates->failed;
     subtasks_release(&confirmed);
@@ -528,7 +604,9 @@ static void follow(struct story *story, struct subtasks *finished, struct duplic
 bool story_has_worker_logs(const struct story *story)
 {
     for (uint32_t i = 0; i < story->n_processes; i++) {
-        if (!story->processes[i].leads) {
+        const struct story_process *process = &story->processes[i];
+
+        if (!process->leads && (process->is_worker || process->told)) {
             return true;
         }
     }
@@ -561,7 +639,8 @@ static void tell_run(struct story *story, const uint32_t *starts, uint32_t n, in
 {
     struct subtasks finished = {.slots = NULL};
     struct duplicates duplicates = {.failed = false};
-    struct story_failover first = {.rerun = 0}; // nothing is told of it
+    struct story_failover first = {.evidence[SIGN_RECOVERY_FAILED] = STORY_NONE}; // not reported
+    uint32_t first_failover = story->n_failovers;
 
     if (story->orphan == STORY_NONE && is_recovered(story, starts[0])) {
         story->orphan = starts[0]; // the log of the JobManager before is missing
@@ -586,6 +665,9 @@ static void tell_run(struct story *story, const uint32_t *starts, uint32_t n, in
             story->n_failovers++;
         }
         follow(story, &finished, &duplicates, starts[i], until_ms, i > 0 ? f : &first);
+    }
+    if (!story->failed) {
+        story_add_run(story, starts[0], first_failover, end_ms);
     }
     duplicates_release(&duplicates);
     subtasks_release(&finished);
@@ -661,6 +743,9 @@ static void tell_jobs(struct story *story, const uint32_t *starts, uint32_t *by_
                 high = middle;
             }
         }
+        if (start->job == NULL) {
+            story_add_run(story, starts[i], story->n_failovers, INT64_MAX);
+        }
         if (start->job == NULL || by_job[first] != starts[i]) {
             continue;
         }
@@ -668,7 +753,6 @@ static void tell_jobs(struct story *story, const uint32_t *starts, uint32_t *by_
         while (end < n && compare_jobs(&events[by_job[end]], start) == 0) {
             end++;
         }
-        story->n_jobs++;
         tell_job(story, &by_job[first], end - first);
     }
 }
@@ -676,7 +760,8 @@ static void tell_jobs(struct story *story, const uint32_t *starts, uint32_t *by_
 bool story_tell(struct story *story)
 {
     uint32_t *starts;
-    bool joined = story_drop_copies(story) && story_join_rolled(story) && story_find_graphs(story);
+    bool joined = story_drop_copies(story) && story_join_rolled(story) &&
+                  story_name_cut_starts(story) && story_find_graphs(story);
     uint32_t n = find_starts(story, &starts);
     uint32_t *own = calloc((size_t)n + 1, sizeof *own);
 
@@ -686,6 +771,7 @@ bool story_tell(struct story *story)
     if (!story->failed) {
         memcpy(own, starts, n * sizeof *own);
         tell_jobs(story, starts, own, n);
+        story_complete_runs(story);
     }
     for (uint32_t i = 0; i < story->n_failovers && !story->failed; i++) {
         uint32_t n_together = count_together(story, &story->failovers[i]);

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the logs of a cluster tell of its failovers.
+// What the logs of a cluster tell of its jobs and their failovers.
 #ifndef RECOUP_FLINK_LOGS_STORY_H
 #define RECOUP_FLINK_LOGS_STORY_H
 
 #include "flink/logs/entry.h"
 #include "flink/logs/signs.h"
+#include "flink/logs/trace.h"
 
 #define STORY_NONE UINT32_MAX
 
@@ -19,6 +20,10 @@ struct story_process {
     int64_t steps;                // in time from line to line: those on less those back
     bool leads;                   // it had a job, so it is a JobManager
     bool is_worker;               // it started as a TaskManager
+    bool is_application;          // it runs the program's main method, again after each restart
+    bool creates;                 // a job was submitted to it
+    bool on_kubernetes;           // by the name of its entry point
+    uint32_t traced; // while it is read: the event that a stack trace would belong to, from 1
     bool cut;                     // its log begins in the midst of that job
     bool told;                    // it said more than its configuration
     uint32_t goes_on;             // from the log of this process, counted from 1; 0: none is known
@@ -35,13 +40,17 @@ struct story_event {
     uint64_t vertex[2];
     uint64_t graph; // of a subtask; once all is read its number in the story, from 1; 0: none
     uint32_t subtask;
+    uint32_t attempt;
     uint32_t count;
     unsigned roles; // of the subtask: enum sign_role
     bool has_subtask;
     bool of_worker; // as the TaskManager tells of the subtask
     char state[16];
-    char *text; // the line from the sign on, cut; NULL for subtasks, which are many
+    char *text; // the line from the sign on, cut; of a subtask NULL, or where it failed
     char *job;  // NULL: it names none
+    char *name; // of a job or a failed subtask; may be NULL
+    struct log_trace *trace; // below the line of a failure; may be NULL
+    const char *first_job;   // of a start: the ID that the job had before its application restarted
 };
 
 // What Flink names the subtasks of one run of a job by.
@@ -50,6 +59,7 @@ struct story_graph {
     int64_t at_ms;    // when a job was first seen to have it
     const char *job;  // borrowed from an event; NULL: not known
     uint32_t process; // the last that told of it, from 1
+    bool is_named;    // a line states its job
 };
 
 // A process that wrote nothing for a while. One that hangs does so, and then goes on.
@@ -79,12 +89,49 @@ struct story_failover {
     int64_t back_ms;          // of one that hung: when it went on
     bool stopped; // and did not die; or one before it was, and nobody had recovered the job since
     int64_t troubled_ms;      // when the first subtask failed under the new one; 0: none did
+    int64_t worker_lost_ms;   // when it first lost a TaskManager after the recovery; 0: never
     uint32_t missing;         // outputs that no TaskManager had at the recovery
     uint32_t end;             // event: the job's last state under the new one; STORY_NONE
     uint32_t evidence[SIGNS]; // the first event of each sign since the death; STORY_NONE
 };
 
+// Failures of one kind within a run.
+struct story_failures {
+    uint32_t count;
+    uint32_t last; // event, if there are any
+    bool differ;   // their exceptions are of different classes
+};
+
+// One execution of a job, under one JobManager after the other.
+struct story_run {
+    const char *job;      // its last ID; NULL: the logs do not name it
+    const char *name;     // NULL: not known
+    uint32_t first, last; // events: its start under the first and the last JobManager
+    uint32_t first_failover, n_failovers;
+    uint32_t end;   // event: its last state; STORY_NONE
+    int64_t end_ms; // when it ended, or else the last line of its JobManager
+    bool has_ended; // FINISHED, FAILED or CANCELED, or on its way there
+    bool begins_late;
+    bool is_streaming;
+    bool shares_subtasks; // its subtasks cannot be told from those of another job
+
+    // The time of its attempts, from their deployment.
+    int64_t slot_ms;
+    int64_t discarded_ms; // of attempts that failed, were cancelled or ran again
+    int64_t running_ms;   // of those that were running at the end
+    bool has_attempts;    // the logs show the states of subtasks
+    uint32_t n_running;
+    uint32_t n_untimed; // attempts whose start is not in the logs
+
+    struct story_failures failures[LOG_FAILURES];
+    // Events, or STORY_NONE.
+    uint32_t failing; // the job's failure
+    uint32_t culprit; // the failure of a subtask that led to it
+};
+
 struct story {
+    struct story_run *runs; // by their start
+    uint32_t n_runs, runs_capacity;
     struct story_process *processes;
     struct story_event *events; // by process, file and line
     struct story_failover *failovers;
@@ -95,7 +142,6 @@ struct story {
     uint32_t n_processes, processes_capacity;
     uint32_t n_events, events_capacity;
     uint32_t n_failovers;
-    uint32_t n_jobs;     // that started
     uint32_t n_together; // the most of them that one JobManager had before the first went on
     uint32_t n_logs; // files with a time in them
     uint32_t orphan; // event: a job's first start, though a JobManager had it before; STORY_NONE
@@ -107,12 +153,15 @@ struct story {
 // Reads one more log. False after a message; a file without times is left out with one, too, and is
 // no failure.
 bool story_read(struct story *story, const char *path, struct results_text *errors);
-// Finds the failovers once all logs are read. False: out of memory.
+// Finds the runs and failovers once all logs are read. False: out of memory.
 bool story_tell(struct story *story);
 void story_release(struct story *story); // accepts a zeroed one
 
+// Frees the texts and the trace of an event.
+void story_event_release(struct story_event *event);
+
 // Whether a subtask is to run: a job that fails may never deploy what it had to do again. A log
-// that begins in its midst may lack the first of the two lines.
+// that begins in its midst may lack the first lines of an attempt.
 bool story_is_scheduled(const struct story_event *event);
 
 // Whether any log is from a process that never led a job.

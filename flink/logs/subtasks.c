@@ -40,21 +40,31 @@ static bool grow(struct subtasks *set)
     return true;
 }
 
+struct subtask_slot *subtasks_slot(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask)
+{
+    if (2 * set->used >= set->capacity && !grow(set)) {
+        return NULL;
+    }
+    struct subtask_slot *slot = find(set->slots, set->capacity, vertex, subtask);
+    if (!slot->used) {
+        *slot = (struct subtask_slot){{vertex[0], vertex[1]}, subtask, true, false, 0};
+        set->used++;
+    }
+    return slot;
+}
+
 bool subtasks_set(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask, bool in,
                   bool *failed)
 {
-    struct subtask_slot *slot;
-    bool was;
+    struct subtask_slot *slot = subtasks_slot(set, vertex, subtask);
 
-    if (2 * set->used >= set->capacity && !grow(set)) {
+    if (slot == NULL) {
         *failed = true;
         return false;
     }
-    slot = find(set->slots, set->capacity, vertex, subtask);
-    was = slot->used && slot->in;
-    set->used += slot->used ? 0 : 1;
+    bool was = slot->in;
     set->count += (in ? 1U : 0U) - (was ? 1U : 0U);
-    *slot = (struct subtask_slot){{vertex[0], vertex[1]}, subtask, true, in};
+    slot->in = in;
     return was;
 }
 

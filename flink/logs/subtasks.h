@@ -11,6 +11,7 @@ struct subtask_slot {
     uint64_t vertex[2];
     uint32_t subtask;
     bool used, in;
+    int64_t value; // for the caller; 0 at first
 };
 
 struct subtasks {
@@ -22,6 +23,9 @@ struct subtasks {
 // Puts a subtask in or takes it out; returns whether it was in. Sets `*failed` when memory is out.
 bool subtasks_set(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask, bool in,
                   bool *failed);
+// The slot of a subtask, valid until the next call; NULL when memory is out.
+struct subtask_slot *subtasks_slot(struct subtasks *set, const uint64_t vertex[2],
+                                   uint32_t subtask);
 // Whether a subtask is in the set.
 bool subtasks_contains(const struct subtasks *set, const uint64_t vertex[2], uint32_t subtask);
 // Removes the subtasks that are not in `other`, and returns their number.

@@ -67,16 +67,31 @@ class SqlRuns(Case):
                 logs = sorted(folder.glob('*.log.gz'))
                 if not run['crash'] or not logs:
                     continue
-                (found,) = as_json('postmortem', *logs)['failovers']
+                report = as_json('postmortem', folder)
+                (found,), (outcome,) = report['failovers'], report['jobs']
+                self.assertEqual('HANGS' if outcome['hangs'] else outcome['state'], run['state'])
                 kept[run['job'], run['run']] = found['finished'] - found['ran_again']
                 self.assertEqual(found['hangs'], run['outcome'] == 'hung', folder)
                 self.assertEqual(found['possible_wrong_output'], run['outcome'] == 'wrong-output',
                                  folder)
                 if run['state'] == 'FINISHED':
                     self.assertEqual(found['ran_again'], run['rerun'], folder)
+                    # The logs show the crash up to a second late, in each of six slots.
+                    self.assertAlmostEqual(outcome['lost_work_ms'] / 1000, run['lost_work_s'],
+                                           delta=6, msg=folder)
         print(f'postmortem: {len(kept)} runs')
         self.assertEqual(kept['q3-1.20', 'join-object-store'], 38)
         self.assertEqual(kept['stream-1.20', 'commit-on'], 16)
+
+    def test_postmortem_of_a_failed_recovery(self):
+        tuning = DATA.parent / 'tuning'
+        for name in ('paused', 'paused-restart'):
+            run = json.loads((tuning / 'runs' / f'{name}.json').read_text())
+            report = as_json('postmortem', tuning / 'logs' / name)
+            (found,), (outcome,) = report['failovers'], report['jobs']
+            self.assertEqual((found['finished'], found['ran_again'], found['causes'][0]['rule']),
+                             (run['finished_at_crash'], run['finished_at_crash'], 'REPORT-RACE'))
+            self.assertAlmostEqual(outcome['lost_work_ms'] / 1000, run['lost_work_s'], delta=6)
 
 
 if __name__ == '__main__':

@@ -185,7 +185,7 @@ static void save(char path[512], const char *name, layout *write, uint32_t of, c
 }
 
 static const char expected[] =
-    "Job " JOB ": its JobManager crashed at 13:00:10.000, Flink 1.20.1\n"
+    "\nThe JobManager crashed at 13:00:10.000.\n"
     "Failover  18.5 s, from 13:00:10.000 (the TaskManagers lost their connection)\n"
     "  leader election        15 s  until a new JobManager was the leader\n"
     "  start                   2 s  until the job was loaded\n"
@@ -206,10 +206,13 @@ static void assert_answer(const char *const *files, uint32_t n, const char *want
     assert_int_equal(results_postmortem(files, n, NULL, false, &page, &errors),
                      RESULTS_POSTMORTEM_TOLD);
     assert_string_equal(results_text_string(&errors), "");
-    assert_true(page.size > strlen(wanted));
-    (void)results_text_string(&page);
-    page.data[strlen(wanted)] = '\0';
-    assert_string_equal(page.data, wanted);
+    const char *text = results_text_string(&page);
+    assert_ptr_equal(strstr(text, "Job etl FAILED after "), text);
+    assert_non_null(strstr(text, ": result partitions were deleted after a JobManager failover."));
+    assert_non_null(strstr(text, " 28.5 slot-seconds (all "));
+    if (strstr(text, wanted) == NULL) {
+        fail_msg("no \"%s\" in:\n%s", wanted, text);
+    }
     results_text_release(&page);
     results_text_release(&errors);
 }

@@ -101,7 +101,7 @@ static void phases_and_what_was_kept(void **state)
     (void)state;
     crash(&text, "", "", "2026-12-18 13:00:12,000 WARN  a.B [] - Association with remote system "
                          "[pekko.tcp://flink@h:1] has failed, address is now gated\n");
-    assert_told(text, "Job " JOB ": its JobManager crashed at 13:00:12.000, Flink 1.20.1\n");
+    assert_told(text, "\nThe JobManager crashed at 13:00:12.000.\n");
     assert_told(text, "Failover  22.3 s, from 13:00:12.000 (the TaskManagers lost their "
                       "connection)\n");
     assert_told(text, "  leader election        18 s  until a new JobManager was the leader\n");
@@ -139,7 +139,7 @@ static void workers_that_met_the_new_leader_first(void **state)
     assert_told(text, "Cause     K8S-RACE: ");
     assert_told(text, "postmortem-worker.log:2: Found new job leader");
     assert_told(text, "Cause     NO-RESTART: ");
-    assert_told(text, "Fix       high-availability.kubernetes.leader-election.lease-duration: ");
+    assert_told(text, "\nhigh-availability.kubernetes.leader-election.lease-duration: ");
     free(text);
     crash(&text, "", GONE, "");
     assert_told(text, "Cause     K8S-RACE: ");
@@ -157,7 +157,7 @@ static void a_report_taken_for_a_late_one(void **state)
           "tm2. Release the partitions.\n" GONE,
           "");
     assert_told(text, "Cause     REG-TWICE: ");
-    assert_told(text, "cluster.registration.initial-timeout: 10 s  # TaskManagers\n");
+    assert_told(text, "cluster.registration.initial-timeout: 10 s\n");
     free(text);
 }
 
@@ -199,14 +199,14 @@ static void fails_before_all_are_deployed(void **state)
 
 static void files_for_other_commands(void **state)
 {
-    static const char *const files[] = {RECOUP_SOURCE_DIR "/docs",
+    static const char *const files[] = {RECOUP_SOURCE_DIR "/docs/internals",
                                         RECOUP_SOURCE_DIR "/docs/examples/job-events/events.0",
                                         RECOUP_SOURCE_DIR "/docs/examples/nightly-etl.json"};
     char *text;
 
     (void)state;
     tell(&text, files, 3, false, RESULTS_POSTMORTEM_INVALID);
-    assert_told(text, "skipped: this is a folder; name the files in it");
+    assert_told(text, "skipped: no file in this folder is a log");
     assert_told(text, "skipped: it is part of Flink's event log; read its folder with recoup store "
                       "verify");
     assert_told(text, "skipped: it is a job from Flink's REST API; read it with recoup import");
@@ -231,7 +231,7 @@ static void another_job_of_the_session(void **state)
                         "FAILED.\n",
           "2026-12-18 13:00:12,000 WARN  a.B [] - Association with remote system "
           "[pekko.tcp://flink@h:1] has failed, address is now gated\n");
-    assert_told(text, "Job " JOB ": its JobManager crashed at 13:00:12.000, Flink 1.20.1\n");
+    assert_told(text, "\nThe JobManager crashed at 13:00:12.000.\n");
     assert_told(text, "Recovered 2 of 2 finished subtasks\n");
     assert_null(strstr(text, "Note"));
     free(text);
@@ -273,14 +273,15 @@ static void the_next_run_is_no_failover(void **state)
          "etl (" JOB ") switched from state RUNNING to FINISHED.\n");
     save(paths[1], "postmortem-next.log", none, NEXT_DAY);
     tell(&text, files, 2, false, RESULTS_POSTMORTEM_QUIET);
-    assert_told(text, "These logs show no failover. Specify the logs");
+    assert_told(text, "Job etl FINISHED after 19 s.");
+    assert_told(text, "Job etl was RUNNING after 0 s, where its log ends.");
     free(text);
     save(paths[0], "postmortem-old.log", old_master, "");
     save(paths[2], "postmortem-new.log", new_master,
          "2026-12-19 12:00:00,000 INFO  a.B [] - x\n");
     tell(&text, files, 3, false, RESULTS_POSTMORTEM_TOLD);
-    assert_told(text, "its JobManager crashed on 2026-12-18 after 13:00:10.000");
-    assert_told(text, "its JobManager crashed on 2026-12-19 after 12:00:00.000");
+    assert_told(text, "The JobManager crashed after 13:00:10.000");
+    assert_told(text, "The JobManager crashed on 2026-12-19 after 12:00:00.000");
     free(text);
 }
 
@@ -288,7 +289,7 @@ static void the_next_run_is_no_failover(void **state)
 static void the_old_log_is_missing(void **state)
 {
     char path[512];
-    const char *files[] = {RECOUP_SOURCE_DIR "/docs", path}; // a folder does not hinder
+    const char *files[] = {RECOUP_SOURCE_DIR "/docs/internals", path}; // a folder does not hinder
     struct results_text page;
     struct results_text errors;
 
@@ -315,7 +316,7 @@ static void files_that_tell_nothing(void **state)
     (void)state;
     save(path, "postmortem-one.log", old_master, "");
     tell(&text, files, 1, false, RESULTS_POSTMORTEM_QUIET);
-    assert_told(text, "These logs show no failover. Specify the logs");
+    assert_told(text, "Its final state is unknown.");
     free(text);
     save(path, "postmortem-empty.log", none, "");
     tell(&text, files, 1, false, RESULTS_POSTMORTEM_INVALID);
@@ -427,7 +428,7 @@ static void a_master_that_had_only_hung(void **state)
           "FAILED.\norg.apache.flink.runtime.JobException: Recovery is suppressed by "
           "NoRestartBackoffTimeStrategy\n",
           "");
-    assert_told(text, "Job " JOB ": its JobManager hung at 13:00:10.000, Flink 1.20.1\n");
+    assert_told(text, "\nThe JobManager hung at 13:00:10.000.\n");
     assert_told(text, "Failover  24.3 s, from 13:00:10.000 (the JobManager was unresponsive until "
                       "13:00:45.000)\n");
     assert_told(text, "Recovered 2 of 2 finished subtasks, and the job FAILED\n");

@@ -52,6 +52,17 @@ static const struct example examples[] = {
                    "to new address null"},
     {SIGN_SOURCE_ANEW, "Restart all tasks of jobVertex Source: a because it has not been finished "
                        "and not all of its operator coordinators support batch snapshot."},
+    {SIGN_OUT_OF_MEMORY, "java.lang.OutOfMemoryError: Java heap space"},
+    {SIGN_FATAL, "Fatal error occurred in the cluster entrypoint."},
+    {SIGN_FATAL, "FATAL: Thread 'a' produced an uncaught exception. Stopping the process..."},
+    {SIGN_JOB_CREATED, "Initializing job 'a' (" JOB ")."},
+    {SIGN_JOB_ENDS, "Job " JOB " reached terminal state FAILED."},
+    {SIGN_GRAPH, "Created execution graph " GRAPH " for job " JOB "."},
+    {SIGN_PARALLELISM, "Parallelism of JobVertex: a (" VERTEX ") is decided to be 24."},
+    {SIGN_CHECKPOINT, "Completed checkpoint 1 for job " JOB " (0 bytes)."},
+    {SIGN_GLOBAL_FAILURE, "Trying to recover from a global failure."},
+    {SIGN_REPORT_TIMEOUT, "Timeout occurred after 30000 ms while fetching partition(s) ([a])."},
+    {SIGN_WORKER_ENDED, "Worker tm-1 is terminated. Diagnostics: Pod terminated"},
 };
 
 #define N_EXAMPLES (sizeof examples / sizeof examples[0])
@@ -83,7 +94,10 @@ static void every_row_has_its_line(void **state)
         assert_true(found[sign_row_at(rows)->sign]);
         rows++;
     }
-    assert_int_equal(rows, SIGNS - 1);
+    assert_int_equal(rows, N_EXAMPLES);
+    for (int sign = SIGN_NONE + 1; sign < SIGNS; sign++) {
+        assert_true(found[sign]);
+    }
 }
 
 static void times_of_all_layouts(void **state)

@@ -1,0 +1,474 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "advisor/postmortem/outcome.h"
+
+#include <string.h>
+
+#include "advisor/postmortem/failure_kinds.h"
+#include "flink/hazards/check.h"
+#include "flink/hazards/print.h"
+#include "sim/assert.h"
+
+#define REPORT_MS 120000 // a platform reports the end of a TaskManager within this of its failures
+#define SLACK_MS 2000    // between the lines of one moment
+
+struct inquiry {
+    struct outcome *outcome;
+    const struct story *story;
+    const struct story_run *run;
+    const struct story_event *start; // under the last JobManager
+    struct hazard_report remedied;   // every known issue whose remedy is given
+    bool failover_lost_partitions;
+};
+
+static bool is_state(const struct outcome *outcome, const char *state)
+{
+    return strcmp(outcome->state, state) == 0;
+}
+
+struct outcome_quote outcome_quote_of(const struct story *story, uint32_t event)
+{
+    if (event == STORY_NONE) {
+        return (struct outcome_quote){NULL, 0, NULL};
+    }
+    const struct story_event *e = &story->events[event];
+    bool has_exception = e->trace != NULL && e->trace->kind != LOG_FAILURE_UNKNOWN;
+
+    return (struct outcome_quote){story->processes[e->file].file,
+                                  has_exception ? e->trace->line : e->line,
+                                  has_exception                   ? e->trace->exception
+                                  : e->sign == SIGN_SUBTASK_STATE ? "switched to FAILED"
+                                                                  : e->text};
+}
+
+static struct outcome_cause *add_cause(struct outcome *outcome, const char *kind, const char *title,
+                                       struct outcome_quote quote)
+{
+    SIM_ASSERT(outcome->n_causes < OUTCOME_CAUSES_MAX);
+    struct outcome_cause *cause = &outcome->causes[outcome->n_causes++];
+
+    *cause = (struct outcome_cause){.kind = kind, .title = title, .quotes = {quote}};
+    return cause;
+}
+
+static void advise(struct outcome *outcome, const char *sentences)
+{
+    if (sentences != NULL && strstr(results_text_string(&outcome->advice), sentences) == NULL) {
+        results_text_format(&outcome->advice, "%s\n", sentences);
+    }
+}
+
+// --- remedies for known issues -------------------------------------------------------------------
+
+// The restart strategy that ended the job, as Flink logged it; NULL if there is none.
+static const char *strategy_of(const struct story *story, const struct story_run *run)
+{
+    const struct log_trace *trace =
+        run->failing != STORY_NONE ? story->events[run->failing].trace : NULL;
+
+    return trace != NULL && trace->strategy[0] != '\0' ? trace->strategy : NULL;
+}
+
+// Whether the cluster has a sufficient restart strategy, which the job replaced by its own.
+static bool overrides_strategy(struct inquiry *q)
+{
+    const struct hazard *rule = hazard_find("NO-RESTART");
+    struct logged_config cluster;
+
+    logged_config_read(&cluster, &q->story->processes[q->start->process], NULL);
+    bool overrides = hazard_lookup(&cluster.context, CONFIG_MASTER, KEY_RESTART).is_set &&
+                     !hazard_applies(&cluster.context, rule) &&
+                     hazard_applies(&q->outcome->logged.context, rule);
+    q->outcome->failed = q->outcome->failed || cluster.failed;
+    logged_config_release(&cluster);
+    return overrides;
+}
+
+// The catalogue's general remedy would be wrong for these issues. NULL for the others.
+static const char *special_remedy(struct inquiry *q, const struct hazard *hazard)
+{
+    if (hazard == hazard_find("HEAP")) { // its options need a scenario
+        return hazard->remedy;
+    }
+    if (hazard == hazard_find("REPORT-RACE")) { // NO-RESTART is a cause of its own
+        return "No option prevents the race.";
+    }
+    if (hazard == hazard_find("NO-RESTART") && overrides_strategy(q)) {
+        return "The job replaces the cluster's restart strategy, which allows enough restarts. "
+               "Remove the strategy from the job's code or submission.";
+    }
+    return NULL;
+}
+
+static void add_remedy(struct inquiry *q, const struct hazard *hazard, int64_t job_ns)
+{
+    struct outcome *outcome = q->outcome;
+    struct hazard_context context = outcome->logged.context;
+    struct hazard_finding finding;
+
+    if (hazard_report_find(&q->remedied, hazard) != NULL) {
+        return;
+    }
+    context.applied = &outcome->plan;
+    judge_remedy(&context, hazard, job_ns, &finding);
+    outcome->failed = !hazard_report_add(&q->remedied, &finding) || outcome->failed;
+    const char *special = special_remedy(q, hazard);
+    if (special == NULL && finding.fix.n_options > 0) {
+        for (uint32_t i = 0; i < finding.fix.n_options; i++) { // a log has no line to replace
+            finding.fix.options[i].replaces = NULL;
+            finding.fix.options[i].block = config_target(context.config, CONFIG_MASTER);
+        }
+        outcome->failed = !hazard_report_add(&outcome->plan, &finding) || outcome->failed;
+    } else {
+        results_text_format(&outcome->advice, "%s: %s", hazard->name,
+                            special != NULL ? special : "");
+        if (special == NULL) {
+            hazard_print_remedy(&finding, &outcome->advice);
+        }
+        results_text_char(&outcome->advice, '\n');
+    }
+    if (hazard == hazard_find("NO-HA") || hazard == hazard_find("RECOVERY-OFF")) {
+        advise(outcome, "To keep finished work safely, a job needs high availability, job recovery "
+                        "and further options. `recoup advise` lists them.");
+    }
+}
+
+static void add_issue(struct inquiry *q, const char *name, struct outcome_quote quote)
+{
+    const struct hazard *hazard = hazard_find(name);
+
+    add_cause(q->outcome, "known-issue", hazard->title, quote)->hazard = hazard;
+    add_remedy(q, hazard, 0);
+}
+
+static void take_failovers(struct inquiry *q)
+{
+    for (uint32_t i = 0; i < q->run->n_failovers; i++) {
+        const struct story_failover *f = &q->story->failovers[q->run->first_failover + i];
+        struct judge_verdict verdict;
+
+        judge(&verdict, q->story, f);
+        for (uint32_t k = 0; k < verdict.n_causes; k++) {
+            const struct hazard *hazard = verdict.causes[k].finding.hazard;
+
+            add_remedy(q, hazard, verdict.causes[k].job_ns);
+            q->failover_lost_partitions = q->failover_lost_partitions || verdict.dropped ||
+                                          hazard == hazard_find("WORKER-TIMER");
+        }
+        q->outcome->hangs = verdict.hangs;
+        q->outcome->is_at_least = q->outcome->is_at_least || f->how == STORY_DEATH_SILENT;
+        q->outcome->failed = q->outcome->failed || verdict.logged.failed;
+        judge_release(&verdict);
+    }
+}
+
+// --- failures ------------------------------------------------------------------------------------
+
+static enum log_failure kind_at(const struct story *story, uint32_t event)
+{
+    const struct log_trace *trace = event != STORY_NONE ? story->events[event].trace : NULL;
+
+    return trace != NULL ? trace->kind : LOG_FAILURE_UNKNOWN;
+}
+
+// Whether a failure is about the TaskManager of a line "Worker NAME is terminated".
+static bool names_worker(const struct story_event *failure, const struct story_event *report)
+{
+    const char *name = report->text + strlen("Worker ");
+    size_t size = strcspn(name, " ");
+    const char *texts[] = {failure->text, failure->trace->exception};
+
+    for (size_t i = 0; i < 2; i++) {
+        for (const char *at = texts[i]; at != NULL && *at != '\0' && size > 0; at++) {
+            if (strncmp(at, name, size) == 0 && (at[size] < '0' || at[size] > '9')) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+// The line that shows why a TaskManager was lost: its platform's report or its own fatal error.
+static uint32_t find_worker_end(const struct story *story, uint32_t failure)
+{
+    const struct story_event *lost = &story->events[failure];
+    uint32_t found = STORY_NONE;
+
+    for (uint32_t i = 0; i < story->n_events; i++) {
+        const struct story_event *e = &story->events[i];
+        int64_t ms = lost->at_ms - e->at_ms;
+
+        if (ms > REPORT_MS || ms < -REPORT_MS) {
+            continue;
+        }
+        if (e->sign == SIGN_FATAL && story->processes[e->process].is_worker && ms >= -SLACK_MS) {
+            return i;
+        }
+        found = e->sign == SIGN_WORKER_ENDED && names_worker(lost, e) ? i : found;
+    }
+    return found;
+}
+
+static const char *exception_remedy(const struct inquiry *q, bool is_fatal)
+{
+    const struct story_failures *same = &q->run->failures[LOG_FAILURE_EXCEPTION];
+    const char *strategy = strategy_of(q->story, q->run);
+
+    if (is_fatal && same->count > 1 && !same->differ) {
+        return "Fix the cause of the exception. It recurred after a restart, so more restarts are "
+               "unlikely to help.";
+    }
+    if (is_fatal && strategy != NULL && strncmp(strategy, "NoRestart", strlen("NoRestart")) == 0) {
+        return "Fix the cause of the exception. The job had no restart strategy; one helps only if "
+               "the error is temporary (recoup help NO-RESTART).";
+    }
+    return is_fatal ? "Fix the cause of the exception." : NULL;
+}
+
+// Adds the cause that the trace of an event shows.
+static void add_failure(struct inquiry *q, uint32_t event, bool is_fatal)
+{
+    const struct story *story = q->story;
+    const struct story_event *e = &story->events[event];
+    enum log_failure kind = kind_at(story, event);
+    enum log_failure shown = kind;
+    uint32_t report = kind == LOG_FAILURE_WORKER_LOST ? find_worker_end(story, event) : STORY_NONE;
+    struct outcome_quote reported = outcome_quote_of(story, report);
+
+    if (report != STORY_NONE && log_failure_of(reported.text) > LOG_FAILURE_RECOVERY) {
+        shown = log_failure_of(reported.text);
+    }
+    bool is_subtask = e->sign == SIGN_SUBTASK_STATE;
+    // A job's own trace does not show where the exception arose.
+    bool is_placed = e->sign != SIGN_JOB_STATE || shown != kind;
+    struct failure_kind about = failure_kind_of(shown, !is_subtask && shown == kind && is_placed);
+    if (!is_placed && strcmp(failure_kind_of(kind, true).title, about.title) != 0) {
+        about.title =
+            kind == LOG_FAILURE_EXCEPTION ? "an exception occurred" : "a process ran out of memory";
+        about.remedy = kind == LOG_FAILURE_EXCEPTION
+                           ? NULL
+                           : "Find the process that logged the error, and raise its memory.";
+    }
+    struct outcome_cause *cause =
+        add_cause(q->outcome, about.name, about.title, outcome_quote_of(story, event));
+    cause->quotes[1] = reported;
+    cause->count = q->run != NULL && e->sign != SIGN_FATAL ? q->run->failures[kind].count : 0;
+    cause->subtask = is_subtask ? e : NULL;
+    cause->frame = e->trace != NULL && e->trace->frame[0] != '\0' ? e->trace->frame : NULL;
+    bool follows_loss = kind == LOG_FAILURE_PARTITION_LOST && q->run != NULL &&
+                        q->run->failures[LOG_FAILURE_WORKER_LOST].count > 0;
+    if (kind == LOG_FAILURE_EXCEPTION && shown == kind) {
+        advise(q->outcome,
+               q->run != NULL ? exception_remedy(q, is_fatal) : "Fix the cause of the exception.");
+    } else if (!follows_loss && (is_fatal || kind != LOG_FAILURE_UNKNOWN)) {
+        advise(q->outcome, about.remedy);
+    }
+}
+
+static bool is_explained_by_failover(const struct inquiry *q, enum log_failure kind)
+{
+    return (kind == LOG_FAILURE_RECOVERY && q->run->n_failovers > 0) ||
+           (kind == LOG_FAILURE_PARTITION_LOST && q->failover_lost_partitions);
+}
+
+// Adds the restart strategy as a cause if it ended a job that a restart would have saved.
+static void judge_strategy(struct inquiry *q, enum log_failure kind)
+{
+    const struct story_event *failing = &q->story->events[q->run->failing];
+
+    if (failing->trace == NULL || failing->trace->strategy[0] == '\0') {
+        return;
+    }
+    struct outcome_quote quote = {q->story->processes[failing->file].file, failing->line,
+                                  failing->trace->strategy};
+    bool has_none = strncmp(quote.text, "NoRestart", strlen("NoRestart")) == 0;
+    const char *title =
+        has_none ? "the job has no restart strategy" : "the job reached its restart limit";
+
+    if (!failure_kind_of(kind, false).is_transient) {
+        if (!has_none) {
+            (void)add_cause(q->outcome, "restart-limit", title, quote);
+        }
+    } else if (!has_none || hazard_report_find(&q->remedied, hazard_find("NO-RESTART")) == NULL) {
+        add_issue(q, "NO-RESTART", quote);
+        q->outcome->causes[q->outcome->n_causes - 1].title = title;
+        q->outcome->causes[q->outcome->n_causes - 1].kind =
+            has_none ? "no-restart-strategy" : "restart-limit";
+    }
+}
+
+// Returns the kind of the failure that ended the job.
+static enum log_failure judge_job_failure(struct inquiry *q)
+{
+    const struct story_run *run = q->run;
+    enum log_failure kind = kind_at(q->story, run->failing);
+    // The job's trace repeats that of the subtask, whose line also says where it failed.
+    bool has_culprit = run->culprit != STORY_NONE &&
+                       (kind == LOG_FAILURE_UNKNOWN || kind == kind_at(q->story, run->culprit));
+    uint32_t event = has_culprit ? run->culprit : run->failing;
+
+    kind = kind_at(q->story, event);
+    if (is_explained_by_failover(q, kind)) {
+        q->outcome->reason = kind == LOG_FAILURE_RECOVERY
+                                 ? failure_kind_of(kind, false).title
+                                 : "result partitions were deleted after a JobManager failover";
+    } else {
+        add_failure(q, event, true);
+        q->outcome->reason = q->outcome->causes[0].title;
+    }
+    judge_strategy(q, kind);
+    return kind;
+}
+
+// --- the end of a JobManager ---------------------------------------------------------------------
+
+// The first event of this sign that the job's last JobManager logged after the job's start.
+static uint32_t find_own(const struct inquiry *q, enum sign sign)
+{
+    const struct story *story = q->story;
+
+    for (uint32_t i = q->run->last;
+         i < story->n_events && story->events[i].process == q->start->process; i++) {
+        if (story->events[i].sign == sign && story->events[i].at_ms <= q->run->end_ms + SLACK_MS) {
+            return i;
+        }
+    }
+    return STORY_NONE;
+}
+
+// The line in which a TaskManager misses the JobManager after the end of its log.
+static uint32_t find_witness(const struct inquiry *q)
+{
+    const struct story *story = q->story;
+
+    for (uint32_t i = 0; i < story->n_events; i++) {
+        const struct story_event *e = &story->events[i];
+        bool misses = e->sign == SIGN_LEADER_MISSED || e->sign == SIGN_LEADER_LOST ||
+                      (e->sign == SIGN_CONNECTION_LOST && e->at_ms <= q->run->end_ms + REPORT_MS);
+
+        if (misses && !story->processes[e->process].leads &&
+            story->processes[e->process].first_ms < q->run->end_ms &&
+            e->at_ms > q->run->end_ms - SLACK_MS) {
+            return i;
+        }
+    }
+    return STORY_NONE;
+}
+
+// Explains a job that did not end and has no further JobManager in the logs.
+static void judge_interruption(struct inquiry *q)
+{
+    struct outcome *outcome = q->outcome;
+    uint32_t fatal = find_own(q, SIGN_FATAL);
+    uint32_t signal = find_own(q, SIGN_SIGTERM);
+    uint32_t witness = find_witness(q);
+
+    if (fatal != STORY_NONE) {
+        add_failure(q, fatal, true);
+    } else if (signal != STORY_NONE) {
+        (void)add_cause(outcome, "sigterm", "the JobManager received SIGTERM",
+                        outcome_quote_of(q->story, signal));
+        advise(outcome, "Find out what stopped the JobManager: a node drain, an eviction, an "
+                        "upgrade or a user.");
+    } else if (is_state(outcome, "SUSPENDED")) {
+        (void)add_cause(outcome, "suspended", "the JobManager lost its leadership or shut down",
+                        outcome_quote_of(q->story, q->run->end));
+    } else if (witness != STORY_NONE) {
+        (void)add_cause(outcome, "jobmanager-lost", "the TaskManagers lost the JobManager",
+                        outcome_quote_of(q->story, witness));
+    } else {
+        outcome->is_open = true;
+        advise(outcome, "If the job has ended, add the rest of the log. If the JobManager was "
+                        "killed, add the logs of its successor and of the TaskManagers.");
+        return;
+    }
+    outcome->reason = outcome->causes[0].title;
+    if (logged_config_lacks_ha(&outcome->logged, q->start)) {
+        outcome->lost_all = true;
+        add_issue(q, "NO-HA", outcome_quote_of(q->story, STORY_NONE));
+        return;
+    }
+    outcome->is_open = true;
+    advise(outcome, "Another JobManager may have taken over the job. Add its log.");
+}
+
+// --- the whole -----------------------------------------------------------------------------------
+
+static void sum_lost_work(struct inquiry *q)
+{
+    struct outcome *outcome = q->outcome;
+    const struct story_run *run = q->run;
+    bool is_running = outcome->is_open && outcome->reason == NULL;
+
+    outcome->lost_all =
+        outcome->lost_all || outcome->hangs || (run->has_ended && !is_state(outcome, "FINISHED"));
+    outcome->lost_ms =
+        outcome->lost_all ? run->slot_ms : run->discarded_ms + (is_running ? 0 : run->running_ms);
+    outcome->is_at_least =
+        outcome->is_at_least || run->begins_late || run->n_untimed > 0 || outcome->is_open ||
+        q->story->orphan == run->first ||
+        (run->n_running > 0 && !run->has_ended && !is_state(outcome, "SUSPENDED"));
+    outcome->knows_lost_work = !run->is_streaming && !run->shares_subtasks &&
+                               (run->has_attempts || q->start->sign == SIGN_JOB_CREATED) &&
+                               (run->slot_ms > 0 || run->n_untimed == 0);
+}
+
+static void finish(struct inquiry *q)
+{
+    struct outcome *outcome = q->outcome;
+
+    outcome->failed = outcome->failed || outcome->logged.failed || outcome->advice.failed;
+    hazard_report_release(&q->remedied);
+}
+
+void outcome_of_run(struct outcome *outcome, const struct story *story, const struct story_run *run)
+{
+    struct inquiry q = {.outcome = outcome, .story = story, .run = run};
+    enum log_failure fatal = LOG_FAILURES;
+
+    q.start = &story->events[run->last];
+    memset(outcome, 0, sizeof *outcome);
+    outcome->state = run->end != STORY_NONE ? story->events[run->end].state : "RUNNING";
+    logged_config_read(&outcome->logged, &story->processes[q.start->process],
+                       strategy_of(story, run));
+    take_failovers(&q);
+    if (run->failing != STORY_NONE) {
+        fatal = judge_job_failure(&q);
+    } else if (outcome->hangs) {
+        outcome->reason = "no subtask was scheduled after a JobManager failover";
+    } else if (!run->has_ended) {
+        judge_interruption(&q);
+    } else if (!is_state(outcome, "FINISHED")) {
+        outcome->reason = "a user or a tool cancelled it; Flink does not log which";
+    }
+    for (enum log_failure kind = LOG_FAILURES; kind-- > 0;) {
+        if (kind != fatal && run->failures[kind].count > 0 && !is_explained_by_failover(&q, kind)) {
+            add_failure(&q, run->failures[kind].last, false);
+        }
+    }
+    sum_lost_work(&q);
+    finish(&q);
+}
+
+bool outcome_of_startup(struct outcome *outcome, const struct story *story)
+{
+    struct inquiry q = {.outcome = outcome, .story = story};
+
+    memset(outcome, 0, sizeof *outcome);
+    for (uint32_t i = 0; i < story->n_events && outcome->n_causes == 0; i++) {
+        const struct story_event *e = &story->events[i];
+
+        if (e->sign == SIGN_FATAL && strstr(e->text, "TaskM") == NULL &&
+            strstr(e->text, "TaskE") == NULL && !story->processes[e->process].is_worker) {
+            add_failure(&q, i, true);
+        }
+    }
+    finish(&q);
+    return outcome->n_causes > 0;
+}
+
+void outcome_release(struct outcome *outcome)
+{
+    results_text_release(&outcome->advice);
+    hazard_report_release(&outcome->plan);
+    logged_config_release(&outcome->logged);
+}

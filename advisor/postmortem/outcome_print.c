@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
+#include "advisor/postmortem/outcome_print.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <time.h>
+
+#include "flink/hazards/print.h"
+#include "sim/time_units.h"
+#include "util/shown.h"
+#include "util/units.h"
+
+#define DAY_MS INT64_C(86400000)
+#define LABEL_COLUMNS 10u
+#define INDENT "          "
+
+static const struct results_style page_style = {.width = RESULTS_PAGE_WIDTH_MAX};
+
+void outcome_print_clock(int64_t ms, struct results_text *text)
+{
+    int64_t day_ms = ms % DAY_MS;
+
+    results_text_format(text, "%02" PRId64 ":%02" PRId64 ":%02" PRId64 ".%03" PRId64,
+                        day_ms / 3600000, day_ms / 60000 % 60, day_ms / 1000 % 60, day_ms % 1000);
+}
+
+void outcome_print_date(int64_t ms, struct results_text *text)
+{
+    time_t seconds = (time_t)(ms / 1000);
+    struct tm day;
+
+    if (gmtime_r(&seconds, &day) != NULL) {
+        results_text_format(text, "%04d-%02d-%02d", day.tm_year + 1900, day.tm_mon + 1,
+                            day.tm_mday);
+    }
+}
+
+void outcome_print_quote(struct outcome_quote quote, struct results_text *text)
+{
+    if (quote.file != NULL) {
+        results_text_add(text, INDENT);
+        results_shown(text, quote.file);
+        results_text_format(text, ":%" PRIu64 ": ", quote.line);
+        results_shown(text, quote.text != NULL ? quote.text : "");
+        results_text_char(text, '\n');
+    }
+}
+
+// Limited, because a log may have any dates.
+static int64_t duration_ns(const struct story *story, const struct story_run *run)
+{
+    int64_t ms = run->end_ms - story->events[run->first].at_ms;
+
+    return (ms < 0 ? 0 : ms < 36500 * DAY_MS ? ms : 36500 * DAY_MS) * NS_PER_MS;
+}
+
+static void print_headline(const struct outcome *outcome, const struct story *story,
+                           const struct story_run *run, struct results_text *text)
+{
+    char duration[RESULTS_UNITS_SIZE];
+    bool is_final = run->has_ended || strcmp(outcome->state, "SUSPENDED") == 0;
+    bool is_verb = strcmp(outcome->state, "FINISHED") == 0 || strcmp(outcome->state, "FAILED") == 0;
+
+    results_text_add(text, run->name != NULL ? "Job " : "The job");
+    results_shown(text, run->name != NULL ? run->name : "");
+    if (outcome->hangs && !is_final) {
+        results_text_add(text, " HANGS");
+    } else {
+        bool is_interrupted = !is_final && outcome->reason != NULL;
+
+        results_text_format(text, " %s%s after %s%s", is_verb ? "" : "was ",
+                            is_interrupted ? "interrupted" : outcome->state,
+                            run->begins_late ? "at least " : "",
+                            results_duration(duration, duration_ns(story, run)));
+    }
+    if (outcome->reason != NULL) {
+        results_text_format(text, ": %s", outcome->reason);
+    } else if (outcome->is_open) {
+        results_text_add(text, ", where its log ends. Its final state is unknown");
+    } else if (run->n_failovers > 0) {
+        results_text_format(text, ", with %" PRIu32 " JobManager failover%s", run->n_failovers,
+                            run->n_failovers == 1 ? "" : "s");
+    }
+    results_text_add(text, ".\n");
+}
+
+static void print_lost_work(const struct outcome *outcome, const struct story_run *run,
+                            struct results_text *text)
+{
+    char amount[RESULTS_UNITS_SIZE];
+
+    results_text_add(text, "Lost work ");
+    if (!outcome->knows_lost_work) {
+        results_text_format(text, "unknown: %s\n",
+                            run->is_streaming ? "a streaming job keeps its work in checkpoints"
+                            : run->shares_subtasks
+                                ? "the log begins late, and does not show the job of each subtask"
+                                : "the logs do not show when subtasks ran");
+    } else if (outcome->lost_ms == 0) {
+        results_text_add(text, outcome->is_at_least ? "none in these logs\n" : "none\n");
+    } else {
+        results_text_format(text, "%s%s", outcome->is_at_least ? "at least " : "",
+                            results_slot_time(amount, outcome->lost_ms * NS_PER_MS));
+        results_text_format(text, " (%s of the job's slot time)\n",
+                            outcome->lost_all ? "all"
+                                              : results_percent(amount, (uint64_t)outcome->lost_ms,
+                                                                (uint64_t)run->slot_ms));
+    }
+}
+
+void outcome_print_summary(const struct outcome *outcome, const struct story *story,
+                           const struct story_run *run, struct results_text *text)
+{
+    const char *version = story->processes[story->events[run->last].process].version;
+    int64_t start_ms = story->events[run->first].at_ms;
+
+    print_headline(outcome, story, run, text);
+    results_text_format(text, "Job ID    %s, %s ", run->job != NULL ? run->job : "unknown",
+                        run->begins_late ? "logged from" : "started");
+    outcome_print_date(start_ms, text);
+    results_text_char(text, ' ');
+    outcome_print_clock(start_ms, text);
+    results_text_add(text, version[0] != '\0' ? ", Flink " : "");
+    results_shown(text, version);
+    results_text_char(text, '\n');
+    print_lost_work(outcome, run, text);
+}
+
+static void print_subtask(const struct story_event *subtask, struct results_text *text)
+{
+    results_text_add(text, INDENT "Subtask ");
+    results_shown(text, subtask->name != NULL ? subtask->name : "of unknown name");
+    results_text_add(text, " failed at ");
+    outcome_print_clock(subtask->at_ms, text);
+    results_text_add(text, subtask->text != NULL ? " on " : "");
+    results_shown(text, subtask->text != NULL ? subtask->text : "");
+    results_text_char(text, '\n');
+}
+
+void outcome_print_causes(const struct outcome *outcome, struct results_text *text)
+{
+    for (uint32_t i = 0; i < outcome->n_causes; i++) {
+        const struct outcome_cause *cause = &outcome->causes[i];
+
+        results_text_format(text, "Cause     %s%s%s",
+                            cause->hazard != NULL ? cause->hazard->name : "",
+                            cause->hazard != NULL ? ": " : "", cause->title);
+        if (cause->count > 1) {
+            results_text_format(text, " (%" PRIu32 " failures; the last one follows)",
+                                cause->count);
+        }
+        results_text_char(text, '\n');
+        if (cause->subtask != NULL) {
+            print_subtask(cause->subtask, text);
+        }
+        outcome_print_quote(cause->quotes[0], text);
+        if (cause->frame != NULL) {
+            results_text_add(text, INDENT "at ");
+            results_shown(text, cause->frame);
+            results_text_char(text, '\n');
+        }
+        outcome_print_quote(cause->quotes[1], text);
+    }
+}
+
+void outcome_print_remedies(struct outcome *outcome, struct results_text *text)
+{
+    struct results_page page;
+    const char *label = "Remedy";
+
+    results_page_init(&page, text, &page_style);
+    for (const char *at = results_text_string(&outcome->advice); *at != '\0'; label = "") {
+        struct results_text paragraph = {0};
+
+        results_text_bytes(&paragraph, at, strcspn(at, "\n"));
+        results_page_paragraph(&page, label, LABEL_COLUMNS, RESULTS_PLAIN, &paragraph);
+        at += strcspn(at, "\n") + 1;
+    }
+    if (outcome->plan.n_findings == 0) {
+        return;
+    }
+    if (!outcome->logged.is_known) {
+        results_page_wrap(&page, "Note", LABEL_COLUMNS, RESULTS_PLAIN,
+                          "The log does not show the configuration, so the values below assume "
+                          "Flink's defaults.");
+    }
+    hazard_print_changes(&outcome->logged.context, &outcome->plan, &page);
+}
+
+// --- JSON ----------------------------------------------------------------------------------------
+
+void outcome_causes_json(const struct outcome *outcome, struct results_json *json)
+{
+    results_json_key(json, "causes");
+    results_json_array(json);
+    for (uint32_t i = 0; i < outcome->n_causes; i++) {
+        const struct outcome_cause *cause = &outcome->causes[i];
+
+        results_json_object(json);
+        results_json_put_string(json, "kind", cause->kind);
+        results_json_put_string(json, "rule", cause->hazard != NULL ? cause->hazard->name : NULL);
+        results_json_put_string(json, "what", cause->title);
+        results_json_put_u64(json, "failures", cause->count);
+        results_json_put_string(json, "subtask",
+                                cause->subtask != NULL ? cause->subtask->name : NULL);
+        results_json_put_string(json, "taskmanager",
+                                cause->subtask != NULL ? cause->subtask->text : NULL);
+        results_json_put_string(json, "file", cause->quotes[0].file);
+        results_json_put_u64(json, "line", cause->quotes[0].line);
+        results_json_put_string(json, "evidence", cause->quotes[0].text);
+        results_json_put_string(json, "frame", cause->frame);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}
+
+static void put_known(struct results_json *json, const char *key, bool is_known, int64_t value)
+{
+    results_json_key(json, key);
+    if (is_known) {
+        results_json_i64(json, value);
+    } else {
+        results_json_null(json);
+    }
+}
+
+void outcome_json(struct outcome *outcome, const struct story *story, const struct story_run *run,
+                  struct results_json *json)
+{
+    results_json_object(json);
+    results_json_put_string(json, "job", run->job);
+    results_json_put_string(json, "name", run->name);
+    results_json_put_string(json, "state", outcome->state);
+    results_json_put_bool(json, "end_is_known", !outcome->is_open);
+    results_json_put_bool(json, "hangs", outcome->hangs);
+    results_json_put_string(json, "reason", outcome->reason);
+    put_known(json, "started_at_ms", !run->begins_late, story->events[run->first].at_ms);
+    results_json_put_i64(json, "last_seen_at_ms", run->end_ms);
+    put_known(json, "slot_time_ms", outcome->knows_lost_work, run->slot_ms);
+    put_known(json, "lost_work_ms", outcome->knows_lost_work, outcome->lost_ms);
+    results_json_put_bool(json, "lost_work_is_lower_bound", outcome->is_at_least);
+    results_json_key(json, "failovers");
+    results_json_array(json);
+    for (uint32_t i = 0; i < run->n_failovers; i++) {
+        results_json_u64(json, run->first_failover + i);
+    }
+    results_json_end_array(json);
+    outcome_causes_json(outcome, json);
+    results_json_put_string(json, "remedy", results_text_string(&outcome->advice));
+    results_json_key(json, "settings");
+    results_json_object(json);
+    for (uint32_t i = 0; i < outcome->plan.n_findings; i++) {
+        const struct hazard_fix *fix = &outcome->plan.findings[i].fix;
+
+        for (uint32_t k = 0; k < fix->n_options; k++) {
+            if (hazard_plan_option(&outcome->plan, fix->options[k].key) == &fix->options[k]) {
+                results_json_put_string(json, fix->options[k].key, fix->options[k].value);
+            }
+        }
+    }
+    results_json_end_object(json);
+    results_json_end_object(json);
+}

@@ -1,0 +1,301 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
+#include "flink/logs/runs.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "flink/logs/graphs.h"
+#include "flink/logs/slot_time.h"
+#include "util/array.h"
+#include "util/sort.h"
+
+// A later start is taken for the next scheduled run, not for a restart.
+#define RESTART_WITHIN_MS INT64_C(21600000)
+
+static bool is_state(const struct story_event *event, const char *state)
+{
+    return strcmp(event->state, state) == 0;
+}
+
+static bool is_job_state(const struct story_event *event)
+{
+    return (event->sign == SIGN_JOB_STATE || event->sign == SIGN_JOB_ENDS) && event->job != NULL;
+}
+
+static bool is_terminal(const struct story_event *event)
+{
+    return is_state(event, "FINISHED") || is_state(event, "FAILED") || is_state(event, "CANCELED");
+}
+
+static bool is_ending(const struct story_event *event)
+{
+    return is_terminal(event) || is_state(event, "FAILING") || is_state(event, "CANCELLING");
+}
+
+static bool has_event(const struct story *story, uint32_t index, uint32_t process)
+{
+    return index < story->n_events && story->events[index].process == process;
+}
+
+// Adds a job's ID to a set. Returns whether it was new.
+static bool add_id(struct story *story, json_t *ids, const char *job)
+{
+    bool is_new = json_object_get(ids, job) == NULL;
+
+    story->failed = story->failed || (is_new && json_object_set_new(ids, job, json_true()) != 0);
+    return is_new;
+}
+
+// --- starts --------------------------------------------------------------------------------------
+
+bool story_is_cut_start(const struct story_event *event)
+{
+    return event->sign == SIGN_JOB_STARTS && event->text != NULL && event->text[0] == '\0' &&
+           event->file == event->process;
+}
+
+// Names a cut start after the first job whose state changes without a start. Its `count` becomes
+// the number of such jobs.
+static void name_cut_start(struct story *story, uint32_t index)
+{
+    struct story_event *start = &story->events[index];
+    json_t *ids = json_object();
+
+    for (uint32_t i = index + 1; !story->failed && has_event(story, i, start->process); i++) {
+        const struct story_event *e = &story->events[i];
+        bool begins = e->sign == SIGN_JOB_STARTS || e->sign == SIGN_JOB_CREATED;
+
+        if (e->job == NULL || !(begins || e->sign == SIGN_JOB_STATE) ||
+            !add_id(story, ids, e->job) || begins || start->count++ > 0) {
+            continue;
+        }
+        start->job = strdup(e->job);
+        story->failed = story->failed || start->job == NULL;
+    }
+    json_decref(ids);
+}
+
+bool story_name_cut_starts(struct story *story)
+{
+    for (uint32_t i = 0; i < story->n_events; i++) {
+        if (story_is_cut_start(&story->events[i])) {
+            name_cut_start(story, i);
+        }
+    }
+    return !story->failed;
+}
+
+static bool is_interrupted(const struct story *story, uint32_t start)
+{
+    const struct story_event *begin = &story->events[start];
+
+    for (uint32_t i = start; has_event(story, i, begin->process); i++) {
+        const struct story_event *e = &story->events[i];
+
+        if (is_job_state(e) && is_ending(e) && strcmp(e->job, begin->job) == 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// Whether `next` is in an application that started after the JobManager of `start` had gone.
+static bool follows(const struct story *story, const struct story_event *start,
+                    const struct story_event *next)
+{
+    const struct story_process *before = &story->processes[start->process];
+    const struct story_process *after = &story->processes[next->process];
+
+    return after != before && after->is_application && after->first_ms >= before->last_ms &&
+           after->first_ms - before->last_ms <= RESTART_WITHIN_MS;
+}
+
+void story_link_restarts(struct story *story, const uint32_t *starts, uint32_t n)
+{
+    json_t *last_by_name = json_object();
+
+    for (uint32_t i = 0; i < n && !story->failed; i++) {
+        struct story_event *next = &story->events[starts[i]];
+
+        if (next->job == NULL || next->name == NULL) {
+            continue;
+        }
+        const json_t *found = json_object_get(last_by_name, next->name);
+        uint32_t index = (uint32_t)json_integer_value(found);
+        const struct story_event *start = &story->events[index];
+
+        if (found != NULL && (strcmp(start->job, next->job) == 0 ||
+                              (follows(story, start, next) && is_interrupted(story, index)))) {
+            next->first_job = start->first_job != NULL ? start->first_job : start->job;
+        }
+        story->failed =
+            json_object_set_new_nocheck(last_by_name, next->name, json_integer(starts[i])) != 0;
+    }
+    json_decref(last_by_name);
+}
+
+// --- one run -------------------------------------------------------------------------------------
+
+static bool have_same_class(const struct log_trace *a, const struct log_trace *b)
+{
+    size_t size = a != NULL ? strcspn(a->exception, ":") : 0;
+
+    return a == NULL || b == NULL ||
+           (size == strcspn(b->exception, ":") && memcmp(a->exception, b->exception, size) == 0);
+}
+
+static void count_failure(const struct story *story, struct story_run *run, uint32_t index)
+{
+    const struct log_trace *trace = story->events[index].trace;
+    struct story_failures *same = &run->failures[trace != NULL ? trace->kind : LOG_FAILURE_UNKNOWN];
+
+    same->differ = same->differ ||
+                   (same->count > 0 && !have_same_class(story->events[same->last].trace, trace));
+    same->count++;
+    same->last = index;
+}
+
+// `last_failure` is the latest failure of a subtask, or a global one, which names no job: it
+// belongs to the job whose state changes next.
+static void take_state(const struct story *story, struct story_run *run, uint32_t index,
+                       uint32_t *last_failure)
+{
+    const struct story_event *e = &story->events[index];
+    bool fails = is_state(e, "FAILING") || is_state(e, "FAILED");
+    bool is_global =
+        *last_failure != STORY_NONE && story->events[*last_failure].sign == SIGN_GLOBAL_FAILURE;
+
+    if (is_global && (fails || is_state(e, "RESTARTING"))) {
+        count_failure(story, run, *last_failure);
+    }
+    if (fails && run->failing == STORY_NONE) {
+        run->failing = index;
+        run->culprit = *last_failure;
+    } else if (fails && story->events[run->failing].trace == NULL && e->trace != NULL) {
+        run->failing = index;
+    }
+    *last_failure = STORY_NONE;
+    run->name = run->name != NULL ? run->name : e->name;
+    run->has_ended = is_ending(e);
+    run->end = index;
+}
+
+// Reads the events under one JobManager, up to the end of the job.
+static void follow(struct story *story, struct story_run *run, struct slot_time *time,
+                   uint32_t start, int64_t until_ms)
+{
+    const struct story_event *begin = &story->events[start];
+    uint32_t last_failure = STORY_NONE;
+
+    run->last = start;
+    run->job = begin->job;
+    run->end = STORY_NONE;
+    run->failing = STORY_NONE;
+    run->has_ended = false;
+    run->end_ms = story->processes[begin->process].last_ms;
+    for (uint32_t i = start; has_event(story, i, begin->process); i++) {
+        const struct story_event *e = &story->events[i];
+        bool is_global =
+            last_failure != STORY_NONE && story->events[last_failure].sign == SIGN_GLOBAL_FAILURE;
+
+        if (e->at_ms >= until_ms || story_is_foreign(story, e, begin->job) ||
+            (begin->job == NULL && e->job != NULL)) {
+            last_failure = is_global && is_job_state(e) ? STORY_NONE : last_failure;
+            continue;
+        }
+        run->is_streaming = run->is_streaming || e->sign == SIGN_CHECKPOINT;
+        if (e->has_subtask && is_state(e, "FAILED") && !e->of_worker) {
+            count_failure(story, run, i);
+            last_failure = i;
+        } else if (e->sign == SIGN_GLOBAL_FAILURE) {
+            last_failure = i;
+        } else if (is_job_state(e)) {
+            take_state(story, run, i, &last_failure);
+        }
+        slot_time_observe(time, e, run);
+        if (is_job_state(e) && (is_terminal(e) || is_state(e, "SUSPENDED"))) {
+            run->end_ms = e->at_ms;
+            break;
+        }
+    }
+}
+
+void story_add_run(struct story *story, uint32_t start, uint32_t first_failover, int64_t until_ms)
+{
+    const struct story_event *begin = &story->events[start];
+    struct slot_time time = {.failed = false};
+    struct story_run run = {.name = begin->name,
+                            .first = start,
+                            .first_failover = first_failover,
+                            .n_failovers = story->n_failovers - first_failover,
+                            .begins_late = story_is_cut_start(begin),
+                            .shares_subtasks = story_is_cut_start(begin) && begin->count > 1,
+                            .culprit = STORY_NONE};
+
+    for (uint32_t i = first_failover; i < story->n_failovers; i++) {
+        const struct story_failover *f = &story->failovers[i];
+
+        follow(story, &run, &time, f->before, story->events[f->after].at_ms);
+        slot_time_interrupt(&time, f->death_ms, &run);
+        start = f->after;
+        run.name = run.name != NULL ? run.name : story->events[start].name;
+    }
+    follow(story, &run, &time, start, until_ms);
+    slot_time_finish(&time, run.end_ms, &run);
+    story->failed = story->failed || time.failed ||
+                    !UTIL_ARRAY_RESERVE(story->runs, story->runs_capacity, story->n_runs + 1);
+    if (!story->failed) {
+        story->runs[story->n_runs++] = run;
+    }
+    slot_time_release(&time);
+}
+
+// --- all runs ------------------------------------------------------------------------------------
+
+// A job that failed during its initialization, or one of several whose start is not in the logs.
+// `submitted` is the event of its submission, or NULL.
+static void add_run_without_start(struct story *story, uint32_t index, const json_t *submitted)
+{
+    uint32_t created = submitted != NULL ? (uint32_t)json_integer_value(submitted) : STORY_NONE;
+
+    story_add_run(story, created != STORY_NONE ? created : index, story->n_failovers, INT64_MAX);
+    if (!story->failed) {
+        story->runs[story->n_runs - 1].begins_late = created == STORY_NONE;
+        story->runs[story->n_runs - 1].shares_subtasks = created == STORY_NONE;
+    }
+}
+
+static bool run_before(const void *left, const void *right, const void *context)
+{
+    const struct story_event *events = context;
+
+    return events[((const struct story_run *)left)->first].at_ms <
+           events[((const struct story_run *)right)->first].at_ms;
+}
+
+void story_complete_runs(struct story *story)
+{
+    json_t *ids = json_object();
+
+    for (uint32_t i = 0; i < story->n_events; i++) {
+        if (story->events[i].sign == SIGN_JOB_STARTS && story->events[i].job != NULL) {
+            (void)add_id(story, ids, story->events[i].job);
+        }
+    }
+    json_t *submissions = json_object();
+    for (uint32_t i = 0; i < story->n_events && !story->failed; i++) {
+        const struct story_event *e = &story->events[i];
+
+        if (e->sign == SIGN_JOB_CREATED && e->job != NULL) {
+            story->failed = json_object_set_new(submissions, e->job, json_integer(i)) != 0;
+        } else if (is_job_state(e) && add_id(story, ids, e->job)) {
+            add_run_without_start(story, i, json_object_get(submissions, e->job));
+        }
+    }
+    json_decref(submissions);
+    json_decref(ids);
+    util_sort(story->runs, story->n_runs, sizeof *story->runs, run_before, story->events);
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The Java stack trace below a log line, reduced to the kind of failure and its evidence.
+#ifndef RECOUP_FLINK_LOGS_TRACE_H
+#define RECOUP_FLINK_LOGS_TRACE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+// If a trace shows several kinds, the later one in this list counts.
+enum log_failure {
+    LOG_FAILURE_UNKNOWN, // there is no trace
+    LOG_FAILURE_EXCEPTION,
+    LOG_FAILURE_PARTITION_LOST,
+    LOG_FAILURE_NO_SLOTS,
+    LOG_FAILURE_WORKER_LOST,
+    LOG_FAILURE_RECOVERY,
+    LOG_FAILURE_NETWORK_BUFFERS,
+    LOG_FAILURE_DISK_FULL,
+    LOG_FAILURE_CONTAINER_MEMORY,
+    LOG_FAILURE_OTHER_MEMORY,
+    LOG_FAILURE_DIRECT_MEMORY,
+    LOG_FAILURE_METASPACE,
+    LOG_FAILURE_HEAP,
+    LOG_FAILURES
+};
+
+// Starts zeroed.
+struct log_trace {
+    enum log_failure kind;
+    char exception[320]; // the one that shows the kind; otherwise the root cause
+    uint64_t line;       // of `exception`
+    char frame[160];     // the innermost frame of code that is neither Flink's nor Java's; or ""
+    char strategy[320];  // the restart strategy that allowed no further restart; or ""
+    bool has_header;
+    bool has_own_frame; // `frame` belongs to the last exception
+    bool in_suppressed;
+};
+
+// Adds the next line of a trace. `number` is its number in the file.
+void log_trace_add(struct log_trace *trace, const char *line, uint64_t number);
+// Whether the line begins with an exception, so that a time in it is part of the message.
+bool log_trace_is_header(const char *line);
+// The kind of failure that a message shows; LOG_FAILURE_EXCEPTION if it shows none.
+enum log_failure log_failure_of(const char *message);
+
+// Copies a message, without the credentials of URLs and without what follows a word that marks a
+// secret. A cut is marked with "...".
+void log_copy_message(char *into, size_t capacity, const char *text, size_t size);
+// The same for the name of a job or subtask, in which words such as "token" are harmless.
+void log_copy_name(char *into, size_t capacity, const char *text, size_t size);
+
+#endif

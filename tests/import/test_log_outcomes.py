@@ -1,0 +1,379 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The final state, cause, lost work and remedy that postmortem finds in generated logs."""
+import datetime
+import gzip
+import json
+import pathlib
+
+from command import Case, as_json, main, recoup
+
+EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / 'docs/examples'
+HOUR = 3600
+HA = {'high-availability.type': 'zookeeper', 'high-availability.storageDir': 'hdfs:///ha',
+      'execution.batch.job-recovery.enabled': 'true'}
+NO_RESTART = 'NoRestartBackoffTimeStrategy'
+FIXED = 'FixedDelayRestartBackoffTimeStrategy(maxNumberRestartAttempts=1, backoffTimeMS=5000)'
+EXPONENTIAL = ('ExponentialDelayRestartBackoffTimeStrategy(initialBackoffMS=1000, '
+               'maxBackoffMS=60000, attemptsBeforeResetBackoff=20, currentRestartAttempt=21)')
+UNREACHABLE = ('org.apache.flink.runtime.jobmaster.JobMasterException: TaskManager with id tm-1 '
+               'is no longer reachable.')
+HEAP = 'java.lang.OutOfMemoryError: Java heap space'
+MISSING = 'a.PartitionNotFoundException: Partition p not found.'
+USER = """java.lang.IllegalStateException: bad record
+\tat com.acme.Parse.map(Parse.java:42)
+\tSuppressed: java.io.IOException: close
+\t\tat com.acme.Parse.close(Parse.java:50)
+\tCaused by: java.io.IOException: No space left on device
+Caused by: java.lang.NumberFormatException: For input string: "2020-01-01 00:00:00"
+\tat java.base/java.lang.Long.parseLong(Long.java:711)
+\tat com.acme.Parse.number(Parse.java:7)
+\t... 12 more"""
+
+
+class Log:
+    """The log of one process. Times are seconds."""
+
+    def __init__(self, at=0, options=None, entry='StandaloneSessionClusterEntrypoint'):
+        self.lines = []
+        self.has_ha = 'high-availability.type' in (options or {})
+        self.add(at, f' Starting {entry} (Version: 1.20.1, Scala: 2.12)')
+        for key, value in {'rest.port': 8081, **(options or {})}.items():
+            self.add(at, f'Loading configuration property: {key}, {value}')
+
+    def add(self, at, message, trace=None):
+        time = datetime.datetime(2026, 1, 5) + datetime.timedelta(seconds=at)
+        self.lines.append(f'{time.isoformat(" ", "milliseconds")} INFO  a.B [] - {message}\n' +
+                          (trace + '\n' if trace else ''))
+
+    def text(self):
+        return ''.join(sorted(self.lines, key=lambda line: line[:23]))
+
+
+class Job:
+    def __init__(self, log, at, number=1, name='etl'):
+        self.log, self.name = log, name
+        self.id, self.graph = f'{number:032x}', f'{number:016x}' * 2
+        log.add(at, f"Initializing job '{name}' ({self.id}).")
+        log.add(at, f'Created execution graph {self.graph} for job {self.id}.')
+        log.add(at, f"Starting execution of job '{name}' ({self.id}) under job master id "
+                    f'{int(log.has_ha):032}.')
+
+    def state(self, at, state, trace=None):
+        self.log.add(at, f'Job {self.name} ({self.id}) switched from state A to {state}.', trace)
+
+    def switch(self, at, index, attempt, state, trace=None):
+        self.log.add(at, f'Map ({index + 1}/9) ({self.graph}_{"b" * 32}_{index}_{attempt}) '
+                         f'switched from A to {state}.', trace)
+
+    def run(self, start, end, index, attempt=0, trace=None):
+        self.switch(start, index, attempt, 'DEPLOYING')
+        self.switch(end, index, attempt, 'FAILED on tm-1 @ host' if trace else 'FINISHED', trace)
+
+    def fail(self, at, strategy, trace):
+        self.state(at, 'FAILING', 'org.apache.flink.runtime.JobException: Recovery is suppressed '
+                                  f'by {strategy}\nCaused by: {trace}')
+        self.state(at, 'FAILED')
+
+
+def failed(trace, strategy=NO_RESTART, options=None):
+    """A job that fails after three slot-hours."""
+    job = Job(Log(options=options), 0)
+    job.run(0, HOUR, 0)
+    job.run(0, 2 * HOUR, 1, trace=trace)
+    job.fail(2 * HOUR, strategy, trace)
+    return job.log
+
+
+def crashed(options):
+    """A JobManager that crashes at 100 s, its TaskManager, and the job under its successor."""
+    old = Job(Log(options=options), 0)
+    old.run(0, 50, 0)
+    old.switch(50, 1, 0, 'DEPLOYING')
+    worker = Log(entry='TaskManager')
+    worker.add(100, 'Association with remote system [a] has failed')
+    new = Job(Log(120, options), 130)
+    new.log.add(131, 'Try to recover status from previously failed job master.')
+    return old.log, worker, new
+
+
+def recover(job):
+    job.switch(132, 0, 0, 'FINISHED')
+    job.log.add(132, 'Replay all job events successfully.')
+    job.log.add(133, 'Partitions to be released: [], missed partitions: [], reserved: [a].')
+    job.state(133, 'RUNNING')
+
+
+class Outcomes(Case):
+    def report(self, *logs):
+        self.folder = self.new_folder()
+        for number, log in enumerate(logs):
+            (self.folder / f'process-{number}.log').write_text(
+                log if isinstance(log, str) else log.text())
+        return self.read(self.folder)
+
+    def read(self, *paths):
+        done = recoup('postmortem', *paths)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.text, self.errors = ' '.join(done.stdout.split()), done.stderr
+        self.json = as_json('postmortem', *paths)
+        return self.json['jobs']
+
+    def check(self, job, state, lost_s, kinds):
+        self.assertEqual((job['state'], job['lost_work_ms'], [c['kind'] for c in job['causes']]),
+                         (state, lost_s and lost_s * 1000, kinds))
+
+    def rules(self):
+        return [cause['rule'] for cause in self.json['failovers'][0]['causes']]
+
+    def test_exception_in_user_code(self):
+        (job,) = self.report(failed(USER))
+        self.check(job, 'FAILED', 3 * HOUR, ['exception'])
+        self.assertIn('Job etl FAILED after 2 h: a subtask threw an exception.', self.text)
+        self.assertIn('Lost work 3 slot-hours', self.text)
+        cause = job['causes'][0]
+        self.assertEqual((cause['subtask'], cause['taskmanager'], cause['frame']),
+                         ('Map (2/9)', 'tm-1', 'com.acme.Parse.number(Parse.java:7)'))
+        line = pathlib.Path(cause['file']).read_text().splitlines()[cause['line'] - 1]
+        self.assertEqual(line, 'Caused by: ' + cause['evidence'])
+        self.assertIn('NumberFormatException', line)
+        self.assertEqual(job['settings'], {})
+
+    def test_traces_in_other_layouts(self):
+        lines = failed(USER).text().splitlines()
+        layouts = {'kubectl': [f'2026-01-05T09:00:00.1Z {line}' for line in lines],
+                   'compose': [f'jobmanager-1  | {line}' for line in lines],
+                   'docker': [json.dumps({'log': line + '\n', 'time': '2026-01-05T09:00:00Z'})
+                              for line in lines],
+                   'windows': [line + '\r' for line in lines]}
+        for name, layout in layouts.items():
+            with self.subTest(name):
+                (job,) = self.report('\n'.join(layout))
+                self.check(job, 'FAILED', 3 * HOUR, ['exception'])
+                self.assertIn('Parse.number', job['causes'][0]['frame'])
+
+    def test_recurring_exception_gets_no_more_restarts(self):
+        job = Job(Log(), 0)
+        job.run(0, 10, 0, trace=USER)
+        job.run(15, 25, 0, 1, USER)
+        job.fail(25, FIXED, USER)
+        (job,) = self.report(job.log)
+        self.check(job, 'FAILED', 20, ['exception', 'restart-limit'])
+        self.assertIn('more restarts are unlikely to help', job['remedy'])
+        self.assertEqual(job['settings'], {})
+
+    def test_exhausted_resources(self):
+        for kind, trace, option in (
+                ('heap', HEAP, 'taskmanager.memory.process.size'),
+                ('metaspace', 'java.lang.OutOfMemoryError: Metaspace', 'jvm-metaspace.size'),
+                ('direct-memory', 'java.lang.OutOfMemoryError: Direct buffer memory', 'off-heap'),
+                ('out-of-memory', 'java.lang.OutOfMemoryError: unable to create native thread', ''),
+                ('network-buffers', 'java.io.IOException: Insufficient number of network buffers',
+                 'memory.network'),
+                ('disk-full', 'java.io.IOException: No space left on device', 'io.tmp.dirs'),
+                ('no-slots', 'a.NoResourceAvailableException: none', 'slot.request.timeout'),
+                ('no-slots', 'java.util.concurrent.TimeoutException: Pending slot request timed '
+                             'out in slot pool.', 'slot.request.timeout')):
+            with self.subTest(trace):
+                (job,) = self.report(failed(f'a.Wrapper: x\nCaused by: {trace}\nCaused by: a.B'))
+                self.check(job, 'FAILED', 3 * HOUR, [kind])
+                self.assertIn(option, job['remedy'])
+                self.assertEqual(job['settings'], {})
+
+    def test_lost_taskmanager(self):
+        (job,) = self.report(failed(UNREACHABLE))
+        self.check(job, 'FAILED', 3 * HOUR, ['taskmanager-lost', 'no-restart-strategy'])
+        self.assertEqual(job['settings']['restart-strategy.type'], 'exponential-delay')
+        self.assertEqual(self.text.count("the cluster's config.yaml"), 1)
+        (job,) = self.report(failed(UNREACHABLE, FIXED))
+        self.check(job, 'FAILED', 3 * HOUR, ['taskmanager-lost', 'restart-limit'])
+        self.assertEqual(job['settings']['restart-strategy.exponential-delay.initial-backoff'],
+                         '5 s')
+
+    def test_options_that_are_set_are_no_remedy(self):
+        options = {'restart-strategy.type': 'exponential-delay'}
+        for strategy, cluster, remedy in ((EXPONENTIAL, None, 'further'),
+                                          (NO_RESTART, options, "replaces the cluster's")):
+            (job,) = self.report(failed(UNREACHABLE, strategy, cluster))
+            self.assertEqual(job['settings'], {})
+            self.assertIn(remedy, job['remedy'])
+
+    def test_why_a_taskmanager_was_lost(self):
+        for name, kind in (('tm-1', 'container-memory'), ('tm-12', 'taskmanager-lost')):
+            log = failed(UNREACHABLE)
+            log.add(2 * HOUR + 5, f'Worker {name} is terminated. Diagnostics: reason=OOMKilled')
+            self.assertEqual(self.report(log)[0]['causes'][0]['kind'], kind)
+        worker = Log(entry='TaskManager')
+        worker.add(2 * HOUR - 30, 'Fatal error occurred while executing the TaskManager.', HEAP)
+        self.assertEqual(self.report(failed(UNREACHABLE), worker)[0]['causes'][0]['kind'], 'heap')
+
+    def test_no_stack_trace(self):
+        lines = [line for line in failed(USER).text().splitlines(True) if line.startswith('2026')]
+        (job,) = self.report(''.join(lines))
+        self.check(job, 'FAILED', 3 * HOUR, ['unknown'])
+        self.assertEqual(job['settings'], {})
+
+    def test_secrets_in_exceptions(self):
+        for text in ('jdbc:mysql://db/x?user=a&pass=hunter2', 's3://key:hunter2@bucket/a',
+                     "'password' = 'hunter2'", 'Authorization: Bearer hunter2',
+                     'x ' * 135 + 'https://key:hunter2' + 'y' * 100 + '@host'):
+            self.report(failed(f'java.sql.SQLException: cannot open {text}'))
+            self.assertIn('cannot open', self.text)
+            self.assertNotIn('hunter2', self.text + json.dumps(self.json))
+
+    def test_jobs_of_a_session(self):
+        log = Log()
+        jobs = [Job(log, 0, number, f'job {number}') for number in range(1, 6)]
+        for job in jobs:
+            job.state(0, 'RUNNING')
+            job.run(1, 11, 0)
+        clean, retried, cancelled, streaming, running = jobs
+        clean.state(11, 'FINISHED')
+        log.add(12, f'Application A(b) ({"c" * 32}) switched from state FAILING to FAILED.')
+        retried.run(11, 16, 1, trace=MISSING)
+        retried.run(17, 27, 0, 1)
+        retried.run(27, 37, 1, 1)
+        retried.state(37, 'FINISHED')
+        cancelled.switch(11, 1, 0, 'DEPLOYING')
+        cancelled.switch(31, 1, 0, 'CANCELED')
+        cancelled.state(31, 'CANCELED')
+        log.add(20, f'Completed checkpoint 1 for job {streaming.id} (0 bytes).')
+        streaming.state(40, 'CANCELED')
+        running.switch(11, 1, 0, 'DEPLOYING')
+        found = self.report(log)
+        self.check(found[0], 'FINISHED', 0, [])
+        self.check(found[1], 'FINISHED', 15, ['partition-lost'])
+        self.check(found[2], 'CANCELED', 30, [])
+        self.check(found[3], 'CANCELED', None, [])
+        self.check(found[4], 'RUNNING', 0, [])
+        self.assertEqual([job['end_is_known'] for job in found], [True] * 4 + [False])
+        self.assertEqual([job['settings'] for job in found], [{}] * 5)
+
+    def test_failure_before_the_start(self):
+        log = Log()
+        log.add(1, f"Initializing job 'etl' ({'c' * 32}).")
+        log.add(2, f'Job {"c" * 32} reached terminal state FAILED.',
+                'a.JobInitializationException: x\nCaused by: java.io.FileNotFoundException: in')
+        (job,) = self.report(log)
+        self.check(job, 'FAILED', 0, ['exception'])
+        self.assertIn('FileNotFoundException', self.text)
+        log = Log()
+        log.add(1, 'Fatal error occurred in the cluster entrypoint.', USER)
+        self.assertEqual(self.report(log), [])
+        self.assertIn('NumberFormatException', self.json['causes'][0]['evidence'])
+
+    def test_end_of_the_jobmanager(self):
+        for options, lost_s in ((None, 30), (HA, 20)):
+            for kind, message, trace in (
+                    ('sigterm', 'RECEIVED SIGNAL 15: SIGTERM. Shutting down as requested.', None),
+                    ('heap', 'Fatal error occurred in the cluster entrypoint.', HEAP)):
+                job = Job(Log(options=options), 0)
+                job.run(0, 10, 0)
+                job.switch(10, 1, 0, 'DEPLOYING')
+                job.log.add(30, message, trace)
+                (job,) = self.report(job.log)
+                self.check(job, 'RUNNING', lost_s, [kind] + ([] if options else ['known-issue']))
+                self.assertEqual('high-availability.type' in job['settings'], not options)
+                self.assertEqual(job['end_is_known'], not options)
+                self.assertNotIn('taskmanager.memory', job['remedy'])
+
+    def test_restart_of_an_application(self):
+        entry = 'YarnApplicationClusterEntryPoint'
+        for number, name, at, restarts in ((2, 'etl', 100, True), (1, 'etl', 100, True),
+                                           (2, 'other', 100, False), (2, 'etl', 24 * HOUR, False)):
+            with self.subTest((number, name, at)):
+                old = Job(Log(entry=entry), 0)
+                old.run(0, 50, 0)
+                new = Job(Log(at, entry=entry), at, number, name)
+                new.run(at, at + 50, 0)
+                new.state(at + 50, 'FINISHED')
+                jobs = self.report(old.log, new.log)
+                self.assertEqual(len(jobs), 1 if restarts else 2)
+                self.check(jobs[-1], 'FINISHED', 50 if restarts else 0, [])
+                if restarts:
+                    self.assertEqual(self.rules(), ['NO-HA'])
+                    self.assertIn('Recovered 0 of 1 finished subtasks', self.text)
+
+    def test_failed_recovery(self):
+        timeout = ('Timeout occurred after 30000 ms while fetching partition(s) ([a]).', None)
+        replayed = ('Replay all job events successfully.', None)
+        unread = ('Fail to replay log for a, will start the job as a new one.', None)
+        for rules, lines in (
+                (['REPORT-RACE'], [replayed, timeout]), ([], [replayed]),
+                (['HEAP'], [('Replay job event failed.', HEAP), unread]),
+                (['LOG-DAMAGE'], [('Replay job event failed.', 'java.io.EOFException'), unread])):
+            with self.subTest(rules):
+                old, worker, new = crashed(HA)
+                worker.add(131, 'Optional plugin', 'java.lang.ClassNotFoundException: a.B')
+                new.switch(131, 0, 0, 'FINISHED')
+                for line in lines:
+                    new.log.add(132, *line)
+                new.log.add(133, f'Job {new.id} recover failed from JM failover, fail global.')
+                new.state(133, 'RUNNING')
+                new.fail(133, NO_RESTART, 'a.B: Recover failed from JM failover, fail global.')
+                new.log.add(133, f'Job {new.id} successfully recovered from JM failover')
+                (job,) = self.report(old, worker, new.log)
+                self.check(job, 'FAILED', 100, [])
+                self.assertEqual(self.rules(), rules + ['NO-RESTART'])
+                self.assertIn('Recovered 0 of 1 finished subtasks', self.text)
+                self.assertEqual('Cause unknown' in self.text, not rules)
+                self.assertNotIn('already applied', self.text)
+
+    def test_later_failures_are_not_blamed_on_the_failover(self):
+        old, worker, new = crashed(HA)
+        recover(new)
+        new.run(140, 150, 1, 1, USER)
+        new.fail(150, NO_RESTART, USER)
+        self.check(self.report(old, worker, new.log)[0], 'FAILED', 110, ['exception'])
+        self.assertEqual(self.rules(), [])
+        old, worker, new = crashed(HA)
+        recover(new)
+        new.run(140, 150, 1, 1, UNREACHABLE)
+        new.run(160, 170, 1, 2, MISSING)
+        new.fail(170, FIXED, MISSING)
+        self.check(self.report(old, worker, new.log)[0], 'FAILED', 120,
+                   ['partition-lost', 'restart-limit', 'taskmanager-lost'])
+        self.assertEqual(self.rules(), [])
+
+    def test_the_age_of_the_stage_names_the_hang(self):
+        slow = {**HA, 'job-event.store.write-buffer.flush-interval': '20 s'}
+        for options, at, rules in ((slow, 99.5, ['FIRST-SECOND']), (slow, 90, ['FLUSH-LONG']),
+                                   (slow, 50, ['STORE-HANG']), (HA, 90, ['STORE-HANG']),
+                                   (slow, None, [])):
+            with self.subTest((options, at)):
+                old, worker, new = crashed(options)
+                if at:
+                    old.add(at, 'Parallelism of JobVertex: a (b) is decided to be 9.')
+                recover(new)
+                (job,) = self.report(old, worker, new.log)
+                self.assertTrue(job['hangs'])
+                self.assertEqual((self.rules(), job['lost_work_ms']), (rules, 100000))
+
+    def test_folder_with_rotated_logs_of_a_large_job(self):
+        job = Job(Log(), 0)
+        for index in range(5000):
+            job.run(index, index + 36, index)
+        job.run(6000, 6000, 5000, trace=USER)
+        job.fail(6000, NO_RESTART, USER)
+        lines = job.log.text().splitlines(True)
+        folder = self.new_folder()
+        (folder / 'pod').mkdir()
+        (folder / 'pod/loop').symlink_to(folder)
+        (folder / 'notes.txt').write_text('Job a (%s) switched from state A to FAILED.' % job.id)
+        (folder / 'pod/jm.log.2.gz').write_bytes(gzip.compress(''.join(lines[:3000]).encode()))
+        (folder / 'pod/jm.log.1').write_text(''.join(lines[3000:7000]))
+        (folder / 'pod/jm.log').write_text(''.join(lines[7000:]))
+        (job,) = self.read(folder)
+        self.check(job, 'FAILED', 50 * HOUR, ['exception'])
+        self.assertEqual((job['lost_work_is_lower_bound'], self.errors), (False, ''))
+        (folder / 'pod/jm.log.2.gz').unlink()
+        (job,) = self.read(folder)
+        self.assertEqual((job['name'], job['state'], job['started_at_ms']), ('etl', 'FAILED', None))
+        self.assertIn('Lost work at least 34.9 slot-hours', self.text)
+
+    def test_recorded_job_as_the_scenario(self):
+        self.read(EXAMPLES / 'crash', '--scenario', EXAMPLES / 'revenue.json.gz')
+        self.assertIn('predicted_ms', self.json['failovers'][0])
+
+
+if __name__ == '__main__':
+    main()
