@@ -125,9 +125,9 @@ static void no_restart_fix(struct hazard_check *check)
     if (!was_exponential) {
         hazard_set(check, HAZARD_JOBMANAGER, KEY_RESTART, "exponential-delay");
     }
-    if (restarts_are_unlimited(check)
-            ? !was_exponential
-            : hazard_value(check, KEY_BACKOFF_ATTEMPTS).number < attempts) {
+    int64_t current = 0; // the option may be a word, so its lookup has no number
+    (void)scenario_units_integer(hazard_value(check, KEY_BACKOFF_ATTEMPTS).text, &current);
+    if (restarts_are_unlimited(check) ? !was_exponential : current < attempts) {
         set_attempts(check, attempts);
     }
     hazard_raise(check, HAZARD_JOBMANAGER, KEY_INITIAL_BACKOFF, delay_ns);
