@@ -26,8 +26,9 @@ static int postmortem_execute(const struct cli_program *program,
     (void)program;
     results_text_init(&errors);
     results_text_init(&page);
-    outcome = results_postmortem(arguments->words, arguments->n_words,
-                                 cli_arguments_value(arguments, "scenario"), json, &page, &errors);
+    outcome = results_postmortem_held(arguments->words, arguments->n_words,
+                                      cli_arguments_value(arguments, "scenario"), &arguments->held,
+                                      json, &page, &errors);
     cli_complain_lines(&errors);
     if (outcome == RESULTS_POSTMORTEM_NO_MEMORY) {
         cli_complain("out of memory");

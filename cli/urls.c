@@ -218,7 +218,9 @@ static int fetch_option(struct cli_arguments *arguments, struct cli_given *given
         strncmp(given->value, config_file, strlen(config_file)) == 0) {
         return fetch_config_files(arguments, given->value + strlen(config_file));
     }
-    return strcmp(name, "job") == 0 ? fetch_word(arguments, &given->value, ROLE_JOB) : CLI_DONE;
+    bool is_job = strcmp(name, "job") == 0 ||
+                  (arguments->command == &cli_postmortem && strcmp(name, "scenario") == 0);
+    return is_job ? fetch_word(arguments, &given->value, ROLE_JOB) : CLI_DONE;
 }
 
 int cli_urls_fetch(struct cli_arguments *arguments)

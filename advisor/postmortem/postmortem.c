@@ -436,6 +436,14 @@ enum results_postmortem results_postmortem(const char *const *files, uint32_t n_
                                            const char *scenario, bool json,
                                            struct results_text *page, struct results_text *errors)
 {
+    return results_postmortem_held(files, n_files, scenario, NULL, json, page, errors);
+}
+
+enum results_postmortem results_postmortem_held(const char *const *files, uint32_t n_files,
+                                                const char *scenario, const struct util_held *held,
+                                                bool json, struct results_text *page,
+                                                struct results_text *errors)
+{
     struct model_result predicted = {.n_failovers = 0};
     struct log_files found = {0};
     struct story story;
@@ -451,7 +459,7 @@ enum results_postmortem results_postmortem(const char *const *files, uint32_t n_
     if (story.failed || (outcome == RESULTS_POSTMORTEM_TOLD && !story_tell(&story))) {
         outcome = RESULTS_POSTMORTEM_NO_MEMORY;
     } else if (outcome == RESULTS_POSTMORTEM_TOLD && scenario != NULL &&
-               !predict(&predicted, scenario, &story, errors)) {
+               !predict(&predicted, scenario, held, &story, errors)) {
         outcome = RESULTS_POSTMORTEM_INVALID;
     } else if (outcome == RESULTS_POSTMORTEM_TOLD) {
         if (story.orphan != STORY_NONE) {

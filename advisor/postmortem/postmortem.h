@@ -4,6 +4,7 @@
 #ifndef RECOUP_ADVISOR_POSTMORTEM_POSTMORTEM_H
 #define RECOUP_ADVISOR_POSTMORTEM_POSTMORTEM_H
 
+#include "util/input/held.h"
 #include "util/text.h"
 
 enum results_postmortem {
@@ -19,5 +20,10 @@ enum results_postmortem {
 enum results_postmortem results_postmortem(const char *const *files, uint32_t n_files,
                                            const char *scenario, bool json,
                                            struct results_text *page, struct results_text *errors);
+// The same for a `scenario` that may be one of the fetched inputs in `held`.
+enum results_postmortem results_postmortem_held(const char *const *files, uint32_t n_files,
+                                                const char *scenario, const struct util_held *held,
+                                                bool json, struct results_text *page,
+                                                struct results_text *errors);
 
 #endif

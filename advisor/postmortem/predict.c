@@ -207,8 +207,8 @@ static bool open_job(const char *path, struct results_text *imported, struct res
     return true;
 }
 
-bool predict(struct model_result *result, const char *scenario, const struct story *story,
-             struct results_text *errors)
+bool predict(struct model_result *result, const char *scenario, const struct util_held *held,
+             const struct story *story, struct results_text *errors)
 {
     struct trial t = {.story = story, .scenario = scenario, .errors = errors};
     struct sets sets = {.n = 0};
@@ -216,10 +216,11 @@ bool predict(struct model_result *result, const char *scenario, const struct sto
     bool good;
 
     memset(result, 0, sizeof *result);
-    if (!open_job(scenario, &imported, errors)) {
+    if (util_held_find(held, scenario) == NULL && !open_job(scenario, &imported, errors)) {
         results_text_release(&imported);
         return false;
     }
+    t.overrides.held = held;
     t.overrides.text = imported.size > 0 ? &imported : NULL;
     t.texts = calloc((size_t)story->n_failovers + 1, FAULT_SIZE);
     t.faults = calloc((size_t)story->n_failovers + 1, sizeof *t.faults);

@@ -6,11 +6,12 @@
 
 #include "flink/logs/story.h"
 #include "models/result.h"
+#include "util/input/held.h"
 
 // Runs the scenario or recorded job with the deaths of the story as its faults: the first when as
 // many subtasks have finished as had then, others as long after it as they were. `result` has a
 // failover for each that came in time; to be released. False after a message.
-bool predict(struct model_result *result, const char *scenario, const struct story *story,
-             struct results_text *errors);
+bool predict(struct model_result *result, const char *scenario, const struct util_held *held,
+             const struct story *story, struct results_text *errors);
 
 #endif

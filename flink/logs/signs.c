@@ -271,6 +271,10 @@ bool sign_read(struct sign_line *found, const char *line, size_t size)
         if (rows[i].sign == SIGN_DEPLOYS && read_continuation(found, line)) {
             break; // the rows about jobs did not match
         }
+        if (then != NULL && rows[i].sign == SIGN_SUBTASK_STATE &&
+            strstr(at, ") switched from state ") == at) {
+            break; // an application's
+        }
         if (then != NULL) {
             found->sign = rows[i].sign;
             read_details(found, line, at, then);
