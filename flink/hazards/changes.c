@@ -106,9 +106,17 @@ static void print_suppressions(const struct printer *p, uint32_t indent)
     }
 }
 
+// Whether options for this block go to the cluster's config.yaml, which Recoup has not seen.
+static bool is_unseen(const struct config_block *block)
+{
+    return block == NULL || !block->writable;
+}
+
 static bool adds_to(const struct cursor *at, const struct config_block *block)
 {
-    return at->replaces == 0 && at->option->block == block && !at->option->is_for_job;
+    const struct config_block *own = at->option->block;
+    return at->replaces == 0 && !at->option->is_for_job &&
+           (own == block || (is_unseen(own) && is_unseen(block)));
 }
 
 static const struct hazard_option *first_addition(const struct hazard_report *plan,
@@ -330,6 +338,9 @@ bool hazard_describe_changes(const struct hazard_context *context, const struct 
         if (at.option == first_addition(plan, at.option->block)) {
             print_additions(&p, at.option->block);
             end_snippet(&p);
+            if (is_unseen(at.option->block)) {
+                remark(&p, "If that file already has one of these options, replace its value.");
+            }
         }
     }
     print_separate_suppressions(&p);
