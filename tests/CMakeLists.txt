@@ -38,7 +38,7 @@ endforeach()
 if(NOT RECOUP_LIBRARY_ONLY)
     foreach(folder report sweep compatibility campaign validation flink packages docs
             import fleet postmortem play determinism
-            format agreement advice inputs)
+            format agreement advice inputs python)
         if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
             add_subdirectory(${folder})
         endif()

@@ -2,30 +2,34 @@
 """Python interface to Recoup, a simulator for Apache Flink's batch job recovery.
 
     import recoup
-    result = recoup.run('q72.yaml', set={'cluster.workers': 50})
-    database, frame = recoup.sweep('pause.yaml')
+    advice = recoup.advise('job.yaml', config='deployment.yaml', no_tune=True)
+    result = recoup.run('job.yaml', set={'cluster.workers': 50}, runs=100)
+    database, frame = recoup.sweep('job.yaml', vary={'min-pause': ['30 s', '3 min']})
 
-A scenario or sweep is a file, or the name of a bundled one, such as 'tpcds/q72-defaults'.
-The functions call the program `recoup`. Its manual describes the results.
+A job is a scenario, a recorded job, its URL, or the name of a bundled scenario such as
+'tpcds/q72-defaults'. The functions call the program `recoup`, whose manual describes the results.
+
+Each option of a command is a keyword argument, with _ for -. True sets a flag, a list repeats an
+option, and a dict gives its KEY=VALUE pairs. Durations are strings with a unit.
 """
 from __future__ import annotations
 
+import itertools
 import json
-import os
+import re
 import sqlite3
 from collections.abc import Iterable, Mapping
 from contextlib import closing
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple, Optional, Union
+from typing import TYPE_CHECKING, Any, NamedTuple, Optional
 
-from recoup._program import InvalidInput, RecoupError, call, program
+from recoup._options import File, file_word, option_words
+from recoup._program import USAGE, InvalidInput, RecoupError, call, program
 
 if TYPE_CHECKING:
     import pandas
 
-__all__ = ['InvalidInput', 'RecoupError', 'Sweep', 'frame', 'program', 'run', 'sweep']
-
-File = Union[str, 'os.PathLike[str]']
+__all__ = ['InvalidInput', 'RecoupError', 'Sweep', 'advise', 'frame', 'program', 'run', 'sweep']
 
 
 class Sweep(NamedTuple):
@@ -35,21 +39,26 @@ class Sweep(NamedTuple):
     frame: Optional[pandas.DataFrame]
 
 
-def _text(value: object) -> str:
-    """A value as the program reads it; maps, lists, true and false are JSON, which YAML holds."""
-    if isinstance(value, os.PathLike):
-        return json.dumps(os.path.abspath(value), ensure_ascii=False)
-    return value if isinstance(value, str) else json.dumps(value, default=os.path.abspath)
+def _result(words: list[str], progress: bool = False) -> dict[str, Any]:
+    result: dict[str, Any] = json.loads(call([*words, '--format', 'json'], progress))
+    return result
 
 
-def _file(path: File) -> str:
-    """A path that the program cannot mistake for an option."""
-    text = os.fspath(path)
-    return './' + text if text.startswith('-') else text
+def advise(job: Optional[File] = None, **options: object) -> dict[str, Any]:
+    """Returns the advice for a job, as `recoup advise --format json` prints it.
+
+    The options are those of `recoup advise`: config='deployment.yaml', runs=20, no_tune=True,
+    rate={'killed': '0.2 a month'}, or jobs=FOLDER instead of a job. j is the number of processes.
+
+    Progress and warnings go to standard error. Raises as run() does.
+    """
+    words = [] if job is None else [file_word(job)]
+    return _result(['advise', *words, *option_words(options)], progress=True)
 
 
 def run(scenario: File, *, set: Optional[Mapping[str, object]] = None,
-        faults: Iterable[Mapping[str, object]] = (), seed: Optional[int] = None) -> dict[str, Any]:
+        faults: Iterable[Mapping[str, object]] = (), seed: Optional[int] = None,
+        **options: object) -> dict[str, Any]:
     """Runs a scenario and returns its result, as `recoup run --format json` prints it.
 
     set     changes values by their paths: {'cluster.workers': 50, 'ha.detect': '5 s'}.
@@ -57,49 +66,79 @@ def run(scenario: File, *, set: Optional[Mapping[str, object]] = None,
     faults  adds faults: [{'at': '95 s', 'kill': 'master'}]
     seed    replaces the scenario's random seed
 
+    Other options are those of `recoup run`: config='deployment.yaml', failure='node-lost',
+    runs=100. With runs or what_if, the result is a summary of many runs.
+
     Times are in ns. Unmet expectations and invariant violations are part of the result
     ('expectations', 'findings'). Raises InvalidInput, with the program's message, when the scenario
     or a value is invalid, and RecoupError when it could not be run.
     """
-    words = ['run', _file(scenario), '--format', 'json']
-    for path, value in (set or {}).items():
-        words += ['--set', f'{path}={_text(value)}']
-    for fault in faults:
-        words += ['--fault', _text(fault)]
-    if seed is not None:
-        words += ['--seed', str(seed)]
-    result: dict[str, Any] = json.loads(call(words))
-    return result
+    return _result(['run', file_word(scenario),
+                    *option_words({'set': set, 'fault': faults, 'seed': seed}),
+                    *option_words(options)])
+
+
+def _default_database(sweep: File, words: list[str]) -> Path:
+    """NAME.db or, if that holds the results of other inputs, NAME-2.db and so on."""
+    job = re.match(r'(?i)https?://.*?/jobs?/(?:\w+/)?([0-9a-f]{32})', str(sweep))
+    stem = job[1] if job else Path(sweep).stem
+    path = Path(f'{stem}.db')
+    for number in itertools.count(2):
+        try:
+            if path.exists():
+                call([*words, '--db', file_word(path), '--dry-run'])
+            break
+        except InvalidInput:  # if the input itself is invalid, the sweep reports that
+            path = Path(f'{stem}-{number}.db')
+    return path
 
 
 def sweep(sweep: File, database: Optional[File] = None, *, jobs: Optional[int] = None,
-          where: Optional[str] = None) -> Sweep:
-    """Runs a sweep and returns its database and, with pandas, a data frame of its runs.
+          where: Optional[str] = None, db: Optional[File] = None, **options: object) -> Sweep:
+    """Runs a sweep file or tunes a job. Returns the database and, with pandas, its frame().
 
-    database  the SQLite file for the results. The default is the sweep's name with .db, in the
-              working directory. Repeat the call to resume an interrupted sweep.
-    jobs      the number of processes; one per processor by default
+    database  or db: the SQLite file for the results. The default is the input's name with .db, in
+              the working directory, and is numbered if the job or its configuration has changed.
+              Repeat the call to resume an interrupted sweep.
+    jobs      or j: the number of processes; one per processor by default
     where     selects points by a condition: 'flush-interval < 10 s'
+
+    Other options are those of `recoup sweep`: config='deployment.yaml', runs=20,
+    vary={'min-pause': ['30 s', '3 min']}.
 
     Progress goes to standard error. Raises as run() does.
     """
-    path = Path(database) if database is not None else Path(Path(sweep).stem + '.db')
-    words = ['sweep', _file(sweep), '--db', _file(path)]
-    if jobs is not None:
-        words += ['-j', str(jobs)]
-    if where is not None:
-        words += ['--where', where]
-    call(words, progress=True)
+    if database is not None and db is not None:
+        raise InvalidInput(USAGE, 'database and db are the same option; specify only one')
+    words = ['sweep', file_word(sweep), *option_words({'j': jobs, 'where': where}),
+             *option_words(options)]
+    given = database if database is not None else db
+    path = Path(given) if given is not None else _default_database(sweep, words)
+    call([*words, '--db', file_word(path)], progress=True)
     try:
         return Sweep(path, frame(path))
     except ImportError:
         return Sweep(path, None)
 
 
+def _runs_query(file: sqlite3.Connection) -> str:
+    names = [row[1] for row in file.execute('PRAGMA table_info(v_run)')]
+    columns = ['"' + name.replace('"', '""') + '"' for name in names]
+    if 'fixes' in names:
+        for index in range(names.index('point') + 1, names.index('id')):  # the axes
+            if names[index] != 'fixes':
+                columns[index] = (f"CASE WHEN fixes = 'none' THEN NULL ELSE {columns[index]} END "
+                                  f'AS {columns[index]}')
+    return f'SELECT {", ".join(columns) or "*"} FROM v_run ORDER BY sweep, point_id, replication'
+
+
 def frame(database: File) -> pandas.DataFrame:
-    """The runs of a database, one a row, with the values of the sweep's axes. Needs pandas."""
+    """The runs of a database, one per row, with the values of the sweep's axes. Needs pandas.
+
+    A job's sweep also runs the current configuration without the fixes. These rows have
+    fixes == 'none' and no values on the other axes, so groupby does not mix them into a setting.
+    """
     import pandas
 
     with closing(sqlite3.connect(Path(database).resolve().as_uri() + '?mode=ro', uri=True)) as file:
-        return pandas.read_sql_query('SELECT * FROM v_run ORDER BY sweep, point_id, replication',
-                                     file)
+        return pandas.read_sql_query(_runs_query(file), file)
