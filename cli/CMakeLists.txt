@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-recoup_folder(recoup_cli)
+recoup_folder(recoup_cli inputs)
 target_link_libraries(recoup_cli PUBLIC advisor inspect scenarios_print)
 target_compile_definitions(recoup_cli PRIVATE RECOUP_VERSION="${PROJECT_VERSION}")
 recoup_commit(recoup_cli)

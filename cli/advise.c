@@ -10,16 +10,17 @@
 #include "cli/advisor.h"
 #include "cli/drill.h"
 #include "cli/fleet.h"
+#include "cli/inputs/urls.h"
 #include "cli/lint_config.h"
 #include "cli/many.h"
 #include "cli/output.h"
 #include "flink/hazards/print.h"
 
 static const struct cli_option advise_options[] = {
-    {"config", "FILE", CLI_TEXT, false, "Flink configuration, in any format that lint reads"},
+    {"config", "FILE", CLI_TEXT, false, "Flink configuration file, or the URL of a JobManager"},
     CLI_OVERLAY_OPTION,
     {"job", "FILE", CLI_TEXT, false, "the same as JOB"},
-    {"jobs", "DIR", CLI_TEXT, false, "rank all recorded jobs and scenarios in this folder"},
+    {"jobs", "DIR", CLI_TEXT, false, "rank all jobs in this folder, or on the server at this URL"},
     CLI_LONGEST_PAUSE_OPTION,
     CLI_DEADLINE_OPTION,
     {"rate", "TYPE=RATE", CLI_TEXT, true,
@@ -181,15 +182,18 @@ const struct cli_command cli_advise = {
     .summary = "Recommend configuration changes for a job",
     .about = "Simulates six types of failure with the current configuration and with the fixes for "
              "its known issues, tunes job recovery and the timeouts, and prints the options to "
-             "paste. JOB is a scenario or a recorded job. FILE can be any format that `recoup lint "
-             "--config` reads. Use FILE#NAME to select one of several clusters, and - for standard "
-             "input. Without FILE, the scenario's own configuration is used. Without a job, "
-             "nothing is simulated.\n\n"
+             "paste. JOB is a scenario, a recorded job, or the URL of a finished job on a history "
+             "server or JobManager: http://HOST:PORT/jobs/ID, or its address in the web UI. FILE "
+             "can be any format that `recoup lint --config` reads. Use FILE#NAME to select one of "
+             "several clusters, and - for standard input. Without FILE, the scenario's own "
+             "configuration is used. Without a job, "
+             "nothing is simulated.\n\n" CLI_URLS_HELP "\n\n"
              "With a rate, it also estimates the cost per month. The types are killed, stopped, "
              "node-lost, drained, worker-lost and paused. The rate of worker-lost applies to each "
              "TaskManager.\n\n"
-             "With --jobs, it recommends one set of options for all jobs in a folder, ranks them, "
-             "and does not tune. Repeat the command to resume after an interruption.\n\n",
+             "With --jobs, it recommends one set of options for all jobs in a folder or all "
+             "finished batch jobs on a server, ranks them, and does not tune. Repeat the command "
+             "to resume after an interruption.\n\n",
     .options = advise_options,
     .n_options = sizeof(advise_options) / sizeof(advise_options[0]),
     .words_min = 0,

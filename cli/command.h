@@ -102,7 +102,7 @@ struct cli_arguments {
     uint32_t n_shipped;
     struct cli_given *given; // in the order of the command line
     uint32_t n_given;
-    struct util_held held; // what the URLs among them stand for, cli/urls.h
+    struct util_held held; // what the URLs among them stand for, cli/inputs/urls.h
     bool help;
 };
 

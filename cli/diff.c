@@ -5,9 +5,9 @@
 
 #include "campaigns/regression/diff.h"
 #include "campaigns/scenario_files.h"
+#include "cli/inputs/pipes.h"
 #include "cli/output.h"
 #include "cli/overrides.h"
-#include "cli/pipes.h"
 #include "cli/program.h"
 #include "cli/signals.h"
 #include "util/shell.h"

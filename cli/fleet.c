@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "advisor/fleet/fleet.h"
+#include "cli/inputs/urls.h"
 #include "cli/output.h"
-#include "cli/urls.h"
 
 struct fleet_command {
     struct cli_many *shared;

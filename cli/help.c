@@ -33,9 +33,9 @@ static const struct cli_exit_code exit_codes[] = {
       ("`store`: the log is damaged or recovery fails; a recording is truncated, damaged or of "
        "another format.")}},
     {CLI_USAGE,
-     "The command line or an input is invalid.",
+     "The command line or an input is invalid, or a server denies access or lacks the job.",
      {"`import`: a file is not a recorded job. The other files are imported.",
-      "`advise --jobs`: the folder contains no job.",
+      "`advise --jobs`: the folder or server has no job.",
       "`postmortem`: a file cannot be read, or no file is a log.",
       "`recommend`: the sweep has no runs or lacks the metric, or `--sweep` is needed."}},
     {CLI_BUG,
@@ -53,7 +53,8 @@ static const struct cli_exit_code exit_codes[] = {
       "`diff`: the runs differ although scenario, settings, seed and version are the same.",
       "`store replay`: the library behaves differently from the recording."}},
     {CLI_OUTSIDE,
-     "A system error occurred, such as a failed write or a lack of memory.",
+     "A system error occurred, such as a failed write, a request that timed out or a lack of "
+     "memory.",
      {"`sweep`: the process of a run crashed.", "`recommend`: the database cannot be read.",
       "`store`: the directory cannot be read or contains no event log.",
       "`play`: this build has no browser simulator."}},

@@ -8,10 +8,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/inputs/urls.h"
 #include "cli/job.h"
 #include "cli/output.h"
 #include "cli/program.h"
-#include "cli/urls.h"
 #include "importers/import.h"
 
 #define SPLITS_MAX 100000000

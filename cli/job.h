@@ -11,7 +11,8 @@
 
 #define CLI_CONFIG_OPTION                                                                          \
     {                                                                                              \
-        "config", "FILE", CLI_TEXT, false, "Flink configuration to use instead of the job's own"   \
+        "config", "FILE", CLI_TEXT, false,                                                         \
+            "Flink configuration or cluster URL, instead of the job's own options"                 \
     }
 
 #define CLI_OVERLAY_OPTION                                                                         \

@@ -11,8 +11,8 @@
 #include <unistd.h>
 
 #include "campaigns/pool/pool.h"
+#include "cli/inputs/pipes.h"
 #include "cli/output.h"
-#include "cli/pipes.h"
 
 #define PLAIN_NS INT64_C(10000000000) // between lines where there is no terminal
 #define FAILURES_SHOWN 3u

@@ -7,10 +7,10 @@
 #include <unistd.h>
 
 #include "campaigns/scenario_files.h"
+#include "cli/inputs/pipes.h"
+#include "cli/inputs/urls.h"
 #include "cli/output.h"
-#include "cli/pipes.h"
 #include "cli/shipped.h"
-#include "cli/urls.h"
 #include "importers/import.h"
 #include "models/version.h"
 #include "recoup_commit.h"

@@ -276,9 +276,10 @@ const struct cli_command cli_run = {
     .usage = "JOB [OPTION]...",
     .summary = "Simulate a scenario and report delay, lost work and I/O",
     .about =
-        "JOB is a scenario file, the name of a bundled scenario, a recorded job that `recoup "
-        "import` reads, or - for standard input. The job is simulated with and without its faults, "
-        "using the same seed. The exit code is 1 if the run fails the scenario's expectations.\n\n"
+        "JOB is a scenario file, the name of a bundled scenario, a recorded job or URL that "
+        "`recoup import` reads, or - for standard input. The job is simulated with and without its "
+        "faults, using the same seed. The exit code is 1 if the run fails the scenario's "
+        "expectations.\n\n"
         "--failure replaces the scenario's JobManager faults with one failure at a random time. "
         "Its other faults stay.\n\n"
         "With --runs N, the worst run determines the exit code. --what-if makes 20 runs (or --runs "

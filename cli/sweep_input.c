@@ -7,8 +7,8 @@
 
 #include "advisor/advise/tuning.h"
 #include "campaigns/scenario_files.h"
+#include "cli/inputs/pipes.h"
 #include "cli/output.h"
-#include "cli/pipes.h"
 #include "cli/sweeper.h"
 #include "importers/import.h"
 

@@ -99,12 +99,13 @@ static void add_exit_codes(struct results_text *page)
 void manual_reference(struct results_text *page)
 {
     results_text_add(
-        page, "<!-- Generated. To update: cmake --build BUILD --target update_cli_reference -->\n"
-              "# Commands\n\n"
-              "`recoup COMMAND --help` adds details and examples. Defaults are in parentheses, and "
-              "`...` marks an\noption that can be repeated. JOB is a scenario file, the name of a "
-              "bundled scenario or a recorded\njob. The [exit codes](#exit-codes) are at the "
-              "end.\n");
+        page,
+        "<!-- Generated. To update: cmake --build BUILD --target update_cli_reference -->\n"
+        "# Commands\n\n"
+        "`recoup COMMAND --help` adds details and examples. Defaults are in parentheses, and "
+        "`...` marks an\noption that can be repeated. JOB is a scenario file, the name of a "
+        "bundled scenario, a recorded\njob, or - for standard input. JOB and `--config` can also "
+        "be [URLs](../jobs.md#read-from-a-url).\nThe [exit codes](#exit-codes) are at the end.\n");
     add_shared_options(page);
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
         if (cli_command_heading(*c) != NULL) {

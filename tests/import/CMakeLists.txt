@@ -6,7 +6,7 @@ add_test(NAME import.recorded COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOUR
     $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
 set_tests_properties(import.recorded PROPERTIES SKIP_RETURN_CODE 77)
 
-foreach(name archives leftovers log_outcomes logs sql_runs variation)
+foreach(name archives leftovers log_outcomes logs paths sql_runs urls variation)
     add_test(NAME import.${name} COMMAND ${Python3_EXECUTABLE} -B
         ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py $<TARGET_FILE:recoup>)
 endforeach()

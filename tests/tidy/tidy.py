@@ -77,6 +77,7 @@ ROOMS = {
     'advisor/advise': set(),
     'advisor/fleet': {'advisor/advise'},
     'advisor/postmortem': set(),
+    'cli/inputs': {'cli'},
 }
 ROOM_FILES_MAX = 40    # C files of a folder; a source and its header count once
 ROOM_PREFIX_MAX = 5    # of them that share a prefix, which then is the name of a folder

@@ -38,7 +38,9 @@ static bool read_raw(struct util_input *input)
         ssize_t got = input->is_standard ? pread(input->fd, into, room, (off_t)input->read_bytes)
                                          : read(input->fd, into, room);
         if (got < 0 && errno != EINTR) {
-            return fail(input, UTIL_INPUT_UNREADABLE, strerror(errno));
+            return fail(input, UTIL_INPUT_UNREADABLE,
+                        errno == ESPIPE ? "standard input cannot be used here; specify a file"
+                                        : strerror(errno));
         }
         input->ended = got == 0;
         input->raw_size += got > 0 ? (size_t)got : 0;

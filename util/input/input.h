@@ -49,7 +49,7 @@ struct util_input {
 };
 
 // Opens `path`. Returns false and sets `error` if that fails. Close the input in both cases.
-// "-" is standard input from its start, which must be a file; cli/pipes.h makes it one.
+// "-" is standard input from its start, which must be a file; cli/inputs/pipes.h makes it one.
 bool util_input_open(struct util_input *input, const char *path);
 // stat, for a path as util_input_open takes it.
 int util_input_stat(const char *path, struct stat *status);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #define _XOPEN_SOURCE 700
-#include "cli/pipes.h"
+#include "cli/inputs/pipes.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -107,7 +107,8 @@ static int keep_standard_input(const struct cli_arguments *arguments)
     uint32_t n_jobs = 0;
     uint32_t n_configs = 0;
 
-    if (command->job == CLI_NO_JOB && command != &cli_import && command != &cli_lint) {
+    if (command->job == CLI_NO_JOB && command != &cli_import && command != &cli_lint &&
+        command != &cli_postmortem) {
         return CLI_DONE;
     }
     for (uint32_t i = 0; i < arguments->n_words; i++) {
@@ -117,13 +118,17 @@ static int keep_standard_input(const struct cli_arguments *arguments)
         const char *name = command->options[arguments->given[i].option].name;
 
         if (strcmp(arguments->given[i].value, "-") == 0) {
-            n_jobs += strcmp(name, "job") == 0 ? 1 : 0;
+            n_jobs += strcmp(name, "job") == 0 || strcmp(name, "scenario") == 0 ? 1 : 0;
             n_configs += strcmp(name, "config") == 0 || strcmp(name, "overlay") == 0 ? 1 : 0;
         }
     }
     if (n_jobs > 0 && n_configs > 0) {
         cli_complain("standard input (-) cannot be both the job and the configuration; save one "
                      "of them as a file");
+        return CLI_USAGE;
+    }
+    if (n_jobs > 0 && cli_arguments_value(arguments, "print-sweep") != NULL) {
+        cli_complain("a sweep file cannot refer to standard input; save the job as a file");
         return CLI_USAGE;
     }
     return n_jobs > 0 ? replace_with_file(STDIN_FILENO, "standard input") : CLI_DONE;

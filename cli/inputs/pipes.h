@@ -2,8 +2,8 @@
 //
 // What a shell hands over as a pipe, `recoup run <(envsubst < job.yaml)`, can be read once.
 // Commands read their files as often as they like, so it is kept in a file that has no name.
-#ifndef RECOUP_CLI_PIPES_H
-#define RECOUP_CLI_PIPES_H
+#ifndef RECOUP_CLI_INPUTS_PIPES_H
+#define RECOUP_CLI_INPUTS_PIPES_H
 
 #include "cli/command.h"
 

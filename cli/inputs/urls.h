@@ -2,8 +2,8 @@
 //
 // URLs in the place of jobs and configurations. They are fetched before a command starts, so a
 // failed request leaves nothing behind, and commands read them from memory like files.
-#ifndef RECOUP_CLI_URLS_H
-#define RECOUP_CLI_URLS_H
+#ifndef RECOUP_CLI_INPUTS_URLS_H
+#define RECOUP_CLI_INPUTS_URLS_H
 
 #include "cli/command.h"
 #include "importers/rest/fetch.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #define _XOPEN_SOURCE 700
-#include "cli/urls.h"
+#include "cli/inputs/urls.h"
 
 #include <errno.h>
 #include <stdlib.h>
