@@ -9,7 +9,8 @@
 
 static const struct model_invariant_info invariants[] = {
     {"S1", "no acknowledged event is ever missing from replay", "H5 H11 H12 H16", true},
-    {"S2", "replay of one JobManager's log is a prefix of what it wrote", "H1 H9 H11 H12 H16", true},
+    {"S2", "replay of one JobManager's log is a prefix of what it wrote", "H1 H9 H11 H12 H16",
+     true},
     {"S3", "the replayed state equals that of an independent reader", "", true},
     {"S4", "a torn or corrupt tail is detected, reported once, and ignored", "", true},
     {"S5", "corruption before an acknowledged event is reported, never skipped silently",
