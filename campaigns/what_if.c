@@ -124,7 +124,7 @@ static bool add_profile(struct campaign_what_if *w, const struct scenario *base,
                         const struct scenario_overrides *overrides)
 {
     bool flink = base->config.profile == RECOUP_PROFILE_FLINK_1_20;
-    const char *from = results_profile_name(base->config.profile);
+    const char *from = results_scenario_profile(base);
     const char *to =
         results_profile_name(flink ? RECOUP_PROFILE_HARDENED : RECOUP_PROFILE_FLINK_1_20);
     enum results_owner owner = flink ? RESULTS_OWNER_HARDENED : RESULTS_OWNER_FLINK;

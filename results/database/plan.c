@@ -245,7 +245,7 @@ static int insert_point(struct results_plan *plan, struct results_database *data
         results_statement_text(s, plan->point_keys[i]);
         results_statement_i64(s, plan->sweep_id);
         results_statement_text(s, point->label);
-        results_statement_text(s, results_profile_name(scenario.config.profile));
+        results_statement_text(s, results_scenario_profile(&scenario));
         results_statement_text(s, text);
         results_statement_i64(s, i);
         results_statement_text(s, command);

@@ -83,7 +83,7 @@ static int upsert_point(struct results_database *database, const struct results_
     results_statement_text(&s, key);
     results_statement_i64(&s, sweep);
     results_statement_text(&s, results_text_string(&label));
-    results_statement_text(&s, results_profile_name(run->scenario->config.profile));
+    results_statement_text(&s, results_scenario_profile(run->scenario));
     results_statement_text(&s, text);
     results_statement_text(&s, run->words != NULL ? run->words : "");
     results_statement_execute(&s);

@@ -65,7 +65,7 @@ static void bind_run(struct results_statement *s, const char *version,
     results_statement_text(s, version);
     results_statement_i64(s, MODEL_VERSION);
     results_statement_text(s, facts->scenario);
-    results_statement_text(s, results_profile_name((enum recoup_profile)facts->profile));
+    results_statement_text(s, facts->profile);
     results_statement_i64(s, facts->invariants_on);
     results_statement_i64(s, facts->expectations_met);
     results_statement_u64(s, facts->findings_total);

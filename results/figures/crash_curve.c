@@ -171,12 +171,11 @@ void results_crash_curve_svg(const struct results_crash_curve *curve, struct res
                         "Delay and lost work by cause against the time of the %s in "
                         "%s (%s), %" PRIu32 " runs",
                         results_crash_curve_noun(curve), curve->scenario->name,
-                        results_profile_name(curve->scenario->config.profile), curve->n);
+                        results_scenario_profile(curve->scenario), curve->n);
     drawing_begin(&p.drawing, p.bottom[1] + 48, results_text_string(&label));
     results_text_clear(&label);
     results_text_format(&label, "%s (%s): the cost of one %s, by its time", curve->scenario->name,
-                        results_profile_name(curve->scenario->config.profile),
-                        results_crash_curve_noun(curve));
+                        results_scenario_profile(curve->scenario), results_crash_curve_noun(curve));
     drawing_text_cut(&p.drawing, "title", 0, 16, DRAWING_START, results_text_string(&label), 100);
     drawing_axis_x(&p.drawing, &p.x, p.top[0], p.bottom[0], "");
     drawing_axis_y(&p.drawing, &p.delay, LEFT, DRAWING_WIDE - RIGHT, "effective delay");

@@ -29,7 +29,7 @@ static int find_settings(struct recommendation *r)
     code = survey_review_init(&r->review, r->survey, r->points[recommend_answer(r)].source);
     code = code == SQLITE_OK ? tradeoff_find(&r->tradeoff, r->survey) : code;
     if (code != SQLITE_OK || r->best == RECOMMEND_NONE ||
-        strcmp(r->points[r->best].profile, "flink-1.20") != 0) {
+        strcmp(r->points[r->best].profile, "hardened") == 0) {
         return code;
     }
     const struct tradeoff chosen = {.survey = r->survey,

@@ -572,7 +572,7 @@ static void tell_options(struct teller *t)
     if (r->best == RECOMMEND_NONE) {
         return;
     }
-    if (strcmp(r->points[r->best].profile, "flink-1.20") != 0) {
+    if (strcmp(r->points[r->best].profile, "hardened") == 0) {
         heading(t, "No configuration to paste");
         say(t, "", RESULTS_PLAIN,
             "This point uses the profile %s, which is not available in Flink. To select among "

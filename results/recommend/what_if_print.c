@@ -465,7 +465,7 @@ void results_what_if_json(const struct results_what_if *w, struct results_text *
     results_json_put_u64(&json, "schema", 1);
     results_json_put_string(&json, "recoup", w->version);
     results_json_put_string(&json, "scenario", w->scenario->name);
-    results_json_put_string(&json, "profile", results_profile_name(w->scenario->config.profile));
+    results_json_put_string(&json, "profile", results_scenario_profile(w->scenario));
     results_json_key(&json, "seeds");
     results_json_array(&json);
     for (uint32_t i = 0; i < w->n_seeds; i++) {

@@ -287,8 +287,7 @@ void results_crash_curve_json(const struct results_crash_curve *curve, struct re
     results_json_put_u64(&json, "schema", 1);
     results_json_put_string(&json, "recoup", curve->version);
     results_json_put_string(&json, "scenario", curve->scenario->name);
-    results_json_put_string(&json, "profile",
-                            results_profile_name(curve->scenario->config.profile));
+    results_json_put_string(&json, "profile", results_scenario_profile(curve->scenario));
     results_json_put_string(&json, "failure", scenario_failure_info(curve->failure.type)->name);
     results_json_put_u64(&json, "seed", curve->scenario->config.seed);
     results_json_put_i64(&json, "faultless_makespan_ns", curve->faultless_ns);

@@ -267,8 +267,7 @@ void results_lint_json(const struct scenario *scenario, const struct results_lin
     results_json_put_i64(&json, "schema", 1);
     results_json_put_bool(&json, "valid", valid);
     results_json_put_string(&json, "scenario", scenario->name);
-    results_json_put_string(&json, "profile",
-                            valid ? results_profile_name(scenario->config.profile) : NULL);
+    results_json_put_string(&json, "profile", valid ? results_scenario_profile(scenario) : NULL);
     write_messages(&json, "errors", scenario->errors, scenario->n_errors);
     write_messages(&json, "warnings", scenario->warnings, scenario->n_warnings);
     write_advice(&json, scenario, today);

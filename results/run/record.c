@@ -60,7 +60,8 @@ void results_record_write(const struct results_run *run, struct results_text *by
     memset(&facts, 0, sizeof(facts));
     (void)snprintf(facts.scenario, sizeof(facts.scenario), "%s", run->scenario->name);
     facts.state = (uint32_t)r->state;
-    facts.profile = (uint32_t)run->scenario->config.profile;
+    (void)snprintf(facts.profile, sizeof(facts.profile), "%s",
+                   results_scenario_profile(run->scenario));
     facts.invariants_on = run->invariants_on;
     facts.expectations_met = run->verdict->ok;
     facts.unexplained = run->verdict->unexplained;

@@ -32,7 +32,7 @@ struct results_record_finding {
 struct results_record_facts {
     char scenario[MODEL_NAME_MAX]; // its name
     uint32_t state;                // enum model_job_state
-    uint32_t profile;              // enum recoup_profile
+    char profile[16];              // its name
     bool invariants_on;
     bool expectations_met;
     bool unexplained; // a finding that no active policy explains
