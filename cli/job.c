@@ -109,14 +109,19 @@ static int apply_overlays(struct cli_job *job)
 }
 
 // `given` is FILE or FILE#NAME.
-static int read_config(struct cli_job *job, const struct util_held *held, const char *given)
+static int read_config(struct cli_job *job, const struct cli_arguments *arguments,
+                       const char *given)
 {
+    const struct util_held *held = &arguments->held;
+    bool is_loaded_again = arguments->command->job == CLI_SIMULATES_JOB && job->path != NULL;
     const char *name = strrchr(given, '#');
     char *path = strndup(given, name != NULL ? (size_t)(name - given) : strlen(given));
     int error =
         path != NULL ? cli_read_config(&job->file, held, path, job->overlays.n > 0) : CONFIG_ENOMEM;
     int code = error == CONFIG_ENOMEM ? CLI_OUTSIDE : CLI_USAGE;
-    cli_complain_config(&job->file);
+    if (error != CONFIG_OK || !is_loaded_again) {
+        cli_complain_config(&job->file);
+    }
     int applied = error == CONFIG_OK ? apply_overlays(job) : CLI_DONE;
     if (applied != CLI_DONE) {
         free(path);
@@ -197,7 +202,7 @@ int cli_job_open(struct cli_job *job, const struct cli_arguments *arguments)
     }
     int code = job->path != NULL ? import(job, &arguments->held) : CLI_DONE;
     code = code == CLI_DONE ? cli_overlays_read(&job->overlays, arguments) : code;
-    return code == CLI_DONE && config != NULL ? read_config(job, &arguments->held, config) : code;
+    return code == CLI_DONE && config != NULL ? read_config(job, arguments, config) : code;
 }
 
 void cli_job_release(struct cli_job *job)

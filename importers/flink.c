@@ -102,6 +102,8 @@ static void read_job(struct import_job *job, const json_t *document)
             return;
         }
         name_stage(&job->stages[index], import_string(vertex, "name"));
+        job->is_dataset =
+            job->is_dataset || import_flink_is_dataset_source(import_string(vertex, "name"));
         job->stages[index].parallelism =
             parallelism > 0 && parallelism < IMPORT_TASKS_MAX ? (uint32_t)parallelism : 0;
         job->stages[index].start_ns = import_time(vertex, "start-time");

@@ -78,6 +78,9 @@ static const char *anonymise(const struct scenario_option *option, const char *v
                    ? "org.apache.flink.runtime.io.network.NettyShuffleServiceFactory"
                    : "redacted.ShuffleServiceFactory";
     }
+    if (strcmp(option->key, SCENARIO_REMOTE_TIER_KEY) == 0) {
+        return "redacted.TierFactory";
+    }
     bool is_plain = value[0] != '\0' && value[strspn(value, plain)] == '\0';
     return is_plain && option->type != SCENARIO_TEXT &&
                    !scenario_flink_value_parse(option->key, value).is_wrong

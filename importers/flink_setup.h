@@ -25,5 +25,7 @@ const char *import_flink_profile(const struct import_flink *flink);
 // Marks sources, committers and run-time parallelism from the response of /jobs/ID. Call it after
 // the functions above, once stages and edges exist.
 void import_flink_classify(struct import_job *job, const json_t *document);
+// Whether the name of a vertex is that of a DataSet source, as Beam's batch jobs also have.
+bool import_flink_is_dataset_source(const char *name);
 
 #endif

@@ -106,11 +106,18 @@ static bool scans_external_catalog(const char *description)
     return false;
 }
 
+bool import_flink_is_dataset_source(const char *name)
+{
+    name += strncmp(name, "CHAIN ", strlen("CHAIN ")) == 0 ? strlen("CHAIN ") : 0;
+    return strncmp(name, "DataSource (", strlen("DataSource (")) == 0;
+}
+
 static enum import_connector guess_connector(unsigned jars, const char *name,
                                              const char *description)
 {
     bool is_external = scans_external_catalog(description);
-    if (contains(name, "InputFormat") || contains(name, "Source: Custom Source")) {
+    if (contains(name, "InputFormat") || contains(name, "Source: Custom Source") ||
+        import_flink_is_dataset_source(name)) {
         return IMPORT_CONNECTOR_INPUT_FORMAT;
     }
     if (is_external && (jars & (JAR_PAIMON | JAR_LAKE)) != 0) {
@@ -211,11 +218,12 @@ void import_flink_classify(struct import_job *job, const json_t *document)
         const char *name = import_string(vertex, "name");
         const json_t *node = find_node(document, id);
         struct import_stage *stage = &job->stages[import_job_find_stage(job, id)];
-        stage->reads_files = contains(name, "[Source: ") || strstr(name, "Source: ") == name;
+        stage->reads_files = contains(name, "[Source: ") || strstr(name, "Source: ") == name ||
+                             import_flink_is_dataset_source(name);
         stage->commits = contains(name, ": Committer");
         stage->connector =
             guess_connector(job->flink.jars, name, import_string(node, "description"));
-        stage->is_auto = !job->flink.has_fixed_parallelism && !job->pipelined &&
+        stage->is_auto = !job->flink.has_fixed_parallelism && !job->pipelined && !job->is_dataset &&
                          !was_created_early(job, stage, json_object_get(node, "inputs")) &&
                          !has_own_parallelism(vertex, stage->parallelism, auto_max);
         follow_forward_input(job, stage, json_object_get(node, "inputs"));

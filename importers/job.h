@@ -105,6 +105,7 @@ struct import_job {
     uint64_t recovered;       // subtasks that had finished before that
     bool unfinished;          // it did not end well, or its end is missing
     bool pipelined;           // stages ran at the same time as what they read
+    bool is_dataset;          // it uses Flink's DataSet API
     bool is_hybrid;           // it used hybrid shuffle
     bool is_partial;          // the recording lacks events from before its end
     uint32_t omitted_stages;  // they failed, were cancelled or did not end

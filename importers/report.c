@@ -120,10 +120,15 @@ static void put_notes(struct results_text *page, const struct import_report *r)
         results_text_add(page, "Note      the recorded run had a failover, which its duration "
                                "includes\n");
     }
+    if (job->is_dataset) {
+        results_text_add(page, "Note      the job uses the DataSet API, whose default scheduler "
+                               "recovers nothing\n");
+    }
     if (job->pipelined) {
-        results_text_add(page, "Note      the job used pipelined exchanges, which Flink cannot "
-                               "recover; the scenario\n"
-                               "          uses blocking exchanges\n");
+        results_text_add(page,
+                         "Note      the job used pipelined exchanges, which Flink cannot "
+                         "recover; the scenario\n"
+                         "          runs its stages one after another, and recovers nothing\n");
     }
     if (job->is_hybrid) {
         results_text_add(page, "Note      the job used hybrid shuffle (hybrid_full or "

@@ -282,6 +282,8 @@ static void put_head(struct writer *w)
         results_text_format(w->text, "  publish: %" PRId64 " ms\n",
                             w->shape->publish_ns / NS_PER_MS);
     }
+    results_text_add(w->text, w->job->is_dataset ? "  dataset: true\n" : "");
+    results_text_add(w->text, w->job->pipelined ? "  pipelined: true\n" : "");
     results_text_add(w->text, "  stages:\n");
 }
 

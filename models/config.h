@@ -283,6 +283,7 @@ struct model_config {
     const struct model_stage *stages;
     uint32_t n_stages;
     uint64_t jar_bytes; // of the job's jar, which each new master fetches from the HA storage
+    bool is_dataset, is_pipelined; // the loader disables recovery for such jobs
     struct model_auto_parallelism auto_parallelism;
     uint32_t default_parallelism; // parallelism.default; 0: not set
     bool release_partitions; // jobmanager.partition.release-during-job-execution

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "util/decode.h"
 
+#include <stdio.h>
 #include <string.h>
 
 size_t scenario_utf8_read(const unsigned char *p, size_t size, uint32_t *out)
@@ -146,4 +147,56 @@ bool scenario_strange_blank(const char *text, size_t size, uint32_t *line, uint3
         *column = c == '\n' ? 1 : *column + (((unsigned char)c & 0xc0) != 0x80 ? 1 : 0);
     }
     return false;
+}
+
+// The code unit of an escape such as \ud83c at `at`; 0 if there is none.
+static uint32_t escaped_unit(const char *at, const char *end)
+{
+    static const char digits[] = "0123456789abcdef";
+    uint32_t unit = 0;
+    if (end - at < 6 || at[0] != '\\' || at[1] != 'u') {
+        return 0;
+    }
+    for (int i = 2; i < 6; i++) {
+        const char *digit = strchr(digits, at[i] | 0x20);
+        if (digit == NULL) {
+            return 0;
+        }
+        unit = unit * 16 + (uint32_t)(digit - digits);
+    }
+    return unit;
+}
+
+const char *util_json_as_yaml(struct scenario_memory *memory, const char *text, size_t size)
+{
+    char first = text[strspn(text, " \t\r\n")];
+    if ((first != '{' && first != '[') || strstr(text, "\\u") == NULL) {
+        return text;
+    }
+    char *copy = scenario_allocate(memory, size + 1);
+    size_t n = 0;
+    for (size_t at = 0; at < size;) {
+        uint32_t high = escaped_unit(text + at, text + size);
+        bool is_surrogate = high >> 11 == 0xd800 >> 11;
+        uint32_t low = is_surrogate ? escaped_unit(text + at + 6, text + size) : 0;
+        if (high >> 10 == 0xd800 >> 10 && low >> 10 == 0xdc00 >> 10) {
+            uint32_t point = 0x10000 + ((high & 0x3ff) << 10) + (low & 0x3ff);
+            n += (size_t)snprintf(copy + n, size + 1 - n, "\\U%08x", (unsigned)point);
+            at += 12;
+        } else if (is_surrogate) {
+            n += (size_t)snprintf(copy + n, size + 1 - n, "\\ufffd");
+            at += 6;
+        } else if (text[at] == '\\' && at + 1 < size) {
+            copy[n++] = text[at++];
+            copy[n++] = text[at++];
+        } else {
+            copy[n++] = text[at++];
+            // Spaces after the string keep the positions of everything that follows.
+            while (text[at - 1] == '"' && n < at) {
+                copy[n++] = ' ';
+            }
+        }
+    }
+    memset(copy + n, ' ', size - n);
+    return copy;
 }

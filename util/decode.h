@@ -38,6 +38,10 @@ size_t util_decode(struct util_decoder *decoder, const char *bytes, size_t size,
 const char *scenario_decode(struct scenario_memory *memory, const char *bytes, size_t size,
                             size_t *text_size);
 
+// JSON writes some characters as two \u escapes, which the YAML library rejects. Returns the text
+// with YAML's escapes for them, of the same size. Other text than JSON is returned as it is.
+const char *util_json_as_yaml(struct scenario_memory *memory, const char *text, size_t size);
+
 // Blanks that YAML takes for letters, as they come along from wikis and mails: with a no-break
 // space "name: x" is no key. Finds the first one where a blank would mean something (both from 1,
 // in characters); false if there is none.

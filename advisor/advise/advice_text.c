@@ -314,10 +314,12 @@ void advice_print(const struct advice *advice, struct results_page *page)
         advice_print_not_modelled(advice, page);
         print_month(advice, page);
     } else {
-        results_text_add(page->text,
-                         advice->plan.n_findings > 0
-                             ? "These changes suit a batch job that takes less than a day.\n"
-                             : "No change is recommended.\n");
+        struct results_text text = {0};
+        results_text_add(&text, advice->plan.n_findings > 0
+                                    ? "These changes suit a batch job that takes less than a day."
+                                    : "No change is recommended.");
+        hazard_print_incomplete(config_missing(advice->job.context.config), &text);
+        results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
         results_text_add(
             page->text,
             "Nothing was simulated. For advice on your job, add --job SCENARIO.yaml.\n");

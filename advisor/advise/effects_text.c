@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "advisor/advise/plan.h"
+#include "flink/hazards/print.h"
 #include "util/table.h"
 #include "util/units.h"
 
@@ -200,6 +201,7 @@ void advice_print_headline(const struct advice *advice, const char *subject,
         results_text_add(&text, "No change is recommended.");
     }
     describe_missed_deadlines(advice, &text);
+    hazard_print_incomplete(advice->job.scenario.missing, &text);
     results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
 }
 

@@ -21,25 +21,6 @@ bool advise_job_check(struct advise_job *job, bool succeeded)
 
 // --- loading -------------------------------------------------------------------------------------
 
-// FLINK_OLDER if the text names no version that recovers batch jobs.
-static enum scenario_flink_version version_of(const char *text)
-{
-    enum scenario_flink_version version = scenario_flink_version_read(text);
-    bool is_later = version == FLINK_OLDER && strtol(text, NULL, 10) >= 2; // than Recoup knows
-    return is_later ? FLINK_VERSIONS - 1 : version;
-}
-
-static void follow_version(const char *stated, struct hazard_overrides *overrides)
-{
-    if (version_of(stated) != FLINK_OLDER) {
-        hazard_overrides_add(overrides, "profile=flink-%s",
-                             scenario_flink_version_text(version_of(stated)));
-    }
-    if (scenario_flink_recovers_nothing(stated)) {
-        hazard_overrides_add(overrides, "config." KEY_RECOVERY "=false");
-    }
-}
-
 void advise_config_overrides(const struct config *config, const char *path,
                              struct hazard_overrides *overrides)
 {
@@ -58,10 +39,6 @@ void advise_config_overrides(const struct config *config, const char *path,
     hazard_overrides_add(overrides, "config-file=%s", results_text_string(&quoted));
     overrides->failed = overrides->failed || quoted.failed;
     results_text_release(&quoted);
-    if (config_is_for_yarn(config)) {
-        hazard_overrides_add(overrides, "preset=yarn-zookeeper");
-    }
-    follow_version(config->version, overrides);
 }
 
 // `original` is the job's scenario as written, or zeroed if that is invalid on its own.
@@ -71,16 +48,14 @@ static void find_base(struct advise_job *job, const struct scenario *original)
     const char *stated = config != NULL ? config->version : "";
     bool is_hardened =
         original->profile_given && original->config.profile == RECOUP_PROFILE_HARDENED;
-    if (is_hardened || !original->profile_given) { // the advice is for Flink
-        hazard_overrides_add(&job->base, "profile=flink-1.20");
+    const char *profile = scenario_flink_profile(stated);
+    if (is_hardened && job->input.keeps_profile) {
+        hazard_overrides_add(&job->base, "profile=hardened");
+    } else if (is_hardened || !original->profile_given) { // the advice is for Flink
+        hazard_overrides_add(&job->base, "profile=%s", profile != NULL ? profile : "flink-1.20");
     }
     if (job->input.config != NULL) {
         advise_config_overrides(config, job->input.config_path, &job->base);
-    } else {
-        follow_version(stated, &job->base);
-    }
-    if (is_hardened && job->input.keeps_profile) {
-        hazard_overrides_add(&job->base, "profile=hardened");
     }
     if (scenario_flink_recovers_nothing(stated)) {
         (void)snprintf(job->note, sizeof(job->note), "Flink %.10s has no batch job recovery.",

@@ -116,12 +116,13 @@ static void find_suppression(const struct hazard_context *context, struct hazard
     }
 }
 
-// In a fragment, an error that a new option would fix may already be fixed in another file.
+// An incomplete configuration may set a missing option elsewhere. The hazards of the options that
+// it does set remain errors.
 static void allow_for_fragment(const struct hazard_context *context, struct hazard_finding *finding)
 {
-    if (context->config->is_fragment && context->scenario == NULL && context->applied == NULL &&
-        finding->severity == HAZARD_ERROR && finding->fix.n_options > 0 &&
-        finding->fix.options[0].replaces == NULL) {
+    if (config_missing(context->config) != NULL && context->scenario == NULL &&
+        context->applied == NULL && finding->hazard->is_missing_option &&
+        finding->fix.n_options > 0 && finding->fix.options[0].replaces == NULL) {
         finding->severity = HAZARD_NOTE;
         (void)snprintf(finding->message, sizeof(finding->message),
                        "Unknown: this file is only part of a configuration and does not set %s. "

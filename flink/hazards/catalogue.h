@@ -55,6 +55,7 @@ struct hazard {
     bool is_partial;                // the fix only makes it rarer or less harmful
     bool is_manual;                 // the user must decide on the fix, so no plan includes it
     bool is_advice_only;            // it is no misconfiguration, so plans fix it but lint omits it
+    bool is_missing_option;         // it is the lack of an option that every cluster needs
     bool has_policy;                // a policy of `hardened` removes it: that of its first H-number
 
     // The condition. NULL: no configuration shows the hazard.
@@ -92,6 +93,7 @@ struct hazard_finding {
     char message[HAZARD_TEXT_SIZE]; // the condition with this configuration's values, or ""
     struct hazard_fix fix;
     struct hazard_fix alternative;           // another way; usually empty
+    const char *remedy;                      // replaces the hazard's general remedy; or NULL
     bool prefers_alternative;                // it is much cheaper, if its caveat is acceptable
     const char *warning;                     // to be read before the fix is applied; or NULL
     const char *exemption;                   // why the job cannot be affected; or NULL

@@ -141,7 +141,7 @@ static const char *instruction_for(const struct config_block *block)
     if (block->layout == CONFIG_LAYOUT_FLOW || block->style == CONFIG_STYLE_JSON) {
         return "Add after the opening brace of ";
     }
-    return block->style == CONFIG_STYLE_DYNAMIC ? "Add these arguments to " : "Add to ";
+    return config_block_is_command(block) ? "Add these arguments to " : "Add to ";
 }
 
 // Arguments, or the items of a map in braces, on one line.
@@ -153,7 +153,7 @@ static void print_items(const struct printer *p, const struct config_block *bloc
         if (!adds_to(&at, block)) {
             continue;
         }
-        if (block->style != CONFIG_STYLE_DYNAMIC) {
+        if (!config_block_is_command(block)) {
             (void)snprintf(at.text, sizeof(at.text),
                            creates_json ? "\"%s\": \"%s\"" : "%s: \"%s\",", at.option->key,
                            at.option->value);
@@ -202,7 +202,7 @@ static void print_additions(const struct printer *p, const struct config_block *
         results_text_format(p->code, is_json ? "\"%s\": {" : "%s:\n",
                             dot != NULL ? dot + 1 : form->path);
     }
-    if (form->style == CONFIG_STYLE_DYNAMIC || form->layout == CONFIG_LAYOUT_FLOW ||
+    if (config_block_is_command(form) || form->layout == CONFIG_LAYOUT_FLOW ||
         (is_absent && is_json)) {
         print_items(p, form);
         return;
@@ -241,10 +241,16 @@ static void print_separate_suppressions(const struct printer *p)
     if (block == NULL || (has_comments && first_addition(p->plan, block) != NULL)) {
         return;
     }
-    results_text_add(p->instruction, has_comments ? "Add to " : "Add at the end of ");
     if (has_comments) {
+        results_text_add(p->instruction, "Add to ");
         hazard_print_place(p->context, block, p->instruction);
+    } else if (config_block_is_command(block) && !p->context->config->is_unnamed &&
+               block->path[0] == '\0') {
+        results_text_add(p->instruction, "Add above the command at ");
+        results_shown(p->instruction, hazard_path(p->context, block));
+        results_text_format(p->instruction, ":%" PRIu32, block->line);
     } else {
+        results_text_add(p->instruction, "Add at the end of ");
         results_text_add(p->instruction,
                          block->layout == CONFIG_LAYOUT_FLOW ? "this cluster's document in " : "");
         results_shown(p->instruction, p->context->config_path);

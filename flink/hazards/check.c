@@ -132,17 +132,40 @@ unsigned hazard_version(const struct hazard_check *check)
     return major < 100 && minor < 100 ? (unsigned)(major * 100 + minor) : 0;
 }
 
-bool hazard_has_remote_shuffle(struct hazard_check *check)
+bool hazard_is_hybrid(struct hazard_check *check)
+{
+    return hazard_value_is(check, KEY_SHUFFLE_MODE,
+                           "ALL_EXCHANGES_HYBRID_FULL|ALL_EXCHANGES_HYBRID_SELECTIVE");
+}
+
+const char *hazard_remote_shuffle_key(struct hazard_check *check)
 {
     struct scenario_flink_value factory = hazard_value(check, KEY_SHUFFLE_SERVICE);
-    return factory.is_set && !scenario_flink_is_builtin_shuffle(factory.text);
+    if (factory.is_set && !scenario_flink_is_builtin_shuffle(factory.text)) {
+        return KEY_SHUFFLE_SERVICE;
+    }
+    return hazard_value(check, SCENARIO_REMOTE_TIER_KEY).is_set && hazard_is_hybrid(check)
+               ? SCENARIO_REMOTE_TIER_KEY
+               : NULL;
+}
+
+bool hazard_has_dataset_scheduler(struct hazard_check *check)
+{
+    return check->context->job.is_dataset &&
+           !hazard_value_is(check, KEY_SCHEDULER, "AdaptiveBatch");
+}
+
+bool hazard_supports_recovery(struct hazard_check *check)
+{
+    return hazard_remote_shuffle_key(check) == NULL && !check->context->job.is_pipelined &&
+           !hazard_has_dataset_scheduler(check);
 }
 
 bool hazard_recovers(struct hazard_check *check)
 {
     return !scenario_flink_recovers_nothing(check->context->config->version) &&
            hazard_value(check, KEY_RECOVERY).number != 0 && hazard_ha(check) != MODEL_HA_NONE &&
-           !hazard_has_remote_shuffle(check);
+           hazard_supports_recovery(check);
 }
 
 bool hazard_is_object_store(struct hazard_check *check)

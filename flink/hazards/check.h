@@ -46,8 +46,14 @@ unsigned hazard_process_of(enum config_role role);
 int hazard_ha(struct hazard_check *check);
 // Flink's version as major * 100 + minor; 0 if it is not known.
 unsigned hazard_version(const struct hazard_check *check);
-// Whether a shuffle service other than Flink's own is configured.
-bool hazard_has_remote_shuffle(struct hazard_check *check);
+// Whether the exchanges are hybrid.
+bool hazard_is_hybrid(struct hazard_check *check);
+// The option that selects an external shuffle service or tier; NULL if Flink's own is used.
+const char *hazard_remote_shuffle_key(struct hazard_check *check);
+// Whether the job gets the Default scheduler because it uses the DataSet API.
+bool hazard_has_dataset_scheduler(struct hazard_check *check);
+// Whether the job's API, its exchanges and the shuffle service allow job recovery.
+bool hazard_supports_recovery(struct hazard_check *check);
 // Whether the JobManager records events and has a successor that replays them.
 bool hazard_recovers(struct hazard_check *check);
 // Whether the storage makes a file readable only when it is closed.

@@ -11,11 +11,21 @@
 #include "sim/assert.h"
 #include "util/array.h"
 
+// Several processes may read the same included file.
+static bool is_same_place(const struct hazard_option *a, const struct hazard_option *b)
+{
+    if (a->block == NULL || b->block == NULL || a->block == b->block) {
+        return a->block == b->block;
+    }
+    return a->block->file == b->block->file && a->block->line == b->block->line &&
+           a->block->is_included && b->block->is_included;
+}
+
 static void add_option(struct hazard_fix *fix, const struct hazard_option *option)
 {
     for (uint32_t i = 0; i < fix->n_options; i++) {
         struct hazard_option *same = &fix->options[i];
-        if (same->block == option->block && strcmp(same->key, option->key) == 0) {
+        if (is_same_place(same, option) && strcmp(same->key, option->key) == 0) {
             same->processes |= option->processes;
             same->elsewhere |= option->elsewhere;
             return;
@@ -45,8 +55,9 @@ static void place(const struct config *config, enum config_role role, struct haz
     option.replaces = scenario_flink_value(config, reader, option.key).setting;
     option.block = option.replaces != NULL ? &config->blocks[option.replaces->block]
                                            : config_target(config, reader);
-    if (option.block != NULL && option.block->wrapper == CONFIG_WRAPPER_SCENARIO &&
-        !option.block->writable) { // a recorded job: its options came from the cluster
+    // A recorded job's options came from the cluster, and Flink may not read an unknown place.
+    if (option.block != NULL && !option.block->writable &&
+        option.block->wrapper != CONFIG_WRAPPER_ANSWER) {
         option.replaces = NULL;
         option.block = config_target(config, reader);
     }
@@ -208,7 +219,10 @@ void hazard_overrides_add_fix(struct hazard_overrides *overrides,
             hazard_overrides_add(overrides, "config.%s=%s", KEY_WORKER_RECOVERY, option->value);
         }
         // The model has one value for each other option: that of the process on which it acts.
-        if (role == CONFIG_ALL || role == scenario_flink_reader(context->config, key) ||
+        enum config_role reader = scenario_flink_reader(context->config, key);
+        bool is_shared = role != CONFIG_ALL && option->block->is_included &&
+                         (option->processes & hazard_process_of(reader)) != 0;
+        if (role == CONFIG_ALL || role == reader || is_shared ||
             (option->elsewhere & HAZARD_JOBMANAGER) != 0 || is_job_option(key)) {
             hazard_overrides_add(overrides, "config.%s=%s", key, option->value);
             follow_option(overrides, context->scenario, option, key);

@@ -160,6 +160,7 @@ void hazard_cases_json(const struct hazard_case *cases, uint32_t n, struct resul
         results_json_object(&json);
         results_json_put_string(&json, "file", cases[i].context.config_path);
         results_json_put_string(&json, "name", cases[i].context.config->name);
+        results_json_put_string(&json, "incomplete", config_missing(cases[i].context.config));
         results_json_put_i64(&json, "errors", report->n_errors);
         results_json_put_i64(&json, "warnings", report->n_warnings);
         results_json_put_i64(&json, "rules_passed", report->n_passed);

@@ -131,6 +131,8 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
     struct hazard_job job;
     memset(&job, 0, sizeof(job));
     job.is_known = true;
+    job.is_dataset = config->is_dataset;
+    job.is_pipelined = config->is_pipelined;
     job.slots = config->cluster.slots;
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];
@@ -160,6 +162,8 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     if (!all->is_known || job->min_duration_ns < all->min_duration_ns) {
         all->min_duration_ns = job->min_duration_ns;
     }
+    all->is_dataset = job->is_dataset && (all->is_dataset || !all->is_known);
+    all->is_pipelined = job->is_pipelined && (all->is_pipelined || !all->is_known);
     all->is_known = true;
     all->max_duration_ns = larger(all->max_duration_ns, job->max_duration_ns);
     all->fixed_duration_ns = larger(all->fixed_duration_ns, job->fixed_duration_ns);

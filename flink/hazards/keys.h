@@ -16,6 +16,8 @@
 #define KEY_HEARTBEAT_INTERVAL "heartbeat.interval"
 
 #define KEY_RECOVERY "execution.batch.job-recovery.enabled"
+#define KEY_SCHEDULER "jobmanager.scheduler"
+#define KEY_SHUFFLE_MODE "execution.batch-shuffle-mode"
 #define KEY_SHUFFLE_SERVICE "shuffle-service-factory.class"
 #define KEY_MIN_PAUSE "execution.batch.job-recovery.snapshot.min-pause"
 #define KEY_WORKER_WAIT "execution.batch.job-recovery.previous-worker.recovery.timeout"

@@ -39,13 +39,21 @@ void hazard_print_place(const struct hazard_context *context, const struct confi
 {
     if (block == NULL || !block->writable) {
         results_text_add(text, "the cluster's config.yaml");
-    } else if (block->path[0] == '\0') {
+        return;
+    }
+    if (block->path[0] == '\0') {
         results_shown(text, hazard_path(context, block));
+        if (block->position != NULL || (config_block_is_command(block) && block->line > 1)) {
+            results_text_format(text, ":%" PRIu32, block->line);
+        }
     } else {
         results_shown(text, block->path);
         results_text_add(text, " (");
         results_shown(text, hazard_path(context, block));
         results_text_format(text, ":%" PRIu32 ")", block->line);
+    }
+    if (block->position != NULL) {
+        results_text_format(text, ", %s", block->position);
     }
 }
 
@@ -79,7 +87,9 @@ void hazard_print_remedy(const struct hazard_finding *finding, struct results_te
     const struct hazard *hazard = finding->hazard;
     // The general remedy names the options, so it must not be printed where they are set.
     bool is_fixed = hazard->fix != NULL && finding->message[0] == '\0';
-    if (finding->fix.n_options == 0 && hazard->last_resort != NULL) {
+    if (finding->remedy != NULL) {
+        results_text_add(text, finding->remedy);
+    } else if (finding->fix.n_options == 0 && hazard->last_resort != NULL) {
         results_text_add(text, hazard->last_resort);
     } else if (finding->fix.n_options == 0 && is_fixed) {
         results_text_format(text, "The usual fix is already applied; see recoup help %s.",
@@ -112,6 +122,17 @@ void hazard_print_estimate(const struct scenario *scenario, const struct hazard 
     }
 }
 
+void hazard_print_incomplete(const char *missing, struct results_text *text)
+{
+    if (missing != NULL) {
+        results_text_add(text, text->size > 0 ? " " : "");
+        results_text_add(text, "The configuration is incomplete: Recoup cannot see ");
+        results_shown(text, missing);
+        results_text_add(text, ", and assumes Flink's defaults. To read the running cluster, use "
+                               "--config URL.");
+    }
+}
+
 void hazard_print_refuted(const struct hazard_finding *finding, struct results_text *text)
 {
     if (finding->refuted != NULL && finding->accepted == NULL) {
@@ -134,7 +155,9 @@ static void print_fix(const struct hazard_context *context, const struct hazard_
         char line[HAZARD_TEXT_SIZE];
         uint32_t replaces = hazard_option_text(option, line);
         bool is_elsewhere = hazard_path(context, option->block) != finding->path ||
-                            option->block == NULL || option->block->role != CONFIG_ALL;
+                            option->block == NULL || option->block->role != CONFIG_ALL ||
+                            !option->block->writable ||
+                            (option->block->position != NULL && replaces == 0);
         if (previous == NULL || replaces != 0 || previous->block != option->block ||
             previous->processes != option->processes ||
             previous->is_for_job != option->is_for_job) {
@@ -155,7 +178,8 @@ static void print_fix(const struct hazard_context *context, const struct hazard_
         previous = replaces == 0 ? option : NULL;
     }
     if (finding->fix.n_options == 0) {
-        results_page_wrap(page, "", 2, RESULTS_PLAIN, finding->hazard->remedy);
+        results_page_wrap(page, "", 2, RESULTS_PLAIN,
+                          finding->remedy != NULL ? finding->remedy : finding->hazard->remedy);
     } else if (finding->fix.cost[0] != '\0') {
         results_page_wrap(page, "", 2, RESULTS_PLAIN, finding->fix.cost);
     }
@@ -238,4 +262,9 @@ void hazard_print_case(const struct hazard_case *item, struct results_page *page
                             report->n_unknown);
     }
     results_text_char(text, '\n');
+    if (config_missing(item->context.config) != NULL) {
+        struct results_text sentence = {0};
+        hazard_print_incomplete(config_missing(item->context.config), &sentence);
+        results_page_paragraph(page, "", 2, RESULTS_PLAIN, &sentence);
+    }
 }

@@ -29,6 +29,8 @@ void hazard_print_remedy(const struct hazard_finding *finding, struct results_te
 // Appends a space and a sentence if the hazard's rate in this scenario rests on an estimate.
 void hazard_print_estimate(const struct scenario *scenario, const struct hazard *hazard,
                            struct results_text *text);
+// Appends the sentences about an incomplete configuration, unless `missing` is NULL.
+void hazard_print_incomplete(const char *missing, struct results_text *text);
 // Appends a sentence on a comment that suppresses the finding for a false reason, if there is one.
 void hazard_print_refuted(const struct hazard_finding *finding, struct results_text *text);
 // Prints a finding as lint does.

@@ -7,6 +7,7 @@
 
 #include "results/run/loss_causes.h"
 #include "results/run/many.h"
+#include "results/run/report.h"
 #include "results/run/report_parts.h"
 #include "results/run/rules.h"
 #include "util/table.h"
@@ -38,6 +39,7 @@ static void verdict(struct results_page *page, const struct results_many *many,
     } else {
         results_summary_describe(&s->overall, words);
     }
+    results_describe_limits(many->scenario, words);
     results_page_wrap(page, "", 0, s->bug || s->unmet > 0 ? RESULTS_RED : RESULTS_BOLD,
                       results_text_string(words));
     results_text_clear(words);

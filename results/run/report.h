@@ -15,6 +15,9 @@
 void results_run_report(const struct results_run *run, const struct results_style *style,
                         struct results_text *text);
 
+// Appends what a headline must add: that Flink cannot recover the job, or that its configuration is
+// incomplete. Each sentence begins with a space.
+void results_describe_limits(const struct scenario *scenario, struct results_text *text);
 // The verdict alone, as sentences (also the first lines of the page).
 void results_run_verdict(const struct results_run *run, struct results_text *text);
 

@@ -30,7 +30,9 @@ void results_report_event_log(struct results_page *page, const struct results_ru
     char amount[RESULTS_UNITS_SIZE];
 
     if (!run->scenario->config.options.recovery_enabled) {
-        results_text_add(words, "none (execution.batch.job-recovery.enabled is false)");
+        results_text_add(words, run->scenario->no_recovery != NULL
+                                    ? "none (job recovery is not active)"
+                                    : "none (execution.batch.job-recovery.enabled is false)");
         results_report_paragraph(page, "Event log", RESULTS_PLAIN, words);
         return;
     }

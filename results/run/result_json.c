@@ -27,7 +27,7 @@ static void write_identity(const struct results_run *run, struct results_json *j
     results_json_put_i64(json, "schema", RESULT_SCHEMA);
     results_json_put_string(json, "recoup", run->version);
     results_json_put_string(json, "scenario", run->scenario->name);
-    results_json_put_string(json, "profile", results_profile_name(run->scenario->config.profile));
+    results_json_put_string(json, "profile", results_scenario_profile(run->scenario));
     results_json_put_u64(json, "seed", run->scenario->config.seed);
     results_json_put_u64(json, "events", r->events);
     results_json_key(json, "fingerprint");
@@ -312,6 +312,7 @@ static void write_basis(const struct scenario *scenario, struct results_json *js
         }
     }
     results_json_end_array(json);
+    results_json_put_string(json, "incomplete", scenario->missing);
     results_json_key(json, "not_modelled");
     results_json_array(json);
     for (uint32_t i = 0; i < scenario->n_not_modelled; i++) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The headline of a run: how the job ended, after which fault, and why.
+#include "flink/hazards/print.h"
 #include "results/run/diagnosis.h"
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
@@ -113,4 +114,14 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
         results_text_char(text, '.');
     }
     results_diagnosis_describe(&run->scenario->config, &r->diagnosis, text);
+    results_describe_limits(run->scenario, text);
+}
+
+void results_describe_limits(const struct scenario *scenario, struct results_text *text)
+{
+    if (scenario->no_recovery != NULL) {
+        results_text_format(text, " Flink cannot recover finished work: %s.",
+                            scenario->no_recovery);
+    }
+    hazard_print_incomplete(scenario->missing, text);
 }

@@ -11,8 +11,7 @@
 #define PROBLEMS_MAX 1000u
 #define PROBLEM_BYTES 512u
 
-// Room for one more item; what is there is kept.
-static void *grow(struct scenario_memory *memory, void *items, uint32_t count, uint32_t *capacity,
+void *config_grow(struct scenario_memory *memory, void *items, uint32_t count, uint32_t *capacity,
                   size_t size)
 {
     if (count < *capacity) {
@@ -36,6 +35,19 @@ bool config_ends_with(const char *text, const char *end)
     size_t n = strlen(text);
     size_t m = strlen(end);
     return n >= m && strcmp(text + n - m, end) == 0;
+}
+
+bool config_is_one_of(const char *word, const char *choices)
+{
+    size_t size = strlen(word);
+    for (const char *at = choices; *at != '\0'; at += strspn(at, " ")) {
+        size_t length = strcspn(at, " ");
+        if (length == size && memcmp(at, word, size) == 0) {
+            return true;
+        }
+        at += length;
+    }
+    return false;
 }
 
 const char *config_base_name(const char *path)
@@ -73,11 +85,35 @@ void config_complain(struct config_reader *reader, bool is_error, uint32_t line,
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof(text), format, arguments);
     va_end(arguments);
-    reader->problems = grow(reader->memory, reader->problems, reader->file->n_problems,
-                            &reader->problems_capacity, sizeof(*reader->problems));
-    reader->problems[reader->file->n_problems++] =
-        (struct config_problem){is_error, line, column, scenario_copy_text(reader->memory, text)};
+    // Several submissions or services may share the text that has the problem.
+    for (uint32_t i = 0; i < reader->file->n_problems; i++) {
+        const struct config_problem *known = &reader->problems[i];
+        if (known->line == line && known->column == column && known->file == reader->include &&
+            strcmp(known->text, text) == 0) {
+            return;
+        }
+    }
+    reader->problems = config_grow(reader->memory, reader->problems, reader->file->n_problems,
+                                   &reader->problems_capacity, sizeof(*reader->problems));
+    reader->problems[reader->file->n_problems++] = (struct config_problem){
+        is_error, line, column, scenario_copy_text(reader->memory, text), reader->include};
     reader->file->problems = reader->problems;
+}
+
+void config_unread(struct config_reader *reader, uint32_t cluster, uint32_t line, uint32_t column,
+                   const char *format, ...)
+{
+    struct config *config = &reader->clusters[cluster].config;
+    char text[PROBLEM_BYTES];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof(text), format, arguments);
+    va_end(arguments);
+    if (config->unread == NULL) {
+        config->unread = scenario_copy_text(reader->memory, text);
+    }
+    config_complain(reader, false, line, column,
+                    "Recoup cannot see %.400s, so this configuration is incomplete", text);
 }
 
 uint32_t config_cluster_add(struct config_reader *reader, const char *name, uint32_t line)
@@ -87,8 +123,8 @@ uint32_t config_cluster_add(struct config_reader *reader, const char *name, uint
                         CONFIG_CLUSTERS_MAX);
         reader->visits_max = 0;
     }
-    reader->clusters = grow(reader->memory, reader->clusters, reader->n_clusters,
-                            &reader->clusters_capacity, sizeof(*reader->clusters));
+    reader->clusters = config_grow(reader->memory, reader->clusters, reader->n_clusters,
+                                   &reader->clusters_capacity, sizeof(*reader->clusters));
     struct config_cluster *cluster = &reader->clusters[reader->n_clusters];
     memset(cluster, 0, sizeof(*cluster));
     cluster->config.name = name;
@@ -101,8 +137,8 @@ uint32_t config_block_add(struct config_reader *reader, uint32_t cluster,
                           const struct config_block *block)
 {
     struct config_cluster *to = &reader->clusters[cluster];
-    to->blocks = grow(reader->memory, to->blocks, to->config.n_blocks, &to->blocks_capacity,
-                      sizeof(*to->blocks));
+    to->blocks = config_grow(reader->memory, to->blocks, to->config.n_blocks, &to->blocks_capacity,
+                             sizeof(*to->blocks));
     to->blocks[to->config.n_blocks] = *block;
     to->config.blocks = to->blocks;
     return to->config.n_blocks++;
@@ -136,8 +172,7 @@ static void override(struct config_reader *reader, struct config_cluster *cluste
     }
 }
 
-// Whether JobManager and TaskManagers have read a key at their start, before any job of a session.
-static bool is_of_processes(const char *key)
+bool config_is_of_processes(const char *key)
 {
     static const char *const starts[] = {"cluster.",      "execution.batch.job-recovery.",
                                          "heartbeat.",    "high-availability",
@@ -167,6 +202,17 @@ static const struct config_setting *for_client(struct config_reader *reader, uin
     return copy;
 }
 
+// Of a directory in a script, only the scheme matters. Its path often contains a variable.
+static bool is_template(const struct config_block *block, const struct config_setting *setting)
+{
+    const char *variable = strstr(setting->value, "${");
+    const char *scheme = strstr(setting->value, "://");
+    if (variable != NULL && scheme != NULL && scheme < variable && config_block_is_command(block)) {
+        return false;
+    }
+    return variable != NULL || strstr(setting->value, "{{") != NULL;
+}
+
 // Whether the value is only a placeholder. Warns if it may matter.
 static bool is_unknown(struct config_reader *reader, const struct config_block *block,
                        const struct config_setting *setting)
@@ -181,14 +227,14 @@ static bool is_unknown(struct config_reader *reader, const struct config_block *
         return true;
     }
     // A running cluster has no templates left.
-    if (block->wrapper == CONFIG_WRAPPER_ANSWER ||
-        (strstr(setting->value, "{{") == NULL && strstr(setting->value, "${") == NULL)) {
+    if (block->wrapper == CONFIG_WRAPPER_ANSWER || !is_template(block, setting)) {
         return false;
     }
     config_complain(reader, false, setting->line, setting->column,
-                    "the value of '%s' is a template and is skipped; use the rendered file "
-                    "(helm template, docker compose config)",
-                    setting->key);
+                    "the value of '%s' is a template and is skipped; %s", setting->key,
+                    config_block_is_command(block)
+                        ? "set its variable in this file"
+                        : "use the rendered file (helm template, docker compose config)");
     return true;
 }
 
@@ -218,23 +264,23 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
                         "session cluster must have the same value",
                         setting->key);
         setting = for_client(reader, cluster, setting);
-    } else if (of_job && is_of_processes(setting->key)) {
+    } else if (of_job && config_is_of_processes(setting->key)) {
         config_complain(reader, false, setting->line, setting->column,
-                        "'%s' has no effect in a session job and is ignored; set it in the session "
+                        "'%s' has no effect in a session job and is ignored; set it in the running "
                         "cluster's configuration",
                         setting->key);
         return;
     }
     if (is_unknown(reader, &to->blocks[setting->block], setting)) {
-        to->later_keys = grow(reader->memory, to->later_keys, to->config.n_later_keys,
-                              &to->later_capacity, sizeof(*to->later_keys));
+        to->later_keys = config_grow(reader->memory, to->later_keys, to->config.n_later_keys,
+                                     &to->later_capacity, sizeof(*to->later_keys));
         to->later_keys[to->config.n_later_keys++] = setting->key;
         to->config.later_keys = to->later_keys;
         return;
     }
     override(reader, to, setting);
-    to->settings = grow(reader->memory, to->settings, to->config.n_settings, &to->settings_capacity,
-                        sizeof(*to->settings));
+    to->settings = config_grow(reader->memory, to->settings, to->config.n_settings,
+                               &to->settings_capacity, sizeof(*to->settings));
     to->settings[to->config.n_settings++] = *setting;
     to->config.settings = to->settings;
 }
@@ -242,8 +288,8 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
 void config_key_remove(struct config_reader *reader, uint32_t cluster, const char *key)
 {
     struct config_cluster *to = &reader->clusters[cluster];
-    to->removed_keys = grow(reader->memory, to->removed_keys, to->config.n_removed_keys,
-                            &to->removed_capacity, sizeof(*to->removed_keys));
+    to->removed_keys = config_grow(reader->memory, to->removed_keys, to->config.n_removed_keys,
+                                   &to->removed_capacity, sizeof(*to->removed_keys));
     to->removed_keys[to->config.n_removed_keys++] = key;
     to->config.removed_keys = to->removed_keys;
 }
@@ -281,5 +327,16 @@ const struct config *config_named(const struct config_file *file, const char *na
             return &file->configs[i];
         }
     }
-    return NULL;
+    uint32_t number = config_count(name, 0);
+    return number > 0 && number <= file->n_configs ? &file->configs[number - 1] : NULL;
+}
+
+const char *config_missing(const struct config *config)
+{
+    if (config->unread != NULL || !config->is_fragment) {
+        return config->unread;
+    }
+    return config->n_blocks > 0 && config->blocks[0].of_job
+               ? "the options of the running cluster"
+               : "the rest of the cluster's configuration";
 }

@@ -54,6 +54,7 @@ enum config_style {
     CONFIG_STYLE_LINES,   // key: value, taken as it stands, without quotes
     CONFIG_STYLE_EQUALS,  // key=value
     CONFIG_STYLE_DYNAMIC, // -Dkey=value
+    CONFIG_STYLE_YARN,    // -yD key=value
     CONFIG_STYLE_JSON,    // "key": "value",
     CONFIG_STYLE_PATCH,   // - {op: add, path: /spec/flinkConfiguration/key, value: "value"}
     CONFIG_STYLE_HCL,     // "key" = "value"
@@ -86,12 +87,14 @@ struct config_block {
     const char *path; // of the place inside the file: "spec.flinkConfiguration"; "" for the file
     uint32_t line;    // where the place begins: a new line goes right below its key, or at the end
     uint32_t indent;  // blanks before a new line
-    bool writable;    // false: an answer, which no one edits
+    bool writable;    // false: a REST response, or a place that Flink may not read
     bool of_job;      // sent to a session with a job, long after its processes have read theirs
     enum config_layout layout;
-    const char *file; // the overlay that contains it; NULL: the configuration's own file
+    const char *file; // the overlay or included file that contains it; NULL: the main file
     bool is_whole;    // one value, such as a text: in an overlay it replaces the place below it
     bool is_prefixed; // its keys are written with CONFIG_DATAPROC_PREFIX
+    bool is_included; // it is in a file that the main file refers to
+    const char *position; // where new arguments must go, such as "before the JAR"; may be NULL
 };
 
 struct config_setting {
@@ -102,7 +105,7 @@ struct config_setting {
     uint32_t block;    // index of its block
     bool overridden;   // a later one of the same key and role counts
     uint32_t outer;    // bytes of `key` that maps around its line say: 8 where "cluster:" does
-    const char *field; // the manifest field that sets `key`, such as "parallelism"; usually NULL
+    const char *field; // the manifest field or flag that sets `key`, such as "-p"; usually NULL
     uint64_t field_unit; // the value is the field times this number; 0: they are equal
 };
 
@@ -134,7 +137,23 @@ struct config_workload {
 // shareProcessNamespace of the JobManager's pod. Unless it is shared, the JVM is process 1.
 enum config_namespace { CONFIG_NAMESPACE_UNSET, CONFIG_NAMESPACE_OWN, CONFIG_NAMESPACE_SHARED };
 
-// The configuration of one cluster.
+enum config_restart_kind {
+    CONFIG_RESTART_UNKNOWN,
+    CONFIG_RESTART_ALWAYS,
+    CONFIG_RESTART_SAME_NODE, // a Pod that no controller replaces
+    CONFIG_RESTART_NEVER
+};
+
+// Whether the platform starts another JobManager after a failure.
+struct config_restart {
+    enum config_restart_kind kind;
+    const char *file; // the overlay that decides it; NULL: the main file
+    uint32_t line;
+    const char *reason, *remedy; // a clause and a sentence, for the last two kinds
+    bool is_default;             // the file does not state it
+};
+
+// The configuration of one cluster, or of one job with its cluster.
 struct config {
     const char *path; // of its file
     const char *name; // of the manifest; "" where the file names none
@@ -145,6 +164,8 @@ struct config {
     bool kubernetes;     // it is a manifest, or values of a chart
     bool streams;        // its job goes on from savepoints, so that it is no batch job
     bool is_fragment;    // other files may set what it lacks
+    const char *unread;  // a source of its options that cannot be read, as a phrase; or NULL
+    struct config_restart restart;
     bool is_unnamed;     // `name` is "" or was generated
     bool has_default_masters; // `masters` is the platform's default
     enum config_namespace process_namespace;
@@ -169,11 +190,20 @@ struct config_problem {
     uint32_t line;   // from 1; 0: the file as a whole
     uint32_t column; // in characters, from 1
     const char *text;
+    const char *file; // the included file that has it; NULL: the main file
+};
+
+// A file that a configuration refers to, such as the env_file of a Compose service.
+struct config_include {
+    const char *path, *text;
+    size_t size;
+    const struct config_include *next;
 };
 
 struct config_file {
     const char *path;
     bool is_log;      // its lines begin with times
+    bool is_python;   // a program, whose options Recoup does not read
     bool is_foreign;  // none of its keys is Flink's, whether it could be read or not
     const char *text; // decoded, for messages that show the line
     size_t size;
@@ -181,6 +211,7 @@ struct config_file {
     uint32_t n_configs;
     const struct config_problem *problems; // in the order of the file
     uint32_t n_problems;
+    const struct config_include *includes; // a list
     void *memory; // owns everything above
 };
 
@@ -221,7 +252,10 @@ const struct config_setting *config_find(const struct config *config, enum confi
 // Whether the file has a place for one role alone, as a compose file has for each service.
 bool config_has_role(const struct config *config, enum config_role role);
 
-// The configuration named `name`, or the only one where `name` is NULL; NULL if there is none such.
+// What an incomplete configuration does not show, as a phrase. NULL if it is complete.
+const char *config_missing(const struct config *config);
+
+// The configuration with this name or number, or the only one if `name` is NULL; otherwise NULL.
 const struct config *config_named(const struct config_file *file, const char *name);
 
 // The block that a new line for `role` belongs into; NULL if the file has none that can be written.
@@ -241,7 +275,9 @@ size_t config_line(const struct config_block *block, const char *key, const char
 uint32_t config_line_in_place(const struct config_block *block, const struct config_setting *old,
                               const char *key, const char *value, char *line, size_t size);
 
-// Whether a line that starts with '#' is a comment inside `block` (NULL: config.yaml).
+// Whether the options of `block` are arguments of a command.
+bool config_block_is_command(const struct config_block *block);
+// Whether `block` (NULL: config.yaml) can have a comment that suppresses a rule.
 bool config_block_has_comments(const struct config_block *block);
 // Whether a new value in this block can contain significant spaces.
 bool config_keeps_spaces(const struct config_block *block);

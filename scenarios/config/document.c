@@ -188,9 +188,12 @@ static const char *exceeded_limit(struct scenario_memory *memory, const struct c
 }
 
 struct config_document *config_documents(struct scenario_memory *memory,
-                                         const struct config_text *text, const char **fault,
+                                         const struct config_text *written, const char **fault,
                                          uint32_t *line, uint32_t *column)
 {
+    struct config_text converted = *written;
+    const struct config_text *text = &converted;
+    converted.text = util_json_as_yaml(memory, written->text, written->size);
     struct config_document *first = NULL;
     struct config_document **last = &first;
     *fault = exceeded_limit(memory, text, line, column);

@@ -1,24 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Settings of a command: -Dkey=value among other words, as a shell would split them, or alone on
-// lines as key=value. The target (-t kubernetes-application) is a setting, too, and so is what a
-// script or an .env file hands to a container in FLINK_PROPERTIES. Terraform has "key" = "value".
+// Shell scripts. Each submission is one configuration. A job that is sent to a running cluster also
+// gets the options of the processes that the script has started before it.
 #include <string.h>
 
-#include "scenarios/config/parts.h"
+#include "scenarios/config/command.h"
 
-#define WORD_BYTES 4096u
+static const char properties_name[] = "FLINK_PROPERTIES=";
 
-struct words {
-    const struct config_text *text;
-    size_t at;
-    uint32_t line; // of the word last read
-    uint32_t column;
-    uint32_t lines; // line feeds so far
-    size_t line_start;
-    char word[WORD_BYTES];
-    size_t size;
-    bool comment; // the rest of its line is one
+struct script {
+    struct config_reader *reader;
+    struct config_command *commands;
+    uint32_t n_commands;
+    uint32_t n_before;               // clusters that other readers found in this file
+    bool has_used_first;             // a submission has joined the only one of those
+    const struct config_word *edits; // a word that selects or changes config.yaml; or NULL
 };
 
 static bool is_space(char c)
@@ -26,191 +22,236 @@ static bool is_space(char c)
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';
 }
 
-static void skip_spaces(struct words *words)
+// The value if a word sets FLINK_PROPERTIES, as a variable or for a container; otherwise NULL.
+static const char *properties_of(const struct config_word *word)
 {
-    const struct config_text *text = words->text;
-    for (; words->at < text->size; words->at++) {
-        char c = text->text[words->at];
-        bool joined = c == '\\' && words->at + 1 < text->size &&
-                      (text->text[words->at + 1] == '\n' || text->text[words->at + 1] == '\r');
-        words->comment = words->comment ? c != '\n' : c == '#';
-        if (c == '\n') {
-            words->lines++;
-            words->line_start = words->at + 1;
-        } else if (!is_space(c) && !joined && !words->comment) {
+    const char *text = word->text + (config_starts_with(word->text, "--env=") ? 6 : 0);
+    return config_starts_with(text, properties_name) ? text + sizeof(properties_name) - 1 : NULL;
+}
+
+static void read_properties(struct script *script, uint32_t cluster, enum config_role role,
+                            const struct config_word *word)
+{
+    struct config_reader *reader = script->reader;
+    struct config_cluster *to = &reader->clusters[cluster];
+    const char *value = properties_of(word);
+    for (uint32_t i = 0; !word->is_assignment && i < to->config.n_blocks; i++) {
+        if (to->blocks[i].wrapper == CONFIG_WRAPPER_PROPERTIES &&
+            to->blocks[i].line == word->value_line) { // the same variable again
+            to->blocks[i].role = to->blocks[i].role == role ? role : CONFIG_ALL;
             return;
         }
     }
+    struct config_text lines = {value, strlen(value), word->value_line, 0, true};
+    struct config_block block = {.wrapper = CONFIG_WRAPPER_PROPERTIES,
+                                 .style = CONFIG_STYLE_LINES,
+                                 .role = role,
+                                 .path = "FLINK_PROPERTIES",
+                                 .line = word->value_line,
+                                 .writable = true};
+    config_lines_read(reader, cluster, config_block_add(reader, cluster, &block), &lines);
 }
 
-// The next word, without its quotes; false at the end.
-static bool word_next(struct words *words)
+// Docker does not restart a container unless it is told to.
+static void follow_docker(struct config *config, const struct config_command *command)
 {
-    const struct config_text *text = words->text;
-    char quote = '\0';
-    skip_spaces(words);
-    words->line = text->line + (text->exact ? words->lines : 0);
-    words->column = text->exact ? text->indent + (uint32_t)(words->at - words->line_start) + 1 : 1;
-    words->size = 0;
-    for (; words->at < text->size; words->at++) {
-        char c = text->text[words->at];
-        if (quote == '\0' && is_space(c)) {
-            break;
+    bool is_container = false;
+    bool restarts = false;
+    for (uint32_t i = 1; i < command->start; i++) {
+        const char *word = command->words[i].text;
+        is_container = is_container || (strcmp(word, "run") == 0 &&
+                                        config_is_one_of(command->words[i - 1].text, "docker"));
+        restarts = restarts || word[0] == '$' ||
+                   (config_starts_with(word, "--restart") && !config_ends_with(word, "=no") &&
+                    (i + 1 == command->n || strcmp(command->words[i + 1].text, "no") != 0));
+    }
+    if (is_container && !restarts) {
+        config->restart =
+            (struct config_restart){.kind = CONFIG_RESTART_NEVER,
+                                    .line = command->words[0].line,
+                                    .reason = "The container has no restart policy",
+                                    .remedy = "Add --restart on-failure to docker run."};
+    }
+    config->masters += is_container ? 1 : 0;
+}
+
+static void read_command(struct script *script, uint32_t cluster,
+                         const struct config_command *command)
+{
+    struct config_reader *reader = script->reader;
+    enum config_role role = config_command_role(command);
+    reader->visits += command->n;
+    for (uint32_t i = 0; i < command->n; i++) {
+        if (properties_of(&command->words[i]) != NULL) {
+            read_properties(script, cluster, command->joins_cluster ? CONFIG_CLIENT : role,
+                            &command->words[i]);
         }
-        if (quote == '\0' && (c == '"' || c == '\'')) {
-            quote = c;
-        } else if (quote != '\0' && c == quote) {
-            quote = '\0';
-        } else if (words->size + 1 < WORD_BYTES) {
-            words->word[words->size++] = c;
+    }
+    if (role == CONFIG_MASTER) {
+        follow_docker(&reader->clusters[cluster].config, command);
+    }
+    // The options of a container are best added to its FLINK_PROPERTIES.
+    bool is_silent = role != CONFIG_ALL && !command->has_options &&
+                     config_target(&reader->clusters[cluster].config, role) != NULL &&
+                     command->start == command->n;
+    if (command->program != CONFIG_PROGRAM_OTHER && !is_silent) {
+        uint32_t line = command->words[command->start > 0 ? command->start - 1 : 0].line;
+        config_command_read(
+            reader, cluster, command,
+            (struct config_block){.role = role, .path = "", .line = line, .writable = true});
+    }
+}
+
+static bool starts_processes(const struct config_command *command)
+{
+    bool has_properties = false;
+    for (uint32_t i = 0; i < command->n; i++) {
+        has_properties = has_properties || properties_of(&command->words[i]) != NULL;
+    }
+    return !config_command_submits(command) &&
+           (command->program != CONFIG_PROGRAM_OTHER || has_properties);
+}
+
+// A cluster begins after the previous command, so that the comments above it belong to it.
+static uint32_t add_cluster(struct script *script, uint32_t index)
+{
+    struct config_reader *reader = script->reader;
+    const struct config_command *before = &script->commands[index > 0 ? index - 1 : 0];
+    const struct config_word *first = script->commands[index].words;
+    if (script->n_before == 1 && !script->has_used_first) {
+        script->has_used_first = true;
+        return 0;
+    }
+    const char *name = script->commands[index].name;
+    size_t size = strlen(name) - (config_ends_with(name, ".jar")  ? strlen(".jar")
+                                  : config_ends_with(name, ".py") ? strlen(".py")
+                                                                  : 0);
+    uint32_t line = index > 0 ? before->words[before->n - 1].end_line + 1 : 1;
+    uint32_t cluster = config_cluster_add(
+        reader, strchr(name, '$') == NULL ? scenario_copy(reader->memory, name, size) : "",
+        reader->n_clusters == 0 ? 1
+        : line < first->line    ? line
+                                : first->line);
+    if (script->n_before > 0) {
+        config_unread(reader, cluster, first->line, first->column,
+                      "which cluster of this file runs this job");
+    }
+    if (script->edits != NULL) {
+        config_unread(reader, cluster, script->edits->line, script->edits->column,
+                      "the config.yaml that the script selects or changes");
+    }
+    return cluster;
+}
+
+// Returns whether any of the commands starts processes.
+static bool read_processes(struct script *script, uint32_t cluster, uint32_t from, uint32_t to)
+{
+    bool found = false;
+    for (uint32_t i = from; i < to && script->reader->visits < script->reader->visits_max; i++) {
+        script->reader->visits++;
+        if (starts_processes(&script->commands[i])) {
+            read_command(script, cluster, &script->commands[i]);
+            found = true;
         }
     }
-    words->word[words->size] = '\0';
-    return words->size > 0 || words->at < text->size;
+    return found;
 }
 
-// What follows "-D" or "-yD" in a word; NULL if it is no such word.
-static const char *dynamic_part(const char *word)
+// The commands from the start of one session to that of the next.
+static void read_section(struct script *script, uint32_t from, uint32_t to)
 {
-    return config_starts_with(word, "-D")    ? word + 2
-           : config_starts_with(word, "-yD") ? word + 3
-                                             : NULL;
-}
-
-static void put(struct config_reader *reader, uint32_t cluster, uint32_t block,
-                const struct words *words, const char *key, size_t key_size, const char *value)
-{
-    struct config_setting setting = {scenario_copy(reader->memory, key, key_size),
-                                     scenario_copy_text(reader->memory, value),
-                                     words->line,
-                                     words->column,
-                                     block,
-                                     false,
-                                     0,
-                                     NULL,
-                                     0};
-    config_setting_add(reader, cluster, &setting);
-}
-
-// Takes blanks and, where it stands in them, quotes away from a part of a text.
-static void trim(const char *text, size_t *from, size_t *to)
-{
-    while (*from < *to && is_space(text[*from])) {
-        (*from)++;
-    }
-    if (*from < *to && text[*from] == '"') {
-        const char *end = memchr(text + *from + 1, '"', *to - *from - 1);
-        (*from)++;
-        *to = end != NULL ? (size_t)(end - text) : *to;
-        return;
-    }
-    while (*to > *from && is_space(text[*to - 1])) {
-        (*to)--;
-    }
-}
-
-// A whole line "key = value", the value to its end. A word that is no key of Flink's and has no dot
-// is a variable of the script.
-static bool line_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
-                      struct words *words)
-{
-    const char *from = words->text->text + words->at;
-    const char *feed = memchr(from, '\n', words->text->size - words->at);
-    size_t size = feed != NULL ? (size_t)(feed - from) : words->text->size - words->at;
-    const char *equals = memchr(from, '=', size);
-    size_t key = 0;
-    size_t key_end = equals != NULL ? (size_t)(equals - from) : 0;
-    size_t value = key_end + 1;
-    size_t value_end = size;
-    trim(from, &key, &key_end);
-    trim(from, &value, &value_end);
-    if (key >= key_end || memchr(from + key, ' ', key_end - key) != NULL || from[0] == '-' ||
-        value >= value_end) {
-        return false;
-    }
-    const char *name = scenario_copy(reader->memory, from + key, key_end - key);
-    if (strchr(name, '.') == NULL && !config_key_is_flink(name)) {
-        return false;
-    }
-    words->line = words->text->line + (words->text->exact ? words->lines : 0);
-    words->column = words->text->indent + (uint32_t)(words->at - words->line_start) + 1;
-    put(reader, cluster, block, words, name, strlen(name),
-        scenario_copy(reader->memory, from + value, value_end - value));
-    words->at += size;
-    return true;
-}
-
-static const char properties_name[] = "FLINK_PROPERTIES=";
-
-// FLINK_PROPERTIES="...": lines of flink-conf.yaml within the quotes. One variable that repeats
-// another ("$FLINK_PROPERTIES") says nothing new.
-static bool properties_read(struct config_reader *reader, uint32_t cluster,
-                            const struct words *words)
-{
-    const char *value = words->word + sizeof(properties_name) - 1;
-    if (!config_starts_with(words->word, properties_name) || !words->text->exact) {
-        return false;
-    }
-    if (*value != '$') {
-        struct config_text lines = {scenario_copy_text(reader->memory, value), strlen(value),
-                                    words->line, 0, true};
-        struct config_block block = {.wrapper = CONFIG_WRAPPER_PROPERTIES,
-                                     .style = CONFIG_STYLE_LINES,
-                                     .path = "FLINK_PROPERTIES",
-                                     .line = words->line,
-                                     .writable = true};
-        config_lines_read(reader, cluster, config_block_add(reader, cluster, &block), &lines);
-    }
-    return true;
-}
-
-void config_dynamic_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
-                         const struct config_text *text)
-{
-    struct words *words = scenario_allocate(reader->memory, sizeof(*words));
-    enum { NOTHING, PROPERTY, TARGET } wanted = NOTHING;
-    words->text = text;
-    for (skip_spaces(words); words->at < text->size; skip_spaces(words)) {
-        if (wanted == NOTHING && text->exact &&
-            !config_starts_with(text->text + words->at, properties_name) &&
-            line_read(reader, cluster, block, words)) {
+    struct config_reader *reader = script->reader;
+    uint32_t unused = UINT32_MAX; // the first command whose processes no job has used
+    for (uint32_t i = from; i < to && reader->visits < reader->visits_max; i++) {
+        const struct config_command *command = &script->commands[i];
+        unused = unused == UINT32_MAX && starts_processes(command) ? i : unused;
+        if (!config_command_submits(command)) {
             continue;
         }
-        if (!word_next(words)) {
-            break;
+        uint32_t cluster = add_cluster(script, i);
+        if (command->joins_cluster) {
+            bool is_described = cluster < script->n_before;
+            is_described = read_processes(script, cluster, from, i) || is_described;
+            reader->clusters[cluster].config.is_fragment = !is_described;
+            unused = UINT32_MAX;
         }
-        const char *part = wanted == PROPERTY ? words->word : dynamic_part(words->word);
-        const char *equals = part != NULL ? strchr(part, '=') : NULL;
-        if (wanted == TARGET) {
-            put(reader, cluster, block, words, "execution.target", strlen("execution.target"),
-                words->word);
-        } else if (equals != NULL && equals > part) {
-            put(reader, cluster, block, words, part, (size_t)(equals - part), equals + 1);
-        } else {
-            (void)properties_read(reader, cluster, words);
-        }
-        bool target = strcmp(words->word, "-t") == 0 || strcmp(words->word, "--target") == 0;
-        wanted = part != NULL && *part == '\0' ? PROPERTY : target ? TARGET : NOTHING;
+        read_command(script, cluster, command);
+    }
+    if (unused != UINT32_MAX) {
+        uint32_t cluster = add_cluster(script, unused);
+        (void)read_processes(script, cluster, from, to);
+        reader->clusters[cluster].config.is_fragment = script->commands[unused].joins_cluster;
     }
 }
 
-bool config_dynamic_is_job(struct scenario_memory *memory, const struct config_text *text)
+// Another program may or may not pass its -D arguments on to Flink.
+static void read_other_programs(struct script *script)
 {
-    struct words *words = scenario_allocate(memory, sizeof(*words));
-    bool target = false;
-    bool sent = false;
-    words->text = text;
-    while (word_next(words)) {
-        bool session = config_ends_with(words->word, "-session") ||
-                       strcmp(words->word, "remote") == 0;
-        if ((target && !session) || config_ends_with(words->word, "-session.sh")) {
-            return false;
+    struct config_reader *reader = script->reader;
+    bool has_flink_command = reader->n_clusters > script->n_before || script->has_used_first;
+    uint32_t cluster = UINT32_MAX;
+    for (uint32_t i = 0; i < script->n_commands; i++) {
+        const struct config_command *command = &script->commands[i];
+        const struct config_word *first = command->words;
+        if (command->program != CONFIG_PROGRAM_OTHER || !command->has_options ||
+            strchr(first->text, '=') != NULL) {
+            continue;
         }
-        sent = sent || target;
-        target = strcmp(words->word, "-t") == 0 || strcmp(words->word, "--target") == 0;
+        if (has_flink_command) {
+            config_complain(reader, false, first->line, first->column,
+                            "the -D arguments of '%.60s' are skipped, because it is not one of "
+                            "Flink's commands",
+                            first->text);
+            continue;
+        }
+        cluster = cluster == UINT32_MAX ? add_cluster(script, i) : cluster;
+        config_command_read(reader, cluster, command,
+                            (struct config_block){.path = "", .line = first->line});
+        config_unread(reader, cluster, first->line, first->column,
+                      "how '%.60s' passes its arguments to Flink", first->text);
     }
-    return sent;
 }
+
+static bool selects_configuration(const struct config_word *word)
+{
+    return config_starts_with(word->text, "FLINK_CONF_DIR=") ||
+           config_ends_with(word->text, "flink-conf.yaml") ||
+           (config_ends_with(word->text, "/config.yaml") &&
+            (strstr(word->text, "conf/") != NULL || strstr(word->text, "CONF") != NULL));
+}
+
+void config_dynamic_read(struct config_reader *reader, const struct config_text *text)
+{
+    struct script script = {.reader = reader, .n_before = reader->n_clusters};
+    struct config_words split = {0};
+    uint32_t capacity = 0;
+    config_shell_split(reader, text, &split);
+    struct config_words words = config_shell_unwrap(reader, &split);
+    for (uint32_t at = 0; at < words.n;) {
+        script.commands = config_grow(reader->memory, script.commands, script.n_commands, &capacity,
+                                      sizeof(*script.commands));
+        struct config_command *command = &script.commands[script.n_commands++];
+        *command = config_command_at(&words, at);
+        for (uint32_t i = 0; i < (command->start > 0 ? command->start : command->n); i++) {
+            script.edits =
+                selects_configuration(&command->words[i]) ? &command->words[i] : script.edits;
+        }
+        at += command->n;
+    }
+    uint32_t from = 0;
+    for (uint32_t i = 0; i <= script.n_commands; i++) {
+        if (i == script.n_commands || script.commands[i].program == CONFIG_PROGRAM_SESSION) {
+            read_section(&script, from, i);
+            from = i;
+        }
+    }
+    read_other_programs(&script);
+    if (reader->n_clusters == 1 && script.n_before == 0) {
+        reader->clusters[0].config.name = ""; // an overlay applies to it whatever it submits
+    }
+}
+
+// --- recognising a script ------------------------------------------------------------------------
 
 bool config_dynamic_properties(const struct config_text *text)
 {

@@ -42,12 +42,18 @@ void config_embedded_read(struct config_reader *reader, uint32_t cluster,
     inner.is_whole = true;
     inner.indent = text.indent;
     inner.style = yaml ? CONFIG_STYLE_YAML : CONFIG_STYLE_LINES;
-    uint32_t index = config_block_add(reader, cluster, &inner);
+    config_text_read(reader, cluster, config_block_add(reader, cluster, &inner), name, &text);
+}
+
+void config_text_read(struct config_reader *reader, uint32_t cluster, uint32_t index,
+                      const char *name, const struct config_text *text)
+{
+    bool yaml = config_ends_with(name, "config.yaml");
     const char *fault = NULL;
     uint32_t line = 0;
     uint32_t column = 0;
     struct config_document *document =
-        yaml ? config_documents(reader->memory, &text, &fault, &line, &column) : NULL;
+        yaml ? config_documents(reader->memory, text, &fault, &line, &column) : NULL;
     if (fault != NULL) {
         config_complain(reader, true, line, column, "%s is not valid YAML, and Flink rejects it: "
                                                     "%s", name,
@@ -55,6 +61,6 @@ void config_embedded_read(struct config_reader *reader, uint32_t cluster,
     } else if (document != NULL && document->nodes[document->root].kind == CONFIG_NODE_MAP) {
         config_map_read(reader, cluster, index, document, document->root, true);
     } else if (!yaml) {
-        config_lines_read(reader, cluster, index, &text);
+        config_lines_read(reader, cluster, index, text);
     }
 }

@@ -40,20 +40,25 @@ const struct config_block *config_job_target(const struct config *config)
     return found;
 }
 
+bool config_block_is_command(const struct config_block *block)
+{
+    return block->style == CONFIG_STYLE_DYNAMIC || block->style == CONFIG_STYLE_YARN;
+}
+
 bool config_block_has_comments(const struct config_block *block)
 {
     // The entrypoint of Flink's image reads every line of FLINK_PROPERTIES as an option.
     return block == NULL ||
-           (block->wrapper != CONFIG_WRAPPER_PROPERTIES && block->style != CONFIG_STYLE_DYNAMIC &&
-            block->style != CONFIG_STYLE_JSON && block->layout != CONFIG_LAYOUT_FLOW &&
-            block->style != CONFIG_STYLE_SQL &&
+           (!block->is_included && block->wrapper != CONFIG_WRAPPER_PROPERTIES &&
+            !config_block_is_command(block) && block->style != CONFIG_STYLE_JSON &&
+            block->layout != CONFIG_LAYOUT_FLOW && block->style != CONFIG_STYLE_SQL &&
             !(block->is_prefixed && block->style == CONFIG_STYLE_EQUALS));
 }
 
 bool config_keeps_spaces(const struct config_block *block)
 {
     // The entrypoint of Flink's image removes white space from FLINK_PROPERTIES.
-    return block->wrapper != CONFIG_WRAPPER_PROPERTIES && block->style != CONFIG_STYLE_DYNAMIC;
+    return block->wrapper != CONFIG_WRAPPER_PROPERTIES && !config_block_is_command(block);
 }
 
 // Whether YAML would take a value for a number or a boolean, which a manifest refuses.
@@ -101,8 +106,10 @@ size_t config_line(const struct config_block *block, const char *key, const char
         wanted = snprintf(line, size, "SET '%s' = '%s';", key, value);
         break;
     case CONFIG_STYLE_DYNAMIC:
+    case CONFIG_STYLE_YARN:
         without_blanks(value, word, sizeof(word));
-        wanted = snprintf(line, size, "-D%s=%s", key, word);
+        wanted = snprintf(line, size, block->style == CONFIG_STYLE_YARN ? "-yD %s=%s" : "-D%s=%s",
+                          key, word);
         break;
     case CONFIG_STYLE_JSON:
         wanted = snprintf(line, size, "\"%s\": \"%s\",", key, value);
@@ -130,6 +137,11 @@ uint32_t config_line_in_place(const struct config_block *block, const struct con
         uint64_t count = (config_count(value, 1) + old->field_unit - 1) / old->field_unit;
         (void)snprintf(units, sizeof(units), "%" PRIu64, count);
         value = units;
+    }
+    if (placed && old->field != NULL && config_block_is_command(block)) {
+        without_blanks(value, units, sizeof(units));
+        (void)snprintf(line, size, "%s %s", old->field, units);
+        return old->line;
     }
     if (placed && old->field != NULL) {
         size_t digits = strspn(value, "0123456789");

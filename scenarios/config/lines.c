@@ -109,6 +109,11 @@ void config_lines_read(struct config_reader *reader, uint32_t cluster, uint32_t 
         if (line.blank) {
             continue;
         }
+        if (!line.split && line.text[line.key] == '$') {
+            config_unread(reader, cluster, number, column, "the value of %.*s",
+                          (int)strcspn(line.text + line.key, " \r\n"), line.text + line.key);
+            continue;
+        }
         if (reader->clusters[cluster].blocks[block].wrapper == CONFIG_WRAPPER_PROPERTIES) {
             property_split(&line, line.size);
         }

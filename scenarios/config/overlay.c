@@ -67,7 +67,7 @@ static void merge_blocks(struct scenario_memory *memory, struct config *all,
             block->writable = block->writable && !is_replaced(block, over);
             continue;
         }
-        block->file = over->path;
+        block->file = block->file != NULL ? block->file : over->path;
         // A new variable in the overlay would hide all options of the one below it.
         if (block->layout == CONFIG_LAYOUT_VARIABLE && !block->is_whole && under->n_blocks > 0) {
             block->writable = false;
@@ -149,6 +149,12 @@ struct config config_merge(struct scenario_memory *memory, const struct config *
     if (over->process_namespace != CONFIG_NAMESPACE_UNSET) {
         all.process_namespace = over->process_namespace;
     }
+    if (over->restart.kind != CONFIG_RESTART_UNKNOWN &&
+        (!over->restart.is_default || under->restart.kind == CONFIG_RESTART_UNKNOWN)) {
+        all.restart = over->restart;
+        all.restart.file = over->path;
+    }
+    all.unread = over->unread != NULL ? over->unread : under->unread;
     all.kubernetes = under->kubernetes || over->kubernetes;
     all.streams = under->streams || over->streams;
     if (under->jobmanager.kind == CONFIG_WORKLOAD_NONE) {

@@ -92,12 +92,23 @@ struct config_reader {
     bool has_patch;                // told once: the manifest below a patch is not seen
     bool is_layer;                 // other layers are read with this file
     bool is_json;                  // JSON inside another file is being read
+    bool is_for_kubernetes;        // the file describes pods
+    bool is_classified;            // it has Amazon EMR's classification flink-conf
+    const char *include;           // the path of the included file that is being read, or NULL
     const uint32_t *line_starts;   // offsets into the file
     uint32_t n_lines;
     uint32_t visits, visits_max;
     uint32_t n_errors;
 };
 
+// Returns an array with room for one more item, and its first `count` items.
+void *config_grow(struct scenario_memory *memory, void *items, uint32_t count, uint32_t *capacity,
+                  size_t size);
+// Marks a cluster as incomplete, and warns. The text completes "Recoup cannot see".
+void config_unread(struct config_reader *reader, uint32_t cluster, uint32_t line, uint32_t column,
+                   const char *format, ...) __attribute__((format(printf, 5, 6)));
+// Whether `word` is one of `choices`, which are separated by spaces.
+bool config_is_one_of(const char *word, const char *choices);
 // The index of a new cluster; pointers to others may move.
 uint32_t config_cluster_add(struct config_reader *reader, const char *name, uint32_t line);
 uint32_t config_block_add(struct config_reader *reader, uint32_t cluster,
@@ -105,10 +116,15 @@ uint32_t config_block_add(struct config_reader *reader, uint32_t cluster,
 // The last one of a key counts; one of the same block before it is told about.
 void config_setting_add(struct config_reader *reader, uint32_t cluster,
                         const struct config_setting *setting);
+// Whether the JobManager and the TaskManagers read a key at their start, before any job.
+bool config_is_of_processes(const char *key);
 // Records that an overlay removes `key`.
 void config_key_remove(struct config_reader *reader, uint32_t cluster, const char *key);
 // "1.20" for "v1_20".
 const char *config_version_text(struct config_reader *reader, const char *version);
+// Takes the version from an image such as flink:1.20.1, unless the configuration has one.
+void config_version_from_image(struct config_reader *reader, struct config *config,
+                               const char *image);
 // `over` laid over `under`.
 struct config config_merge(struct scenario_memory *memory, const struct config *under,
                            const struct config *over);
@@ -131,6 +147,11 @@ const char *config_metadata_text(const struct config_document *document, uint32_
 // Describes a Kubernetes object that has pods, except for the container.
 struct config_workload config_workload_of(struct scenario_memory *memory,
                                           const struct config_document *document, uint32_t object);
+// Whether Kubernetes restarts the pod of an object, and whether Docker restarts a Compose service.
+struct config_restart config_restart_of_pod(const struct config_document *document,
+                                            uint32_t object);
+struct config_restart config_restart_of_service(const struct config_document *document,
+                                                uint32_t service);
 // What a value of shareProcessNamespace means; `otherwise` for "".
 enum config_namespace config_namespace_of(const char *text, enum config_namespace otherwise);
 // Records a role's workload. If the role already has a different one, the names become unknown.
@@ -151,12 +172,23 @@ void config_lines_read(struct config_reader *reader, uint32_t cluster, uint32_t 
                        const struct config_text *text);
 // How many lines of a text set a key of Flink's, and how many are neither that nor a comment.
 void config_lines_known(const struct config_text *text, uint32_t *known, uint32_t *other);
-// -Dkey=value, -D key=value, FLINK_PROPERTIES="..." and, one a line, key=value or "key" = "value".
-void config_dynamic_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
-                         const struct config_text *text);
+// A shell script or the arguments of a command. Adds one cluster for each submission.
+void config_dynamic_read(struct config_reader *reader, const struct config_text *text);
+// The number of Flink's keys that are followed by '='.
 uint32_t config_dynamic_known(const struct config_text *text);
-// Whether a script only sends jobs to a session that others start: "-t yarn-session".
-bool config_dynamic_is_job(struct scenario_memory *memory, const struct config_text *text);
+// Each reads the whole file and returns whether it has options in that form: key=value lines or
+// Terraform's maps, and the FLINK_PROPERTIES of an env file.
+bool config_pairs_read(struct config_reader *reader);
+bool config_env_read(struct config_reader *reader);
+// Reads the FLINK_PROPERTIES of a Compose service's env files. Returns false if one is missing.
+bool config_env_files_read(struct config_reader *reader, uint32_t cluster, enum config_role role,
+                           const struct config_document *document, uint32_t service);
+// Reads the configuration file or folder that `node` mounts. Returns false if it is missing.
+bool config_mount_read(struct config_reader *reader, uint32_t cluster, enum config_role role,
+                       const struct config_node *node, const char *source, const char *target);
+// A whole config.yaml or flink-conf.yaml, according to `name`, into an existing block.
+void config_text_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                      const char *name, const struct config_text *text);
 // Whether a line of a shell or an .env file sets FLINK_PROPERTIES to a text in quotes.
 bool config_dynamic_properties(const struct config_text *text);
 // Whether one does so at its very beginning, as no YAML does.

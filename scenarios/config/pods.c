@@ -4,9 +4,7 @@
 // top of the image's or the ConfigMap's file, and their command says who is the master.
 #include <string.h>
 
-#include "scenarios/config/parts.h"
-
-#define WORDS_MAX 64u // of a command that are looked at
+#include "scenarios/config/command.h"
 
 struct process {
     enum config_namespace process_namespace; // of its pod
@@ -17,7 +15,12 @@ struct process {
     bool application; // it runs one job
     uint32_t replicas;
     bool kubernetes;
-    bool has_read_only_config; // a ConfigMap is mounted as its configuration directory
+    bool has_read_only_config; // it cannot write to its configuration directory
+    bool has_unread_options;
+    bool has_properties; // its environment sets FLINK_PROPERTIES
+    uint32_t pod;        // its pod's node, for Kubernetes
+    struct config_restart restart;
+    struct config_command command; // Flink's, or else the last one
 };
 
 static bool has(const char *text, const char *word)
@@ -28,117 +31,260 @@ static bool has(const char *text, const char *word)
 static enum config_role role_of_word(const char *word, bool *application)
 {
     *application = false;
-    if (has(word, "sql-client") || has(word, "sql-gateway") || has(word, "flink run ")) {
+    if (has(word, "sql-client") || has(word, "sql-gateway")) {
         return CONFIG_CLIENT;
     }
-    *application = has(word, "standalone-job") || has(word, "run-application");
+    *application = has(word, "standalone-job");
     if (*application || has(word, "jobmanager") || has(word, "job-manager")) {
         return CONFIG_MASTER;
     }
     return has(word, "taskmanager") || has(word, "task-manager") ? CONFIG_WORKERS : CONFIG_ALL;
 }
 
-// What a command, a scalar or a list, says about its process.
-static void judge_command(const struct config_document *document, uint32_t command,
-                          struct process *process)
+// The words of the entrypoint, the command and the arguments, each of which is a scalar or a list.
+static struct config_words command_words(struct config_reader *reader,
+                                         const struct config_document *document, uint32_t map)
 {
-    const struct config_node *node = command != UINT32_MAX ? &document->nodes[command] : NULL;
-    uint32_t n = node == NULL ? 0 : node->kind == CONFIG_NODE_LIST ? node->n : 1;
-    for (uint32_t i = 0; i < n && i < WORDS_MAX && process->role == CONFIG_ALL; i++) {
-        const char *word =
-            node->kind == CONFIG_NODE_LIST ? document->nodes[node->items[i]].text : node->text;
-        process->role = role_of_word(word, &process->application);
+    static const char *const keys[] = {"entrypoint", "command", "args"};
+    struct config_words words = {0};
+    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+        uint32_t value = config_node_value(document, map, keys[i]);
+        if (value == UINT32_MAX) {
+            continue;
+        }
+        const struct config_node *node = &document->nodes[value];
+        struct config_text text = config_inner_text(reader, node);
+        if (words.n > 0) {
+            words.items[words.n - 1].end_line = 0; // the next part continues this command
+        }
+        reader->visits += node->n + (uint32_t)(text.size / 64);
+        config_shell_split(reader, &text, &words);
+        for (uint32_t k = 0; node->kind == CONFIG_NODE_LIST && k < node->n; k++) {
+            const struct config_node *item = &document->nodes[node->items[k]];
+            reader->visits += (uint32_t)(item->size / 64);
+            config_words_add(
+                reader, &words,
+                (struct config_word){item->text, item->line, item->column, item->line, 0, false});
+        }
+    }
+    return config_shell_unwrap(reader, &words);
+}
+
+// A container that submits an application is its client, and passes its options to all processes.
+static bool deploys_cluster(const struct process *process)
+{
+    return config_command_submits(&process->command) && !process->command.joins_cluster;
+}
+
+static void judge_command(const struct config_words *words, struct process *process)
+{
+    struct config_command *command = &process->command;
+    for (uint32_t at = 0; at < words->n && command->program <= CONFIG_PROGRAM_ARGUMENTS;) {
+        struct config_command next = config_command_at(words, at);
+        if (next.program != CONFIG_PROGRAM_OTHER || next.has_options) {
+            *command = next;
+        }
+        at += next.n;
+    }
+    process->role = command->joins_cluster ? CONFIG_CLIENT : config_command_role(command);
+    process->application = command->program == CONFIG_PROGRAM_STANDALONE_JOB;
+    if (deploys_cluster(process)) {
+        return;
+    }
+    for (uint32_t i = 0; i < words->n && process->role == CONFIG_ALL; i++) {
+        process->role = role_of_word(words->items[i].text, &process->application);
+    }
+    if (process->role == CONFIG_ALL) {
+        bool application = false;
+        process->role = role_of_word(process->name, &application);
     }
 }
 
-static uint32_t block_of(struct config_reader *reader, uint32_t cluster,
-                         const struct process *process, enum config_wrapper wrapper,
-                         enum config_style style, const char *place, const struct config_node *node)
+// The items of the list `key` of a map; returns their number.
+static uint32_t items_of(const struct config_document *document, uint32_t map, const char *key,
+                         const uint32_t **items)
 {
-    struct config_text text = config_inner_text(reader, node);
-    bool has_lines = node->literal || style == CONFIG_STYLE_DYNAMIC;
-    struct config_block block = {
-        .wrapper = wrapper,
-        .style = style,
-        .role = process->role,
-        .path = scenario_print(reader->memory, "%s.%s", process->path, place),
-        .line = node->line,
-        .indent = node->literal ? text.indent : node->column - 1,
-        .writable = true,
-        .layout = has_lines ? CONFIG_LAYOUT_LINES : CONFIG_LAYOUT_VARIABLE,
-        .is_whole = true};
-    return config_block_add(reader, cluster, &block);
+    uint32_t list = config_node_value(document, map, key);
+    if (list == UINT32_MAX || document->nodes[list].kind != CONFIG_NODE_LIST) {
+        return 0;
+    }
+    *items = document->nodes[list].items;
+    return document->nodes[list].n;
 }
 
-static void properties_read(struct config_reader *reader, uint32_t cluster,
-                            const struct process *process, const struct config_node *node,
-                            size_t skip)
+static void unread(struct config_reader *reader, uint32_t cluster, struct process *process,
+                   const struct config_node *node, const char *what, const char *name)
 {
+    config_unread(reader, cluster, node->line, node->column, "%s%.100s", what, name);
+    process->has_unread_options = true;
+}
+
+static void properties_read(struct config_reader *reader, uint32_t cluster, struct process *process,
+                            const struct config_node *node, size_t skip)
+{
+    process->has_properties = true;
     if (process->has_read_only_config) {
         config_complain(reader, false, node->line, node->column,
                         "FLINK_PROPERTIES is ignored, because the container cannot write to the "
-                        "mounted ConfigMap; move these options to the ConfigMap");
+                        "mounted %s; move these options there",
+                        process->kubernetes ? "ConfigMap" : "configuration");
+        return;
+    }
+    if (node->kind != CONFIG_NODE_SCALAR || config_node_is_null(node) || skip > node->size ||
+        (node->text[skip] == '$' && strchr(node->text, '\n') == NULL)) {
+        unread(reader, cluster, process, node, "the value of FLINK_PROPERTIES", "");
         return;
     }
     struct config_text text = config_inner_text(reader, node);
-    uint32_t block = block_of(reader, cluster, process, CONFIG_WRAPPER_PROPERTIES,
-                              CONFIG_STYLE_LINES, "FLINK_PROPERTIES", node);
+    struct config_block block = {
+        .wrapper = CONFIG_WRAPPER_PROPERTIES,
+        .style = CONFIG_STYLE_LINES,
+        .role = process->role,
+        .path = scenario_print(reader->memory, "%s.FLINK_PROPERTIES", process->path),
+        .line = node->line,
+        .indent = node->literal ? text.indent : node->column - 1,
+        .writable = true,
+        .layout = node->literal ? CONFIG_LAYOUT_LINES : CONFIG_LAYOUT_VARIABLE,
+        .is_whole = true};
     text.text += skip;
     text.size -= skip;
-    config_lines_read(reader, cluster, block, &text);
+    config_lines_read(reader, cluster, config_block_add(reader, cluster, &block), &text);
+}
+
+// Whether a ConfigMap with Flink's options is in this file.
+static bool has_config_map(const struct config *config)
+{
+    for (uint32_t i = 0; i < config->n_blocks; i++) {
+        if (config->blocks[i].wrapper == CONFIG_WRAPPER_CONFIG_MAP) {
+            return true;
+        }
+    }
+    return false;
 }
 
 // FLINK_PROPERTIES of an environment: a map, a list of NAME=value, or a list of {name, value}.
 static void environment_read(struct config_reader *reader, uint32_t cluster,
-                             const struct config_document *document, uint32_t environment,
-                             const struct process *process)
+                             const struct config_document *document, uint32_t map,
+                             struct process *process)
 {
     static const char name[] = "FLINK_PROPERTIES";
-    const struct config_node *list =
-        environment != UINT32_MAX ? &document->nodes[environment] : NULL;
-    uint32_t value = list != NULL ? config_node_value(document, environment, name) : UINT32_MAX;
+    const char *key = process->kubernetes ? "env" : "environment";
+    bool is_in_file = has_config_map(&reader->clusters[cluster].config);
+    uint32_t value = config_node_value(document, map, key);
+    const uint32_t *items = NULL;
+    value = value != UINT32_MAX ? config_node_value(document, value, name) : UINT32_MAX;
     if (value != UINT32_MAX) {
         properties_read(reader, cluster, process, &document->nodes[value], 0);
     }
-    for (uint32_t i = 0; list != NULL && list->kind == CONFIG_NODE_LIST && i < list->n; i++) {
-        const struct config_node *item = &document->nodes[list->items[i]];
-        if (item->kind == CONFIG_NODE_SCALAR && config_starts_with(item->text, name) &&
-            item->text[sizeof(name) - 1] == '=') {
+    for (uint32_t i = 0, n = items_of(document, map, key, &items); i < n; i++) {
+        const struct config_node *item = &document->nodes[items[i]];
+        if (config_starts_with(item->text, name) && strchr("=", item->text[sizeof(name) - 1])) {
             properties_read(reader, cluster, process, item, sizeof(name));
-        } else if (item->kind == CONFIG_NODE_MAP &&
-                   strcmp(config_node_text(document, list->items[i], "name"), name) == 0) {
-            value = config_node_value(document, list->items[i], "value");
-            if (value != UINT32_MAX) {
-                properties_read(reader, cluster, process, &document->nodes[value], 0);
+        } else if (strcmp(config_node_text(document, items[i], "name"), name) == 0) {
+            value = config_node_value(document, items[i], "value");
+            if (value != UINT32_MAX || !is_in_file) {
+                properties_read(reader, cluster, process,
+                                value != UINT32_MAX ? &document->nodes[value] : item, 0);
+            }
+        }
+    }
+    if (process->has_properties || process->has_read_only_config) {
+        return;
+    }
+    if (!config_env_files_read(reader, cluster, process->role, document, map)) {
+        process->has_unread_options = true;
+    }
+    if (config_node_value(document, map, "envFrom") != UINT32_MAX && !is_in_file) {
+        unread(reader, cluster, process, config_node_key(document, map, "envFrom"),
+               "the variables of envFrom", "");
+    }
+    if (config_node_value(document, map, "extends") != UINT32_MAX) {
+        unread(reader, cluster, process, config_node_key(document, map, "extends"),
+               "the service that is extended by ", process->name);
+    }
+}
+
+static void command_read(struct config_reader *reader, uint32_t cluster,
+                         const struct process *process)
+{
+    const struct config_command *command = &process->command;
+    const struct config_word *first = NULL;
+    for (uint32_t i = command->n; i > command->start; i--) {
+        const struct config_word *word = &command->words[i - 1];
+        if (config_starts_with(word->text, "-D") || config_starts_with(word->text, "-yD") ||
+            word->text[0] == '$' || deploys_cluster(process)) {
+            first = word;
+        }
+    }
+    if (first != NULL) {
+        config_command_read(reader, cluster, command,
+                            (struct config_block){
+                                .role = process->role,
+                                .path = scenario_print(reader->memory, "%s.command", process->path),
+                                .line = first->line,
+                                .indent = first->column - 1,
+                                .writable = true,
+                                .is_whole = true});
+    }
+}
+
+static bool is_config_path(const char *path)
+{
+    return config_ends_with(path, "flink/conf") || config_ends_with(path, "flink/conf/") ||
+           config_ends_with(path, "flink/conf/config.yaml") ||
+           config_ends_with(path, "flink/conf/flink-conf.yaml");
+}
+
+// A volume of a Compose service is "SOURCE:TARGET[:MODE]" or a map.
+static void volumes_read(struct config_reader *reader, uint32_t cluster,
+                         const struct config_document *document, uint32_t service,
+                         struct process *process)
+{
+    const uint32_t *items = NULL;
+    for (uint32_t i = 0, n = items_of(document, service, "volumes", &items); i < n; i++) {
+        const struct config_node *node = &document->nodes[items[i]];
+        const char *source = config_node_text(document, items[i], "source");
+        const char *target = config_node_text(document, items[i], "target");
+        bool is_read_only = strcmp(config_node_text(document, items[i], "read_only"), "true") == 0;
+        const char *colon = strstr(node->text, ":/");
+        reader->visits++;
+        if (colon != NULL) {
+            size_t size = strcspn(colon + 1, ":");
+            source = scenario_copy(reader->memory, node->text, (size_t)(colon - node->text));
+            target = scenario_copy(reader->memory, colon + 1, size);
+            is_read_only = config_starts_with(colon + 1 + size, ":ro");
+        }
+        if (is_config_path(target)) {
+            process->has_read_only_config = is_read_only;
+            if (!config_mount_read(reader, cluster, process->role, node, source, target)) {
+                process->has_unread_options = true;
             }
         }
     }
 }
 
-static void command_read(struct config_reader *reader, uint32_t cluster,
-                         const struct config_document *document, uint32_t command,
-                         const struct process *process)
+static void mounts_read(struct config_reader *reader, uint32_t cluster,
+                        const struct config_document *document, uint32_t container,
+                        struct process *process)
 {
-    const struct config_node *node = command != UINT32_MAX ? &document->nodes[command] : NULL;
-    uint32_t n = node == NULL ? 0 : node->kind == CONFIG_NODE_LIST ? node->n : 1;
-    uint32_t block = UINT32_MAX;
-    for (uint32_t i = 0; i < n; i++) {
-        const struct config_node *word =
-            node->kind == CONFIG_NODE_LIST ? &document->nodes[node->items[i]] : node;
-        struct config_text text = config_inner_text(reader, word);
-        // "-D", "key=value" as two items
-        bool split = i > 0 && node->kind == CONFIG_NODE_LIST &&
-                     strcmp(document->nodes[node->items[i - 1]].text, "-D") == 0;
-        if (!has(word->text, "-D") && !split) {
+    const uint32_t *items = NULL;
+    const char *volume = NULL;
+    for (uint32_t i = items_of(document, container, "volumeMounts", &items); i > 0; i--) {
+        if (is_config_path(config_node_text(document, items[i - 1], "mountPath"))) {
+            volume = config_node_text(document, items[i - 1], "name");
+        }
+    }
+    for (uint32_t i = items_of(document, process->pod, "volumes", &items); volume != NULL && i > 0;
+         i--) {
+        if (strcmp(config_node_text(document, items[i - 1], "name"), volume) != 0) {
             continue;
         }
-        block = block != UINT32_MAX ? block
-                                    : block_of(reader, cluster, process, CONFIG_WRAPPER_DYNAMIC,
-                                               CONFIG_STYLE_DYNAMIC, "command", word);
-        text.text = split ? scenario_print(reader->memory, "-D%s", text.text) : text.text;
-        text.size = strlen(text.text);
-        text.exact = false;
-        config_dynamic_read(reader, cluster, block, &text);
+        process->has_read_only_config =
+            config_node_value(document, items[i - 1], "configMap") != UINT32_MAX;
+        if (!has_config_map(&reader->clusters[cluster].config) && !reader->is_layer) {
+            unread(reader, cluster, process, &document->nodes[items[i - 1]],
+                   "the configuration in the volume ", volume);
+        }
     }
 }
 
@@ -177,7 +323,7 @@ static uint32_t cluster_of(struct config_reader *reader, const struct config_nod
     return reader->n_clusters == 1 ? 0 : config_cluster_add(reader, "", node->line);
 }
 
-static void version_from_image(struct config_reader *reader, struct config *config,
+void config_version_from_image(struct config_reader *reader, struct config *config,
                                const char *image)
 {
     const char *tag = strstr(image, "flink:");
@@ -187,21 +333,27 @@ static void version_from_image(struct config_reader *reader, struct config *conf
     }
 }
 
+static void follow_master(struct config *config, const struct process *process)
+{
+    bool is_another = config->jobmanager.kind != CONFIG_WORKLOAD_NONE &&
+                      strcmp(config->jobmanager.name, process->workload.name) != 0;
+    bool is_certain = config_command_role(&process->command) == CONFIG_MASTER;
+    if (config->restart.kind != CONFIG_RESTART_UNKNOWN && !is_certain) {
+        return; // a sidecar or a helper with "jobmanager" in its name
+    }
+    config->mode = process->application ? CONFIG_MODE_APPLICATION : CONFIG_MODE_SESSION;
+    config->masters = process->replicas + (is_another ? config->masters : 0);
+    config->process_namespace = process->process_namespace;
+    config->restart = process->restart;
+}
+
 static void process_read(struct config_reader *reader, const struct config_document *document,
                          uint32_t map, struct process *process)
 {
-    static const char *const commands[] = {"entrypoint", "command", "args"};
-    uint32_t environment = config_node_value(document, map, "environment");
-    bool application = false;
-    environment = environment != UINT32_MAX ? environment : config_node_value(document, map, "env");
-    for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++) {
-        judge_command(document, config_node_value(document, map, commands[i]), process);
-    }
-    if (process->role == CONFIG_ALL) {
-        process->role = role_of_word(process->name, &application);
-    }
+    struct config_words words = command_words(reader, document, map);
     const char *image = config_node_text(document, map, "image");
-    if (process->role == CONFIG_ALL && !has(image, "flink")) {
+    judge_command(&words, process);
+    if (process->role == CONFIG_ALL && !has(image, "flink") && !deploys_cluster(process)) {
         return;
     }
     uint32_t cluster = cluster_of(reader, &document->nodes[map]);
@@ -211,23 +363,19 @@ static void process_read(struct config_reader *reader, const struct config_docum
     struct config *config = &reader->clusters[cluster].config;
     config->kubernetes = config->kubernetes || process->kubernetes;
     if (process->role == CONFIG_MASTER) {
-        config->mode = process->application ? CONFIG_MODE_APPLICATION : CONFIG_MODE_SESSION;
-        config->masters = process->replicas;
-        config->process_namespace = process->process_namespace;
+        follow_master(config, process);
     }
     if (process->role == CONFIG_MASTER || process->role == CONFIG_WORKERS) {
         config_workload_add(process->role == CONFIG_MASTER ? &config->jobmanager
                                                            : &config->taskmanager,
                             &process->workload, has(image, "flink"));
     }
-    version_from_image(reader, config, image);
+    config_version_from_image(reader, config, image);
     uint32_t blocks = config->n_blocks;
-    environment_read(reader, cluster, document, environment, process);
-    for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++) {
-        command_read(reader, cluster, document, config_node_value(document, map, commands[i]),
-                     process);
-    }
-    if (reader->clusters[cluster].config.n_blocks == blocks && process->role != CONFIG_ALL) {
+    (process->kubernetes ? mounts_read : volumes_read)(reader, cluster, document, map, process);
+    environment_read(reader, cluster, document, map, process);
+    command_read(reader, cluster, process);
+    if (config->n_blocks == blocks && process->role != CONFIG_ALL && !process->has_unread_options) {
         silent_process(reader, cluster, process, &document->nodes[map]);
     }
 }
@@ -238,10 +386,16 @@ static void services_read(struct config_reader *reader, const struct config_docu
     const struct config_node *map = &document->nodes[services];
     for (uint32_t i = 0; i + 1 < map->n; i += 2) {
         const char *name = document->nodes[map->items[i]].text;
+        uint32_t deploy = config_node_value(document, map->items[i + 1], "deploy");
         const char *scale = config_node_text(document, map->items[i + 1], "scale");
+        if (scale[0] == '\0' && deploy != UINT32_MAX) {
+            scale = config_node_text(document, deploy, "replicas");
+        }
         struct process process = {.name = name,
                                   .path = scenario_print(reader->memory, "services.%s", name),
-                                  .replicas = config_count(scale, 1)};
+                                  .replicas = config_count(scale, 1),
+                                  .restart =
+                                      config_restart_of_service(document, map->items[i + 1])};
         process.workload = (struct config_workload){
             .kind = CONFIG_WORKLOAD_SERVICE, .name = name, .namespace_name = ""};
         if (document->nodes[map->items[i + 1]].kind == CONFIG_NODE_MAP) {
@@ -250,46 +404,13 @@ static void services_read(struct config_reader *reader, const struct config_docu
     }
 }
 
-// The items of the list `key` of a map; returns their number.
-static uint32_t items_of(const struct config_document *document, uint32_t map, const char *key,
-                         const uint32_t **items)
-{
-    uint32_t list = config_node_value(document, map, key);
-    if (list == UINT32_MAX || document->nodes[list].kind != CONFIG_NODE_LIST) {
-        return 0;
-    }
-    *items = document->nodes[list].items;
-    return document->nodes[list].n;
-}
-
-static bool is_config_path(const char *path)
-{
-    return config_ends_with(path, "flink/conf") || config_ends_with(path, "flink/conf/") ||
-           config_ends_with(path, "flink/conf/config.yaml") ||
-           config_ends_with(path, "flink/conf/flink-conf.yaml");
-}
-
-static bool mounts_config_map(const struct config_document *document, uint32_t pod,
-                              uint32_t container)
-{
-    const uint32_t *items = NULL;
-    const char *volume = NULL;
-    for (uint32_t i = items_of(document, container, "volumeMounts", &items); i > 0; i--) {
-        if (is_config_path(config_node_text(document, items[i - 1], "mountPath"))) {
-            volume = config_node_text(document, items[i - 1], "name");
-        }
-    }
-    for (uint32_t i = items_of(document, pod, "volumes", &items); volume != NULL && i > 0; i--) {
-        if (strcmp(config_node_text(document, items[i - 1], "name"), volume) == 0) {
-            return config_node_value(document, items[i - 1], "configMap") != UINT32_MAX;
-        }
-    }
-    return false;
-}
-
 static void containers_read(struct config_reader *reader, const struct config_document *document,
-                            uint32_t pod, struct config_workload owner, const char *replicas)
+                            uint32_t object, uint32_t pod)
 {
+    struct config_workload owner = config_workload_of(reader->memory, document, object);
+    uint32_t spec = config_node_value(document, object, "spec");
+    bool is_job = strcmp(config_node_text(document, object, "kind"), "Job") == 0;
+    const char *replicas = config_node_text(document, spec, is_job ? "parallelism" : "replicas");
     uint32_t containers = config_node_value(document, pod, "containers");
     const struct config_node *list = containers != UINT32_MAX ? &document->nodes[containers] : NULL;
     for (uint32_t i = 0; list != NULL && list->kind == CONFIG_NODE_LIST && i < list->n; i++) {
@@ -299,8 +420,9 @@ static void containers_read(struct config_reader *reader, const struct config_do
                                   .workload = owner,
                                   .path = scenario_print(reader->memory, "containers.%s", name),
                                   .replicas = config_count(replicas, 1),
-                                  .kubernetes = true};
-        process.has_read_only_config = mounts_config_map(document, pod, list->items[i]);
+                                  .kubernetes = true,
+                                  .pod = pod,
+                                  .restart = config_restart_of_pod(document, object)};
         process.process_namespace = config_namespace_of(
             config_node_text(document, pod, "shareProcessNamespace"), CONFIG_NAMESPACE_UNSET);
         process_read(reader, document, list->items[i], &process);
@@ -333,8 +455,6 @@ bool config_pods_read(struct config_reader *reader, const struct config_document
     if (pod == UINT32_MAX) {
         return false;
     }
-    uint32_t spec = config_node_value(document, map, "spec");
-    containers_read(reader, document, pod, config_workload_of(reader->memory, document, map),
-                    config_node_text(document, spec, "replicas"));
+    containers_read(reader, document, map, pod);
     return true;
 }

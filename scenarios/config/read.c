@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/config/parts.h"
+#include "scenarios/config/command.h"
 #include "util/decode.h"
 #include "util/input/input.h"
 
@@ -36,24 +36,15 @@ static void read_lines(struct config_reader *reader)
 static void read_dynamic(struct config_reader *reader)
 {
     struct config_text text = whole(reader->file);
-    uint32_t cluster = reader->n_clusters == 1 ? 0 : config_cluster_add(reader, "", 1);
-    bool words = strstr(reader->file->text, "-D") != NULL;
-    bool terraform = config_ends_with(reader->file->path, ".tf");
-    struct config_block block = {.wrapper = CONFIG_WRAPPER_DYNAMIC,
-                                 .style = terraform ? CONFIG_STYLE_HCL
-                                          : words   ? CONFIG_STYLE_DYNAMIC
-                                                    : CONFIG_STYLE_EQUALS,
-                                 .path = "",
-                                 .line = 1,
-                                 .writable = true,
-                                 .of_job = config_dynamic_is_job(reader->memory, &text)};
-    uint32_t index = config_block_add(reader, cluster, &block);
-    config_dynamic_read(reader, cluster, index, &text);
-    const struct config_cluster *read = &reader->clusters[cluster];
-    for (uint32_t i = read->config.n_settings; i > 0; i--) {
-        if (read->settings[i - 1].block == index) {
-            read->blocks[index].line = read->settings[i - 1].line; // new lines go beside the first
-        }
+    const char *name = config_base_name(reader->file->path);
+    if (config_ends_with(name, ".env") && reader->n_clusters == 0 && config_env_read(reader)) {
+        return;
+    }
+    bool is_terraform = config_ends_with(name, ".tf");
+    bool has_command = config_mentions_command(text.text, text.size);
+    bool has_pairs = (is_terraform || !has_command) && config_pairs_read(reader);
+    if (!is_terraform || (has_command && !has_pairs)) {
+        config_dynamic_read(reader, &text);
     }
 }
 
@@ -88,10 +79,40 @@ static bool read_script(struct config_reader *reader, const struct config_docume
     }
     struct config_text text = whole(file);
     bool has_json = config_inner_json_read(reader);
-    if (has_json && config_dynamic_known(&text) > 0) {
+    if (has_json && config_dynamic_known(&text) > 0 && reader->n_errors == 0) {
         read_dynamic(reader);
     }
     return has_json;
+}
+
+// A script may also be valid YAML, and its commands need not have any option.
+static bool is_submission_script(const struct config_file *file)
+{
+    return (config_starts_with(file->text, "#!") || config_starts_with(file->text, "flink run") ||
+            config_ends_with(file->path, ".sh")) &&
+           config_mentions_command(file->text, file->size);
+}
+
+static bool is_python(const struct config_file *file)
+{
+    const char *interpreter = strstr(file->text, "python");
+    return config_ends_with(file->path, ".py") ||
+           (config_starts_with(file->text, "#!") && interpreter != NULL &&
+            interpreter < file->text + strcspn(file->text, "\n"));
+}
+
+// Whether a file describes pods, as charts do. Others may as well be for YARN.
+static bool mentions_kubernetes(const struct config_file *file)
+{
+    static const char *const marks[] = {"image",      "eplica",       "ubernetes",
+                                        "k8s",        "flinkVersion", "flinkConfiguration",
+                                        "apiVersion", "amespace"};
+    for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
+        if (strstr(file->text, marks[i]) != NULL) {
+            return true;
+        }
+    }
+    return strstr(config_base_name(file->path), "values") != NULL;
 }
 
 static void index_lines(struct config_reader *reader)
@@ -133,7 +154,8 @@ static void read_any(struct config_reader *reader)
     bool properties =
         config_dynamic_properties(&text) &&
         (document == NULL || words || known == 0 || config_dynamic_is_env(&text));
-    if (properties || ((fault != NULL || words) && config_dynamic_known(&text) > known)) {
+    if (properties || is_submission_script(reader->file) ||
+        ((fault != NULL || words) && config_dynamic_known(&text) > known)) {
         read_dynamic(reader);
     } else if (fault != NULL && known > other &&
                !config_ends_with(config_base_name(reader->file->path), "config.yaml")) {
@@ -270,7 +292,8 @@ static bool any_is_flink(const struct config_reader *reader)
     for (uint32_t i = 0; i < reader->n_clusters; i++) {
         const struct config *config = &reader->clusters[i].config;
         script = script ||
-                 (config->n_blocks == 1 && config->blocks[0].wrapper == CONFIG_WRAPPER_DYNAMIC);
+                 (config->n_blocks == 1 && config->blocks[0].wrapper == CONFIG_WRAPPER_DYNAMIC &&
+                  !config_block_is_command(&config->blocks[0]));
         for (uint32_t k = 0; k < config->n_settings; k++, settings++) {
             if (is_of_cluster(config, &config->settings[k])) {
                 return true;
@@ -296,8 +319,26 @@ static void complete(struct config *config)
     }
     config->kubernetes = config->kubernetes || strncmp(text, "kubernetes", 10) == 0 ||
                          config_find(config, CONFIG_MASTER, "kubernetes.cluster-id") != NULL;
+    if (strcmp(text, "local") == 0) {
+        config->restart = (struct config_restart){
+            .kind = CONFIG_RESTART_NEVER,
+            .file = config->blocks[target->block].file,
+            .line = target->line,
+            .reason = "The target local runs the JobManager inside the client",
+            .remedy = "Submit the job to a cluster."};
+    }
     if (config->masters == 0 && replicas != NULL) {
         config->masters = config_count(replicas->value, 0);
+    }
+}
+
+static void version_from_options(struct config_reader *reader, struct config *config)
+{
+    static const char *const keys[] = {"kubernetes.container.image.ref",
+                                       "kubernetes.container.image"};
+    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+        const struct config_setting *image = config_find(config, CONFIG_MASTER, keys[i]);
+        config_version_from_image(reader, config, image != NULL ? image->value : "");
     }
 }
 
@@ -320,6 +361,7 @@ static void publish(struct config_reader *reader)
         configs[i].path = reader->file->path;
         configs[i].is_unnamed = configs[i].name[0] == '\0';
         complete(&configs[i]);
+        version_from_options(reader, &configs[i]);
         if (configs[i].name[0] == '\0' && reader->n_clusters > 1) {
             configs[i].name = scenario_print(reader->memory, "%u", (unsigned)i + 1);
         }
@@ -387,11 +429,21 @@ static int parse_into(struct config_file *file, struct scenario_memory *memory, 
                         WHERE);
         return CONFIG_INVALID;
     }
+    file->is_python = is_python(file);
+    if (file->is_python) {
+        file->is_foreign = true;
+        config_complain(reader, true, 0, 0,
+                        "Recoup does not read Python. Save the flink command as a shell script, or "
+                        "read the running cluster with --config URL");
+        return CONFIG_INVALID;
+    }
     reader->visits_max = CONFIG_VISITS_FREE + (uint32_t)file->size;
+    reader->is_for_kubernetes = mentions_kubernetes(file);
+    reader->is_classified = strstr(file->text, "flink-conf") != NULL;
     index_lines(reader);
     read_any(reader);
     if (reader->n_errors == 0 && reader->visits >= reader->visits_max) {
-        config_complain(reader, true, 0, 0, "its aliases expand to too many values");
+        config_complain(reader, true, 0, 0, "its aliases or variables expand to too many values");
     }
     if (reader->n_errors == 0 && is_layer && reader->n_clusters == 0) {
         config_complain(reader, false, 0, 0, "this layer has no Flink options");

@@ -129,6 +129,76 @@ static void reset(struct config_reader *reader, uint32_t cluster, const char *at
     to->config.n_settings = n;
 }
 
+static bool submits_job(const char *statement)
+{
+    static const char *const words[] = {"INSERT", "EXECUTE", "SELECT", "WITH",
+                                        "UPDATE", "DELETE",  "REPLACE"};
+    for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
+        if (keyword(statement, words[i]) != NULL) {
+            return true;
+        }
+    }
+    // CREATE TABLE ... AS SELECT
+    const char *end = keyword(statement, "CREATE") != NULL ? next_statement(statement) : statement;
+    const char *kind = statement < end ? skip_comments(keyword(statement, "CREATE")) : "";
+    bool is_table = keyword(kind, "TABLE") != NULL || keyword(kind, "OR") != NULL;
+    for (const char *at = statement; is_table && at < end; at++) {
+        if (keyword(at, "SELECT") != NULL && strchr(BLANKS "(", at[-1]) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// A cluster with the options that the statements before `end` have set.
+static void read_options(struct config_reader *reader, const char *first, const char *end,
+                         const struct config_block *block, uint32_t line)
+{
+    uint32_t cluster = config_cluster_add(reader, "", line);
+    uint32_t index = config_block_add(reader, cluster, block);
+    struct position position = start_of(reader);
+    const char *key = NULL;
+    const char *value = NULL;
+    reader->visits += (uint32_t)((size_t)(end - first) / 64);
+    reader->clusters[cluster].config.is_fragment = true;
+    for (const char *at = first; at < end; at = next_statement(at)) {
+        advance(&position, at);
+        if (read_set(reader->memory, at, &key, &value)) {
+            add(reader, cluster, index, &position, key, value);
+        } else if (keyword(at, "RESET") != NULL) {
+            reset(reader, cluster, keyword(at, "RESET"));
+        }
+    }
+}
+
+// A job gets the options that are set when its statement runs. Jobs with the same ones share a
+// cluster.
+static void read_submissions(struct config_reader *reader, const char *first,
+                             struct config_block *block)
+{
+    struct position position = start_of(reader);
+    uint32_t changed_line = 1; // of the first change that no job has used; 0: none
+    const char *at = first;
+    block->position = "before the job's statement";
+    for (; *at != '\0' && reader->visits < reader->visits_max; at = next_statement(at)) {
+        advance(&position, at);
+        if (keyword(at, "SET") != NULL || keyword(at, "RESET") != NULL) {
+            changed_line = changed_line != 0 ? changed_line : position.line;
+        } else if (changed_line != 0 && submits_job(at)) {
+            block->line = position.line;
+            read_options(reader, first, at, block, changed_line);
+            changed_line = 0;
+        }
+    }
+    if (reader->n_clusters == 0) { // an initialization file
+        block->position = NULL;
+        read_options(reader, first, at, block, 1);
+    } else if (changed_line != 0) {
+        config_complain(reader, false, changed_line, 1,
+                        "options that are set after the last job have no effect and are skipped");
+    }
+}
+
 bool config_sql_read(struct config_reader *reader)
 {
     const char *first = skip_comments(reader->file->text);
@@ -156,18 +226,7 @@ bool config_sql_read(struct config_reader *reader)
     if (!found) {
         return false;
     }
-    uint32_t cluster = config_cluster_add(reader, "", 1);
-    uint32_t index = config_block_add(reader, cluster, &block);
-    struct position position = start_of(reader);
-    reader->clusters[cluster].config.is_fragment = true;
-    for (const char *at = first; *at != '\0'; at = next_statement(at)) {
-        advance(&position, at);
-        if (read_set(reader->memory, at, &key, &value)) {
-            add(reader, cluster, index, &position, key, value);
-        } else if (keyword(at, "RESET") != NULL) {
-            reset(reader, cluster, keyword(at, "RESET"));
-        }
-    }
+    read_submissions(reader, first, &block);
     return true;
 }
 

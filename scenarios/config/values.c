@@ -2,6 +2,7 @@
 //
 // Helm values, and any other YAML that carries Flink's configuration somewhere: charts name the
 // place as they like, so it is known by what stands there.
+#include <ctype.h>
 #include <string.h>
 
 #include "scenarios/config/parts.h"
@@ -35,8 +36,36 @@ static uint32_t the_cluster(const struct places *places, uint32_t line)
     uint32_t cluster = reader->n_clusters > places->n_before
                            ? reader->n_clusters - 1
                            : config_cluster_add(reader, places->name, line);
-    reader->clusters[cluster].config.kubernetes = true;
+    reader->clusters[cluster].config.kubernetes = reader->is_for_kubernetes;
     return cluster;
+}
+
+// Flink is known to read a place that is named as a configuration, if it is named as Flink's or
+// already has options of the cluster. Many tools also have sections for the options of one job,
+// such as `pipeline` or `table`.
+static void judge_place(const struct places *places, uint32_t cluster, uint32_t index)
+{
+    struct config_reader *reader = places->reader;
+    struct config_cluster *to = &reader->clusters[cluster];
+    struct config_block *block = &to->blocks[index];
+    char *path = scenario_print(reader->memory, ".%s.", block->path);
+    bool has_cluster_options = false;
+    for (char *at = path; *at != '\0'; at++) {
+        *at = (char)tolower((unsigned char)*at);
+    }
+    for (uint32_t i = 0; i < to->config.n_settings; i++) {
+        has_cluster_options = has_cluster_options || (to->settings[i].block == index &&
+                                                      config_is_of_processes(to->settings[i].key));
+    }
+    bool is_flinks = strstr(path, "flink") != NULL || block->is_prefixed ||
+                     strstr(path, "config.yaml") != NULL || reader->is_classified;
+    block->writable = (strstr(path, "conf") != NULL || strstr(path, "propert") != NULL) &&
+                      (is_flinks || has_cluster_options) && strstr(path, ".pipeline.") == NULL &&
+                      strstr(path, ".table.") == NULL && strstr(path, ".sql.") == NULL;
+    if (!block->writable && has_cluster_options) {
+        config_unread(reader, cluster, block->line, 1,
+                      "whether the options under '%.100s' reach the cluster", block->path);
+    }
 }
 
 // A text that is a document itself, such as Argo's `values: |` or a patch of Kustomize, is read
@@ -89,8 +118,10 @@ static void text_read(const struct places *places, const struct config_node *nod
                                  .role = role_of_path(path),
                                  .path = path,
                                  .writable = true};
-    config_embedded_read(reader, the_cluster(places, node->line), &block,
-                         named ? "config.yaml" : "flink-conf.yaml", node);
+    uint32_t cluster = the_cluster(places, node->line);
+    uint32_t index = reader->clusters[cluster].config.n_blocks;
+    config_embedded_read(reader, cluster, &block, named ? "config.yaml" : "flink-conf.yaml", node);
+    judge_place(places, cluster, index);
 }
 
 static bool map_read(const struct places *places, const struct config_document *document,
@@ -111,6 +142,7 @@ static bool map_read(const struct places *places, const struct config_document *
     uint32_t cluster = the_cluster(places, node->line);
     uint32_t index = config_block_add(reader, cluster, &block);
     config_map_read(reader, cluster, index, document, map, false);
+    judge_place(places, cluster, index);
     return true;
 }
 

@@ -86,3 +86,55 @@ void config_workload_add(struct config_workload *known, const struct config_work
         known->container = found->container; // the earlier container was a sidecar
     }
 }
+
+struct config_restart config_restart_of_pod(const struct config_document *document, uint32_t object)
+{
+    const char *kind = config_node_text(document, object, "kind");
+    uint32_t spec = child(document, object, "spec");
+    uint32_t job = child(document, child(document, spec, "jobTemplate"), "spec");
+    job = job != UINT32_MAX ? job : spec;
+    if (config_is_one_of(kind, "Job CronJob") &&
+        strcmp(config_node_text(document, job, "backoffLimit"), "0") == 0) {
+        return (struct config_restart){.kind = CONFIG_RESTART_NEVER,
+                                       .line = config_node_key_line(document, job, "backoffLimit"),
+                                       .reason = "The Job has backoffLimit 0",
+                                       .remedy = "Raise backoffLimit, or remove it."};
+    }
+    if (strcmp(kind, "Pod") != 0) {
+        return (struct config_restart){.kind = CONFIG_RESTART_ALWAYS,
+                                       .is_default =
+                                           child(document, job, "backoffLimit") == UINT32_MAX};
+    }
+    const char *policy = config_node_text(document, spec, "restartPolicy");
+    bool is_never = strcmp(policy, "Never") == 0;
+    return (struct config_restart){
+        .kind = is_never ? CONFIG_RESTART_NEVER : CONFIG_RESTART_SAME_NODE,
+        .line = config_node_key_line(document, spec, "restartPolicy"),
+        .reason = is_never ? "The Pod has restartPolicy Never" : "The Pod has no controller",
+        .remedy = "Run the JobManager in a Job or a Deployment.",
+        .is_default = policy[0] == '\0'};
+}
+
+struct config_restart config_restart_of_service(const struct config_document *document,
+                                                uint32_t service)
+{
+    uint32_t policy = child(document, child(document, service, "deploy"), "restart_policy");
+    uint32_t owner = policy != UINT32_MAX ? policy : service;
+    const char *key = policy != UINT32_MAX ? "condition" : "restart";
+    const char *value = config_node_text(document, owner, key);
+    bool is_default = policy == UINT32_MAX && value[0] == '\0';
+    if (is_default && child(document, service, "extends") != UINT32_MAX) {
+        return (struct config_restart){.kind = CONFIG_RESTART_UNKNOWN};
+    }
+    if (!is_default && !config_is_one_of(value, "no none false")) {
+        return (struct config_restart){.kind = CONFIG_RESTART_ALWAYS};
+    }
+    return (struct config_restart){
+        .kind = CONFIG_RESTART_NEVER,
+        .line = config_node_key_line(document, owner, key),
+        .reason = is_default ? "The service has no restart policy"
+                             : "The service's restart policy forbids a restart",
+        .remedy = policy != UINT32_MAX ? "Set `condition: on-failure`."
+                                       : "Set `restart: on-failure` on the service.",
+        .is_default = is_default};
+}

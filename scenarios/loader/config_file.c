@@ -14,16 +14,37 @@ struct layer {
     struct config_file read;
 };
 
-static const struct scenario_file *file_of(const struct layer *layers, const struct config *config,
-                                           const struct config_setting *setting)
+// The file at `path` that a layer includes, for messages; NULL if it includes no such file.
+static const struct scenario_file *included(struct scenario_loader *loader,
+                                            const struct config_file *read, const char *path)
 {
-    const char *path = config->blocks[setting->block].file;
-    for (uint32_t i = 1; i <= config->n_overlays; i++) {
-        if (layers[i].read.path == path) {
-            return &layers[i].file;
+    for (const struct config_include *at = read->includes; at != NULL; at = at->next) {
+        if (at->path == path) {
+            struct scenario_file *file = scenario_file_text(loader, path, "", at->text, at->size);
+            file->is_config = true;
+            return file;
         }
     }
-    return &layers[0].file;
+    return NULL;
+}
+
+// The file of each block.
+static const struct scenario_file **
+files_of(struct scenario_loader *loader, const struct layer *layers, const struct config *config)
+{
+    const struct scenario_file **files =
+        scenario_allocate_array(&loader->memory, config->n_blocks + 1, sizeof(*files));
+    for (uint32_t k = 0; k < config->n_blocks; k++) {
+        const char *path = config->blocks[k].file;
+        files[k] = k > 0 && path == config->blocks[k - 1].file ? files[k - 1] : NULL;
+        for (uint32_t i = 0; i <= config->n_overlays && files[k] == NULL; i++) {
+            files[k] = i > 0 && layers[i].read.path == path
+                           ? &layers[i].file
+                           : included(loader, &layers[i].read, path);
+        }
+        files[k] = files[k] != NULL ? files[k] : &layers[0].file;
+    }
+    return files;
 }
 
 // "deployment.yaml#nightly" names one of several configurations of a file.
@@ -35,11 +56,15 @@ static const char *cluster_name(struct scenario_loader *loader, const char *text
     return names ? mark + 1 : NULL;
 }
 
-static void take_problems(struct scenario_loader *loader, const struct scenario_file *file,
+static void take_problems(struct scenario_loader *loader, const struct scenario_file *main,
                           const struct config_file *read)
 {
+    const struct scenario_file *file = main;
     for (uint32_t i = 0; i < read->n_problems; i++) {
         const struct config_problem *problem = &read->problems[i];
+        if (i == 0 || problem->file != problem[-1].file) {
+            file = problem->file != NULL ? included(loader, read, problem->file) : main;
+        }
         struct scenario_place place = {file, problem->line, problem->column};
         // To the YAML library, the end of a file is on a line of its own.
         place.line = place.line > file->n_lines ? file->n_lines : place.line;
@@ -119,31 +144,28 @@ static struct scenario_node *config_nodes(struct scenario_loader *loader,
     static const char enabled[] = "execution.batch.job-recovery.enabled";
     struct scenario_node *map = scenario_node_new(loader, SCENARIO_NODE_MAP, origin,
                                                   (struct scenario_place){file, config->line, 1});
+    const struct scenario_file **files = files_of(loader, layers, config);
     map->cluster = config;
     bool own = config_has_role(config, CONFIG_WORKERS);
     for (uint32_t i = 0; i < config->n_settings; i++) {
         const struct config_setting *setting = &config->settings[i];
         enum config_role role = config->blocks[setting->block].role;
         if (role == CONFIG_ALL || role == scenario_flink_reader(config, setting->key)) {
-            config_put(loader, file_of(layers, config, setting), setting, setting->key, origin,
-                       map);
+            config_put(loader, files[setting->block], setting, setting->key, origin, map);
         }
     }
     const struct config_setting *master = config_find(config, CONFIG_MASTER, enabled);
     const struct config_setting *workers = config_find(config, CONFIG_WORKERS, enabled);
     if (own && workers != NULL) {
-        config_put(loader, file_of(layers, config, workers), workers,
-                   "recoup.worker.recovery-enabled", origin, map);
+        config_put(loader, files[workers->block], workers, "recoup.worker.recovery-enabled", origin,
+                   map);
     } else if (own && master != NULL) {
         struct config_setting off = *master;
         off.value = "false";
-        config_put(loader, file_of(layers, config, master), &off,
-                   "recoup.worker.recovery-enabled", origin, map);
+        config_put(loader, files[master->block], &off, "recoup.worker.recovery-enabled", origin,
+                   map);
     }
     for (struct scenario_node *node = map->first; node != NULL; node = node->next) {
-        if (strcmp(node->key, enabled) == 0 && scenario_flink_recovers_nothing(config->version)) {
-            node->text = "false";
-        }
         if (scenario_key_is_secret(node->key)) {
             scenario_secret_add(loader, node);
         }
@@ -211,11 +233,6 @@ static struct scenario_node *config_file_read(struct scenario_loader *loader,
     }
     read->path = written;
     const struct config *config = choose(loader, node, read, name);
-    if (config != NULL && scenario_flink_recovers_nothing(config->version)) {
-        scenario_warning(loader, scenario_file_place(&layers[0].file),
-                         "Flink %.10s has no batch job recovery; it needs 1.20 or later",
-                         config->version);
-    }
     return config != NULL ? config_nodes(loader, layers, config, origin) : NULL;
 }
 

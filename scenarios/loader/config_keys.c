@@ -290,6 +290,24 @@ static void bind_applied(struct scenario_loader *loader, const struct scenario_n
     }
 }
 
+// The job is bound after the configuration, whose defaults depend on this.
+static void follow_job(struct scenario_loader *loader, const struct scenario_node *config)
+{
+    const struct scenario_node *job = scenario_node_find(loader->root, "job");
+    const struct scenario_node *dataset = scenario_node_find(job, "dataset");
+    const struct scenario_node *pipelined = scenario_node_find(job, "pipelined");
+    const struct scenario_node *scheduler = scenario_config_node(config, "jobmanager.scheduler");
+    if (dataset != NULL && scenario_choice_index("true", dataset->text, true) == 0 &&
+        (scheduler == NULL || scenario_choice_index("AdaptiveBatch", scheduler->text, true) != 0)) {
+        loader->no_recovery = dataset;
+        loader->no_recovery_why = "a DataSet job gets the Default scheduler, which logs no events";
+    }
+    if (pipelined != NULL && scenario_choice_index("true", pipelined->text, true) == 0) {
+        loader->no_recovery = pipelined;
+        loader->no_recovery_why = "the job's pipelined exchanges leave no partitions";
+    }
+}
+
 // Flink says nothing when a setting keeps it from recording; nothing is recorded here, either.
 static void apply_no_recovery(struct scenario_loader *loader)
 {
@@ -493,6 +511,7 @@ void scenario_bind_config(struct scenario_loader *loader, const struct scenario_
     limit_masters(loader);
     bind_applied(loader, map);
     scenario_memory_bind_heap(loader, map);
+    follow_job(loader, map);
     apply_no_recovery(loader);
     bind_policies(loader, map);
     bind_worker_policies(loader, map);

@@ -14,6 +14,9 @@
 struct scenario_loader;
 struct scenario_node;
 
+#define SCENARIO_REMOTE_TIER_KEY                                                                   \
+    "taskmanager.network.hybrid-shuffle.external-remote-tier-factory.class"
+
 // In the order of their release; 0 stands for what came before, and for "no version".
 enum scenario_flink_version {
     FLINK_OLDER,
@@ -51,6 +54,8 @@ bool scenario_flink_key_is_read(const char *name, enum scenario_flink_version ve
 const char *scenario_flink_version_text(enum scenario_flink_version version); // "2.1"
 // The version of "flink-2.1", "2.1", "2.1.3" or "v2_1"; FLINK_OLDER for any other text.
 enum scenario_flink_version scenario_flink_version_read(const char *text);
+// The profile for a version such as "2.1.3": the latest for a later one, NULL for an earlier one.
+const char *scenario_flink_profile(const char *version);
 // Whether the value of a key, by any of its names, is filled in later.
 bool scenario_flink_is_later(const struct config *config, const char *key);
 // Whether it names a version before 1.20, the first that recovers batch jobs: "1.17.2", "v1_17".
@@ -108,6 +113,7 @@ scenario_flink_bind scenario_flink_bind_scheduler;
 scenario_flink_bind scenario_flink_bind_shuffle_mode;
 scenario_flink_bind scenario_flink_bind_hybrid_constraint;
 scenario_flink_bind scenario_flink_bind_shuffle_service;
+scenario_flink_bind scenario_flink_bind_remote_tier;
 scenario_flink_bind scenario_flink_bind_default_parallelism;
 scenario_flink_bind scenario_flink_bind_yarn_attempts;
 scenario_flink_bind scenario_flink_bind_yarn_interval;

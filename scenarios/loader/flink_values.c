@@ -328,3 +328,17 @@ void scenario_flink_bind_shuffle_service(struct scenario_loader *loader,
         scenario_not_modelled(loader, node);
     }
 }
+
+// Flink uses the tier only for hybrid exchanges.
+void scenario_flink_bind_remote_tier(struct scenario_loader *loader,
+                                     const struct scenario_option *row,
+                                     const struct scenario_node *node)
+{
+    const struct scenario_node *mode = scenario_config_node(
+        scenario_node_find(loader->root, "config"), "execution.batch-shuffle-mode");
+    if (word_bind(loader, row, node) != NULL && mode != NULL &&
+        scenario_choice_index("ALL_EXCHANGES_HYBRID_FULL|ALL_EXCHANGES_HYBRID_SELECTIVE",
+                              mode->text, true) >= 0) {
+        no_recovery(loader, node, "no external shuffle tier is known to support recovery");
+    }
+}

@@ -21,13 +21,24 @@ static struct scenario_node *follow(struct scenario_loader *loader, const char *
     return node;
 }
 
-// Without an election nobody takes over. A session's job ends with its master; an application's
-// master is started again, and its job with it, from zero.
+// Without high availability, YARN makes only one attempt unless it is told otherwise.
+static bool is_restarted(const struct scenario_loader *loader, const struct scenario_node *config)
+{
+    const struct scenario_node *attempts =
+        scenario_config_node(config, "yarn.application-attempts");
+    if (strncmp(loader->preset, "yarn", 4) == 0) {
+        return attempts != NULL && strcmp(attempts->text, "1") != 0;
+    }
+    return config->cluster->restart.kind != CONFIG_RESTART_NEVER;
+}
+
+// Without an election nobody takes over. A session's job ends with its master. An application
+// starts from the beginning if the platform restarts its master.
 static void follow_no_election(struct scenario_loader *loader, const struct scenario_node *config)
 {
     static const char key[] = "high-availability.type";
     struct scenario_place place = config->place;
-    if (config->cluster->mode == CONFIG_MODE_APPLICATION) {
+    if (config->cluster->mode == CONFIG_MODE_APPLICATION && is_restarted(loader, config)) {
         (void)follow(loader, "ha", "{detect: 0 s}", "config-file: no high-availability",
                      "the platform restarts an application's JobManager");
         loader->starts_over = true;
@@ -65,23 +76,35 @@ static void follow_storage(struct scenario_loader *loader, const struct scenario
 }
 
 // The result becomes part of `master`, so that an exported or simplified scenario keeps it.
-static void follow_process_namespace(struct scenario_loader *loader, const struct config *cluster)
+static void follow_master(struct scenario_loader *loader, const char *key, const char *text,
+                          const char *detail)
 {
     struct scenario_node *master = scenario_node_find(loader->root, "master");
+    if (master == NULL) {
+        master = follow(loader, "master", "{}", detail, NULL);
+    }
+    if (master->kind == SCENARIO_NODE_MAP && scenario_node_find(master, key) == NULL) {
+        struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
+        note->detail = detail;
+        struct scenario_node *node = scenario_node_default(loader, text, SCENARIO_CONFIG, note);
+        node->key = key;
+        scenario_node_append(master, node);
+    }
+}
+
+static void follow_process(struct scenario_loader *loader, const struct config *cluster)
+{
     bool is_container = cluster->kubernetes || strncmp(loader->preset, "kubernetes", 10) == 0;
     bool is_pid_1 = is_container && cluster->process_namespace != CONFIG_NAMESPACE_SHARED;
-    struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
-    note->detail = !is_container ? "config-file: not a Kubernetes manifest"
-                   : is_pid_1    ? "config-file: no shareProcessNamespace"
-                                 : "config-file: shareProcessNamespace";
-    if (master == NULL) {
-        master = follow(loader, "master", "{}", note->detail, NULL);
+    follow_master(loader, "pid-1", is_pid_1 ? "true" : "false",
+                  !is_container ? "config-file: not a Kubernetes manifest"
+                  : is_pid_1    ? "config-file: no shareProcessNamespace"
+                                : "config-file: shareProcessNamespace");
+    if (cluster->restart.kind == CONFIG_RESTART_NEVER) {
+        follow_master(loader, "restart", "never", "config-file: restart policy");
     }
-    if (master->kind == SCENARIO_NODE_MAP && scenario_node_find(master, "pid-1") == NULL) {
-        struct scenario_node *node =
-            scenario_node_default(loader, is_pid_1 ? "true" : "false", SCENARIO_CONFIG, note);
-        node->key = "pid-1";
-        scenario_node_append(master, node);
+    if (cluster->restart.kind >= CONFIG_RESTART_SAME_NODE) {
+        follow_master(loader, "replace", "never", "config-file: restart policy");
     }
 }
 
@@ -113,7 +136,7 @@ void scenario_follow_config(struct scenario_loader *loader, const struct scenari
         return;
     }
     loader->draft.standby = config->cluster->masters > 1;
-    follow_process_namespace(loader, config->cluster);
+    follow_process(loader, config->cluster);
     const struct scenario_node *type = scenario_config_node(config, "high-availability.type");
     bool none = type == NULL || (type->kind == SCENARIO_NODE_SCALAR &&
                                  scenario_choice_index("none", type->text, true) == 0);

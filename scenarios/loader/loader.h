@@ -124,6 +124,7 @@ struct scenario_draft {
 
 struct scenario_loader {
     bool lacked_profile; // before an override
+    bool has_set_profile, has_set_preset, has_set_config; // by --set, --config or a sweep
     struct scenario_memory memory;
     struct scenario *scenario;
     struct scenario_draft draft;
@@ -424,6 +425,8 @@ const struct scenario_node *scenario_config_node(const struct scenario_node *con
 void scenario_not_modelled(struct scenario_loader *loader, const struct scenario_node *node);
 // The policies behind the n-th choice of `profile`: every version of Flink has the same.
 enum recoup_profile scenario_profile_policies(int profile);
+// Selects the profile and the preset for the version and platform of the config-file (platform.c).
+void scenario_follow_platform(struct scenario_loader *loader);
 // What follows from `config` where it came from a whole file (follow.c).
 void scenario_follow_config(struct scenario_loader *loader, const struct scenario_node *config);
 // Applies an option that says how JobManagers are started. Returns whether it has an effect.

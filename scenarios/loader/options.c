@@ -90,6 +90,16 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_JOB, "variation", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
      CONFIG(variation_nano), NONE,
      "Largest random share by which all subtasks of a run are faster or slower together.", NULL},
+    {SCENARIO_SECTION_JOB, "dataset", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0, CONFIG(is_dataset),
+     NONE,
+     "Whether the job uses the DataSet API. Flink then recovers nothing, unless "
+     "jobmanager.scheduler is set to AdaptiveBatch.",
+     NULL},
+    {SCENARIO_SECTION_JOB, "pipelined", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0, CONFIG(is_pipelined),
+     NONE,
+     "Whether the job has pipelined exchanges. Flink then recovers nothing. The stages are still "
+     "simulated one after another.",
+     NULL},
     {SCENARIO_SECTION_JOB, "stages", SCENARIO_LIST, NULL, 0, 0, NULL, SCENARIO_REQUIRED, NONE, NONE,
      "The stages, with producers before consumers. Ready subtasks are scheduled in this order.",
      NULL},

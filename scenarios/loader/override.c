@@ -168,23 +168,13 @@ static void put_value(const struct path *path, uint32_t i, struct scenario_node 
     scenario_node_put(map, value);
 }
 
-// Whoever passes Flink's configuration to a scenario without a profile asks about Flink.
-static void assume_flink(struct scenario_loader *loader, struct scenario_place place)
-{
-    if (scenario_node_find(loader->root, "profile") == NULL) {
-        struct scenario_node *profile =
-            scenario_node_new(loader, SCENARIO_NODE_SCALAR, SCENARIO_OVERRIDE, place);
-        profile->key = "profile";
-        profile->key_place = place;
-        profile->text = "flink-1.20";
-        scenario_node_put(loader->root, profile);
-    }
-}
-
 static void path_apply(const struct path *path, struct scenario_node *value)
 {
     struct scenario_node *at = path->loader->root;
     path->loader->lacked_profile |= scenario_node_find(at, "profile") == NULL;
+    path->loader->has_set_profile |= strcmp(path->segments[0], "profile") == 0;
+    path->loader->has_set_preset |= strcmp(path->segments[0], "preset") == 0;
+    path->loader->has_set_config |= strcmp(path->segments[0], "config-file") == 0;
     for (uint32_t i = 0; i < path->count; i++) {
         bool last = i + 1 == path->count;
         struct scenario_node *before = NULL;
@@ -199,7 +189,6 @@ static void path_apply(const struct path *path, struct scenario_node *value)
             if (i == 0 && strcmp(value->key, "config-file") == 0 &&
                 scenario_config_file_is_valid(value)) {
                 scenario_config_file_apply(path->loader, value, SCENARIO_CONFIG);
-                assume_flink(path->loader, value->place);
             }
             return;
         }

@@ -78,6 +78,7 @@ void scenario_bind_root(struct scenario_loader *loader)
     if (!scenario_bind_keys(loader, SCENARIO_SECTION_ROOT, root, "")) {
         return;
     }
+    scenario_follow_platform(loader);
     scenario_bind_section(loader, SCENARIO_SECTION_ROOT, root, "", draft);
     record_path(loader, "config-file");
     bind_tags(loader, scenario_node_find(root, "tags"));
@@ -110,6 +111,8 @@ static void publish(struct scenario_loader *loader)
         }
         scenario->config_paths = paths;
     }
+    scenario->missing = scenario->cluster != NULL ? config_missing(scenario->cluster) : NULL;
+    scenario->no_recovery = loader->no_recovery_why;
     scenario->flink = scenario_config_combine(loader, config);
     scenario->cluster_set = file != NULL && file->origin == SCENARIO_OVERRIDE;
     scenario->config = loader->draft.config;

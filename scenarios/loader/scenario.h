@@ -81,6 +81,8 @@ struct scenario {
     const char *const *expected_findings;  // invariant ids
     uint32_t n_expected_findings;
     const struct config *cluster; // what `config-file` describes; NULL without one
+    const char *missing;          // what that file does not show, as a phrase; NULL: nothing
+    const char *no_recovery;      // why Flink cannot recover this job, as a clause; or NULL
     const char *const *config_paths; // its file and overlays, in order, as they were opened
     uint32_t n_config_paths;
     // `cluster` with the scenario's own options as a last block. Their line is 0 unless they are

@@ -600,6 +600,7 @@ struct scenario_node *scenario_tree_parse(struct scenario_loader *loader,
     if (kind == SCENARIO_TREE_FILE || kind == SCENARIO_TREE_SWEEP) {
         text = quote_about(loader, file, &size);
     }
+    text = util_json_as_yaml(&loader->memory, text, size);
     // In the loader's memory, so that it still stands when an allocation jumps out of this
     // function.
     struct reader *r = scenario_allocate(&loader->memory, sizeof(*r));

@@ -25,6 +25,7 @@ def manifest_head(version):
 
 def service(name, command, options, version):
     text = f'  {name}:\n    image: flink:{version}\n    command: {command}\n'
+    text += '    restart: always\n'
     if options:
         text += '    environment:\n      FLINK_PROPERTIES: |\n' + flat(options, 8)
     return text

@@ -54,7 +54,9 @@ class User:
 def replace(line, snippet):
     """Replaces one option of a line, which may hold several."""
     new = snippet.strip()
-    if new.startswith('-D'):
+    if new.startswith('-p '):
+        return re.sub(r'-p \d+', new, line)
+    if new.startswith(('-D', '-yD')):
         return re.sub(re.escape(new.split('=')[0]) + r'=[^\s,\]]+', new, line)
     if new.startswith('- {op'):
         return snippet
@@ -80,7 +82,7 @@ def edit(lines, heading, snippet, name):
     elif heading.startswith('Add after the opening brace'):
         lines[at] = lines[at].replace('{', '{' + snippet.strip() + ' ', 1)
     elif heading.startswith('Add these arguments'):
-        lines[at] = lines[at].replace('-D', snippet.strip() + ' -D', 1)
+        lines[at] = re.sub(r'-y?D', lambda flag: f'{snippet.strip()} {flag[0]}', lines[at], count=1)
     elif heading.startswith('Add these lines to the environment variable'):
         lines[at] += f'    environment: {{FLINK_PROPERTIES: {json.dumps(snippet)}}}\n'
     elif heading.startswith('Create'):

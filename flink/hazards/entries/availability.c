@@ -79,6 +79,7 @@ static const struct hazard storage_dir = {
         "Without this option, every job fails at submission.",
     .evidence = "Observed on Flink 1.20.1.",
     .remedy = "Set high-availability.storageDir to a directory that all JobManagers can access.",
+    .is_missing_option = true,
     .applies = storage_dir_applies,
     .fix = storage_dir_fix,
 };
@@ -108,6 +109,7 @@ static const struct hazard quorum = {
         "skips -D arguments, because the cluster's own file may have the addresses.",
     .evidence = "Observed on Flink 1.20.5.",
     .remedy = "Set high-availability.zookeeper.quorum to a list such as host1:2181,host2:2181.",
+    .is_missing_option = true,
     .applies = quorum_applies,
     .fix = quorum_fix,
 };
@@ -149,12 +151,29 @@ static const struct hazard cluster_id = {
     .fix = cluster_id_fix,
 };
 
+// Without high availability, YARN makes only one attempt by default.
+static bool restarts_application(struct hazard_check *check)
+{
+    const struct config *config = check->context->config;
+    struct scenario_flink_value attempts = hazard_value(check, KEY_YARN_ATTEMPTS);
+    return config->mode == CONFIG_MODE_APPLICATION &&
+           config->restart.kind != CONFIG_RESTART_NEVER &&
+           (!config_is_for_yarn(config) || (attempts.is_set && strcmp(attempts.text, "1") != 0));
+}
+
 static bool no_ha_applies(struct hazard_check *check)
 {
-    hazard_describe(check, KEY_HA_TYPE, KEY_HA_TYPE " is NONE, so %s.",
-                    check->context->config->mode == CONFIG_MODE_APPLICATION
+    const struct config *config = check->context->config;
+    struct hazard_check reading = *check; // a template elsewhere does not make this rule unknown
+    bool is_script = config->n_blocks > 0 && config->n_overlays == 0 &&
+                     config->blocks[0].position != NULL && config->blocks[0].role == CONFIG_ALL;
+    hazard_describe(check, KEY_HA_TYPE, KEY_HA_TYPE " is NONE, so %s.%s",
+                    restarts_application(&reading)
                         ? "a new JobManager restarts the application from the beginning"
-                        : "no JobManager takes over the job");
+                        : "no JobManager takes over the job",
+                    is_script ? " If the client's config.yaml sets it, pass that file as --config "
+                                "and this one as --overlay."
+                              : "");
     return hazard_ha(check) == MODEL_HA_NONE;
 }
 
@@ -188,7 +207,8 @@ static const struct hazard no_ha = {
     .title = "a JobManager crash ends the job",
     .description =
         "High availability is disabled by default. The jobs of a session cluster are then lost "
-        "with their JobManager, and an application restarts from the beginning.",
+        "with their JobManager. An application restarts from the beginning if the platform "
+        "restarts its JobManager, which YARN by default does not.",
     .evidence = "Flink's documentation; simulated.",
     .remedy = "Set high-availability.type and high-availability.storageDir on the JobManager and "
               "the TaskManagers, together with ZooKeeper's addresses or the Kubernetes cluster ID.",
@@ -196,6 +216,7 @@ static const struct hazard no_ha = {
     .caveat = "A job that takes a few minutes may be cheaper to resubmit.",
     .example = "scenarios/recovery-off.yaml --set high-availability.type=NONE --set ha=none",
     .example_result = "FAILED after",
+    .is_missing_option = true,
     .applies = no_ha_applies,
     .fix = no_ha_fix,
 };
@@ -282,13 +303,40 @@ static const struct hazard yarn_once = {
     .fix = yarn_once_fix,
 };
 
+// The restart policy of the file, if the simulation follows it.
+static bool describe_restart_policy(struct hazard_check *check)
+{
+    const struct config *config = check->context->config;
+    const struct scenario *scenario = check->context->scenario;
+    const struct config_restart *restart = &config->restart;
+    bool is_never = restart->kind == CONFIG_RESTART_NEVER;
+    if (restart->kind < CONFIG_RESTART_SAME_NODE ||
+        (scenario == NULL ? config->masters > 1
+                          : scenario->config.master.standby ||
+                                scenario->config.master.restart_never != is_never ||
+                                !scenario->config.master.replace_never)) {
+        return false;
+    }
+    hazard_describe(check, KEY_HA_TYPE, "%s, so nothing starts another JobManager%s.",
+                    restart->reason, is_never ? "" : " after a node loss");
+    check->finding->path = restart->file != NULL ? restart->file : check->context->config_path;
+    check->finding->line = restart->line;
+    check->finding->remedy = restart->remedy;
+    check->finding->severity = is_never ? HAZARD_ERROR : HAZARD_WARNING;
+    return true;
+}
+
 static bool no_successor_applies(struct hazard_check *check)
 {
     const struct scenario *scenario = check->context->scenario;
+    if (hazard_ha(check) == MODEL_HA_NONE) {
+        return false;
+    }
     hazard_describe(check, KEY_HA_TYPE,
                     "The scenario has no standby, and master.restart is never.");
-    return scenario != NULL && !scenario->config.master.standby &&
-           scenario->config.master.restart_never && hazard_ha(check) != MODEL_HA_NONE;
+    return describe_restart_policy(check) ||
+           (scenario != NULL && !scenario->config.master.standby &&
+            scenario->config.master.restart_never);
 }
 
 static const struct hazard no_successor = {
@@ -296,7 +344,9 @@ static const struct hazard no_successor = {
     .severity = HAZARD_WARNING,
     .title = "the job stays suspended after a JobManager crash",
     .description =
-        "High availability elects a leader among the running JobManagers. It does not start one.",
+        "High availability elects a leader among the running JobManagers. It does not start one. "
+        "The rule is an error for a Job, Pod, container or Compose service that is never "
+        "restarted.",
     .evidence = "Flink's documentation; simulated.",
     .remedy = "Run a standby JobManager, or let a supervisor restart the process.",
     .applies = no_successor_applies,

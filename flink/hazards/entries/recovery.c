@@ -5,8 +5,6 @@
 
 #include "flink/hazards/check.h"
 
-#define KEY_SCHEDULER "jobmanager.scheduler"
-#define KEY_SHUFFLE_MODE "execution.batch-shuffle-mode"
 #define KEY_CONSTRAINT "jobmanager.partition.hybrid.partition-data-consume-constraint"
 
 #define ADAPTIVE_JOIN_COST                                                                         \
@@ -22,7 +20,7 @@ static bool recovery_off_applies(struct hazard_check *check)
 {
     const char *version = check->context->config->version;
     if (hazard_is_streaming(check) || hazard_ha(check) == MODEL_HA_NONE ||
-        hazard_has_remote_shuffle(check)) {
+        !hazard_supports_recovery(check)) {
         return false;
     }
     if (scenario_flink_recovers_nothing(version)) {
@@ -161,8 +159,26 @@ static const struct hazard client_off = {
     .fix = client_off_fix,
 };
 
+// Nobody relies on recovery while it is disabled.
+static void weigh_by_use(struct hazard_check *check)
+{
+    if (hazard_value(check, KEY_RECOVERY).number == 0) {
+        check->finding->severity = HAZARD_WARNING;
+    }
+}
+
 static bool scheduler_applies(struct hazard_check *check)
 {
+    if (hazard_has_dataset_scheduler(check)) {
+        hazard_describe(check, KEY_RECOVERY,
+                        "A DataSet job gets the Default scheduler, so a JobManager crash loses all "
+                        "finished work.");
+        check->finding->remedy =
+            "Port the job to the DataStream or Table API. Setting " KEY_SCHEDULER
+            " to AdaptiveBatch is unsafe, because DataSet sources are InputFormats (INPUT-TWICE).";
+        weigh_by_use(check);
+        return true;
+    }
     hazard_describe(check, KEY_SCHEDULER, KEY_SCHEDULER " is Default, which records no events.");
     return hazard_value_is(check, KEY_SCHEDULER, "Default|Ng") &&
            (hazard_recovers(check) ||
@@ -171,7 +187,9 @@ static bool scheduler_applies(struct hazard_check *check)
 
 static void scheduler_fix(struct hazard_check *check)
 {
-    hazard_set(check, HAZARD_JOBMANAGER | HAZARD_CLIENT, KEY_SCHEDULER, "AdaptiveBatch");
+    if (check->finding->remedy == NULL) {
+        hazard_set(check, HAZARD_JOBMANAGER | HAZARD_CLIENT, KEY_SCHEDULER, "AdaptiveBatch");
+    }
 }
 
 static const struct hazard scheduler = {
@@ -180,7 +198,7 @@ static const struct hazard scheduler = {
     .title = "this scheduler does not support job recovery",
     .description = "Only AdaptiveBatch, the default scheduler for batch jobs, records events. The "
                    "value Default disables job recovery without a message, whether it is set in "
-                   "the cluster or in the client.",
+                   "the cluster or in the client. It is also the default for DataSet jobs.",
     .evidence = "Observed on Flink 1.20.1. With Default in the client only, 1.20.5 kept 0 of 7 "
                 "finished subtasks.",
     .remedy = "Set jobmanager.scheduler to AdaptiveBatch, or remove the option.",
@@ -192,18 +210,22 @@ static const struct hazard scheduler = {
     .fix = scheduler_fix,
 };
 
-static bool is_hybrid(struct hazard_check *check)
-{
-    return hazard_value_is(check, KEY_SHUFFLE_MODE,
-                           "ALL_EXCHANGES_HYBRID_FULL|ALL_EXCHANGES_HYBRID_SELECTIVE");
-}
-
 static bool shuffle_applies(struct hazard_check *check)
 {
+    if (check->context->job.is_pipelined && !hazard_has_dataset_scheduler(check)) {
+        hazard_describe(check, KEY_SHUFFLE_MODE,
+                        "The job has pipelined exchanges, so a JobManager crash loses all finished "
+                        "work.");
+        check->finding->remedy =
+            "Run the job with the AdaptiveBatch scheduler and " KEY_SHUFFLE_MODE
+            " ALL_EXCHANGES_BLOCKING, and import that run.";
+        weigh_by_use(check);
+        return true;
+    }
     if (!hazard_recovers(check)) {
         return false;
     }
-    if (!is_hybrid(check)) {
+    if (!hazard_is_hybrid(check)) {
         hazard_describe(
             check, KEY_SHUFFLE_MODE,
             "Flink cannot recover pipelined exchanges, and rejects them unless " KEY_SCHEDULER
@@ -220,7 +242,10 @@ static bool shuffle_applies(struct hazard_check *check)
 
 static void shuffle_fix(struct hazard_check *check)
 {
-    if (is_hybrid(check) && hazard_version(check) < 200) {
+    if (check->finding->remedy != NULL) {
+        return;
+    }
+    if (hazard_is_hybrid(check) && hazard_version(check) < 200) {
         struct hazard_fix *alternative = &check->finding->alternative;
         hazard_fix_set(check->context, alternative, HAZARD_JOBMANAGER, KEY_CONSTRAINT,
                        "ALL_PRODUCERS_FINISHED");
@@ -253,16 +278,15 @@ static const struct hazard shuffle = {
 
 static bool remote_shuffle_applies(struct hazard_check *check)
 {
-    hazard_describe(
-        check, KEY_SHUFFLE_SERVICE,
-        KEY_SHUFFLE_SERVICE
-        " is not Flink's built-in service, so a JobManager crash loses all finished work.");
-    if (!hazard_has_remote_shuffle(check) || hazard_is_streaming(check)) {
+    const char *key = hazard_remote_shuffle_key(check);
+    if (key == NULL || hazard_is_streaming(check)) {
         return false;
     }
-    if (hazard_value(check, KEY_RECOVERY).number == 0) {
-        check->finding->severity = HAZARD_WARNING; // nobody relies on recovery
-    }
+    hazard_describe(check, key,
+                    "%s is not Flink's built-in service, so a JobManager crash loses all finished "
+                    "work.",
+                    key);
+    weigh_by_use(check);
     return true;
 }
 
@@ -272,10 +296,11 @@ static const struct hazard remote_shuffle = {
     .title = "this shuffle service does not support job recovery",
     .description =
         "Flink records job events only if the shuffle master supports batch snapshots. That of "
-        "Apache Celeborn does not, and Recoup assumes the same of any unknown service.",
+        "Apache Celeborn does not, and Recoup assumes the same of any unknown service. "
+        "Celeborn's tier for hybrid shuffle keeps its state in the JobManager's memory.",
     .evidence =
         "Read in the source of Flink and of Celeborn 0.5.4 to 0.7.0. Vendors' builds may differ.",
-    .remedy = "For job recovery, remove " KEY_SHUFFLE_SERVICE
+    .remedy = "For job recovery, remove " KEY_SHUFFLE_SERVICE " or the external hybrid tier"
               ". Partitions are then stored on the TaskManagers and are lost with them.",
     .example = "scenarios/defaults.yaml --set "
                "config.shuffle-service-factory.class=RemoteShuffleServiceFactory",

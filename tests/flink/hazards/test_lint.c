@@ -25,9 +25,9 @@ static const struct {
     {"flink-conf-yarn.yaml", "YARN-ONCE WORKER-TIMER NO-RESTART"},
     {"batch-on-s3.yaml", "K8S-RACE REG-TWICE WORKER-TIMER STORE-HANG NO-RESTART"},
     {"batch-on-s3-mended.yaml", "STUCK-WORKER RESTART-LIMIT"},
-    {"compose.yaml", "WORKERS-HA REG-TWICE WORKER-TIMER WORKERS-OFF RESTART-LIMIT"},
+    {"compose.yaml", "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF RESTART-LIMIT"},
     {"compose-workers.yaml",
-     "WORKERS-HA WORKER-TIMER STUCK-WORKER NO-RESTART"}, // each process goes by its own keys
+     "WORKERS-HA NO-SUCCESSOR WORKER-TIMER STUCK-WORKER NO-RESTART"}, // each process goes by its own keys
     {"old-scheduler-config.yaml", "WORKER-TIMER SCHEDULER NO-RESTART"},
     {"hybrid-shuffle.yaml", "WORKER-TIMER SHUFFLE GC-PAUSE CLIENT-OFF RESTART-LIMIT"},
     {"old-file.yaml", "OLD-FILE CLUSTER-ID RECOVERY-OFF RESTART-LIMIT"},
@@ -39,7 +39,8 @@ static const struct {
     {"no-quorum-config.yaml", "ZK-QUORUM RECOVERY-OFF NO-RESTART"},
     {"no-directory-config.yaml", "STORAGE-DIR WORKER-TIMER NO-RESTART"},
     {"pods-own-heartbeat.yaml", "K8S-RACE CLUSTER-ID STUCK-WORKER RESTART-LIMIT"},
-    {"silent-workers.yaml", "WORKERS-HA REG-TWICE WORKER-TIMER WORKERS-OFF RESTART-LIMIT"},
+    {"silent-workers.yaml",
+     "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF RESTART-LIMIT"},
     {"old-flink.yaml", "RECOVERY-OFF NO-RESTART"},
     {"flink-conf-filled.yaml", "WORKER-TIMER RESTART-LIMIT"},
     {"platform.yaml", "STREAMING"},

@@ -69,9 +69,12 @@ static void ProfileMustBeChosen(void **state)
     struct scenario s;
     (void)state;
     support_refused_more(
-        "config-file: config.yaml\n",
+        "config: {jobmanager.rpc.address: host}\n",
         "config has the Flink option 'jobmanager.rpc.address', but 'profile' is missing; add "
         "'profile: flink-1.20' to simulate Flink, or 'profile: hardened'");
+    support_load_more(&s, "config-file: config.yaml\n");
+    assert_string_equal(s.profile, "flink-1.20");
+    scenario_release(&s);
     support_load_more(&s, "config: {recoup.recovery.trim: all}\n");
     assert_int_equal(s.config.profile, RECOUP_PROFILE_HARDENED);
     assert_false(s.profile_given);
