@@ -103,6 +103,21 @@ static bool add_job(struct campaign_files *files, char *job)
     return true;
 }
 
+// Takes over `path`.
+static bool add_other(struct campaign_files *files, char *path)
+{
+    bool ok = !files->lists_others ||
+              UTIL_ARRAY_RESERVE(files->others, files->others_capacity, files->n_others + 1) ||
+              fail(files, path, "out of memory");
+
+    if (ok && files->lists_others) {
+        files->others[files->n_others++] = path;
+    } else {
+        free(path);
+    }
+    return ok;
+}
+
 static bool consider(struct campaign_files *files, char *path, bool named)
 {
     struct scenario_outline outline;
@@ -119,7 +134,7 @@ static bool consider(struct campaign_files *files, char *path, bool named)
         ok = job == NULL || add_job(files, job);
         free(ok ? NULL : job);
         files->n_other++;
-        free(path);
+        ok = add_other(files, path) && ok;
     }
     scenario_outline_release(&outline);
     return ok;
@@ -246,8 +261,7 @@ static bool visit(struct campaign_files *files, struct level *levels, uint32_t *
     if (may_be_scenario(name) && (stat(path, &status) != 0 || S_ISREG(status.st_mode))) {
         return consider(files, path, false);
     }
-    free(path);
-    return true;
+    return add_other(files, path);
 }
 
 static bool walk(struct campaign_files *files, const char *path)
@@ -333,11 +347,10 @@ static void drop_twins(struct campaign_files *files)
     files->count = kept;
 }
 
-bool campaign_files_find(struct campaign_files *files, const char *const *paths, uint32_t n_paths)
+static bool find(struct campaign_files *files, const char *const *paths, uint32_t n_paths)
 {
     bool ok = true;
 
-    memset(files, 0, sizeof(*files));
     for (uint32_t i = 0; ok && i < n_paths; i++) {
         struct stat status;
 
@@ -357,8 +370,25 @@ bool campaign_files_find(struct campaign_files *files, const char *const *paths,
     return ok;
 }
 
+bool campaign_files_find(struct campaign_files *files, const char *const *paths, uint32_t n_paths)
+{
+    *files = (struct campaign_files){0};
+    return find(files, paths, n_paths);
+}
+
+bool campaign_files_find_all(struct campaign_files *files, const char *const *paths,
+                             uint32_t n_paths)
+{
+    *files = (struct campaign_files){.lists_others = true};
+    return find(files, paths, n_paths);
+}
+
 void campaign_files_release(struct campaign_files *files)
 {
+    for (uint32_t i = 0; i < files->n_others; i++) {
+        free(files->others[i]);
+    }
+    free(files->others);
     for (uint32_t i = 0; i < files->count; i++) {
         free(files->list[i].path);
         free(files->list[i].base);

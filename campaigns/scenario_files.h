@@ -38,6 +38,9 @@ struct campaign_files {
     uint32_t count, capacity;
     char **jobs; // scenarios of sweeps, in folders below these
     uint32_t n_jobs, jobs_capacity;
+    char **others; // the files below folders that are no scenarios, if they were asked for
+    uint32_t n_others, others_capacity;
+    bool lists_others;
     uint32_t n_serving; // files that only serve others
     uint32_t n_other;   // YAML and JSON files that are no scenarios
     char message[512];  // after a failure
@@ -46,6 +49,9 @@ struct campaign_files {
 // Collects. False: `message` says what failed (a path that does not exist, a folder that cannot be
 // read, too many files, no memory). To be released in any case.
 bool campaign_files_find(struct campaign_files *files, const char *const *paths, uint32_t n_paths);
+// The same, and lists `others` too.
+bool campaign_files_find_all(struct campaign_files *files, const char *const *paths,
+                             uint32_t n_paths);
 void campaign_files_release(struct campaign_files *files);
 
 // The folder of the scenario's baselines, from malloc. `*exists` says whether it is there; if not,

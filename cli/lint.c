@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "campaigns/scenario_files.h"
 #include "cli/job.h"
 #include "cli/lint_config.h"
 #include "cli/lint_files.h"
@@ -26,7 +25,7 @@ static const struct cli_option lint_options[] = {
      "output format (text); sarif and github are for Flink configurations"},
     {"given", NULL, CLI_FLAG, false, "print only the values that you set"},
     {"assumed", NULL, CLI_FLAG, false, "print only assumed values; can be combined with --given"},
-    {"quiet", NULL, CLI_FLAG, false, "print no values, skip unrelated files and accept folders"},
+    {"quiet", NULL, CLI_FLAG, false, "print no values and skip unrelated files"},
 };
 
 static int print(const struct scenario *scenario, const struct cli_arguments *arguments, bool json)
@@ -138,55 +137,50 @@ static int lint_scenario_or_base(const struct cli_arguments *arguments,
     return code;
 }
 
-// The scenarios at or below a path.
-static int lint_quietly(const struct cli_arguments *arguments,
-                        const struct scenario_overrides *overrides, const char *path)
-{
-    struct campaign_files files;
-    bool found = campaign_files_find(&files, &path, 1);
-    int code = found ? CLI_DONE : CLI_USAGE;
-
-    if (!found) {
-        cli_complain("%s", files.message);
-    }
-    for (uint32_t i = 0; found && i < files.count; i++) {
-        code = cli_worse(code, lint_scenario_or_base(arguments, overrides, files.list[i].path));
-    }
-    campaign_files_release(&files);
-    return code;
-}
-
 // Lints all files except Flink configurations, which share one report.
-static int lint_others(const struct cli_arguments *arguments, const enum cli_lint_type *types)
+static int lint_others(const struct cli_arguments *arguments, const struct cli_lint_files *files)
 {
     bool quiet = cli_arguments_value(arguments, "quiet") != NULL;
     struct cli_overrides overrides;
-    uint32_t skipped = 0;
     int code = cli_overrides_collect(&overrides, arguments);
-    uint32_t count = code == CLI_DONE ? arguments->n_words : 0;
+    uint32_t count = code == CLI_DONE ? files->count : 0;
 
     for (uint32_t i = 0; i < count; i++) {
-        const char *path = arguments->words[i];
+        const struct cli_lint_file *file = &files->list[i];
 
-        if (types[i] == CLI_LINT_CONFIG) {
+        if (file->type == CLI_LINT_CONFIG) {
             continue;
         }
-        if (types[i] == CLI_LINT_SWEEP) {
-            code = cli_worse(code, lint_sweep(path));
-        } else if (!quiet) {
-            code = cli_worse(code, lint_file(arguments, &overrides.scenario, path, count == 1));
-        } else if (types[i] == CLI_LINT_SCENARIO) {
-            code = cli_worse(code, lint_quietly(arguments, &overrides.scenario, path));
-        } else {
-            skipped++;
+        if (file->type == CLI_LINT_SWEEP) {
+            code = cli_worse(code, lint_sweep(file->path));
+        } else if (!quiet && file->is_named) {
+            bool is_alone = count == 1 && !files->has_folder;
+
+            code = cli_worse(code, lint_file(arguments, &overrides.scenario, file->path, is_alone));
+        } else if (file->type == CLI_LINT_SCENARIO) {
+            code =
+                cli_worse(code, lint_scenario_or_base(arguments, &overrides.scenario, file->path));
         }
-    }
-    if (skipped > 0) {
-        cli_complain("skipped files that are not Flink configurations, scenarios or sweeps: %u",
-                     (unsigned)skipped);
     }
     cli_overrides_release(&overrides);
     return code;
+}
+
+static void print_counts(const struct cli_lint_files *files, bool quiet)
+{
+    const uint32_t *counts = files->counts;
+    unsigned total = counts[CLI_LINT_CONFIG] + counts[CLI_LINT_SCENARIO] + counts[CLI_LINT_SWEEP];
+
+    if (files->has_folder) {
+        cli_complain("checked %u file%s (Flink configurations: %u, scenarios: %u, sweeps: %u); "
+                     "skipped %u",
+                     total, total == 1 ? "" : "s", (unsigned)counts[CLI_LINT_CONFIG],
+                     (unsigned)counts[CLI_LINT_SCENARIO], (unsigned)counts[CLI_LINT_SWEEP],
+                     (unsigned)counts[CLI_LINT_OTHER]);
+    } else if (quiet && counts[CLI_LINT_OTHER] > 0) {
+        cli_complain("skipped files that are not Flink configurations, scenarios or sweeps: %u",
+                     (unsigned)counts[CLI_LINT_OTHER]);
+    }
 }
 
 static bool is_given(const struct cli_arguments *arguments, const char *name)
@@ -200,19 +194,18 @@ static bool is_given(const struct cli_arguments *arguments, const char *name)
 }
 
 // Complains about options that do not fit the files.
-static bool options_fit(const struct cli_arguments *arguments, enum cli_lint_type first,
-                        uint32_t n_configs)
+static bool options_fit(const struct cli_arguments *arguments, const struct cli_lint_files *files)
 {
     const char *format = cli_arguments_value(arguments, "format");
-    bool only_configs = n_configs == arguments->n_words;
-    bool one_scenario = arguments->n_words == 1 && !is_given(arguments, "quiet") &&
-                        first != CLI_LINT_CONFIG && first != CLI_LINT_SWEEP;
+    bool only_configs = !files->has_folder && files->counts[CLI_LINT_CONFIG] == files->count;
+    bool one_scenario = files->count == 1 && !files->has_folder && !is_given(arguments, "quiet") &&
+                        !only_configs && files->counts[CLI_LINT_SWEEP] == 0;
 
     if (only_configs && (is_given(arguments, "set") || is_given(arguments, "fault"))) {
         cli_complain("--set and --fault apply to scenarios, not to Flink configurations");
     } else if (!one_scenario && (is_given(arguments, "given") || is_given(arguments, "assumed"))) {
         cli_complain("--given and --assumed require exactly one scenario, without --quiet");
-    } else if (format == NULL || only_configs) {
+    } else if (format == NULL || only_configs || files->has_folder) {
         return true;
     } else if (strcmp(format, "text") != 0 && strcmp(format, "json") != 0) {
         cli_complain("--format %s requires that all files are Flink configurations", format);
@@ -224,58 +217,62 @@ static bool options_fit(const struct cli_arguments *arguments, enum cli_lint_typ
     return false;
 }
 
-static int lint_by_type(const struct cli_arguments *arguments, enum cli_lint_type *types,
-                        const char **configs)
+static int find_files(const struct cli_arguments *arguments, bool are_configs,
+                      struct cli_lint_files *files)
 {
-    uint32_t n_configs = 0;
+    int code = CLI_DONE;
 
-    for (uint32_t i = 0; i < arguments->n_words; i++) {
-        types[i] = cli_lint_type_of(arguments->words[i]);
-        if (types[i] == CLI_LINT_CONFIG) {
-            configs[n_configs++] = arguments->words[i];
+    for (uint32_t i = 0; i < arguments->n_given; i++) {
+        const struct cli_given *given = &arguments->given[i];
+
+        if (strcmp(arguments->command->options[given->option].name, "config") == 0) {
+            code = cli_worse(code, cli_lint_files_add(files, given->value, true));
         }
     }
-    if (!options_fit(arguments, types[0], n_configs)) {
-        return CLI_USAGE;
+    for (uint32_t i = 0; i < arguments->n_words; i++) {
+        code = cli_worse(code, cli_lint_files_add(files, arguments->words[i], are_configs));
     }
-    int code = lint_others(arguments, types);
-
-    return n_configs > 0 ? cli_worse(code, cli_lint_config(arguments, configs, n_configs)) : code;
+    return code;
 }
 
 static int lint_execute(const struct cli_program *program, const struct cli_arguments *arguments)
 {
+    bool are_configs = is_given(arguments, "config") || is_given(arguments, "overlay");
+    struct cli_lint_files files = {0};
+
     (void)program;
-    if (is_given(arguments, "config") || is_given(arguments, "overlay")) {
-        return cli_lint_config(arguments, arguments->words, arguments->n_words);
-    }
-    if (arguments->n_words == 0) {
+    if (arguments->n_words == 0 && !are_configs) {
         cli_complain("no file given: recoup lint FILE...");
         return CLI_USAGE;
     }
-    enum cli_lint_type *types = calloc(arguments->n_words, sizeof(*types));
-    const char **configs = calloc(arguments->n_words, sizeof(*configs));
-    int code = CLI_OUTSIDE;
+    int code = find_files(arguments, are_configs, &files);
 
-    if (types != NULL && configs != NULL) {
-        code = lint_by_type(arguments, types, configs);
-    } else {
-        cli_complain("out of memory");
+    if (!are_configs && !options_fit(arguments, &files)) {
+        cli_lint_files_release(&files);
+        return CLI_USAGE;
     }
-    free(types);
-    free(configs);
+    if (files.count > files.counts[CLI_LINT_CONFIG]) {
+        code = cli_worse(code, lint_others(arguments, &files));
+    }
+    if (are_configs || files.counts[CLI_LINT_CONFIG] > 0 ||
+        (files.has_folder && is_given(arguments, "format"))) {
+        code = cli_worse(code, cli_lint_config(arguments, &files));
+    }
+    print_counts(&files, is_given(arguments, "quiet"));
+    cli_lint_files_release(&files);
     return code;
 }
 
 const struct cli_command cli_lint = {
     .name = "lint",
-    .usage = "FILE... [OPTION]...",
+    .usage = "FILE|FOLDER... [OPTION]...",
     .summary = "Check a Flink configuration or a scenario for problems",
     .about =
-        "The type of each file is detected from its content.\n\n"
+        "The type of each file is detected from its content. For a folder, lint checks the "
+        "configurations, scenarios and sweeps below it, and counts them.\n\n"
         "For a Flink configuration, lint reports the known issues, each with a fix and its cost. "
         "It reads config.yaml, flink-conf.yaml, Kubernetes manifests, Helm values, Compose files, "
-        "-D arguments and the response of /jobmanager/config. Use `--config -` for standard "
+        "shell scripts and the response of /jobmanager/config. Use `--config -` for standard "
         "input. `recoup help rules` lists the rules.\n\n"
         "For a single scenario, lint prints each value with its origin. It also reports the known "
         "issues that affect a scenario, but these do not change the exit code.\n\n"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
 #include "cli/lint_config.h"
 
 #include <errno.h>
@@ -20,6 +21,7 @@ struct checkup {
     char today[CLI_DATE_SIZE];
     struct config_file *files;
     int *errors; // of reading each file
+    const struct cli_lint_file **sources;
     struct cli_overlays overlays;
     struct hazard_case *cases;
     uint32_t n_files, n_cases, capacity, n_foreign;
@@ -147,11 +149,15 @@ static void check_allowances(const struct config_file *file, const struct config
     }
 }
 
-static void read_file(struct checkup *checkup, const struct util_held *held, const char *path)
+static void read_file(struct checkup *checkup, const struct util_held *held,
+                      const struct cli_lint_file *source)
 {
-    checkup->errors[checkup->n_files] =
-        cli_read_config(&checkup->files[checkup->n_files], held, path, checkup->overlays.n > 0);
-    checkup->n_files++;
+    char *path = strndup(source->path, cli_lint_path_size(source->path));
+    struct config_file *file = &checkup->files[checkup->n_files];
+    checkup->sources[checkup->n_files] = source;
+    checkup->errors[checkup->n_files++] =
+        path != NULL ? cli_read_config(file, held, path, checkup->overlays.n > 0) : CONFIG_ENOMEM;
+    free(path);
 }
 
 // The cluster that a session job names, if exactly one of the files has it.
@@ -191,8 +197,28 @@ static void complain_file(const struct checkup *checkup, const struct config_fil
     config_release(&layer);
 }
 
-static void examine(struct checkup *checkup, struct config_file *file, int error)
+// The configuration that FILE#NAME selects. Returns NULL for all of them, and after a message.
+static const struct config *selection(const struct config_file *file, const char *given, int *code)
 {
+    const char *name = given + cli_lint_path_size(given);
+    const struct config *config = *name != '\0' ? config_named(file, name + 1) : NULL;
+    if (*code == CLI_DONE && *name != '\0' && config == NULL) {
+        cli_complain("%s has no configuration '%s'; omit the name to list all of them", file->path,
+                     name + 1);
+        *code = CLI_USAGE;
+    }
+    return config;
+}
+
+static void examine(struct checkup *checkup, uint32_t index)
+{
+    const struct cli_lint_file *source = checkup->sources[index];
+    struct config_file *file = &checkup->files[index];
+    int error = checkup->errors[index];
+    if (file->is_python && (checkup->quiet || !source->is_named)) {
+        cli_complain("warning: skipped %s, because Recoup does not read Python", file->path);
+        return;
+    }
     if (checkup->quiet && file->is_foreign) {
         checkup->n_foreign++;
         return;
@@ -203,9 +229,13 @@ static void examine(struct checkup *checkup, struct config_file *file, int error
         const struct config_file *overlay = &checkup->overlays.files[i];
         code = cli_overlay_apply(file, overlay, overlay->path);
     }
+    const struct config *selected = selection(file, source->path, &code);
     checkup->code = cli_worse(checkup->code, code);
     for (uint32_t i = 0; code == CLI_DONE && i < file->n_configs; i++) {
         const struct config *config = &file->configs[i];
+        if (selected != NULL && selected != config) {
+            continue;
+        }
         const struct config *session = session_of(checkup, config);
         bool is_ready =
             session == NULL || config_file_join(file, session, config, &config) == CONFIG_OK;
@@ -264,14 +294,15 @@ static int print(const struct checkup *checkup, const char *format)
     return code;
 }
 
-static bool checkup_init(struct checkup *checkup, const struct cli_arguments *arguments)
+static bool checkup_init(struct checkup *checkup, const struct cli_arguments *arguments,
+                         size_t files)
 {
-    size_t files = arguments->n_given + arguments->n_words;
     memset(checkup, 0, sizeof(*checkup));
     checkup->quiet = cli_arguments_value(arguments, "quiet") != NULL;
     checkup->files = calloc(files, sizeof(*checkup->files));
     checkup->errors = calloc(files, sizeof(*checkup->errors));
-    return checkup->files != NULL && checkup->errors != NULL;
+    checkup->sources = calloc(files, sizeof(*checkup->sources));
+    return checkup->files != NULL && checkup->errors != NULL && checkup->sources != NULL;
 }
 
 static void checkup_release(struct checkup *checkup)
@@ -284,16 +315,16 @@ static void checkup_release(struct checkup *checkup)
     }
     cli_overlays_release(&checkup->overlays);
     free(checkup->errors);
+    free(checkup->sources);
     free(checkup->files);
     free(checkup->cases);
 }
 
-int cli_lint_config(const struct cli_arguments *arguments, const char *const *paths,
-                    uint32_t n_paths)
+int cli_lint_config(const struct cli_arguments *arguments, const struct cli_lint_files *files)
 {
     const char *format = cli_arguments_value(arguments, "format");
     struct checkup checkup;
-    if (!checkup_init(&checkup, arguments)) {
+    if (!checkup_init(&checkup, arguments, (size_t)files->count + 1)) {
         cli_complain("out of memory");
         checkup_release(&checkup);
         return CLI_OUTSIDE;
@@ -303,17 +334,13 @@ int cli_lint_config(const struct cli_arguments *arguments, const char *const *pa
         checkup_release(&checkup);
         return code;
     }
-    for (uint32_t i = 0; i < arguments->n_given; i++) {
-        const struct cli_given *given = &arguments->given[i];
-        if (strcmp(arguments->command->options[given->option].name, "config") == 0) {
-            read_file(&checkup, &arguments->held, given->value);
+    for (uint32_t i = 0; i < files->count; i++) {
+        if (files->list[i].type == CLI_LINT_CONFIG) {
+            read_file(&checkup, &arguments->held, &files->list[i]);
         }
     }
-    for (uint32_t i = 0; i < n_paths; i++) {
-        read_file(&checkup, &arguments->held, paths[i]);
-    }
     for (uint32_t i = 0; i < checkup.n_files; i++) {
-        examine(&checkup, &checkup.files[i], checkup.errors[i]);
+        examine(&checkup, i);
     }
     if (checkup.n_foreign != 0) {
         cli_complain("skipped files without Flink options: %u",

@@ -5,11 +5,11 @@
 #define RECOUP_CLI_LINT_CONFIG_H
 
 #include "cli/command.h"
+#include "cli/lint_files.h"
 #include "scenarios/config/config.h"
 
-// Examines every FILE of --config and each of `paths`. Returns the exit code.
-int cli_lint_config(const struct cli_arguments *arguments, const char *const *paths,
-                    uint32_t n_paths);
+// Examines the Flink configurations among `files`. Returns the exit code.
+int cli_lint_config(const struct cli_arguments *arguments, const struct cli_lint_files *files);
 
 // config_read, for which "-" is standard input and a URL is in `held`.
 int cli_read_config(struct config_file *file, const struct util_held *held, const char *path,

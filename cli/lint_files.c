@@ -5,11 +5,15 @@
 #include <libgen.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "campaigns/scenario_files.h"
+#include "cli/command.h"
+#include "cli/output.h"
 #include "scenarios/config/config.h"
+#include "util/array.h"
 #include "util/input/held.h"
 
 #define KEY_SIZE 160u // longer than any option of Flink
@@ -56,22 +60,31 @@ static bool mentions_flink_option(const char *text)
 // A file that the reader rejects, such as an empty one, may have nothing to do with Flink.
 static bool is_configuration(const struct config_file *file, int error)
 {
-    if (file->is_foreign || file->text == NULL || is_recoup_file(file->text)) {
+    if ((file->is_foreign && !file->is_python) || file->text == NULL ||
+        is_recoup_file(file->text)) {
         return false;
     }
     if (error != CONFIG_OK) {
-        return mentions_flink_option(file->text);
+        return mentions_flink_option(file->text) || strstr(file->text, "flink run") != NULL;
     }
     return file->configs[0].n_settings > 0 ||
            file->configs[0].jobmanager.kind != CONFIG_WORKLOAD_NONE;
 }
 
-enum cli_lint_type cli_lint_type_of(const char *path)
+size_t cli_lint_path_size(const char *given)
+{
+    const char *mark = strrchr(given, '#');
+    bool selects = mark != NULL && mark != given && !util_is_url(given) && access(given, F_OK) != 0;
+
+    return selects ? (size_t)(mark - given) : strlen(given);
+}
+
+static enum cli_lint_type type_of(const char *path)
 {
     struct config_file file;
     struct stat status;
 
-    if (util_is_url(path)) {
+    if (util_is_url(path) || path[cli_lint_path_size(path)] != '\0') {
         return CLI_LINT_CONFIG;
     }
     if (stat(path, &status) != 0 || !S_ISREG(status.st_mode) || access(path, R_OK) != 0) {
@@ -88,6 +101,90 @@ enum cli_lint_type cli_lint_type_of(const char *path)
 
     config_release(&file);
     return is_config ? CLI_LINT_CONFIG : CLI_LINT_OTHER;
+}
+
+static bool add(struct cli_lint_files *files, const char *path, enum cli_lint_type type,
+                bool is_named)
+{
+    files->counts[type]++;
+    if (type == CLI_LINT_OTHER && !is_named) {
+        return true;
+    }
+    char *copy = strdup(path);
+
+    if (copy == NULL || !UTIL_ARRAY_RESERVE(files->list, files->capacity, files->count + 1)) {
+        free(copy);
+        return false;
+    }
+    files->list[files->count++] = (struct cli_lint_file){copy, type, is_named};
+    return true;
+}
+
+// Documents and programs mention options too, so a folder's files are selected by their names.
+static bool may_be_configuration(const char *path)
+{
+    static const char *const endings[] = {".yaml", ".yml", ".json", ".sh",         ".sql",
+                                          ".tf",   ".env", ".py",   ".properties", ".tfvars"};
+    const char *dot = strrchr(path, '.');
+    struct stat status;
+
+    for (size_t i = 0; dot != NULL && i < sizeof(endings) / sizeof(endings[0]); i++) {
+        if (strcasecmp(dot, endings[i]) == 0) {
+            return stat(path, &status) == 0 && S_ISREG(status.st_mode);
+        }
+    }
+    return false;
+}
+
+static int add_folder(struct cli_lint_files *files, const char *path, bool is_config)
+{
+    struct campaign_files found;
+    int code = campaign_files_find_all(&found, &path, 1) ? CLI_DONE : CLI_USAGE;
+    bool ok = true;
+
+    files->has_folder = true;
+    if (code != CLI_DONE) {
+        cli_complain("%s", found.message);
+    }
+    for (uint32_t i = 0; ok && code == CLI_DONE && i < found.count; i++) {
+        // A file that cannot be read may be either, and must fail.
+        bool is_skipped = is_config && found.list[i].readable;
+
+        ok = add(files, found.list[i].path, is_skipped ? CLI_LINT_OTHER : CLI_LINT_SCENARIO, false);
+    }
+    for (uint32_t i = 0; ok && code == CLI_DONE && i < found.n_others; i++) {
+        const char *other = found.others[i];
+        enum cli_lint_type type = may_be_configuration(other) ? type_of(other) : CLI_LINT_OTHER;
+
+        ok = add(files, other, is_config && type == CLI_LINT_SWEEP ? CLI_LINT_OTHER : type, false);
+    }
+    campaign_files_release(&found);
+    return ok ? code : CLI_OUTSIDE;
+}
+
+int cli_lint_files_add(struct cli_lint_files *files, const char *path, bool is_config)
+{
+    struct stat status;
+    int code = CLI_DONE;
+
+    if (stat(path, &status) == 0 && S_ISDIR(status.st_mode)) {
+        code = add_folder(files, path, is_config);
+    } else if (!add(files, path, is_config ? CLI_LINT_CONFIG : type_of(path), true)) {
+        code = CLI_OUTSIDE;
+    }
+    if (code == CLI_OUTSIDE) {
+        cli_complain("out of memory");
+    }
+    return code;
+}
+
+void cli_lint_files_release(struct cli_lint_files *files)
+{
+    for (uint32_t i = 0; i < files->count; i++) {
+        free(files->list[i].path);
+    }
+    free(files->list);
+    *files = (struct cli_lint_files){0};
 }
 
 static char *find_below(const struct stat *base, const char *const *paths, uint32_t n_paths)

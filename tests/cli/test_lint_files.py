@@ -5,6 +5,7 @@
     test_lint_files.py PROGRAM ROOT
 """
 import pathlib
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -74,6 +75,18 @@ class Lint(unittest.TestCase):
         self.lint(2, '--quiet', 'unused-base.yaml')
         (self.folder / 'bases/base.yaml').write_text(JOB + 'fauls: []\n', encoding='utf-8')
         self.assertIn("'fauls'", self.lint(2, '--quiet', 'bases/base.yaml'))
+
+    def test_a_folder_is_a_gate(self):
+        folder = self.folder / 'jobs'
+        (folder / 'README.md').write_text('flink run -t yarn-per-job a.jar\n', encoding='utf-8')
+        self.assertIn('checked 1 file (Flink configurations: 0, scenarios: 1, sweeps: 0); '
+                      'skipped 1', self.lint(0, '--quiet', 'jobs'))
+        (folder / 'prod').mkdir()
+        shutil.copy(DEPLOYMENT, folder / 'prod')
+        for words in (['--quiet'], [], ['--format', 'sarif'], ['--config']):
+            self.assertRegex(self.lint(1, *words, 'jobs'), '(?s)K8S-RACE.*configurations: 1,')
+        (folder / 'prod/deployment.yaml').write_text(FILES['broken-flink.yaml'], encoding='utf-8')
+        self.assertIn('deployment.yaml:1', self.lint(1, 'jobs'))
 
     def test_options_must_fit_the_files(self):
         self.assertIn('--format', self.lint(2, 'flink.yaml', 'job.yaml', '--format', 'json'))
