@@ -87,7 +87,8 @@ static enum cli_lint_type type_of(const char *path)
     if (util_is_url(path) || path[cli_lint_path_size(path)] != '\0') {
         return CLI_LINT_CONFIG;
     }
-    if (stat(path, &status) != 0 || !S_ISREG(status.st_mode) || access(path, R_OK) != 0) {
+    if (strcmp(path, "-") != 0 &&
+        (stat(path, &status) != 0 || !S_ISREG(status.st_mode) || access(path, R_OK) != 0)) {
         return CLI_LINT_SCENARIO;
     }
     enum campaign_kind kind = campaign_kind_of(path);

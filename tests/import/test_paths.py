@@ -61,6 +61,13 @@ class Paths(Case):
                 path.unlink()
         self.assertIn(b'empty', self.recoup('import', '-', codes=(2,)).stderr)
 
+    def test_lint_detects_a_configuration_on_standard_input(self):
+        text = b'execution.batch.job-recovery.enabled: true\nhigh-availability.type: zookeeper\n'
+        screens = [self.recoup('lint', *words, stdin=text, codes=(1,)).stdout
+                   for words in (('-',), ('--config', '-'))]
+        self.assertIn(b'REG-TWICE', screens[0])
+        self.assertEqual(*screens)
+
     def test_jobs_on_standard_input(self):
         self.recoup('import', 'job.json')
         for name in ('job.json', 'job.yaml'):
