@@ -221,7 +221,7 @@ void advice_caveats_json(const struct advice *advice, struct results_json *json)
     hazard_suppressions_json(&advice->job.context, &advice->changes, json);
     put_withheld(json, advice);
     put_findings(json, "risks", &advice->risks);
-    results_json_put_string(json, "incomplete", config_missing(advice->job.context.config));
+    hazard_incomplete_json(config_missing(advice->job.context.config), json);
     results_json_key(json, "not_modelled");
     results_json_array(json);
     for (uint32_t i = 0; i < advice->job.scenario.n_not_modelled; i++) {

@@ -55,6 +55,16 @@ void hazard_option_json(const struct hazard_context *context, const struct hazar
     results_json_put_bool(json, "for_job", option->is_for_job);
 }
 
+void hazard_incomplete_json(const char *missing, struct results_json *json)
+{
+    results_json_key(json, "incomplete");
+    results_json_array(json);
+    if (missing != NULL) {
+        results_json_string(json, missing);
+    }
+    results_json_end_array(json);
+}
+
 void hazard_fix_json(const struct hazard_context *context, const struct hazard_fix *fix,
                      const char *key, struct results_json *json)
 {
@@ -160,7 +170,7 @@ void hazard_cases_json(const struct hazard_case *cases, uint32_t n, struct resul
         results_json_object(&json);
         results_json_put_string(&json, "file", cases[i].context.config_path);
         results_json_put_string(&json, "name", cases[i].context.config->name);
-        results_json_put_string(&json, "incomplete", config_missing(cases[i].context.config));
+        hazard_incomplete_json(config_missing(cases[i].context.config), &json);
         results_json_put_i64(&json, "errors", report->n_errors);
         results_json_put_i64(&json, "warnings", report->n_warnings);
         results_json_put_i64(&json, "rules_passed", report->n_passed);

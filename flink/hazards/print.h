@@ -62,6 +62,8 @@ bool hazard_suppression_text(const struct hazard_context *context,
 // the open object.
 void hazard_option_json(const struct hazard_context *context, const struct hazard_option *option,
                         struct results_json *json);
+// Writes the member `incomplete`: a list with `missing`, unless that is NULL.
+void hazard_incomplete_json(const char *missing, struct results_json *json);
 // Writes the options of a fix as the array `key` of such objects. Without a context they have
 // only key, value and where.
 void hazard_fix_json(const struct hazard_context *context, const struct hazard_fix *fix,

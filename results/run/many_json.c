@@ -185,6 +185,7 @@ void results_many_json(const struct results_many *many, const struct results_man
     results_json_put_string(&json, "recoup", many->version);
     results_json_put_string(&json, "scenario", many->scenario->name);
     results_json_put_string(&json, "profile", results_scenario_profile(many->scenario));
+    hazard_incomplete_json(many->scenario->missing, &json);
     results_json_put_u64(&json, "asked", many->asked);
     results_json_put_u64(&json, "made", many->n);
     put_summary(&json, many, summary);

@@ -312,7 +312,7 @@ static void write_basis(const struct scenario *scenario, struct results_json *js
         }
     }
     results_json_end_array(json);
-    results_json_put_string(json, "incomplete", scenario->missing);
+    hazard_incomplete_json(scenario->missing, json);
     results_json_key(json, "not_modelled");
     results_json_array(json);
     for (uint32_t i = 0; i < scenario->n_not_modelled; i++) {

@@ -75,6 +75,22 @@ static void follow_docker(struct config *config, const struct config_command *co
     config->masters += is_container ? 1 : 0;
 }
 
+// The program's folder, as in /opt/flink-1.20.1/bin/flink, or the image of its container.
+static void follow_version(struct config_reader *reader, struct config *config,
+                           const struct config_command *command)
+{
+    for (uint32_t i = command->start > 2 ? command->start - 2 : 0; i < command->start; i++) {
+        const char *word = command->words[i].text;
+        const char *folder = strstr(word, "flink-");
+        const char *version = folder != NULL ? folder + strlen("flink-") : "";
+        size_t size = strspn(version, "0123456789.");
+        if (size > 2 && version[1] == '.' && version[size] == '/' && config->version[0] == '\0') {
+            config->version = scenario_copy(reader->memory, version, size);
+        }
+        config_version_from_image(reader, config, word);
+    }
+}
+
 static void read_command(struct script *script, uint32_t cluster,
                          const struct config_command *command)
 {
@@ -87,6 +103,7 @@ static void read_command(struct script *script, uint32_t cluster,
                             &command->words[i]);
         }
     }
+    follow_version(reader, &reader->clusters[cluster].config, command);
     if (role == CONFIG_MASTER) {
         follow_docker(&reader->clusters[cluster].config, command);
     }
@@ -184,6 +201,18 @@ static void read_section(struct script *script, uint32_t from, uint32_t to)
     }
 }
 
+static bool manages_job(const struct config_command *command)
+{
+    for (uint32_t i = 1; i < command->n; i++) {
+        if (strcmp(config_base_name(command->words[i - 1].text), "flink") == 0 &&
+            config_is_one_of(command->words[i].text,
+                             "list cancel stop savepoint checkpoint info")) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // Another program may or may not pass its -D arguments on to Flink.
 static void read_other_programs(struct script *script)
 {
@@ -194,7 +223,7 @@ static void read_other_programs(struct script *script)
         const struct config_command *command = &script->commands[i];
         const struct config_word *first = command->words;
         if (command->program != CONFIG_PROGRAM_OTHER || !command->has_options ||
-            strchr(first->text, '=') != NULL) {
+            manages_job(command) || strchr(first->text, '=') != NULL) {
             continue;
         }
         if (has_flink_command) {

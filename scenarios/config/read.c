@@ -342,14 +342,15 @@ static void version_from_options(struct config_reader *reader, struct config *co
     }
 }
 
-// How many configurations before this one have its name: in another namespace, say.
-static uint32_t namesakes(const struct config *configs, uint32_t index)
+// Whether an earlier configuration has the name of this one, for example in another namespace.
+static bool has_namesake(const struct config *configs, uint32_t index)
 {
-    uint32_t n = 0;
     for (uint32_t i = 0; i < index; i++) {
-        n += strcmp(configs[i].name, configs[index].name) == 0 ? 1 : 0;
+        if (strcmp(configs[i].name, configs[index].name) == 0) {
+            return true;
+        }
     }
-    return n;
+    return false;
 }
 
 static void publish(struct config_reader *reader)
@@ -365,10 +366,10 @@ static void publish(struct config_reader *reader)
         if (configs[i].name[0] == '\0' && reader->n_clusters > 1) {
             configs[i].name = scenario_print(reader->memory, "%u", (unsigned)i + 1);
         }
-        uint32_t before = namesakes(configs, i);
-        if (before != 0) {
-            configs[i].name =
-                scenario_print(reader->memory, "%s-%u", configs[i].name, (unsigned)before + 1);
+        const char *name = configs[i].name;
+        // A third of the same name gets its position, so that finding a free name stays cheap.
+        for (unsigned n = 2; has_namesake(configs, i); n = n > i ? n + 1 : i + 1) {
+            configs[i].name = scenario_print(reader->memory, "%s-%u", name, n);
         }
     }
     if (reader->n_clusters != 0) {

@@ -53,7 +53,8 @@ class Case(unittest.TestCase):
         return {rule for rule, each in self.user.lint(name).items() if each['severity'] == 'error'}
 
     def missing(self, name):
-        return self.user.json('lint', '--config', name)['configurations'][0]['incomplete']
+        result = self.user.json('lint', '--config', name)['configurations'][0]
+        return next(iter(result['incomplete']), None)
 
     def screen(self, name):
         return self.user.run('advise', 'job.yaml', '--config', name, '--no-tune').stdout

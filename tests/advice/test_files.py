@@ -69,7 +69,7 @@ class Scripts(Case):
         self.assertIn('--config URL', unwrapped(screen.split('\n\n')[0]))
         self.user.write('config.yaml', formats.flat(SAFE))
         result = self.user.json('run', 'job.yaml', '--config', 'config.yaml', '--overlay', 's.sh')
-        self.assertIsNone(result['incomplete'])
+        self.assertEqual(result['incomplete'], [])
 
     def test_what_a_script_does_not_show(self):
         for text, missing in ((f'. ./env.sh\n{RUN} $HA a.jar', '${HA}'),
@@ -102,6 +102,15 @@ class Scripts(Case):
         self.assertEqual(len(self.user.json('lint', 's.sh')['configurations']), 3)
         self.assertEqual(self.user.run('lint', 's.sh#mail').stdout.count('accepted NO-HA'), 1)
         self.assertIn("no configuration 'x'", self.user.run('lint', 's.sh#x', codes=(2,)).stderr)
+
+    def test_submissions_of_one_jar_have_different_names(self):
+        self.user.write('s.sh', f'{RUN} a.jar\n' * 3 + 'flink list -Dyarn.application.id=1\n')
+        names = [each['name'] for each in self.user.json('lint', 's.sh')['configurations']]
+        self.assertEqual((names, self.warnings('s.sh')), (['a', 'a-2', 'a-3'], ''))
+
+    def test_the_installation_shows_the_version(self):
+        self.assertEqual(self.script(f'FLINK_HOME=/opt/flink-1.18.1\n$FLINK_HOME/bin/{RUN} {ALL} '
+                                     'a.jar'), 0)
 
     def test_each_sql_job_has_its_own_options(self):
         self.user.write('a.sql', "SET 'parallelism.default' = '2';\nINSERT INTO a SELECT 1;\n"

@@ -26,8 +26,8 @@ static const struct {
     {"batch-on-s3.yaml", "K8S-RACE REG-TWICE WORKER-TIMER STORE-HANG NO-RESTART"},
     {"batch-on-s3-mended.yaml", "STUCK-WORKER RESTART-LIMIT"},
     {"compose.yaml", "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF RESTART-LIMIT"},
-    {"compose-workers.yaml",
-     "WORKERS-HA NO-SUCCESSOR WORKER-TIMER STUCK-WORKER NO-RESTART"}, // each process goes by its own keys
+    {"compose-workers.yaml", // each process goes by its own keys
+     "WORKERS-HA NO-SUCCESSOR WORKER-TIMER STUCK-WORKER NO-RESTART"},
     {"old-scheduler-config.yaml", "WORKER-TIMER SCHEDULER NO-RESTART"},
     {"hybrid-shuffle.yaml", "WORKER-TIMER SHUFFLE GC-PAUSE CLIENT-OFF RESTART-LIMIT"},
     {"old-file.yaml", "OLD-FILE CLUSTER-ID RECOVERY-OFF RESTART-LIMIT"},
@@ -46,7 +46,7 @@ static const struct {
     {"platform.yaml", "STREAMING"},
     {"savepoints.yaml", "STREAMING ONE-EXECUTE"},
     {"crossed-config.yaml", "BAD-VALUE UNKNOWN-KEY RECOVERY-OFF NO-RESTART GC-PAUSE"},
-    {"release.yaml", "NO-RESTART REG-TWICE WORKER-TIMER GC-PAUSE"},
+    {"release.yaml", "REG-TWICE WORKER-TIMER NO-RESTART GC-PAUSE"},
     {"accepted-config.yaml", "K8S-RACE WORKER-TIMER NO-RESTART *REG-TWICE"},
 };
 
