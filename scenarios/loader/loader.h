@@ -425,7 +425,7 @@ const struct scenario_node *scenario_config_node(const struct scenario_node *con
 void scenario_not_modelled(struct scenario_loader *loader, const struct scenario_node *node);
 // The policies behind the n-th choice of `profile`: every version of Flink has the same.
 enum recoup_profile scenario_profile_policies(int profile);
-// Selects the profile and the preset for the version and platform of the config-file (platform.c).
+// Selects the profile and the preset for the version and platform of the config-file.
 void scenario_follow_platform(struct scenario_loader *loader);
 // What follows from `config` where it came from a whole file (follow.c).
 void scenario_follow_config(struct scenario_loader *loader, const struct scenario_node *config);

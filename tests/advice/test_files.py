@@ -206,11 +206,13 @@ class Containers(Case):
 class OtherFiles(Case):
     def places(self, text):
         self.user.write('tool.yaml', text)
-        return {line['place'] for line in self.user.json('advise', '--config', 'tool.yaml')['lines']}
+        lines = self.user.json('advise', '--config', 'tool.yaml')['lines']
+        return {line['place'] for line in lines}
 
     def test_advice_avoids_unknown_places(self):
         mode = 'execution.runtime-mode: BATCH'
-        self.assertEqual(self.places(f'sink: {{type: x}}\njob:\n  a: 1\n  b: 2\n  {mode}\n'), {None})
+        self.assertEqual(self.places(f'sink: {{type: x}}\njob:\n  a: 1\n  b: 2\n  {mode}\n'),
+                         {None})
         self.assertEqual(self.places(f'flink:\n  property:\n    {mode}\n'
                                      '  table:\n    table.exec.mini-batch.size: 5\n'),
                          {'flink.property'})
