@@ -3,6 +3,7 @@
 """scripts/slurm/submit-sweep on a real Slurm of one node, which this test starts and stops. Exit
 code 77 (skipped) where Debian's slurmctld, slurmd, slurm-client or munge are missing."""
 import argparse
+import ipaddress
 import os
 import subprocess
 import sys
@@ -80,6 +81,25 @@ def check(recoup, submit, folder, environment):
     run([submit, '3', 'missing.yaml', OUT], folder, environment, code=2)
 
 
+def check_addresses(slurm):
+    """Both daemons listen, and only on loopback."""
+    ports = {int(line.split('=')[1]) for line in read(slurm, 'slurm.conf').splitlines()
+             if line.startswith(('SlurmctldPort=', 'SlurmdPort='))}
+    listening = set()
+    for table in filter(os.path.exists, ('/proc/net/tcp', '/proc/net/tcp6')):
+        for row in map(str.split, read('/', table).splitlines()[1:]):
+            words, port = row[1].split(':')
+            if row[3] == '0A' and int(port, 16) in ports:
+                address = ipaddress.ip_address(b''.join(
+                    int(words[i:i + 8], 16).to_bytes(4, sys.byteorder)
+                    for i in range(0, len(words), 8)))
+                if not address.is_loopback:
+                    raise SystemExit(f'Slurm listens on {address}')
+                listening.add(int(port, 16))
+    if len(listening) != 2:
+        raise SystemExit(f'Slurm listens on {listening} of the ports {ports}')
+
+
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument('--recoup', required=True)
@@ -97,6 +117,7 @@ def main():
             return started.returncode
         environment = dict(os.environ, SLURM_CONF=os.path.join(slurm, 'slurm.conf'), RECOUP=recoup)
         try:
+            check_addresses(slurm)
             check(recoup, submit, folder, environment)
         finally:
             subprocess.run([cluster, 'stop', slurm], check=True)
