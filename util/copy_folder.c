@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 // Skips "." and "..". Returns NULL at the end, with errno set after an error.
 static const char *next_name(DIR *folder)
@@ -23,9 +24,10 @@ static const char *next_name(DIR *folder)
     return entry != NULL ? entry->d_name : NULL;
 }
 
-static int make_empty_folder(const char *path)
+static int make_empty_folder(const char *path, bool *is_new)
 {
-    if (mkdir(path, 0777) == 0) {
+    *is_new = mkdir(path, 0777) == 0;
+    if (*is_new) {
         return 0;
     }
     DIR *folder = errno == EEXIST ? opendir(path) : NULL;
@@ -78,14 +80,35 @@ static int copy_entry(const char *from, const char *to, const char *name)
     return S_ISDIR(status.st_mode) ? util_copy_folder(source, target) : copy_file(source, target);
 }
 
+// Removes from `to` what a copy of `from` has put there, and nothing else.
+// NOLINTNEXTLINE(misc-no-recursion): PATH_MAX limits the depth
+static void remove_copy(const char *from, const char *to)
+{
+    DIR *folder = opendir(from);
+    char source[PATH_MAX], target[PATH_MAX];
+
+    for (const char *name; folder != NULL && (name = next_name(folder)) != NULL;) {
+        if (join(source, from, name) && join(target, to, name) && unlink(target) != 0 &&
+            errno != ENOENT) {
+            remove_copy(source, target);
+            (void)rmdir(target);
+        }
+    }
+    if (folder != NULL) {
+        (void)closedir(folder);
+    }
+}
+
 int util_copy_folder(const char *from, const char *to)
 {
     DIR *folder = opendir(from);
+    bool is_new = false;
 
     if (folder == NULL) {
         return errno;
     }
-    int error = make_empty_folder(to);
+    int error = make_empty_folder(to, &is_new);
+    bool was_empty = error == 0;
     while (error == 0) {
         const char *name = next_name(folder);
         if (name == NULL) {
@@ -95,5 +118,11 @@ int util_copy_folder(const char *from, const char *to)
         error = copy_entry(from, to, name);
     }
     (void)closedir(folder);
+    if (error != 0 && was_empty) {
+        remove_copy(from, to);
+    }
+    if (error != 0 && is_new) {
+        (void)rmdir(to);
+    }
     return error;
 }

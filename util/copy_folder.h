@@ -5,7 +5,7 @@
 #define RECOUP_UTIL_COPY_FOLDER_H
 
 // Copies the files and subfolders of `from` into `to`, which must be new or empty. Returns 0,
-// ENOTEMPTY or another errno value. After an error, the files copied so far remain.
+// ENOTEMPTY or another errno value. After an error, nothing of the copy remains.
 int util_copy_folder(const char *from, const char *to);
 
 #endif
