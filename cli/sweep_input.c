@@ -2,8 +2,10 @@
 #define _XOPEN_SOURCE 700
 #include "cli/sweep_input.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "advisor/advise/tuning.h"
 #include "campaigns/scenario_files.h"
@@ -11,6 +13,8 @@
 #include "cli/output.h"
 #include "cli/sweeper.h"
 #include "importers/import.h"
+#include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/flink_memory.h"
 
 static int load(struct scenario_sweep *sweep, const char *path, const struct results_text *text,
                 const struct util_held *held)
@@ -26,7 +30,10 @@ static int load_file(const struct cli_arguments *arguments, struct scenario_swee
     static const char *const options[] = {"config",      "overlay", "vary",
                                           "set",         "runs",    "seed",
                                           "print-sweep", "failure", "longest-pause"};
-    for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
+    const char *path = arguments->words[0];
+    // The loader reports a file that cannot be read, which matters more than the options.
+    bool is_readable = cli_pipes_is(path) || access(path, R_OK) == 0;
+    for (size_t i = 0; is_readable && i < sizeof(options) / sizeof(options[0]); i++) {
         if (cli_arguments_value(arguments, options[i]) != NULL) {
             cli_complain("--%s needs a scenario or a recorded job, and %s is neither; a sweep file "
                          "has its own keys (recoup list sweep)",
@@ -35,6 +42,37 @@ static int load_file(const struct cli_arguments *arguments, struct scenario_swee
         }
     }
     return load(sweep, arguments->words[0], NULL, NULL);
+}
+
+// Flink reads a bare number as milliseconds or bytes, but min-pause=10 hardly means 10 ms. The
+// loader asks for the units of all other paths. Returns false after a message.
+static bool has_units(const char *vary, const char *equals)
+{
+    static const char delimiters[] = ",[]{}:";
+    char name[128];
+    (void)snprintf(name, sizeof(name), "%.*s", (int)(equals - vary), vary);
+    const char *key = advice_axis_option(name);
+    const struct scenario_option *row = key != NULL ? &scenario_flink_keys_find(key)->option : NULL;
+    bool is_size =
+        row != NULL && (row->type == SCENARIO_SIZE || strcmp(key, SCENARIO_FRAME_KEY) == 0);
+    if (!is_size && (row == NULL || row->type != SCENARIO_DURATION)) {
+        return true;
+    }
+    for (const char *at = equals + 1; *at != '\0'; at += strspn(at, delimiters)) {
+        const char *end = at + strcspn(at, delimiters);
+        const char *number = at + strspn(at, " \t'\"");
+        int digits = (int)strspn(number, "0123456789.");
+        bool is_label = at - vary >= 6 && strncmp(at - 6, "label:", 6) == 0;
+        bool is_bare = number + digits + strspn(number + digits, " \t'\"") == end;
+        if (is_bare && !is_label && (int)strspn(number, "0.") < digits) {
+            cli_complain("--vary %s: '%.*s' needs a unit, such as %.*s%s or %.*s%s", name, digits,
+                         number, digits, number, is_size ? "k" : "s", digits, number,
+                         is_size ? "m" : "min");
+            return false;
+        }
+        at = end;
+    }
+    return true;
 }
 
 static int collect_axes(const struct cli_arguments *arguments, struct hazard_overrides *vary)
@@ -53,6 +91,9 @@ static int collect_axes(const struct cli_arguments *arguments, struct hazard_ove
             strchr(given->value, '\n') != NULL) {
             cli_complain("--vary: expected KEY=V1,V2,... such as min-pause=10s,1min, found '%s'",
                          given->value);
+            return CLI_USAGE;
+        }
+        if (!has_units(given->value, equals)) {
             return CLI_USAGE;
         }
         hazard_overrides_add(vary, "%s", given->value);

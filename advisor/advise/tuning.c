@@ -218,12 +218,23 @@ static void write_default_axes(struct advice *advice, struct results_text *text)
     write_axis(advice, "recovery-timeout", KEY_WORKER_WAIT, timeouts, text);
 }
 
+static const char *const short_names[][2] = {{"min-pause", KEY_MIN_PAUSE},
+                                             {"flush-interval", KEY_FLUSH_INTERVAL},
+                                             {"buffer-size", KEY_BUFFER_SIZE},
+                                             {"recovery-timeout", KEY_WORKER_WAIT}};
+
+const char *advice_axis_option(const char *name)
+{
+    for (size_t i = 0; i < sizeof(short_names) / sizeof(short_names[0]); i++) {
+        if (strcmp(name, short_names[i][0]) == 0) {
+            return short_names[i][1];
+        }
+    }
+    return scenario_flink_key_of_path(name);
+}
+
 static void write_given_axis(const char *vary, struct results_text *text)
 {
-    static const char *const short_names[][2] = {{"min-pause", KEY_MIN_PAUSE},
-                                                 {"flush-interval", KEY_FLUSH_INTERVAL},
-                                                 {"buffer-size", KEY_BUFFER_SIZE},
-                                                 {"recovery-timeout", KEY_WORKER_WAIT}};
     size_t length = path_length(vary);
     struct results_text path = {0};
     results_text_bytes(&path, vary, length);

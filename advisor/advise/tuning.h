@@ -8,6 +8,8 @@
 
 #define ADVICE_SWEEP_NAME "<default sweep>" // of its file, in messages
 
+// The Flink option that a KEY of --vary stands for; NULL if it is none.
+const char *advice_axis_option(const char *name);
 // Appends the sweep file for the job, the axes and the plan of the advice. `path` is how the file
 // refers to the job. Errors go to the status of the advice's job.
 void advice_write_sweep(struct advice *advice, const char *path, struct results_text *text);

@@ -326,7 +326,7 @@ enum scenario_units scenario_units_flink_size(const char *text, int64_t *bytes);
 // A duration or a size as it was measured, rounded to a whole ns or byte.
 enum scenario_units scenario_units_measured(const char *text, bool size, int64_t *value);
 bool scenario_units_name(const char *name, bool size);  // "ms", "MiB"
-bool scenario_units_flink_refuses(const char *text);    // KiB to TiB, which are Recoup's alone
+bool scenario_units_flink_refuses(const char *text);    // a size in MiB, megabytes and the like
 
 #define SCENARIO_UNITS_TEXT 40
 void scenario_units_duration_text(int64_t ns, char text[SCENARIO_UNITS_TEXT]);   // "3 min"

@@ -3,7 +3,7 @@
 // Numbers with units: text to integers and back. A value is exact or it is refused; no double is
 // used. Units have the same names everywhere: Flink's (TimeUtils, MemorySize), and KiB to TiB.
 // Inside `config` a value means what it means to Flink: a whole number, a bare one being
-// milliseconds or bytes.
+// milliseconds or bytes. Sizes may also be spelled out; "megabytes" is a long name of Flink's mb.
 #include <assert.h>
 #include <ctype.h>
 #include <inttypes.h>
@@ -73,23 +73,36 @@ static const struct unit duration_names[] = {
 static const struct unit size_names[] = {
     {"", 1},
     {"b", 1},
+    {"byte", 1},
     {"bytes", 1},
     {"k", INT64_C(1) << 10},
     {"kb", INT64_C(1) << 10},
     {"kib", INT64_C(1) << 10},
+    {"kibibyte", INT64_C(1) << 10},
     {"kibibytes", INT64_C(1) << 10},
+    {"kilobyte", INT64_C(1) << 10},
+    {"kilobytes", INT64_C(1) << 10},
     {"m", INT64_C(1) << 20},
     {"mb", INT64_C(1) << 20},
     {"mib", INT64_C(1) << 20},
+    {"mebibyte", INT64_C(1) << 20},
     {"mebibytes", INT64_C(1) << 20},
+    {"megabyte", INT64_C(1) << 20},
+    {"megabytes", INT64_C(1) << 20},
     {"g", INT64_C(1) << 30},
     {"gb", INT64_C(1) << 30},
     {"gib", INT64_C(1) << 30},
+    {"gibibyte", INT64_C(1) << 30},
     {"gibibytes", INT64_C(1) << 30},
+    {"gigabyte", INT64_C(1) << 30},
+    {"gigabytes", INT64_C(1) << 30},
     {"t", INT64_C(1) << 40},
     {"tb", INT64_C(1) << 40},
     {"tib", INT64_C(1) << 40},
+    {"tebibyte", INT64_C(1) << 40},
     {"tebibytes", INT64_C(1) << 40},
+    {"terabyte", INT64_C(1) << 40},
+    {"terabytes", INT64_C(1) << 40},
     {NULL, 0},
 };
 
@@ -467,9 +480,17 @@ bool scenario_units_name(const char *name, bool size)
 
 bool scenario_units_flink_refuses(const char *text)
 {
-    size_t size = strlen(text);
-    return size >= 3 && tolower((unsigned char)text[size - 2]) == 'i'
-           && tolower((unsigned char)text[size - 1]) == 'b';
+    // MemorySize.MemoryUnit
+    static const char flinks[] =
+        "b|bytes|k|kb|kibibytes|m|mb|mebibytes|g|gb|gibibytes|t|tb|tebibytes";
+    text = skip_blanks(text + strspn(text, " 0123456789."));
+    size_t size = strcspn(text, " ");
+    for (const struct unit *unit = size_names; size > 0 && unit->name != NULL; unit++) {
+        if (unit_equals(unit->name, text, size, true)) {
+            return scenario_choice_index(flinks, unit->name, false) < 0;
+        }
+    }
+    return false;
 }
 
 enum scenario_units scenario_units_flink_duration(const char *text, int64_t *ns)

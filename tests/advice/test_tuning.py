@@ -99,6 +99,43 @@ class Tuning(unittest.TestCase):
         screen = self.user.run('sweep', 'job.yaml', '--db', 'new.db', *arguments).stdout
         return screen, self.user.json('recommend', 'new.db')
 
+    def test_vary_asks_for_units(self):
+        for vary, number in (('min-pause=10', 10), (f'config.{FLUSH}=1s, "250"', 250),
+                             ('buffer-size=1mb,64', 64), ('heartbeat.timeout=0,5000', 5000),
+                             ('pekko.framesize={label: 1, value: 99999}', 99999)):
+            done = self.user.run('sweep', 'job.yaml', '--vary', vary, codes=(2,))
+            self.assertIn(f"'{number}' needs a unit", done.stderr)
+        self.user.write('flink.yaml', FIXED + '    heartbeat.timeout: "50000"\n')
+        self.user.run('sweep', 'job.yaml', '--vary', 'min-pause=0,1 min', '--vary',
+                      'parallelism.default=2,4', '--print-sweep')
+
+    def test_sizes_in_sweeps(self):
+        buffer = 'config.job-event.store.write-buffer.size'
+        for number, (path, values) in enumerate((
+                (buffer, 'values: [1 megabytes, 2m, 3 Mebibytes]'),
+                (buffer, 'range: {from: 1m, to: 3m, step: 1m}'),
+                ('storage.bandwidth', 'values: [1 megabyte/s, 2m/s, 3 mb/s]'),
+                ('job.stages.0.output', 'range: {from: 1m, to: 3 megabytes, step: 1m}'))):
+            limit = '1m/s' if 'bandwidth' in path else '1m'
+            self.user.write('sizes.yaml', 'version: 1\nname: sizes\nscenario: job.yaml\n'
+                            f'axes: [{{name: size, path: {path}, {values}}}]\n'
+                            f'where: size > {limit}\nreplications: 1\n')
+            self.user.run('sweep', 'sizes.yaml', '--db', f'{number}.db', codes=(0, 1))
+            labels = self.sql(f'{number}.db', 'SELECT label FROM point ORDER BY label')
+            self.assertEqual([re.search(r'\dmb', label)[0] for label, in labels], ['2mb', '3mb'])
+
+    def test_size_that_flink_rejects(self):
+        for size, is_valid in (('64 megabytes', False), ('1 gibibyte', False),
+                               ('64 mebibytes', True), ('64M', True)):
+            self.user.write('flink.yaml', f'{FIXED}    job-event.store.write-buffer.size: {size}\n')
+            done = self.user.run('run', 'job.yaml', codes=(0, 1))
+            self.assertEqual('Flink rejects' not in done.stderr, is_valid, done.stderr)
+            self.assertEqual('BAD-VALUE' not in self.user.lint('flink.yaml'), is_valid)
+
+    def test_missing_job(self):
+        done = self.user.run('sweep', 'none.yaml', '--config', 'flink.yaml', codes=(2,))
+        self.assertIn('No such file', done.stderr)
+
     def test_from_failures_to_a_setting_that_stays(self):
         user = self.user
         user.write('flink.yaml', CLUSTER)

@@ -288,6 +288,7 @@ static uint32_t read_values(struct sweep_reader *reader, const struct scenario_n
         found = node != NULL ? node : found;
     }
     *labels = NULL;
+    reader->path = scenario_node_find(map, "path");
     if (found == NULL) {
         return 0;
     }
@@ -480,6 +481,7 @@ static void fill_samples(struct sweep_reader *reader, uint32_t first, uint32_t r
         struct sweep_quantity from;
         struct sweep_quantity to;
         int64_t log = 0;
+        reader->path = path;
         (void)sweep_scalar(reader, SWEEP_SAMPLED, axis->map, "log", &log);
         if (!sweep_bounds(reader, axis->map, log != 0, &from, &to)) {
             continue;

@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/sweep/parts.h"
 #include "sim/det_math.h"
 #include "sim/law.h"
@@ -96,6 +97,36 @@ const char *sweep_unit_text(enum sweep_unit unit)
     return "";
 }
 
+void sweep_quantity_as_size(const char *text, struct sweep_quantity *quantity)
+{
+    int64_t bytes;
+    if (quantity->unit == SWEEP_UNIT_NS && scenario_units_size(text, &bytes) == SCENARIO_UNITS_OK) {
+        *quantity = (struct sweep_quantity){SWEEP_UNIT_BYTES, bytes};
+    }
+}
+
+// Whether the path whose values are being read takes this size. Only the loader knows every path.
+static bool takes_size(struct sweep_reader *reader, const struct scenario_node *map,
+                       struct sweep_quantity size)
+{
+    const char *key = reader->path != NULL ? scenario_flink_key_of_path(reader->path->text) : NULL;
+    if (key != NULL) {
+        return scenario_flink_keys_find(key)->option.type == SCENARIO_SIZE;
+    }
+    if (reader->path == NULL || reader->n_trees == 0) {
+        return false;
+    }
+    const struct scenario_change change = {reader->path->text, reader->path->place,
+                                           sweep_quantity_node(reader, map, size)};
+    struct scenario scenario;
+    int status = sweep_load_change(reader, 0, &change, &scenario);
+    scenario_release(&scenario);
+    if (status == SCENARIO_ENOMEM) {
+        scenario_out_of_memory(&reader->loader.memory);
+    }
+    return status == SCENARIO_OK;
+}
+
 static bool quantity_of(struct sweep_reader *reader, const struct scenario_node *map,
                         const char *key, struct sweep_quantity *quantity)
 {
@@ -104,6 +135,9 @@ static bool quantity_of(struct sweep_reader *reader, const struct scenario_node 
         return false; // missing, or no scalar: reported
     }
     *quantity = sweep_quantity_parse(text);
+    struct sweep_quantity size = *quantity;
+    sweep_quantity_as_size(text, &size);
+    *quantity = size.unit != quantity->unit && takes_size(reader, map, size) ? size : *quantity;
     if (quantity->unit == SWEEP_UNIT_TEXT) {
         scenario_error(&reader->loader, scenario_node_find(map, key)->place,
                        "'%s' is not a number; expected a value such as 30 s, 64 mb, 100 mb/s, "

@@ -152,6 +152,7 @@ struct sweep_reader {
     uint32_t n_trees;
     struct sweep_axis axes[SCENARIO_SWEEP_AXES_MAX];
     uint32_t n_axes;
+    const struct scenario_node *path; // whose values are being read; may be NULL
     uint32_t n_samples; // of `sobol`
     struct sweep_explicit *explicits;
     uint32_t n_explicits;
@@ -210,6 +211,8 @@ void sweep_find_current(struct sweep_reader *reader);
 
 // A number with its unit; TEXT when it is none.
 struct sweep_quantity sweep_quantity_parse(const char *text);
+// Makes a size of a quantity whose text, such as "64m", was taken for minutes.
+void sweep_quantity_as_size(const char *text, struct sweep_quantity *quantity);
 const char *sweep_quantity_text(struct sweep_reader *reader, struct sweep_quantity quantity);
 // The same as a node of the file that stands where `map` does.
 const struct scenario_node *sweep_quantity_node(struct sweep_reader *reader,

@@ -405,7 +405,14 @@ static bool read_comparison(struct parser *p)
     }
     c->compare = p->token.compare;
     advance(p);
-    if (!operand_read(p, &c->right) || !comparison_check(p, c, sign)) {
+    if (!operand_read(p, &c->right)) {
+        return false;
+    }
+    if (unit_of(p, c->left.is_axis ? &c->left : &c->right) == SWEEP_UNIT_BYTES) {
+        sweep_quantity_as_size(c->left.text, &c->left.quantity);
+        sweep_quantity_as_size(c->right.text, &c->right.quantity);
+    }
+    if (!comparison_check(p, c, sign)) {
         return false;
     }
     if (p->token.kind == TOKEN_COMPARE) {
