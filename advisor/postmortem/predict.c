@@ -207,6 +207,21 @@ static bool open_job(const char *path, struct results_text *imported, struct res
     return true;
 }
 
+// Without a failover there is nothing to simulate, but a wrong file is still an error.
+static bool is_valid(const char *path, const struct scenario_overrides *overrides,
+                     struct results_text *errors)
+{
+    struct scenario scenario;
+    int status = scenario_load(&scenario, path, overrides);
+
+    for (uint32_t i = 0; i < scenario.n_errors; i++) {
+        results_message(errors, &scenario.errors[i], NULL);
+    }
+    results_text_add(errors, status == SCENARIO_ENOMEM ? "out of memory\n" : "");
+    scenario_release(&scenario);
+    return status == SCENARIO_OK;
+}
+
 bool predict(struct model_result *result, const char *scenario, const struct util_held *held,
              const struct story *story, struct results_text *errors)
 {
@@ -232,6 +247,8 @@ bool predict(struct model_result *result, const char *scenario, const struct uti
         t.overrides.sets = sets.list;
         t.overrides.n_sets = sets.n;
         good = strike(&t, result);
+    } else if (good) {
+        good = is_valid(scenario, &t.overrides, errors);
     }
     results_text_release(&sets.texts);
     results_text_release(&imported);

@@ -373,6 +373,10 @@ class Outcomes(Case):
     def test_recorded_job_as_the_scenario(self):
         self.read(EXAMPLES / 'crash', '--scenario', EXAMPLES / 'revenue.json.gz')
         self.assertIn('predicted_ms', self.json['failovers'][0])
+        self.report(failed(USER))
+        done = recoup('postmortem', self.folder, '--scenario', self.folder / 'none.yaml')
+        self.assertEqual(done.returncode, 2)
+        self.assertIn('No such file', done.stderr)
 
 
 if __name__ == '__main__':
