@@ -99,6 +99,7 @@ static int make_page(struct cli_advisor *advisor, const struct results_text *mod
     }
     if (code == CLI_DONE) {
         page.plan = &advice.plan;
+        page.context = advice.job.context.scenario != NULL ? &advice.job.context : NULL;
         // A page is given away: it tells of no folder of whoever made it.
         results_text_add(&command, "recoup ");
         cli_command_words(&command, arguments);

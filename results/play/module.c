@@ -7,6 +7,7 @@
 
 #include "flink/hazards/print.h"
 #include "models/run.h"
+#include "results/run/diagnosis.h"
 #include "results/run/loss_causes.h"
 #include "results/run/result_json.h"
 #include "scenarios/loader/sweep/sweep.h"
@@ -167,6 +168,20 @@ static void put_findings(struct results_text *out, const struct scenario *scenar
     hazard_report_release(&report);
 }
 
+static void put_diagnosis(struct results_text *out, const struct scenario *scenario,
+                          const struct model_result *result)
+{
+    struct results_text sentences = {0};
+    struct results_json json;
+
+    results_diagnosis_describe(&scenario->config, &result->diagnosis, &sentences);
+    results_text_add(out, ",\"diagnosis\":");
+    results_json_init(&json, out);
+    results_json_string(&json, results_text_string(&sentences));
+    out->failed = out->failed || sentences.failed;
+    results_text_release(&sentences);
+}
+
 static void put_errors(struct results_text *out, const struct scenario *scenario)
 {
     struct results_json json;
@@ -215,6 +230,7 @@ static void run(const struct scenario *scenario, bool lanes, struct results_text
             put_lanes(out, &gathering);
             put_seeds(out, scenario->config.seed);
             put_findings(out, scenario);
+            put_diagnosis(out, scenario, &result);
         }
         results_text_char(out, '}');
     }

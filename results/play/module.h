@@ -13,7 +13,8 @@
 //    "attempts": [worker, slot, stage, subtask, number, lost, start_ns, duration_ns, ...],
 //    "masters": [incarnation, start_ns, duration_ns, ...], "phases": [[name, start_ns,
 //    duration_ns]], "buffer": [at_ns, bytes, ...], "strikes": [[name, at_ns]],
-//    "seeds": [as strings], "findings": [{"rule", "severity", "title", "message"}]}
+//    "seeds": [as strings], "findings": [{"rule", "severity", "title", "message"}],
+//    "diagnosis": the cause of a bad outcome in sentences, or ""}
 //
 // where `lost` is 0 for work that counts and else 1 plus the index of the cause. Without `lanes`
 // only the first is there. To be given to recoup_play_free; NULL when out of memory.

@@ -7,6 +7,7 @@
 
 #include "flink/hazards/print.h"
 #include "results/play/assets.h"
+#include "results/play/snippets.h"
 #include "scenarios/loader/export.h"
 #include "scenarios/loader/failure.h"
 #include "util/json.h"
@@ -106,6 +107,7 @@ static bool put_data(const struct results_play_page *page, struct results_text *
     put_settings(&json, page);
     scenario_export(page->scenario, &json);
     done = put_advice(&json, page) && done;
+    done = results_play_snippets(page, &json) && done;
     results_json_end_object(&json);
     return done && !text->failed;
 }

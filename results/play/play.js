@@ -123,13 +123,16 @@ function hatch(context) {
 
 const STAGE_ROWS = 3, ROW = 15, GUTTER = 76;
 
-// The tracks of a canvas from top to bottom, in CSS pixels, and its time scale.
-function layout(canvas, end) {
-  const width = canvas.clientWidth, height = canvas.clientHeight, plot = width - GUTTER - 1;
+// The tracks of a canvas from top to bottom, in CSS pixels, and the scale of the time shown.
+function layout(canvas, [from, to]) {
+  const width = canvas.clientWidth, height = canvas.clientHeight;
+  const plot = Math.max(width - GUTTER - 1, 1); // a negative width would ask for millions of ticks
   const master = 22, stages = master + ROW + 4, slots = stages + STAGE_ROWS * ROW + 4;
   const log = height - 22;
-  return {width, height, plot, end, master, stages, slots, log, slotsHeight: log - 4 - slots,
-    x: (ns) => GUTTER + ns / end * plot};
+  return {width, height, plot, from, to, master, stages, slots, log, slotsHeight: log - 4 - slots,
+    x: (ns) => GUTTER + (ns - from) / (to - from) * plot,
+    timeAt: (event) => from + (to - from) *
+      Math.min(Math.max((event.clientX - canvas.getBoundingClientRect().left - GUTTER) / plot, 0), 1)};
 }
 
 // One bar per stage and failover. The longest bars get a row first; if more stages overlap than
@@ -153,6 +156,8 @@ function stageBars(run) {
 
 // Draws a bar with as much of its label as fits.
 function drawBar(c, fill, label, left, right, top) {
+  if (right < GUTTER) return;
+  left = Math.max(left, GUTTER); // so that the label stays in view
   c.fillStyle = colour(fill);
   c.fillRect(left, top, Math.max(right - left - 1, 1), ROW - 1);
   const room = right - left - 6;
@@ -165,16 +170,24 @@ function drawBar(c, fill, label, left, right, top) {
   if (c.measureText(text).width <= room) c.fillText(text, left + 3, top + 11);
 }
 
-// Round times that are at least 64 pixels apart, each with its label.
+// A time with all its units, such as "1 h 20 min 5 s", so that neighbouring ticks differ.
+function exact(ns) {
+  const parts = [[Math.floor(ns / 3600e9), 'h'], [Math.floor(ns / 60e9) % 60, 'min'],
+    [Math.round(ns % 60e9 / 1e6) / 1000, 's']];
+  return parts.filter(([count]) => count).map((part) => part.join(' ')).join(' ') || '0 s';
+}
+
+// Round times that are far enough apart for their labels, each with its label.
 function ticks(view) {
   const units = [['ms', 1e6, [1, 2, 5, 10, 20, 50, 100, 200, 500]], ['s', 1e9, [1, 2, 5, 10, 20, 30]],
     ['min', 60e9, [1, 2, 5, 10, 20, 30]], ['h', 3600e9, [1, 2, 6, 12]]];
-  const least = view.end * 64 / view.plot;
+  const least = (view.to - view.from) * (view.from > 0 ? 110 : 64) / view.plot;
   const steps = units.flatMap(([unit, ns, counts]) => counts.map((count) => [unit, ns, count]));
   const [unit, ns, count] = steps.find(([, ns, count]) => ns * count >= least) ||
     ['d', 86400e9, Math.ceil(least / 86400e9)];
-  return Array.from({length: Math.floor(view.end / (ns * count)) + 1},
-                    (_, i) => [i * count * ns, `${i * count} ${unit}`]);
+  const step = ns * count, first = Math.ceil(view.from / step);
+  return Array.from({length: Math.floor(view.to / step) - first + 1}, (_, i) => first + i)
+    .map((i) => [i * step, view.from > 0 ? exact(i * step) : `${i * count} ${unit}`]);
 }
 
 function drawAxes(c, run, view) {
@@ -237,14 +250,19 @@ function drawLog(c, run, view, now) {
   c.stroke();
 }
 
-function draw(canvas, run, end, now) {
-  const scale = window.devicePixelRatio || 1, view = layout(canvas, end);
+// `selection` is the time that is being dragged across, or null.
+function draw(canvas, run, shown, now, selection) {
+  const scale = window.devicePixelRatio || 1, view = layout(canvas, shown);
   const c = canvas.getContext('2d');
   canvas.width = view.width * scale;
   canvas.height = view.height * scale;
+  if (!run) return; // setting the size has cleared it
   c.scale(scale, scale);
   c.font = '11px system-ui, sans-serif';
   drawAxes(c, run, view);
+  c.beginPath();
+  c.rect(GUTTER, 0, view.width, view.height);
+  c.clip();
   drawMaster(c, run, view, now);
   for (const bar of run.bars.filter((bar) => bar.from <= now)) {
     drawBar(c, '--h2', bar.name, view.x(bar.from), view.x(Math.min(bar.to, now)),
@@ -254,12 +272,16 @@ function draw(canvas, run, end, now) {
   drawLog(c, run, view, now);
   c.fillStyle = colour('--ink');
   c.fillRect(view.x(Math.min(run.result.job.makespan_ns, now)), view.master - 3, 1, view.height);
+  if (selection) {
+    c.globalAlpha = .2;
+    c.fillRect(view.x(selection[0]), 0, view.x(selection[1]) - view.x(selection[0]), view.height);
+  }
 }
 
 // Describes what is under the pointer; '' if there is nothing.
-function describe(canvas, run, end, event) {
-  const box = canvas.getBoundingClientRect(), view = layout(canvas, end);
-  const at = (event.clientX - box.left - GUTTER) / view.plot * end, y = event.clientY - box.top;
+function describe(canvas, run, shown, event) {
+  const view = layout(canvas, shown);
+  const at = view.timeAt(event), y = event.clientY - canvas.getBoundingClientRect().top;
   if (y < view.stages) {
     const phase = run.phases.find(([, from, length]) => from <= at && at < from + length);
     return phase ? `${PHASES[phase[0]][1]} (${duration(phase[2])}).` : '';
@@ -284,7 +306,7 @@ function describe(canvas, run, end, event) {
 const ask = makeWorker(), askSeeds = makeWorker();
 // A step is null until its slider is moved.
 const state = {steps: data.settings.map(() => null), crash: null, failure: data.failure,
-  seed: data.seed, runs: {}, now: Infinity, turn: 0};
+  seed: data.seed, runs: {}, now: Infinity, turn: 0, zoom: null, selection: null};
 
 function crashSets() {
   if (state.crash === null) return [];
@@ -309,11 +331,29 @@ const setsOf = (own, seed = state.seed) => [...data.sets, ...crashSets(), ...own
 function end() {
   return Math.max(...Object.values(state.runs).map((run) => run.result.job.makespan_ns), 1);
 }
+const shown = () => state.zoom || [0, end()];
 function paint() {
   const now = Math.min(state.now, end());
+  byId('whole').disabled = state.zoom === null;
   for (const name of ['today', 'changed']) {
-    if (state.runs[name]) draw(byId(name), state.runs[name], end(), now);
+    draw(byId(name), state.runs[name], shown(), now, state.selection);
   }
+}
+
+// Shows this stretch of time, or the nearest one within the runs.
+function zoomTo(from, to) {
+  const length = Math.max(to - from, 10e6);
+  const start = Math.min(Math.max((from + to - length) / 2, 0), end() - length);
+  state.zoom = length < end() ? [start, start + length] : null;
+  paint();
+}
+function zoomBy(factor, at) {
+  const [from, to] = shown();
+  zoomTo(at - (at - from) * factor, at + (to - at) * factor);
+}
+function pan(share) {
+  const [from, to] = shown();
+  zoomTo(from + (to - from) * share, to + (to - from) * share);
 }
 
 // A job that fails early is not sooner done.
@@ -343,7 +383,9 @@ function numbers() {
     row.append(head);
     for (const run of [today, changed]) {
       const cell = row.insertCell();
-      cell.textContent = words(run.result);
+      // A line must not break at the hyphen of slot-hours.
+      cell.append(...words(run.result).split(/(\S+-\S+)/).map((textContent, i) => i % 2
+        ? Object.assign(document.createElement('span'), {textContent, className: 'whole'}) : textContent));
       if (run === changed && value(changed.result) < value(today.result)) {
         cell.className = 'better';
       }
@@ -362,11 +404,21 @@ function outcome(job) {
     : `finishes ${duration(Math.abs(delay))} ${delay < 0 ? 'early' : 'late'}`;
 }
 
+// Shows a paragraph with this text, or hides it if there is none.
+function say(id, text) {
+  byId(id).textContent = text;
+  byId(id).hidden = text === '';
+}
+
 function verdict() {
   const a = outcome(state.runs.today.result.job), b = outcome(state.runs.changed.result.job);
   byId('today-title').textContent = `Current settings: ${a}`;
   byId('changed-title').textContent = changes().length ? `With the changes: ${b}`
     : 'With the changes: none selected';
+  const cause = (label, run) => run.diagnosis ? [`${label}${run.diagnosis.trim()}`] : [];
+  const {today, changed} = state.runs;
+  say('cause', [...cause('', today), ...(changed.diagnosis === today.diagnosis ? []
+    : cause('With the changes: ', changed))].join(' '));
   if (state.crash === null && data.calm) {
     byId('verdict').textContent = 'This scenario has no faults. Move the failure time slider to ' +
       'simulate a JobManager failure.';
@@ -381,16 +433,44 @@ function verdict() {
   byId('verdict').textContent = text;
 }
 
+function copyOnClick(button, pre) {
+  const label = button.textContent;
+  const tell = (isCopied) => { button.textContent = isCopied ? 'Copied' : 'Selected; press Ctrl+C'; };
+  // Browsers offer navigator.clipboard only to secure pages.
+  const copySelection = () => tell(document.execCommand('copy'));
+  button.onblur = () => { button.textContent = label; };
+  button.onclick = () => {
+    getSelection().selectAllChildren(pre);
+    if (navigator.clipboard) navigator.clipboard.writeText(pre.textContent).then(() => tell(true), copySelection);
+    else copySelection();
+  };
+}
+
+// The changes as instructions and code for the user's own files; see results/play/snippets.h.
+function snippets() {
+  const values = data.settings.map(({path}) =>
+    (changes().find((set) => pathOf(set) === path) || '').slice(path.length + 1));
+  const selection = values.reduce((bits, value, i) => bits | (value ? 2 << i : 0),
+                                  byId('advised').checked ? 1 : 0);
+  const element = (tag, textContent, more) =>
+    Object.assign(document.createElement(tag), {textContent}, more);
+  return data.snippets[selection].flatMap(([isCode, text]) => {
+    if (!isCode) return [element('p', text)];
+    const pre = element('pre', text.replace(/987654(\d)( ?)ms/g,
+      (_, i, space) => space ? values[i] : values[i].replace(/ /g, '')), {tabIndex: 0});
+    const button = element('button', 'Copy the options', {type: 'button'});
+    copyOnClick(button, pre);
+    return [pre, button];
+  });
+}
+
 function take() {
   const own = [...changes(), ...crashSets()];
   byId('command').textContent = [data.command,
     ...own.flatMap((set) => ['--set', shell(set)]), '--seed', state.seed].join(' ');
-  const lines = changes().filter((set) => /^config\.(?!recoup\.)/.test(set))
-    .map((set) => set.slice(7).replace('=', ': '));
-  byId('lines-part').hidden = lines.length === 0 || rejections().length > 0;
+  byId('lines').replaceChildren(...(rejections().length > 0 ? [] : snippets()));
   listItems('findings', state.runs.changed.findings.map(
     (f) => `${f.severity} ${f.rule}: ${f.title}. ${f.message}`));
-  byId('lines').textContent = lines.join('\n');
 }
 
 async function seeds(turn) {
@@ -401,29 +481,46 @@ async function seeds(turn) {
   const cells = {today: row.insertCell(), changed: row.insertCell()};
   const bad = (name) =>
     `${found[name].filter((job) => job.outcome !== 'finished').length} of ${found[name].length}`;
+  const faults = state.crash === null ? "the scenario's faults" : 'the selected failure';
+  const causes = (name) => {
+    const rules = new Set(found[name].filter((job) => job.rule).map((job) => job.rule));
+    return rules.size ? ` (${[...rules].join(', ')})` : '';
+  };
   const mean = (name, key, format) => {
     const values = found[name].map((job) => job[key]).filter((value) => value !== null);
     return values.length ? format(Math.trunc(values.reduce((a, b) => a + b) / values.length)) : '-';
   };
-  const say = (name) => `effective delay ${mean(name, 'effective_delay_ns', duration)}, ` +
+  const means = (name) => `effective delay ${mean(name, 'effective_delay_ns', duration)}, ` +
     `lost work ${mean(name, 'lost_work_ns', slots)}`;
   for (let seed = 1; seed <= many && turn === state.turn; seed++) {
     for (const [name, own] of [['today', []], ['changed', changes()]]) {
       const run = await askSeeds(setsOf(own, list[seed - 1]), false);
       if (turn !== state.turn || run.errors) return;
-      found[name].push(run.result.job);
+      found[name].push({...run.result.job, rule: (run.result.job.cause || {}).name});
     }
     for (const name in cells) cells[name].textContent = bad(name);
     byId('seeds').textContent = `${seed} of ${many} runs are done. They have different random ` +
-      'seeds, but all use the failure time selected above. recoup advise spreads failures ' +
+      `seeds, but all use ${faults}. recoup advise spreads failures ` +
       'over the whole job. The first row counts these runs; the other rows describe the run ' +
-      `shown. Means per run: ${say('today')}.` +
-      (changes().length ? ` With the changes: ${say('changed')}.` : '');
+      `shown. Means per run: ${means('today')}.` +
+      (changes().length ? ` With the changes: ${means('changed')}.` : '');
   }
   if (turn !== state.turn) return;
   byId('verdict').textContent = `${bad('today')} runs failed, hung or had wrong output` +
-    ' with the selected failure time' +
-    (changes().length ? `; with the changes, ${bad('changed')}` : '') + `. ${single}`;
+    ` with ${faults}${causes('today')}` +
+    (changes().length ? `; with the changes, ${bad('changed')}${causes('changed')}` : '') + `. ${single}`;
+}
+
+// Removes everything that described the previous settings.
+function showNoResult() {
+  const {today} = state.runs;
+  byId('verdict').textContent = 'There is no result. Change a setting, or press Reset.';
+  byId('today-title').textContent =
+    `Current settings: ${today ? outcome(today.result.job) : 'no result'}`;
+  byId('changed-title').textContent = 'With the changes: no result';
+  say('cause', '');
+  listItems('findings', []);
+  paint();
 }
 
 async function simulate() {
@@ -431,13 +528,17 @@ async function simulate() {
   const today = await ask(setsOf([]), true);
   const changed = changes().length ? await ask(setsOf(changes()), true) : today;
   if (turn !== state.turn) return;
-  if (today.errors || changed.errors) {
-    byId('verdict').textContent = (today.errors || changed.errors).join(' ');
-    byId('lines-part').hidden = true;
+  const errors = today.errors || changed.errors;
+  byId('numbers-part').hidden = byId('take-part').hidden = Boolean(errors);
+  for (const id of ['play', 'back', 'next']) byId(id).disabled = Boolean(errors);
+  say('error', errors ? `These settings cannot be simulated: ${errors.join('; ')}` : '');
+  state.runs = today.errors ? {} : errors ? {today} : {today, changed};
+  for (const run of Object.values(state.runs)) run.bars = stageBars(run);
+  state.zoom = state.zoom && state.zoom[1] <= end() ? state.zoom : null;
+  if (errors) {
+    showNoResult();
     return;
   }
-  state.runs = {today, changed};
-  for (const run of [today, changed]) run.bars = stageBars(run);
   paint();
   numbers();
   verdict();
@@ -501,18 +602,19 @@ function controls() {
     state.crash = Number(moment.value);
     said.textContent = `at ${state.crash}% of the job`;
     moment.setAttribute('aria-valuetext', said.textContent);
+    kind.value = state.failure;
     simulate();
   };
   const [kind] = control('Failure type', () => {
     const select = document.createElement('select');
+    select.add(new Option('As in the scenario', ''));
     data.failures.forEach(({label, name}) => select.add(new Option(label, name)));
-    select.value = data.failure;
     return select;
   });
   kind.onchange = () => {
-    state.failure = kind.value;
-    state.crash = Number(moment.value);
-    said.textContent = `at ${state.crash}% of the job`;
+    state.failure = kind.value || data.failure;
+    state.crash = kind.value ? Number(moment.value) : null;
+    said.textContent = kind.value ? `at ${state.crash}% of the job` : 'as in the scenario';
     simulate();
   };
   const [seed] = control('Random seed', () => Object.assign(document.createElement('input'),
@@ -520,11 +622,11 @@ function controls() {
   seed.onchange = () => { state.seed = Math.max(0, Math.floor(Number(seed.value) || 0)); simulate(); };
   byId('reset').onclick = () => {
     Object.assign(state, {steps: data.settings.map(() => null), crash: null, failure: data.failure,
-      seed: data.seed, now: Infinity});
+      seed: data.seed, now: Infinity, zoom: null});
     byId('advised').checked = true;
     seed.value = data.seed;
     moment.value = 50;
-    kind.value = data.failure;
+    kind.value = '';
     said.textContent = 'as in the scenario';
     document.querySelectorAll('input[data-setting]').forEach(show);
     simulate();
@@ -532,11 +634,14 @@ function controls() {
 }
 
 function step(by) {
-  const list = decisions(state.runs.changed || state.runs.today);
+  if (!state.runs.changed) return;
+  const list = decisions(state.runs.changed);
   const here = Math.min(state.now, end());
   const found = by > 0 ? list.find((d) => d.at > here) : list.filter((d) => d.at < here).pop();
   const stop = found || list[by > 0 ? 0 : list.length - 1];
+  const [from, to] = shown();
   state.now = stop.at;
+  if (stop.at < from || stop.at > to) pan((stop.at - (from + to) / 2) / (to - from));
   byId('moment').textContent = `${duration(stop.at)}: ${stop.text}`;
   paint();
 }
@@ -548,7 +653,7 @@ function moving() {
     if (!playing) return;
     state.now = from + (time - began) / 12000 * end();
     paint();
-    const list = decisions(state.runs.changed).filter((d) => d.at <= state.now);
+    const list = state.runs.changed ? decisions(state.runs.changed).filter((d) => d.at <= state.now) : [];
     if (list.length) byId('moment').textContent = `${duration(list[list.length - 1].at)}: ` +
       list[list.length - 1].text;
     if (state.now < end()) requestAnimationFrame(frame(began, from));
@@ -562,32 +667,57 @@ function moving() {
   };
   byId('next').onclick = () => step(1);
   byId('back').onclick = () => step(-1);
-  for (const name of ['today', 'changed']) {
-    const canvas = byId(name);
-    canvas.onkeydown = (e) => {
-      if (e.key !== 'ArrowRight' && e.key !== 'ArrowLeft') return;
-      e.preventDefault();
-      step(e.key === 'ArrowRight' ? 1 : -1);
-    };
-    canvas.onpointermove = (e) => {
-      const text = state.runs[name] && describe(canvas, state.runs[name], end(), e);
-      if (text) byId('moment').textContent = text;
-    };
-  }
+  byId('whole').onclick = () => zoomTo(0, end());
 }
 
-for (const button of document.querySelectorAll('[data-copy]')) {
-  button.onclick = () => {
-    const pre = byId(button.dataset.copy);
-    const picked = getSelection();
-    picked.selectAllChildren(pre);
-    if (navigator.clipboard) navigator.clipboard.writeText(pre.textContent).catch(() => {});
-    else document.execCommand('copy');
+function navigable(name) {
+  const canvas = byId(name), timeAt = (e) => layout(canvas, shown()).timeAt(e);
+  const middle = () => (shown()[0] + shown()[1]) / 2;
+  const keys = {ArrowRight: () => step(1), ArrowLeft: () => step(-1), w: () => zoomBy(.5, middle()),
+    s: () => zoomBy(2, middle()), a: () => pan(-.25), d: () => pan(.25)};
+  let drag = null;
+  canvas.onkeydown = (e) => {
+    if (!keys[e.key] || e.ctrlKey || e.metaKey || e.altKey) return;
+    e.preventDefault();
+    keys[e.key]();
+  };
+  canvas.addEventListener('wheel', (e) => {
+    const pixels = e.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : 40;
+    const isSideways = e.shiftKey || Math.abs(e.deltaX) > Math.abs(e.deltaY);
+    if (e.ctrlKey || e.metaKey) zoomBy(Math.exp(e.deltaY * pixels / 250), timeAt(e));
+    else if (isSideways && state.zoom) pan((e.deltaX || e.deltaY) * pixels / canvas.clientWidth);
+    else return;
+    e.preventDefault();
+  }, {passive: false});
+  canvas.ondblclick = () => zoomTo(0, end());
+  canvas.onpointerdown = (e) => {
+    if (e.button !== 0) return;
+    drag = {x: e.clientX, at: timeAt(e)};
+    canvas.setPointerCapture(e.pointerId);
+  };
+  canvas.onpointermove = (e) => {
+    if (drag) {
+      state.selection = Math.abs(e.clientX - drag.x) < 5 ? null
+        : [drag.at, timeAt(e)].sort((a, b) => a - b);
+      paint();
+    }
+    const text = state.runs[name] && describe(canvas, state.runs[name], shown(), e);
+    if (text) byId('moment').textContent = text;
+  };
+  canvas.onpointerup = canvas.onpointercancel = (e) => {
+    const selection = state.selection;
+    drag = state.selection = null;
+    if (selection && selection[0] < selection[1] && e.type === 'pointerup') zoomTo(...selection);
+    else paint();
   };
 }
+
+copyOnClick(byId('copy-command'), byId('command'));
 window.onresize = paint;
 matchMedia('(prefers-color-scheme: dark)').onchange = paint;
 controls();
 moving();
+navigable('today');
+navigable('changed');
 simulate();
 })();

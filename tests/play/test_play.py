@@ -150,6 +150,10 @@ class Play(unittest.TestCase):
         self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
         bad = self.browser.run('return document.querySelector("#numbers td").textContent')
         self.assertEqual(bad, '40 of 40')
+        self.assertIn('NO-RESTART', self.text('cause'))
+        self.assertIn('(NO-RESTART)', self.text('verdict'))
+        kind = self.browser.run('return document.querySelector("select").selectedOptions[0].text')
+        self.assertEqual(kind, 'As in the scenario')
         self.assertNotIn('NaN', self.browser.run('return document.body.innerText'))
 
     def text(self, name):
@@ -161,19 +165,65 @@ class Play(unittest.TestCase):
         advice = json.loads(subprocess.run(
             [self.recoup, 'advise', 'scenarios/node-loss.yaml', *sets, '--format', 'json'],
             capture_output=True, check=True, cwd=self.source).stdout)
-        self.assertEqual(self.text('lines').splitlines(), [x['text'] for x in advice['lines']])
+        self.assertEqual([line.strip() for line in self.code() if line != 'config:'],
+                         [x['text'] for x in advice['lines']])
         self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
         runs = native(['scenarios/node-loss.yaml', *sets, '--runs', '40'])['summary']
         self.assertRegex(self.text('verdict'), f'^{runs["outcomes"]["failed"]} of 40 .*, 0 of 40')
-        move = '''const slider = [...document.querySelectorAll("label")]
-                      .find((label) => label.textContent.includes("%s")).control;
-                  slider.value = 4;
-                  slider.dispatchEvent(new Event("input"));'''
-        self.browser.run(move % 'heartbeat.timeout')  # 100 s, which exceeds the advised lease
-        self.browser.wait('document.getElementById("lines-part").hidden')
+        self.move('heartbeat.timeout', 4)  # 100 s, which exceeds the advised lease
+        self.browser.wait('document.getElementById("lines").childElementCount === 0')
         self.assertIn('error K8S-RACE', self.text('findings'))
-        self.browser.run(move % 'lease-d')  # 30 s, which is less than the advised renew-deadline
-        self.browser.wait('document.getElementById("verdict").textContent.includes("renew-d")')
+        self.move('lease-d', 4)  # 30 s, which is less than the advised renew-deadline
+        self.browser.wait('document.getElementById("error").textContent.includes("renew-d")')
+        self.assertNotIn('of 40', self.browser.run('return document.body.innerText'))
+        self.assertEqual(self.browser.run(LABELS).count('Stages'), 1)
+        self.browser.run('document.getElementById("reset").click()')
+        self.browser.wait('document.getElementById("error").hidden')
+        self.assertEqual(self.browser.run(LABELS).count('Stages'), 2)
+
+    def code(self):
+        return self.browser.run('return [...document.querySelectorAll("#lines pre")]'
+                                '.map((pre) => pre.textContent).join("")').splitlines()
+
+    def move(self, label, step):
+        self.browser.run('''const slider = [...document.querySelectorAll("label")]
+                                .find((label) => label.textContent.includes(arguments[0])).control;
+                            slider.value = arguments[1];
+                            slider.dispatchEvent(new Event("input"));''', label, step)
+
+    def test_options_are_for_the_users_file(self):
+        config = os.path.join(self.folder.name, 'nightly.yaml')
+        with open(config, 'w', encoding='utf-8') as stream:
+            stream.write(CONFIG + '    high-availability.type: zookeeper\n'
+                         '    heartbeat.timeout: 40 s\n'
+                         '    high-availability.zookeeper.client.session-timeout: 20 s\n')
+        self.page('defaults', '--no-tune', '--config', config)
+        self.move('session-timeout', 2)
+        self.browser.wait('document.getElementById("lines").textContent.includes("Replace")')
+        self.assertIn('Add to spec.flinkConfiguration (nightly.yaml:7)', self.text('lines'))
+        self.assertIn('    execution.batch.job-recovery.enabled: "true"', self.code())
+        self.assertIn('    high-availability.zookeeper.client.session-timeout: 10 s', self.code())
+
+    def test_zoom(self):
+        self.page('defaults', '--no-tune')
+        self.browser.resize(60, 800)  # no room for the plot
+        self.assertLess(len(self.browser.run(LABELS)), 100)
+        self.browser.resize(1280, 800)
+        whole = self.browser.run(LABELS)
+        box = self.browser.run('return document.getElementById("today").getBoundingClientRect()')
+        y = int(box['y']) + 100
+        self.browser.call('/actions', {'actions': [{'type': 'pointer', 'id': 'mouse', 'actions': [
+            {'type': 'pointerMove', 'x': int(box['x'] + box['width'] * 0.6), 'y': y},
+            {'type': 'pointerDown', 'button': 0},
+            {'type': 'pointerMove', 'x': int(box['x'] + box['width'] * 0.7), 'y': y},
+            {'type': 'pointerUp', 'button': 0}]}]})
+        self.assertFalse([x for x in self.browser.run(LABELS) if x.startswith('0 ')])
+        self.browser.run('document.getElementById("whole").click()')
+        self.assertEqual(self.browser.run(LABELS), whole)
+        for ctrl in (False, True):
+            self.browser.run('''document.getElementById("changed").dispatchEvent(new WheelEvent(
+                "wheel", {deltaY: -400, ctrlKey: arguments[0], clientX: 300}))''', ctrl)
+            self.assertEqual(self.browser.run(LABELS) != whole, ctrl)
 
     def test_keys_step_through_the_decisions(self):
         self.page('defaults')
