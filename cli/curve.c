@@ -139,7 +139,12 @@ static int print(struct curve_command *c)
     } else if (format != NULL && strcmp(format, "csv") == 0) {
         results_crash_curve_csv(&curve, &text);
     } else if (format != NULL && strcmp(format, "svg") == 0) {
-        results_crash_curve_svg(&curve, &text);
+        struct stage_band stages;
+
+        // The same run has succeeded before, so only memory can be lacking.
+        text.failed = stage_band_make(&stages, &c->alone.cases[0].scenario.config) != 0;
+        results_crash_curve_svg(&curve, &stages, &text);
+        stage_band_release(&stages);
     } else {
         struct results_style style;
 

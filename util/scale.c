@@ -41,7 +41,7 @@ static double round_step(enum results_quantity quantity, double least)
         return share >= 1000 ? unit * 1024 : share * unit;
     }
     step = pow(10, floor(log10(least)));
-    if (quantity == RESULTS_QUANTITY_COUNT && step < 1) {
+    if ((quantity == RESULTS_QUANTITY_COUNT || quantity == RESULTS_QUANTITY_SIZE) && step < 1) {
         return 1;
     }
     return step >= least       ? step
@@ -50,15 +50,19 @@ static double round_step(enum results_quantity quantity, double least)
                                : 10 * step;
 }
 
-// Sizes are shown in units of 1,024, so their steps are round in the unit of the largest.
+// Sizes are shown in units of 1,024, so their steps are round in the unit of the largest. If ticks
+// fall below that unit, only a power of two is round in both: 0.6 MiB would be shown as 614 KiB.
 static double linear_step(const struct results_scale *scale, uint32_t wanted)
 {
     double least = (scale->high - scale->low) / wanted;
     double largest = fmax(fabs(scale->low), fabs(scale->high));
 
-    if (scale->quantity == RESULTS_QUANTITY_SIZE && largest >= 1024) {
-        double unit = pow(1024, floor(log2(largest) / 10));
+    if (scale->quantity == RESULTS_QUANTITY_SIZE && largest + least >= 1024) {
+        double unit = pow(1024, floor(log2(largest + least) / 10)); // the last tick is beyond it
 
+        if (least < unit && scale->low < unit && scale->high > -unit) {
+            return fmax(1, exp2(ceil(log2(least))));
+        }
         return unit * round_step(RESULTS_QUANTITY_PLAIN, least / unit);
     }
     return round_step(scale->quantity, least);

@@ -11,15 +11,18 @@
 
 #define LEFT 74.0
 #define RIGHT 18.0
+#define STAGES_TOP 40.0
 #define PLOT 190.0 // height of one of the two
 #define OTHER 7u   // causes beyond this many are one
 #define POINTS_MAX 1000u
 #define MARKERS_MAX 80u // points that are marked; more are a line alone
 #define UNFINISHED 5u   // the series of crashes after which the job does not finish
 #define UNFINISHED_WIDTH 170.0
+#define STAGE_ENDS_MAX 8u // that are marked in the plots
 
 struct picture {
     const struct results_crash_curve *curve;
+    const struct stage_band *stages;
     struct drawing drawing;
     struct results_scale x, delay, lost;
     uint32_t causes[MODEL_CAUSE_COUNT];
@@ -49,7 +52,7 @@ static void draw_legend(struct picture *p)
     struct drawing_legend legend;
     char class[DRAWING_CLASS_SIZE];
 
-    drawing_legend_begin(&legend, 0, p->bottom[0] + 62);
+    drawing_legend_begin(&legend, 0, p->bottom[0] + 44);
     for (uint32_t i = 0; i < p->n_causes && i <= OTHER; i++) {
         drawing_legend_add(&p->drawing, &legend, 0, drawing_class(class, i, "bar"),
                            i == OTHER && p->n_causes > OTHER + 1
@@ -99,7 +102,7 @@ static void draw_unfinished(struct picture *p)
         }
     }
     if (n > 0) {
-        drawing_legend_begin(&legend, DRAWING_WIDE - RIGHT - UNFINISHED_WIDTH, 32);
+        drawing_legend_begin(&legend, p->drawing.width - RIGHT - UNFINISHED_WIDTH, p->top[0] - 10);
         drawing_legend_add(&p->drawing, &legend, UNFINISHED, NULL, "the job does not finish");
     }
 }
@@ -143,48 +146,87 @@ static void draw_lost(struct picture *p)
     }
 }
 
-void results_crash_curve_svg(const struct results_crash_curve *curve, struct results_text *text)
+// The end of a stage is where the cost of a failure drops.
+static void draw_stage_ends(struct picture *p)
 {
-    struct picture p = {.curve = curve, .drawing = {text, DRAWING_WIDE, true}};
-    const char *words[OTHER + 1];
-    struct results_text label;
-    double legend;
+    for (uint32_t i = 0; i < p->stages->n_bars && i < STAGE_ENDS_MAX; i++) {
+        double x = results_scale_place(&p->x, (double)p->stages->bars[i].to_ns);
 
-    results_text_init(&label);
-    p.n_causes = results_crash_curve_causes(curve, p.causes);
-    for (uint32_t i = 0; i < p.n_causes && i <= OTHER; i++) {
-        words[i] = model_cause_name((enum model_cause)p.causes[i]);
+        for (uint32_t plot = 0; plot < 2; plot++) {
+            drawing_line(&p->drawing, "axis", x, p->top[plot], x, p->bottom[plot]);
+        }
     }
-    legend =
-        drawing_legend_height(DRAWING_WIDE, words, p.n_causes < OTHER + 1 ? p.n_causes : OTHER + 1);
-    p.top[0] = 40;
-    p.bottom[0] = p.top[0] + PLOT;
-    p.top[1] = p.bottom[0] + 56 + legend + 14;
-    p.bottom[1] = p.top[1] + PLOT;
-    results_scale_init(&p.x, RESULTS_QUANTITY_DURATION, 0, (double)curve->faultless_ns, false, 8);
-    results_scale_span(&p.x, LEFT, DRAWING_WIDE - RIGHT);
-    scale(&p, &p.delay, RESULTS_COST_EFFECTIVE_DELAY);
-    scale(&p, &p.lost, RESULTS_COST_LOST_WORK);
-    results_scale_span(&p.delay, p.bottom[0], p.top[0]);
-    results_scale_span(&p.lost, p.bottom[1], p.top[1]);
+}
+
+// Returns the height of the picture.
+static double lay_out(struct picture *p)
+{
+    const char *words[OTHER + 1];
+    double width = p->drawing.width;
+    double plot = width < DRAWING_WIDE ? PLOT * 0.8 : PLOT;
+
+    p->n_causes = results_crash_curve_causes(p->curve, p->causes);
+    for (uint32_t i = 0; i < p->n_causes && i <= OTHER; i++) {
+        words[i] = model_cause_name((enum model_cause)p->causes[i]);
+    }
+    double legend =
+        drawing_legend_height(width, words, p->n_causes < OTHER + 1 ? p->n_causes : OTHER + 1);
+    p->top[0] = STAGES_TOP + stage_band_height(p->stages) + 28;
+    p->bottom[0] = p->top[0] + plot;
+    p->top[1] = p->bottom[0] + 38 + legend + 20;
+    p->bottom[1] = p->top[1] + plot;
+    results_scale_init(&p->x, RESULTS_QUANTITY_DURATION, 0, (double)p->curve->faultless_ns, false,
+                       width < DRAWING_WIDE ? 4 : 8);
+    results_scale_span(&p->x, LEFT, width - RIGHT);
+    scale(p, &p->delay, RESULTS_COST_EFFECTIVE_DELAY);
+    scale(p, &p->lost, RESULTS_COST_LOST_WORK);
+    results_scale_span(&p->delay, p->bottom[0], p->top[0]);
+    results_scale_span(&p->lost, p->bottom[1], p->top[1]);
+    return p->bottom[1] + 48;
+}
+
+static void draw_variant(struct picture *p)
+{
+    const struct results_crash_curve *curve = p->curve;
+    double right = p->drawing.width - RIGHT;
+    uint32_t columns = (uint32_t)(p->drawing.width / DRAWING_CHARACTER);
+    char line[MODEL_NAME_MAX + 96];
+
+    drawing_begin_variant(&p->drawing, lay_out(p));
+    (void)snprintf(line, sizeof(line), "%s (%s)", curve->scenario->name,
+                   results_scenario_profile(curve->scenario));
+    drawing_text_cut(&p->drawing, "strong", 0, 12, DRAWING_START, line, columns);
+    (void)snprintf(line, sizeof(line), "The cost of one %s, by its time",
+                   results_crash_curve_noun(curve));
+    drawing_text_cut(&p->drawing, "title", 0, 28, DRAWING_START, line, columns);
+    stage_band_draw(p->stages, &p->drawing, &p->x, STAGES_TOP);
+    drawing_axis_x(&p->drawing, &p->x, p->top[0], p->bottom[0], "");
+    drawing_axis_y(&p->drawing, &p->delay, LEFT, right, "effective delay");
+    drawing_axis_x(&p->drawing, &p->x, p->top[1], p->bottom[1], "time of the failure");
+    drawing_axis_y(&p->drawing, &p->lost, LEFT, right, "lost work (slot time)");
+    draw_stage_ends(p);
+    draw_delay(p);
+    draw_unfinished(p);
+    draw_legend(p);
+    draw_lost(p);
+    drawing_end(&p->drawing);
+}
+
+void results_crash_curve_svg(const struct results_crash_curve *curve,
+                             const struct stage_band *stages, struct results_text *text)
+{
+    struct picture p = {.curve = curve, .stages = stages, .drawing = {text, DRAWING_WIDE, true}};
+    struct results_text label = {0};
+
     results_text_format(&label,
                         "Delay and lost work by cause against the time of the %s in "
                         "%s (%s), %" PRIu32 " runs",
                         results_crash_curve_noun(curve), curve->scenario->name,
                         results_scenario_profile(curve->scenario), curve->n);
-    drawing_begin(&p.drawing, p.bottom[1] + 48, results_text_string(&label));
-    results_text_clear(&label);
-    results_text_format(&label, "%s (%s): the cost of one %s, by its time", curve->scenario->name,
-                        results_scenario_profile(curve->scenario), results_crash_curve_noun(curve));
-    drawing_text_cut(&p.drawing, "title", 0, 16, DRAWING_START, results_text_string(&label), 100);
-    drawing_axis_x(&p.drawing, &p.x, p.top[0], p.bottom[0], "");
-    drawing_axis_y(&p.drawing, &p.delay, LEFT, DRAWING_WIDE - RIGHT, "effective delay");
-    draw_delay(&p);
-    draw_unfinished(&p);
-    draw_legend(&p);
-    drawing_axis_x(&p.drawing, &p.x, p.top[1], p.bottom[1], "time of the failure");
-    drawing_axis_y(&p.drawing, &p.lost, LEFT, DRAWING_WIDE - RIGHT, "lost work (slot time)");
-    draw_lost(&p);
+    drawing_begin_variants(&p.drawing, lay_out(&p), results_text_string(&label));
+    draw_variant(&p);
+    p.drawing.width = DRAWING_NARROW;
+    draw_variant(&p);
     drawing_end(&p.drawing);
     text->failed = text->failed || label.failed;
     results_text_release(&label);

@@ -37,6 +37,49 @@ static void close_with(struct drawing *drawing, const char *element, const char 
     results_text_format(drawing->text, "</title></%s>\n", element);
 }
 
+static void view_box(struct drawing *drawing, double height, double margin)
+{
+    struct results_text *text = drawing->text;
+
+    results_text_add(text, " viewBox=\"");
+    results_markup_coordinate(text, -margin);
+    results_text_char(text, ' ');
+    results_markup_coordinate(text, -margin);
+    results_text_char(text, ' ');
+    results_markup_coordinate(text, drawing->width + 2 * margin);
+    results_text_char(text, ' ');
+    results_markup_coordinate(text, height + 2 * margin);
+    results_text_char(text, '"');
+}
+
+void drawing_begin_variants(struct drawing *drawing, double height, const char *label)
+{
+    struct results_text *text = drawing->text;
+
+    results_text_add(text, "<svg xmlns=\"http://www.w3.org/2000/svg\"");
+    attribute(drawing, "width", drawing->width + 2 * MARGIN_ALONE);
+    attribute(drawing, "height", height + 2 * MARGIN_ALONE);
+    results_text_add(text,
+                     " class=\"figure\" style=\"max-width: 100%\" role=\"img\" aria-label=\"");
+    results_markup(text, label);
+    results_text_add(text, "\">\n");
+    drawing_style(text);
+    // An image keeps the wide variant's proportions, so only an upright screen gets the narrow one.
+    results_text_add(text, "<style>@media (max-width: 520px) and (max-aspect-ratio: 3/4) {\n"
+                           "  :root { min-height: 100%; } .variant-wide { display: none; }\n"
+                           "  .variant-narrow { display: inline; }\n}</style>\n"
+                           "<rect class=\"paper\" width=\"100%\" height=\"100%\"/>\n");
+}
+
+void drawing_begin_variant(struct drawing *drawing, double height)
+{
+    results_text_add(drawing->text, drawing->width < DRAWING_WIDE
+                                        ? "<svg class=\"variant-narrow\" display=\"none\""
+                                        : "<svg class=\"variant-wide\"");
+    view_box(drawing, height, MARGIN_ALONE);
+    results_text_add(drawing->text, " preserveAspectRatio=\"xMinYMin\">\n");
+}
+
 void drawing_begin(struct drawing *drawing, double height, const char *label)
 {
     struct results_text *text = drawing->text;
@@ -47,16 +90,11 @@ void drawing_begin(struct drawing *drawing, double height, const char *label)
         results_text_add(text, " xmlns=\"http://www.w3.org/2000/svg\"");
         attribute(drawing, "width", drawing->width + 2 * margin);
         attribute(drawing, "height", height + 2 * margin);
+        results_text_add(text, " style=\"max-width: 100%; height: auto\"");
     }
-    results_text_add(text, " class=\"figure\" viewBox=\"");
-    results_markup_coordinate(text, -margin);
-    results_text_char(text, ' ');
-    results_markup_coordinate(text, -margin);
-    results_text_char(text, ' ');
-    results_markup_coordinate(text, drawing->width + 2 * margin);
-    results_text_char(text, ' ');
-    results_markup_coordinate(text, height + 2 * margin);
-    results_text_add(text, "\" role=\"img\" aria-label=\"");
+    results_text_add(text, " class=\"figure\"");
+    view_box(drawing, height, margin);
+    results_text_add(text, " role=\"img\" aria-label=\"");
     results_markup(text, label);
     results_text_add(text, "\">\n");
     if (drawing->alone) {

@@ -29,6 +29,11 @@ enum drawing_anchor { DRAWING_START, DRAWING_MIDDLE, DRAWING_END };
 // `label` says in a sentence what is shown, for those who do not see it.
 void drawing_begin(struct drawing *drawing, double height, const char *label);
 void drawing_end(struct drawing *drawing);
+// Begins a file that holds a drawing in two widths, each begun with drawing_begin_variant. It shows
+// the narrow one on a phone. `height` is that of the wide one. It ends with drawing_end.
+void drawing_begin_variants(struct drawing *drawing, double height, const char *label);
+// Begins the variant of this drawing's width, DRAWING_WIDE or DRAWING_NARROW.
+void drawing_begin_variant(struct drawing *drawing, double height);
 // The style sheet of a drawing that stands alone, also for programs that know no custom properties.
 void drawing_style(struct results_text *text);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The page is complete without this: it sorts the table and lets figures be explored.
+// The page is complete without this: it sorts the table, copies code and lets figures be explored.
 (function () {
   "use strict";
 
@@ -93,6 +93,27 @@
     apply();
   }
 
+  function copyable(pre) {
+    var button = document.createElement("button");
+    button.type = "button";
+    button.className = "explore copy";
+    button.textContent = "Copy";
+    button.setAttribute("aria-live", "polite");
+    pre.parentNode.insertBefore(button, pre.nextSibling);
+
+    function tell(isCopied) { button.textContent = isCopied ? "Copied" : "Selected; press Ctrl+C"; }
+    // Browsers offer navigator.clipboard only to secure pages.
+    function copySelection() { tell(document.execCommand("copy")); }
+
+    button.addEventListener("blur", function () { button.textContent = "Copy"; });
+    button.addEventListener("click", function () {
+      getSelection().selectAllChildren(pre);
+      if (!navigator.clipboard) { copySelection(); return; }
+      navigator.clipboard.writeText(pre.textContent).then(function () { tell(true); }, copySelection);
+    });
+  }
+
+  Array.prototype.forEach.call(document.querySelectorAll("pre"), copyable);
   Array.prototype.forEach.call(document.querySelectorAll("table.sortable"), sortable);
   Array.prototype.forEach.call(document.querySelectorAll("table.sortable"), findable);
   if (typeof uPlot !== "function") { return; }
@@ -112,7 +133,7 @@
   }
 
   function bytes(value) {
-    var units = ["b", "kb", "mb", "gb", "tb"], i = 0;
+    var units = ["B", "KiB", "MiB", "GiB", "TiB"], i = 0;
     while (Math.abs(value) >= 1024 && i < 4) { value /= 1024; i++; }
     return digits(value) + " " + units[i];
   }
@@ -134,9 +155,7 @@
       [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 18000, 43200, 86400, 172800,
         432000, 864000, 8640000].forEach(function (s) { all.push(s * 1e9); });
     } else if (unit === "bytes") {
-      for (k = 1; k < 1e15; k *= 1024) {
-        [1, 2, 5, 10, 20, 50, 100, 200, 500].forEach(function (s) { all.push(s * k); });
-      }
+      for (k = 1; k < 1e15; k *= 2) { all.push(k); }
     } else {
       for (k = unit === "count" ? 1 : 1e-6; k < 1e15; k *= 10) { all.push(k, 2 * k, 5 * k); }
     }

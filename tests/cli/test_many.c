@@ -433,6 +433,8 @@ static void the_curve_in_every_format(void **state)
     assert_i64(strncmp(p.out, "<svg xmlns=", 11), 0);
     assert_has(p.out, "running-at-crash");
     assert_has(p.out, "prefers-color-scheme: dark");
+    assert_has(p.out, " without a failure</title>");
+    assert_has(p.out, "<svg class=\"variant-narrow\"");
     support_program_release(&p);
 }
 

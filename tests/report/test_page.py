@@ -38,6 +38,13 @@ window.addEventListener("load", function () {
     return document.querySelector(name).getBoundingClientRect().bottom;
   });
   seen.open = $("details[open]").length;
+  seen.broken = $(".comparison td").filter(function (cell) {
+    var range = document.createRange();
+    range.selectNodeContents(cell);
+    return range.getClientRects().length > 1;
+  }).length;
+  $("#changes .copy")[0].click();
+  seen.copied = [getSelection().toString().trim(), $("#changes pre")[0].textContent.trim()];
   $("details.fold").forEach(function (fold) { fold.open = true; });
   seen.table = [document.querySelector("#points .scroll").scrollWidth, window.innerWidth];
   var heads = $("table.sortable thead th");
@@ -61,10 +68,10 @@ window.addEventListener("load", function () {
   seen.explore = $("button.explore").filter(function (b) {
     return b.textContent === "Explore";
   }).length;
-  $("button.explore").slice(0, 6).forEach(function (b) { b.click(); });
+  $("figure .explore").slice(0, 6).forEach(function (b) { b.click(); });
   seen.canvases = $(".uplot canvas").filter(function (c) { return c.width > 0; }).length;
   seen.pressed = $("button.explore[aria-pressed=true]").length;
-  $("button.explore").slice(0, 6).forEach(function (b) { b.click(); });
+  $("figure .explore").slice(0, 6).forEach(function (b) { b.click(); });
   seen.canvases_after = $(".uplot canvas").length;
   seen.unnamed = $("svg[role=img]").filter(function (s) { return !s.getAttribute("aria-label"); })
     .length;
@@ -216,6 +223,8 @@ class Page(unittest.TestCase):
         self.assertEqual(seen['errors'], [])
         self.assertEqual(seen['requests'], 0, 'the page asks nobody for anything')
         self.assertEqual((seen['unnamed'], seen['open']), (0, 0))
+        self.assertEqual(seen['broken'], 0, 'no value breaks across lines')
+        self.assertEqual(*seen['copied'])
         self.assertEqual(seen['small'], 0, 'figures are not shrunk until nobody can read them')
         self.assertEqual(seen['cut'], [], 'no word of a figure stands beyond its edge')
         self.assertLessEqual(seen['width'][0], seen['width'][1], 'nothing scrolls sideways')

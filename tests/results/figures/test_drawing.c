@@ -128,6 +128,10 @@ static void ticks_are_round_in_their_unit(void **state)
     assert_ticks(RESULTS_QUANTITY_DURATION, 0, 7e11, false, 4, "0 s, 5 min, 10 min, 15 min");
     assert_ticks(RESULTS_QUANTITY_SIZE, 0, 9000, false, 5,
                  "0 B, 2 KiB, 4 KiB, 6 KiB, 8 KiB, 10 KiB");
+    assert_ticks(RESULTS_QUANTITY_SIZE, 6e5, 1.3e6, false, 5, "512 KiB, 768 KiB, 1 MiB, 1.25 MiB");
+    assert_ticks(RESULTS_QUANTITY_SIZE, 0, 1.02e6, false, 5,
+                 "0 B, 256 KiB, 512 KiB, 768 KiB, 1 MiB");
+    assert_ticks(RESULTS_QUANTITY_SIZE, 0, 0, false, 5, "0 B, 1 B");
     assert_ticks(RESULTS_QUANTITY_COUNT, 0, 3, false, 6, "0, 1, 2, 3");
     assert_ticks(RESULTS_QUANTITY_DURATION, 5e8, 4e11, true, 6, "500 ms, 2 s, 10 s, 30 s, 2 min");
 }
