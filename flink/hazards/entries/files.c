@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "flink/hazards/check.h"
+#include "scenarios/loader/loader.h"
 
 static bool has_problem(struct hazard_check *check, const struct config_setting *setting)
 {
@@ -40,6 +41,9 @@ static const char *why_rejected(const struct hazard_check *check,
     if (row != NULL && row->option.type == SCENARIO_DURATION && text[0] == 'P' && version != 0 &&
         version < 201) {
         return "ISO 8601 durations need Flink 2.1. Write a number and a unit, such as 10 s";
+    }
+    if (row != NULL && row->option.type == SCENARIO_SIZE && scenario_units_flink_refuses(text)) {
+        return "Flink does not know this unit of size. Write b, kb, mb, gb or tb";
     }
     if (strcmp(key, "restart-strategy.exponential-delay.attempts-before-reset-backoff") == 0 &&
         strcmp(text, "infinite") == 0) {
