@@ -113,10 +113,6 @@ static void add_remedy(struct inquiry *q, const struct hazard *hazard, int64_t j
     outcome->failed = !hazard_report_add(&q->remedied, &finding) || outcome->failed;
     const char *special = special_remedy(q, hazard);
     if (special == NULL && finding.fix.n_options > 0) {
-        for (uint32_t i = 0; i < finding.fix.n_options; i++) { // a log has no line to replace
-            finding.fix.options[i].replaces = NULL;
-            finding.fix.options[i].block = config_target(context.config, CONFIG_MASTER);
-        }
         outcome->failed = !hazard_report_add(&outcome->plan, &finding) || outcome->failed;
     } else {
         results_text_format(&outcome->advice, "%s: %s", hazard->name,
