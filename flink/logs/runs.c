@@ -25,14 +25,14 @@ static bool is_job_state(const struct story_event *event)
     return (event->sign == SIGN_JOB_STATE || event->sign == SIGN_JOB_ENDS) && event->job != NULL;
 }
 
-static bool is_terminal(const struct story_event *event)
+bool story_is_terminal(const struct story_event *event)
 {
     return is_state(event, "FINISHED") || is_state(event, "FAILED") || is_state(event, "CANCELED");
 }
 
 static bool is_ending(const struct story_event *event)
 {
-    return is_terminal(event) || is_state(event, "FAILING") || is_state(event, "CANCELLING");
+    return story_is_terminal(event) || is_state(event, "FAILING") || is_state(event, "CANCELLING");
 }
 
 static bool has_event(const struct story *story, uint32_t index, uint32_t process)
@@ -216,7 +216,7 @@ static void follow(struct story *story, struct story_run *run, struct slot_time 
             take_state(story, run, i, &last_failure);
         }
         slot_time_observe(time, e, run);
-        if (is_job_state(e) && (is_terminal(e) || is_state(e, "SUSPENDED"))) {
+        if (is_job_state(e) && (story_is_terminal(e) || is_state(e, "SUSPENDED"))) {
             run->end_ms = e->at_ms;
             break;
         }

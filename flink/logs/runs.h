@@ -7,6 +7,8 @@
 
 #include "flink/logs/story.h"
 
+// Whether the event's state is FINISHED, FAILED or CANCELED.
+bool story_is_terminal(const struct story_event *event);
 // Whether this event stands in for the start of a job that was running when its log begins.
 bool story_is_cut_start(const struct story_event *event);
 // Gives such starts the job that their log names later. Returns false when out of memory.

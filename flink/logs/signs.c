@@ -186,7 +186,8 @@ static void read_failed_subtask(struct sign_line *found, const char *line, const
                    worker[0] == '[' ? 0 : (int)strcspn(worker, " \r\n"), worker);
 }
 
-static void read_job_details(struct sign_line *found, const char *at, const char *then)
+static void read_job_details(struct sign_line *found, const char *line, const char *at,
+                             const char *then)
 {
     if (found->sign == SIGN_JOB_STARTS || found->sign == SIGN_JOB_CREATED) {
         read_named_job(found, at[0] == '(' ? at : strchr(at, '\''));
@@ -199,7 +200,9 @@ static void read_job_details(struct sign_line *found, const char *at, const char
     } else if (found->sign == SIGN_JOB_ENDS) {
         read_job(found, at);
         read_state(found, then, " state ");
-    } else if (found->sign == SIGN_NEW_LEADER) {
+    } else if (found->sign == SIGN_RECOVERY_FAILED && at - line >= 33) { // "Job ID recover failed"
+        read_job(found, at - 33);
+    } else if (found->sign == SIGN_NEW_LEADER || found->sign == SIGN_REPLAY_FAILED) {
         read_job(found, at);
     } else if (found->sign == SIGN_CHECKPOINT || found->sign == SIGN_GRAPH) {
         read_job(found, then);
@@ -220,7 +223,7 @@ static void read_details(struct sign_line *found, const char *line, const char *
     } else if (found->sign != SIGN_SUBTASK_STATE && found->sign != SIGN_DEPLOYS) {
         log_copy_message(found->text, sizeof found->text, at, strcspn(at, "\r\n"));
     }
-    read_job_details(found, at, then);
+    read_job_details(found, line, at, then);
     if (found->sign == SIGN_SUBTASK_STATE) {
         read_state(found, at, " to ");
     }

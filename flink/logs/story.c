@@ -20,6 +20,7 @@
 #include "util/sort.h"
 
 #define CONNECTION_SLACK_MS 2000 // a worker may notice before the last line of a log is written
+#define AFTERMATH_MS 120000      // workers may notice a loss this long after the last line
 #define SILENCE_MS 2000          // shorter than any session or lease
 
 // --- reading -------------------------------------------------------------------------------------
@@ -225,7 +226,8 @@ static void take_trace(struct story *story, struct story_process *process,
                        const struct log_line *line, struct sign_line *found)
 {
     found->timed = found->timed && !log_trace_is_header(line->text);
-    if (found->timed && (found->time.collected || !process->stamped)) {
+    if (found->timed && (found->time.collected || !process->stamped) &&
+        !log_trace_is_stamped(line->text)) {
         process->traced = 0;
     }
     if (process->traced == 0) {
@@ -508,17 +510,37 @@ static bool loses_worker(const struct story_event *e)
                                  e->trace->kind == LOG_FAILURE_CONTAINER_MEMORY));
 }
 
+// The time from which no line is about this failover, because its job or its JobManager has ended.
+static int64_t find_horizon(const struct story *story, const struct story_failover *f)
+{
+    const struct story_event *start = &story->events[f->after];
+
+    for (uint32_t i = f->after; i < story->n_events && story->events[i].process == start->process;
+         i++) {
+        const struct story_event *e = &story->events[i];
+
+        if (e->sign == SIGN_JOB_STATE && story_is_terminal(e) &&
+            !story_is_foreign(story, e, start->job)) {
+            return e->at_ms + CONNECTION_SLACK_MS;
+        }
+    }
+    return story->processes[start->process].last_ms + AFTERMATH_MS;
+}
+
 // What the new JobManager says, and what its workers do, until `until_ms`.
 static void find_phases(const struct story *story, struct story_failover *f, int64_t until_ms)
 {
     uint32_t master = story->events[f->after].process;
+    int64_t horizon_ms = find_horizon(story, f);
 
     for (uint32_t i = 0; i < story->n_events; i++) {
         const struct story_event *e = &story->events[i];
         bool own = e->process == master;
+        bool is_third_master = !own && story->processes[e->process].leads &&
+                               e->process != story->events[f->before].process;
 
-        if (e->at_ms < f->death_ms || e->at_ms >= until_ms ||
-            story_is_foreign(story, e, story->events[f->after].job)) {
+        if (e->at_ms < f->death_ms || e->at_ms >= until_ms || e->at_ms >= horizon_ms ||
+            is_third_master || story_is_foreign(story, e, story->events[f->after].job)) {
             continue;
         }
         if (f->evidence[e->sign] == STORY_NONE ||
@@ -686,8 +708,7 @@ static bool is_next_run(const struct story *story, uint32_t before, uint32_t sta
 
         ended = ended || (e->sign == SIGN_JOB_STATE && e->at_ms <= story->events[start].at_ms &&
                           e->job != NULL && first->job != NULL && strcmp(e->job, first->job) == 0 &&
-                          (strcmp(e->state, "FINISHED") == 0 || strcmp(e->state, "FAILED") == 0 ||
-                           strcmp(e->state, "CANCELED") == 0));
+                          story_is_terminal(e));
     }
     return ended && !is_recovered(story, start);
 }

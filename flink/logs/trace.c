@@ -161,6 +161,16 @@ bool log_trace_is_header(const char *line)
     return strncmp(line, CAUSED_BY, strlen(CAUSED_BY)) == 0 || is_exception(line);
 }
 
+bool log_trace_is_stamped(const char *line)
+{
+    const char *text = line + strcspn(line, " ");
+
+    text += *text == ' ' ? 1 : 0;
+    size_t indent = strspn(text, " \t");
+    return log_trace_is_header(text) || text[0] == '\t' ||
+           (indent > 0 && (strncmp(text + indent, "at ", 3) == 0 || text[indent] == '.'));
+}
+
 // The exception that a line names, behind the prefix of a log collector; NULL if there is none.
 static const char *find_exception(const struct log_trace *trace, const char *line)
 {

@@ -42,6 +42,8 @@ struct log_trace {
 void log_trace_add(struct log_trace *trace, const char *line, uint64_t number);
 // Whether the line begins with an exception, so that a time in it is part of the message.
 bool log_trace_is_header(const char *line);
+// Whether the line is part of a trace behind a time, as in exports with one entry per line.
+bool log_trace_is_stamped(const char *line);
 // The kind of failure that a message shows; LOG_FAILURE_EXCEPTION if it shows none.
 enum log_failure log_failure_of(const char *message);
 

@@ -144,6 +144,10 @@ class Outcomes(Case):
                    'compose': [f'jobmanager-1  | {line}' for line in lines],
                    'docker': [json.dumps({'log': line + '\n', 'time': '2026-01-05T09:00:00Z'})
                               for line in lines],
+                   'cloudwatch': [json.dumps({'events': [
+                       {'timestamp': 1767571200000 + (0 if line[11:13] == '00' else 3600000
+                                                      if line[11:13] == '01' else 7200000),
+                        'message': line} for line in lines]})],
                    'windows': [line + '\r' for line in lines]}
         for name, layout in layouts.items():
             with self.subTest(name):
@@ -333,6 +337,18 @@ class Outcomes(Case):
         self.check(self.report(old, worker, new.log)[0], 'FAILED', 120,
                    ['partition-lost', 'restart-limit', 'taskmanager-lost'])
         self.assertEqual(self.rules(), [])
+
+    def test_other_jobs_do_not_change_a_failover(self):
+        old, worker, new = crashed(HA)
+        recover(new)
+        new.log.add(134, f'Job {"e" * 32} recover failed from JM failover, fail global.')
+        new.run(140, 150, 1, 1)
+        new.state(150, 'FINISHED')
+        worker.add(HOUR, 'A task of the next job failed.', MISSING)
+        (job,) = self.report(old, worker, new.log)
+        self.check(job, 'FINISHED', 50, [])
+        self.assertEqual(self.rules(), [])
+        self.assertIn('Recovered 1 of 1 finished subtasks Unknown', self.text)
 
     def test_the_age_of_the_stage_names_the_hang(self):
         slow = {**HA, 'job-event.store.write-buffer.flush-interval': '20 s'}
