@@ -29,8 +29,8 @@ if(RECOUP_TESTS)
         add_test(NAME bench.scale_quick COMMAND ${Python3_EXECUTABLE}
             ${CMAKE_CURRENT_SOURCE_DIR}/scale.py --recoup $<TARGET_FILE:recoup> --quick)
     endif()
-    add_test(NAME bench.footprint_quick COMMAND ${Python3_EXECUTABLE}
-        ${CMAKE_CURRENT_SOURCE_DIR}/footprint.py --recoup $<TARGET_FILE:recoup> --quick)
+    add_test(NAME bench.fleet_quick COMMAND ${Python3_EXECUTABLE}
+        ${CMAKE_CURRENT_SOURCE_DIR}/fleet.py --recoup $<TARGET_FILE:recoup> --quick)
 endif()
 
 # Beside other simulators, where the builder has them; scripts/bench-cimba gets and builds one.

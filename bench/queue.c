@@ -8,8 +8,7 @@
 //
 // "of_own_exponential" compares the queue's rate with its own on exponential increments, paired in
 // the same rounds as well. "heap" is the bare heap, the hardest opponent; "heap_fingerprint" pays
-// for the fingerprint too. "cancellable" pushes with handles, of which none is used; bench_cancel
-// cancels.
+// for the fingerprint too. "cancellable" pushes with handles, of which none is used.
 #define _POSIX_C_SOURCE 200809L
 
 #include "bench/bench.h"

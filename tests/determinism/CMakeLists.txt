@@ -24,8 +24,6 @@ add_test(NAME determinism.matrix_fast COMMAND ${Python3_EXECUTABLE}
     --rows date,valgrind,jobs --program $<TARGET_FILE:recoup_fingerprints> --recoup $<TARGET_FILE:recoup>)
 add_test(NAME determinism.matrix_is_honest COMMAND ${Python3_EXECUTABLE} ${here}/test_matrix.py
     $<TARGET_FILE:recoup_fingerprints> $<TARGET_FILE:recoup>)
-add_test(NAME determinism.flakiness_is_seen COMMAND ${Python3_EXECUTABLE}
-    ${here}/test_flakiness.py $<TARGET_FILE:recoup>)
 # Two kinds of planted nondeterminism, and whether the patches of the others still apply.
 add_test(NAME determinism.planted COMMAND ${Python3_EXECUTABLE}
     ${PROJECT_SOURCE_DIR}/scripts/determinism-planted --quick

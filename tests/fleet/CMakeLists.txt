@@ -3,5 +3,3 @@
 # Folders of jobs, by the built program.
 add_test(NAME fleet.folders COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_fleet.py
     $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
-add_test(NAME bench.fleet_quick COMMAND ${Python3_EXECUTABLE}
-    ${PROJECT_SOURCE_DIR}/bench/fleet.py --recoup $<TARGET_FILE:recoup> --quick)

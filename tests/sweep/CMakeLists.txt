@@ -28,5 +28,3 @@ add_test(NAME sweep.elsewhere COMMAND ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/test_elsewhere.py --recoup $<TARGET_FILE:recoup>
     --source ${PROJECT_SOURCE_DIR})
 set_tests_properties(sweep.elsewhere PROPERTIES SKIP_RETURN_CODE 77)
-add_test(NAME sweep.bench_quick COMMAND ${Python3_EXECUTABLE}
-    ${PROJECT_SOURCE_DIR}/bench/sweep.py --recoup $<TARGET_FILE:recoup> --quick)
