@@ -36,11 +36,8 @@ foreach(folder fuzz tidy install)
     add_subdirectory(${folder})
 endforeach()
 if(NOT RECOUP_LIBRARY_ONLY)
-    foreach(folder report sweep compatibility campaign validation flink packages docs
-            import fleet postmortem play determinism
-            format agreement advice inputs python)
-        if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
-            add_subdirectory(${folder})
-        endif()
+    foreach(folder report sweep compatibility campaigns validation flink packages docs importers
+            advisor play determinism format agreement inputs python)
+        add_subdirectory(${folder})
     endforeach()
 endif()

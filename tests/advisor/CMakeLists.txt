@@ -10,3 +10,7 @@ add_test(NAME advice.paste_property COMMAND ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/paste_property.py $<IF:$<BOOL:${RECOUP_SANITIZE}>,4,23>)
 set_tests_properties(advice.cases advice.tuning advice.failures advice.monthly
     advice.resources advice.files advice.recoverable advice.paste_property PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FILE:recoup>)
+
+# Folders of jobs, by the built program.
+add_test(NAME fleet.folders COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_fleet.py
+    $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
