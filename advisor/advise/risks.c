@@ -8,6 +8,8 @@
 #include "advisor/advise/advice.h"
 #include "flink/hazards/check.h"
 
+#define FEW_RUNS 20u // per failure type
+
 static void append(struct advice *advice, struct hazard_report *report,
                    const struct hazard_finding *finding)
 {
@@ -30,6 +32,9 @@ static void explain_omission(struct advice *advice, struct hazard_finding *findi
                             lacks_fix ? "would need the fix for "
                                       : "was not clearly better in the simulation",
                             lacks_fix ? advice->withheld[0].finding.hazard->name : "");
+        if (!lacks_fix && advice->job.input.seeds < FEW_RUNS) {
+            results_text_add(&text, " So few runs can hide a large gain; raise --runs.");
+        }
     }
     if (advise_job_check(&advice->job, !text.failed) && text.size > 0) {
         (void)snprintf(finding->message, sizeof(finding->message), "%s",

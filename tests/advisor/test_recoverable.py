@@ -5,7 +5,7 @@ import json
 import unittest
 
 import formats
-from support import JOB, SAFE, Case, unwrapped
+from support import HA, JOB, SAFE, Case, unwrapped
 
 TIER = 'taskmanager.network.hybrid-shuffle.external-remote-tier-factory.class'
 POD = ('{%s containers: [{name: a, image: flink, args: [standalone-job], '
@@ -116,6 +116,11 @@ class Support(Case):
                 self.assertIn(reason, run.split('\n\n')[0])
                 advice = self.user.run('advise', 'a.json', '--config', 'config.yaml', '--no-tune')
                 self.assertIn(f'error {rule}', advice.stdout.split('\n\n')[0])
+
+    def test_few_runs_are_no_evidence_against_recovery(self):
+        self.user.write('config.yaml', formats.flat(HA))
+        advice = self.user.run('advise', 'job.yaml', '--config', 'config.yaml', '--runs', '2')
+        self.assertIn('raise --runs', unwrapped(advice.stdout))
 
     def test_a_dataset_job_can_choose_the_scheduler(self):
         self.user.write('config.yaml', formats.flat(SAFE))
