@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "models/run.h"
+#include "results/run/diagnosis.h"
 #include "sim/error.h"
 
 // A job counts as hung after two days plus this multiple of its fault-free duration.
@@ -26,10 +27,15 @@ void fuzz_failure_describe(const struct fuzz_failure *failure, struct results_te
     if (strcmp(failure->invariant, FUZZ_ABORT) == 0 ||
         strcmp(failure->invariant, FUZZ_NO_END) == 0) {
         results_text_format(text, "Unexplained failure: %s.", failure->message);
-    } else {
-        results_text_format(text, "Invariant %s is violated: %s.", failure->invariant,
-                            failure->message);
+        return;
     }
+    if (failure->hazard[0] != '\0') {
+        results_text_add(text, "Violation: ");
+    } else {
+        results_text_format(text, "Invariant %s is violated: ", failure->invariant);
+    }
+    results_violation_message(failure->message, text);
+    results_text_char(text, '.');
 }
 
 int64_t fuzz_stop_at_hours(int64_t duration_ns)

@@ -47,7 +47,7 @@ void fuzz_verdict_read(const struct scenario *scenario, int error,
                        const struct model_result *result, struct fuzz_verdict *verdict);
 // Whether the run reached events-max or ran out of memory.
 bool fuzz_verdict_is_incomplete(const struct fuzz_verdict *verdict);
-// Appends one sentence on what goes wrong.
+// Appends one sentence on what goes wrong. It names the invariant only if no rule explains it.
 void fuzz_failure_describe(const struct fuzz_failure *failure, struct results_text *text);
 // Runs a scenario in this process.
 void fuzz_judge(const struct scenario *scenario, struct sim_arena *arena,

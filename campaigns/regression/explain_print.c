@@ -153,8 +153,8 @@ static void put_finding(const struct campaign_explain *e, const struct campaign_
         results_text_format(text, "Invariant %s is violated, which is a bug in Recoup: %s",
                             finding->invariant, finding->message);
     } else if (entry->is_chosen) {
-        results_text_format(text, "Invariant %s is violated: %s", finding->invariant,
-                            finding->message);
+        results_text_add(text, "Violation: ");
+        results_violation_message(finding->message, text);
     } else {
         results_text_format(text, "A known issue is detected: %s", entry->rule->title);
     }

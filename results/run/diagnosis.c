@@ -2,6 +2,8 @@
 #include "results/run/diagnosis.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "flink/hazards/print.h"
 #include "sim/assert.h"
@@ -196,4 +198,23 @@ void results_causes_json(const struct results_causes *causes, struct results_jso
         results_json_end_object(json);
     }
     results_json_end_array(json);
+}
+
+void results_violation_message(const char *message, struct results_text *text)
+{
+    char time[RESULTS_UNITS_SIZE];
+
+    while (*message != '\0') {
+        size_t digits = strspn(message, "0123456789");
+        bool is_time = digits > 3 && digits < 19 && strncmp(message + digits, " ns", 3) == 0;
+
+        if (is_time) {
+            results_text_add(text, results_duration(time, strtoll(message, NULL, 10)));
+            message += digits + 3;
+        } else {
+            digits = digits > 0 ? digits : 1;
+            results_text_bytes(text, message, digits);
+            message += digits;
+        }
+    }
 }

@@ -16,6 +16,9 @@ void results_diagnosis_describe(const struct model_config *config,
 // Writes the member "cause", which is null for a good outcome, into the open object.
 void results_diagnosis_json(const struct model_diagnosis *diagnosis, struct results_json *json);
 
+// Appends the message of an invariant violation, with its times in nanoseconds made readable.
+void results_violation_message(const char *message, struct results_text *text);
+
 // Returns what a root cause does, as a clause. `root` must be known.
 const char *results_root_title(enum model_root_cause root);
 // Appends sentences with the remedy of a root cause in this context. `root` must be known.

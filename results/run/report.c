@@ -315,26 +315,6 @@ static bool finding_is_first(const struct model_result *r, uint32_t index, uint3
     return true;
 }
 
-// Messages tell exact times, "330226518026 ns": people get them as everywhere else.
-static void finding_message(const char *message, struct results_text *words)
-{
-    char time[RESULTS_UNITS_SIZE];
-
-    while (*message != '\0') {
-        size_t digits = strspn(message, "0123456789");
-        bool is_time = digits > 3 && digits < 19 && strncmp(message + digits, " ns", 3) == 0;
-
-        if (is_time) {
-            results_text_add(words, results_duration(time, strtoll(message, NULL, 10)));
-            message += digits + 3;
-        } else {
-            digits = digits > 0 ? digits : 1;
-            results_text_bytes(words, message, digits);
-            message += digits;
-        }
-    }
-}
-
 static void describe_violation(const struct model_finding *f, uint32_t count,
                                struct results_text *words)
 {
@@ -346,7 +326,7 @@ static void describe_violation(const struct model_finding *f, uint32_t count,
     }
     results_text_format(words, "at %s (%s): ", results_duration(time, f->at_ns),
                         f->hazard != NULL ? f->hazard : "A BUG in Recoup");
-    finding_message(f->message, words);
+    results_violation_message(f->message, words);
     results_text_char(words, '.');
 }
 

@@ -48,7 +48,7 @@ static void print_policies(const char *name, struct results_page *page)
     }
 }
 
-static bool can_violate(const struct hazard *hazard, const struct model_invariant_info *invariant)
+bool results_can_violate(const struct hazard *hazard, const struct model_invariant_info *invariant)
 {
     for (const char *at = invariant->hazards; *at != '\0'; at += strspn(at, " ")) {
         char number[8];
@@ -87,7 +87,7 @@ static void print_invariant(const struct model_invariant_info *invariant, struct
     define(page, invariant->id, "invariant", invariant->sentence);
     print_coverage(invariant, page);
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
-        if (can_violate(hazard_at(i), invariant)) {
+        if (results_can_violate(hazard_at(i), invariant)) {
             results_text_add(page->text, heading);
             heading = "";
             results_page_wrap(page, hazard_at(i)->name, HAZARD_LABEL_COLUMNS, RESULTS_PLAIN,

@@ -183,10 +183,16 @@ static void judge_unexpected(const struct model_result *result, uint32_t at,
     out->invariant = finding->invariant;
     out->computed = true;
     out->value = (int64_t)findings_of(result, finding->invariant, &out->explained);
-    (void)snprintf(out->text, sizeof(out->text),
-                   "%" PRId64 " unexpected violation%s of %.16s (%.40s)", out->value,
-                   out->value == 1 ? "" : "s", finding->invariant,
-                   finding->hazard != NULL ? finding->hazard : "no known cause");
+    const char *rule = out->explained ? model_root_cause_name(finding->root) : NULL;
+    if (rule != NULL) {
+        (void)snprintf(out->text, sizeof(out->text),
+                       "%" PRId64 " unexpected invariant violation%s caused by %s", out->value,
+                       out->value == 1 ? "," : "s, the first", rule);
+    } else {
+        (void)snprintf(out->text, sizeof(out->text),
+                       "%" PRId64 " unexpected violation%s of %.16s (no known cause)", out->value,
+                       out->value == 1 ? "" : "s", finding->invariant);
+    }
 }
 
 // One known issue can violate several invariants, and a later release may check more of them.

@@ -71,6 +71,21 @@ class Fuzz(unittest.TestCase):
         self.call('check', 'fuzz-findings/H18-L4.yaml')
         self.assertRegex(done.stdout, r'kill worker +[1-9]\d* +[1-9]')
 
+    def test_text_names_rules_instead_of_codes(self):
+        unexpected = ('--set', 'expect={state: FAILED}')
+        for command, rule in ((('fuzz', '--runs', 20), 'FIRST-SECOND'),
+                              (('explore', 'bugs/input-twice'), 'INPUT-TWICE'),
+                              (('explain', 'bugs/k8s-race', '--finding', 1), 'K8S-RACE'),
+                              (('run', 'bugs/first-second', *unexpected), 'FIRST-SECOND'),
+                              (('run', 'bugs/stop', '--runs', 2, *unexpected), 'STOP')):
+            text = self.call(*command, codes=(0, 1)).stdout
+            with self.subTest(command[0]):
+                self.assertIn(rule, text)
+                self.assertNotRegex(re.sub(r'\S+\.yaml', '', text), r'\b[HLNRSTW]\d+\b')
+        listed = self.call('list', 'invariants').stdout
+        self.assertRegex(listed, r'\nT11 .*\[Flink can violate it: INPUT-TWICE\]')
+        self.assertNotRegex(listed, r'\bH\d+\b')
+
     def test_the_number_of_processes_changes_nothing(self):
         one, three = (self.call('fuzz', '--runs', 8, '-j', n, '-o', f'j{n}', codes=(1, 3)).stdout
                       for n in (1, 3))

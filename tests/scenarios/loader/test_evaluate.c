@@ -186,7 +186,8 @@ static void Findings(void **state)
     assert_text(outcome(&v, "findings", 1)->text, "a violation of T1 was expected and did not "
                                                   "occur");
     assert_int_equal(outcome(&v, "findings", 2)->kind, SCENARIO_OUTCOME_UNEXPECTED);
-    assert_text(outcome(&v, "findings", 2)->text, "1 unexpected violation of T9 (H21)");
+    assert_text(outcome(&v, "findings", 2)->text,
+                "1 unexpected invariant violation, caused by LOG-DAMAGE");
     assert_true(outcome(&v, "findings", 2)->explained);
     scenario_verdict_release(&v);
     findings[1].root = MODEL_ROOT_TWICE; // another violation by the expected issue
