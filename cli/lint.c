@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/job.h"
+#include "cli/inputs/urls.h"
 #include "cli/lint_config.h"
 #include "cli/lint_files.h"
 #include "cli/output.h"
@@ -265,7 +266,7 @@ static int lint_execute(const struct cli_program *program, const struct cli_argu
 
 const struct cli_command cli_lint = {
     .name = "lint",
-    .usage = "FILE|FOLDER... [OPTION]...",
+    .usage = "FILE|FOLDER|URL... [OPTION]...",
     .summary = "Check a Flink configuration or a scenario for problems",
     .about =
         "The type of each file is detected from its content. For a folder, lint checks the "
@@ -274,6 +275,8 @@ const struct cli_command cli_lint = {
         "It reads config.yaml, flink-conf.yaml, Kubernetes manifests, Helm values, Compose files, "
         "shell scripts and the response of /jobmanager/config. Use `--config -` for standard "
         "input. `recoup help rules` lists the rules.\n\n"
+        "URL is a running JobManager (http://HOST:PORT), or a job on a history server "
+        "(http://HOST:PORT/jobs/ID). " CLI_URLS_HELP "\n\n"
         "For a single scenario, lint prints each value with its origin. It also reports the known "
         "issues that affect a scenario, but these do not change the exit code.\n\n"
         "The exit code is 1 if a Flink configuration has an error, otherwise 2 if a file is "

@@ -350,11 +350,12 @@ const struct cli_command cli_sweep = {
     .usage = "JOB|SWEEP [OPTION]...",
     .summary = "Run a parameter sweep and store the results in SQLite",
     .about =
-        "JOB is a scenario or a recorded job. Each run has one JobManager crash, and the crashes "
-        "are spread over the whole job. Recoup fixes known issues, varies the snapshot pause, "
-        "flush interval, buffer size and worker recovery timeout, and prints the options to "
-        "paste. The first six options apply to a JOB only.\n\n"
-        "SWEEP is a sweep file; `recoup list sweep` describes its keys.\n\n"
+        "JOB is a scenario or a recorded job. Each run has one JobManager crash, or the failure "
+        "that --failure selects, at times spread over the whole job. Recoup fixes known issues, "
+        "chooses the timeouts, varies the snapshot pause, flush interval and buffer size, and "
+        "prints the options to paste.\n\n"
+        "SWEEP is a sweep file; `recoup list sweep` describes its keys. The options from --config "
+        "to --print-sweep apply only to a JOB.\n\n"
         "Repeat the command to resume a sweep. The first SIGINT stops it after the current runs, "
         "with exit code 4. One run in a hundred is repeated; a difference gives exit code 5.\n\n",
     .options = sweep_options,

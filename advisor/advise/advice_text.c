@@ -33,7 +33,8 @@ void advice_print_warnings(const struct advice *advice, struct results_page *pag
     if (overrides != NULL && overrides->text != NULL && advice->job.scenario.cluster == NULL) {
         results_page_wrap(page, "", 0, RESULTS_YELLOW,
                           "Only the Flink options in the recorded job are known. For advice on "
-                          "your cluster's configuration, pass it with --config FILE.");
+                          "your cluster's configuration, pass it with --config: a file, or the "
+                          "URL of the JobManager.");
         results_page_line(page);
     }
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {

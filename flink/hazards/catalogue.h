@@ -109,7 +109,7 @@ struct hazard_report {
     uint32_t n_accepted;
     uint32_t n_rules;   // that were tested
     uint32_t n_passed;  // of them
-    uint32_t n_unknown; // rules that depend on a template variable
+    uint32_t n_unknown; // rules that depend on a template variable or a masked value
 };
 
 struct hazard_context {

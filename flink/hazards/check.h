@@ -15,7 +15,7 @@
 struct hazard_check {
     const struct hazard_context *context;
     struct hazard_finding *finding;
-    bool is_unknown; // a value that was read is a template variable
+    bool is_unknown; // a value that was read is a template variable, or masked
 };
 
 // A duration as a configuration value. The text lasts until the end of the full expression.

@@ -18,19 +18,14 @@ static bool is_lint_rule(const struct hazard *hazard)
 struct sections {
     struct {
         const char *label, *text;
-    } list[5];
+    } list[4];
 };
 
 static struct sections sections_of(const struct hazard *hazard)
 {
-    const char *lint = hazard->is_advice_only
-                           ? "`recoup lint` never reports this rule, because it is not a "
-                             "configuration error. `recoup advise` recommends the fix."
-                           : NULL;
     return (struct sections){{{"Fix", hazard->remedy},
                               {"Cost", hazard->cost},
                               {"Caveat", hazard->caveat},
-                              {"Lint", lint},
                               {"Evidence", hazard->evidence}}};
 }
 
@@ -81,6 +76,11 @@ void hazard_print_help(const struct hazard *hazard, struct results_page *page)
             results_page_wrap(page, sections.list[i].label, HELP_LABEL_COLUMNS, RESULTS_PLAIN,
                               sections.list[i].text);
         }
+    }
+    if (hazard->is_advice_only) {
+        results_page_wrap(page, "Lint", HELP_LABEL_COLUMNS, RESULTS_PLAIN,
+                          "`recoup lint` never reports this rule, because it is not a "
+                          "configuration error. `recoup advise` recommends the fix.");
     }
     for (const struct hazard_bug *bug = NULL; (bug = hazard_bug_next(hazard, bug)) != NULL;) {
         print_bug_help(bug, page);
@@ -142,7 +142,7 @@ static void print_entry(const struct hazard *hazard, struct results_text *text)
         print_bug(hazard, bug, text);
     }
     if (hazard->numbers != NULL) {
-        results_text_format(text, "- **In JSON and SQL**: %s\n", hazard->numbers);
+        results_text_format(text, "- **Codes**: %s\n", hazard->numbers);
     }
     if (hazard->example != NULL) {
         results_text_format(text, "- **Reproduce**: `recoup run %s` prints \"%s\".\n",
@@ -161,7 +161,7 @@ void hazard_print_manual(struct results_text *text)
               "[`recoup lint`](ci.md#lint-configurations) finds these issues in a "
               "configuration, and\n"
               "[`recoup advise`](tuning.md) computes the fixes for your job.\n"
-              "[The experiments on Flink](accuracy.md) have their own page. Run the "
+              "Codes identify an issue in JSON and SQL. Run the "
               "commands under Reproduce in a clone of the repository.\n\n"
               "A **Bug** line marks a defect in Flink's code. It names the methods in "
               "flink-runtime, the change that they need, the smallest scenario, and the "

@@ -258,7 +258,7 @@ void hazard_print_case(const struct hazard_case *item, struct results_page *page
     results_text_format(text, "%" PRIu32 " of %" PRIu32 " rules passed", report->n_passed,
                         report->n_rules);
     if (report->n_unknown != 0) {
-        results_text_format(text, ", %" PRIu32 " skipped because of template variables",
+        results_text_format(text, ", %" PRIu32 " skipped because of unknown values",
                             report->n_unknown);
     }
     results_text_char(text, '\n');

@@ -158,6 +158,7 @@ class Configurations(UrlCase):
         done = self.recoup('lint', server.url, codes=(0, 1))
         self.assertIn("Flink masks the value of 'heartbeat.timeout'", done.stderr)
         self.assertNotIn('******', done.stdout)
+        self.assertIn('skipped because of unknown values', done.stdout)
         scenario = self.imported(self.archive(), '--config', server.url)
         for key in ('heartbeat.timeout', 'shuffle-service-factory.class'):
             self.assertIn(f'# {key}: omitted', scenario)

@@ -155,8 +155,9 @@ static bool template_applies(struct hazard_check *check)
         const struct scenario_flink_key *key = scenario_flink_keys_find(config->later_keys[i]);
         if (key != NULL && (key->option.flags & SCENARIO_NO_EFFECT) == 0) {
             hazard_describe(check, key->option.key,
-                            "%s is a template variable. Its default is simulated, and fixes that "
-                            "depend on it are missing. Pass the rendered file.",
+                            "The value of %s is unknown. Its default is simulated, and fixes that "
+                            "depend on it are missing. Pass the rendered file, or supply the value "
+                            "with --overlay FILE.",
                             key->option.key);
             return true;
         }
@@ -167,11 +168,13 @@ static bool template_applies(struct hazard_check *check)
 static const struct hazard unrendered = {
     .name = "TEMPLATE",
     .severity = HAZARD_ERROR,
-    .title = "an option that affects recovery has no value yet",
-    .description = "Recoup cannot simulate a job or compute a fix from a template variable. This "
-                   "rule applies only if a job is given.",
+    .title = "an option that affects recovery has an unknown value",
+    .description =
+        "Recoup cannot simulate a job or compute a fix from a template variable, or "
+        "from a value that Flink masks as `******`. This rule applies only if a job is given.",
     .evidence = "A limitation of Recoup.",
-    .remedy = "Use the output of `helm template`, `docker compose config` or `envsubst`.",
+    .remedy = "Use the output of `helm template`, `docker compose config` or `envsubst`. Supply a "
+              "masked value with `--overlay`.",
     .applies = template_applies,
 };
 
