@@ -71,7 +71,9 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_ROOT, "faults", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
      "The faults to inject.", NULL},
     {SCENARIO_SECTION_ROOT, "expect", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
-     "The expected result. By default, the job must finish without an invariant violation.", NULL},
+     "The expected result. By default, the job must finish. If this key is set, known issues must "
+     "not violate an invariant either, except as listed in it.",
+     NULL},
     {SCENARIO_SECTION_ROOT, "stop-at", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
      CONFIG(stop_at_ns), NONE,
      "Simulated time at which a run ends as TIMEOUT. The default is 20 times the fault-free "

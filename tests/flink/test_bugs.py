@@ -130,8 +130,7 @@ class Bugs(unittest.TestCase):
 def hardened_policies():
     """KEY=VALUE of each policy in which `hardened` differs from Flink."""
     page = (ROOT / 'docs' / 'reference' / 'scenario.md').read_text(encoding='utf-8')
-    rows = re.findall(r'^\| `(recoup\.\S+)` \| [^|]+ \| ([^|]+) \| ([^|]+) \| H', page,
-                      re.MULTILINE)
+    rows = re.findall(r'^\| `(recoup\.\S+)` \| ([^|]+) \| ([^|]+) \|', page, re.MULTILINE)
     return [f'{key}={hardened}' for key, flink, hardened in rows if flink != hardened]
 
 

@@ -191,19 +191,37 @@ static const char *names_of(struct scenario_loader *loader, const struct scenari
     return text.text != NULL ? text.text : "";
 }
 
+static bool is_listed(const struct scenario_option *row, enum scenario_section section,
+                      uint32_t with, uint32_t without)
+{
+    return row->section == section && (row->flags & with) == with && (row->flags & without) == 0;
+}
+
 static void markdown_section(struct scenario_loader *loader, FILE *out,
                              enum scenario_section section, uint32_t with, uint32_t without)
 {
-    fputs("\n| key | value | default | meaning |\n|---|---|---|---|\n", out);
+    bool has_values = (with & SCENARIO_NOT_MODELLED) == 0; // those options accept any text
+    bool has_defaults = false;
     for (uint32_t i = 0; i < scenario_options_count(); i++) {
         const struct scenario_option *row = scenario_options_at(i);
-        if (row->section != section || (row->flags & with) != with || (row->flags & without) != 0) {
+        has_defaults = has_defaults || (is_listed(row, section, with, without) &&
+                                        scenario_row_default_text(row)[0] != '\0');
+    }
+    fprintf(out, "\n| key |%s%s meaning |\n|---|%s%s---|\n", has_values ? " value |" : "",
+            has_defaults ? " default |" : "", has_values ? "---|" : "", has_defaults ? "---|" : "");
+    for (uint32_t i = 0; i < scenario_options_count(); i++) {
+        const struct scenario_option *row = scenario_options_at(i);
+        if (!is_listed(row, section, with, without)) {
             continue;
         }
         fputs("|", out);
         code_cell(out, row->key);
-        cell(out, scenario_row_value_text(loader, row));
-        cell(out, scenario_row_default_text(row));
+        if (has_values) {
+            cell(out, scenario_row_value_text(loader, row));
+        }
+        if (has_defaults) {
+            cell(out, scenario_row_default_text(row));
+        }
         cell(out, scenario_print(&loader->memory, "%s%s", doc_of(loader, row),
                                  names_of(loader, row)));
         fputs("\n", out);
@@ -247,17 +265,16 @@ static void markdown_policies(struct scenario_loader *loader, FILE *out)
 {
     fputs("\n## Policies\n\n"
           "Each policy is one difference between Flink and `hardened`. `profile` sets them all, "
-          "and `config` can override each. The description refers to the hardened value.\n\n"
-          "| key | value | flink-1.20 | hardened | hazards | meaning |\n"
-          "|---|---|---|---|---|---|\n",
+          "and `config` can override each. A policy takes one of its two values, or any duration "
+          "for a timeout. The description refers to the hardened value.\n\n"
+          "| key | flink-1.20 | hardened | meaning |\n"
+          "|---|---|---|---|\n",
           out);
     for (int p = 0; p < RECOUP_POLICY_COUNT; p++) {
         const struct recoup_policy_info *info = recoup_policy_info((enum recoup_policy)p);
         fprintf(out, "| `recoup.%s` |", info->key);
-        cell(out, scenario_policy_choices_text(loader, info));
         cell(out, scenario_policy_value_text(loader, info, info->flink));
         cell(out, scenario_policy_value_text(loader, info, info->hardened));
-        cell(out, info->hazards);
         cell(out, info->doc);
         fputs("\n", out);
     }
@@ -265,10 +282,8 @@ static void markdown_policies(struct scenario_loader *loader, FILE *out)
         struct scenario_worker_policy_text policy = scenario_worker_policy_text(i);
         fputs("|", out);
         code_cell(out, policy.key);
-        cell(out, policy.values);
         cell(out, policy.flink);
         cell(out, policy.hardened);
-        cell(out, policy.hazards);
         cell(out, policy.doc);
         fputs("\n", out);
     }

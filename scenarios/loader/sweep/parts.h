@@ -19,14 +19,14 @@
 #define SWEEP_SECTIONS(X)                                                                          \
     X(SWEEP_ROOT, "", "The file")                                                                  \
     X(SWEEP_AXIS, "axes[]", "One axis")                                                            \
-    X(SWEEP_WITH, "axes[].with[]", "A path that moves with an axis")                               \
+    X(SWEEP_WITH, "axes[].with[]", "A path that changes with an axis")                             \
     X(SWEEP_RANGE, "range", "Equal steps")                                                         \
     X(SWEEP_LOG, "log", "Equal ratios")                                                            \
     X(SWEEP_VALUE, "values[]", "A value with a label")                                             \
     X(SWEEP_SOBOL, "sobol", "A quasi-random sample")                                               \
     X(SWEEP_SAMPLED, "sobol.axes[]", "One axis of the sample")                                     \
-    X(SWEEP_REPLICATIONS, "replications", "How often each point is run, until it is known")        \
-    X(SWEEP_UNTIL, "replications.until", "What is known, and how well")                            \
+    X(SWEEP_REPLICATIONS, "replications", "Runs per point, written as a map")                      \
+    X(SWEEP_UNTIL, "replications.until", "The precision to reach")                                 \
     X(SWEEP_LIMITS, "limits", "Limits of one run")
 
 enum sweep_section {
