@@ -49,13 +49,19 @@ class Invariants(unittest.TestCase):
             self.assertIn(place, lines[name])
 
     def test_the_manual_names_the_places(self):
-        page = (ROOT / 'docs' / 'internals' / 'architecture.md').read_text(encoding='utf-8')
+        page = (ROOT / 'validation' / 'invariants.md').read_text(encoding='utf-8')
         table = page.split('| Invariant | Checked by |\n|---|---|\n')[1].split('\n\n')[0]
         listed = {name: line.split('|')[2] for line in table.splitlines()
                   for name in re.findall(r'[A-Z]\d+', line.split('|')[1])}
         self.assertCountEqual(listed, self.places)
         for name, place in self.places.items():
             self.assertIn(place, listed[name])
+
+    def test_the_manual_counts_them(self):
+        page = (ROOT / 'docs' / 'internals' / 'architecture.md').read_text(encoding='utf-8')
+        unchecked = sum(not row['checked'] for row in self.rows.values())
+        self.assertIn(f'Of the {len(self.rows)} invariants, {unchecked} are not checked in runs '
+                      f'and {len(self.places) - unchecked} only in part.', ' '.join(page.split()))
 
     def test_a_long_outage_fails_its_expectation(self):
         """The failover of this scenario takes 5 s."""
