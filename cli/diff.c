@@ -78,6 +78,7 @@ static int collect(struct diff_command *c, const struct cli_arguments *arguments
     of_b.words += arguments->n_words - 1;
     of_b.n_words = 1;
     code = code == CLI_DONE ? cli_overrides_collect(&c->overrides[1], &of_b) : code;
+    b->held = &arguments->held; // the copy in `of_b` ends with this function
     for (uint32_t i = 0; i < arguments->n_given && code == CLI_DONE; i++) {
         const char *name = arguments->command->options[arguments->given[i].option].name;
         const char *value = arguments->given[i].value;
