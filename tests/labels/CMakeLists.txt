@@ -3,23 +3,21 @@
 # Labels and start order of all tests; see CONTRIBUTING.md. Before version 3.28, CMake cannot set
 # properties of another directory's tests, but CTest can. This directory must therefore come last.
 
-# These check the sources or the test tools, so their result is the same in every build.
-set(source_tests
-    "lint\\..*" tidy.files docs.links
-    ".*\\.finds_planted_sins" scenarios.schema install.old_sqlite_is_refused
-    campaign.script_fails_when_it_should validation.targets_fail_when_they_should
-    flink.fails_when_it_should cli.fuzz_patches_apply recovery.mutation)
+# These check the sources or the test tools, or need another build, a package, a browser or a server.
+set(release_tests
+    "lint\\..*" "tidy\\..*" "bench\\..*" "packages\\..*" "install\\..*" "determinism\\..*"
+    ".*fails?_when_(it|they)_should" docs.links scenarios.schema cli.fuzz_patches_apply
+    recovery.mutation sim.golden_matrix play.page report.page sweep.slurm)
 # These simulate thousands of runs to check results, which takes minutes under the sanitizers.
 # Shorter tests run the same commands there.
 set(optimized_tests
-    advice.cases advice.failures advice.monthly advice.tuning agreement.commands cli.statistical
-    fleet.folders flink.effects flink.rules import.sql_runs import.variation report.image
-    report.page)
-# These look for memory errors on damaged input, or are the sanitizers' only run of a command.
-# They are too long to run twice.
-set(sanitized_tests
-    scenarios.loader.test_mutation compatibility.fuzz_database advice.resources cli.test_advise
-    inputs.secrets report.command)
+    advice.cases advice.failures advice.monthly advice.resources advice.tuning agreement.commands
+    cli.statistical fleet.folders flink.effects flink.rules import.sql_runs import.variation
+    report.image)
+# These search thousands of randomly damaged inputs for memory errors.
+set(damaged_tests scenarios.loader.test_mutation compatibility.fuzz_database)
+# These are the sanitizers' only run of a command, and too long to run twice.
+set(sanitized_tests cli.test_advise import.urls inputs.secrets report.command)
 # These start first, roughly longest first, so that no core idles at the end of a run.
 set(slow_tests
     lint.c docs.commands "packages\\..*" play.page install.release_of_gcc validation.targets
@@ -27,6 +25,7 @@ set(slow_tests
     "determinism\\..*" models.test_properties compatibility.fuzz_database report.page
     campaign.tpcds flink.observations campaign.upstream report.command fleet.folders
     advice.failures advice.monthly agreement.commands cli.test_signals cli.test_advise
+    scenarios.loader.test_mutation inputs.secrets import.urls
     host.test_calls sim.test_queue_oracle recovery.job.test_random_host
     testing.test_two_masters testing.test_power_loss cli.test_check_command)
 
@@ -41,7 +40,7 @@ function(list_tests directory result)
 endfunction()
 
 list_tests(${PROJECT_SOURCE_DIR} tests)
-list(JOIN source_tests "|" source_pattern)
+list(JOIN release_tests "|" release_pattern)
 set(script "")
 foreach(test ${tests})
     string(REGEX MATCH "^[^.]+" labels ${test})
@@ -54,8 +53,10 @@ foreach(test ${tests})
         endif()
         math(EXPR cost "${cost} - 1")
     endforeach()
-    if(test MATCHES "^(${source_pattern})$")
-        list(APPEND labels source)
+    if(test MATCHES "^(${release_pattern})$")
+        list(APPEND labels release)
+    elseif(test IN_LIST damaged_tests)
+        list(APPEND labels damaged)
     elseif(test IN_LIST optimized_tests)
         list(APPEND labels optimized)
     elseif(test IN_LIST sanitized_tests)
