@@ -246,6 +246,12 @@ static int refuse_model(const struct results_plan *plan, struct results_database
 
     results_text_init(&program);
     code = read_program(database, held->sweep_id, &program);
+    // Two releases print 0.2.0, and differ in their model.
+    if (held->model == 3 && strcmp(results_text_string(&program), "0.2.0") == 0) {
+        results_text_add(&program, " (commit 93cd809)");
+    } else if (held->model == 2 && strcmp(results_text_string(&program), "0.2.0") == 0) {
+        results_text_add(&program, " (commit 89d3346)");
+    }
     results_text_format(&database->message,
                         "%s: the sweep '%s' was started by Recoup %s with model version "
                         "%" PRIu32 ", but this program has model version %" PRIu32 ", which gives "

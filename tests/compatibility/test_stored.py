@@ -105,7 +105,8 @@ class Stored(unittest.TestCase):
             self.expect(0, 'sweep', sweep, '--db', name, words=words)
             self.assertEqual(self.expect(0, 'sweep', '--hash', name), digest)
             return
-        told = ['Finish it with Recoup ' + self.facts['recoup'],
+        commit = {2: ' (commit 89d3346)', 3: ' (commit 93cd809)'}.get(self.facts['model'], '')
+        told = ['Finish it with Recoup %s%s,' % (self.facts['recoup'], commit),
                 'with model version %d' % self.facts['model']]
         self.expect(2, 'sweep', sweep, '--db', name, words=told)
         self.expect(2, 'sweep', sweep, '--db', name, '--dry-run', words=told)
