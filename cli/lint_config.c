@@ -301,7 +301,7 @@ static bool checkup_init(struct checkup *checkup, const struct cli_arguments *ar
     checkup->quiet = cli_arguments_value(arguments, "quiet") != NULL;
     checkup->files = calloc(files, sizeof(*checkup->files));
     checkup->errors = calloc(files, sizeof(*checkup->errors));
-    checkup->sources = calloc(files, sizeof(*checkup->sources));
+    checkup->sources = calloc(files, sizeof(const struct cli_lint_file *));
     return checkup->files != NULL && checkup->errors != NULL && checkup->sources != NULL;
 }
 

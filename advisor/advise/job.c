@@ -11,12 +11,11 @@
 #include "scenarios/loader/storage_profiles.h"
 #include "util/json.h"
 
-bool advise_job_check(struct advise_job *job, bool succeeded)
+void advise_job_out_of_memory(struct advise_job *job)
 {
-    if (!succeeded && job->status <= ADVISE_INTERRUPTED) {
+    if (job->status <= ADVISE_INTERRUPTED) {
         job->status = ADVISE_NO_MEMORY;
     }
-    return succeeded;
 }
 
 // --- loading -------------------------------------------------------------------------------------

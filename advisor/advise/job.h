@@ -89,8 +89,16 @@ void advise_config_overrides(const struct config *config, const char *path,
 enum advise_status advise_job_open(struct advise_job *job, const struct advise_input *input);
 // Frees the job. Accepts a zeroed one.
 void advise_job_release(struct advise_job *job);
-// Records a lack of memory unless `succeeded`, which it returns.
-bool advise_job_check(struct advise_job *job, bool succeeded);
+// Records a lack of memory, unless the job has already failed.
+void advise_job_out_of_memory(struct advise_job *job);
+// The same unless `succeeded`, which it returns. Inline, so that the static analyser sees that.
+static inline bool advise_job_check(struct advise_job *job, bool succeeded)
+{
+    if (!succeeded) {
+        advise_job_out_of_memory(job);
+    }
+    return succeeded;
+}
 
 struct advise_request {
     const struct scenario_failure *failures;

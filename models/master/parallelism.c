@@ -73,6 +73,7 @@ static const uint64_t *uneven_parts(struct model_world *w, uint32_t stage)
     uint32_t n = w->config->auto_parallelism.max;
 
     SIM_ASSERT(s->n_in_edges > 0);
+    SIM_ALWAYS(n > 0);
     if (w->subpartitions == NULL)
         w->subpartitions = world_alloc_uncleared(w, n, sizeof(*w->subpartitions));
     if (w->subpartitions == NULL)

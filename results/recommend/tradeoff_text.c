@@ -60,12 +60,10 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_
 {
     const struct survey *survey = tradeoff->survey;
     const struct survey_point *balanced = &survey->points[tradeoff->balanced];
-    const struct survey_point *current =
-        survey->current != SURVEY_NONE ? &survey->points[survey->current] : NULL;
-    if (current != NULL && current->outcomes.bad > 0) {
+    if (survey->current != SURVEY_NONE && survey->points[survey->current].outcomes.bad > 0) {
         begin_sentence(text);
         results_text_add(text, "With the current settings, ");
-        results_outcomes_explain(&current->outcomes, text);
+        results_outcomes_explain(&survey->points[survey->current].outcomes, text);
         results_text_char(text, '.');
         if (fixes_matter(survey)) {
             results_text_add(text, " The other columns include the fixes below.");
@@ -74,9 +72,10 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_
     if (balanced->outcomes.bad == 0) {
         return;
     }
-    if (balanced != current) {
+    if (tradeoff->balanced != survey->current) {
         begin_sentence(text);
-        results_text_add(text, current != NULL && current->outcomes.bad > 0
+        results_text_add(text, survey->current != SURVEY_NONE &&
+                                       survey->points[survey->current].outcomes.bad > 0
                                    ? "Even with the balanced setting, "
                                    : "With the balanced setting, ");
         results_outcomes_explain(&balanced->outcomes, text);

@@ -32,8 +32,8 @@ static const struct scenario_file *included(struct scenario_loader *loader,
 static const struct scenario_file **
 files_of(struct scenario_loader *loader, const struct layer *layers, const struct config *config)
 {
-    const struct scenario_file **files =
-        scenario_allocate_array(&loader->memory, config->n_blocks + 1, sizeof(*files));
+    const struct scenario_file **files = scenario_allocate_array(
+        &loader->memory, config->n_blocks + 1, sizeof(const struct scenario_file *));
     for (uint32_t k = 0; k < config->n_blocks; k++) {
         const char *path = config->blocks[k].file;
         files[k] = k > 0 && path == config->blocks[k - 1].file ? files[k - 1] : NULL;

@@ -3,7 +3,6 @@
 // What follows from Flink's configuration for the rest of the world: the storage of its directory
 // and, where a whole file was read (config-file), Flink's default for what it lacks. Sections that
 // the scenario gives itself are left alone.
-#include <stdlib.h>
 #include <string.h>
 
 #include "scenarios/loader/flink_keys.h"
@@ -156,7 +155,7 @@ const char *scenario_flink_profile(const char *version)
                                                          [FLINK_2_2] = "flink-2.2",
                                                          [FLINK_2_3] = "flink-2.3"};
     enum scenario_flink_version known = scenario_flink_version_read(version);
-    bool is_later = known == FLINK_OLDER && strtol(version, NULL, 10) >= 2;
+    bool is_later = known == FLINK_OLDER && version[0] >= '2' && version[0] <= '9';
     return profiles[is_later ? FLINK_VERSIONS - 1 : known];
 }
 

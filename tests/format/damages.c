@@ -257,6 +257,9 @@ static uint32_t try_store(struct store *store, const char *folder, uint32_t n, u
     struct outcome whole;
     uint32_t wrong = 0;
 
+    if (store->n_files == 0) {
+        return n; // no damage can be judged right
+    }
     for (uint32_t i = 0; i < store->n_files; i++) {
         write_file(folder, &store->files[i]);
     }

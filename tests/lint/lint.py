@@ -23,8 +23,9 @@ import files
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SKIPPED = 77
-# Of clang-tidy: the analyser would take minutes, the others found nothing but what is right here.
-LEFT_OUT = ('clang-analyzer-*', 'bugprone-branch-clone', 'bugprone-narrowing-conversions',
+# Checks of clang-tidy that found nothing but what is right here.
+LEFT_OUT = ('clang-analyzer-optin.*', 'clang-analyzer-security.insecureAPI.*',
+            'bugprone-branch-clone', 'bugprone-narrowing-conversions',
             'bugprone-implicit-widening-of-multiplication-result',
             'bugprone-suspicious-missing-comma')
 
@@ -81,6 +82,10 @@ def lint_compiled(root, names, compiled, build):
     only = json.dumps([{'name': name} for name in names])
     command = ['clang-tidy', '--quiet', '--checks=' + ','.join('-' + check for check in LEFT_OUT),
                '--line-filter=' + only, '-p', build]
+    # The static analyser's deep mode would take longer than all tests together.
+    command += ['--extra-arg=' + word
+                for word in ('-Xclang', '-analyzer-config', '-Xclang',
+                             'mode=shallow,max-inlinable-size=6')]
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         return list(pool.map(lambda name: run([*command, name], root), sources))
 
