@@ -113,7 +113,9 @@ void config_unread(struct config_reader *reader, uint32_t cluster, uint32_t line
         config->unread = scenario_copy_text(reader->memory, text);
     }
     config_complain(reader, false, line, column,
-                    "Recoup cannot see %.400s, so this configuration is incomplete", text);
+                    "Recoup cannot see %.300s, so this configuration is incomplete; to read the "
+                    "running cluster, use --config URL",
+                    text);
 }
 
 uint32_t config_cluster_add(struct config_reader *reader, const char *name, uint32_t line)

@@ -228,7 +228,8 @@ void scenario_follow_platform(struct scenario_loader *loader)
     if (cluster->is_fragment && cluster->unread == NULL && cluster->session == NULL &&
         (cluster->n_blocks == 0 || cluster->blocks[0].style != CONFIG_STYLE_PATCH)) {
         scenario_warning(loader, scenario_file_place(config->place.file),
-                         "Recoup cannot see %s, so this configuration is incomplete",
+                         "Recoup cannot see %s, so this configuration is incomplete; to read the "
+                         "running cluster, use --config URL",
                          config_missing(cluster));
     }
 }

@@ -67,6 +67,8 @@ class Scripts(Case):
         self.assertIn("Add to the cluster's config.yaml:\n\nhigh-availability.type", screen)
         self.assertNotIn('-Dhigh-availability', screen)
         self.assertIn('--config URL', unwrapped(screen.split('\n\n')[0]))
+        self.assertIn('--config URL', self.user.run('sweep', 'job.yaml', '--config', 's.sh',
+                                                    '--runs', '2', '--vary', 'min-pause=0s').stderr)
         self.user.write('config.yaml', formats.flat(SAFE))
         result = self.user.json('run', 'job.yaml', '--config', 'config.yaml', '--overlay', 's.sh')
         self.assertEqual(result['incomplete'], [])
