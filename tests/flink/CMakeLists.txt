@@ -11,6 +11,7 @@ if(NOT RECOUP_SANITIZE AND NOT RECOUP_COVERAGE)
 endif()
 add_test(NAME flink.fails_when_it_should COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/test_replay.py)
+add_test(NAME flink.blind COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/test_blind.py)
 foreach(name rules hazards bugs effects)
     add_test(NAME flink.${name} COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TARGET_FILE:recoup>
         ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)

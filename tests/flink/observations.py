@@ -5,7 +5,8 @@
     observations.py --recoup BINARY [--update]
 
 Fails if no seed reproduces a run and differences.json does not explain it, if a stored run was
-changed, or if a published figure is outdated. --update writes the figures and registers new runs.
+changed, if a blind campaign is incomplete or has a miss without a cause, or if a published figure
+is outdated. --update writes the figures and registers new runs.
 """
 import argparse
 import pathlib
@@ -19,6 +20,7 @@ import fitted  # noqa: E402
 import ledger  # noqa: E402
 import page  # noqa: E402
 import replay  # noqa: E402
+import targets  # noqa: E402
 
 
 def filled(name, **blocks):
@@ -36,14 +38,18 @@ def main():
     found = replay.complaints(replay.seen_differences(replayed, outages), known)
     found += ledger.check(replay.HERE, arguments.update)
     scores = fitted.score_all(arguments.recoup, [one.observation for one in replayed])
-    campaigns = {path.name: blind.read_campaign(path) for path in sorted(blind.CAMPAIGNS.glob('*'))}
-    runs = [run for campaign in campaigns.values() for run in campaign]
-    headline = page.headline(scores, runs)
+    campaigns = targets.figures(blind.CAMPAIGNS)
+    found += [line for campaign in campaigns.values() for line in campaign.complaints]
+    found += [f'{path}: is incomplete; resume it with scripts/validate-flink --blind'
+              for path in blind.CAMPAIGNS.iterdir() if path.name not in campaigns]
+    newest = list(campaigns.values())[-1]
+    headline = f'{newest.headline}\n{page.fitted_headline(scores)}'
+    tables = {name: campaign.runs for name, campaign in campaigns.items()}
     pages = {'README.md': filled('README.md', accuracy=headline),
              'docs/accuracy.md': filled('docs/accuracy.md', accuracy=headline,
-                                        blind=page.blind_summary(runs),
+                                        blind=newest.summary,
                                         fitted=page.fitted_summary(scores, replayed, outages)),
-             'validation/flink/results.md': page.results(scores, campaigns, known)}
+             'validation/flink/results.md': page.results(scores, tables, known)}
     for name, text in pages.items():
         if arguments.update:
             (ROOT / name).write_text(text, encoding='utf-8')

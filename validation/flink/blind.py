@@ -1,49 +1,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Makes, reads and scores the predictions of blind campaigns."""
+"""Reads blind campaigns and scores single runs. targets.py scores a campaign of the advice."""
 from __future__ import annotations
 
-import collections
 import dataclasses
 import json
 import pathlib
 from typing import Any
 
-import simulator
-
 CAMPAIGNS = pathlib.Path(__file__).resolve().parent / 'blind'
-SEEDS = 200
 COMPLETED = ('finished', 'wrong-output')
-# The name in a prediction: Recoup's metric and its divisor.
-METRICS = {'rerun': ('job_tasks_rerun', 1), 'delay_s': ('job_delay_ns', 1e9),
-           'log_bytes': ('io_event_store_bytes', 1), 'requests': ('io_server_requests', 1)}
 Record = dict[str, Any]
 
 
 def read_records(path: pathlib.Path) -> list[Record]:
+    if not path.exists():
+        return []
     return [json.loads(line) for line in path.read_text(encoding='utf-8').splitlines()]
-
-
-def outcome_of(run: Record) -> str:
-    if run['outcome'] == 'wrong-output':
-        return 'wrong-output'
-    return str(simulator.STATES.get(run['state'], run['state'])).lower()
-
-
-def predict(recoup: pathlib.Path, folder: pathlib.Path, case: Record) -> Record:
-    """The count of each outcome, and the 5th, 50th and 95th percentile of the completed runs."""
-    settings = {**{f'config.{key}': value for key, value in case['config'].items()
-                   if not key.startswith('table.')},  # planner options only shape the job graph
-                **case['set'], 'faults': f'[{{{case["crash"]["trigger"]}, kill: jobmanager}}]'}
-    runs = simulator.run(recoup, folder / f'{case["job"]}.yaml', '--runs', str(SEEDS),
-                         *(f'--set={path}={value}' for path, value in settings.items()))['runs']
-    found: Record = {'outcomes': dict(collections.Counter(map(outcome_of, runs)).most_common())}
-    for name, (metric, divisor) in METRICS.items():
-        values = sorted(run['metrics'][metric] for run in runs if run['state'] == 'FINISHED')
-        if values:
-            tail = len(values) // 20
-            found[name] = [round(values[rank] / divisor, 2)
-                           for rank in (tail, len(values) // 2, -1 - tail)]
-    return found
 
 
 @dataclasses.dataclass(frozen=True)
@@ -69,9 +41,18 @@ class BlindRun:
         return self.seen['outcome'] in COMPLETED
 
     @property
+    def predicted_safe(self) -> bool:
+        """Whether the job finished with the right output in every seed."""
+        return set(self.case['predicted']['outcomes']) == {'finished'}
+
+    @property
+    def ended_badly(self) -> bool:
+        return self.seen['outcome'] not in ('finished', 'harness-error')
+
+    @property
     def unwarned(self) -> bool:
         """Whether the job failed, hung or wrote wrong output although no seed did the same."""
-        return self.seen['outcome'] not in ('finished', 'harness-error') and not self.probability
+        return self.ended_badly and not self.probability
 
     def value(self, name: str) -> float:
         """Delay is the time after the crash, less the fault-free run's time from that moment."""
@@ -84,6 +65,11 @@ class BlindRun:
     def in_range(self, name: str) -> bool:
         bounds = self.case['predicted'].get(name)
         return bool(bounds and bounds[0] <= self.value(name) <= bounds[2])
+
+
+def is_complete(folder: pathlib.Path) -> bool:
+    cases = read_records(folder / 'predictions.jsonl')
+    return 0 < len(cases) <= len(read_records(folder / 'runs.jsonl'))
 
 
 def read_campaign(folder: pathlib.Path) -> list[BlindRun]:

@@ -1,47 +1,51 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs a SQL or DataStream job on a new cluster, optionally with a JobManager crash."""
+"""Runs a SQL or DataStream job on a new cluster, optionally with a failure of one of six types."""
 from __future__ import annotations
 
-import os
 import pathlib
-import re
 import signal
 import time
-from typing import Any
 
-from cluster import Processes, now_ms
+from attempts import ENDS, JobHistory
+from blind import Record
+from cluster import Process, Processes, now_ms
 from jobs import JOBS, check_output, write_input
-from observe import ENDS, JOB, EventLog
-from plan import Plan
+from observe import RECOVERY_TIMEOUT, EventLog
+from plan import Plan, seconds
 from services import START_LIMIT_S, Services
 
-WORKERS, SLOTS = 2, 2
-POLL_S = 0.005
-HANG_MS = 10_000  # in state RUNNING, without a scheduled or running subtask
-LIMIT_MS = 90_000
-TRANSITION = re.compile(r'.* \(\w{32}_(\w{32})_(\d+)_\d+\) switched from (\w+) to (\w+)')
+WORKERS = 2
+POLL_S = 0.02
+HANG_S = 15  # beyond the recovery timeout, in state RUNNING without a scheduled or running subtask
+LIMIT_S = 480  # longer than the job and Flink's slot request timeout together
+ADDRESSES = ('high-availability.storageDir', 'high-availability.zookeeper.quorum')
+ROLES = ('master', 'worker', 'client')
 
 
 class JobCluster(Processes):
-    """A session cluster and the client of one job."""
+    """A session cluster with ZooKeeper and a local folder, and the client of one job."""
 
-    def __init__(self, job: str, setup: dict[str, Any], work: pathlib.Path,
+    def __init__(self, job: str, size: float, config: dict[str, str], work: pathlib.Path,
                  services: Services) -> None:
-        values = {'cluster.workers': str(WORKERS), 'cluster.slots': str(SLOTS), 'ha': setup['ha'],
-                  'master.standby': 'false', 'storage.profile': setup['storage']}
-        super().__init__(Plan(work, {}, setup['config'], (), values), work, services)
+        values = {'cluster.workers': str(WORKERS), 'ha': 'zookeeper', 'master.standby': 'false',
+                  'cluster.slots': config['taskmanager.numberOfTaskSlots'],
+                  'storage.profile': 'posix'}
+        super().__init__(Plan(work, {}, config, (), values), work, services)
         self.program = JOBS[job]
         self.dump_classes = False
         self.config |= {'high-availability.storageDir': f'file://{work}/ha',
                         'jobmanager.archive.fs.dir': f'file://{work}/archive',
                         'taskmanager.memory.managed.size': '256m'}
+        self.config |= {key: value for key, value in config.items() if key not in ADDRESSES}
         self.libraries.clear()  # the client uploads the job's jar
-        write_input(work / 'input')
+        tables, self.expected = self.program.data(size)
+        write_input(work / 'input', tables)
 
     def jvm_options(self, name: str) -> list[str]:
         archive = self.flink.class_data(name.partition('-')[0])
         option = 'ArchiveClassesAtExit' if self.dump_classes else 'SharedArchiveFile'
-        return [*super().jvm_options(name), f'-XX:{option}={archive}', '-Xlog:disable', '-Xms256m']
+        return [*super().jvm_options(name), f'-XX:{option}={archive}', '-Xlog:disable', '-Xms256m',
+                '-Dlog4j.shutdownHookEnabled=false']  # otherwise the log ends at SIGTERM
 
     def write_configuration(self) -> None:
         """Also starts the client, which prepares the job while the cluster starts."""
@@ -57,103 +61,126 @@ class JobCluster(Processes):
 
     def dump(self) -> None:
         """Lets one JVM of each kind exit normally, which writes its class data archive."""
-        self.client.popen.wait(START_LIMIT_S)
         for process in (self.workers[0], self.masters[0]):
             process.send(signal.SIGTERM)
+        for process in (self.client, self.workers[0], self.masters[0]):
             process.popen.wait(START_LIMIT_S)
+
+    def archive(self) -> pathlib.Path:
+        """Waits for the history server archive of the finished job."""
+        job = self.rest(self.masters[0], '/jobs')['jobs'][0]['id']
+
+        def written() -> list[pathlib.Path]:
+            return [path for path in (self.work / 'archive').rglob(job)
+                    if path.is_file() and path.read_bytes().endswith(b'}]}')]
+
+        self.services.await_ready('The archiver', lambda: bool(written()))
+        return written()[0]
+
+
+class Platform:
+    """Injects a failure, and replaces each process that ends, as a container platform does."""
+
+    def __init__(self, cluster: JobCluster, history: JobHistory, environment: Record) -> None:
+        self.cluster, self.history, self.environment = cluster, history, environment
+        self.node_lost = False
+
+    def inject(self, failure: Record) -> None:
+        cluster, kind = self.cluster, failure['type']
+        master, worker = cluster.masters[0], cluster.workers[failure['worker']]
+        if kind == 'paused':
+            master.send(signal.SIGSTOP)
+            cluster.later(self.environment['pause_s'], lambda: self.resume(master))
+            return
+        self.node_lost = kind == 'node-lost'
+        victims = {'killed': [master], 'stopped': [master], 'node-lost': [master, worker],
+                   'drained': [master, worker], 'worker-lost': [worker]}[kind]
+        graceful = kind in ('stopped', 'drained')
+        for process in victims:
+            process.send(signal.SIGTERM if graceful else signal.SIGKILL)
+            if graceful:
+                cluster.later(self.environment['grace_s'], process.end)
+
+    def resume(self, master: Process) -> None:
+        master.send(signal.SIGCONT)
+        self.history.changed_ms = now_ms()  # the pause is not a hang
+
+    def replace_ended(self) -> None:
+        cluster = self.cluster
+        for process in (*cluster.masters, *cluster.workers):
+            if process.alive or process.name in self.history.exits_ms:
+                continue
+            self.history.exited(process.name, now_ms())
+            if process in cluster.workers:
+                cluster.later(self.environment['worker_restart_s'], cluster.start_worker)
+            else:
+                wait = 'master_replace_s' if self.node_lost else 'master_restart_s'
+                cluster.later(self.environment[wait], cluster.start_master)
+                self.node_lost = False
 
 
 class JobRun:
-    """Follows the JobManager's log. A subtask is identified by vertex ID and index."""
+    """One run. Times are in seconds since the first deployment."""
 
     def __init__(self, cluster: JobCluster) -> None:
-        self.cluster = cluster
-        self.state = ''
-        self.subtasks: dict[tuple[str, int], str] = {}
-        self.deployed: set[tuple[str, int]] = set()
-        self.finishes: dict[str, list[float]] = {}  # by vertex, in seconds since started_ms
-        self.started_ms = 0  # the first deployment
-        self.changed_ms = now_ms()
+        self.cluster, self.history = cluster, JobHistory()
+        timeout = cluster.config[RECOVERY_TIMEOUT.removeprefix('config.')]
+        self.hang_ms = 1000 * (seconds(timeout) + HANG_S)
 
     def follow(self) -> None:
+        time.sleep(POLL_S)
         for line in self.cluster.new_lines():
-            if line.logger != 'ExecutionGraph':
-                continue
-            if job := JOB.match(line.text):
-                self.state, self.changed_ms = job[2], line.at_ms
-            elif step := TRANSITION.match(line.text):
-                key = step[1], int(step[2])
-                self.subtasks[key], self.changed_ms = step[4], line.at_ms
-                if step[4] == 'DEPLOYING':
-                    self.started_ms = self.started_ms or line.at_ms
-                    self.deployed.add(key)
-                elif step[4] == 'FINISHED':
-                    self.finishes.setdefault(step[1], []).append(self.seconds(line.at_ms))
+            self.history.read(line.at_ms, line.process, line.logger, line.text)
 
     def seconds(self, at_ms: int) -> float:
-        return (at_ms - self.started_ms) / 1000
+        return (at_ms - self.history.started_ms) / 1000
 
-    def hangs(self) -> bool:
-        return (self.state == 'RUNNING' and now_ms() - self.changed_ms > HANG_MS
-                and all(state in ENDS for state in self.subtasks.values()))
+    def is_over(self) -> bool:
+        history = self.history
+        return (history.state in ENDS or self.seconds(now_ms()) > LIMIT_S
+                or (history.state == 'RUNNING' and not history.active
+                    and now_ms() - history.changed_ms > self.hang_ms))
 
-    def reached(self, crash: dict[str, Any]) -> bool:
-        if 'at_s' in crash:
-            return bool(self.started_ms and self.seconds(now_ms()) >= crash['at_s'])
-        return bool(len(self.finishes.get(crash['vertex'], ())) >= crash['finished'])
-
-    def advance(self, crash: dict[str, Any] | None = None) -> bool:
-        """Returns True at the moment of the crash, and False when the job has ended or hangs."""
-        limit_ms = now_ms() + LIMIT_MS
-        while self.state not in ENDS and not self.hangs():
-            if crash and self.reached(crash):
-                return True
-            if not self.started_ms and self.cluster.client.popen.poll():
-                raise RuntimeError('the client could not submit the job')
-            if not self.cluster.masters[-1].alive:
-                raise RuntimeError('the JobManager exited')
-            if now_ms() > limit_ms:
-                raise RuntimeError(f'the job has no result after {LIMIT_MS // 1000} s')
-            time.sleep(POLL_S)
+    def await_start(self) -> None:
+        limit = time.monotonic() + START_LIMIT_S
+        while not self.history.started_ms:
+            if self.cluster.client.popen.poll() or self.history.state in ENDS \
+                    or time.monotonic() > limit:
+                raise RuntimeError(f'the job did not start; see {self.cluster.work / "log"}')
             self.follow()
-        return False
 
-    def fail_over(self) -> dict[str, Any]:
-        """Sends SIGKILL, starts the next JobManager at once, and follows the job to its end."""
-        killed_ms = now_ms()
-        self.cluster.masters[0].end()
-        self.follow()
-        finished = {key for key, state in self.subtasks.items() if state == 'FINISHED'}
-        self.subtasks, self.deployed = {}, set()
-        if self.state not in ENDS:
-            self.state = ''
-            self.cluster.start_master()
-            self.advance()
-        return {'crash_s': self.seconds(killed_ms), 'finished': len(finished),
-                'rerun': len(finished & self.deployed)}
+    def await_end(self, failure: Record | None, environment: Record | None) -> Record:
+        """Returns the time of the failure, which is absent if the job ended before it."""
+        platform = Platform(self.cluster, self.history, environment) if environment else None
+        found: Record = {}
+        while not self.is_over():
+            if platform and failure and not found and self.seconds(now_ms()) >= failure['at_s']:
+                found['failure_s'] = self.seconds(now_ms())
+                platform.inject(failure)
+            self.follow()
+            if platform:
+                platform.replace_ended()
+            elif not all(one.alive for one in (*self.cluster.masters, *self.cluster.workers)):
+                raise RuntimeError(f'a process exited; see {self.cluster.work / "log"}')
+        return found
 
-    def run(self, crash: dict[str, Any] | None = None) -> dict[str, Any]:
+    def run(self, failure: Record | None = None, environment: Record | None = None) -> Record:
         """Returns the observation. The caller closes the cluster."""
-        cluster = self.cluster
-        found: dict[str, Any] = {'flink': cluster.flink.version, 'rerun': 0,
-                                 'load': round(os.getloadavg()[0], 1)}
+        cluster, history = self.cluster, self.history
         cluster.start()
         cluster.submit()
-        log = EventLog(cluster, cluster.work / 'events', poll_s=0.05)
+        log = EventLog(cluster, cluster.work / 'events', POLL_S)
         log.start()
         try:
-            if self.advance(crash):
-                found |= self.fail_over()
-            if cluster.plan.storage_service == 's3':
-                found['requests'] = cluster.services.audit.event_log_requests(
-                    cluster.id, self.changed_ms)
+            self.await_start()
+            found = self.await_end(failure, environment)
         finally:
             sizes = log.sizes()
-        if cluster.plan.storage_service is None:
-            found['log_bytes'] = sizes['bytes']
-        rows = check_output(cluster.work / 'output', cluster.program.expected)
-        outcome = self.state.lower() if self.state in ENDS else 'hangs'
+        rows = check_output(cluster.work / 'output', cluster.expected)
+        outcome = history.state.lower() if history.state in ENDS else 'hung'
         if outcome == 'finished' and (rows['missing'] or rows['extra']):
             outcome = 'wrong-output'
-        return {'outcome': outcome, 'duration_s': self.seconds(self.changed_ms), 'rows': rows,
-                **found}
+        return {'outcome': outcome, 'state': history.state, **found,
+                'duration_s': self.seconds(history.changed_ms), **history.work(),
+                'log_bytes': sizes['bytes'], 'rows': rows,
+                'exits_s': {name: self.seconds(at_ms) for name, at_ms in history.exits_ms.items()}}

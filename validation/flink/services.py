@@ -2,10 +2,7 @@
 """ZooKeeper, HDFS, MinIO and kube-apiserver on 127.0.0.1. Each starts on first use."""
 from __future__ import annotations
 
-import collections
-import datetime
 import functools
-import http.server
 import json
 import os
 import pathlib
@@ -13,7 +10,6 @@ import secrets
 import socket
 import ssl
 import subprocess
-import threading
 import time
 import urllib.request
 from collections.abc import Callable
@@ -53,41 +49,12 @@ def environment(home: pathlib.Path) -> dict[str, str]:
     return {'PATH': os.environ['PATH'], 'HOME': str(home), 'AWS_EC2_METADATA_DISABLED': 'true'}
 
 
-class AuditLog(http.server.ThreadingHTTPServer):
-    """Receives MinIO's record of each request."""
-
-    def __init__(self) -> None:
-        entries: list[dict[str, Any]] = []
-
-        class Handler(http.server.BaseHTTPRequestHandler):
-            def do_POST(self) -> None:  # noqa: N802 - the name is given by http.server
-                body = self.rfile.read(int(self.headers.get('Content-Length', 0)))
-                entries.extend(json.loads(line) for line in body.splitlines() if line)
-                self.send_response_only(200)
-                self.end_headers()
-
-        super().__init__((LOCAL, 0), Handler)
-        self.entries = entries
-        threading.Thread(target=self.serve_forever, daemon=True).start()
-
-    def event_log_requests(self, cluster_id: str, until_ms: int) -> dict[str, int]:
-        """The requests that name a cluster's event log, by S3 operation."""
-        time.sleep(0.2)  # MinIO reports asynchronously
-        counts: collections.Counter[str] = collections.Counter()
-        for entry in list(self.entries):
-            text, at = json.dumps(entry), datetime.datetime.fromisoformat(entry['time'])
-            if cluster_id in text and 'job-events' in text and at.timestamp() * 1000 <= until_ms:
-                counts[entry['api']['name']] += 1
-        return dict(sorted(counts.items()))
-
-
 class Services:
     """The servers that consecutive clusters share. Properties return Flink's options for them."""
 
     def __init__(self, flink: install.Flink, folder: pathlib.Path) -> None:
         self.flink, self.folder = flink, folder
         self.running: dict[str, subprocess.Popen[bytes]] = {}
-        self.audit = AuditLog()
 
     def start(self, name: str, *command: object, **variables: str) -> None:
         with (self.folder / f'{name}.log').open('ab') as log:
@@ -103,8 +70,6 @@ class Services:
     def close(self) -> None:
         for name in reversed(list(self.running)):
             self.stop(name)
-        self.audit.shutdown()
-        self.audit.server_close()
 
     def await_ready(self, name: str, ready: Callable[[], bool]) -> None:
         limit, reason = time.monotonic() + START_LIMIT_S, 'not ready'
@@ -174,9 +139,7 @@ class Services:
         (self.folder / 'minio' / BUCKET).mkdir(parents=True)
         self.start('minio', install.server('minio'), 'server', f'--address={address}', 'minio',
                    MINIO_ROOT_USER='flink', MINIO_ROOT_PASSWORD=password, MINIO_UPDATE='off',
-                   MINIO_CALLHOME_ENABLE='off', MINIO_BROWSER='off',
-                   MINIO_AUDIT_WEBHOOK_ENABLE='on',
-                   MINIO_AUDIT_WEBHOOK_ENDPOINT=f'http://{LOCAL}:{self.audit.server_port}')
+                   MINIO_CALLHOME_ENABLE='off', MINIO_BROWSER='off')
         self.await_ready('MinIO', lambda: fetch(f'http://{address}/minio/health/cluster') == b'')
         return {'high-availability.storageDir': f's3://{BUCKET}/ha',
                 's3.endpoint': f'http://{address}', 's3.endpoint.region': 'us-east-1',

@@ -11,12 +11,13 @@ import urllib.error
 from typing import Any
 
 import install
-from campaign import CONFIG
+from advice import CONFIG, read_config
 from job_run import JobCluster, JobRun
 from services import LOCAL, Services, environment, fetch, free_port
 
 RESPONSES = install.HERE / 'responses'
 UNKNOWN_JOB = '0' * 32
+JOB_SIZE = 0.1
 # A value with characters that are special in YAML, and one that Flink masks.
 OPTIONS = {'env.java.opts.jobmanager': '-Xrs -Dnote="a: b #c"', 's3.secret-key': 'not-a-real-key',
            'restart-strategy.type': 'fixed-delay', 'restart-strategy.fixed-delay.attempts': '3'}
@@ -102,9 +103,9 @@ def save(cluster: JobCluster, recording: dict[str, Any]) -> None:
 
 def validate(recoup: pathlib.Path, services: Services, saves: bool) -> bool:
     """Runs the SQL job, and returns whether all ways to import it agree."""
-    setup = {'ha': 'zookeeper', 'storage': 'posix', 'config': CONFIG | OPTIONS}
+    config = read_config(CONFIG) | OPTIONS
     work = services.flink.folder / 'runs' / 'urls'
-    with contextlib.closing(JobCluster('districts', setup, work, services)) as cluster:
+    with contextlib.closing(JobCluster('invoices', JOB_SIZE, config, work, services)) as cluster:
         if (outcome := JobRun(cluster).run()['outcome']) != 'finished':
             raise RuntimeError(f'the job ended as {outcome}; see {work / "log"}')
         cluster.client.popen.wait()
@@ -115,7 +116,7 @@ def validate(recoup: pathlib.Path, services: Services, saves: bool) -> bool:
         # The overview is written after the job's own files.
         cluster.await_that(lambda: job in get(servers['history-server'] + '/jobs/overview')[1],
                            'the job on the history server')
-        archive, = (path for path in (work / 'archive').rglob(job) if path.is_file())
+        archive = cluster.archive()
         if saves:
             save(cluster, {'flink': cluster.flink.version, 'job': job,
                            'archive': archive.read_text(encoding='utf-8'),

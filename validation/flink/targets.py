@@ -1,0 +1,216 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Scores a blind campaign of the advice against its targets, and generates its figures."""
+from __future__ import annotations
+
+import dataclasses
+import json
+import pathlib
+import statistics
+
+import page
+from blind import BlindRun, Record, is_complete, read_campaign, read_records
+from page import marked, safety, share, table
+
+SETTINGS = {True: 'advised', False: 'unchanged'}
+NAMES = {'lost_work_s': 'lost work', 'delay_s': 'delay', 'log_bytes': 'log bytes'}
+TOLERANCES = {'lost_work_s': 0.2, 'delay_s': 0.2, 'log_bytes': 0.1}
+RANGES = ('lost_work_s', 'delay_s')
+OUTCOME_TARGET, RANGE_TARGET = 0.9, 0.8
+CAUSES = 'causes.json'
+
+
+class AdviceRun(BlindRun):
+    """A run with one of the six failure types. A harness error misses every prediction."""
+
+    @property
+    def measured(self) -> bool:
+        return bool(self.seen['outcome'] != 'harness-error')
+
+    def value(self, name: str) -> float:
+        """The delay is the effective delay, against the recording's duration."""
+        if name != 'delay_s':
+            return float(self.seen[name])
+        if self.completed:
+            return float(self.seen['duration_s'] - self.case['fault_free_s'])
+        is_hung = self.seen['outcome'] == 'hung'
+        return float(self.case['fault_free_s'] if is_hung else self.seen['duration_s'])
+
+    def in_range(self, name: str) -> bool:
+        low, high = self.case['predicted'][name]['range']
+        return self.measured and bool(low <= self.value(name) <= high)
+
+
+@dataclasses.dataclass(frozen=True)
+class Mean:
+    """The mean of one quantity over the measured runs of a job and setting."""
+
+    group: str
+    name: str
+    runs: int
+    observed: float
+    predicted: float
+
+    @property
+    def hit(self) -> bool:
+        return abs(self.predicted - self.observed) <= TOLERANCES[self.name] * abs(self.observed)
+
+    def text(self) -> str:
+        scale = 1024 if self.name == 'log_bytes' else 1
+        return marked(f'{self.observed / scale:.1f} ({self.predicted / scale:.1f})', self.hit)
+
+
+@dataclasses.dataclass(frozen=True)
+class Scored:
+    """A complete campaign. Each entry of `causes` has a list of `misses` and their `cause`."""
+
+    setup: Record
+    runs: list[AdviceRun]
+    causes: list[Record]
+
+    def means(self, name: str) -> list[Mean]:
+        groups: dict[str, list[AdviceRun]] = {}
+        for run in self.runs:
+            if run.measured:
+                group = f'{run.case["job"]}, {SETTINGS[run.case["advised"]]}'
+                groups.setdefault(group, []).append(run)
+        return [Mean(group, name, len(runs), statistics.mean(run.value(name) for run in runs),
+                     statistics.mean(run.case['predicted'][name]['mean'] for run in runs))
+                for group, runs in sorted(groups.items())]
+
+    def misses(self) -> list[str]:
+        """What needs a cause. Single runs are expected outside their ranges, and need none."""
+        found = [f'outcome of run {run.case["run"]}' for run in self.runs if not run.most_likely]
+        found += [f'{NAMES[name]} of {mean.group}' for name in NAMES for mean in self.means(name)
+                  if not mean.hit]
+        return found + [f'ranges of {NAMES[name]}' for name in RANGES
+                        if statistics.mean(run.in_range(name) for run in self.runs) < RANGE_TARGET]
+
+    def unexplained(self) -> list[str]:
+        explained = {miss for entry in self.causes if entry['cause'] for miss in entry['misses']}
+        return [miss for miss in self.misses() if miss not in explained]
+
+    def complaints(self) -> list[str]:
+        misses = self.misses()
+        return ([f'{CAUSES} has no cause for "{miss}"' for miss in self.unexplained()]
+                + [f'{CAUSES} explains "{miss}", which is not a miss' for entry in self.causes
+                   for miss in entry['misses'] if miss not in misses])
+
+
+def tests_advice(folder: pathlib.Path) -> bool:
+    """The first campaign only crashed the JobManager. It has no setup, and page.py scores it."""
+    return (folder / 'setup.jsonl').exists()
+
+
+def read(folder: pathlib.Path) -> Scored:
+    causes = folder / CAUSES
+    return Scored(read_records(folder / 'setup.jsonl')[0],
+                  [AdviceRun(run.case, run.seen) for run in read_campaign(folder)],
+                  json.loads(causes.read_text(encoding='utf-8')) if causes.exists() else [])
+
+
+def headline(scored: Scored) -> str:
+    runs = scored.runs
+    lost, delay = (scored.means(name) for name in RANGES)
+    return ('In a blind test of the advice on real Flink, the most likely outcome was right in '
+            f'{share(run.most_likely for run in runs)} runs.\n{safety(runs)}\n'
+            f'Mean lost work was within 20% for {sum(mean.hit for mean in lost)} of {len(lost)} '
+            'combinations of job and configuration, and mean delay for '
+            f'{sum(mean.hit for mean in delay)}.\nThe predicted 90% range contained the lost work '
+            f'in {share(run.in_range("lost_work_s") for run in runs)} runs, and the delay in '
+            f'{share(run.in_range("delay_s") for run in runs)}.')
+
+
+def target_table(scored: Scored) -> str:
+    runs = scored.runs
+
+    def rate(label: str, hits: list[bool], target: float) -> tuple[str, str, str]:
+        return (label, marked(share(hits), bool(hits) and statistics.mean(hits) >= target),
+                f'{target:.0%}')
+
+    safe = [run.ended_badly for run in runs if run.predicted_safe]
+    loads = [run.seen['other_cores'] for run in runs if 'other_cores' in run.seen]
+    return table('Measure | Result | Target', [
+        rate('Most likely outcome is right', [run.most_likely for run in runs], OUTCOME_TARGET),
+        ('Predicted safe, but ended badly', marked(f'{sum(safe)} of {len(safe)}', not any(safe)),
+         0),
+        *(rate(f'Mean {NAMES[name]} within {tolerance:.0%}, per job and configuration',
+               [mean.hit for mean in scored.means(name)], 1)
+          for name, tolerance in TOLERANCES.items()),
+        *(rate(f'{NAMES[name].capitalize()} inside the 90% range',
+               [run.in_range(name) for run in runs], RANGE_TARGET) for name in RANGES),
+        ('Harness errors, counted as wrong outcomes and ranges',
+         sum(not run.measured for run in runs), ''),
+        ('Highest load of other processes in a run', f'{max(loads):.2f} cores' if loads else '-',
+         '')])
+
+
+def summary(scored: Scored) -> str:
+    """The block of the manual: jobs, targets, means and the cause of each miss."""
+    versions = ' and '.join(sorted({run.case['flink'] for run in scored.runs}))
+    durations = [run.case['fault_free_s'] for run in scored.runs]
+    causes = [('; '.join(entry['misses']), entry['cause']) for entry in scored.causes]
+    causes += [(miss, 'Not yet explained.') for miss in scored.unexplained()]
+    parts = [
+        f'These jobs take {min(durations):.0f} to {max(durations):.0f} s on Flink {versions}. '
+        'Each was recorded without a fault and imported without edits.',
+        table('Job | Description', [(f'`{job}`', about)
+                                    for job, about in scored.setup['jobs'].items()]),
+        f'Each of {len(scored.runs)} runs had one of the six failure types at a random time, and '
+        f'{sum(run.case["advised"] for run in scored.runs)} used the pasted advice.\nThe cluster '
+        'had ZooKeeper, a local folder and shortened timeouts. All predictions were stored first.\n'
+        'A run is predicted safe if every seed finishes with the right output. Misses are bold.',
+        target_table(scored),
+        'These are the observed means, with the predicted means in parentheses:',
+        table('Job and configuration | Runs | Lost work, slot-s | Effective delay, s | Log, KiB',
+              [(means[0].group, means[0].runs, *(mean.text() for mean in means))
+               for means in zip(*map(scored.means, NAMES), strict=True)])]
+    return '\n\n'.join(parts + ([table('Miss | Cause', causes)] if causes else []))
+
+
+def run_row(run: AdviceRun) -> list[object]:
+    case, predicted = run.case, run.case['predicted']
+
+    def compared(name: str) -> str:
+        low, high = predicted[name]['range']
+        value = f'{run.value(name):.1f}' if run.measured else '-'
+        return marked(f'{value} ({low:.1f} to {high:.1f})', run.in_range(name))
+
+    return [case['run'], case['job'], case['flink'], SETTINGS[case['advised']],
+            f'{case["failure"]["type"]} at {case["failure"]["at_s"]:.1f} s',
+            marked(run.seen['outcome'], run.most_likely),
+            ', '.join(f'{count} {name}' for name, count in predicted['outcomes'].items()),
+            *map(compared, RANGES),
+            f'{run.seen.get("log_bytes", "-")} ({predicted["log_bytes"]["mean"]:.0f})',
+            run.seen.get('other_cores', '-')]
+
+
+def run_table(scored: Scored) -> str:
+    return table('Run | Job | Flink | Configuration | Failure | Outcome | Predicted | '
+                 'Lost work, slot-s | Effective delay, s | Log bytes (predicted mean) | '
+                 'Other load, cores', map(run_row, scored.runs))
+
+
+@dataclasses.dataclass(frozen=True)
+class Figures:
+    """What is published about a campaign."""
+
+    headline: str
+    summary: str
+    runs: str
+    complaints: list[str]
+
+
+def figures(campaigns: pathlib.Path) -> dict[str, Figures]:
+    """The figures of each complete campaign by name, in the order in which they were predicted."""
+    found = {}
+    for folder in sorted(filter(is_complete, campaigns.iterdir()),
+                         key=lambda one: read_records(one / 'predictions.jsonl')[0]['written']):
+        if tests_advice(folder):
+            scored = read(folder)
+            found[folder.name] = Figures(headline(scored), summary(scored), run_table(scored),
+                                         [f'{folder}: {one}' for one in scored.complaints()])
+        else:
+            runs = read_campaign(folder)
+            found[folder.name] = Figures(page.blind_headline(runs), page.blind_summary(runs),
+                                         page.blind_table(runs), [])
+    return found
