@@ -202,9 +202,11 @@ class Figures:
 
 def figures(campaigns: pathlib.Path) -> dict[str, Figures]:
     """The figures of each complete campaign by name, in the order in which they were predicted."""
+    def predicted_at(folder: pathlib.Path) -> str:
+        return str(read_records(folder / 'predictions.jsonl')[0]['written'])
+
     found = {}
-    for folder in sorted(filter(is_complete, campaigns.iterdir()),
-                         key=lambda one: read_records(one / 'predictions.jsonl')[0]['written']):
+    for folder in sorted(filter(is_complete, campaigns.iterdir()), key=predicted_at):
         if tests_advice(folder):
             scored = read(folder)
             found[folder.name] = Figures(headline(scored), summary(scored), run_table(scored),
