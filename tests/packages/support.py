@@ -80,6 +80,12 @@ def copy_sources(source, out):
         shutil.copy(source / name, out / name)
 
 
+def follow_manual(build, recoup, *pages):
+    """Runs the commands of these pages with an installed program, outside the checkout."""
+    return run([sys.executable, build.source / 'tests' / 'docs' / 'commands.py', build.source,
+                '--recoup', recoup, *(f'--only={page}' for page in pages)])
+
+
 def main(test):
     """Calls test(build, folder) with an empty folder of its own."""
     parser = argparse.ArgumentParser(description='Test packages.')

@@ -6,7 +6,7 @@ import os
 import subprocess
 import sys
 
-from support import expect, main, run
+from support import expect, follow_manual, main, run
 from test_from_git import repository
 
 
@@ -36,6 +36,7 @@ def test(build, folder):
     found = run([programs / 'python', '-c', script], cwd=folder / 'examples').strip()
     expect(found == expected['fingerprint'], found)
     run([programs / 'recoup', 'run', 'tpcds/q72-defaults'], cwd=folder)
+    follow_manual(build, programs / 'recoup', 'docs/tutorial.md')
     return 'installed the program and the module'
 
 
