@@ -85,8 +85,9 @@ static uint64_t kept_of(const struct recovery *r, uint32_t stage)
 
 static const char *name_of(const struct recovery *r, uint32_t stage)
 {
-    return r->stages[stage] == NO_STAGE ? r->counts.stages[stage].vertex
-                                        : r->config->stages[r->stages[stage]].name;
+    return r->config == NULL || r->stages[stage] == NO_STAGE
+               ? r->counts.stages[stage].vertex
+               : r->config->stages[r->stages[stage]].name;
 }
 
 static void put_text(const struct recovery *r, struct results_text *page)

@@ -8,6 +8,7 @@
 
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/storage_profiles.h"
+#include "sim/assert.h"
 
 _Static_assert(SCENARIO_VALUE_TEXT >= SCENARIO_UNITS_TEXT, "room for a duration");
 
@@ -212,6 +213,7 @@ bool hazard_has_restart_strategy(struct hazard_check *check)
 void hazard_locate(struct hazard_check *check, enum config_role role, const char *key)
 {
     const struct config *config = check->context->config;
+    SIM_ALWAYS(config != NULL);
     const struct config *file = hazard_file(check->context);
     const struct config_setting *setting = scenario_flink_value(config, role, key).setting;
     const struct config_block *block = config_target(file != NULL ? file : config, role);

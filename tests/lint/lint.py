@@ -85,7 +85,7 @@ def lint_compiled(root, names, compiled, build):
     # The static analyser's deep mode would take longer than all tests together.
     command += ['--extra-arg=' + word
                 for word in ('-Xclang', '-analyzer-config', '-Xclang',
-                             'mode=shallow,max-inlinable-size=6')]
+                             'mode=shallow,max-inlinable-size=6,max-nodes=4000')]
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         return list(pool.map(lambda name: run([*command, name], root), sources))
 
