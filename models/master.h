@@ -45,6 +45,7 @@ struct model_master_state {
     int64_t unaware_ns;   // then: how long it will not notice
     bool publishing;      // all subtasks have finished, but the last finish is not recorded yet
     bool stopped;         // STOPPED was seen
+    bool was_busy_at_end; // librecoup wanted another step when the job finished
     uint32_t incarnation; // from 1
     int64_t granted_ns;
     int64_t froze_ns; // when its last freeze began

@@ -66,9 +66,13 @@ static struct consumers consumers_of(struct model_world *w, struct consumers *by
     return sum;
 }
 
-// A release can wait for a durable recovery point, and the job's end does not wait for that.
+// The job's end waits neither for a durable recovery point, nor for the further steps in which
+// librecoup releases a very wide stage.
 static bool is_release_pending(struct model_world *w, const struct consumers *consumers)
 {
+    if (w->master.was_busy_at_end) {
+        return true;
+    }
     return w->config->options.policy[RECOUP_POLICY_RELEASE_AFTER] != 0 &&
            consumers->last_stage_event > invariant_incarnation_of(w, w->master.incarnation)->sealed;
 }

@@ -559,6 +559,7 @@ void master_check_completion(struct model_world *w)
             return;
     }
     SIM_ASSERT(w->master.finished == w->master.subtasks_total);
+    w->master.was_busy_at_end = recoup_deadline(w->master.job) <= w->now_ns;
     world_end(w, MODEL_JOB_FINISHED);
 }
 

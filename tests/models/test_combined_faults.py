@@ -211,6 +211,9 @@ class CombinedFaults(unittest.TestCase):
     def test_partitioned_master_replays(self):
         self.assertEqual(self.violations("partitioned-master-replays"), set())
 
+    def test_wide_last_stage(self):
+        self.assertEqual(self.violations("wide-last-stage"), set())
+
     def test_count_limits_a_repeating_fault(self):
         result = self.result("power-loss", "--set", "faults=[{every: 5 s, count: 3, kill: master}]")
         self.assertEqual(len(result["failovers"]), 3)
