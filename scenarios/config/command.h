@@ -18,6 +18,7 @@ struct config_word {
 struct config_words {
     struct config_word *items;
     uint32_t n, capacity;
+    uint32_t open_quote_line, open_quote_column; // of a quote that is never closed; or 0
 };
 
 // Appends a word. Reports an error if the file has too many.

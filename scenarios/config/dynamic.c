@@ -275,6 +275,11 @@ void config_dynamic_read(struct config_reader *reader, const struct config_text 
         }
     }
     read_other_programs(&script);
+    // The quote that lacks its partner may be an earlier one, so any submission can be misread.
+    for (uint32_t i = script.n_before; words.open_quote_line != 0 && i < reader->n_clusters; i++) {
+        config_unread(reader, i, words.open_quote_line, words.open_quote_column,
+                      "the arguments after a quote that is never closed");
+    }
     if (reader->n_clusters == 1 && script.n_before == 0) {
         reader->clusters[0].config.name = ""; // an overlay applies to it whatever it submits
     }

@@ -283,12 +283,13 @@ static bool ends_word(const struct lexer *lexer)
 static bool read_word(struct lexer *lexer, bool splits)
 {
     char quote = '\0';
+    size_t quote_offset = 0;
     while (peek(lexer, 0) != '\0' && (quote != '\0' || !ends_word(lexer)) && has_budget(lexer)) {
         char c = peek(lexer, 0);
         char next = peek(lexer, 1);
         if (c == quote || (quote == '\0' && (c == '"' || c == '\''))) {
             quote = c == quote ? '\0' : c;
-            lexer->at++;
+            quote_offset = lexer->at++;
         } else if (c == '{' && next == '{') { // a template of the tool that runs the script
             size_t end = closing(lexer, lexer->at);
             push_unknown(lexer, "template", strlen("template"));
@@ -305,6 +306,10 @@ static bool read_word(struct lexer *lexer, bool splits)
             lexer->at += escapes ? 1 : 0;
             take(lexer);
         }
+    }
+    if (quote != '\0' && peek(lexer, 0) == '\0') {
+        lexer->words->open_quote_line =
+            line_of(lexer, quote_offset, &lexer->words->open_quote_column);
     }
     return true;
 }
@@ -523,7 +528,8 @@ bool config_mentions_command(const char *text, size_t size)
 struct config_words config_shell_unwrap(struct config_reader *reader,
                                         const struct config_words *words)
 {
-    struct config_words all = {0};
+    struct config_words all = {.open_quote_line = words->open_quote_line,
+                               .open_quote_column = words->open_quote_column};
     bool runs_arguments = false;
     for (uint32_t i = 0; i < words->n; i++) {
         const struct config_word *word = &words->items[i];

@@ -82,6 +82,8 @@ class Scripts(Case):
                               (f'[ "$P" ] && A="{ALL}"\n{RUN} $A a.jar', '${A}'),
                               (f'export FLINK_CONF_DIR=/etc/x\n{RUN} a.jar', 'config.yaml'),
                               (f'echo "a: b" >> conf/config.yaml\n{RUN} a.jar', 'config.yaml'),
+                              (f'{RUN} -Dpipeline.name="a {ALL} a.jar', 'never closed'),
+                              (f'ssh h "{RUN} -Dpipeline.name=\'a {ALL} a.jar"', 'never closed'),
                               ('flink run -t "$TARGET" -Dpipeline.name=a a.jar', '${TARGET}'),
                               ('./submit-job -Dpipeline.name=a', 'submit-job')):
             with self.subTest(text):
