@@ -133,8 +133,9 @@ static int read_config(struct cli_job *job, const struct cli_arguments *argument
     if (job->config != NULL) {
         code = find_path(job, path, name != NULL ? name : "") ? CLI_DONE : CLI_OUTSIDE;
     } else if (error == CONFIG_OK) {
-        cli_complain("cannot select a cluster in %s; use --config FILE#NAME, as in %s#%s", path,
-                     path, job->file.configs[0].name);
+        const char *first = job->file.configs[0].name;
+        cli_complain("cannot select a cluster in %s; add its name or number, as in --config %s#%s",
+                     path, path, first[0] != '\0' ? first : "1");
     }
     free(path);
     return code;

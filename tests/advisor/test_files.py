@@ -107,6 +107,11 @@ class Scripts(Case):
         self.assertEqual(self.user.run('lint', 's.sh#mail').stdout.count('accepted NO-HA'), 1)
         self.assertIn("no configuration 'x'", self.user.run('lint', 's.sh#x', codes=(2,)).stderr)
 
+    def test_an_unnamed_submission_is_selected_by_number(self):
+        self.assertEqual(self.script(f'{RUN} {ALL} a.jar'), 4)
+        error = self.user.run('run', 'job.yaml', '--config', 's.sh#x', codes=(2,)).stderr
+        self.assertEqual(self.recovered(error.split()[-1]), 4)
+
     def test_submissions_of_one_jar_have_different_names(self):
         self.user.write('s.sh', f'{RUN} a.jar\n' * 3 + 'flink list -Dyarn.application.id=1\n')
         names = [each['name'] for each in self.user.json('lint', 's.sh')['configurations']]
