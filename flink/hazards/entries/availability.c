@@ -204,7 +204,7 @@ static void no_ha_fix(struct hazard_check *check)
 static const struct hazard no_ha = {
     .name = "NO-HA",
     .severity = HAZARD_ERROR,
-    .title = "a JobManager crash ends the job",
+    .title = "a JobManager crash ends or restarts the job",
     .description =
         "High availability is disabled by default. The jobs of a session cluster are then lost "
         "with their JobManager. An application restarts from the beginning if the platform "
