@@ -467,7 +467,6 @@ int main(int argc, char **argv)
     compare("cancel", 10000, true, quick, table);
     compare_mm1(quick, DRAWS_OWN, table);
     printf(",\n");
-    printf(",\n");
     compare_mm1(quick, DRAWS_TABLE, table);
     printf(",\n");
     compare_mm1(quick, DRAWS_CIMBA, table);
