@@ -21,6 +21,16 @@ if(RECOUP_SANITIZE)
         # Behind the sanitizers' calls gcc no longer sees how long a number can be.
         $<$<C_COMPILER_ID:GNU>:-Wno-format-truncation>)
     target_link_options(recoup_flags INTERFACE -fsanitize=address,undefined)
+    # The tests link 200 programs and start thousands. These options halve the time of a link, and
+    # save a third of a short command's time, which goes to relocations.
+    include(CheckLinkerFlag)
+    set(fast_start -fsanitize=address,undefined -static-libasan -static-libubsan -no-pie
+        -fuse-ld=gold)
+    check_linker_flag(C "${fast_start}" RECOUP_HAS_FAST_START)
+    if(RECOUP_HAS_FAST_START)
+        target_link_options(recoup_flags INTERFACE
+            "$<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:${fast_start}>")
+    endif()
 endif()
 if(RECOUP_COVERAGE)
     target_compile_options(recoup_flags INTERFACE --coverage)

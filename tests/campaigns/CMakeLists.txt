@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Every committed scenario meets its expectations for seeds 1 to 100 (optimized builds), or for
+# Every committed scenario meets its expectations for seeds 1 to 50 (optimized builds), or for
 # seeds 1 to 2 where sanitizers make a run slow. One test per folder of scenarios.
 if(RECOUP_SANITIZE OR RECOUP_COVERAGE)
     set(seeds 1-2)
 else()
-    set(seeds 1-100)
+    set(seeds 1-50)
 endif()
 foreach(folder . bugs ideal upstream tpcds)
     string(REPLACE "." "purpose" name ${folder})

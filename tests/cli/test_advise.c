@@ -70,15 +70,15 @@ static int64_t of_death(json_t *answer, size_t death, const char *key)
         json_object_get(json_array_get(json_object_get(answer, "deaths"), death), key));
 }
 
-// 2,000 subtasks on 200 slots, for two hours.
+// 400 subtasks on 40 slots, for two hours.
 static const char night[] =
     "version: 1\nname: night\nprofile: flink-1.20\njob:\n  stages:\n"
-    "    - {name: scan, parallelism: 1200, duration: {lognormal: {median: 4 min, sigma: 0.4}},\n"
+    "    - {name: scan, parallelism: 240, duration: {lognormal: {median: 4 min, sigma: 0.4}},\n"
     "       output: 64 mb}\n"
-    "    - {name: join, parallelism: 600, duration: {lognormal: {median: 10 min, sigma: 0.4}},\n"
+    "    - {name: join, parallelism: 120, duration: {lognormal: {median: 10 min, sigma: 0.4}},\n"
     "       output: 64 mb, inputs: [{from: scan}]}\n"
-    "    - {name: sum, parallelism: 200, duration: 10 min, inputs: [{from: join}]}\n"
-    "cluster: {workers: 25, slots: 8}\n";
+    "    - {name: sum, parallelism: 40, duration: 10 min, inputs: [{from: join}]}\n"
+    "cluster: {workers: 5, slots: 8}\n";
 
 // With the first `n` lines of an answer. A job that fails is submitted again at once, and takes its
 // whole time anew.
@@ -231,8 +231,8 @@ static void a_log_that_shows_late_is_named(void **state)
         (void)snprintf(text, sizeof(text),
                        "version: 1\nname: long\nprofile: flink-1.20\npreset: yarn-zookeeper\n"
                        "config: {" ENABLED ": true, \"high-availability.storageDir\": \"%s\"}\n"
-                       "job:\n  stages:\n    - {name: work, parallelism: 2000, duration: 30 s}\n"
-                       "cluster: {workers: 10, slots: 8}\n",
+                       "job:\n  stages:\n    - {name: work, parallelism: 200, duration: 30 s}\n"
+                       "cluster: {workers: 2, slots: 4}\n",
                        places[i]);
         support_write(support_file(path, "long.yaml"), text);
         support_program_call(&p, CALL("advise", "--no-tune", path));

@@ -16,8 +16,9 @@ set(optimized_tests
     report.image)
 # These search thousands of randomly damaged inputs for memory errors.
 set(damaged_tests scenarios.loader.test_mutation compatibility.fuzz_database)
-# These are the sanitizers' only run of a command, and too long to run twice.
-set(sanitized_tests cli.test_advise import.urls inputs.secrets report.command)
+# These do the same in every build, and are too long to run twice.
+set(sanitized_tests advice.files cli.first_scenario cli.fuzz cli.one_screen cli.test_advise
+    import.archives import.urls inputs.secrets report.command)
 # These start first, roughly longest first, so that no core idles at the end of a run.
 set(slow_tests
     lint.c docs.commands "packages\\..*" play.page install.release_of_gcc validation.targets
@@ -25,7 +26,8 @@ set(slow_tests
     "determinism\\..*" models.test_properties compatibility.fuzz_database report.page
     campaign.tpcds flink.observations campaign.upstream report.command fleet.folders
     advice.failures advice.monthly agreement.commands cli.test_signals cli.test_advise
-    scenarios.loader.test_mutation inputs.secrets import.urls
+    scenarios.loader.test_mutation inputs.secrets import.urls advice.files cli.fuzz
+    advice.paste_property advice.tuning cli.statistical
     host.test_calls sim.test_queue_oracle recovery.job.test_random_host
     testing.test_two_masters testing.test_power_loss cli.test_check_command)
 

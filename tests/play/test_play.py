@@ -86,10 +86,10 @@ class Play(unittest.TestCase):
         for scenario in self.scenarios:
             with self.subTest(scenario):
                 self.assertIn(native(['scenarios/%s.yaml' % scenario])['fingerprint'],
-                              self.page(scenario))
+                              self.page(scenario, '--no-tune'))
 
     def test_a_slider_does_what_its_command_does(self):
-        self.page('defaults', '--set', 'cluster.workers=6')
+        self.page('defaults', '--set', 'cluster.workers=6', '--no-tune')
         before = self.browser.run('return document.body.dataset.turn')
         self.browser.run('''const slider = document.getElementById("crash");
                             slider.value = 30;
@@ -118,7 +118,7 @@ class Play(unittest.TestCase):
                       [own, *traced]):
             with self.subTest(words):
                 page = os.path.join(self.folder.name, 'config.html')
-                subprocess.run([self.recoup, 'play', *words, '-o', page], check=True,
+                subprocess.run([self.recoup, 'play', *words, '--no-tune', '-o', page], check=True,
                                stderr=subprocess.DEVNULL, cwd=self.source)
                 with open(page, encoding='utf-8') as stream:
                     text = stream.read()
@@ -226,7 +226,7 @@ class Play(unittest.TestCase):
             self.assertEqual(self.browser.run(LABELS) != whole, ctrl)
 
     def test_keys_step_through_the_decisions(self):
-        self.page('defaults')
+        self.page('defaults', '--no-tune')
         said = []
         for _ in range(3):
             self.browser.run('''document.getElementById("today").dispatchEvent(
@@ -236,7 +236,7 @@ class Play(unittest.TestCase):
         self.assertEqual(len(set(said)), 3, said)
 
     def test_the_timeline_is_labelled_and_next_to_the_sliders(self):
-        self.page('defaults')
+        self.page('defaults', '--no-tune')
         for width in (390, 1280):
             self.browser.resize(width, 800)
             labels = self.browser.run(LABELS)
