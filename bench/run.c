@@ -80,7 +80,7 @@ static void build(struct world *b, uint32_t subtasks, uint32_t workers)
     c->timeouts = (struct model_timeouts){10 * NS_PER_S, 50 * NS_PER_S,  2,
                                           NS_PER_S / 10, 30 * NS_PER_S,  10 * NS_PER_S,
                                           30 * NS_PER_S, 300 * NS_PER_S, 10 * NS_PER_S,
-                                          NS_PER_S / 10, 10 * NS_PER_S};
+                                          10 * NS_PER_S, NS_PER_S / 10,  10 * NS_PER_S};
     laws(c);
     c->faults = &b->fault;
     c->n_faults = 1;

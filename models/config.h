@@ -198,6 +198,7 @@ struct model_timeouts {
     int64_t registration_refused_delay_ns;
     int64_t worker_registration_timeout_ns; // taskmanager.registration.timeout (retention, too)
     int64_t slot_timeout_ns;                // taskmanager.slot.timeout
+    int64_t ask_timeout_ns;                 // pekko.ask.timeout
     int64_t request_backoff_initial_ns;     // taskmanager.network.request-backoff.*
     int64_t request_backoff_max_ns;
 };

@@ -131,6 +131,10 @@ void splits_attempt_started(struct model_world *w, uint32_t attempt);
 void splits_requested(struct model_world *w, uint32_t attempt);
 // The master pauses: readers stall when they have finished their current split.
 void splits_master_frozen(struct model_world *w, int64_t lasts_ns);
+// The attempt's request has reached the paused master, and waits for the end of the pause.
+void splits_request_delayed(struct model_world *w, uint32_t attempt);
+// Event: a request has waited for pekko.ask.timeout, which fails its attempt.
+void splits_request_timed_out(struct model_world *w, uint32_t attempt);
 // The bytes that an attempt writes, of the output drawn for a subtask with an even share.
 uint64_t splits_output_bytes(struct model_world *w, const struct model_attempt *attempt,
                              uint64_t drawn);

@@ -58,6 +58,7 @@ enum model_root_cause {
     X(TASKMANAGER_LOST, "taskmanager-lost")                                                        \
     X(TASKMANAGER_PAUSED, "taskmanager-paused")                                                    \
     X(JOBMANAGER_PAUSED, "jobmanager-paused")                                                      \
+    X(SPLIT_TIMED_OUT, "split-request-timed-out")                                                  \
     X(TASKMANAGER_DISCONNECTED, "taskmanager-disconnected")                                        \
     X(PARTITION_RELEASED, "partition-released")                                                    \
     X(STAGE_NOT_INITIALIZED, "stage-not-initialized")                                              \

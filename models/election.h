@@ -60,7 +60,8 @@ void election_granted(struct model_world *w);
 void election_unreachable(struct model_world *w, int64_t lasts_ns);
 // Event. A leader that was frozen reaches the service: it releases its claim and contends again.
 void election_steps_down(struct model_world *w, uint32_t incarnation, bool was_frozen);
-// Whether a leader that is frozen for so long misses Kubernetes' renew deadline.
+// Whether a leader that is frozen for so long misses Kubernetes' renew deadline, or finds its
+// connection to ZooKeeper suspended.
 bool election_misses_renewal(struct model_world *w, int64_t lasts_ns);
 // Whether nobody notices that a frozen leader's claim has expired: only a contender looks at a
 // Kubernetes lease, and without a standby there is none.

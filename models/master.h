@@ -89,7 +89,7 @@ void master_terminate(struct model_world *w, int64_t grace_ns);
 void master_cut_off(struct model_world *w, int64_t unaware_ns);
 // It does nothing for so long. One that outlives its claim that way is dead for everybody else, and
 // wakes up as a zombie. Otherwise it may still miss its workers' heartbeat timeout, which fails
-// their tasks, and Kubernetes' renew deadline, which makes it step down when it continues.
+// their tasks, and the renewal of its claim, which makes it step down when it continues.
 void master_freeze(struct model_world *w, int64_t lasts_ns);
 // An event that reaches the frozen master: true if it was put off until it goes on.
 bool master_puts_off(struct model_world *w, const struct sim_event *event);

@@ -20,13 +20,15 @@ static const struct kind_row kinds[MODEL_EVENT_KINDS] = {
     [MODEL_EVENT_FAULT] = {"FAULT", "a fault is injected", OTHER},
     [MODEL_EVENT_GRACE_END] = {"GRACE_END", "the grace period of a terminated process ends", OTHER},
     [MODEL_EVENT_ATTEMPT_START] = {"ATTEMPT_START", "the attempt starts on its TaskManager",
-                                                    ATTEMPT},
+                                   ATTEMPT},
     [MODEL_EVENT_ATTEMPT_END] = {"ATTEMPT_END", "the attempt finishes on its TaskManager", ATTEMPT},
-    [MODEL_EVENT_FAILURE_REPORT] = {"FAILURE_REPORT", "the JobManager learns that the attempt "
-                                                      "failed",
+    [MODEL_EVENT_FAILURE_REPORT] = {"FAILURE_REPORT",
+                                    "the JobManager learns that the attempt "
+                                    "failed",
                                     ATTEMPT},
-    [MODEL_EVENT_FINISH_REPORT] = {"FINISH_REPORT", "the JobManager learns that the attempt "
-                                                    "finished",
+    [MODEL_EVENT_FINISH_REPORT] = {"FINISH_REPORT",
+                                   "the JobManager learns that the attempt "
+                                   "finished",
                                    ATTEMPT},
     [MODEL_EVENT_IO_DONE] = {"IO_DONE", "a storage operation completes", OTHER},
     [MODEL_EVENT_MASTER_TIMER] = {"MASTER_TIMER", "a timer of the recovery code expires", OTHER},
@@ -35,7 +37,7 @@ static const struct kind_row kinds[MODEL_EVENT_KINDS] = {
     [MODEL_EVENT_PUBLISHED] = {"PUBLISHED", "the job's output is published", OTHER},
     [MODEL_EVENT_RESTART_DELAY] = {"RESTART_DELAY", "the restart delay ends", OTHER},
     [MODEL_EVENT_LEADERSHIP_LOST] = {"LEADERSHIP_LOST", "the old leader's lease or session expires",
-                                                        OTHER},
+                                     OTHER},
     [MODEL_EVENT_WORKERS_TOLD] = {"WORKERS_TOLD", "the TaskManagers learn that there is no leader",
                                   OTHER},
     [MODEL_EVENT_LEADERSHIP_GRANTED] = {"LEADERSHIP_GRANTED", "a contender becomes the leader",
@@ -44,42 +46,50 @@ static const struct kind_row kinds[MODEL_EVENT_KINDS] = {
     [MODEL_EVENT_WORKER_REGISTER] = {"WORKER_REGISTER", "a registration reaches the JobManager",
                                      WORKER},
     [MODEL_EVENT_WORKER_ASKED] = {"WORKER_ASKED", "the TaskManager is asked for its partitions",
-                                                  WORKER},
-    [MODEL_EVENT_WORKER_REPORT] = {"WORKER_REPORT", "the TaskManager's report reaches the "
-                                                    "JobManager",
+                                  WORKER},
+    [MODEL_EVENT_WORKER_REPORT] = {"WORKER_REPORT",
+                                   "the TaskManager's report reaches the "
+                                   "JobManager",
                                    WORKER},
-    [MODEL_EVENT_WORKER_NOTICE] = {"WORKER_NOTICE", "the TaskManager notices that its JobManager "
-                                                    "is lost",
+    [MODEL_EVENT_WORKER_NOTICE] = {"WORKER_NOTICE",
+                                   "the TaskManager notices that its JobManager "
+                                   "is lost",
                                    WORKER},
     [MODEL_EVENT_WORKER_SLOTS_READY] = {"WORKER_SLOTS_READY", "newly requested slots are offered",
                                         WORKER},
-    [MODEL_EVENT_WORKER_RETENTION] = {"WORKER_RETENTION", "the TaskManager releases orphaned "
-                                                          "partitions",
+    [MODEL_EVENT_WORKER_RETENTION] = {"WORKER_RETENTION",
+                                      "the TaskManager releases orphaned "
+                                      "partitions",
                                       WORKER},
     [MODEL_EVENT_WORKER_CANCEL] = {"WORKER_CANCEL", "the TaskManager is told to cancel the attempt",
                                    ATTEMPT},
-    [MODEL_EVENT_MASTER_GOODBYE] = {"MASTER_GOODBYE", "the JobManager's disconnect reaches the "
-                                                      "TaskManager",
+    [MODEL_EVENT_MASTER_GOODBYE] = {"MASTER_GOODBYE",
+                                    "the JobManager's disconnect reaches the "
+                                    "TaskManager",
                                     WORKER},
-    [MODEL_EVENT_WORKER_GOODBYE] = {"WORKER_GOODBYE", "a TaskManager's disconnect reaches the "
-                                                      "JobManager",
+    [MODEL_EVENT_WORKER_GOODBYE] = {"WORKER_GOODBYE",
+                                    "a TaskManager's disconnect reaches the "
+                                    "JobManager",
                                     WORKER},
     [MODEL_EVENT_WORKER_BACK] = {"WORKER_BACK", "a killed TaskManager is replaced", WORKER},
-    [MODEL_EVENT_WORKER_DEAD_NOTICED] = {"WORKER_DEAD_NOTICED", "the JobManager notices a lost "
-                                                                "TaskManager",
+    [MODEL_EVENT_WORKER_DEAD_NOTICED] = {"WORKER_DEAD_NOTICED",
+                                         "the JobManager notices a lost "
+                                         "TaskManager",
                                          WORKER},
     [MODEL_EVENT_STOP_AT] = {"STOP_AT", "the run reaches its time limit", OTHER},
     [MODEL_EVENT_ZOMBIE_TIMER] = {"ZOMBIE_TIMER", "a timer of a deposed JobManager expires", OTHER},
     [MODEL_EVENT_ZOMBIE_END] = {"ZOMBIE_END", "a JobManager notices that it has lost leadership",
-                                              OTHER},
+                                OTHER},
     [MODEL_EVENT_SPLIT_REQUEST] = {"SPLIT_REQUEST", "the attempt requests its next split", ATTEMPT},
     [MODEL_EVENT_THAW] = {"THAW", "a frozen TaskManager resumes", WORKER},
     [MODEL_EVENT_MASTER_SILENT] = {"MASTER_SILENT", "a TaskManager gives up a frozen JobManager",
                                    WORKER},
-    [MODEL_EVENT_STEPS_DOWN] = {"STEPS_DOWN", "a JobManager that cannot renew its lease steps down",
-                                OTHER},
+    [MODEL_EVENT_STEPS_DOWN] = {"STEPS_DOWN",
+                                "a JobManager that cannot renew its leadership resigns", OTHER},
+    [MODEL_EVENT_SPLIT_TIMEOUT] = {"SPLIT_TIMEOUT", "the attempt's split request times out",
+                                   ATTEMPT},
     [MODEL_EVENT_MASTER_WAKES] = {"MASTER_WAKES", "a deposed JobManager resumes after a freeze",
-                                                  OTHER},
+                                  OTHER},
     [MODEL_EVENT_SAVE] = {"SAVE", "the simulation state is saved", OTHER},
     [MODEL_EVENT_INPUT_MISSING] = {"INPUT_MISSING", "the attempt's request for an input times out",
                                    ATTEMPT},

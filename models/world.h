@@ -68,22 +68,22 @@ enum model_stream {
 
 // Kinds of simulation events. The class of each is fixed (contract.md section 2, "At one instant").
 enum model_event_kind {
-    MODEL_EVENT_FAULT,          // fault: entity = fault index, arg = strike serial or target
-    MODEL_EVENT_GRACE_END,      // timer: a terminated process's grace is over; entity =
-                                // MODEL_GRACE_...
-    MODEL_EVENT_ATTEMPT_START,  // happening: entity = attempt
-    MODEL_EVENT_ATTEMPT_END,    // happening: entity = attempt; it finished on its worker
-    MODEL_EVENT_FAILURE_REPORT, // happening: entity = attempt, arg = stage << 32 | subtask of the
-                                // missing input, MODEL_INPUTS_THERE: it failed for another reason
-    MODEL_EVENT_FINISH_REPORT,  // happening: entity = attempt; the master gets the report
-    MODEL_EVENT_IO_DONE,        // happening: entity = operation serial, arg = incarnation
-    MODEL_EVENT_MASTER_TIMER,   // timer: recoup_deadline(); entity = incarnation
-    MODEL_EVENT_SNAPSHOT_DONE,  // happening: entity = snapshot slot, arg = incarnation
-    MODEL_EVENT_CANCELED,      // happening: every reset attempt is cancelled; arg = incarnation
-    MODEL_EVENT_RESTART_DELAY, // timer: the back-off is over; entity = MODEL_RESTART_..., arg =
-                               // incarnation
-    MODEL_EVENT_LEADERSHIP_LOST,    // happening: the old leader's claim is gone
-    MODEL_EVENT_WORKERS_TOLD,       // happening: the workers learn of it (empty leader)
+    MODEL_EVENT_FAULT,           // fault: entity = fault index, arg = strike serial or target
+    MODEL_EVENT_GRACE_END,       // timer: a terminated process's grace is over; entity =
+                                 // MODEL_GRACE_...
+    MODEL_EVENT_ATTEMPT_START,   // happening: entity = attempt
+    MODEL_EVENT_ATTEMPT_END,     // happening: entity = attempt; it finished on its worker
+    MODEL_EVENT_FAILURE_REPORT,  // happening: entity = attempt, arg = stage << 32 | subtask of the
+                                 // missing input, MODEL_INPUTS_THERE: it failed for another reason
+    MODEL_EVENT_FINISH_REPORT,   // happening: entity = attempt; the master gets the report
+    MODEL_EVENT_IO_DONE,         // happening: entity = operation serial, arg = incarnation
+    MODEL_EVENT_MASTER_TIMER,    // timer: recoup_deadline(); entity = incarnation
+    MODEL_EVENT_SNAPSHOT_DONE,   // happening: entity = snapshot slot, arg = incarnation
+    MODEL_EVENT_CANCELED,        // happening: every reset attempt is cancelled; arg = incarnation
+    MODEL_EVENT_RESTART_DELAY,   // timer: the back-off is over; entity = MODEL_RESTART_..., arg =
+                                 // incarnation
+    MODEL_EVENT_LEADERSHIP_LOST, // happening: the old leader's claim is gone
+    MODEL_EVENT_WORKERS_TOLD,    // happening: the workers learn of it (empty leader)
     MODEL_EVENT_LEADERSHIP_GRANTED, // happening: a contender leads
     MODEL_EVENT_MASTER_START,       // happening: the new master has loaded the job
     MODEL_EVENT_WORKER_REGISTER, // happening: entity = worker; its registration reaches the master;
@@ -120,6 +120,7 @@ enum model_event_kind {
     MODEL_EVENT_PUBLISHED,     // happening: the output is published; entity = the last attempt
     MODEL_EVENT_MASTER_SILENT, // timer: entity = worker; its heartbeat timeout for a frozen master;
                                // arg = worker_life
+    MODEL_EVENT_SPLIT_TIMEOUT, // timer: entity = attempt; a frozen master has not answered it
     MODEL_EVENT_KINDS
 };
 

@@ -7,12 +7,11 @@
 
 #include "advisor/advise/advice.h"
 #include "advisor/advise/sequence.h"
+#include "advisor/advise/timeouts.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/print.h"
 #include "util/shown.h"
 #include "util/units.h"
-
-#define DEFAULT_ASK_TIMEOUT_NS (10 * NS_PER_S)
 
 static const char *mean_text(char text[RESULTS_PAGE_WIDTH_MIN],
                              const struct results_summary *summary, enum results_cost cost)
@@ -132,31 +131,15 @@ void advice_describe_timeouts(const struct advice *advice, struct results_text *
     }
 }
 
-// The model lets ZooKeeper's client wait for two thirds of its session. The real client counts from
-// its last ping, up to a third of the session before the pause.
 static void describe_session_limit(const struct advice *advice, struct results_text *text)
 {
-    const struct model_ha *ha = &advice->job.scenario.config.ha;
-    if (ha->kind != MODEL_HA_ZOOKEEPER) {
-        return;
-    }
-    const struct hazard_context context = advice_context_with_plan(advice);
-    int64_t asked_ns =
-        hazard_value(&(struct hazard_check){.context = &context}, KEY_SESSION_TIMEOUT).number;
-    int64_t max_ns = ha->session_granted_max_ns;
-    asked_ns = asked_ns > max_ns / 10 ? asked_ns : max_ns / 10; // servers grant 2 to 20 ticks
-    int64_t safe_ns = (asked_ns < max_ns ? asked_ns : max_ns) / 3;
-    int64_t pause_ns = scenario_failure_pause_ns(&advice->job.input.failure);
+    int64_t max_ns = advice->job.scenario.config.ha.session_granted_max_ns;
     char time[RESULTS_UNITS_SIZE];
-    if (pause_ns > safe_ns) {
+    if (max_ns > 0 && advice_pause_suspends_zookeeper(advice)) {
         results_text_format(text,
-                            " A pause of over %s, a third of the ZooKeeper session, can lose all "
-                            "finished work, which the table understates. To prevent that, set the "
-                            "session timeout to three times the pause%s.",
-                            results_duration(time, safe_ns),
-                            pause_ns > max_ns / 3 ? ", raise maxSessionTimeout on the servers, and "
-                                                    "set ha.session-granted-max to match"
-                                                  : "");
+                            " ZooKeeper grants sessions of up to %s here; if its "
+                            "maxSessionTimeout differs, set ha.session-granted-max.",
+                            results_duration(time, max_ns));
     }
 }
 
@@ -196,11 +179,6 @@ static void print_method(const struct advice *advice, struct results_page *page)
         advice_describe_timeouts(advice, &text);
     }
     describe_session_limit(advice, &text);
-    if (scenario_failure_pause_ns(&advice->job.input.failure) >= DEFAULT_ASK_TIMEOUT_NS) {
-        results_text_add(&text, " The table omits that a pause beyond pekko.ask.timeout (default "
-                                "10 s) can fail source subtasks, and so a job without a restart "
-                                "strategy.");
-    }
     results_text_add(page->text, "\nMethod:\n");
     results_page_paragraph(page, "", 2, RESULTS_PLAIN, &text);
 }

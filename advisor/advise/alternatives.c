@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "advisor/advise/plan.h"
+#include "advisor/advise/timeouts.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
 #include "sim/assert.h"
@@ -165,12 +166,31 @@ static void try_frequent_snapshots(struct advice *advice)
     }
 }
 
+// ZooKeeper's servers limit the session, so a longer one does not always keep the leadership.
+static void try_tolerating_pause(struct advice *advice)
+{
+    const struct hazard_context context = advice_context_with_plan(advice);
+    struct hazard_finding finding = {.hazard = hazard_find("TIMEOUTS")};
+    struct hazard_check check = {.context = &context, .finding = &finding};
+    if (advice_pause_suspends_zookeeper(advice) && hazard_value(&check, KEY_TOLERATE).number == 0) {
+        hazard_remedy(&context, hazard_find("ZOOKEEPER-BREAK"), &finding);
+    }
+    hazard_protect_split_requests(&check, scenario_failure_pause_ns(&advice->job.input.failure));
+    struct advice_alternative alternative = {.title = "Let the job wait for a paused JobManager",
+                                             .failure = SCENARIO_FAILURE_PAUSED,
+                                             .fix = finding.fix};
+    if (finding.fix.n_options > 0) {
+        try_alternative(advice, &alternative, NULL);
+    }
+}
+
 void advice_find_alternatives(struct advice *advice)
 {
     try_frequent_snapshots(advice);
     try_heartbeat(advice);
     try_hdfs(advice);
     try_standby(advice);
+    try_tolerating_pause(advice);
     for (uint32_t i = 0; i < advice->n_withheld; i++) {
         offer_withheld(advice, &advice->withheld[i]);
     }

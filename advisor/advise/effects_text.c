@@ -120,6 +120,21 @@ static void describe_remaining(const struct advice *advice, struct results_text 
                             mean_text(delay, summary, RESULTS_COST_EFFECTIVE_DELAY));
     }
     results_text_char(text, '.');
+    // The types are ranked by severity, so another one can end badly far more often.
+    enum scenario_failure_type frequent = worst;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (advice->effects[type].recommended.outcomes.bad >
+            advice->effects[frequent].recommended.outcomes.bad) {
+            frequent = type;
+        }
+    }
+    if (frequent != worst) {
+        results_text_add(text, " Also, ");
+        results_outcomes_describe(&advice->effects[frequent].recommended.outcomes, text);
+        results_text_char(text, ' ');
+        add_occasion(frequent, text);
+        results_text_char(text, '.');
+    }
 }
 
 static void describe_cost(const struct results_comparison *change, struct results_text *text)

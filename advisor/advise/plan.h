@@ -18,6 +18,7 @@ struct advice_choice {
     bool replaces_restart_strategy;                       // although no rule objects to it
     // The pause that raised, and lowered, timeouts must tolerate. 0: none is raised, or lowered.
     int64_t raised_for_ns, lowered_to_ns;
+    int64_t split_wait_ns;  // the pause that a split request must outlast; 0: its timeout stays
     int64_t worker_wait_ns; // 0: the recovery timeout stays
 };
 

@@ -125,11 +125,8 @@ static void describe_cost(const struct setting *s)
 {
     const struct advice_choice *choice = s->choice;
     if (s->is_raised) {
-        hazard_cost(
-            s->fix,
-            "With it, the job survives a JobManager pause of about %s, but a hung process is "
-            "replaced later.",
-            hazard_duration(choice->raised_for_ns).text);
+        hazard_cost(s->fix, "With it, the JobManager can pause for longer, but a hung process is "
+                            "replaced later.");
     }
     if (s->is_lowered) {
         hazard_cost(s->fix,
@@ -165,6 +162,8 @@ void advice_timeouts_fix(const struct hazard_context *context, const struct haza
         set(&s, HAZARD_JOBMANAGER, KEY_WORKER_WAIT, choice->worker_wait_ns);
     }
     describe_cost(&s);
+    hazard_protect_split_requests(&(struct hazard_check){.context = context, .finding = finding},
+                                  choice->split_wait_ns);
 }
 
 void advice_timeouts_complete(const struct hazard_context *context,
@@ -250,6 +249,8 @@ static void raise_timeouts(struct search *s)
 {
     static const int64_t percents[] = {100, 150, 250};
     struct advice_choice candidate = *s->choice;
+    // For an assumed pause, that option is only an alternative.
+    candidate.split_wait_ns = s->advice->job.input.failure.pause_ns;
     for (size_t i = 0; i < sizeof(percents) / sizeof(percents[0]); i++) {
         candidate.raised_for_ns = round_up(tolerance_ns(s->advice) / 100 * percents[i]);
         struct results_comparison change = try_setting(s, &candidate, SCENARIO_FAILURE_PAUSED);
@@ -319,4 +320,12 @@ void advice_choose_timeouts(struct advice *advice, struct advice_choice *choice)
         lower_if_harmless(&s, &candidate, SCENARIO_FAILURE_KILLED);
     }
     tune_worker_wait(&s);
+}
+
+bool advice_pause_suspends_zookeeper(const struct advice *advice)
+{
+    const struct results_summary *paused = &advice->effects[SCENARIO_FAILURE_PAUSED].recommended;
+    const struct hazard_context context = advice_context_with_plan(advice);
+    return hazard_ha(&(struct hazard_check){.context = &context}) == MODEL_HA_ZOOKEEPER &&
+           paused->costs[RESULTS_COST_OUTAGE].mean > 0;
 }

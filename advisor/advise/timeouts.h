@@ -17,5 +17,7 @@ void advice_timeouts_fix(const struct hazard_context *context, const struct haza
 // Adds the lease that these options need, unless the finished `plan` provides it.
 void advice_timeouts_complete(const struct hazard_context *context,
                               const struct hazard_report *plan, struct hazard_finding *finding);
+// Whether a pause still causes a failover with ZooKeeper in the runs with the recommended options.
+bool advice_pause_suspends_zookeeper(const struct advice *advice);
 
 #endif

@@ -12,8 +12,10 @@
 #define KEY_LEASE_RETRY "high-availability.kubernetes.leader-election.retry-period"
 #define KEY_RENEW_DEADLINE "high-availability.kubernetes.leader-election.renew-deadline"
 #define KEY_SESSION_TIMEOUT "high-availability.zookeeper.client.session-timeout"
+#define KEY_TOLERATE "high-availability.zookeeper.client.tolerate-suspended-connections"
 #define KEY_HEARTBEAT_TIMEOUT "heartbeat.timeout"
 #define KEY_HEARTBEAT_INTERVAL "heartbeat.interval"
+#define KEY_ASK_TIMEOUT "pekko.ask.timeout"
 
 #define KEY_RECOVERY "execution.batch.job-recovery.enabled"
 #define KEY_SCHEDULER "jobmanager.scheduler"

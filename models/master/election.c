@@ -46,22 +46,27 @@ static int64_t claim_ns(struct model_world *w, int64_t life_ns, int64_t period_n
     return life_ns > since_ns ? life_ns - since_ns : 0;
 }
 
-// A session lives from 2 to 20 ticks of the server, whatever was asked for, and ends with a tick
-// (ZooKeeperServer.processConnectRequest, ExpiryQueue.roundToNextInterval).
-static int64_t session_end_ns(struct model_world *w, const struct model_ha *ha)
+// A session lives from 2 to 20 ticks of the server, whatever was asked for
+// (ZooKeeperServer.processConnectRequest).
+static int64_t granted_session_ns(const struct model_ha *ha)
 {
-    int64_t session_ns = ha->session_timeout_ns, tick_ns;
+    int64_t max_ns = ha->session_granted_max_ns, min_ns = 2 * (max_ns / ZOOKEEPER_TICKS);
 
     SIM_ASSERT(ha->kind == MODEL_HA_ZOOKEEPER);
-    if (ha->session_granted_max_ns <= 0) {
-        return claim_ns(w, session_ns, session_ns / ZOOKEEPER_PINGS);
+    if (max_ns > 0 && ha->session_timeout_ns > max_ns) {
+        return max_ns;
     }
-    tick_ns = ha->session_granted_max_ns / ZOOKEEPER_TICKS;
-    session_ns = session_ns < 2 * tick_ns ? 2 * tick_ns : session_ns;
-    session_ns = session_ns < ha->session_granted_max_ns ? session_ns : ha->session_granted_max_ns;
+    return ha->session_timeout_ns > min_ns ? ha->session_timeout_ns : min_ns;
+}
+
+// A session ends with a tick (ExpiryQueue.roundToNextInterval).
+static int64_t session_end_ns(struct model_world *w, const struct model_ha *ha)
+{
+    int64_t session_ns = granted_session_ns(ha);
     int64_t end_ns = claim_ns(w, session_ns, session_ns / ZOOKEEPER_PINGS);
+
     SIM_ASSERT(end_ns >= 0);
-    return end_ns + phase_ns(w, MODEL_STREAM_TICK, tick_ns);
+    return end_ns + phase_ns(w, MODEL_STREAM_TICK, ha->session_granted_max_ns / ZOOKEEPER_TICKS);
 }
 
 // A JobManager that shuts down releases its Kubernetes lease, but may acquire it again.
@@ -383,25 +388,35 @@ int64_t election_claim_left_ns(struct model_world *w)
     return w->config->ha.kind == MODEL_HA_NONE ? INT64_MAX : detection_ns(w);
 }
 
-// How long a leader goes on without the service: Curator suspends a connection after two thirds of
-// the session, and Flink's leader gives up then; under Kubernetes it tries until the renew
-// deadline.
+// When a client whose connection was closed has a new one: it tries every 1 to 2 s (ClientCnxn).
+static int64_t found_again_ns(struct model_world *w, int64_t lasts_ns)
+{
+    int64_t at_ns = 0;
+
+    SIM_ASSERT(lasts_ns >= 0);
+    for (uint32_t k = 0; k == 0 || (at_ns < lasts_ns && k < POLLS_MAX); k++) {
+        at_ns += ZOOKEEPER_RETRY_NS + poll_draw_ns(w, k, ZOOKEEPER_RETRY_NS);
+    }
+    return at_ns > lasts_ns ? at_ns : lasts_ns;
+}
+
+// How long a leader goes on without the service. It gives up when Curator suspends the connection,
+// two thirds of the session after the last ping (ClientCnxn.SendThread), or at the renew deadline,
+// which counts from the last renewal (fabric8's LeaderElector.renewWithTimeout).
 static int64_t patience_ns(struct model_world *w)
 {
     const struct model_ha *ha = &w->config->ha;
 
     SIM_ASSERT(ha->kind != MODEL_HA_NONE);
     if (ha->kind == MODEL_HA_KUBERNETES) {
-        return ha->renew_deadline_ns;
+        return claim_ns(w, ha->renew_deadline_ns, ha->retry_period_ns);
     }
     if (ha->kind == MODEL_HA_FIXED) {
         return election_claim_left_ns(w);
     }
-    int64_t granted_ns = ha->session_timeout_ns;
-    if (ha->session_granted_max_ns > 0 && granted_ns > ha->session_granted_max_ns) {
-        granted_ns = ha->session_granted_max_ns;
-    }
-    return ha->tolerates_suspended ? granted_ns : granted_ns / 3 * 2;
+    int64_t session_ns = granted_session_ns(ha);
+    return ha->tolerates_suspended ? session_ns
+                                   : claim_ns(w, session_ns / 3 * 2, session_ns / ZOOKEEPER_PINGS);
 }
 
 void election_unreachable(struct model_world *w, int64_t lasts_ns)
@@ -426,41 +441,30 @@ void election_steps_down(struct model_world *w, uint32_t incarnation, bool was_f
     if (!w->master.alive || w->master.incarnation != incarnation) {
         return;
     }
-    // Seen on Flink 1.20.5: the workers learn of it from the election and keep their partitions,
-    // and the same process leads again within 0.1 s.
+    // Seen on Flink 1.20.5. With Kubernetes, the workers learn of it from the election and keep
+    // their partitions, and the same process leads again within 0.1 s. With ZooKeeper, the leader's
+    // address stays until the client has reconnected, so its disconnect reaches the workers first.
     if (was_frozen && !w->master.terminating && e->back_ns <= w->now_ns) {
-        e->held_until_ns = e->back_ns = w->now_ns;
-        e->suspended = true;
+        e->suspended = w->config->ha.kind == MODEL_HA_KUBERNETES;
+        e->held_until_ns = e->back_ns = w->now_ns + (e->suspended ? 0 : found_again_ns(w, 0));
     }
     master_terminate(w, w->config->timeouts.heartbeat_timeout_ns);
     SIM_ASSERT(SIM_ERGO(w->master.alive, e->leading));
 }
 
-// The deadline counts from the last renewal (fabric8's LeaderElector.renewWithTimeout).
 bool election_misses_renewal(struct model_world *w, int64_t lasts_ns)
 {
     const struct model_ha *ha = &w->config->ha;
 
     SIM_ASSERT(w->election.leading && lasts_ns >= 0);
-    return ha->kind == MODEL_HA_KUBERNETES &&
-           claim_ns(w, ha->renew_deadline_ns, ha->retry_period_ns) < lasts_ns;
+    return (ha->kind == MODEL_HA_KUBERNETES ||
+            (ha->kind == MODEL_HA_ZOOKEEPER && !ha->tolerates_suspended)) &&
+           patience_ns(w) < lasts_ns;
 }
 
 bool election_waits_for_leader(const struct model_world *w)
 {
     return w->config->ha.kind == MODEL_HA_KUBERNETES && !w->config->master.standby;
-}
-
-// When a client whose connection was closed has a new one: it tries every 1 to 2 s (ClientCnxn).
-static int64_t found_again_ns(struct model_world *w, int64_t lasts_ns)
-{
-    int64_t at_ns = 0;
-
-    SIM_ASSERT(lasts_ns >= 0);
-    for (uint32_t k = 0; k == 0 || (at_ns < lasts_ns && k < POLLS_MAX); k++) {
-        at_ns += ZOOKEEPER_RETRY_NS + poll_draw_ns(w, k, ZOOKEEPER_RETRY_NS);
-    }
-    return at_ns > lasts_ns ? at_ns : lasts_ns;
 }
 
 void election_hangs(struct model_world *w, int64_t wakes_ns)

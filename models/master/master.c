@@ -353,6 +353,8 @@ bool master_puts_off(struct model_world *w, const struct sim_event *event)
                                           0);
         return true;
     }
+    if (event->kind == MODEL_EVENT_SPLIT_REQUEST)
+        splits_request_delayed(w, event->entity);
     if (event->kind == MODEL_EVENT_WORKER_REGISTER)
         world_push(w, worker_finds_master_ns(w, event->entity, m->thaws_ns),
                    MODEL_EVENT_WORKER_REGISTER, event->entity, event->arg);

@@ -8,7 +8,6 @@
 
 #define REGISTRATIONS_MAX                                                                          \
     64u // of one worker with one master; every further question changes nothing
-#define ASK_TIMEOUT_NS INT64_C(10000000000) // pekko.ask.timeout, by default
 
 static struct model_worker *worker_of(struct model_world *w, uint32_t worker)
 {
@@ -364,8 +363,9 @@ void worker_leader_seen(struct model_world *w, uint32_t worker, uint64_t incarna
 int64_t worker_finds_master_ns(struct model_world *w, uint32_t worker, int64_t thaws_ns)
 {
     struct model_worker *self = worker_of(w, worker);
-    int64_t period_ns = ASK_TIMEOUT_NS + w->config->timeouts.registration_error_delay_ns;
-    int64_t late_ns = thaws_ns - self->seen_ns - ASK_TIMEOUT_NS;
+    const struct model_timeouts *timeouts = &w->config->timeouts;
+    int64_t period_ns = timeouts->ask_timeout_ns + timeouts->registration_error_delay_ns;
+    int64_t late_ns = thaws_ns - self->seen_ns - timeouts->ask_timeout_ns;
     int64_t tried_ns = self->seen_ns;
 
     SIM_ASSERT(thaws_ns > w->now_ns && period_ns > 0);
@@ -382,7 +382,7 @@ int64_t worker_takes_refusal_ns(struct model_world *w, uint32_t worker)
 {
     const struct model_timeouts *timeouts = &w->config->timeouts;
     struct model_worker *self = worker_of(w, worker);
-    bool refused = self->thaws_ns - w->now_ns > ASK_TIMEOUT_NS;
+    bool refused = self->thaws_ns - w->now_ns > timeouts->ask_timeout_ns;
     bool waits = self->thaws_ns - self->seen_ns < timeouts->registration_initial_timeout_ns;
 
     SIM_ASSERT(self->frozen && self->thaws_ns >= w->now_ns);

@@ -147,28 +147,6 @@ void splits_requested(struct model_world *w, uint32_t index)
     world_push(w, attempt->end_ns, MODEL_EVENT_SPLIT_REQUEST, index, 0);
 }
 
-void splits_master_frozen(struct model_world *w, int64_t lasts_ns)
-{
-    int64_t thaws_ns = w->master.thaws_ns, from_ns = thaws_ns - lasts_ns;
-
-    for (uint32_t i = 0; i < w->n_attempts; i++) {
-        struct model_attempt *attempt = world_attempt(w, i);
-
-        if (attempt->state != MODEL_ATTEMPT_RUNNING || attempt->splits == MODEL_NONE ||
-            !splits_are_pulled(w, attempt->stage))
-            continue;
-        const struct model_assignment_change *range =
-            enumerator_change(coordinator_of(w, attempt->stage), attempt->splits);
-        int64_t split_ns = (range->until_ns - range->from_ns) / range->count;
-        int64_t left_ns = attempt->end_ns - from_ns;
-        // The request after the last split of a range is an event, which the pause delays itself.
-        if (range->count == 1 || split_ns == 0 || left_ns <= split_ns)
-            continue;
-        int64_t asks_ns = from_ns + left_ns % split_ns;
-        attempt->end_ns += thaws_ns > asks_ns ? thaws_ns - asks_ns : 0;
-    }
-}
-
 bool splits_are_pulled(const struct model_world *w, uint32_t stage)
 {
     const struct model_source *source = &w->config->stages[stage].source;
@@ -204,6 +182,62 @@ uint64_t splits_output_bytes(struct model_world *w, const struct model_attempt *
     SIM_ASSERT(parallelism > 0);
     return wide_muldiv(drawn, count_splits(coordinator_of(w, s), attempt) * parallelism,
                        source->splits);
+}
+
+// --- a paused master -----------------------------------------------------------------------------
+
+// A split request is an RPC that the reader expects to be acknowledged
+// (RpcTaskOperatorEventGateway).
+static void await_answer(struct model_world *w, uint32_t index, int64_t asked_ns)
+{
+    int64_t timeout_ns = asked_ns + w->config->timeouts.ask_timeout_ns;
+
+    if (timeout_ns < w->master.thaws_ns)
+        world_push(w, timeout_ns > w->now_ns ? timeout_ns : w->now_ns, MODEL_EVENT_SPLIT_TIMEOUT,
+                   index, 0);
+}
+
+void splits_master_frozen(struct model_world *w, int64_t lasts_ns)
+{
+    int64_t thaws_ns = w->master.thaws_ns, from_ns = thaws_ns - lasts_ns;
+
+    for (uint32_t i = 0; i < w->n_attempts; i++) {
+        struct model_attempt *attempt = world_attempt(w, i);
+
+        if (attempt->state != MODEL_ATTEMPT_RUNNING || attempt->splits == MODEL_NONE)
+            continue;
+        const struct model_assignment_change *range =
+            enumerator_change(coordinator_of(w, attempt->stage), attempt->splits);
+        int64_t split_ns = (range->until_ns - range->from_ns) / range->count;
+        int64_t left_ns = attempt->end_ns - from_ns;
+        // The request after the last split of a pulled range is an event, which is delayed itself.
+        if (split_ns == 0 || left_ns < 0 ||
+            (splits_are_pulled(w, attempt->stage) && (range->count == 1 || left_ns <= split_ns)))
+            continue;
+        int64_t asks_ns = from_ns + left_ns % split_ns;
+        attempt->end_ns += thaws_ns > asks_ns ? thaws_ns - asks_ns : 0;
+        await_answer(w, i, asks_ns);
+    }
+}
+
+void splits_request_delayed(struct model_world *w, uint32_t index)
+{
+    const struct model_attempt *attempt = world_attempt(w, index);
+
+    // Otherwise the event is early, because a pause has postponed the request.
+    if (attempt->state == MODEL_ATTEMPT_RUNNING && attempt->end_ns <= w->now_ns)
+        await_answer(w, index, attempt->end_ns);
+}
+
+void splits_request_timed_out(struct model_world *w, uint32_t index)
+{
+    const struct model_attempt *attempt = world_attempt(w, index);
+
+    if (attempt->state != MODEL_ATTEMPT_RUNNING || w->workers.list[attempt->worker].frozen)
+        return;
+    SIM_ASSERT(w->master.alive && w->master.thaws_ns > w->now_ns);
+    incident_mark(w, index, incident_now(w, MODEL_INCIDENT_SPLIT_TIMED_OUT, MODEL_ROOT_GC_PAUSE));
+    master_attempt_failed(w, index, MODEL_INPUTS_THERE);
 }
 
 // --- back to the pool ----------------------------------------------------------------------------

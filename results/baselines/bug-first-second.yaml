@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-first-second
-scenario: ce39f984b30fc2abe179ee5f8025158a
-recoup: '0.2.0'
-model: 4
+scenario: 92e0a93b0526e7c285c555128d7a389a
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: TIMEOUT

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-frame-size
-scenario: f015fd5507bdd1e4fdc71dba5ab91789
-recoup: '0.2.0'
-model: 4
+scenario: 2e7966104024d48f2169e37ed9abfe81
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-heap
-scenario: 80c872805afa1c4f409497bfb2cb68a7
-recoup: '0.2.0'
-model: 4
+scenario: 0da3d87af551bb9d435b5b8132202844
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FAILED

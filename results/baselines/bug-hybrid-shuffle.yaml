@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-hybrid-shuffle
-scenario: 38288f02277f6f46c587038e5649dfc0
-recoup: '0.2.0'
-model: 4
+scenario: 8a5b5cf81a35e86642f333356508efcf
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: TIMEOUT

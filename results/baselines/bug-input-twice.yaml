@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-input-twice
-scenario: 2530e88e3e9a894dd7fc8cb855c7d819
-recoup: '0.2.0'
-model: 4
+scenario: 47db5ddd0b1a8fb6bc9faa2214c3d2ff
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-k8s-race
-scenario: c07854e41cff5405c8ffee667222defc
-recoup: '0.2.0'
-model: 4
+scenario: 15dbc857a83713d828237aacd8d13fad
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FAILED

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-left-overs
-scenario: f21aa50d41c559374cc24913407e32d5
-recoup: '0.2.0'
-model: 4
+scenario: 2dcba90f48d33f71f05646e57ed2469d
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED

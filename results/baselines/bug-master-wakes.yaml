@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-master-wakes
-scenario: fa1cbc74011fd1e0b060305108d9b27b
-recoup: '0.2.0'
-model: 4
+scenario: c40a405d6c62fbf351a0dcdd3685d92c
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.2.0', why: 'The scenario is smaller, because MASTER-WAKES is now named as the cause of a failed job.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FAILED

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-not-flushed
-scenario: 8af3e4e0e35af24a52db566a56a33733
-recoup: '0.2.0'
-model: 4
+scenario: 5d6d824c9b2825a478373d773640c464
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED

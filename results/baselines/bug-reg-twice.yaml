@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-reg-twice
-scenario: 2621d897cbf571104aa47830312d393d
-recoup: '0.2.0'
-model: 4
+scenario: 9ff36a3763ff2235094469e355e95e79
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FAILED

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-stop
-scenario: 521e8a47cd9ff2f0093f24e7fa875453
-recoup: '0.2.0'
-model: 4
+scenario: f337f11f035f2bab139ce8d0fbdda32f
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED

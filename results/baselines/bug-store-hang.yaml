@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-store-hang
-scenario: d3880137f5900c6baa778d99010d2d13
-recoup: '0.2.0'
-model: 4
+scenario: 4c1f485b217b532f9d6fff6a50b9ab4b
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: TIMEOUT

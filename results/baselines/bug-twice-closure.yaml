@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-twice-closure
-scenario: c86cd13128cbc8f14d2305aab362846d
-recoup: '0.2.0'
-model: 4
+scenario: 8e95140f58dbccc5ec0b0e4a84790721
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED

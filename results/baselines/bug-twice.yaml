@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-twice
-scenario: 499fcdbda90c6ed2b806c3cdefd43da6
-recoup: '0.2.0'
-model: 4
+scenario: 0f414a924c7626114afafb8738950ba9
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-two-writers
-scenario: b5ff9daab75ce9a0ce130e23550a67a0
-recoup: '0.2.0'
-model: 4
+scenario: e8b02c7fa0e861ba79a3cd5b5eb725a8
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED

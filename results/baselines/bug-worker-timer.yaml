@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-worker-timer
-scenario: b8033ac958ad73aa1da3f9c7904aa401
-recoup: '0.2.0'
-model: 4
+scenario: bc89345743d2304885f3f337f379832c
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED

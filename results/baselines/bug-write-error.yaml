@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-write-error
-scenario: 53b2ac3d4ceea2026f0799bc226d609f
-recoup: '0.2.0'
-model: 4
+scenario: 23665f4427ba3db7fae69d000d29be3e
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED

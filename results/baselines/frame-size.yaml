@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: frame-size
-scenario: aba3725c8a1730d6544124fcbbacc16a
-recoup: '0.2.0'
-model: 4
+scenario: 8e6e9a117394159819adfcb184c12a43
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED

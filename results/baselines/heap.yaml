@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: heap
-scenario: 9968773fcf5948b7bde8d91ec4d3cf79
-recoup: '0.2.0'
-model: 4
+scenario: fd5fc72a392d1aaf44989006f857d067
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FAILED

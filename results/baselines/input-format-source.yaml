@@ -1,15 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: input-format-source
-scenario: a91808450e1e1617af0a68e3723b9653
-recoup: '0.2.0'
-model: 4
+scenario: 45dc0ea790145b03832ff50358f4cbdc
+recoup: '0.3.0'
+model: 5
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Two waves of equal subtasks.'}
   - {recoup: '0.2.0', why: 'A fixed reconnect time removes a registration race.'}
   - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
+  - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
 runs:
   - seed: 1
     state: FINISHED

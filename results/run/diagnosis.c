@@ -17,6 +17,8 @@ static const char *const incidents[MODEL_INCIDENT_COUNT] = {
     [MODEL_INCIDENT_TASKMANAGER_LOST] = "a TaskManager was lost",
     [MODEL_INCIDENT_TASKMANAGER_PAUSED] = "a paused TaskManager missed heartbeat.timeout",
     [MODEL_INCIDENT_JOBMANAGER_PAUSED] = "the paused JobManager missed heartbeat.timeout",
+    [MODEL_INCIDENT_SPLIT_TIMED_OUT] =
+        "the paused JobManager did not answer a split request within pekko.ask.timeout",
     [MODEL_INCIDENT_TASKMANAGER_DISCONNECTED] = "a TaskManager disconnected from the JobManager",
     [MODEL_INCIDENT_PARTITION_RELEASED] = "the job lost a partition that it still needed",
     [MODEL_INCIDENT_STAGE_NOT_INITIALIZED] =

@@ -316,19 +316,20 @@ static const struct scenario_option rows[] = {
      "The storage type, which supplies the other defaults; see `recoup list storage`.", NULL},
     {SCENARIO_SECTION_STORAGE, "durable-at", SCENARIO_CHOICE, "flush|sync|close", 0, 0, NULL, 0,
      NONE, NONE, "The operation that makes data survive a crash of its writer.", NULL},
-#define OPERATION(name, what)                                                                      \
+#define OPERATION(name)                                                                            \
     {                                                                                              \
-        SCENARIO_SECTION_STORAGE, name, SCENARIO_LAW, NULL, 0, 0, NULL, 0, NONE, NONE, what, NULL  \
+        SCENARIO_SECTION_STORAGE, name, SCENARIO_LAW, NULL, 0, 0, NULL, 0, NONE, NONE,             \
+            "Latency of this operation, without the transfer.", NULL                               \
     }
-    OPERATION("mkdir", "Latency of creating the directory."),
-    OPERATION("list", "Latency of a listing."),
-    OPERATION("create", "Latency of creating a file."),
-    OPERATION("append", "Latency of an append, without the transfer."),
-    OPERATION("flush", "Latency of a flush, without the transfer."),
-    OPERATION("sync", "Latency of a sync."),
-    OPERATION("close", "Latency of a close, without the transfer."),
-    OPERATION("read", "Latency of one read, without the transfer."),
-    OPERATION("remove", "Latency of a removal."),
+    OPERATION("mkdir"),
+    OPERATION("list"),
+    OPERATION("create"),
+    OPERATION("append"),
+    OPERATION("flush"),
+    OPERATION("sync"),
+    OPERATION("close"),
+    OPERATION("read"),
+    OPERATION("remove"),
 #undef OPERATION
     {SCENARIO_SECTION_STORAGE, "open", SCENARIO_LAW, NULL, 0, 0, NULL, 0, NONE, NONE,
      "Alias of create.", NULL},
@@ -336,20 +337,20 @@ static const struct scenario_option rows[] = {
      "Transfer rate.", NULL},
     {SCENARIO_SECTION_STORAGE, "price", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "Price of each kind of request.", NULL},
-#define PRICE(name, what)                                                                          \
+#define PRICE(name)                                                                                \
     {                                                                                              \
         SCENARIO_SECTION_PRICE, name, SCENARIO_PRICE, NULL, 0, PRICE_MAX, NULL, 0, NONE, NONE,     \
-            what, NULL                                                                             \
+            "Price of this operation. On object stores, close is a PUT and read is a GET.", NULL   \
     }
-    PRICE("mkdir", "Price of creating a directory."),
-    PRICE("list", "Price of a listing."),
-    PRICE("create", "Price of creating a file."),
-    PRICE("append", "Price of an append."),
-    PRICE("flush", "Price of a flush."),
-    PRICE("sync", "Price of a sync."),
-    PRICE("close", "Price of a close, or a PUT on object stores."),
-    PRICE("read", "Price of a read, or a GET on object stores."),
-    PRICE("remove", "Price of a removal."),
+    PRICE("mkdir"),
+    PRICE("list"),
+    PRICE("create"),
+    PRICE("append"),
+    PRICE("flush"),
+    PRICE("sync"),
+    PRICE("close"),
+    PRICE("read"),
+    PRICE("remove"),
 #undef PRICE
 
     // --- faults ----------------------------------------------------------------------------------

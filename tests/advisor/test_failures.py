@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Advice for the six failure types: what it prevents, and what it must not break."""
 import contextlib
+import pathlib
 import shlex
 import sqlite3
 import tempfile
@@ -18,6 +19,7 @@ WAIT = 'execution.batch.job-recovery.previous-worker.recovery.timeout'
 LEASE = 'high-availability.kubernetes.leader-election.lease-duration'
 RENEW = 'high-availability.kubernetes.leader-election.renew-deadline'
 SESSION_TIMEOUT = 'high-availability.zookeeper.client.session-timeout'
+ASK = 'pekko.ask.timeout'
 AUTO = 'execution.batch.adaptive.auto-parallelism.enabled'
 MAXIMUM = 'execution.batch.adaptive.auto-parallelism.max-parallelism'
 RESTART = 'restart-strategy.type'
@@ -247,7 +249,7 @@ class Timeouts(Case):
     def test_they_are_raised_for_the_longest_pause(self):
         self.configure(SAFE)
         advice = self.advice('--longest-pause', '2 min')
-        self.assertEqual(set(values(advice)), {'heartbeat.timeout', LEASE, RENEW})
+        self.assertEqual(set(values(advice)), {'heartbeat.timeout', LEASE, RENEW, ASK})
         paused = death(advice, 'paused')
         self.assertGreater(paused['today']['means']['lost_work_ns'], 0)
         self.assertEqual(paused['with_lines']['means']['lost_work_ns'], 0)
@@ -472,15 +474,36 @@ cluster:'''))
         self.configure({**ZOOKEEPER, SESSION_TIMEOUT: '2 min'})
         lowered = self.advice(*pause, '--set', 'ha.session-granted-max=2min', tunes=True)
         self.assertEqual(values(lowered)[SESSION_TIMEOUT], '45 s')
-        for session, warns in ('6 s', False), ('24 s', True), ('30 s', False):
+        for session, advised in ('24 s', '45 s'), ('30 s', None):
             self.configure({**ZOOKEEPER, SESSION_TIMEOUT: session})
-            self.assertEqual('a third of the ZooKeeper session' in prose(self.screen(*pause)),
-                             warns)
+            self.assertEqual(values(self.advice(*pause)).get(SESSION_TIMEOUT), advised)
 
-    def test_split_requests_that_time_out_are_named(self):
+    def options_for_a_pause(self, *more):
+        """The options of the alternative for a pause. It must leave no lost work."""
+        found = [each for each in self.advice(*more)['alternatives'] if each['death'] == 'paused']
+        self.assertEqual([each['result']['means']['lost_work_ns'] for each in found],
+                         [0] * len(found))
+        return {option['key']: option['value'] for each in found for option in each['options']}
+
+    def test_split_requests_outlast_the_pause(self):
         self.configure(SAFE)
-        self.assertEqual(['pekko.ask.timeout' in self.screen('--longest-pause', pause)
-                          for pause in ('9s', '10s')], [False, True])
+        self.assertEqual(values(self.advice('--longest-pause', '9s')), {})
+        self.assertEqual(values(self.advice('--longest-pause', '30s')), {ASK: '40 s'})
+        self.assertEqual((values(self.advice()), self.options_for_a_pause()), ({}, {ASK: '40 s'}))
+
+    def test_a_pause_beyond_the_granted_session_gets_an_alternative(self):
+        self.configure({**ZOOKEEPER, ASK: '1 min'})
+        self.assertEqual(self.options_for_a_pause('--longest-pause', '13s'), {})
+        self.assertEqual(self.options_for_a_pause('--longest-pause', '25s'), {
+            'high-availability.zookeeper.client.tolerate-suspended-connections': 'true'})
+
+    def test_the_headline_names_the_type_that_ends_badly_most_often(self):
+        folder = pathlib.Path(__file__).parents[2] / 'validation/flink/blind/2026-12-26'
+        arguments = ('advise', folder / 'primes-1.20.5.yaml', '--config', folder / 'config.yaml',
+                     '--no-tune')
+        most = max(bad(each['with_lines']) for each in self.user.json(*arguments)['deaths'])
+        headline = prose(self.user.run(*arguments).stdout.split('\n\n')[0])
+        self.assertRegex(headline, rf'remaining type is .* wrong output\. Also, {most} of 40 runs')
 
     def test_the_limit_of_the_zookeeper_servers_is_named(self):
         self.configure(ZOOKEEPER)

@@ -433,6 +433,7 @@ static void scale_config(struct model_test *t)
                               &c->timeouts.registration_refused_delay_ns,
                               &c->timeouts.worker_registration_timeout_ns,
                               &c->timeouts.slot_timeout_ns,
+                              &c->timeouts.ask_timeout_ns,
                               &c->timeouts.request_backoff_initial_ns,
                               &c->timeouts.request_backoff_max_ns,
                               &c->cluster.refused_ns,

@@ -19,6 +19,7 @@ SECOND_NS = 10**9
 XRS = 'config.env.java.opts.jobmanager=-Xrs'
 RESTARTS = 'config.restart-strategy.type=exponential-delay'
 RENEW_60S = 'config.high-availability.kubernetes.leader-election.renew-deadline=60 s'
+TOLERATES = 'config.high-availability.zookeeper.client.tolerate-suspended-connections=true'
 DRAIN = '{at: 90 s, drain: master}'
 DEPLOYMENT = '''apiVersion: flink.apache.org/v1beta1
 kind: FlinkDeployment
@@ -44,10 +45,14 @@ def recoup(*arguments: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run([RECOUP, *arguments], capture_output=True, text=True, check=False)
 
 
+def options(fault: str, *sets: str) -> list[str]:
+    return [word for one in (f'faults=[{fault}]', *sets) for word in ('--set', one)]
+
+
 def run(fault: str, *sets: str) -> dict[str, Any]:
     """The result of the job with one fault. No invariant may be violated without a known cause."""
-    options = [word for one in (f'faults=[{fault}]', *sets) for word in ('--set', one)]
-    result: dict[str, Any] = json.loads(recoup('run', JOB, '--format', 'json', *options).stdout)
+    done = recoup('run', JOB, '--format', 'json', *options(fault, *sets))
+    result: dict[str, Any] = json.loads(done.stdout)
     assert all(finding['hazard'] for finding in result['findings']), result['findings']
     return result
 
@@ -170,6 +175,65 @@ class Pauses(unittest.TestCase):
                 result = run(f'{{at: 179 s, freeze: master, for: {length}}}', RESTARTS, *sets)
                 self.assertEqual((result['job']['outcome'], len(result['failovers'])),
                                  ('finished', 1), (length, sets))
+
+
+class ZooKeeperPauses(unittest.TestCase):
+    """The server grants a session of 40 s. The client pings every 13.3 s and waits for 26.7 s."""
+
+    def runs(self, length: str, *sets: str) -> list[dict[str, Any]]:
+        fault = f'{{at: 90 s, freeze: master, for: {length}}}'
+        done = recoup('run', JOB, '--format', 'json', '--runs', '100',
+                      *options(fault, 'ha=zookeeper', RESTARTS, *sets))
+        runs: list[dict[str, Any]] = json.loads(done.stdout)['runs']
+        return runs
+
+    def failovers(self, length: str, *sets: str) -> int:
+        return sum(one['metrics']['job_failovers'] for one in self.runs(length, *sets))
+
+    def test_the_timeout_counts_from_the_last_ping(self) -> None:
+        self.assertEqual((self.failovers('13 s'), self.failovers('27 s')), (0, 100))
+        self.assertAlmostEqual(self.failovers('20 s'), 50, delta=15)
+
+    def test_a_suspended_connection_usually_loses_the_finished_work(self) -> None:
+        self.assertGreater(sum(one['finished_kept'] == 0 for one in self.runs('27 s')), 60)
+
+    def test_a_leader_that_tolerates_it_stays(self) -> None:
+        self.assertEqual(self.failovers('26 s', TOLERATES), 0)
+
+
+class SplitRequests(unittest.TestCase):
+    """The source runs for the first minute, and the pause keeps the leadership."""
+
+    PAUSE = '{at: 20 s, freeze: master, for: 30 s}'
+    SOURCES = [f'job.stages.0.source={{connector: filesystem, {keys}}}' for keys in (
+        'splits: 32', 'splits: 100000', 'splits: 32, assignment: fixed')]
+
+    def test_an_unanswered_request_fails_its_subtask(self) -> None:
+        for source in self.SOURCES:
+            cause = run(self.PAUSE, RENEW_60S, source)['job']['cause']
+            self.assertEqual((cause['name'], cause['event']),
+                             ('GC-PAUSE', 'split-request-timed-out'))
+            self.assertTrue(30 <= cause['at_ns'] // SECOND_NS <= 45, cause)
+            result = run(self.PAUSE, RENEW_60S, source, RESTARTS)
+            self.assertEqual((result['job']['outcome'], lost_attempts(result)),
+                             ('finished', {'task-failure': 8}))
+
+    def test_a_request_within_the_timeout_only_waits(self) -> None:
+        for source in self.SOURCES:
+            for pause, sets in ((self.PAUSE, ['config.pekko.ask.timeout=30 s']),
+                                ('{at: 25 s, freeze: master, for: 10 s}', [])):
+                result = run(pause, RENEW_60S, source, *sets)
+                self.assertEqual((result['job']['outcome'], lost_attempts(result)),
+                                 ('finished', {}))
+                self.assertGreater(result['job']['delay_ns'], 4 * SECOND_NS)
+
+    def test_a_reader_that_is_busy_with_one_split_is_not_affected(self) -> None:
+        result = run(self.PAUSE, RENEW_60S, 'job.stages.0.source={connector: filesystem}')
+        self.assertEqual((result['job']['outcome'], result['job']['delay_ns']), ('finished', 0))
+
+    def test_the_fix_is_named(self) -> None:
+        screen = recoup('run', JOB, *options(self.PAUSE, RENEW_60S, self.SOURCES[0])).stdout
+        self.assertIn('pekko.ask.timeout: 40 s', ' '.join(screen.split()))
 
 
 class MissingRows(unittest.TestCase):

@@ -77,7 +77,16 @@ class Simulated:
 
     @property
     def outages_s(self) -> tuple[float, ...]:
-        return tuple(failover['outage_ns'] / 1e9 for failover in self.result['failovers'])
+        """As on Flink, an outage counts from the start of the pause that led to it."""
+        pauses = [fault['at_ns'] for fault in self.result['faults']
+                  if fault['fired'] and (fault['kind'], fault['target']) == ('freeze', 'master')]
+        found, previous_ns = [], -1
+        for failover in self.result['failovers']:
+            at_ns = failover['at_ns']
+            start_ns = max((one for one in pauses if previous_ns < one <= at_ns), default=at_ns)
+            found.append((at_ns - start_ns + failover['outage_ns']) / 1e9)
+            previous_ns = at_ns
+        return tuple(found)
 
     def rerun(self) -> tuple[dict[str, list[int]], ...]:
         """For each failover, the subtasks that had finished before it and ran again after it."""

@@ -311,20 +311,20 @@ static const struct hazard timeouts = {
     .description =
         "A JobManager that pauses for longer than heartbeat.timeout fails all running tasks. One "
         "that pauses for longer than renew-deadline, or than a third of its ZooKeeper session, can "
-        "lose its leadership. Longer timeouts prevent this, but delay the detection of real "
-        "failures.",
+        "lose its leadership. With ZooKeeper, that usually loses all finished work. Longer "
+        "timeouts prevent this, but delay the detection of real failures.",
     .evidence =
         "The values are selected by simulation. Flink 1.20.5 on Kubernetes, two runs each: a pause "
         "of 30 s restarted the running subtasks with the default renew-deadline, and did no harm "
-        "with 60 s. A pause of 90 s failed the job unless it had a restart strategy. Flink "
-        "1.20.5 and 2.3.0 with a ZooKeeper session of 25 s: a pause of 10 s lost all finished work "
-        "in 2 of 5 runs. Longer sessions were not tested.",
+        "with 60 s. A pause of 90 s failed the job unless it had a restart strategy. Flink 1.20.5 "
+        "and 2.3.0 with ZooKeeper: pauses of 10 s lost all finished work in 2 of 5 runs with a "
+        "session of 25 s, and in 0 of 6 with 40 s. That session lost it in 2 of 2 pauses of 30 s, "
+        "and in 0 of 2 pauses of 27 s with suspended connections tolerated.",
     .remedy = "Find the longest pause in your GC logs, and run `recoup advise JOB --longest-pause "
               "TIME`. Without that option, Recoup assumes 30 s and never shortens a timeout.",
     .caveat = "The timeouts also apply to the TaskManagers, and to other jobs on the same cluster. "
-              "A ZooKeeper server grants at most its maxSessionTimeout. A source that requests a "
-              "split during a pause fails after pekko.ask.timeout (10 s), which is not simulated. "
-              "The job then needs a restart strategy.",
+              "A ZooKeeper server grants at most its maxSessionTimeout; the fix for "
+              "ZOOKEEPER-BREAK doubles the pause that a session tolerates.",
 };
 
 const struct hazard *const hazards_of_event_log[] = {

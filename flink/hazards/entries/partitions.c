@@ -7,7 +7,6 @@
 #define KEY_MAX_TIMEOUT "cluster.registration.max-timeout"
 #define KEY_RETENTION "taskmanager.registration.timeout"
 #define KEY_REPLACEMENT "resourcemanager.taskmanager-registration.timeout"
-#define KEY_TOLERATE "high-availability.zookeeper.client.tolerate-suspended-connections"
 
 #define DEFAULT_HEARTBEAT_NS (50 * NS_PER_S)
 #define SHORT_HEARTBEAT_NS (10 * NS_PER_S)
@@ -349,9 +348,11 @@ static const struct hazard leader_first = {
     .description =
         "A TaskManager keeps its partitions only if it notices the loss of the old leader before "
         "it finds the new one or is disconnected. K8S-RACE and STOP are the common causes. A pause "
-        "or a network fault during the failover has the same effect.",
-    .evidence = "Read in Flink's source; simulated.",
-    .remedy = "No option prevents it. A restart strategy lets the job continue (see NO-RESTART).",
+        "or a network fault during the failover has the same effect, and so has a JobManager pause "
+        "that suspends its connection to ZooKeeper.",
+    .evidence = "Read in Flink's source. The JobManager pause was observed (see TIMEOUTS).",
+    .remedy = "For a JobManager pause, see TIMEOUTS. Otherwise no option prevents it, but a "
+              "restart strategy lets the job continue (see NO-RESTART).",
 };
 
 static bool gc_pause_applies(struct hazard_check *check)
@@ -364,16 +365,33 @@ static bool gc_pause_applies(struct hazard_check *check)
 }
 
 // Without a scenario, the length of the pauses is unknown.
-static void gc_pause_fix(struct hazard_check *check)
+static int64_t longest_pause_ns(const struct scenario *scenario, bool counts_workers)
 {
-    const struct scenario *scenario = check->context->scenario;
     int64_t pause_ns = 0;
     for (uint32_t i = 0; scenario != NULL && i < scenario->config.n_faults; i++) {
         const struct model_fault *fault = &scenario->config.faults[i];
-        if (fault->kind == MODEL_FAULT_FREEZE && fault->lasts_ns > pause_ns) {
+        if (fault->kind == MODEL_FAULT_FREEZE && fault->lasts_ns > pause_ns &&
+            (counts_workers || fault->process == MODEL_PROCESS_MASTER)) {
             pause_ns = fault->lasts_ns;
         }
     }
+    return pause_ns;
+}
+
+void hazard_protect_split_requests(struct hazard_check *check, int64_t pause_ns)
+{
+    int64_t timeout_ns = round_up(pause_ns + pause_ns / 5, 5 * NS_PER_S);
+    if (check->context->job.requests_splits &&
+        !scenario_flink_is_later(check->context->config, KEY_ASK_TIMEOUT) &&
+        hazard_value(check, KEY_ASK_TIMEOUT).number < pause_ns) {
+        hazard_set(check, HAZARD_CLUSTER, KEY_ASK_TIMEOUT, hazard_duration(timeout_ns).text);
+        hazard_cost(&check->finding->fix, "A call to a hung process fails only after %s.",
+                    hazard_duration(timeout_ns).text);
+    }
+}
+
+static void raise_heartbeat(struct hazard_check *check, int64_t pause_ns)
+{
     // The timeout counts from the last heartbeat before the pause.
     int64_t timeout_ns =
         round_up(pause_ns + hazard_value(check, KEY_HEARTBEAT_INTERVAL).number + 1, 10 * NS_PER_S);
@@ -392,6 +410,12 @@ static void gc_pause_fix(struct hazard_check *check)
     }
 }
 
+static void gc_pause_fix(struct hazard_check *check)
+{
+    raise_heartbeat(check, longest_pause_ns(check->context->scenario, true));
+    hazard_protect_split_requests(check, longest_pause_ns(check->context->scenario, false));
+}
+
 static const struct hazard gc_pause = {
     .name = "GC-PAUSE",
     .severity = HAZARD_NOTE,
@@ -399,10 +423,15 @@ static const struct hazard gc_pause = {
     .description = "Flink treats a process as failed when heartbeat.timeout expires, whatever the "
                    "cause. A TaskManager's tasks fail, and its finished subtasks run again. A "
                    "stall of the JobManager's main thread, which sends the heartbeats, fails every "
-                   "running task.",
-    .evidence = "Flink's documentation; simulated.",
-    .remedy = "Keep heartbeat.timeout above the longest pause in your GC logs.",
-    .last_resort = "heartbeat.timeout must exceed the longest pause in your GC logs.",
+                   "running task. A source subtask fails sooner, when the paused JobManager "
+                   "leaves its split request unanswered for pekko.ask.timeout (10 s).",
+    .evidence = "Flink's documentation. Flink 1.20.5 and 2.3.0: a JobManager pause of 13 s failed "
+                "a job with a FileSource in 2 of 2 runs, and in 0 of 2 with a pekko.ask.timeout of "
+                "40 s.",
+    .remedy = "Keep heartbeat.timeout and pekko.ask.timeout above the longest pause in your GC "
+              "logs.",
+    .last_resort = "heartbeat.timeout and pekko.ask.timeout must exceed the longest pause in your "
+                   "GC logs.",
     .example = "scenarios/tpcds/q72-faultless.yaml --set heartbeat.timeout=10s --set "
                "heartbeat.interval=2s --fault '{at: 50%, freeze: worker, for: 15 s}'",
     .example_result = "FAILED after",
@@ -423,7 +452,7 @@ static const struct hazard zookeeper_break = {
                    "suspended, for example during a server restart. It then recovers the job and "
                    "keeps the finished subtasks.",
     .evidence = "Flink 1.20.1: 2 of 2. The job resumed 12 s after a restart of 2 s, and 6 s after "
-                "a restart of 10 s. The fix was read in Flink's source.",
+                "a restart of 10 s. The fix was tested only with a pause (see TIMEOUTS).",
     .remedy = "Set " KEY_TOLERATE " to true.",
     .cost = "A disconnected JobManager acts as the leader until its session expires, possibly at "
             "the same time as its successor.",

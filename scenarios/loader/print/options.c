@@ -191,34 +191,42 @@ static const char *names_of(struct scenario_loader *loader, const struct scenari
     return text.text != NULL ? text.text : "";
 }
 
-static bool is_listed(const struct scenario_option *row, enum scenario_section section,
-                      uint32_t with, uint32_t without)
+static bool is_listed(const struct scenario_option *row, enum scenario_section section)
 {
-    return row->section == section && (row->flags & with) == with && (row->flags & without) == 0;
+    return row->section == section &&
+           (row->flags & (SCENARIO_NOT_MODELLED | SCENARIO_NO_EFFECT)) == 0;
+}
+
+// Such options share a row, as the storage operations do.
+static bool differs_only_in_key(const struct scenario_option *a, const struct scenario_option *b)
+{
+    return a->section == b->section && a->type == b->type && a->flags == b->flags &&
+           a->fallback == NULL && b->fallback == NULL && strcmp(a->doc, b->doc) == 0;
 }
 
 static void markdown_section(struct scenario_loader *loader, FILE *out,
-                             enum scenario_section section, uint32_t with, uint32_t without)
+                             enum scenario_section section)
 {
-    bool has_values = (with & SCENARIO_NOT_MODELLED) == 0; // those options accept any text
     bool has_defaults = false;
     for (uint32_t i = 0; i < scenario_options_count(); i++) {
         const struct scenario_option *row = scenario_options_at(i);
-        has_defaults = has_defaults || (is_listed(row, section, with, without) &&
-                                        scenario_row_default_text(row)[0] != '\0');
+        has_defaults =
+            has_defaults || (is_listed(row, section) && scenario_row_default_text(row)[0] != '\0');
     }
-    fprintf(out, "\n| key |%s%s meaning |\n|---|%s%s---|\n", has_values ? " value |" : "",
-            has_defaults ? " default |" : "", has_values ? "---|" : "", has_defaults ? "---|" : "");
+    fprintf(out, "\n| key | value |%s meaning |\n|---|---|%s---|\n",
+            has_defaults ? " default |" : "", has_defaults ? "---|" : "");
     for (uint32_t i = 0; i < scenario_options_count(); i++) {
         const struct scenario_option *row = scenario_options_at(i);
-        if (!is_listed(row, section, with, without)) {
+        if (!is_listed(row, section)) {
             continue;
         }
-        fputs("|", out);
-        code_cell(out, row->key);
-        if (has_values) {
-            cell(out, scenario_row_value_text(loader, row));
+        fprintf(out, "| `%s`", row->key);
+        while (i + 1 < scenario_options_count() &&
+               differs_only_in_key(row, scenario_options_at(i + 1))) {
+            fprintf(out, ", `%s`", scenario_options_at(++i)->key);
         }
+        fputs(" |", out);
+        cell(out, scenario_row_value_text(loader, row));
         if (has_defaults) {
             cell(out, scenario_row_default_text(row));
         }
@@ -226,6 +234,21 @@ static void markdown_section(struct scenario_loader *loader, FILE *out,
                                  names_of(loader, row)));
         fputs("\n", out);
     }
+}
+
+static void markdown_not_modelled(FILE *out)
+{
+    const char *separator = "\n### Options that are not modelled\n\n"
+                            "These options affect recovery, but are not simulated. A value other "
+                            "than Flink's default gives a warning: ";
+    for (uint32_t i = 0; i < scenario_options_count(); i++) {
+        const struct scenario_option *row = scenario_options_at(i);
+        if ((row->flags & SCENARIO_NOT_MODELLED) != 0) {
+            fprintf(out, "%s`%s`", separator, row->key);
+            separator = ", ";
+        }
+    }
+    fputs(".\n", out);
 }
 
 static void markdown_sections(struct scenario_loader *loader, FILE *out)
@@ -241,7 +264,7 @@ static void markdown_sections(struct scenario_loader *loader, FILE *out)
         } else {
             fprintf(out, "\n## %s\n", scenario_section_title(section));
         }
-        markdown_section(loader, out, section, 0, 0);
+        markdown_section(loader, out, section);
     }
 }
 
@@ -252,13 +275,8 @@ static void markdown_config(struct scenario_loader *loader, FILE *out)
           "milliseconds or bytes. An unknown option is an error if Recoup models its prefix, and "
           "is otherwise ignored. The defaults are those of Flink 1.20.\n",
           out);
-    markdown_section(loader, out, SCENARIO_SECTION_CONFIG, 0,
-                     SCENARIO_NOT_MODELLED | SCENARIO_NO_EFFECT);
-    fputs("\n### Options that are not modelled\n\n"
-          "These options affect recovery, but are not simulated. A value other than the default "
-          "gives a warning.\n",
-          out);
-    markdown_section(loader, out, SCENARIO_SECTION_CONFIG, SCENARIO_NOT_MODELLED, 0);
+    markdown_section(loader, out, SCENARIO_SECTION_CONFIG);
+    markdown_not_modelled(out);
 }
 
 static void markdown_policies(struct scenario_loader *loader, FILE *out)

@@ -13,6 +13,6 @@ job: {stages: [
   {name: s1, duration: {lognormal: {median: 10 s, sigma: 0.6}}, parallelism: 1}]}
 faults: [
   {at: 20%, freeze: master, for: 70 s},
-  {at: 69.3 s, partition: master, heals-after: 30 s}]
+  {at: 70.75 s, partition: master, heals-after: 28.55 s}]
 seed: 302312
 stop-at: 2 d

@@ -138,7 +138,7 @@ static void APausedMasterStallsItsReaders(void **state)
     world_of(&t, 4, 1);
     files(&t, 4, 4000, constant(1000 * SECOND));
     t.config.ha.detect = constant(60 * SECOND);
-    t.config.timeouts.heartbeat_timeout_ns = 100 * SECOND;
+    t.config.timeouts.heartbeat_timeout_ns = t.config.timeouts.ask_timeout_ns = 100 * SECOND;
     struct model_fault *pause = kill_master_at(&t, 10 * SECOND + 500 * MILLI);
     pause->kind = MODEL_FAULT_FREEZE;
     pause->lasts_ns = 30 * SECOND;
