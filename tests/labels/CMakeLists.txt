@@ -21,7 +21,7 @@ set(sanitized_tests advice.files cli.first_scenario cli.fuzz cli.one_screen cli.
     import.archives import.urls inputs.secrets report.command)
 # These start first, roughly longest first, so that no core idles at the end of a run.
 set(slow_tests
-    lint.c docs.commands "packages\\..*" play.page install.release_of_gcc validation.targets
+    play.page lint.c "packages\\..*" docs.commands install.release_of_gcc validation.targets
     validation.closed_forms sweep.command format.read_alike campaign.purpose
     "determinism\\..*" models.test_properties compatibility.fuzz_database report.page
     campaign.tpcds flink.observations campaign.upstream report.command fleet.folders

@@ -27,7 +27,7 @@ def test(build, folder):
     missing_libraries(pip, source, folder)
     # Other tests cover the optimized build, which takes twice as long.
     run([*pip, f'git+{source.as_uri()}'],
-        extra={'SKBUILD_CMAKE_DEFINE': 'CMAKE_C_FLAGS_RELEASE=-Og -DNDEBUG;RECOUP_LTO=OFF;'
+        extra={'SKBUILD_CMAKE_DEFINE': 'CMAKE_C_FLAGS_RELEASE=-O1 -DNDEBUG;RECOUP_LTO=OFF;'
                                        'RECOUP_UPLOT=OFF'})
     run([programs / 'recoup', 'examples', folder / 'examples'])
     command = ['run', 'my-job.yaml', '--format', 'json']
