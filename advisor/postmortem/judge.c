@@ -248,6 +248,13 @@ static void add_timer(struct judge_verdict *v, const struct story *story,
     judge_remedy(&v->logged.context, cause->finding.hazard, cause->job_ns, &cause->finding);
 }
 
+// Only a JobManager that has lost ZooKeeper disconnects its TaskManagers before the election tells
+// them. Returns the event that shows it, or STORY_NONE.
+static uint32_t find_suspension(const struct story *story, const struct story_failover *f)
+{
+    return f->resigned ? before_death(story, f, SIGN_PING_MISSED) : STORY_NONE;
+}
+
 // Why the recovery took back subtasks that had finished.
 static void judge_recovery(struct judge_verdict *v, const struct story *story,
                            const struct story_failover *f)
@@ -262,6 +269,8 @@ static void judge_recovery(struct judge_verdict *v, const struct story *story,
             f->evidence[seen(f, SIGN_SOURCE_ANEW) ? SIGN_SOURCE_ANEW : SIGN_REPLAYED], NULL);
     } else if (f->stopped) {
         add(v, "STOP", missing, NULL);
+    } else if (find_suspension(story, f) != STORY_NONE) {
+        add(v, "LEADER-FIRST", find_suspension(story, f), NULL);
     } else if (seen(f, SIGN_LATE_REPORT)) {
         add(v, "WAIT-SHORT", f->evidence[SIGN_LATE_REPORT], NULL);
     } else if (seen(f, SIGN_NEW_LEADER)) {
@@ -294,6 +303,8 @@ static void judge_outputs(struct judge_verdict *v, const struct story *story,
         return; // the recovery knew of it
     } else if (f->stopped) {
         add(v, "STOP", f->evidence[SIGN_OUTPUT_GONE], NULL);
+    } else if (find_suspension(story, f) != STORY_NONE) {
+        add(v, "LEADER-FIRST", find_suspension(story, f), NULL);
     } else if (election.is_set && scenario_flink_ha_type(election.text) != MODEL_HA_KUBERNETES) {
         add(v, "WORKER-LOST", f->evidence[SIGN_OUTPUT_GONE],
             has_logs ? "likely; the given TaskManager logs show no other cause"

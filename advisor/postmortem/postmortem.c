@@ -81,7 +81,8 @@ static void put_outage(struct results_text *page, const struct story_failover *f
                         end_ms == 0 ? "not completed" : results_duration(duration,
                                                             (end_ms - f->death_ms) * NS_PER_MS));
     outcome_print_clock(f->death_ms, page);
-    results_text_format(page, " (%s", how[f->how]);
+    results_text_format(page, " (%s",
+                        f->resigned ? "the JobManager lost its leadership" : how[f->how]);
     if (f->how == STORY_DEATH_HUNG) {
         results_text_add(page, " until ");
         outcome_print_clock(f->back_ms, page);
@@ -196,9 +197,10 @@ static void put_failover(struct results_text *page, const struct story *story,
 
     judge(&verdict, story, f);
     results_text_format(page, "\nThe JobManager %s ",
-                        f->how == STORY_DEATH_STOPPED ? "shut down"
-                        : f->how == STORY_DEATH_HUNG  ? "hung"
-                                                      : "crashed");
+                        f->resigned                     ? "resigned"
+                        : f->how == STORY_DEATH_STOPPED ? "shut down"
+                        : f->how == STORY_DEATH_HUNG    ? "hung"
+                                                        : "crashed");
     put_day(page, f->death_ms, story->events[run->first].at_ms);
     results_text_add(page, f->how == STORY_DEATH_SILENT ? "after " : "at ");
     outcome_print_clock(f->death_ms, page);

@@ -18,6 +18,8 @@ static const struct sign_row rows[] = {
     {SIGN_LEADS, " was granted leadership with leader id ", NULL, "1.20"},
     {SIGN_JOB_STARTS, "Starting execution of job '", " under job master id ", "1.20"},
     {SIGN_STEPS_DOWN, "Stopping the JobMaster for job '", NULL, "1.20"},
+    {SIGN_REVOKED, " was revoked leadership with leader id ", NULL, "1.20"},
+    {SIGN_PING_MISSED, "Client session timed out, have not heard from server", NULL, "1.20"},
     {SIGN_RECOVERS, "Try to recover status from previously failed job master", NULL, "1.20"},
     {SIGN_SOURCE_ANEW, "Restart all tasks of jobVertex ", "support batch snapshot", "1.20"},
     {SIGN_REPLAYED, "Replay all job events successfully", NULL, "1.20"},

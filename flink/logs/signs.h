@@ -23,6 +23,8 @@ enum sign {
     SIGN_LEADS,      // this process leads
     SIGN_JOB_STARTS, // under a new JobMaster
     SIGN_STEPS_DOWN,
+    SIGN_REVOKED,     // its leadership
+    SIGN_PING_MISSED, // its ZooKeeper client has timed out
     SIGN_RECOVERS,    // there is an event log
     SIGN_SOURCE_ANEW, // it cannot snapshot its splits
     SIGN_REPLAYED,

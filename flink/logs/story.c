@@ -455,6 +455,7 @@ static void find_death(const struct story *story, struct story_failover *f)
     const struct story_silence *hang = find_hang(story, f);
     int64_t silent_ms = story->processes[before->process].last_ms;
     bool same = before->process == after->process;
+    bool is_signalled = false;
 
     if (hang != NULL) {
         f->how = STORY_DEATH_HUNG;
@@ -472,6 +473,8 @@ static void find_death(const struct story *story, struct story_failover *f)
             story_is_foreign(story, e, before->job)) {
             continue;
         }
+        is_signalled = is_signalled || (own && e->sign == SIGN_SIGTERM);
+        f->resigned = f->resigned || (own && e->sign == SIGN_REVOKED && !is_signalled);
         if (own && (e->sign == SIGN_SIGTERM || e->sign == SIGN_STEPS_DOWN) &&
             (f->how != STORY_DEATH_STOPPED || e->at_ms < f->death_ms)) {
             f->how = STORY_DEATH_STOPPED;
@@ -483,6 +486,7 @@ static void find_death(const struct story *story, struct story_failover *f)
             f->death_ms = e->at_ms;
         }
     }
+    f->resigned = f->resigned && f->how == STORY_DEATH_STOPPED;
 }
 
 bool story_is_scheduled(const struct story_event *event)
@@ -683,7 +687,7 @@ static void tell_run(struct story *story, const uint32_t *starts, uint32_t n, in
             f->begins_late = story->events[starts[0]].text[0] == '\0'; // note_leader;
             find_death(story, f);
             find_phases(story, f, until_ms);
-            f->stopped = f->how == STORY_DEATH_STOPPED ||
+            f->stopped = (f->how == STORY_DEATH_STOPPED && !f->resigned) ||
                          (i > 1 && f[-1].stopped && !story_is_settled(&f[-1]));
             story->n_failovers++;
         }

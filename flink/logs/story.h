@@ -88,6 +88,7 @@ struct story_failover {
     uint32_t read_twice;      // recovered InputFormat subtasks whose splits were assigned again
     bool begins_late;         // the start of the job is not in the logs
     int64_t back_ms;          // of one that hung: when it went on
+    bool resigned; // it stepped down because it had lost its leadership, without a SIGTERM
     bool stopped; // and did not die; or one before it was, and nobody had recovered the job since
     int64_t troubled_ms;      // when the first subtask failed under the new one; 0: none did
     int64_t worker_lost_ms;   // when it first lost a TaskManager after the recovery; 0: never

@@ -577,6 +577,35 @@ static void a_crash_within_a_recovery(void **state)
     free(text);
 }
 
+#define OLD(at, message) "2026-12-18 13:00:" at " INFO  a.B [] - " message "\n"
+#define RESIGNS                                                                                    \
+    OLD("11,100", "Runner for job " JOB " was revoked leadership with leader id 3f.")              \
+    OLD("11,200", "Stopping the JobMaster for job 'etl' (" JOB ").")
+
+static void a_lost_leadership_is_no_shutdown(void **state)
+{
+    static const struct {
+        const char *log, *end, *cause;
+    } cases[] = {{OLD("11,000", "Client session timed out, have not heard from server in 34994ms")
+                      RESIGNS,
+                  "The JobManager resigned at 13:00:11.200", "Cause     LEADER-FIRST: "},
+                 {RESIGNS, "The JobManager resigned at 13:00:11.200", "Cause     WORKER-LOST: "},
+                 {OLD("11,000", "RECEIVED SIGNAL 15: SIGTERM") RESIGNS,
+                  "The JobManager shut down at 13:00:11.000", "Cause     STOP: "}};
+    char *text;
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        crash(&text, cases[i].log,
+              "2026-12-18 13:00:34,000 INFO  a.B [] - Partitions to be released: [], missed "
+              "partitions: [a, b], partitions to be reserved: [].\n" AGAIN(0) AGAIN(1),
+              "");
+        assert_told(text, cases[i].end);
+        assert_told(text, cases[i].cause);
+        free(text);
+    }
+}
+
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
@@ -586,6 +615,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(a_report_taken_for_a_late_one),
         cmocka_unit_test(finishes_without_a_recovery_point),
         cmocka_unit_test(a_master_that_had_only_hung),
+        cmocka_unit_test(a_lost_leadership_is_no_shutdown),
         cmocka_unit_test(two_reasons_at_once),
         cmocka_unit_test(a_crash_within_a_recovery),
         cmocka_unit_test(outputs_that_no_worker_has),
