@@ -141,6 +141,7 @@ bool invariant_is_on_worker(const struct model_world *w, uint32_t attempt)
 }
 
 // W3: a producer is reset for want of its output, which its worker holds and has reported in time.
+// A report no longer counts once the master has lost that worker.
 void invariants_check_missing(struct model_world *w, const struct recoup_range *range)
 {
     const struct model_world_stage *stage = &w->stages[range->stage];
@@ -153,6 +154,8 @@ void invariants_check_missing(struct model_world *w, const struct recoup_range *
         SIM_ASSERT(i < stage->capacity);
         if (held != MODEL_NONE && invariant_is_on_worker(w, held) &&
             invariant_shadow_of(w, held)->reported == w->master.incarnation &&
+            w->invariants.own->workers[world_attempt(w, held)->worker].lost_by !=
+                w->master.incarnation &&
             (!invariant_shadow_of(w, held)->is_optional || invariants_hazard_active(w, "H33"))) {
             invariants_report(w, "W3", invariant_shadow_of(w, held)->is_optional ? "H33" : NULL,
                               "JobManager %u resets %s[%u] as missing, although TaskManager %u "

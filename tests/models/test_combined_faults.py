@@ -26,6 +26,9 @@ class CombinedFaults(unittest.TestCase):
     def violations(self, name):
         return {(f["invariant"], f["hazard"]) for f in self.result(name)["findings"]}
 
+    def test_lost_worker_returns_before_report(self):
+        self.assertEqual(self.violations("lost-worker-returns-before-report"), set())
+
     def test_removed_worker_dies(self):
         self.assertEqual(self.violations("removed-worker-dies"), set())
 
