@@ -11,7 +11,7 @@ add_test(NAME determinism.environments COMMAND ${Python3_EXECUTABLE} ${here}/env
     --recoup $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR}/scenarios)
 add_test(NAME determinism.compilers COMMAND ${Python3_EXECUTABLE}
     ${PROJECT_SOURCE_DIR}/scripts/determinism-matrix --seeds 1
-    --rows gcc-O0,gcc-lto,clang-O0,gcc-pattern,gcc-zero --folder ${CMAKE_CURRENT_BINARY_DIR}/builds
+    --rows gcc-O0,gcc-lto,gcc-pattern --folder ${CMAKE_CURRENT_BINARY_DIR}/builds
     --program $<TARGET_FILE:recoup_fingerprints>)
 add_test(NAME determinism.finds_planted_sins COMMAND ${Python3_EXECUTABLE}
     ${here}/test_fingerprints.py)

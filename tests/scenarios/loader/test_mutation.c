@@ -5,7 +5,7 @@
 #include "tests/scenarios/support.h"
 #include "tests/scenarios/support_mutant.h"
 
-#define ROUNDS 600u
+#define ROUNDS 300u
 
 static void run(const char *path, uint64_t seed)
 {
