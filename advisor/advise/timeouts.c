@@ -239,8 +239,7 @@ static enum scenario_failure_type find_harm(struct search *s, const struct advic
 
 static int64_t tolerance_ns(const struct advice *advice)
 {
-    int64_t pause_ns = scenario_failure_pause_ns(&advice->job.input.failure);
-    return round_up(pause_ns + pause_ns / 5);
+    return hazard_pause_tolerance_ns(scenario_failure_pause_ns(&advice->job.input.failure));
 }
 
 // Takes the shortest setting that clearly helps after a pause. A pause that is only assumed does

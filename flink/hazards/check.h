@@ -85,6 +85,8 @@ void hazard_cost(struct hazard_fix *fix, const char *format, ...)
 #define HAZARD_SHORT_FLUSH_NS (100 * NS_PER_MS)
 // Adds the short flush interval to the finding's fix if the job needs it for that.
 void hazard_limit_early_hangs(struct hazard_check *check);
+// The time that a timeout must tolerate for a pause of this length: a fifth more, rounded up.
+int64_t hazard_pause_tolerance_ns(int64_t pause_ns);
 // Adds a longer pekko.ask.timeout to the finding's fix if a JobManager pause of this length can
 // fail the job's sources.
 void hazard_protect_split_requests(struct hazard_check *check, int64_t pause_ns);

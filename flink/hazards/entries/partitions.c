@@ -378,9 +378,14 @@ static int64_t longest_pause_ns(const struct scenario *scenario, bool counts_wor
     return pause_ns;
 }
 
+int64_t hazard_pause_tolerance_ns(int64_t pause_ns)
+{
+    return round_up(pause_ns + pause_ns / 5, 5 * NS_PER_S);
+}
+
 void hazard_protect_split_requests(struct hazard_check *check, int64_t pause_ns)
 {
-    int64_t timeout_ns = round_up(pause_ns + pause_ns / 5, 5 * NS_PER_S);
+    int64_t timeout_ns = hazard_pause_tolerance_ns(pause_ns);
     if (check->context->job.requests_splits &&
         !scenario_flink_is_later(check->context->config, KEY_ASK_TIMEOUT) &&
         hazard_value(check, KEY_ASK_TIMEOUT).number < pause_ns) {

@@ -166,7 +166,7 @@ static const char *doc_of(struct scenario_loader *loader, const struct scenario_
     return scenario_print(&loader->memory, "%s Source: %s.", row->doc, row->source);
 }
 
-// "Fallback: a, b. Since Flink 2.2.", to follow the description of a Flink option.
+// "Fallback: a, b.", to follow the description of a Flink option.
 static const char *names_of(struct scenario_loader *loader, const struct scenario_option *row)
 {
     const struct scenario_flink_key *key =
@@ -179,14 +179,6 @@ static const char *names_of(struct scenario_loader *loader, const struct scenari
             scenario_buffer_append(&loader->memory, &text, between ? ", " : old, between ? 2 : 1);
         }
         scenario_buffer_print(&loader->memory, &text, ".");
-    }
-    if (key != NULL && key->since > FLINK_1_20) {
-        scenario_buffer_print(&loader->memory, &text, " Since Flink %s.",
-                              scenario_flink_version_text(key->since));
-    }
-    if (key != NULL && key->until != FLINK_OLDER) {
-        scenario_buffer_print(&loader->memory, &text, " Removed in Flink %s.",
-                              scenario_flink_version_text(key->until));
     }
     return text.text != NULL ? text.text : "";
 }
