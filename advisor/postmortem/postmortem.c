@@ -197,7 +197,7 @@ static void put_failover(struct results_text *page, const struct story *story,
 
     judge(&verdict, story, f);
     results_text_format(page, "\nThe JobManager %s ",
-                        f->resigned                     ? "resigned"
+                        f->resigned                     ? "lost its leadership"
                         : f->how == STORY_DEATH_STOPPED ? "shut down"
                         : f->how == STORY_DEATH_HUNG    ? "hung"
                                                         : "crashed");

@@ -586,12 +586,12 @@ static void a_lost_leadership_is_no_shutdown(void **state)
 {
     static const struct {
         const char *log, *end, *cause;
-    } cases[] = {{OLD("11,000", "Client session timed out, have not heard from server in 34994ms")
-                      RESIGNS,
-                  "The JobManager resigned at 13:00:11.200", "Cause     LEADER-FIRST: "},
-                 {RESIGNS, "The JobManager resigned at 13:00:11.200", "Cause     WORKER-LOST: "},
-                 {OLD("11,000", "RECEIVED SIGNAL 15: SIGTERM") RESIGNS,
-                  "The JobManager shut down at 13:00:11.000", "Cause     STOP: "}};
+    } cases[] = {
+        {OLD("11,000", "Client session timed out, have not heard from server in 34994ms") RESIGNS,
+         "The JobManager lost its leadership at 13:00:11.200", "Cause     LEADER-FIRST: "},
+        {RESIGNS, "The JobManager lost its leadership at 13:00:11.200", "Cause     WORKER-LOST: "},
+        {OLD("11,000", "RECEIVED SIGNAL 15: SIGTERM") RESIGNS,
+         "The JobManager shut down at 13:00:11.000", "Cause     STOP: "}};
     char *text;
 
     (void)state;
@@ -602,6 +602,10 @@ static void a_lost_leadership_is_no_shutdown(void **state)
               "");
         assert_told(text, cases[i].end);
         assert_told(text, cases[i].cause);
+        free(text);
+        // The partitions can also be missed only after the recovery.
+        crash(&text, cases[i].log, GONE, "");
+        assert_int_equal(strstr(text, "Cause     LEADER-FIRST: ") != NULL, i == 0);
         free(text);
     }
 }
