@@ -137,7 +137,7 @@ static void describe_session_limit(const struct advice *advice, struct results_t
     char time[RESULTS_UNITS_SIZE];
     if (max_ns > 0 && advice_pause_suspends_zookeeper(advice)) {
         results_text_format(text,
-                            " ZooKeeper grants sessions of up to %s here; if its "
+                            " The simulation limits a ZooKeeper session to %s; if your servers' "
                             "maxSessionTimeout differs, set ha.session-granted-max.",
                             results_duration(time, max_ns));
     }

@@ -177,7 +177,8 @@ static const struct scenario_option rows[] = {
      "Whether to report event log bytes as a lower bound as long as splits is not set.", NULL},
     {SCENARIO_SECTION_SOURCE, "assignment", SCENARIO_CHOICE, "pull|fixed", 0, 0, "pull", 0,
      MODEL(source, assignment), NONE,
-     "Whether subtasks request splits until none is left, or get a fixed share as with Kafka.",
+     "Whether subtasks request splits until none is left, or get a fixed share as with Kafka. "
+     "In both cases, a JobManager pause can time out their requests.",
      "Flink 1.20 FileSource and IteratorSourceReaderBase pull"},
     {SCENARIO_SECTION_SOURCE, "split-state", SCENARIO_SIZE, NULL, 0, RECOUP_EVENT_SIZE_MAX, NULL, 0,
      MODEL(source, split_state_bytes), NONE,

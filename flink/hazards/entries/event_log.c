@@ -317,14 +317,15 @@ static const struct hazard timeouts = {
         "The values are selected by simulation. Flink 1.20.5 on Kubernetes, two runs each: a pause "
         "of 30 s restarted the running subtasks with the default renew-deadline, and did no harm "
         "with 60 s. A pause of 90 s failed the job unless it had a restart strategy. Flink 1.20.5 "
-        "and 2.3.0 with ZooKeeper: pauses of 10 s lost all finished work in 2 of 5 runs with a "
-        "session of 25 s, and in 0 of 6 with 40 s. That session lost it in 2 of 2 pauses of 30 s, "
-        "and in 0 of 2 pauses of 27 s with suspended connections tolerated.",
+        "and 2.3.0 with ZooKeeper: a session of 25 s lost all finished work in 2 of 5 pauses of "
+        "10 s. A session of 40 s lost it in 0 of 6 pauses of 10 s (two runs) and in 2 of 2 of "
+        "30 s. With tolerate-suspended-connections, it survived 2 of 2 pauses of 27 s.",
     .remedy = "Find the longest pause in your GC logs, and run `recoup advise JOB --longest-pause "
               "TIME`. Without that option, Recoup assumes 30 s and never shortens a timeout.",
     .caveat = "The timeouts also apply to the TaskManagers, and to other jobs on the same cluster. "
-              "A ZooKeeper server grants at most its maxSessionTimeout; the fix for "
-              "ZOOKEEPER-BREAK doubles the pause that a session tolerates.",
+              "A ZooKeeper server grants at most its maxSessionTimeout. With "
+              "tolerate-suspended-connections (see ZOOKEEPER-BREAK), a session outlasts a pause "
+              "of two thirds of its timeout.",
 };
 
 const struct hazard *const hazards_of_event_log[] = {

@@ -435,6 +435,8 @@ static const struct hazard gc_pause = {
                 "40 s.",
     .remedy = "Keep heartbeat.timeout and pekko.ask.timeout above the longest pause in your GC "
               "logs.",
+    .caveat = "Recoup assumes that every source requests its splits. Kafka's source does not, so "
+              "its simulated split timeouts do not occur.",
     .last_resort = "heartbeat.timeout and pekko.ask.timeout must exceed the longest pause in your "
                    "GC logs.",
     .example = "scenarios/tpcds/q72-faultless.yaml --set heartbeat.timeout=10s --set "
