@@ -34,6 +34,13 @@ static struct results_comparison try_setting(struct search *s,
     if (is_new) {
         SIM_ALWAYS(advice->n_timeouts < ADVICE_TIMEOUT_TRIALS_MAX);
         s->finding = *finding;
+        // If the candidate is withheld, it is offered alone, and needs the lease that followed it.
+        const struct hazard_option *lease = hazard_plan_option(&plan, KEY_LEASE);
+        if (lease != NULL && hazard_plan_option(&plan, KEY_RENEW_DEADLINE) != NULL &&
+            !hazard_plan_sets_again(&plan, lease)) {
+            hazard_fix_set(&advice->job.context, &s->finding.fix, lease->processes, KEY_LEASE,
+                           lease->value);
+        }
         advice->timeouts[advice->n_timeouts++] = (struct advice_timeouts){
             .fix = finding->fix, .failure = type, .summary = advise_summarize(&advice->job, after)};
     }
