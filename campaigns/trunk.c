@@ -39,7 +39,7 @@ static int run_twin(struct campaign_trunk *trunk, const struct model_config *con
     }
     trunk->has_run = error == 0;
     trunk->faultless_ns =
-        result->state == MODEL_JOB_TIMEOUT ? MODEL_MAKESPAN_UNKNOWN : result->makespan_ns;
+        result->state != MODEL_JOB_FINISHED ? MODEL_MAKESPAN_UNKNOWN : result->makespan_ns;
     trunk->n_saved_faults = config->n_faults;
     return error;
 }

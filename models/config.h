@@ -12,6 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "models/diagnosis.h"
 #include "recovery/recoup.h"
 #include "sim/law.h"
 
@@ -285,6 +286,8 @@ struct model_config {
     uint32_t n_stages;
     uint64_t jar_bytes; // of the job's jar, which each new master fetches from the HA storage
     bool is_dataset, is_pipelined; // the loader disables recovery for such jobs
+    bool has_fixed_parallelism;    // the job itself sets that of every stage that is not `auto`
+    enum model_root_cause rejection; // why Flink rejects the job; MODEL_ROOT_UNKNOWN: it does not
     struct model_auto_parallelism auto_parallelism;
     uint32_t default_parallelism; // parallelism.default; 0: not set
     bool release_partitions; // jobmanager.partition.release-during-job-execution

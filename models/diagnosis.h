@@ -38,6 +38,7 @@
     X(HEAP, "HEAP", true)                                                                          \
     X(FRAME_SIZE, "FRAME-SIZE", true)                                                              \
     X(NO_RESTART, "NO-RESTART", true)                                                              \
+    X(STORAGE_DIR, "STORAGE-DIR", true)                                                            \
     X(WORKER_RESTART, "cluster.restart", false)                                                    \
     X(STOP_AT, "stop-at", false)                                                                   \
     X(EVENTS_MAX, "events-max", false)
@@ -70,7 +71,8 @@ enum model_root_cause {
     X(COMMITTED_AFTER_REPLAY, "committed-after-replay")                                            \
     X(COMMITTED_AFTER_RESET, "committed-after-reset")                                              \
     X(SPLITS_READ_TWICE, "splits-read-twice")                                                      \
-    X(STALE_STATE_RESTORED, "stale-state-restored")
+    X(STALE_STATE_RESTORED, "stale-state-restored")                                                \
+    X(SUBMISSION_REJECTED, "submission-rejected")
 
 enum model_incident {
     MODEL_INCIDENT_NONE, // the outcome is good

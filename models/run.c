@@ -318,7 +318,7 @@ static int run_world(struct model_world *w, const struct model_config *config,
         error = finish_world(w, result);
     // A twin that the run's limit has cut short says nothing about how long the job takes.
     if (error == 0 && options->without_faults && options->prefix != NULL &&
-        result->state != MODEL_JOB_TIMEOUT)
+        result->state == MODEL_JOB_FINISHED)
         prefix_learn(options->prefix, result->makespan_ns);
     destroy_job(w);
     return error;
@@ -501,7 +501,7 @@ int model_run_pair(const struct model_config *config, const struct model_run_opt
     if (error != 0)
         return error;
     // A twin that the run's limit has cut short says nothing about how long the job takes.
-    bool cut = result->state == MODEL_JOB_TIMEOUT;
+    bool cut = result->state != MODEL_JOB_FINISHED;
     if (faultless_makespan_ns != NULL)
         *faultless_makespan_ns = cut ? MODEL_MAKESPAN_UNKNOWN : result->makespan_ns;
     if (config->n_faults == 0)

@@ -15,9 +15,18 @@ static const struct advise_trial *try_one(struct advice *advice, const struct ad
     return advice_try(advice, choice, ADVISE_ONLY(type)).of[type];
 }
 
+// What a fix must not make worse. Anything is better than a job that Flink rejects, so such a job
+// is measured with only that error fixed.
 static const struct advise_trial *current(struct advice *advice, enum scenario_failure_type type)
 {
-    return advise_simulate(&advice->job, &(struct advise_variant){0}, ADVISE_ONLY(type)).of[type];
+    const struct hazard *rejection = hazard_of_root(advice->job.scenario.config.rejection);
+    struct advise_variant variant = {0};
+    struct hazard_finding finding;
+    if (rejection != NULL) {
+        hazard_remedy(&advice->job.context, rejection, &finding);
+        variant.extra = &finding.fix;
+    }
+    return advise_simulate(&advice->job, &variant, ADVISE_ONLY(type)).of[type];
 }
 
 static bool plans(struct advice *advice, const struct advice_choice *choice,

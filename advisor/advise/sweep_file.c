@@ -76,8 +76,7 @@ static void write_settings(struct advise_job *job, struct results_text *text)
 
 static bool is_simulated(const struct hazard_overrides *fixes, const char *key)
 {
-    const struct scenario_flink_key *row = scenario_flink_keys_find(key);
-    key = row != NULL ? row->option.key : key;
+    key = scenario_flink_name(key);
     for (uint32_t i = 0; i < fixes->n_sets; i++) {
         const char *set = fixes->sets[i];
         if (path_length(set) == strlen("config.") + strlen(key) &&

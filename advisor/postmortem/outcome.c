@@ -392,6 +392,24 @@ static void judge_interruption(struct inquiry *q)
     advise(outcome, "Another JobManager may have taken over the job. Add its log.");
 }
 
+// Only the same job ID shows that the work was the same.
+static void judge_repetition(struct inquiry *q)
+{
+    const struct story_run *first = &q->story->runs[q->run->repeats];
+    bool is_same_job = strcmp(first->job, q->story->events[q->run->first].job) == 0;
+    struct outcome *outcome = q->outcome;
+
+    add_issue(q, "RUNS-AGAIN", outcome_quote_of(q->story, first->end));
+    outcome->lost_all = outcome->lost_all || is_same_job;
+    if (outcome->reason == NULL && !outcome->is_open) {
+        outcome->reason = is_same_job ? "it had already finished, and ran again after its "
+                                        "JobManager was restarted"
+                                      : "a job of this name had just finished, so this may be an "
+                                        "unwanted second run";
+    }
+    advise(outcome, "Check whether the second run duplicated the job's output.");
+}
+
 // --- the whole -----------------------------------------------------------------------------------
 
 static void sum_lost_work(struct inquiry *q)
@@ -445,6 +463,9 @@ void outcome_of_run(struct outcome *outcome, const struct story *story, const st
         if (kind != fatal && run->failures[kind].count > 0 && !is_explained_by_failover(&q, kind)) {
             add_failure(&q, run->failures[kind].last, false);
         }
+    }
+    if (run->repeats != STORY_NONE) {
+        judge_repetition(&q);
     }
     sum_lost_work(&q);
     finish(&q);

@@ -6,7 +6,7 @@
 
 #include "advisor/postmortem/judge.h"
 
-#define OUTCOME_CAUSES_MAX (LOG_FAILURES + 4u)
+#define OUTCOME_CAUSES_MAX (LOG_FAILURES + 5u)
 
 // A line of a log.
 struct outcome_quote {

@@ -258,7 +258,7 @@ static int run_pair(struct sweep_worker *worker, const struct scenario_sweep *sw
         found = (struct work_twin){.key = {key[0], key[1]},
                                    .makespan_ns = result->makespan_ns,
                                    .io = result->faultless_io,
-                                   .cut = result->state == MODEL_JOB_TIMEOUT};
+                                   .cut = result->state != MODEL_JOB_FINISHED};
         if (result->findings_total == 0) {
             *twin = found;
         }
@@ -292,7 +292,7 @@ static int run_once(struct sweep_worker *worker, const struct scenario_sweep *sw
         return run_pair(worker, sweep, entry, result, faultless_ns);
     }
     error = model_run(config, &alone, &worker->arena, result);
-    if (error == 0 && config->n_faults == 0) {
+    if (error == 0 && config->n_faults == 0 && result->state != MODEL_JOB_FAILED) {
         *faultless_ns = result->makespan_ns;
     }
     return error;

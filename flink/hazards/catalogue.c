@@ -86,14 +86,20 @@ static struct hazard_check begin(const struct hazard_context *context, const str
     return (struct hazard_check){.context = context, .finding = finding};
 }
 
-// A comment that `recoup advise` wrote for one job states that job's exemption as its reason.
+// A comment that `recoup advise` wrote for one job states that job's exemption as its reason. A job
+// that only lacks the evidence for it does not refute it.
 static bool is_refuted(const struct hazard_context *context, const struct hazard_finding *finding,
                        const struct config_allowance *comment)
 {
-    const char *reason = finding->hazard->exemption != NULL
-                             ? finding->hazard->exemption(&(struct hazard_job){.is_known = true})
-                             : NULL;
-    return context->job.is_known && finding->exemption == NULL && reason != NULL &&
+    const struct hazard *hazard = finding->hazard;
+    if (hazard->exemption == NULL || !context->job.is_known) {
+        return false;
+    }
+    struct hazard_job job = context->job;
+    job.has_fixed_parallelism = true;
+    const char *reason =
+        hazard->exemption(&(struct hazard_job){.is_known = true, .has_fixed_parallelism = true});
+    return hazard->exemption(&job) == NULL && reason != NULL &&
            strcmp(comment->reason, reason) == 0;
 }
 
@@ -378,7 +384,7 @@ const struct hazard_option *hazard_plan_option(const struct hazard_report *plan,
 {
     for (uint32_t i = 0; i < plan->n_findings; i++) {
         for (uint32_t k = 0; k < plan->findings[i].fix.n_options; k++) {
-            if (strcmp(plan->findings[i].fix.options[k].key, key) == 0) {
+            if (hazard_option_is(&plan->findings[i].fix.options[k], key)) {
                 return &plan->findings[i].fix.options[k];
             }
         }

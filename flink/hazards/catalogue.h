@@ -57,6 +57,7 @@ struct hazard {
     bool is_partial;                // the fix only makes it rarer or less harmful
     bool is_manual;                 // the user must decide on the fix, so no plan includes it
     bool is_advice_only;            // it is no misconfiguration, so plans fix it but lint omits it
+    bool prevents_start;            // the cluster does not start, or rejects every job
     bool is_missing_option;         // it is the lack of an option that every cluster needs
     bool has_policy;                // a policy of `hardened` removes it: that of its first H-number
 
@@ -128,6 +129,9 @@ struct hazard_context hazard_context_of_config(const struct config *config);
 // The context of a valid scenario: its job, its config-file and its own options.
 struct hazard_context hazard_context_of_scenario(const struct scenario *scenario);
 
+// Whether the file is the response of a JobManager whose TaskManagers have options of their own.
+bool hazard_lacks_worker_options(const struct hazard_context *context);
+
 // The number of entries, and each of them, in the order in which findings are reported.
 uint32_t hazard_count(void);
 const struct hazard *hazard_at(uint32_t index);
@@ -166,6 +170,8 @@ bool hazard_plan_extend(const struct hazard_context *context, const struct hazar
 // Appends the errors that remain with a plan but cannot affect the job, so that printing the plan
 // suppresses them. Returns false when out of memory.
 bool hazard_plan_add_exempt(const struct hazard_context *context, struct hazard_report *plan);
+// Whether an option has this key, or an older name of it.
+bool hazard_option_is(const struct hazard_option *option, const char *key);
 // The first option of a plan with this key, or NULL.
 const struct hazard_option *hazard_plan_option(const struct hazard_report *plan, const char *key);
 // Whether a later fix of the plan sets one of its options again, in the same place.
@@ -185,7 +191,8 @@ bool hazard_finding_is_open(const struct hazard_finding *finding);
 // The processes that read an option, for a change that no entry computes.
 unsigned hazard_processes_of(const char *key);
 // Adds an option to a fix, once for each place from which `processes` read it. Places that have
-// the value already are omitted. `key` is borrowed.
+// the value already are omitted. The name and the value are written for the configuration's version
+// of Flink, and an option that this version lacks is omitted. `key` is borrowed.
 void hazard_fix_set(const struct hazard_context *context, struct hazard_fix *fix,
                     unsigned processes, const char *key, const char *value);
 

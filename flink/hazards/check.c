@@ -60,6 +60,11 @@ struct hazard_duration hazard_duration(int64_t ns)
 
 // --- values --------------------------------------------------------------------------------------
 
+bool hazard_option_is(const struct hazard_option *option, const char *key)
+{
+    return strcmp(option->key, key) == 0 || strcmp(scenario_flink_name(option->key), key) == 0;
+}
+
 static bool reaches(const struct hazard_option *option, enum config_role role)
 {
     return (option->processes & hazard_process_of(role)) != 0 || option->block == NULL ||
@@ -72,7 +77,7 @@ struct scenario_flink_value hazard_lookup(const struct hazard_context *context,
     for (uint32_t i = context->applied != NULL ? context->applied->n_findings : 0; i > 0; i--) {
         const struct hazard_fix *fix = &context->applied->findings[i - 1].fix;
         for (uint32_t k = 0; k < fix->n_options; k++) {
-            if (strcmp(fix->options[k].key, key) == 0 && reaches(&fix->options[k], role)) {
+            if (hazard_option_is(&fix->options[k], key) && reaches(&fix->options[k], role)) {
                 return scenario_flink_value_parse(key, fix->options[k].value);
             }
         }
@@ -153,7 +158,7 @@ const char *hazard_remote_shuffle_key(struct hazard_check *check)
 bool hazard_has_dataset_scheduler(struct hazard_check *check)
 {
     return check->context->job.is_dataset &&
-           !hazard_value_is(check, KEY_SCHEDULER, "AdaptiveBatch");
+           !hazard_value_is(check, KEY_SCHEDULER, "Adaptive|AdaptiveBatch");
 }
 
 bool hazard_supports_recovery(struct hazard_check *check)
@@ -201,6 +206,13 @@ bool hazard_is_shared(const struct hazard_context *context)
         return file != NULL && file->mode == CONFIG_MODE_SESSION;
     }
     return scenario_flink_value(file, CONFIG_MASTER, "execution.checkpointing.interval").is_set;
+}
+
+bool hazard_lacks_worker_options(const struct hazard_context *context)
+{
+    const struct config *file = hazard_file(context);
+    return file != NULL && file->n_blocks > 0 && file->blocks[0].wrapper == CONFIG_WRAPPER_ANSWER &&
+           !config_has_role(file, CONFIG_WORKERS) && !scenario_flink_starts_workers(file);
 }
 
 bool hazard_has_restart_strategy(struct hazard_check *check)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Builds a fix: finds the place of each option, and translates options into scenario overrides.
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -31,6 +32,7 @@ static void add_option(struct hazard_fix *fix, const struct hazard_option *optio
     for (uint32_t i = 0; i < fix->n_options; i++) {
         struct hazard_option *same = &fix->options[i];
         if (is_same_place(same, option) && strcmp(same->key, option->key) == 0) {
+            memcpy(same->value, option->value, sizeof(same->value));
             same->processes |= option->processes;
             same->elsewhere |= option->elsewhere;
             return;
@@ -77,7 +79,7 @@ static void place(const struct config *config, enum config_role role, struct haz
 // Whether an option changes how every job on the cluster runs, although a job can set it itself.
 static bool is_job_option(const char *key)
 {
-    return starts_with(key, "restart-strategy.") || strcmp(key, KEY_DEFAULT_PARALLELISM) == 0 ||
+    return starts_with(key, "restart-strategy") || strcmp(key, KEY_DEFAULT_PARALLELISM) == 0 ||
            strcmp(key, KEY_AUTO_PARALLELISM) == 0;
 }
 
@@ -103,7 +105,7 @@ unsigned hazard_processes_of(const char *key)
 {
     if (strcmp(key, KEY_MIN_PAUSE) == 0 || strcmp(key, KEY_WORKER_WAIT) == 0 ||
         starts_with(key, "jobmanager.memory.") || starts_with(key, "job-event.") ||
-        starts_with(key, "env.java.") || starts_with(key, "restart-strategy.") ||
+        starts_with(key, "env.java.") || starts_with(key, "restart-strategy") ||
         starts_with(key, "high-availability.kubernetes.leader-election.")) {
         return HAZARD_JOBMANAGER;
     }
@@ -117,7 +119,27 @@ static bool has_value(const struct hazard_context *context, enum config_role rol
 {
     enum config_role reader = config_has_role(context->config, role) ? role : CONFIG_MASTER;
     struct scenario_flink_value current = hazard_lookup(context, reader, option->key);
-    return current.is_set && strcmp(current.text, option->value) == 0;
+    // A job that sets its own restart strategy inherits none of the cluster's values for it.
+    bool is_inherited =
+        current.setting != NULL && hazard_is_shared(context) &&
+        starts_with(option->key, "restart-strategy") &&
+        !context->config->blocks[current.setting->block].of_job &&
+        context->config->blocks[current.setting->block].wrapper != CONFIG_WRAPPER_SCENARIO;
+    return current.is_set && !is_inherited && strcmp(current.text, option->value) == 0;
+}
+
+static void write_value(enum scenario_flink_version version, const char *value,
+                        struct hazard_option *option)
+{
+    const struct scenario_flink_key *row = scenario_flink_keys_find(option->key);
+    int64_t ns = 0;
+    SIM_ASSERT(strlen(value) < sizeof(option->value));
+    if (row != NULL && scenario_flink_needs_ms(row, version) &&
+        scenario_flink_read(row, value, &ns) && ns > 0) {
+        (void)snprintf(option->value, sizeof(option->value), "%" PRId64, ns / NS_PER_MS);
+    } else {
+        (void)snprintf(option->value, sizeof(option->value), "%s", value);
+    }
 }
 
 void hazard_fix_set(const struct hazard_context *context, struct hazard_fix *fix,
@@ -126,12 +148,13 @@ void hazard_fix_set(const struct hazard_context *context, struct hazard_fix *fix
     static const enum config_role roles[] = {CONFIG_MASTER, CONFIG_WORKERS, CONFIG_CLIENT};
     const struct config *config = context->config;
     const struct config *file = strcmp(key, KEY_WORKER_RECOVERY) != 0 ? hazard_file(context) : NULL;
-    struct hazard_option option = {.key = key};
-    SIM_ASSERT(strlen(value) < sizeof(option.value));
-    (void)snprintf(option.value, sizeof(option.value), "%s", value);
-    if (scenario_flink_is_later(config, key)) {
-        return; // a template sets it, and a second line would be a duplicate key
+    enum scenario_flink_version version = scenario_flink_release(config->version);
+    struct hazard_option option = {.key = scenario_flink_name_in(key, version)};
+    // A template sets a later key, so a second line would be a duplicate.
+    if (option.key == NULL || scenario_flink_is_later(config, key)) {
+        return;
     }
+    write_value(version, value, &option);
     for (size_t i = 0; i < sizeof(roles) / sizeof(roles[0]); i++) {
         if ((processes & hazard_process_of(roles[i])) == 0 ||
             has_value(context, roles[i], &option)) {
@@ -231,8 +254,7 @@ void hazard_overrides_add_fix(struct hazard_overrides *overrides,
 {
     for (uint32_t i = 0; i < fix->n_options; i++) {
         const struct hazard_option *option = &fix->options[i];
-        const struct scenario_flink_key *row = scenario_flink_keys_find(option->key);
-        const char *key = row != NULL ? row->option.key : option->key;
+        const char *key = scenario_flink_name(option->key);
         enum config_role role = option->block != NULL ? option->block->role : CONFIG_ALL;
         if (strcmp(key, KEY_RECOVERY) == 0 && (option->processes & HAZARD_TASKMANAGER) != 0 &&
             config_has_role(context->config, CONFIG_WORKERS)) {

@@ -137,7 +137,8 @@ void hazard_finding_json(const struct hazard_context *context, const struct haza
     results_json_put_string(json, "sentence", finding->message);
     hazard_fix_json(context, &finding->fix, "lines", json);
     hazard_fix_json(context, &finding->alternative, "alternative", json);
-    results_json_put_string(json, "remedy", hazard->remedy);
+    results_json_put_string(json, "remedy",
+                            finding->remedy != NULL ? finding->remedy : hazard->remedy);
     results_json_put_string(json, "cost", finding->fix.cost);
     results_json_put_string(json, "unless", hazard->caveat != NULL ? hazard->caveat : "");
     results_json_put_string(json, "evidence", hazard->evidence);

@@ -19,6 +19,11 @@ static void read_options(const struct hazard_context *context,
     for (enum scenario_memory_option i = 0; i < SCENARIO_MEMORY_OPTIONS; i++) {
         values[i] = hazard_lookup(context, CONFIG_MASTER, scenario_memory_key(i));
     }
+    enum scenario_memory_option old = scenario_memory_of_old_key(
+        hazard_file(context), context->scenario != NULL ? context->scenario->preset : "");
+    if (!values[old].is_set && hazard_version(&(struct hazard_check){.context = context}) < 200) {
+        values[old] = hazard_lookup(context, CONFIG_MASTER, SCENARIO_OLD_MEMORY_KEY);
+    }
 }
 
 uint64_t hazard_heap_stated_bytes(const struct hazard_context *context)

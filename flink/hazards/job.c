@@ -133,6 +133,7 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
     job.is_known = true;
     job.is_dataset = config->is_dataset;
     job.is_pipelined = config->is_pipelined;
+    job.has_fixed_parallelism = config->has_fixed_parallelism;
     job.slots = config->cluster.slots;
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];
@@ -140,6 +141,7 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
         if (stage->is_auto && parallelism[i] > job.auto_parallelism) {
             job.auto_parallelism = parallelism[i];
         }
+        job.max_parallelism = (uint32_t)larger(job.max_parallelism, parallelism[i]);
         job.has_committer = job.has_committer || stage->commits;
         job.has_input_format = job.has_input_format || stage->source.is_input_format;
         job.requests_splits = job.requests_splits || stage->source.present;
@@ -165,7 +167,10 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     }
     all->is_dataset = job->is_dataset && (all->is_dataset || !all->is_known);
     all->is_pipelined = job->is_pipelined && (all->is_pipelined || !all->is_known);
+    all->has_fixed_parallelism =
+        job->has_fixed_parallelism && (all->has_fixed_parallelism || !all->is_known);
     all->is_known = true;
+    all->max_parallelism = (uint32_t)larger(all->max_parallelism, job->max_parallelism);
     all->max_duration_ns = larger(all->max_duration_ns, job->max_duration_ns);
     all->fixed_duration_ns = larger(all->fixed_duration_ns, job->fixed_duration_ns);
     all->auto_parallelism = (uint32_t)larger(all->auto_parallelism, job->auto_parallelism);

@@ -17,6 +17,8 @@ struct hazard_job {
     int64_t max_duration_ns;   // a high estimate
     int64_t fixed_duration_ns; // a high estimate with auto-parallelism disabled
     uint32_t auto_parallelism; // the largest that Flink would choose; 0: no stage is `auto`
+    uint32_t max_parallelism;  // of any stage
+    bool has_fixed_parallelism; // a record or the user shows that only `auto` stages are adaptive
     bool needs_parallelism;    // simulated: a lower parallelism.default slows the job down
     uint32_t slots;            // of one TaskManager
     bool has_adaptive_join;

@@ -6,12 +6,6 @@
 #include "flink/hazards/check.h"
 #include "scenarios/loader/loader.h"
 
-static const char *current_name(const char *key)
-{
-    const struct scenario_flink_key *row = scenario_flink_keys_find(key);
-    return row != NULL ? row->option.key : key;
-}
-
 // The values of restart-strategy.type with which Flink reads `key`; NULL for other options.
 static const char *strategy_names(const char *key)
 {
@@ -36,7 +30,7 @@ static bool is_selected_elsewhere(const struct config *config, uint32_t block, c
     for (uint32_t i = 0; i < config->n_settings; i++) {
         const struct config_setting *type = &config->settings[i];
         if (type->block != block && !type->overridden && !config->blocks[block].of_job &&
-            strcmp(current_name(type->key), KEY_RESTART) == 0 &&
+            strcmp(scenario_flink_name(type->key), KEY_RESTART) == 0 &&
             scenario_choice_index(names, type->value, true) >= 0) {
             return true;
         }
@@ -51,12 +45,12 @@ static bool supersedes(const struct config *config, const struct hazard_option *
         setting == option->replaces || setting->field != NULL || setting->line == 0) {
         return false;
     }
-    if (strcmp(current_name(setting->key), current_name(option->key)) == 0) {
+    if (strcmp(scenario_flink_name(setting->key), scenario_flink_name(option->key)) == 0) {
         // An option that a manifest's field overrides applies again when the field is removed.
         return option->replaces != NULL && option->replaces->field == NULL;
     }
     const char *names = strategy_names(setting->key);
-    return names != NULL && strcmp(option->key, KEY_RESTART) == 0 &&
+    return names != NULL && hazard_option_is(option, KEY_RESTART) &&
            scenario_choice_index(names, option->value, true) < 0 &&
            !is_selected_elsewhere(config, setting->block, names);
 }

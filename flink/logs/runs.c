@@ -14,6 +14,9 @@
 
 // A later start is taken for the next scheduled run, not for a restart.
 #define RESTART_WITHIN_MS INT64_C(21600000)
+#define BACKOFF_MAX_MS                                                                             \
+    INT64_C(360000) // Kubernetes waits up to 5 min before it restarts a container
+#define PROMPT_RESTART_MS INT64_C(60000)
 
 static bool is_state(const struct story_event *event, const char *state)
 {
@@ -234,6 +237,7 @@ void story_add_run(struct story *story, uint32_t start, uint32_t first_failover,
                             .n_failovers = story->n_failovers - first_failover,
                             .begins_late = story_is_cut_start(begin),
                             .shares_subtasks = story_is_cut_start(begin) && begin->count > 1,
+                            .repeats = STORY_NONE,
                             .culprit = STORY_NONE};
 
     for (uint32_t i = first_failover; i < story->n_failovers; i++) {
@@ -296,6 +300,44 @@ static void index_incidents(struct story *story)
     }
 }
 
+// Whether `next` began because the application of `run` was restarted after its job had finished.
+// A scheduler can start the same application again at once, so another job ID must follow sooner.
+static bool is_repetition(const struct story *story, const struct story_run *run,
+                          const struct story_run *next)
+{
+    const struct story_event *start = &story->events[run->last];
+    const struct story_event *again = &story->events[next->first];
+    if (run->end == STORY_NONE || !is_state(&story->events[run->end], "FINISHED") ||
+        run->job == NULL || again->job == NULL || !follows(story, start, again)) {
+        return false;
+    }
+    int64_t begun_ms = story->processes[again->process].first_ms;
+    return strcmp(run->job, again->job) == 0
+               ? begun_ms - story->processes[start->process].last_ms <= BACKOFF_MAX_MS
+               : begun_ms - run->end_ms <= PROMPT_RESTART_MS;
+}
+
+static void link_repetitions(struct story *story)
+{
+    json_t *last_by_name = json_object();
+
+    for (uint32_t i = 0; i < story->n_runs && !story->failed; i++) {
+        struct story_run *run = &story->runs[i];
+
+        if (run->name == NULL) {
+            continue;
+        }
+        const json_t *found = json_object_get(last_by_name, run->name);
+        uint32_t index = (uint32_t)json_integer_value(found);
+
+        if (found != NULL && is_repetition(story, &story->runs[index], run)) {
+            run->repeats = index;
+        }
+        story->failed = json_object_set_new_nocheck(last_by_name, run->name, json_integer(i)) != 0;
+    }
+    json_decref(last_by_name);
+}
+
 void story_complete_runs(struct story *story)
 {
     json_t *ids = json_object();
@@ -319,4 +361,5 @@ void story_complete_runs(struct story *story)
     json_decref(submissions);
     json_decref(ids);
     util_sort(story->runs, story->n_runs, sizeof *story->runs, run_before, story->events);
+    link_repetitions(story);
 }

@@ -112,6 +112,8 @@ struct story_run {
     uint32_t first_failover, n_failovers;
     uint32_t end;   // event: its last state; STORY_NONE
     int64_t end_ms; // when it ended, or else the last line of its JobManager
+    uint32_t repeats; // the run of this job that had FINISHED before its application was restarted;
+                      // STORY_NONE
     bool has_ended; // FINISHED, FAILED or CANCELED, or on its way there
     bool begins_late;
     bool is_streaming;

@@ -121,6 +121,11 @@ int master_init(struct model_world *w)
     protection_leader_started(w);
     for (uint32_t i = 0; i < w->config->cluster.workers; i++)
         schedule_worker_usable(w, i);
+    if (w->config->rejection != MODEL_ROOT_UNKNOWN) {
+        world_end_badly(w, MODEL_JOB_FAILED,
+                        incident_now(w, MODEL_INCIDENT_SUBMISSION_REJECTED, w->config->rejection));
+        return w->error;
+    }
     faults_master_alive(w);
     start(w);
     SIM_ASSERT(SIM_ERGO(w->error == 0, m->started));

@@ -3,11 +3,12 @@ version: 2
 baseline: bug-master-wakes
 scenario: c40a405d6c62fbf351a0dcdd3685d92c
 recoup: '0.3.0'
-model: 5
+model: 6
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.2.0', why: 'The scenario is smaller, because MASTER-WAKES is now named as the cause of a failed job.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
+  - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
 runs:
   - seed: 1
     state: FAILED

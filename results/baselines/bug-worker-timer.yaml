@@ -3,10 +3,11 @@ version: 2
 baseline: bug-worker-timer
 scenario: bc89345743d2304885f3f337f379832c
 recoup: '0.3.0'
-model: 5
+model: 6
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
+  - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -3,7 +3,7 @@ version: 2
 baseline: c5-7-replay-fails
 scenario: c81820d5dea0725993a784216889cd14
 recoup: '0.3.0'
-model: 5
+model: 6
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -19,6 +19,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
+  - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -3,12 +3,13 @@ version: 2
 baseline: file-sink-commits-twice
 scenario: 39e629343037ff4f76a5c26d95448a62
 recoup: '0.3.0'
-model: 5
+model: 6
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
+  - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -3,10 +3,11 @@ version: 2
 baseline: heap
 scenario: fd5fc72a392d1aaf44989006f857d067
 recoup: '0.3.0'
-model: 5
+model: 6
 reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
+  - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
 runs:
   - seed: 1
     state: FAILED

@@ -3,7 +3,7 @@ version: 2
 baseline: input-format-source
 scenario: 45dc0ea790145b03832ff50358f4cbdc
 recoup: '0.3.0'
-model: 5
+model: 6
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Two waves of equal subtasks.'}
@@ -11,6 +11,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
+  - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -3,7 +3,7 @@ version: 2
 baseline: recovery-not-accepted
 scenario: 9f8e783aedf00a455e63f6063a087454
 recoup: '0.3.0'
-model: 5
+model: 6
 reasons:
   - {recoup: '0.1.0', why: 'New: a recovery that fails after the log was read and applied.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -20,6 +20,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.2.0', why: 'After a failed recovery, the master asks the workers again and releases their partitions.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
+  - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -3,7 +3,7 @@ version: 2
 baseline: workers-asked-twice
 scenario: 119003750d7989c160cf12a2ad3f0dab
 recoup: '0.3.0'
-model: 5
+model: 6
 reasons:
   - {recoup: '0.2.0', why: 'Recovery as seen on Flink 1.20.5: lost inputs are missed when they are read, workers may be asked twice, new masters start in 0.5 to 2 s'}
   - {recoup: '0.2.0', why: 'Under flink-1.20 the records of the event log are as long as those that Flink 1.20.5 wrote'}
@@ -16,6 +16,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
+  - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
 runs:
   - seed: 1
     state: FAILED

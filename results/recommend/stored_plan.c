@@ -157,20 +157,6 @@ static int read_reasons(struct reader *r, const struct survey *survey)
     return results_statement_release(&s);
 }
 
-static bool is_planned(const struct hazard_report *plan, const char *key)
-{
-    for (uint32_t i = 0; i < plan->n_findings; i++) {
-        for (uint32_t k = 0; k < plan->findings[i].fix.n_options; k++) {
-            const char *planned = plan->findings[i].fix.options[k].key;
-            const struct scenario_flink_key *row = scenario_flink_keys_find(planned);
-            if (strcmp(row != NULL ? row->option.key : planned, key) == 0) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
 // Adds a fix "PATH=VALUE" that has no reason, if it sets a Flink option.
 static int read_unexplained(struct reader *r, const char *set)
 {
@@ -184,7 +170,7 @@ static int read_unexplained(struct reader *r, const char *set)
     const char *key = strncmp(path, prefix, strlen(prefix)) == 0 ? path + strlen(prefix) : NULL;
     key = scenario_flink_key_of_path(path) != NULL ? scenario_flink_key_of_path(path) : key;
     key = key != NULL && strcmp(key, KEY_WORKER_RECOVERY) == 0 ? KEY_RECOVERY : key;
-    if (key == NULL || set[length] != '=' || is_planned(r->plan, key)) {
+    if (key == NULL || set[length] != '=' || hazard_plan_option(r->plan, key) != NULL) {
         return SQLITE_OK;
     }
     const struct hazard_finding finding = {.hazard = &unexplained, .severity = HAZARD_NOTE};

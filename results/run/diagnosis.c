@@ -37,6 +37,7 @@ static const char *const incidents[MODEL_INCIDENT_COUNT] = {
     [MODEL_INCIDENT_SPLITS_READ_TWICE] = "the new JobManager began to assign all splits again",
     [MODEL_INCIDENT_STALE_STATE_RESTORED] =
         "a recovery left a source's splits and its finished subtasks out of step",
+    [MODEL_INCIDENT_SUBMISSION_REJECTED] = "Flink rejected the job",
 };
 
 // The root causes that are keys of a scenario.
@@ -59,6 +60,11 @@ static const char *consequence(const struct model_config *config,
         return config->restart.kind == MODEL_RESTART_NONE
                    ? "The job cannot restart: restart-strategy.type is none."
                    : "The restart strategy allows no more restarts.";
+    }
+    if (diagnosis->incident == MODEL_INCIDENT_SUBMISSION_REJECTED) {
+        return diagnosis->root == MODEL_ROOT_STORAGE_DIR
+                   ? "High availability and job recovery need high-availability.storageDir."
+                   : "Only the Default scheduler accepts pipelined exchanges.";
     }
     if (diagnosis->root == MODEL_ROOT_NO_HA) {
         return "High availability is disabled, so the job cannot recover.";

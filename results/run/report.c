@@ -585,8 +585,9 @@ static void report_next_steps(struct results_page *page, const struct results_ru
     const char *profile = results_scenario_profile(run->scenario);
     bool is_flink = strncmp(profile, "flink-", strlen("flink-")) == 0;
 
-    results_text_format(words, "This is one run (%s %s, seed %" PRIu64 "). ",
+    results_text_format(words, "This is one run (%s %s, %sseed %" PRIu64 "). ",
                         is_flink ? "Flink" : "profile", profile + (is_flink ? strlen("flink-") : 0),
+                        run->scenario->is_preset_assumed ? "Kubernetes assumed, " : "",
                         run->scenario->config.seed);
     results_text_format(words, "Use --runs 100 for a distribution%s.",
                         run->is_verbose ? "" : ", or --verbose for all phases and assumptions");

@@ -101,7 +101,9 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
                                : r->state == MODEL_JOB_SUSPENDED ? "was SUSPENDED"
                                                                  : "DID NOT FINISH");
     }
-    describe_faults(run, text);
+    if (r->diagnosis.incident != MODEL_INCIDENT_SUBMISSION_REJECTED) {
+        describe_faults(run, text);
+    }
     results_text_char(text, '.');
     if (r->splits_missing > 0) {
         results_text_add(text, " WRONG OUTPUT: it lacks the rows of ");
@@ -117,8 +119,31 @@ void results_run_verdict(const struct results_run *run, struct results_text *tex
     results_describe_limits(run->scenario, text);
 }
 
+// The simulation passes over errors that keep the cluster itself from starting.
+static void describe_start(const struct scenario *scenario, struct results_text *text)
+{
+    const struct hazard_context context = hazard_context_of_scenario(scenario);
+    struct hazard_report report;
+    text->failed = !hazard_lint(&context, &report) || text->failed;
+    for (uint32_t i = 0; i < report.n_findings; i++) {
+        const struct hazard_finding *finding = &report.findings[i];
+        if (finding->hazard->prevents_start && hazard_finding_is_open(finding)) {
+            results_text_format(text, " This assumes that %s is fixed, or no job starts.",
+                                finding->hazard->name);
+            break;
+        }
+    }
+    hazard_report_release(&report);
+}
+
 void results_describe_limits(const struct scenario *scenario, struct results_text *text)
 {
+    if (scenario->config.rejection != MODEL_ROOT_UNKNOWN) {
+        return;
+    }
+    if (scenario->cluster != NULL && scenario->missing == NULL) {
+        describe_start(scenario, text);
+    }
     if (scenario->no_recovery != NULL) {
         results_text_format(text, " Flink cannot recover finished work: %s.",
                             scenario->no_recovery);

@@ -150,6 +150,7 @@ struct config_restart {
     const char *file; // the overlay that decides it; NULL: the main file
     uint32_t line;
     const char *reason, *remedy; // a clause and a sentence, for the last two kinds
+    const char *repeats;         // why it also restarts after a success, as a clause; or NULL
     bool is_default;             // the file does not state it
 };
 

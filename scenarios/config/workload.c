@@ -101,9 +101,12 @@ struct config_restart config_restart_of_pod(const struct config_document *docume
                                        .remedy = "Raise backoffLimit, or remove it."};
     }
     if (strcmp(kind, "Pod") != 0) {
-        return (struct config_restart){.kind = CONFIG_RESTART_ALWAYS,
-                                       .is_default =
-                                           child(document, job, "backoffLimit") == UINT32_MAX};
+        bool repeats = config_is_one_of(kind, "Deployment StatefulSet ReplicaSet DaemonSet");
+        return (struct config_restart){
+            .kind = CONFIG_RESTART_ALWAYS,
+            .line = config_node_key_line(document, object, "kind"),
+            .repeats = repeats ? "This object replaces every container that exits" : NULL,
+            .is_default = child(document, job, "backoffLimit") == UINT32_MAX};
     }
     const char *policy = config_node_text(document, spec, "restartPolicy");
     bool is_never = strcmp(policy, "Never") == 0;
@@ -111,7 +114,10 @@ struct config_restart config_restart_of_pod(const struct config_document *docume
         .kind = is_never ? CONFIG_RESTART_NEVER : CONFIG_RESTART_SAME_NODE,
         .line = config_node_key_line(document, spec, "restartPolicy"),
         .reason = is_never ? "The Pod has restartPolicy Never" : "The Pod has no controller",
-        .remedy = "Run the JobManager in a Job or a Deployment.",
+        .remedy = "Run an application's JobManager in a Job, and a session's in a Deployment.",
+        .repeats = policy[0] == '\0' || strcmp(policy, "Always") == 0
+                       ? "The Pod's restartPolicy is Always"
+                       : NULL,
         .is_default = policy[0] == '\0'};
 }
 
@@ -127,7 +133,11 @@ struct config_restart config_restart_of_service(const struct config_document *do
         return (struct config_restart){.kind = CONFIG_RESTART_UNKNOWN};
     }
     if (!is_default && !config_is_one_of(value, "no none false")) {
-        return (struct config_restart){.kind = CONFIG_RESTART_ALWAYS};
+        bool repeats = value[0] == '\0' || config_is_one_of(value, "always unless-stopped any");
+        return (struct config_restart){
+            .kind = CONFIG_RESTART_ALWAYS,
+            .line = config_node_key_line(document, owner, key),
+            .repeats = repeats ? "The service is restarted after every exit" : NULL};
     }
     return (struct config_restart){
         .kind = CONFIG_RESTART_NEVER,

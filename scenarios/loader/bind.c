@@ -349,14 +349,23 @@ static const char *units_text(struct scenario_loader *loader, const struct scena
     return scenario_copy_text(&loader->memory, text);
 }
 
+static bool is_in_bounds(const struct scenario_option *row, const char *text, int64_t value)
+{
+    bool is_auto = row->type == SCENARIO_COUNT32_OR_AUTO && strcmp(text, "auto") == 0;
+    bool unlimited = row->type == SCENARIO_RATE && value == 0 && strcmp(text, "unlimited") == 0;
+    return (row->min == 0 && row->max == 0) || is_auto || unlimited ||
+           (value >= row->min && value <= row->max);
+}
+
+bool scenario_scalar_read(const struct scenario_option *row, const char *text, int64_t *value)
+{
+    return units_read(row, text, value) == SCENARIO_UNITS_OK && is_in_bounds(row, text, *value);
+}
+
 static bool bounds_check(struct scenario_loader *loader, const struct scenario_option *row,
                          const struct scenario_node *node, int64_t value)
 {
-    bool is_auto = row->type == SCENARIO_COUNT32_OR_AUTO && strcmp(node->text, "auto") == 0;
-    bool unlimited =
-        row->type == SCENARIO_RATE && value == 0 && strcmp(node->text, "unlimited") == 0;
-    if ((row->min == 0 && row->max == 0) || is_auto || unlimited
-        || (value >= row->min && value <= row->max)) {
+    if (is_in_bounds(row, node->text, value)) {
         return true;
     }
     bool with_unit = row->type == SCENARIO_DURATION || row->type == SCENARIO_SIZE

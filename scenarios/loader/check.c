@@ -263,7 +263,8 @@ static void warn_storage(struct scenario_loader *loader)
     const struct scenario_node *type = scenario_config_node(config, "high-availability.type");
     bool is_managed = type != NULL && type->kind == SCENARIO_NODE_SCALAR &&
                       scenario_flink_ha_is_managed(type->text);
-    if (directory == NULL && config != NULL && config->cluster != NULL && !is_managed) {
+    if (directory == NULL && config != NULL && config->cluster != NULL && !is_managed &&
+        loader->draft.config.rejection != MODEL_ROOT_STORAGE_DIR) {
         scenario_warning(loader, config->place,
                          "high-availability.storageDir is missing, so Flink fails every job at its "
                          "start when recovery is on; the simulation assumes that it is set");
@@ -273,20 +274,6 @@ static void warn_storage(struct scenario_loader *loader)
         scenario_warning(loader, key_place(loader, "high-availability.storageDir"),
                          "recovery works only if all JobManagers share this directory; if it is a "
                          "network mount, set 'storage: nfs'");
-    }
-}
-
-static void warn_slots(struct scenario_loader *loader)
-{
-    const struct scenario_node *config = scenario_node_find(loader->root, "config");
-    const struct scenario_node *node = scenario_node_find(config, "taskmanager.numberOfTaskSlots");
-    int64_t slots = 0;
-    if (node != NULL && node->kind == SCENARIO_NODE_SCALAR
-        && scenario_units_integer(node->text, &slots) == SCENARIO_UNITS_OK
-        && slots != (int64_t)loader->draft.config.cluster.slots) {
-        scenario_warning(loader, node->place,
-                         "taskmanager.numberOfTaskSlots has no effect here; cluster.slots is %u",
-                         (unsigned)loader->draft.config.cluster.slots);
     }
 }
 
@@ -315,7 +302,6 @@ void scenario_check(struct scenario_loader *loader)
         warn_unknown_splits(loader);
         warn_default_bound(loader);
         warn_storage(loader);
-        warn_slots(loader);
         warn_name(loader);
     }
 }

@@ -150,7 +150,11 @@ static struct scenario_node *config_nodes(struct scenario_loader *loader,
     for (uint32_t i = 0; i < config->n_settings; i++) {
         const struct config_setting *setting = &config->settings[i];
         enum config_role role = config->blocks[setting->block].role;
-        if (role == CONFIG_ALL || role == scenario_flink_reader(config, setting->key)) {
+        char clause[SCENARIO_CLAUSE_SIZE];
+        if (scenario_flink_ignores(config, setting, clause, sizeof(clause))) {
+            struct scenario_place place = {files[setting->block], setting->line, setting->column};
+            scenario_warning(loader, place, "%s", clause);
+        } else if (role == CONFIG_ALL || role == scenario_flink_reader(config, setting->key)) {
             config_put(loader, files[setting->block], setting, setting->key, origin, map);
         }
     }

@@ -170,17 +170,13 @@ void scenario_not_modelled(struct scenario_loader *loader, const struct scenario
 // A key that this version of Flink does not have, and so ignores.
 static bool ignored(struct scenario_loader *loader, const struct scenario_node *node)
 {
-    const struct scenario_flink_key *key = scenario_flink_keys_find(node->key);
-    bool own = key != NULL && strcmp(key->option.key, node->key) == 0;
-    if (!own || loader->flink == FLINK_OLDER ||
-        scenario_flink_key_is_read(node->key, loader->flink)) {
+    char clause[SCENARIO_CLAUSE_SIZE];
+    // A version without a profile gets its fixes under their present names.
+    if (loader->flink < FLINK_1_20 ||
+        !scenario_flink_lacks(node->key, loader->flink, clause, sizeof(clause))) {
         return false;
     }
-    scenario_warning(loader, node->key_place, "'%s' %s Flink %s; %s ignores it", node->key,
-                     loader->flink < key->since ? "was added in" : "was removed in",
-                     scenario_flink_version_text(loader->flink < key->since ? key->since
-                                                                            : key->until),
-                     scenario_flink_version_text(loader->flink));
+    scenario_warning(loader, node->key_place, "%s", clause);
     return true;
 }
 
@@ -259,12 +255,17 @@ static const struct scenario_node *fallback_node(struct scenario_loader *loader,
 static void bind_flink_key(struct scenario_loader *loader, const struct scenario_node *map,
                            const struct scenario_flink_key *key)
 {
+    static const struct scenario_note earlier = {.detail = "the default of this Flink version"};
     const struct scenario_option *row = &key->option;
     const struct scenario_node *node = scenario_config_node(map, row->key);
     if (node != NULL) {
         warn_older(loader, map, key, node);
-    } else if (row->fallback != NULL) {
-        node = fallback_node(loader, row->fallback, NULL, row->source);
+    } else if (scenario_flink_default(key, loader->flink) != NULL) {
+        const char *text = scenario_flink_default(key, loader->flink);
+        // An earlier default counts as part of the file, so that an exported scenario keeps it.
+        node = text == row->fallback
+                   ? fallback_node(loader, text, NULL, row->source)
+                   : scenario_node_default(loader, text, SCENARIO_CONFIG, &earlier);
     }
     if (node != NULL && row->type == SCENARIO_SIZE && node->kind == SCENARIO_NODE_SCALAR
         && scenario_units_flink_refuses(node->text)) {
@@ -298,7 +299,8 @@ static void follow_job(struct scenario_loader *loader, const struct scenario_nod
     const struct scenario_node *pipelined = scenario_node_find(job, "pipelined");
     const struct scenario_node *scheduler = scenario_config_node(config, "jobmanager.scheduler");
     if (dataset != NULL && scenario_choice_index("true", dataset->text, true) == 0 &&
-        (scheduler == NULL || scenario_choice_index("AdaptiveBatch", scheduler->text, true) != 0)) {
+        (scheduler == NULL ||
+         scenario_choice_index("Adaptive|AdaptiveBatch", scheduler->text, true) < 0)) {
         loader->no_recovery = dataset;
         loader->no_recovery_why = "a DataSet job gets the Default scheduler, which logs no events";
     }
@@ -481,9 +483,15 @@ enum recoup_profile scenario_profile_policies(int profile)
     return profile == RECOUP_PROFILE_HARDENED ? RECOUP_PROFILE_HARDENED : RECOUP_PROFILE_FLINK_1_20;
 }
 
-// The version that `profile` names; FLINK_OLDER for hardened, which takes the keys of all.
-static enum scenario_flink_version flink_version(const struct scenario_loader *loader)
+// The version that `profile` names; FLINK_OLDER for hardened, which takes the keys of all. A
+// configuration can name a version that has no profile.
+static enum scenario_flink_version flink_version(const struct scenario_loader *loader,
+                                                 const struct scenario_node *config)
 {
+    if (config != NULL && config->cluster != NULL &&
+        scenario_flink_recovers_nothing(config->cluster->version)) {
+        return scenario_flink_release(config->cluster->version);
+    }
     const struct scenario_node *profile = scenario_node_find(loader->root, "profile");
     return profile != NULL && profile->kind == SCENARIO_NODE_SCALAR
                ? scenario_flink_version_read(profile->text)
@@ -499,7 +507,7 @@ void scenario_bind_config(struct scenario_loader *loader, const struct scenario_
     }
     recoup_options_init(&loader->draft.config.options, loader->draft.config.profile);
     check_profile(loader, map);
-    loader->flink = flink_version(loader);
+    loader->flink = flink_version(loader, map);
     scenario_follow_config(loader, map);
     for (const struct scenario_node *node = map != NULL ? map->first : NULL; node != NULL;
          node = node->next) {
@@ -510,8 +518,9 @@ void scenario_bind_config(struct scenario_loader *loader, const struct scenario_
     loader->draft.ha_type = -1;
     limit_masters(loader);
     bind_applied(loader, map);
-    scenario_memory_bind_heap(loader, map);
+    scenario_memory_bind_heap(loader);
     follow_job(loader, map);
+    scenario_bind_submission(loader, map);
     apply_no_recovery(loader);
     bind_policies(loader, map);
     bind_worker_policies(loader, map);

@@ -81,11 +81,10 @@ static const char *option_of(const struct scenario_value *value)
     return strncmp(value->path, CONFIG_PREFIX, size) == 0 ? value->path + size : NULL;
 }
 
-// Adds a flow mapping of the options with one of two origins.
+// Completes a flow mapping with the options with one of two origins.
 static void add_options(const struct scenario *scenario, enum scenario_origin origin,
                         enum scenario_origin other, struct results_text *text)
 {
-    results_text_add(text, "{");
     for (uint32_t i = 0, n = 0; i < scenario->n_values; i++) {
         const struct scenario_value *value = &scenario->values[i];
         if (option_of(value) != NULL && (value->origin == origin || value->origin == other)) {
@@ -110,7 +109,11 @@ static void put_config(const struct scenario *scenario, struct results_json *jso
     if (loader->draft.standby) {
         results_text_add(&text, "  jobManager: {replicas: 2}\n");
     }
-    results_text_add(&text, "  flinkConfiguration: ");
+    results_text_add(&text, "  flinkConfiguration: {");
+    // The original may be only part of a configuration, and Flink rejects a whole one without this.
+    if (loader->draft.storage_dir == NULL && scenario->config.rejection != MODEL_ROOT_STORAGE_DIR) {
+        results_text_add(&text, "high-availability.storageDir: \"${STORAGE_DIR}\",\n    ");
+    }
     add_options(scenario, SCENARIO_CONFIG, SCENARIO_CONFIG, &text);
     put_file(json, CONFIG_NAME, &text);
 }
@@ -186,7 +189,7 @@ static void put_scenario(const struct scenario *scenario, struct results_json *j
     if (scenario->cluster != NULL && !scenario->cluster_set) {
         results_text_add(&text, "config-file: " CONFIG_NAME "\n");
     }
-    results_text_add(&text, "config: ");
+    results_text_add(&text, "config: {");
     add_options(scenario, SCENARIO_GIVEN, SCENARIO_BASE, &text);
     put_file(json, SCENARIO_NAME, &text);
 }

@@ -45,27 +45,34 @@
 static const struct scenario_flink_key rows[] = {
     // --- Flink's keys that are applied -----------------------------------------------------------
     {APPLIED("execution.batch.job-recovery.enabled", SCENARIO_BOOLEAN, NULL, 0, 0, "false",
-             CONFIG(options.recovery_enabled), "Enables job recovery.", "BatchExecutionOptions")},
+             CONFIG(options.recovery_enabled), "Enables job recovery.", "BatchExecutionOptions"),
+     .since = FLINK_1_20},
     {APPLIED("execution.batch.job-recovery.snapshot.min-pause", SCENARIO_DURATION, NULL, 0,
              TIME_MAX, "3 min", CONFIG(options.snapshot_min_pause_ns),
-             "Minimum time between snapshots within a stage.", "BatchExecutionOptions")},
+             "Minimum time between snapshots within a stage.", "BatchExecutionOptions"),
+     .since = FLINK_1_20},
     {APPLIED("execution.batch.job-recovery.previous-worker.recovery.timeout", SCENARIO_DURATION,
              NULL, 0, TIME_MAX, "30 s", CONFIG(options.worker_recovery_timeout_ns),
              "How long a new JobManager waits for TaskManagers to report partitions.",
-             "BatchExecutionOptions")},
+             "BatchExecutionOptions"),
+     .since = FLINK_1_20},
     {APPLIED("job-event.store.write-buffer.size", SCENARIO_SIZE, NULL, 1, INT64_C(1) << 40, "1 mb",
              CONFIG(options.write_buffer_bytes), "Size of the event log's write buffer.",
-             "JobEventStoreOptions")},
+             "JobEventStoreOptions"),
+     .since = FLINK_1_20},
     {APPLIED("job-event.store.write-buffer.flush-interval", SCENARIO_DURATION, NULL, 1, TIME_MAX,
              "1 s", CONFIG(options.flush_interval_ns), "Flush interval of the write buffer.",
-             "JobEventStoreOptions")},
+             "JobEventStoreOptions"),
+     .since = FLINK_1_20},
     {APPLIED("heartbeat.interval", SCENARIO_DURATION, NULL, 1, TIME_MAX, "10 s",
              CONFIG(timeouts.heartbeat_interval_ns), "Interval between heartbeats.",
-             "HeartbeatManagerOptions")},
+             "HeartbeatManagerOptions"),
+     .units_since = FLINK_1_20},
     {APPLIED("heartbeat.timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, "50 s",
              CONFIG(timeouts.heartbeat_timeout_ns),
              "Time without a heartbeat after which a process counts as lost.",
-             "HeartbeatManagerOptions")},
+             "HeartbeatManagerOptions"),
+     .units_since = FLINK_1_20},
     {APPLIED("heartbeat.rpc-failure-threshold", SCENARIO_SIGNED32, NULL, -1, INT32_MAX, "2",
              CONFIG(timeouts.heartbeat_rpc_failures),
              "Failed heartbeat calls after which a process counts as lost; -1 disables this.",
@@ -73,7 +80,8 @@ static const struct scenario_flink_key rows[] = {
     {APPLIED("high-availability.type", SCENARIO_SPECIAL,
              "NONE, zookeeper, kubernetes or a factory class", 0, 0, "NONE", NONE,
              "The high-availability service. It sets ha.", "HighAvailabilityOptions"),
-     .old = "recovery.mode|high-availability", .bind = scenario_flink_bind_ha_type},
+     .old = "recovery.mode|high-availability", .bind = scenario_flink_bind_ha_type,
+     .since = FLINK_1_17, .read = scenario_flink_read_ha_type},
     {APPLIED("high-availability.storageDir", SCENARIO_TEXT, NULL, 0, 0, NULL, NONE,
              "Location of the event log. Its scheme sets storage.", "HighAvailabilityOptions"),
      .old = "high-availability.zookeeper.storageDir|recovery.zookeeper.storageDir",
@@ -82,7 +90,7 @@ static const struct scenario_flink_key rows[] = {
              TIME_MAX, "60 s", CONFIG(ha.session_timeout_ns),
              "Requested ZooKeeper session timeout. The server may grant less.",
              "HighAvailabilityOptions"),
-     .old = "recovery.zookeeper.client.session-timeout"},
+     .old = "recovery.zookeeper.client.session-timeout", .units_since = FLINK_1_20},
     {APPLIED("high-availability.kubernetes.leader-election.lease-duration", SCENARIO_DURATION, NULL,
              1, TIME_MAX, "15 s", CONFIG(ha.lease_duration_ns),
              "How long a lease lasts without renewal.", "KubernetesHighAvailabilityOptions")},
@@ -96,16 +104,20 @@ static const struct scenario_flink_key rows[] = {
     {APPLIED("cluster.registration.initial-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, "100 ms",
              CONFIG(timeouts.registration_initial_timeout_ns),
              "Timeout of the first registration attempt. It doubles with each retry.",
-             "ClusterOptions")},
+             "ClusterOptions"),
+     .units_since = FLINK_1_20},
     {APPLIED("cluster.registration.max-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, "30 s",
              CONFIG(timeouts.registration_max_timeout_ns), "Maximum registration timeout.",
-             "ClusterOptions")},
+             "ClusterOptions"),
+     .units_since = FLINK_1_20},
     {APPLIED("cluster.registration.error-delay", SCENARIO_DURATION, NULL, 0, TIME_MAX, "10 s",
              CONFIG(timeouts.registration_error_delay_ns), "Delay after a registration error.",
-             "ClusterOptions")},
+             "ClusterOptions"),
+     .units_since = FLINK_1_20},
     {APPLIED("cluster.registration.refused-registration-delay", SCENARIO_DURATION, NULL, 0,
              TIME_MAX, "30 s", CONFIG(timeouts.registration_refused_delay_ns),
-             "Delay after a rejected registration.", "ClusterOptions")},
+             "Delay after a rejected registration.", "ClusterOptions"),
+     .units_since = FLINK_1_20},
     {APPLIED("taskmanager.registration.timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, "5 min",
              CONFIG(timeouts.worker_registration_timeout_ns),
              "How long a TaskManager tries to register, and keeps partitions without a JobManager.",
@@ -119,7 +131,7 @@ static const struct scenario_flink_key rows[] = {
              CONFIG(timeouts.ask_timeout_ns),
              "How long a split request or a registration waits for a paused process.",
              "RpcOptions"),
-     .old = "akka.ask.timeout"},
+     .old = "akka.ask.timeout", .since = FLINK_1_18},
     {APPLIED("high-availability.zookeeper.client.tolerate-suspended-connections", SCENARIO_BOOLEAN,
              NULL, 0, 0, "false", CONFIG(ha.tolerates_suspended),
              "Whether a leader survives a closed connection while its session lasts.",
@@ -130,30 +142,35 @@ static const struct scenario_flink_key rows[] = {
     {APPLIED("execution.batch.adaptive.auto-parallelism.enabled", SCENARIO_BOOLEAN, NULL, 0, 0,
              "true", CONFIG(auto_parallelism.enabled),
              "Whether data volumes determine the parallelism of auto stages.",
-             "BatchExecutionOptions")},
+             "BatchExecutionOptions"),
+     .since = FLINK_1_17},
     {APPLIED("execution.batch.adaptive.auto-parallelism.min-parallelism", SCENARIO_COUNT32, NULL, 1,
              RECOUP_PARALLELISM_MAX, "1", CONFIG(auto_parallelism.min),
              "Minimum adaptive parallelism.", "BatchExecutionOptions"),
-     .old = "jobmanager.adaptive-batch-scheduler.min-parallelism"},
+     .old = "jobmanager.adaptive-batch-scheduler.min-parallelism", .since = FLINK_1_17},
     {APPLIED("execution.batch.adaptive.auto-parallelism.max-parallelism", SCENARIO_COUNT32, NULL, 1,
              RECOUP_PARALLELISM_MAX, "128", CONFIG(auto_parallelism.max),
              "Maximum adaptive parallelism. If it is not set, parallelism.default takes its place.",
              "BatchExecutionOptions"),
      .old = "jobmanager.adaptive-batch-scheduler.max-parallelism",
-     .bind = scenario_flink_bind_max_parallelism},
+     .bind = scenario_flink_bind_max_parallelism, .since = FLINK_1_17},
     {APPLIED("execution.batch.adaptive.auto-parallelism.avg-data-volume-per-task", SCENARIO_SIZE,
              NULL, 1, INT64_C(1) << 60, "16 mb", CONFIG(auto_parallelism.bytes_per_subtask),
              "Target input size per subtask.", "BatchExecutionOptions"),
-     .old = "jobmanager.adaptive-batch-scheduler.avg-data-volume-per-task"},
+     .old = "jobmanager.adaptive-batch-scheduler.avg-data-volume-per-task", .since = FLINK_1_17,
+     .default_since = FLINK_1_17, .earlier_default = "1 gb"},
     {APPLIED("execution.batch.adaptive.auto-parallelism.default-source-parallelism",
              SCENARIO_COUNT32, NULL, 1, RECOUP_PARALLELISM_MAX, NULL,
              CONFIG(auto_parallelism.default_source_parallelism),
              "Parallelism of auto sources. The default is the maximum.", "BatchExecutionOptions"),
-     .old = "jobmanager.adaptive-batch-scheduler.default-source-parallelism"},
+     .old = "jobmanager.adaptive-batch-scheduler.default-source-parallelism", .since = FLINK_1_17,
+     .default_since = FLINK_1_19, .earlier_default = "1"},
     {APPLIED("restart-strategy.type", SCENARIO_SPECIAL,
              "none, fixed-delay, failure-rate or exponential-delay", 0, 0, "none", NONE,
              "The restart strategy after a task failure.", "RestartStrategyOptions"),
-     .old = "restart-strategy", .bind = scenario_flink_bind_restart_type},
+     .old = "restart-strategy", .bind = scenario_flink_bind_restart_type, .since = FLINK_1_17,
+     .words = "none|off|disable|fixed-delay|fixeddelay|failure-rate|failurerate|"
+              "exponential-delay|exponentialdelay"},
     {APPLIED("restart-strategy.fixed-delay.attempts", SCENARIO_COUNT32, NULL, 0, UINT32_MAX, "1",
              DRAFT(fixed_attempts), "Restarts before the job fails.", "RestartStrategyOptions")},
     {APPLIED("restart-strategy.fixed-delay.delay", SCENARIO_DURATION, NULL, 0, TIME_MAX, "1 s",
@@ -171,10 +188,12 @@ static const struct scenario_flink_key rows[] = {
              "RestartStrategyOptions")},
     {APPLIED("restart-strategy.exponential-delay.max-backoff", SCENARIO_DURATION, NULL, 1, TIME_MAX,
              "1 min", DRAFT(exponential_max_ns), "Maximum restart delay.",
-             "RestartStrategyOptions")},
+             "RestartStrategyOptions"),
+     .default_since = FLINK_1_19, .earlier_default = "5 min"},
     {APPLIED("restart-strategy.exponential-delay.backoff-multiplier", SCENARIO_DECIMAL, NULL, ONE,
              1000 * ONE, "1.5", DRAFT(exponential_multiplier_nano), "Growth factor of the delay.",
-             "RestartStrategyOptions")},
+             "RestartStrategyOptions"),
+     .default_since = FLINK_1_19, .earlier_default = "2"},
     {APPLIED("restart-strategy.exponential-delay.reset-backoff-threshold", SCENARIO_DURATION, NULL,
              1, TIME_MAX, "1 h", DRAFT(exponential_threshold_ns),
              "Time without failures after which the delay is reset.", "RestartStrategyOptions")},
@@ -182,31 +201,35 @@ static const struct scenario_flink_key rows[] = {
              "integer or infinite", 0, INT32_MAX, "infinite", NONE,
              "Restarts before the job fails, counted since the last reset.",
              "RestartStrategyOptions"),
-     .bind = scenario_flink_bind_attempts},
+     .bind = scenario_flink_bind_attempts, .since = FLINK_1_19,
+     .read = scenario_flink_read_attempts},
 
     {APPLIED("parallelism.default", SCENARIO_SIGNED32, NULL, -1, RECOUP_PARALLELISM_MAX, NULL, NONE,
              "Parallelism of `auto` stages if auto-parallelism is disabled, and otherwise their "
              "upper bound unless max-parallelism is set (default 1). With -1, they are always "
              "adaptive, up to 128.",
              "AdaptiveBatchSchedulerFactory"),
-     .bind = scenario_flink_bind_default_parallelism},
+     .bind = scenario_flink_bind_default_parallelism, .read = scenario_flink_read_parallelism},
     {APPLIED("jobmanager.scheduler", SCENARIO_SPECIAL, "AdaptiveBatch, Adaptive or Default", 0, 0,
              NULL, NONE, "The scheduler. Default does not support job recovery.",
              "DefaultSlotPoolServiceSchedulerFactory"),
-     .bind = scenario_flink_bind_scheduler},
+     .bind = scenario_flink_bind_scheduler, .words = "Default|Ng|Adaptive|AdaptiveBatch"},
     {APPLIED("execution.batch-shuffle-mode", SCENARIO_SPECIAL, "ALL_EXCHANGES_BLOCKING, ...", 0, 0,
              NULL, NONE,
              "The exchange mode. Pipelined exchanges recover nothing, nor do hybrid ones from "
              "Flink 2.0.",
              "ExecutionOptions"),
-     .bind = scenario_flink_bind_shuffle_mode},
+     .bind = scenario_flink_bind_shuffle_mode,
+     .words = "ALL_EXCHANGES_BLOCKING|ALL_EXCHANGES_PIPELINED|ALL_EXCHANGES_HYBRID_FULL|"
+              "ALL_EXCHANGES_HYBRID_SELECTIVE"},
     {APPLIED("jobmanager.partition.hybrid.partition-data-consume-constraint", SCENARIO_SPECIAL,
              "UNFINISHED_PRODUCERS, ONLY_FINISHED_PRODUCERS or ALL_PRODUCERS_FINISHED", 0, 0, NULL,
              NONE,
              "When the consumers of a hybrid shuffle start. With the first value, which is the "
              "default, a recovered job hangs on Flink 1.20.",
              "JobManagerOptions"),
-     .bind = scenario_flink_bind_hybrid_constraint},
+     .bind = scenario_flink_bind_hybrid_constraint, .since = FLINK_1_17,
+     .words = "UNFINISHED_PRODUCERS|ONLY_FINISHED_PRODUCERS|ALL_PRODUCERS_FINISHED"},
     {APPLIED("shuffle-service-factory.class", SCENARIO_SPECIAL, "a class", 0, 0, NULL, NONE,
              "The shuffle service. Only the built-in one supports recovery.",
              "ShuffleServiceOptions"),
@@ -214,24 +237,28 @@ static const struct scenario_flink_key rows[] = {
     {APPLIED(SCENARIO_REMOTE_TIER_KEY, SCENARIO_SPECIAL, "a class", 0, 0, NULL, NONE,
              "An external tier of the hybrid shuffle. None is known to support recovery.",
              "NettyShuffleEnvironmentOptions"),
-     .bind = scenario_flink_bind_remote_tier},
-    {APPLIED("yarn.application-attempts", SCENARIO_SPECIAL, "integer from 1", 1, INT32_MAX, NULL,
-             NONE, "YARN: how often the JobManager may start (default 2, or 1 without HA).",
+     .bind = scenario_flink_bind_remote_tier, .since = FLINK_1_20},
+    {APPLIED("yarn.application-attempts", SCENARIO_COUNT32, NULL, 1, INT32_MAX, NULL, NONE,
+             "YARN: how often the JobManager may start (default 2, or 1 without HA).",
              "YarnConfigOptions"),
      .bind = scenario_flink_bind_yarn_attempts},
     {APPLIED("yarn.application-attempt-failures-validity-interval", SCENARIO_SPECIAL,
              "duration or -1", 0, TIME_MAX, NULL, NONE,
              "YARN: how long a failure counts as an attempt (default 10 s); -1 means indefinitely.",
              "YarnConfigOptions"),
-     .bind = scenario_flink_bind_yarn_interval},
+     .bind = scenario_flink_bind_yarn_interval, .units_since = FLINK_VERSIONS,
+     .read = scenario_flink_read_yarn_interval},
     {MEMORY("heap.size", 1,
             "The JobManager's heap. A run that needs more fails. If no option determines the "
             "heap, runs only warn, and advice fits 1 gb.")},
     {MEMORY("flink.size", 1, "The heap plus the off-heap memory.")},
     {MEMORY("process.size", 1,
             "All memory of the JobManager; 1600m give a heap of 1 gb. A FlinkDeployment sets it "
-            "from jobManager.resource.memory."),
-     .old = SCENARIO_OLD_MEMORY_KEY},
+            "from jobManager.resource.memory.")},
+    {APPLIED(SCENARIO_OLD_MEMORY_KEY, SCENARIO_SIZE, NULL, 1, INT64_C(1) << 50, NULL, NONE,
+             "Flink 1.x: process.size on YARN and native Kubernetes, and otherwise heap.size.",
+             "JobManagerOptions"),
+     .bind = scenario_flink_bind_old_memory, .until = FLINK_2_0},
     {MEMORY("off-heap.size", 0, "Part of flink.size and process.size (default 128 mb).")},
     {MEMORY("jvm-metaspace.size", 0, "Part of process.size (default 256 mb).")},
     {MEMORY("jvm-overhead.min", 0, "The smallest JVM overhead (default 192 mb).")},
@@ -243,9 +270,18 @@ static const struct scenario_flink_key rows[] = {
     {APPLIED(SCENARIO_FRAME_KEY, SCENARIO_SPECIAL, "a size such as 20m or 20971520b", 0, 0, NULL,
              NONE, "The largest message, and so the largest partition report (default 10m).",
              "RpcOptions"),
-     .old = "akka.framesize", .bind = scenario_flink_bind_frame_size},
+     .old = "akka.framesize", .bind = scenario_flink_bind_frame_size, .since = FLINK_1_18,
+     .read = scenario_frame_size_read},
+    {APPLIED(SCENARIO_SLOT_LIMIT_KEY, SCENARIO_COUNT32, NULL, 1, INT32_MAX, NULL, NONE,
+             "The most slots of the cluster. A larger `cluster` is reduced to it.",
+             "ResourceManagerOptions"),
+     .bind = scenario_flink_bind_slot_limit},
 
     // --- Flink's keys that change recovery but are not modelled ----------------------------------
+    {NOT_MODELLED("slotmanager.max-total-resource.cpu", NULL, "A limit on the TaskManagers' CPUs.",
+                  "ResourceManagerOptions")},
+    {NOT_MODELLED("slotmanager.max-total-resource.memory", NULL,
+                  "A limit on the TaskManagers' memory.", "ResourceManagerOptions")},
     {NOT_MODELLED("restart-strategy.exponential-delay.jitter-factor", "0.1",
                   "Random variation of restart delays.", "RestartStrategyOptions")},
     {NOT_MODELLED("high-availability.zookeeper.client.connection-timeout", "15 s",
@@ -262,13 +298,15 @@ static const struct scenario_flink_key rows[] = {
      .old = "recovery.zookeeper.client.max-retry-attempts"},
     {NOT_MODELLED("execution.batch.speculative.enabled", "false", "Speculative execution.",
                   "BatchExecutionOptions"),
-     .old = "jobmanager.adaptive-batch-scheduler.speculative.enabled"},
+     .old = "jobmanager.adaptive-batch-scheduler.speculative.enabled", .since = FLINK_1_17},
     {NOT_MODELLED("execution.batch.speculative.max-concurrent-executions", "2",
                   "Concurrent attempts per subtask.", "BatchExecutionOptions"),
-     .old = "jobmanager.adaptive-batch-scheduler.speculative.max-concurrent-executions"},
+     .old = "jobmanager.adaptive-batch-scheduler.speculative.max-concurrent-executions",
+     .since = FLINK_1_17},
     {NOT_MODELLED("execution.batch.speculative.block-slow-node-duration", "1 min",
                   "How long a slow node is blocked.", "BatchExecutionOptions"),
-     .old = "jobmanager.adaptive-batch-scheduler.speculative.block-slow-node-duration"},
+     .old = "jobmanager.adaptive-batch-scheduler.speculative.block-slow-node-duration",
+     .since = FLINK_1_17},
     {NOT_MODELLED("slot.request.timeout", "300 s", "Timeout of a slot request.",
                   "JobManagerOptions")},
     {NOT_MODELLED("slot.idle.timeout", "50 s", "Time until an idle slot is released.",
@@ -291,17 +329,18 @@ static const struct scenario_flink_key rows[] = {
              "100 ms", CONFIG(timeouts.request_backoff_initial_ns),
              "First delay before a missing partition is requested again.",
              "NettyShuffleEnvironmentOptions"),
-     .old = "taskmanager.net.request-backoff.initial"},
+     .old = "taskmanager.net.request-backoff.initial", .units_since = FLINK_VERSIONS},
     {APPLIED("taskmanager.network.request-backoff.max", SCENARIO_DURATION, NULL, 0, TIME_MAX,
              "10 s", CONFIG(timeouts.request_backoff_max_ns),
              "Maximum of that delay. The task then fails.", "NettyShuffleEnvironmentOptions"),
-     .old = "taskmanager.net.request-backoff.max"},
+     .old = "taskmanager.net.request-backoff.max", .units_since = FLINK_VERSIONS},
 
     {NOT_MODELLED("cluster.evenly-spread-out-slots", "false",
                   "Spreads subtasks over all TaskManagers.", "ClusterOptions"),
      .until = FLINK_2_0},
     {NOT_MODELLED("taskmanager.load-balance.mode", "NONE",
-                  "Spreads subtasks over all TaskManagers.", "TaskManagerOptions")},
+                  "Spreads subtasks over all TaskManagers.", "TaskManagerOptions"),
+     .since = FLINK_1_19},
     // --- Flink's keys below a modelled prefix that change nothing here ---------------------------
     {NO_EFFECT("high-availability.cluster-id", "Name of the cluster."),
      .old = "high-availability.zookeeper.path.namespace|recovery.zookeeper.path.namespace"},
@@ -312,7 +351,8 @@ static const struct scenario_flink_key rows[] = {
      .old = "recovery.jobmanager.port"},
     {NO_EFFECT("high-availability.job.delay", "Has no effect in Flink either."),
      .old = "recovery.job.delay", .until = FLINK_2_0},
-    {NO_EFFECT("high-availability.use-old-ha-services", "Choice between two implementations.")},
+    {NO_EFFECT("high-availability.use-old-ha-services", "Choice between two implementations."),
+     .until = FLINK_1_16},
     {NO_EFFECT("high-availability.zookeeper.quorum", "ZooKeeper's addresses."),
      .old = "recovery.zookeeper.quorum"},
     {NO_EFFECT("high-availability.zookeeper.path.root", "Paths in ZooKeeper."),
@@ -322,10 +362,14 @@ static const struct scenario_flink_key rows[] = {
     {NO_EFFECT("high-availability.zookeeper.path.running-registry", "Paths in ZooKeeper."),
      .until = FLINK_2_0},
     {NO_EFFECT("high-availability.zookeeper.client.acl", "Access to ZooKeeper.")},
-    {NO_EFFECT("high-availability.zookeeper.client.authorization", "Access to ZooKeeper.")},
-    {NO_EFFECT("high-availability.zookeeper.client.namespace", "Paths in ZooKeeper.")},
-    {NO_EFFECT("high-availability.zookeeper.client.ensemble-tracker", "Addresses of ZooKeeper.")},
-    {NO_EFFECT("high-availability.zookeeper.client.max-close-wait", "Timeout of a disconnect.")},
+    {NO_EFFECT("high-availability.zookeeper.client.authorization", "Access to ZooKeeper."),
+     .since = FLINK_1_20},
+    {NO_EFFECT("high-availability.zookeeper.client.namespace", "Paths in ZooKeeper."),
+     .until = FLINK_1_16},
+    {NO_EFFECT("high-availability.zookeeper.client.ensemble-tracker", "Addresses of ZooKeeper."),
+     .since = FLINK_1_18},
+    {NO_EFFECT("high-availability.zookeeper.client.max-close-wait", "Timeout of a disconnect."),
+     .since = FLINK_1_20},
     {NO_EFFECT("taskmanager.registration.initial-backoff", "Has no effect in Flink 1.20 either."),
      .old = "taskmanager.initial-registration-pause", .until = FLINK_2_0},
     {NO_EFFECT("taskmanager.registration.max-backoff", "Has no effect in Flink 1.20 either."),
@@ -333,22 +377,23 @@ static const struct scenario_flink_key rows[] = {
     {NO_EFFECT("taskmanager.registration.refused-backoff", "Has no effect in Flink 1.20 either."),
      .old = "taskmanager.refused-registration-pause", .until = FLINK_2_0},
     {NO_EFFECT("high-availability.zookeeper.client.simulated-session-expiration-percent",
-               "An option for tests.")},
+               "An option for tests."),
+     .since = FLINK_1_20},
     {NO_EFFECT("high-availability.zookeeper.path.execution-plans", "Paths in ZooKeeper."),
      .old = "recovery.zookeeper.path.jobgraphs|high-availability.zookeeper.path.jobgraphs",
      .since = FLINK_2_0},
     {NO_EFFECT("high-availability.zookeeper.path.applications", "Paths in ZooKeeper."),
      .since = FLINK_2_3},
     {NO_EFFECT("high-availability.zookeeper.path.latch", "Paths in ZooKeeper."),
-     .old = "recovery.zookeeper.path.latch", .until = FLINK_1_20},
+     .old = "recovery.zookeeper.path.latch", .until = FLINK_1_16},
     {NO_EFFECT("high-availability.zookeeper.path.leader", "Paths in ZooKeeper."),
-     .old = "recovery.zookeeper.path.leader", .until = FLINK_1_20},
+     .old = "recovery.zookeeper.path.leader", .until = FLINK_1_16},
     {NO_EFFECT("high-availability.zookeeper.path.checkpoints", "Paths in ZooKeeper."),
-     .old = "recovery.zookeeper.path.checkpoints", .until = FLINK_1_20},
+     .old = "recovery.zookeeper.path.checkpoints", .until = FLINK_1_16},
     {NO_EFFECT("high-availability.zookeeper.path.checkpoint-counter", "Paths in ZooKeeper."),
-     .old = "recovery.zookeeper.path.checkpoint-counter", .until = FLINK_1_20},
+     .old = "recovery.zookeeper.path.checkpoint-counter", .until = FLINK_1_16},
     {NO_EFFECT("high-availability.zookeeper.path.mesos-workers", "Paths in ZooKeeper."),
-     .old = "recovery.zookeeper.path.mesos-workers", .until = FLINK_1_20},
+     .old = "recovery.zookeeper.path.mesos-workers", .until = FLINK_1_16},
 };
 
 uint32_t scenario_flink_keys_count(void)
@@ -382,70 +427,4 @@ const char *scenario_flink_key_of_path(const char *path)
     size_t skipped = strncmp(path, prefix, strlen(prefix)) == 0 ? strlen(prefix) : 0;
     const struct scenario_flink_key *row = scenario_flink_keys_find(path + skipped);
     return row != NULL ? row->option.key : NULL;
-}
-
-bool scenario_flink_key_exists(const struct scenario_flink_key *key,
-                               enum scenario_flink_version version)
-{
-    return version >= key->since && (key->until == FLINK_OLDER || version < key->until);
-}
-
-bool scenario_flink_key_is_read(const char *name, enum scenario_flink_version version)
-{
-    for (uint32_t i = 0; i < scenario_flink_keys_count(); i++) {
-        const struct scenario_flink_key *key = &rows[i];
-        bool named = strcmp(key->option.key, name) == 0 ||
-                     (key->old != NULL && scenario_choice_index(key->old, name, false) >= 0);
-        if (named && scenario_flink_key_exists(key, version)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-// --- versions ------------------------------------------------------------------------------------
-
-static const char *const versions[FLINK_VERSIONS] = {
-    [FLINK_OLDER] = "before 1.20", [FLINK_1_20] = "1.20", [FLINK_2_0] = "2.0",
-    [FLINK_2_1] = "2.1",           [FLINK_2_2] = "2.2",   [FLINK_2_3] = "2.3",
-};
-
-const char *scenario_flink_version_text(enum scenario_flink_version version)
-{
-    return versions[version];
-}
-
-enum scenario_flink_version scenario_flink_version_read(const char *text)
-{
-    text += strncmp(text, "flink-", 6) == 0 ? 6 : text[0] == 'v' ? 1 : 0;
-    for (int v = FLINK_1_20; v < FLINK_VERSIONS; v++) {
-        size_t size = strlen(versions[v]);
-        size_t i = 0;
-        while (i < size && (text[i] == '_' ? '.' : text[i]) == versions[v][i]) {
-            i++;
-        }
-        if (i == size && (text[i] < '0' || text[i] > '9')) {
-            return (enum scenario_flink_version)v;
-        }
-    }
-    return FLINK_OLDER;
-}
-
-// A number of at most four digits, with *at behind it; -1 where none stands there.
-static int number_at(const char **at)
-{
-    int number = -1;
-    for (int i = 0; i < 4 && **at >= '0' && **at <= '9'; i++, (*at)++) {
-        number = (number < 0 ? 0 : number * 10) + (**at - '0');
-    }
-    return number;
-}
-
-bool scenario_flink_recovers_nothing(const char *version)
-{
-    const char *at = version + (version[0] == 'v' ? 1 : 0);
-    int major = number_at(&at);
-    at += *at == '.' || *at == '_' ? 1 : 0;
-    int minor = number_at(&at);
-    return major == 0 || (major == 1 && minor >= 0 && minor < 20);
 }

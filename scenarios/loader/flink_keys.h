@@ -17,9 +17,15 @@ struct scenario_node;
 #define SCENARIO_REMOTE_TIER_KEY                                                                   \
     "taskmanager.network.hybrid-shuffle.external-remote-tier-factory.class"
 
-// In the order of their release; 0 stands for what came before, and for "no version".
+#define SCENARIO_SLOT_LIMIT_KEY "slotmanager.number-of-slots.max"
+
+// In the order of their release; 0 stands for "no version". Those before 1.20 have no profile.
 enum scenario_flink_version {
     FLINK_OLDER,
+    FLINK_1_16,
+    FLINK_1_17,
+    FLINK_1_18,
+    FLINK_1_19,
     FLINK_1_20,
     FLINK_2_0,
     FLINK_2_1,
@@ -33,6 +39,13 @@ struct scenario_flink_key {
     const char *old;                   // older names, "a|b" in the order in which Flink asks them
     enum scenario_flink_version since; // the first version that has it
     enum scenario_flink_version until; // the first version without it; 0: all have it
+    // Earlier versions take this duration only as a number of milliseconds; FLINK_VERSIONS: all do.
+    enum scenario_flink_version units_since;
+    enum scenario_flink_version default_since; // earlier versions have `earlier_default`
+    const char *earlier_default;
+    const char *words; // its values, "a|b" in any case; the number of a value is its index
+    // Reads a value whose type does not say how. Returns false if Flink rejects it.
+    bool (*read)(const char *text, int64_t *number);
     bool is_advised; // part of a fix, so a scenario may set it without a warning
     // For values that more than their type decides; records the value itself.
     void (*bind)(struct scenario_loader *loader, const struct scenario_option *row,
@@ -54,6 +67,22 @@ bool scenario_flink_key_is_read(const char *name, enum scenario_flink_version ve
 const char *scenario_flink_version_text(enum scenario_flink_version version); // "2.1"
 // The version of "flink-2.1", "2.1", "2.1.3" or "v2_1"; FLINK_OLDER for any other text.
 enum scenario_flink_version scenario_flink_version_read(const char *text);
+// The same for every version: 1.16 for an earlier one, and the latest for a later one.
+enum scenario_flink_version scenario_flink_release(const char *version);
+// The name by which a version reads an option, given by any of its names; NULL if it lacks the
+// option. A key that is not in the table is returned as it is.
+const char *scenario_flink_name_in(const char *key, enum scenario_flink_version version);
+// The present name of an option that is given by any of its names.
+const char *scenario_flink_name(const char *key);
+// The default of an option in a version, as one would write it; NULL if it has none.
+const char *scenario_flink_default(const struct scenario_flink_key *key,
+                                   enum scenario_flink_version version);
+// Whether a version takes this option only as a number of milliseconds, without a unit.
+bool scenario_flink_needs_ms(const struct scenario_flink_key *key,
+                             enum scenario_flink_version version);
+// If `name` is the present name of an option that a version lacks, writes a clause about that.
+bool scenario_flink_lacks(const char *name, enum scenario_flink_version version, char *clause,
+                          size_t size);
 // The profile for a version such as "2.1.3": the latest for a later one, NULL for an earlier one.
 const char *scenario_flink_profile(const char *version);
 // Whether the value of a key, by any of its names, is filled in later.
@@ -64,6 +93,16 @@ bool scenario_flink_recovers_nothing(const char *version);
 // Whose configuration decides on `key` when a master dies: CONFIG_WORKERS for what workers go by,
 // if they have one of their own, likewise CONFIG_CLIENT, else CONFIG_MASTER.
 enum config_role scenario_flink_reader(const struct config *config, const char *key);
+
+#define SCENARIO_CLAUSE_SIZE 256u
+// Whether Flink starts the TaskManagers itself, on YARN or native Kubernetes. They then inherit the
+// JobManager's options.
+bool scenario_flink_starts_workers(const struct config *config);
+// If Flink ignores a setting of a known option, writes a clause with the reason.
+bool scenario_flink_ignores(const struct config *config, const struct config_setting *setting,
+                            char *clause, size_t size);
+// Reads a value of a row as Flink does. lint and the simulator share this function.
+bool scenario_flink_read(const struct scenario_flink_key *key, const char *text, int64_t *number);
 
 // What counts for one key in a configuration of Flink, whatever its name there.
 struct scenario_flink_value {
@@ -102,7 +141,20 @@ bool scenario_flink_is_builtin_shuffle(const char *factory);
 // Whether JVM options include -Xrs, with which SIGTERM runs no shutdown hooks.
 bool scenario_flink_has_xrs(const char *options);
 
-// The values that flink_keys.c binds by hand (flink_values.c).
+// What decides whether Flink accepts the exchanges of a batch job. The texts are "" if not set.
+struct scenario_flink_exchanges {
+    enum scenario_flink_version version;
+    const char *scheduler, *shuffle_mode;
+    bool is_dataset, is_pipelined; // properties of the job
+};
+// Whether the job has pipelined exchanges and gets a scheduler that rejects them.
+bool scenario_flink_rejects_exchanges(const struct scenario_flink_exchanges *exchanges);
+
+// The values that flink_keys.c reads and binds by hand (flink_values.c).
+bool scenario_flink_read_ha_type(const char *text, int64_t *number);
+bool scenario_flink_read_attempts(const char *text, int64_t *number);
+bool scenario_flink_read_parallelism(const char *text, int64_t *number);
+bool scenario_flink_read_yarn_interval(const char *text, int64_t *number);
 typedef void scenario_flink_bind(struct scenario_loader *loader, const struct scenario_option *row,
                                  const struct scenario_node *node);
 scenario_flink_bind scenario_flink_bind_ha_type;
@@ -118,5 +170,6 @@ scenario_flink_bind scenario_flink_bind_default_parallelism;
 scenario_flink_bind scenario_flink_bind_yarn_attempts;
 scenario_flink_bind scenario_flink_bind_yarn_interval;
 scenario_flink_bind scenario_flink_bind_max_parallelism;
+scenario_flink_bind scenario_flink_bind_slot_limit;
 
 #endif

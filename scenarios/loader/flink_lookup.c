@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Flink's keys in a configuration that no scenario has read: what counts, and what is wrong.
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "scenarios/loader/flink_memory.h"
 #include "scenarios/loader/loader.h"
 
-#define SLIP_LETTERS_MAX 2u // by which a misspelled key differs
+#define RESTART_PREFIX "restart-strategy."
 
 // Whether the file describes a client whose own value of `key` shapes the job graph.
 static bool is_decided_by_client(const struct config *config, const char *key)
@@ -37,15 +38,79 @@ enum config_role scenario_flink_reader(const struct config *config, const char *
     return is_decided_by_client(config, key) ? CONFIG_CLIENT : CONFIG_MASTER;
 }
 
+bool scenario_flink_starts_workers(const struct config *config)
+{
+    const struct config_setting *target = config_find(config, CONFIG_MASTER, "execution.target");
+    return config_is_for_yarn(config) || config->jobmanager.kind == CONFIG_WORKLOAD_OPERATOR ||
+           (target != NULL && strncmp(target->value, "kubernetes", strlen("kubernetes")) == 0) ||
+           config_find(config, CONFIG_MASTER, "kubernetes.internal.jobmanager.entrypoint.class") !=
+               NULL;
+}
+
+// The second letter tells the restart strategies apart, however the type is spelled.
+static bool starts_alike(const char *type, const char *strategy)
+{
+    return type[0] != '\0' && tolower((unsigned char)type[1]) == strategy[1];
+}
+
+// Flink takes the restart strategy and all its values from one side: the job if that sets the type,
+// and otherwise the cluster.
+static bool has_other_source(const struct config *config, const struct config_setting *setting)
+{
+    const struct config_block *block = &config->blocks[setting->block];
+    bool is_restart = strncmp(setting->key, RESTART_PREFIX, strlen(RESTART_PREFIX)) == 0;
+    const char *strategy = is_restart ? setting->key + strlen(RESTART_PREFIX) : "";
+    if (strchr(strategy, '.') == NULL || block->wrapper == CONFIG_WRAPPER_SCENARIO) {
+        return false;
+    }
+    const struct config_setting *type =
+        scenario_flink_value(config, CONFIG_MASTER, RESTART_PREFIX "type").setting;
+    return type != NULL && config->blocks[type->block].wrapper != CONFIG_WRAPPER_SCENARIO &&
+           config->blocks[type->block].of_job != block->of_job &&
+           starts_alike(type->value, strategy);
+}
+
+bool scenario_flink_ignores(const struct config *config, const struct config_setting *setting,
+                            char *clause, size_t size)
+{
+    const struct config_block *block = &config->blocks[setting->block];
+    // A scenario's own options always have their present names.
+    if (block->wrapper != CONFIG_WRAPPER_SCENARIO &&
+        scenario_flink_lacks(setting->key, scenario_flink_release(config->version), clause, size)) {
+        return true;
+    }
+    if (!has_other_source(config, setting)) {
+        return false;
+    }
+    (void)snprintf(clause, size, "the %s sets restart-strategy.type, so Flink ignores the %s's %s",
+                   block->of_job ? "cluster" : "job", block->of_job ? "job" : "cluster",
+                   scenario_flink_keys_find(setting->key) != NULL ? setting->key : "options");
+    return true;
+}
+
+// The last setting of a name that Flink does not ignore.
+static const struct config_setting *find_effective(const struct config *config,
+                                                   enum config_role role, const char *name)
+{
+    const struct config_setting *setting = config_find(config, role, name);
+    char clause[SCENARIO_CLAUSE_SIZE];
+    while (setting != NULL && scenario_flink_ignores(config, setting, clause, sizeof(clause))) {
+        struct config earlier = *config;
+        earlier.n_settings = (uint32_t)(setting - config->settings);
+        setting = config_find(&earlier, role, name);
+    }
+    return setting;
+}
+
 static const struct config_setting *setting_of(const struct config *config, enum config_role role,
                                                const struct scenario_flink_key *key)
 {
-    const struct config_setting *setting = config_find(config, role, key->option.key);
+    const struct config_setting *setting = find_effective(config, role, key->option.key);
     for (const char *old = key->old; setting == NULL && old != NULL && *old != '\0';) {
         char name[128];
         size_t size = strcspn(old, "|");
         (void)snprintf(name, sizeof(name), "%.*s", (int)size, old);
-        setting = config_find(config, role, name);
+        setting = find_effective(config, role, name);
         old += size + (old[size] == '|' ? 1 : 0);
     }
     return setting;
@@ -54,84 +119,30 @@ static const struct config_setting *setting_of(const struct config *config, enum
 bool scenario_flink_is_later(const struct config *config, const char *key)
 {
     for (uint32_t i = 0; i < config->n_later_keys; i++) {
-        const struct scenario_flink_key *row = scenario_flink_keys_find(config->later_keys[i]);
-        if (strcmp(row != NULL ? row->option.key : config->later_keys[i], key) == 0) {
+        if (strcmp(scenario_flink_name(config->later_keys[i]), key) == 0) {
             return true;
         }
     }
     return false;
 }
 
-// Platforms have elections of their own, such as vvp-kubernetes; a slip is all but one of Flink's.
-static bool is_election(const char *text)
+bool scenario_flink_read(const struct scenario_flink_key *key, const char *text, int64_t *number)
 {
-    static const char *const names[] = {"NONE", "zookeeper", "kubernetes"};
-    struct scenario_nearest nearest;
-    scenario_nearest_init(&nearest, text);
-    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-        scenario_nearest_offer(&nearest, names[i]);
+    const struct scenario_option *row = &key->option;
+    *number = 0;
+    if (key->read != NULL) {
+        return key->read(text, number);
     }
-    return scenario_flink_ha_type(text) >= 0 || nearest.best == NULL ||
-           nearest.distance > SLIP_LETTERS_MAX;
-}
-
-// Whether Flink takes a text for a key that has a few words, or a class of the user's own.
-static bool is_word(const char *key, const char *text)
-{
-    static const struct {
-        const char *key, *words;
-    } closed[] = {
-        {"restart-strategy.type", "none|off|disable|fixeddelay|fixed-delay|failurerate|"
-                                  "failure-rate|exponentialdelay|exponential-delay"},
-        {"jobmanager.scheduler", "default|ng|adaptive|adaptivebatch"},
-        {"execution.batch-shuffle-mode",
-         "all_exchanges_blocking|all_exchanges_pipelined|all_exchanges_hybrid_full|"
-         "all_exchanges_hybrid_selective"},
-    };
-    if (strcmp(key, "high-availability.type") == 0) {
-        return is_election(text);
-    }
-    for (size_t i = 0; i < sizeof(closed) / sizeof(closed[0]); i++) {
-        if (strcmp(closed[i].key, key) == 0) {
-            return strchr(text, '.') != NULL ||
-                   scenario_choice_index(closed[i].words, text, true) >= 0;
-        }
-    }
-    return true;
-}
-
-// The number that a text means to Flink. False: none that it would take.
-static bool number_of(const struct scenario_option *row, const char *text, int64_t *number)
-{
-    enum scenario_units status = SCENARIO_UNITS_OK;
-    bool bounded = row->min != 0 || row->max != 0;
-    if (strcmp(row->key, SCENARIO_FRAME_KEY) == 0) {
-        return scenario_frame_size_read(text, number);
-    }
-    if (strcmp(row->key, "parallelism.default") == 0) {
-        *number = -1;
-        return strcmp(text, "-1") == 0 ||
-               (scenario_units_integer(text, number) == SCENARIO_UNITS_OK && *number > 0 &&
-                *number <= row->max);
-    }
-    if (row->type == SCENARIO_DURATION) {
-        status = scenario_units_flink_duration(text, number);
-    } else if (row->type == SCENARIO_SIZE) {
-        status = scenario_units_flink_refuses(text) ? SCENARIO_UNITS_UNKNOWN_UNIT
-                                                    : scenario_units_flink_size(text, number);
-    } else if (row->type == SCENARIO_COUNT32) {
-        status = scenario_units_integer(text, number);
-    } else if (row->type == SCENARIO_DECIMAL) {
-        status = scenario_units_decimal(text, number);
-    } else if (row->type == SCENARIO_BOOLEAN) {
-        *number = scenario_choice_index("false|true", text, true);
+    if (key->words != NULL) {
+        *number = scenario_choice_index(key->words, text, true);
         return *number >= 0;
-    } else {
-        *number = 0;
-        return is_word(row->key, text);
     }
-    return status == SCENARIO_UNITS_OK &&
-           (!bounded || (*number >= row->min && *number <= row->max));
+    if (row->type == SCENARIO_TEXT || row->type == SCENARIO_SPECIAL) {
+        return true;
+    }
+    // A scenario also accepts units such as MiB, with a warning.
+    return scenario_scalar_read(row, text, number) &&
+           (row->type != SCENARIO_SIZE || !scenario_units_flink_refuses(text));
 }
 
 struct scenario_flink_value scenario_flink_value_parse(const char *key, const char *text)
@@ -139,7 +150,7 @@ struct scenario_flink_value scenario_flink_value_parse(const char *key, const ch
     const struct scenario_flink_key *row = scenario_flink_keys_find(key);
     struct scenario_flink_value value = {.text = text, .is_set = true};
     value.is_wrong =
-        row != NULL && text[0] != '\0' && !number_of(&row->option, text, &value.number);
+        row != NULL && text[0] != '\0' && !scenario_flink_read(row, text, &value.number);
     return value;
 }
 
@@ -150,10 +161,10 @@ struct scenario_flink_value scenario_flink_value(const struct config *config, en
     struct scenario_flink_value value = {.text = ""};
     const struct config_setting *setting =
         row != NULL ? setting_of(config, role, row) : config_find(config, role, key);
-    if (setting != NULL) {
-        value = scenario_flink_value_parse(key, setting->value);
-    } else if (row != NULL && row->option.fallback != NULL) {
-        value = scenario_flink_value_parse(key, row->option.fallback);
+    const char *fallback =
+        row != NULL ? scenario_flink_default(row, scenario_flink_release(config->version)) : NULL;
+    if (setting != NULL || fallback != NULL) {
+        value = scenario_flink_value_parse(key, setting != NULL ? setting->value : fallback);
     }
     value.setting = setting;
     value.is_set = setting != NULL;
@@ -164,7 +175,7 @@ bool scenario_flink_setting_check(const struct config_setting *setting, char *te
 {
     const struct scenario_flink_key *row = scenario_flink_keys_find(setting->key);
     int64_t number;
-    if (row != NULL && !number_of(&row->option, setting->value, &number)) {
+    if (row != NULL && !scenario_flink_read(row, setting->value, &number)) {
         (void)snprintf(text, size, "'%.60s' is not a valid value of %s.", setting->value,
                        setting->key);
         return true;
@@ -179,7 +190,7 @@ bool scenario_flink_setting_check(const struct config_setting *setting, char *te
         scenario_nearest_offer(&nearest, scenario_flink_keys_at(i)->option.key);
     }
     // A key of someone else's, unless it is all but one of Flink's.
-    if (!expected && (nearest.best == NULL || nearest.distance > SLIP_LETTERS_MAX)) {
+    if (!expected && (nearest.best == NULL || nearest.distance > SCENARIO_SLIP_LETTERS_MAX)) {
         return false;
     }
     (void)snprintf(text, size, "Flink has no option %.100s.%s%s%s", setting->key,

@@ -29,6 +29,17 @@ const char *scenario_memory_key(enum scenario_memory_option option)
     return options[option].key;
 }
 
+// Flink's start scripts take the old key as the heap, and its own containers as the process size.
+// Without a file, the Kubernetes presets can be either, so the smaller heap counts.
+enum scenario_memory_option scenario_memory_of_old_key(const struct config *config,
+                                                       const char *preset)
+{
+    bool is_container = config != NULL ? scenario_flink_starts_workers(config) ||
+                                             strncmp(preset, "yarn", strlen("yarn")) == 0
+                                       : strncmp(preset, "standalone", strlen("standalone")) != 0;
+    return is_container ? SCENARIO_MEMORY_PROCESS : SCENARIO_MEMORY_HEAP;
+}
+
 static void fill_defaults(const struct scenario_flink_value values[SCENARIO_MEMORY_OPTIONS],
                           int64_t of[SCENARIO_MEMORY_OPTIONS])
 {
@@ -92,6 +103,30 @@ void scenario_flink_bind_memory(struct scenario_loader *loader, const struct sce
     }
 }
 
+// The node that gives an option its value, under its own name or the old one; or NULL.
+static const struct scenario_node *find_option(const struct scenario_loader *loader,
+                                               enum scenario_memory_option option)
+{
+    const struct scenario_node *config = scenario_node_find(loader->root, "config");
+    const struct scenario_node *node = scenario_node_find(config, options[option].key);
+    bool has_old_name = config != NULL && loader->flink < FLINK_2_0 &&
+                        scenario_memory_of_old_key(config->cluster, loader->preset) == option;
+    return node == NULL && has_old_name ? scenario_node_find(config, SCENARIO_OLD_MEMORY_KEY)
+                                        : node;
+}
+
+void scenario_flink_bind_old_memory(struct scenario_loader *loader,
+                                    const struct scenario_option *row,
+                                    const struct scenario_node *node)
+{
+    (void)row;
+    for (enum scenario_memory_option i = 0; i < SCENARIO_MEMORY_OPTIONS; i++) {
+        if (find_option(loader, i) == node) {
+            scenario_flink_bind_memory(loader, scenario_config_find(options[i].key), node);
+        }
+    }
+}
+
 // The total that has no room for the stated heap, or NULL.
 static const char *exceeded_total(const struct scenario_flink_value values[SCENARIO_MEMORY_OPTIONS],
                                   int64_t heap)
@@ -111,15 +146,12 @@ static const char *exceeded_total(const struct scenario_flink_value values[SCENA
                : NULL;
 }
 
-void scenario_memory_bind_heap(struct scenario_loader *loader, const struct scenario_node *config)
+void scenario_memory_bind_heap(struct scenario_loader *loader)
 {
     struct scenario_flink_value values[SCENARIO_MEMORY_OPTIONS] = {{0}};
     const struct scenario_node *total = NULL;
-    for (int i = 0; i < SCENARIO_MEMORY_OPTIONS; i++) {
-        const struct scenario_node *node = scenario_node_find(config, options[i].key);
-        if (node == NULL && i == SCENARIO_MEMORY_PROCESS) {
-            node = scenario_node_find(config, SCENARIO_OLD_MEMORY_KEY);
-        }
+    for (enum scenario_memory_option i = 0; i < SCENARIO_MEMORY_OPTIONS; i++) {
+        const struct scenario_node *node = find_option(loader, i);
         if (node == NULL) {
             continue;
         }

@@ -7,8 +7,6 @@
 #include "scenarios/loader/flink_keys.h"
 
 #define SCENARIO_MEMORY_PREFIX "jobmanager.memory."
-// It is the process size in a container and otherwise the heap. The first leaves less, so it
-// counts.
 #define SCENARIO_OLD_MEMORY_KEY "jobmanager.heap.size"
 #define SCENARIO_FRAME_KEY "pekko.framesize"
 
@@ -27,6 +25,10 @@ enum scenario_memory_option {
 
 // The key of an option.
 const char *scenario_memory_key(enum scenario_memory_option option);
+// The option that SCENARIO_OLD_MEMORY_KEY stands for where that option is not set. `config` is NULL
+// for options in a scenario, and `preset` is "" without a scenario.
+enum scenario_memory_option scenario_memory_of_old_key(const struct config *config,
+                                                       const char *preset);
 // Derives the heap in bytes from the values of all options. It is 0 if none determines it, and
 // negative if the other parts leave no room for it.
 int64_t scenario_memory_heap(const struct scenario_flink_value values[SCENARIO_MEMORY_OPTIONS]);
@@ -35,9 +37,11 @@ bool scenario_frame_size_read(const char *text, int64_t *bytes);
 
 // Records one memory option, or warns that Flink rejects it.
 scenario_flink_bind scenario_flink_bind_memory;
+// The same for SCENARIO_OLD_MEMORY_KEY, which is recorded as the option that it stands for.
+scenario_flink_bind scenario_flink_bind_old_memory;
 // Binds the frame size.
 scenario_flink_bind scenario_flink_bind_frame_size;
-// Sets the model's heap from the map of Flink's options, which may be NULL.
-void scenario_memory_bind_heap(struct scenario_loader *loader, const struct scenario_node *config);
+// Sets the model's heap from the scenario's Flink options.
+void scenario_memory_bind_heap(struct scenario_loader *loader);
 
 #endif

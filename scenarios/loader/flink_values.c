@@ -7,6 +7,7 @@
 
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
+#include "sim/law.h"
 
 bool scenario_flink_ha_is_managed(const char *text)
 {
@@ -26,6 +27,65 @@ int scenario_flink_ha_type(const char *text)
         return MODEL_HA_ZOOKEEPER;
     }
     return type < 0 && strstr(text, "Kubernetes") != NULL ? MODEL_HA_KUBERNETES : type;
+}
+
+// Platforms have services of their own, so only a near miss of one of Flink's is wrong.
+bool scenario_flink_read_ha_type(const char *text, int64_t *number)
+{
+    static const char *const names[] = {"NONE", "zookeeper", "kubernetes"};
+    struct scenario_nearest nearest;
+    scenario_nearest_init(&nearest, text);
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+        scenario_nearest_offer(&nearest, names[i]);
+    }
+    *number = scenario_flink_ha_type(text);
+    return *number >= 0 || nearest.best == NULL || nearest.distance > SCENARIO_SLIP_LETTERS_MAX;
+}
+
+bool scenario_flink_read_attempts(const char *text, int64_t *number)
+{
+    *number = INT32_MAX;
+    return strcmp(text, "infinite") == 0 ||
+           (scenario_units_integer(text, number) == SCENARIO_UNITS_OK && *number > 0 &&
+            *number <= INT32_MAX);
+}
+
+bool scenario_flink_read_parallelism(const char *text, int64_t *number)
+{
+    return scenario_scalar_read(scenario_config_find("parallelism.default"), text, number) &&
+           *number != 0;
+}
+
+// The model writes "indefinitely" as 0.
+bool scenario_flink_read_yarn_interval(const char *text, int64_t *number)
+{
+    *number = 0;
+    return strcmp(text, "-1") == 0 ||
+           (scenario_units_flink_duration(text, number) == SCENARIO_UNITS_OK &&
+            *number <= SIM_LAW_MAX);
+}
+
+// Reads the value of a row that has words or a reader. Returns false after an error.
+static bool read_value(struct scenario_loader *loader, const struct scenario_option *row,
+                       const struct scenario_node *node, const char *expected, int64_t *number)
+{
+    if (node->kind != SCENARIO_NODE_SCALAR) {
+        scenario_error(loader, node->place, "%s must be a single value, found %s", row->key,
+                       scenario_node_kind_text(node));
+        return false;
+    }
+    if (!scenario_flink_read(scenario_flink_keys_find(row->key), node->text, number)) {
+        scenario_error(loader, node->place, "'%s' is not a valid %s; expected %s",
+                       scenario_quote(loader, node->text), row->key, expected);
+        return false;
+    }
+    return true;
+}
+
+static void record(struct scenario_loader *loader, const struct scenario_option *row,
+                   const struct scenario_node *node, const char *canonical)
+{
+    scenario_record(loader, scenario_key_path(loader, "config", row->key), canonical, node);
 }
 
 void scenario_flink_bind_ha_type(struct scenario_loader *loader, const struct scenario_option *row,
@@ -62,60 +122,28 @@ void scenario_flink_bind_restart_type(struct scenario_loader *loader,
                                       const struct scenario_option *row,
                                       const struct scenario_node *node)
 {
-    static const struct {
-        const char *text;
-        int kind;
-    } names[] = {
-        {"none", MODEL_RESTART_NONE},
-        {"off", MODEL_RESTART_NONE},
-        {"disable", MODEL_RESTART_NONE},
-        {"fixeddelay", MODEL_RESTART_FIXED_DELAY},
-        {"fixed-delay", MODEL_RESTART_FIXED_DELAY},
-        {"failurerate", MODEL_RESTART_FAILURE_RATE},
-        {"failure-rate", MODEL_RESTART_FAILURE_RATE},
-        {"exponentialdelay", MODEL_RESTART_EXPONENTIAL_DELAY},
-        {"exponential-delay", MODEL_RESTART_EXPONENTIAL_DELAY},
-    };
     static const char *const texts[] = {"none", "fixed-delay", "failure-rate", "exponential-delay"};
-    const char *text = node->kind == SCENARIO_NODE_SCALAR ? node->text : "";
-    (void)row;
-    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-        if (scenario_choice_index(names[i].text, text, true) == 0) {
-            loader->draft.restart_kind = names[i].kind;
-            scenario_record(loader, "config.restart-strategy.type", texts[names[i].kind], node);
-            return;
-        }
+    int64_t word = 0;
+    if (read_value(loader, row, node, "one of none, fixed-delay, failure-rate, exponential-delay",
+                   &word)) {
+        // The row has three words for none, and two for each strategy.
+        loader->draft.restart_kind = (int)(word - 1) / 2;
+        record(loader, row, node, texts[loader->draft.restart_kind]);
     }
-    scenario_error(
-        loader, node->place,
-        "'%s' is not a valid restart-strategy.type; expected one of none, fixed-delay, "
-        "failure-rate, exponential-delay",
-        scenario_quote(loader, text));
 }
 
 void scenario_flink_bind_attempts(struct scenario_loader *loader, const struct scenario_option *row,
                                   const struct scenario_node *node)
 {
     int64_t value = 0;
-    bool infinite = node->kind == SCENARIO_NODE_SCALAR && strcmp(node->text, "infinite") == 0;
-    if (!infinite &&
-        (node->kind != SCENARIO_NODE_SCALAR ||
-         scenario_units_integer(node->text, &value) != SCENARIO_UNITS_OK || value > INT32_MAX)) {
-        scenario_error(loader, node->place, "'%s' must be an integer or infinite",
-                       scenario_quote(loader, node->text));
-        return;
-    }
-    if (!infinite && value == 0) {
-        scenario_error(loader, node->place, "Flink requires %s to be at least 1, or infinite",
-                       row->key);
+    if (!read_value(loader, row, node, "an integer of at least 1, or infinite", &value)) {
         return;
     }
     // Flink writes infinite as the greatest integer; the model writes it as 0.
-    infinite = infinite || value == INT32_MAX;
+    bool infinite = value == INT32_MAX;
     loader->draft.exponential_attempts = infinite ? 0 : (uint32_t)value;
-    scenario_record(loader, scenario_key_path(loader, "config", row->key),
-                    infinite ? "infinite" : scenario_print(&loader->memory, "%" PRId64, value),
-                    node);
+    record(loader, row, node,
+           infinite ? "infinite" : scenario_print(&loader->memory, "%" PRId64, value));
 }
 
 void scenario_flink_bind_storage_dir(struct scenario_loader *loader,
@@ -133,11 +161,8 @@ void scenario_flink_bind_default_parallelism(struct scenario_loader *loader,
 {
     int64_t value = 0;
     const char *canonical = "";
-    if (!scenario_bind_scalar(loader, row, node, &value, &canonical)) {
-        return;
-    }
-    if (value == 0) {
-        scenario_error(loader, node->place, "parallelism.default must be at least 1, or -1");
+    if (!scenario_bind_scalar(loader, row, node, &value, &canonical) ||
+        !read_value(loader, row, node, "at least 1, or -1", &value)) {
         return;
     }
     // Flink decides the parallelism of a vertex that has none, whatever the switch says.
@@ -186,14 +211,12 @@ void scenario_flink_bind_yarn_attempts(struct scenario_loader *loader,
                                        const struct scenario_option *row,
                                        const struct scenario_node *node)
 {
-    struct scenario_option count = *row;
     int64_t value = 0;
     const char *canonical = "";
-    count.type = SCENARIO_COUNT32;
-    if (!scenario_bind_scalar(loader, &count, node, &value, &canonical)) {
+    if (!scenario_bind_scalar(loader, row, node, &value, &canonical)) {
         return;
     }
-    scenario_record(loader, scenario_key_path(loader, "config", row->key), canonical, node);
+    record(loader, row, node, canonical);
     if (loader->draft.config.master.attempts == 0) { // the preset's platform is not YARN
         loader->other_keys++;
         return;
@@ -205,16 +228,14 @@ void scenario_flink_bind_yarn_interval(struct scenario_loader *loader,
                                        const struct scenario_option *row,
                                        const struct scenario_node *node)
 {
-    struct scenario_option duration = *row;
     int64_t value = 0;
-    const char *canonical = "-1";
-    bool ever = node->kind == SCENARIO_NODE_SCALAR && strcmp(node->text, "-1") == 0;
-    duration.type = SCENARIO_DURATION;
-    if (!ever && !scenario_bind_scalar(loader, &duration, node, &value, &canonical)) {
-        return;
+    char text[SCENARIO_UNITS_TEXT];
+    if (read_value(loader, row, node, "a number of milliseconds, or -1", &value)) {
+        scenario_units_duration_text(value, text);
+        record(loader, row, node,
+               strcmp(node->text, "-1") == 0 ? "-1" : scenario_copy_text(&loader->memory, text));
+        loader->draft.config.master.attempts_interval_ns = value;
     }
-    scenario_record(loader, scenario_key_path(loader, "config", row->key), canonical, node);
-    loader->draft.config.master.attempts_interval_ns = value;
 }
 
 // --- settings with which Flink recovers no batch job ---------------------------------------------
@@ -244,15 +265,12 @@ void scenario_flink_bind_scheduler(struct scenario_loader *loader,
                                    const struct scenario_node *node)
 {
     // Ng is an older word for Default. For batch jobs Flink takes Adaptive for AdaptiveBatch.
-    static const char schedulers[] = "Default|Ng|Adaptive|AdaptiveBatch";
-    const char *text = word_bind(loader, row, node);
-    int scheduler = text != NULL ? scenario_choice_index(schedulers, text, true) : 2;
-    if (scheduler < 0) {
-        scenario_error(loader, node->place,
-                       "'%s' is not a valid jobmanager.scheduler; expected AdaptiveBatch, Adaptive "
-                       "or Default",
-                       scenario_quote(loader, text));
-    } else if (scheduler < 2) {
+    int64_t scheduler = 0;
+    if (!read_value(loader, row, node, row->choices, &scheduler)) {
+        return;
+    }
+    record(loader, row, node, node->text);
+    if (scheduler < 2) {
         no_recovery(loader, node, "the Default scheduler logs no events; remove this option");
     }
 }
@@ -261,19 +279,16 @@ void scenario_flink_bind_shuffle_mode(struct scenario_loader *loader,
                                       const struct scenario_option *row,
                                       const struct scenario_node *node)
 {
-    static const char modes[] = "ALL_EXCHANGES_BLOCKING|ALL_EXCHANGES_PIPELINED|"
-                                "ALL_EXCHANGES_HYBRID_FULL|ALL_EXCHANGES_HYBRID_SELECTIVE";
-    const char *text = word_bind(loader, row, node);
-    int mode = text != NULL ? scenario_choice_index(modes, text, true) : 0;
-    if (mode < 0) {
-        scenario_error(loader, node->place,
-                       "'%s' is not a valid execution.batch-shuffle-mode; expected ALL_EXCHANGES_ "
-                       "followed by BLOCKING, PIPELINED, HYBRID_FULL or HYBRID_SELECTIVE",
-                       scenario_quote(loader, text));
-    } else if (mode == 1) {
-        no_recovery(loader, node,
-                    "pipelined exchanges leave no partitions, and Flink rejects them unless "
-                    "jobmanager.scheduler is Default");
+    int64_t mode = 0;
+    if (!read_value(loader, row, node,
+                    "ALL_EXCHANGES_ followed by BLOCKING, PIPELINED, HYBRID_FULL or "
+                    "HYBRID_SELECTIVE",
+                    &mode)) {
+        return;
+    }
+    record(loader, row, node, node->text);
+    if (mode == 1) {
+        no_recovery(loader, node, "pipelined exchanges leave no partitions");
     } else if (mode > 1 && loader->flink >= FLINK_2_0) {
         no_recovery(loader, node, "Flink 2.x records no events with hybrid shuffle");
     } else if (mode > 1) {
@@ -287,11 +302,9 @@ void scenario_flink_bind_hybrid_constraint(struct scenario_loader *loader,
                                            const struct scenario_option *row,
                                            const struct scenario_node *node)
 {
-    static const char choices[] =
-        "UNFINISHED_PRODUCERS|ONLY_FINISHED_PRODUCERS|ALL_PRODUCERS_FINISHED";
     const char *text = word_bind(loader, row, node);
-    int choice = text != NULL ? scenario_choice_index(choices, text, true) : 0;
-    if (choice < 0) {
+    int64_t choice = 0;
+    if (text != NULL && !scenario_flink_read(scenario_flink_keys_find(row->key), text, &choice)) {
         scenario_warning(loader, node->place, "Flink rejects '%s'; expected %s",
                          scenario_quote(loader, text), row->choices);
     } else if (choice > 0) {

@@ -154,9 +154,7 @@ const char *scenario_flink_profile(const char *version)
                                                          [FLINK_2_1] = "flink-2.1",
                                                          [FLINK_2_2] = "flink-2.2",
                                                          [FLINK_2_3] = "flink-2.3"};
-    enum scenario_flink_version known = scenario_flink_version_read(version);
-    bool is_later = known == FLINK_OLDER && version[0] >= '2' && version[0] <= '9';
-    return profiles[is_later ? FLINK_VERSIONS - 1 : known];
+    return profiles[scenario_flink_release(version)];
 }
 
 static void select_value(struct scenario_loader *loader, const char *key, const char *text)
@@ -223,6 +221,8 @@ void scenario_follow_platform(struct scenario_loader *loader)
     if (config_is_for_yarn(cluster) && !loader->has_set_preset &&
         (preset == NULL || (loader->has_set_config && preset->kind == SCENARIO_NODE_SCALAR))) {
         select_value(loader, "preset", "yarn-zookeeper");
+    } else if (cluster->kubernetes && preset == NULL) {
+        select_value(loader, "preset", "kubernetes");
     }
     // The readers warn about the other kinds of incomplete files.
     if (cluster->is_fragment && cluster->unread == NULL && cluster->session == NULL &&

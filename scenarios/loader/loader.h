@@ -27,6 +27,7 @@
 #define SCENARIO_DEPTH_MAX ((unsigned)LIMIT_SCENARIO_DEPTH)
 #define SCENARIO_MAP_KEYS_MAX 1024u    // duplicates are found by comparing all pairs
 #define SCENARIO_NAME_BYTES_MAX 63u
+#define SCENARIO_SLIP_LETTERS_MAX 2u // by which a misspelled key or word differs
 #define SCENARIO_REPLICAS_KEY "kubernetes.jobmanager.replicas"
 
 // --- text and nodes ------------------------------------------------------------------------------
@@ -115,6 +116,7 @@ struct scenario_draft {
     bool has_default_bound;            // no option bounds the adaptive parallelism
     int ha_type;                       // high-availability.type, when given
     const char *storage_dir;
+    uint32_t slot_limit; // 0: none
     int restart_kind;
     uint32_t fixed_attempts, rate_failures, exponential_attempts;
     int64_t fixed_delay_ns, rate_interval_ns, rate_delay_ns;
@@ -391,6 +393,8 @@ bool scenario_bind_row(struct scenario_loader *loader, const struct scenario_opt
 // Types a scalar only (no law, no text); the canonical text goes to `canonical`.
 bool scenario_bind_scalar(struct scenario_loader *loader, const struct scenario_option *row,
                           const struct scenario_node *node, int64_t *value, const char **canonical);
+// The parser of scenario_bind_scalar, without its messages.
+bool scenario_scalar_read(const struct scenario_option *row, const char *text, int64_t *value);
 void scenario_type_error(struct scenario_loader *loader, const struct scenario_node *node,
                          enum scenario_type type, bool flink, enum scenario_units why);
 int scenario_choice_index(const char *choices, const char *text, bool fold_case);  // -1: none
@@ -404,6 +408,10 @@ struct scenario_node *scenario_preset_node(struct scenario_loader *loader, const
 
 void scenario_bind_root(struct scenario_loader *loader);
 void scenario_bind_config(struct scenario_loader *loader, const struct scenario_node *map);
+// Decides whether Flink rejects the job. The options must be bound; `config` may be NULL.
+void scenario_bind_submission(struct scenario_loader *loader, const struct scenario_node *config);
+// Reduces the bound cluster to the slots that Flink's options allow.
+void scenario_limit_slots(struct scenario_loader *loader);
 void scenario_bind_job(struct scenario_loader *loader, const struct scenario_node *map);
 // Divides the work of a bound stage with recorded-parallelism among its actual subtasks.
 void scenario_apply_recorded(struct scenario_loader *loader, const struct scenario_node *map,

@@ -42,8 +42,8 @@ static const struct scenario_option rows[] = {
      "The recovery rules: those of a Flink version, or hardened. Required if config has a Flink "
      "option.",
      NULL},
-    {SCENARIO_SECTION_ROOT, "preset", SCENARIO_CHOICE, SCENARIO_PRESETS, 0, 0, "kubernetes", 0,
-     DRAFT(preset), NONE,
+    {SCENARIO_SECTION_ROOT, "preset", SCENARIO_CHOICE, SCENARIO_PRESETS, 0, 0, "kubernetes",
+     SCENARIO_ASSUMED, DRAFT(preset), NONE,
      "The platform. It supplies defaults for cluster, master, network, ha and storage.", NULL},
     {SCENARIO_SECTION_ROOT, "config", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "Flink options, flat or nested, and recoup.* policies.", NULL},
@@ -101,6 +101,11 @@ static const struct scenario_option rows[] = {
      NONE,
      "Whether the job has pipelined exchanges. Flink then recovers nothing. The stages are still "
      "simulated one after another.",
+     NULL},
+    {SCENARIO_SECTION_JOB, "fixed-parallelism", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     CONFIG(has_fixed_parallelism), NONE,
+     "Whether the job's own code sets each parallelism that is a number here. Otherwise, advice "
+     "allows for Flink choosing it (STORE-HANG). Import sets this if the record shows it.",
      NULL},
     {SCENARIO_SECTION_JOB, "stages", SCENARIO_LIST, NULL, 0, 0, NULL, SCENARIO_REQUIRED, NONE, NONE,
      "The stages, with producers before consumers. Ready subtasks are scheduled in this order.",

@@ -88,6 +88,7 @@ void scenario_bind_root(struct scenario_loader *loader)
     scenario_bind_config(loader, scenario_node_find(root, "config"));
     scenario_bind_job(loader, scenario_node_find(root, "job"));
     bind_environment_sections(loader);
+    scenario_limit_slots(loader);
     scenario_bind_environment(loader);
     scenario_bind_faults(loader, scenario_node_find(root, "faults"));
     scenario_bind_expect(loader, scenario_node_find(root, "expect"));
@@ -119,6 +120,7 @@ static void publish(struct scenario_loader *loader)
     scenario->name = loader->draft.name != NULL ? loader->draft.name : "";
     scenario->about = loader->draft.about != NULL ? loader->draft.about : "";
     scenario->preset = loader->preset != NULL ? loader->preset : "";
+    scenario->is_preset_assumed = scenario_node_find(loader->root, "preset") == NULL;
     scenario->profile = scenario_choice_text(loader, SCENARIO_PROFILES, loader->draft.profile);
     scenario->profile_given = scenario_node_find(loader->root, "profile") != NULL;
     scenario->lacks_profile = loader->lacked_profile || !scenario->profile_given;

@@ -116,7 +116,8 @@ def check_harm(screen, before, after):
         assert phrase in costs or not is_worse(before[failure], after[failure]), f'harms {failure}'
     old, new = (statistics.mean(run['metrics']['job_makespan_ns'] for run in runs['none'])
                 for runs in (before, after))
-    assert new <= 1.07 * old, f'takes {new / old:.2f} times as long'  # 5%, and chance
+    is_rejected = before['none'][0]['outcome'] == 'failed'
+    assert is_rejected or new <= 1.07 * old, f'takes {new / old:.2f} times as long'  # 5%, and chance
 
 
 def apply(user, form, name, advise, screen):

@@ -29,6 +29,7 @@ job:
     - {name: join, parallelism: 24, duration: 5 min, inputs: [{from: scan}]}
 cluster: {workers: 3, slots: 2}
 '''
+FIXED = ('--set', 'job.fixed-parallelism=true')
 ADAPTIVE = ('--set', 'job.stages.join.parallelism=auto')
 
 
@@ -77,7 +78,7 @@ class Cases(unittest.TestCase):
 
     def test_the_example_passes_lint_after_pasting(self):
         name = self.user.write('d.yaml', (ROOT / 'docs/examples/deployment.yaml').read_text())
-        self.user.paste(self.screen(name), name)
+        self.user.paste(self.screen(name, *FIXED), name)
         self.user.run('lint', '--config', name)
         # The suppression must not hide the hang from a job that it does affect.
         self.assertIn(AUTO, values(self.advice(name, *ADAPTIVE)['lines']))
@@ -113,7 +114,7 @@ class Cases(unittest.TestCase):
     def test_lint_of_a_scenario_reports_the_catalogue(self):
         lint = ('lint', 'job.yaml', '--set', f'{RECOVERY}=true')
         self.assertIn('error K8S-RACE', self.user.run(*lint).stderr)
-        for more, rules in ((), 'K8S-RACE REG-TWICE WORKER-TIMER NO-RESTART'), (
+        for more, rules in ((), 'K8S-RACE REG-TWICE WORKER-TIMER STORE-HANG NO-RESTART'), (
                 ('--set', 'profile=hardened', '--set', 'master.restart=never'),
                 'NO-SUCCESSOR NO-RESTART'):
             found = self.user.json(*lint, *more)['advice']
@@ -173,7 +174,7 @@ class Cases(unittest.TestCase):
 
     def test_hdfs_is_offered_only_with_a_gain_and_the_pause(self):
         def hints(*more):
-            return [each for each in self.advice(self.config(S3), *more)['alternatives']
+            return [each for each in self.advice(self.config(S3), *FIXED, *more)['alternatives']
                     if 'HDFS' in each['title']]
         hint, = hints()
         self.assertIn(PAUSE, values(hint['options']))

@@ -35,7 +35,8 @@ class FirstUse(Case):
         self.assertRegex(screen, r'runs each .*\nTaskManager loss .* 27 ± 4 -> +25 ± 4\n')
         self.assertNotIn('node drain', screen)
         self.assertIn('Replace the options at nightly-before.yaml:18-21 with:', screen)
-        self.assertIn('Check    STORE-HANG', screen)
+        self.assertIn('auto-parallelism.enabled: "false"', screen)
+        self.assertNotIn('recoup: allow', screen)
         self.assertNotIn('unexpected', done.stderr)
         verbose = self.user.run(*ADVISE, '--verbose').stdout
         self.assertEqual(plan_of(verbose), plan_of(screen))
@@ -46,6 +47,17 @@ class FirstUse(Case):
         screen = self.user.run(*ADVISE).stdout
         self.assertIn('No change is recommended', unwrapped(screen))
         self.assertLessEqual(len(screen.splitlines()), 20)
+        # The advice also holds if Flink, and not the job, chooses the parallelism.
+        crashes = self.user.run('run', 'nightly-auto.yaml', *JOB[1:], '--failure', 'killed',
+                                '--runs', 40).stdout
+        self.assertIn(': 0 of 40 runs failed or hung', unwrapped(crashes))
+
+    def test_check_fails_when_the_cluster_shrinks(self):
+        self.user.run('bless', 'nightly.yaml', '--runs', 20, '--why', 'First.')
+        self.user.run('check', 'nightly.yaml', '--strict')
+        small = self.user.read('nightly-advised.yaml').replace('max: "160"', 'max: "32"')
+        self.user.write('small.yaml', small.replace('Slots: "4"', 'Slots: "1"'))
+        self.user.run('check', 'nightly.yaml', '--config', 'small.yaml', '--strict', codes=(1,))
 
     def test_the_default_sweep(self):
         screen = self.user.run('sweep', *JOB).stdout

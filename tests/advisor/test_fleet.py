@@ -210,7 +210,8 @@ class Fleet(unittest.TestCase):
         shutil.rmtree(self.path('jobs'))
         os.mkdir(self.path('jobs'))
         self.write('flink.yaml', CONFIG.replace('hdfs:///', 's3://') % 'true')
-        self.write('jobs/long.yaml', SCENARIO.replace('1 min', '30 h'))
+        self.write('jobs/long.yaml', SCENARIO.replace('1 min', '30 h').replace(
+            'job: {', 'job: {fixed-parallelism: true, '))
         long = {line['rule']: line['value'] for line in self.answer()['lines']}
         self.assertNotIn('STORE-HANG', long)
         self.write('jobs/adaptive.yaml', SCENARIO.replace(

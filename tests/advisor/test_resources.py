@@ -106,7 +106,7 @@ class Heap(Case):
         self.assertEqual(limits, [(16384 - 1024 - 256 - 128) * MIB] * 2)
 
     def test_the_old_memory_option_counts_and_contradictions_are_named(self):
-        self.user.write('flink.yaml', OPTIONS + 'jobmanager.heap.size: 1600m\n')
+        self.user.write('flink.yaml', OPTIONS + 'jobmanager.heap.size: 1024m\n')
         self.assertEqual(self.heap()['heap_limit_bytes'], 1024 * MIB)
         for options, fits in ((['heap.size=4g', 'process.size=1g'], False),
                               (['heap.size=2g', 'flink.size=1g'], False),

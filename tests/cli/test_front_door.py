@@ -175,7 +175,8 @@ class WhatIf(Case):
         best, = self.best('input-format-source', '--runs', 4)
         self.assertIn('config.execution.batch.job-recovery.enabled=false', best['sets'])
         self.assertIn('hdfs -> s3 (INPUT-TWICE remains)',
-                      prose(self.text('run', 'input-format-source', '--what-if', '--runs', 4)))
+                      prose(self.text('run', 'input-format-source', '--what-if', '--runs', 4,
+                                      '--set', 'job.fixed-parallelism=true')))
 
 
 class SmallFaults(Case):

@@ -12,7 +12,7 @@ endif()
 add_test(NAME flink.fails_when_it_should COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/test_replay.py)
 add_test(NAME flink.blind COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/test_blind.py)
-foreach(name rules hazards bugs effects)
+foreach(name rules hazards bugs effects options)
     add_test(NAME flink.${name} COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TARGET_FILE:recoup>
         ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
 endforeach()

@@ -102,7 +102,7 @@ class Configurations(unittest.TestCase):
 
     def test_recovery_needs_a_directory(self):  # seen
         done = recoup('run', 'crash', {'config-file': RULES / 'no-directory.yaml'})
-        self.assertIn('Flink fails every job at its start', done.stderr)
+        self.assertIn('submission-rejected', done.stdout)
 
     def test_older_names_count(self):
         for key, name in (('recovery.zookeeper.client.session-timeout',

@@ -103,7 +103,8 @@ class Files(unittest.TestCase):
 
     def test_an_imported_job_keeps_its_layers(self):
         job = self.user.write('tasks.csv', 'stage,index,launch_ms,finish_ms\na,0,0,90000\n')
-        base = ('--config', self.user.write('base.yaml', 'high-availability.type: kubernetes\n'))
+        base = ('--config', self.user.write('base.yaml', 'high-availability.type: kubernetes\n'
+                                            'high-availability.storageDir: s3://bucket/ha\n'))
         layers = (*base, '--overlay', self.user.write("it's.yaml", 'heartbeat.timeout: 20 s\n'))
         self.user.run('import', job, *layers, '-o', 'jobs')
         self.assertIn("['../base.yaml', '../it''s.yaml']", self.user.read('jobs/tasks.yaml'))

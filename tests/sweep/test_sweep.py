@@ -363,6 +363,8 @@ class Growing(SweepCase):
         # As a release without that key had written it: the points had other keys.
         self.ask("UPDATE point SET scenario = replace(scenario, ?, ''),"
                  " point_key = substr(point_key, 5) || 'abcd'", 'a.db', key)
+        # The keys of their runs no longer follow from these, so no run of them can be repeated.
+        self.ask('UPDATE plan SET repeated = 1')
         self.sweep('--dry-run', words=['Runs: 16 to do, 8 done'])
         self.sweep(words=['invocation: 16 new'])
         self.assertEqual(self.states(), {'done': 24})

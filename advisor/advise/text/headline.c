@@ -83,7 +83,10 @@ static void describe_current(struct headline *h)
 {
     enum scenario_failure_type worst = advice_worst_type(h->advice, false);
     const struct results_summary *summary = &h->advice->effects[worst].current;
-    if (summary->outcomes.bad > 0) {
+    const char *rejection = model_root_cause_name(h->advice->job.scenario.config.rejection);
+    if (rejection != NULL) {
+        results_text_format(&h->text, "Flink rejects the job at its submission (%s).", rejection);
+    } else if (summary->outcomes.bad > 0) {
         describe_outcomes(h, summary, worst);
     } else {
         results_text_format(&h->text, "no run failed or hung. The longest delay is %s, %s.",

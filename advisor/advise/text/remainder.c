@@ -166,7 +166,8 @@ static void print_assumptions(const struct advice *advice, struct results_page *
     struct results_text text = {0};
     char time[RESULTS_UNITS_SIZE];
     uint32_t kept = 0;
-    results_text_format(&text, "A pause of %s%s",
+    results_text_format(&text, "%s pause of %s%s",
+                        job->scenario.is_preset_assumed ? "Kubernetes (--set preset=NAME); a" : "A",
                         results_duration(time, scenario_failure_pause_ns(&job->input.failure)),
                         job->input.failure.pause_ns > 0 ? "" : " (--longest-pause)");
     if (advice->month_current.runs > 0) {
@@ -187,6 +188,9 @@ static void print_assumptions(const struct advice *advice, struct results_page *
     if (config->ha.session_granted_max_ns > 0 && advice_pause_suspends_zookeeper(advice)) {
         results_text_format(&text, " ZooKeeper's maxSessionTimeout is %s (ha.session-granted-max).",
                             results_duration(time, config->ha.session_granted_max_ns));
+    }
+    if (hazard_lacks_worker_options(&job->context)) {
+        results_text_add(&text, " The TaskManagers have the JobManager's options.");
     }
     if (job->note[0] != '\0') {
         results_text_format(&text, " %s", job->note);

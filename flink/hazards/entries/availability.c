@@ -80,6 +80,7 @@ static const struct hazard storage_dir = {
     .evidence = "Observed on Flink 1.20.1.",
     .remedy = "Set high-availability.storageDir to a directory that all JobManagers can access.",
     .is_missing_option = true,
+    .prevents_start = true,
     .applies = storage_dir_applies,
     .fix = storage_dir_fix,
 };
@@ -110,6 +111,7 @@ static const struct hazard quorum = {
     .evidence = "Observed on Flink 1.20.5.",
     .remedy = "Set high-availability.zookeeper.quorum to a list such as host1:2181,host2:2181.",
     .is_missing_option = true,
+    .prevents_start = true,
     .applies = quorum_applies,
     .fix = quorum_fix,
 };
@@ -181,11 +183,7 @@ static void no_ha_fix(struct hazard_check *check)
 {
     const struct config *file = hazard_file(check->context);
     bool kubernetes = runs_on_kubernetes(check->context);
-    // Flink before 1.17 has only the old name. Later versions read both.
-    bool is_old = scenario_flink_recovers_nothing(check->context->config->version) &&
-                  config_find(check->context->config, CONFIG_MASTER, KEY_HA_TYPE) == NULL;
-    hazard_set(check, HAZARD_CLUSTER, is_old ? "high-availability" : KEY_HA_TYPE,
-               kubernetes ? "kubernetes" : "zookeeper");
+    hazard_set(check, HAZARD_CLUSTER, KEY_HA_TYPE, kubernetes ? "kubernetes" : "zookeeper");
     hazard_cost(&check->finding->fix, "Needs shared storage and %s.",
                 kubernetes ? "a service account that may create, edit and delete ConfigMaps"
                            : "a ZooKeeper ensemble");
@@ -348,8 +346,66 @@ static const struct hazard no_successor = {
         "The rule is an error for a Job, Pod, container or Compose service that is never "
         "restarted.",
     .evidence = "Flink's documentation; simulated.",
-    .remedy = "Run a standby JobManager, or let a supervisor restart the process.",
+    .remedy = "Run a standby JobManager, or let a supervisor restart the process after a failure. "
+              "An application must not be restarted after a success (RUNS-AGAIN).",
     .applies = no_successor_applies,
+};
+
+// The operator makes Flink keep the result. Flink 2.3 has a second store, for the application.
+static bool remembers_result(struct hazard_check *check)
+{
+    return hazard_ha(check) != MODEL_HA_NONE &&
+           (check->context->config->jobmanager.kind == CONFIG_WORKLOAD_OPERATOR ||
+            hazard_value_is(check, "job-result-store.delete-on-commit", "false") ||
+            hazard_value_is(check, "application-result-store.delete-on-commit", "false"));
+}
+
+static bool runs_again_applies(struct hazard_check *check)
+{
+    static const char key[] = "execution.shutdown-on-application-finish";
+    const struct config *config = check->context->config;
+    const struct config_restart *restart = &config->restart;
+    bool is_operated = config->jobmanager.kind == CONFIG_WORKLOAD_OPERATOR;
+    if (config->mode != CONFIG_MODE_APPLICATION || restart->kind == CONFIG_RESTART_NEVER ||
+        hazard_is_streaming(check) || remembers_result(check)) {
+        return false;
+    }
+    if (is_operated || hazard_value_is(check, key, "false")) {
+        hazard_describe(check, is_operated ? KEY_HA_TYPE : key,
+                        "The JobManager stays after the job has finished, and runs the job again "
+                        "whenever it is restarted.");
+        check->finding->remedy =
+            is_operated ? "Enable high availability (NO-HA). The operator then keeps the result."
+                        : "Delete the cluster when the job has finished. Or enable high "
+                          "availability, set job-result-store.delete-on-commit to false, and give "
+                          "each run its own cluster ID.";
+        return true;
+    }
+    if (restart->repeats == NULL) {
+        return false;
+    }
+    hazard_describe(check, KEY_HA_TYPE,
+                    "%s, so the JobManager starts again when its job has finished.",
+                    restart->repeats);
+    check->finding->path = restart->file != NULL ? restart->file : check->context->config_path;
+    check->finding->line = restart->line;
+    return true;
+}
+
+static const struct hazard runs_again = {
+    .name = "RUNS-AGAIN",
+    .severity = HAZARD_WARNING,
+    .title = "a finished job is started again",
+    .description = "An application's JobManager runs the job whenever it starts, unless it finds "
+                   "the job's result. Flink deletes that result at the end, even with high "
+                   "availability, unless job-result-store.delete-on-commit is false. The "
+                   "Kubernetes operator sets that option.",
+    .evidence = "Read in the source of Flink 1.20.1 and of the operator (FLINK-41262).",
+    .remedy = "Restart the JobManager only after a failure: use a Kubernetes Job, or the Docker "
+              "restart policy on-failure.",
+    .caveat = "A job that ends as FAILED also counts as a failure, so limit the restarts, as with "
+              "backoffLimit or on-failure:3.",
+    .applies = runs_again_applies,
 };
 
 static bool local_disk_applies(struct hazard_check *check)
@@ -393,5 +449,5 @@ static const struct hazard one_execute = {
 };
 
 const struct hazard *const hazards_of_availability[] = {
-    &storage_dir, &quorum,       &cluster_id, &no_ha,       &workers_ha,
-    &yarn_once,   &no_successor, &local_disk, &one_execute, NULL};
+    &storage_dir,  &quorum,     &cluster_id, &no_ha,       &workers_ha, &yarn_once,
+    &no_successor, &runs_again, &local_disk, &one_execute, NULL};

@@ -13,16 +13,28 @@ static const char *fixed_parallelism_exemption(const struct hazard_job *job)
     return job->auto_parallelism == 0 ? "every stage has a fixed parallelism" : NULL;
 }
 
+// A number in a scenario says how many subtasks a stage has, but not who chose that number.
+static const char *store_hang_exemption(const struct hazard_job *job)
+{
+    return job->has_fixed_parallelism ? fixed_parallelism_exemption(job) : NULL;
+}
+
 static void default_parallelism_fix(struct hazard_check *check)
 {
     struct scenario_flink_value current = hazard_value(check, KEY_DEFAULT_PARALLELISM);
     struct scenario_flink_value maximum = hazard_value(check, KEY_MAX_PARALLELISM);
-    int64_t subtasks = check->context->job.auto_parallelism;
+    const struct hazard_job *job = &check->context->job;
+    int64_t subtasks = job->auto_parallelism;
+    // Without an `auto` stage, Flink may have chosen the parallelism of any stage, up to its bound.
+    if (subtasks == 0) {
+        int64_t bound = maximum.is_set ? maximum.number : current.number;
+        subtasks = bound > 0 && bound < job->max_parallelism ? bound : job->max_parallelism;
+    }
     char text[24];
     subtasks = subtasks != 0 ? subtasks : maximum.number;
     // Flink's distribution sets 1, so that value is not a decision. Nor is any value while
     // max-parallelism is set, because auto-parallelism then ignores it.
-    bool is_too_low = maximum.is_set || check->context->job.needs_parallelism;
+    bool is_too_low = maximum.is_set || job->needs_parallelism;
     if (subtasks == 1 && !current.is_set) {
         // That is the default. Writing it would override a value that the client sets elsewhere.
         hazard_cost(&check->finding->fix,
@@ -79,11 +91,13 @@ static const struct hazard store_hang = {
         "cluster's file is not enough. Alternatively, move " KEY_STORAGE_DIR " to replicated HDFS.",
     .cost = "In every run, stages without their own parallelism use parallelism.default, whatever "
             "their input size.",
-    .caveat = "A job that sets the parallelism of every stage is not affected.",
+    .caveat = "A job that sets the parallelism of every stage is not affected. Recoup assumes that "
+              "only if a recorded job shows it, or if the scenario has `job.fixed-parallelism: "
+              "true`.",
     .is_verified = true,
     .has_policy = true,
     .applies = store_hang_applies,
-    .exemption = fixed_parallelism_exemption,
+    .exemption = store_hang_exemption,
     .fix = store_hang_fix,
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Hazards of the configuration file itself.
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -53,9 +54,13 @@ static const char *why_rejected(const struct hazard_check *check,
         scenario_flink_value_parse(key, text).number == INT64_C(1000000000)) {
         return "the value must be greater than 1";
     }
-    if (strcmp(key, "yarn.application-attempt-failures-validity-interval") == 0 &&
-        text[strspn(text, "+-0123456789")] != '\0') {
+    if (row != NULL && text[strspn(text, "+-0123456789")] != '\0' &&
+        scenario_flink_needs_ms(row, scenario_flink_release(check->context->config->version))) {
         return "the value must be a number of milliseconds, without a unit";
+    }
+    if (strcmp(key, KEY_SCHEDULER) == 0 && version >= 200 &&
+        scenario_choice_index("Ng", text, true) == 0) {
+        return "Flink 2.x has no scheduler Ng. Write Default";
     }
     return NULL;
 }
@@ -63,6 +68,11 @@ static const char *why_rejected(const struct hazard_check *check,
 static bool bad_value_applies_to(struct hazard_check *check, const struct config_setting *setting)
 {
     const char *reason = why_rejected(check, setting);
+    char clause[SCENARIO_CLAUSE_SIZE];
+    if (scenario_flink_lacks(setting->key, scenario_flink_release(check->context->config->version),
+                             clause, sizeof(clause))) {
+        return false;
+    }
     if (reason != NULL) {
         hazard_describe(check, setting->key, "%s: %s.", setting->key, reason);
         return true;
@@ -104,12 +114,19 @@ static const struct hazard bad_value = {
         "heartbeat.interval, and a key of config.yaml without a value.",
     .evidence = "Tested with the configuration classes of Flink 1.20.1.",
     .remedy = "Correct the value. `recoup list options` shows the valid ones.",
+    .prevents_start = true,
     .applies = bad_value_applies,
     .applies_to = bad_value_applies_to,
 };
 
 static bool unknown_key_applies_to(struct hazard_check *check, const struct config_setting *setting)
 {
+    char clause[SCENARIO_CLAUSE_SIZE];
+    if (scenario_flink_ignores(hazard_file(check->context), setting, clause, sizeof(clause))) {
+        clause[0] = (char)toupper((unsigned char)clause[0]);
+        hazard_describe(check, setting->key, "%s.", clause);
+        return true;
+    }
     return scenario_flink_keys_find(setting->key) == NULL && has_problem(check, setting);
 }
 
@@ -117,9 +134,11 @@ static const struct hazard unknown_key = {
     .name = "UNKNOWN-KEY",
     .severity = HAZARD_WARNING,
     .title = "Flink ignores an option",
-    .description = "Flink ignores a misspelled option without a message.",
+    .description = "Flink ignores a misspelled option without a message, and one that its version "
+                   "does not have. It takes a restart strategy and its values from one side only: "
+                   "the job if that sets the type, and otherwise the cluster.",
     .evidence = "Read in Flink's source.",
-    .remedy = "Correct the name of the option, or remove it.",
+    .remedy = "Correct the name of the option or its place, or remove it.",
     .applies_to = unknown_key_applies_to,
 };
 
@@ -144,6 +163,7 @@ static const struct hazard old_file = {
     .description = "Flink 2.0 and later read only config.yaml, and do not start without it.",
     .evidence = "Flink's documentation and source.",
     .remedy = "Move the options to config.yaml. Quote values that contain `: `, `*` or `#`.",
+    .prevents_start = true,
     .applies = old_file_applies,
 };
 

@@ -94,6 +94,14 @@ static bool workers_off_applies(struct hazard_check *check)
     if (hazard_value(check, KEY_WORKER_RECOVERY).is_set) {
         return hazard_recovers(check) && hazard_value_is(check, KEY_WORKER_RECOVERY, "false");
     }
+    if (hazard_lacks_worker_options(check->context) && hazard_recovers(check)) {
+        hazard_describe(check, KEY_RECOVERY,
+                        "Unknown: a standalone JobManager does not show the TaskManagers' options. "
+                        "This rule, REG-TWICE and WORKER-TIMER depend on them.");
+        check->finding->remedy = "Check the TaskManagers' config.yaml too.";
+        check->finding->severity = HAZARD_NOTE;
+        return true;
+    }
     return config_has_role(check->context->config, CONFIG_WORKERS) && hazard_recovers(check) &&
            hazard_value_for(check, CONFIG_WORKERS, KEY_RECOVERY).number == 0;
 }
@@ -212,8 +220,28 @@ static const struct hazard scheduler = {
     .fix = scheduler_fix,
 };
 
+static bool rejects_exchanges(struct hazard_check *check)
+{
+    const struct hazard_context *context = check->context;
+    struct hazard_check reading = *check; // an unknown scheduler alone leaves the rule decided
+    const struct scenario_flink_exchanges exchanges = {
+        .version = scenario_flink_release(context->config->version),
+        .scheduler = hazard_value(&reading, KEY_SCHEDULER).text,
+        .shuffle_mode = hazard_value(check, KEY_SHUFFLE_MODE).text,
+        .is_dataset = context->job.is_dataset,
+        .is_pipelined = context->job.is_pipelined};
+    return scenario_flink_rejects_exchanges(&exchanges) && !reading.is_unknown &&
+           !hazard_is_streaming(&reading);
+}
+
 static bool shuffle_applies(struct hazard_check *check)
 {
+    if (rejects_exchanges(check)) {
+        hazard_describe(check, check->context->job.is_pipelined ? KEY_SCHEDULER : KEY_SHUFFLE_MODE,
+                        "Flink rejects the job at its submission, because only the Default "
+                        "scheduler accepts pipelined exchanges.");
+        return true;
+    }
     if (check->context->job.is_pipelined && !hazard_has_dataset_scheduler(check)) {
         hazard_describe(check, KEY_SHUFFLE_MODE,
                         "The job has pipelined exchanges, so a JobManager crash loses all finished "
@@ -228,10 +256,7 @@ static bool shuffle_applies(struct hazard_check *check)
         return false;
     }
     if (!hazard_is_hybrid(check)) {
-        hazard_describe(
-            check, KEY_SHUFFLE_MODE,
-            "Flink cannot recover pipelined exchanges, and rejects them unless " KEY_SCHEDULER
-            " is Default.");
+        hazard_describe(check, KEY_SHUFFLE_MODE, "Flink cannot recover pipelined exchanges.");
         return hazard_value_is(check, KEY_SHUFFLE_MODE, "ALL_EXCHANGES_PIPELINED");
     }
     hazard_describe(check, KEY_SHUFFLE_MODE,
@@ -245,6 +270,12 @@ static bool shuffle_applies(struct hazard_check *check)
 static void shuffle_fix(struct hazard_check *check)
 {
     if (check->finding->remedy != NULL) {
+        return;
+    }
+    // No option changes the exchanges that the job's own plan has.
+    if (check->context->job.is_pipelined) {
+        hazard_set(check, HAZARD_JOBMANAGER | HAZARD_CLIENT, KEY_SCHEDULER, "Default");
+        hazard_cost(&check->finding->fix, "This scheduler does not support job recovery.");
         return;
     }
     if (hazard_is_hybrid(check) && hazard_version(check) < 200) {
@@ -262,10 +293,12 @@ static const struct hazard shuffle = {
     .name = "SHUFFLE",
     .numbers = "H40",
     .severity = HAZARD_ERROR,
-    .title = "this shuffle mode does not support job recovery",
-    .description = "Pipelined exchanges leave no partitions to recover. With hybrid exchanges, "
-                   "Flink 1.20 never schedules the consumers of a recovered subtask, so the job "
-                   "hangs. Flink 2.x restarts such a job from the beginning.",
+    .title = "this shuffle mode does not work with job recovery or the scheduler",
+    .description =
+        "Pipelined exchanges leave no partitions to recover, and Flink rejects a batch job "
+        "that has them unless " KEY_SCHEDULER " is Default. With hybrid exchanges, "
+        "Flink 1.20 never schedules the consumers of a recovered subtask, so the job "
+        "hangs. Flink 2.x restarts such a job from the beginning.",
     .evidence = "With hybrid shuffle, Flink 1.20.5 hung in 2 of 2 crashes, and kept 7 of 7 "
                 "finished subtasks with ALL_PRODUCERS_FINISHED. 2.3.0 kept 0 of 7. "
                 "ONLY_FINISHED_PRODUCERS was not tested.",
@@ -273,7 +306,7 @@ static const struct hazard shuffle = {
               "instead set " KEY_CONSTRAINT " to ALL_PRODUCERS_FINISHED.",
     .cost = "Stages no longer overlap, so every run may take longer.",
     .example = "scenarios/defaults.yaml --set execution.batch-shuffle-mode=ALL_EXCHANGES_PIPELINED",
-    .example_result = "Recovered 0 of 88 finished subtasks",
+    .example_result = "Flink rejected the job",
     .applies = shuffle_applies,
     .fix = shuffle_fix,
 };

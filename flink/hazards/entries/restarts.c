@@ -3,6 +3,7 @@
 // Restart strategies that allow too few restarts, or too many.
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "flink/hazards/check.h"
 #include "scenarios/loader/loader.h"
@@ -74,7 +75,7 @@ static bool no_restart_applies(struct hazard_check *check)
 
 static bool restarts_are_unlimited(struct hazard_check *check)
 {
-    return hazard_value_is(check, KEY_BACKOFF_ATTEMPTS, "infinite|2147483647");
+    return hazard_value(check, KEY_BACKOFF_ATTEMPTS).number == INT32_MAX;
 }
 
 // Until the JobManager notices a lost TaskManager, each restart deploys to it and fails. The first
@@ -87,23 +88,79 @@ static int64_t attempts_until_noticed(struct hazard_check *check)
     return needs_timeout && minutes > 0 ? ATTEMPTS_STEP + minutes : 0;
 }
 
+static int64_t round_to_step(int64_t attempts)
+{
+    return (attempts + ATTEMPTS_STEP - 1) / ATTEMPTS_STEP * ATTEMPTS_STEP;
+}
+
 static int64_t needed_attempts(struct hazard_check *check)
 {
     int64_t failures = FAILURES_PER_SLOT * slots_per_worker(check) + attempts_until_noticed(check);
-    return (failures + ATTEMPTS_STEP - 1) / ATTEMPTS_STEP * ATTEMPTS_STEP;
+    return round_to_step(failures);
 }
 
-static void set_attempts(struct hazard_check *check, int64_t attempts)
+// Before Flink 1.19, exponential-delay has no limit, so a permanent error would never end the job.
+static bool can_limit_backoff(const struct hazard_check *check)
+{
+    return scenario_flink_name_in(KEY_BACKOFF_ATTEMPTS,
+                                  scenario_flink_release(check->context->config->version)) != NULL;
+}
+
+static void set_attempts(struct hazard_check *check, const char *key, int64_t attempts)
 {
     char text[24];
     (void)snprintf(text, sizeof(text), "%" PRId64, attempts);
-    hazard_set(check, HAZARD_JOBMANAGER, KEY_BACKOFF_ATTEMPTS, text);
+    hazard_set(check, HAZARD_JOBMANAGER, key, text);
+}
+
+// A job that sets its own strategy inherits no value from the cluster, so the fix for a shared
+// cluster repeats the type and all values that it does not change.
+static void select_strategy(struct hazard_check *check, const char *type)
+{
+    char prefix[64];
+    size_t size = (size_t)snprintf(prefix, sizeof(prefix), "restart-strategy.%s.", type);
+    bool is_shared = hazard_is_shared(check->context);
+    bool is_selected =
+        strcmp(type, "fixed-delay") == 0 ? is_fixed_delay(check) : is_exponential(check);
+    if (is_shared || !is_selected) {
+        hazard_set(check, HAZARD_JOBMANAGER, KEY_RESTART, type);
+    }
+    for (uint32_t i = 0; is_shared && i < scenario_flink_keys_count(); i++) {
+        const char *key = scenario_flink_keys_at(i)->option.key;
+        if (strncmp(key, prefix, size) != 0) {
+            continue;
+        }
+        struct scenario_flink_value value = hazard_value(check, key);
+        if (value.is_set && !value.is_wrong && strlen(value.text) < SCENARIO_VALUE_TEXT) {
+            hazard_set(check, HAZARD_JOBMANAGER, key, value.text);
+        }
+    }
+}
+
+// This strategy counts each failed task, and every task in the cluster may read from the lost
+// TaskManager.
+static void fixed_delay_fix(struct hazard_check *check, int64_t attempts)
+{
+    const struct hazard_job *job = &check->context->job;
+    int64_t failures = FAILURES_PER_SLOT * (int64_t)job->workers * job->slots;
+    failures = failures < INT32_MAX / 2 ? failures : INT32_MAX / 2;
+    attempts = attempts > failures ? attempts : round_to_step(failures);
+    select_strategy(check, "fixed-delay");
+    if (hazard_value(check, KEY_FIXED_ATTEMPTS).number < attempts) {
+        set_attempts(check, KEY_FIXED_ATTEMPTS, attempts);
+    }
+    hazard_cost(&check->finding->fix,
+                "%s Before Flink 1.19, only strategies that count each failed task have a limit.",
+                hazard_find("NO-RESTART")->cost);
 }
 
 static void restart_limit_fix(struct hazard_check *check)
 {
-    if (restarts_are_unlimited(check)) {
-        set_attempts(check, needed_attempts(check));
+    if (!can_limit_backoff(check)) {
+        fixed_delay_fix(check, needed_attempts(check));
+    } else if (restarts_are_unlimited(check)) {
+        select_strategy(check, "exponential-delay");
+        set_attempts(check, KEY_BACKOFF_ATTEMPTS, needed_attempts(check));
     }
 }
 
@@ -122,13 +179,19 @@ static void no_restart_fix(struct hazard_check *check)
             hazard_value(check, is_fixed_delay(check) ? KEY_FIXED_DELAY : KEY_RATE_DELAY).number;
     }
     bool was_exponential = is_exponential(check);
-    if (!was_exponential) {
-        hazard_set(check, HAZARD_JOBMANAGER, KEY_RESTART, "exponential-delay");
+    bool needs_limit = restarts_are_unlimited(check)
+                           ? !was_exponential
+                           : hazard_value(check, KEY_BACKOFF_ATTEMPTS).number < attempts;
+    if (was_exponential && !needs_limit) {
+        return;
     }
-    int64_t current = 0; // the option may be a word, so its lookup has no number
-    (void)scenario_units_integer(hazard_value(check, KEY_BACKOFF_ATTEMPTS).text, &current);
-    if (restarts_are_unlimited(check) ? !was_exponential : current < attempts) {
-        set_attempts(check, attempts);
+    if (!can_limit_backoff(check)) {
+        fixed_delay_fix(check, attempts);
+        return;
+    }
+    select_strategy(check, "exponential-delay");
+    if (needs_limit) {
+        set_attempts(check, KEY_BACKOFF_ATTEMPTS, attempts);
     }
     hazard_raise(check, HAZARD_JOBMANAGER, KEY_INITIAL_BACKOFF, delay_ns);
     hazard_raise(check, HAZARD_JOBMANAGER, KEY_MAX_BACKOFF, delay_ns);
@@ -151,9 +214,11 @@ static const struct hazard no_restart = {
     .evidence = "Flink 1.20.5 with four slots: a lost TaskManager failed the job in 2 of 2 runs "
                 "with fixed-delay and 3 attempts, and used 5 and 9 of 10 attempts. With the fix it "
                 "used 4 and 5.",
-    .remedy = "Set " KEY_RESTART " to exponential-delay, and " KEY_BACKOFF_ATTEMPTS
-              " to twice the slots of a TaskManager, but at least 10. On a cluster that other jobs "
-              "share, set both for the batch job alone.",
+    .remedy =
+        "Set " KEY_RESTART " to exponential-delay, and " KEY_BACKOFF_ATTEMPTS
+        " to twice the slots of a TaskManager, but at least 10. On a cluster that other jobs "
+        "share, set both for the batch job alone. Before Flink 1.19, use fixed-delay with two "
+        "attempts for each slot of the cluster.",
     .last_resort =
         "The job had more failures than the restart strategy allows. Raise " KEY_BACKOFF_ATTEMPTS
         " further, or find out why so many tasks fail.",

@@ -19,7 +19,7 @@ static const struct {
     {"distribution-config.yaml", "NO-HA NO-RESTART"},
     {"session-configmap.yaml", "NO-HA NO-RESTART"},
     {"ha-configmap.yaml", "RECOVERY-OFF"},
-    {"operator-basic.yaml", "NO-HA NO-RESTART"},
+    {"operator-basic.yaml", "NO-HA RUNS-AGAIN NO-RESTART"},
     {"operator-volume.yaml", "LOCAL-DISK RECOVERY-OFF NO-RESTART ONE-EXECUTE"},
     {"streaming.yaml", "STREAMING"},
     {"flink-conf-yarn.yaml", "YARN-ONCE WORKER-TIMER NO-RESTART"},

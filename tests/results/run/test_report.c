@@ -267,7 +267,7 @@ static void a_job_that_does_not_finish_says_why(void **state)
     s.result.state = MODEL_JOB_TIMEOUT;
     for (int incident = MODEL_INCIDENT_NONE + 1; incident < MODEL_INCIDENT_COUNT; incident++) {
         s.result.diagnosis = (struct model_diagnosis){.incident = (enum model_incident)incident};
-        assert_verdict(&s, "DID NOT FINISH after a JobManager crash at 6 min 40 s. Cause: unknown");
+        assert_verdict(&s, ". Cause: unknown. At 0 s, ");
     }
     s.result.state = MODEL_JOB_SUSPENDED;
     s.result.diagnosis.root = MODEL_ROOT_NO_SUCCESSOR;

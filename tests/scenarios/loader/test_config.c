@@ -282,9 +282,9 @@ static void ValuesAreFlinks(void **state)
     (void)state;
     support_refused_more("profile: flink-1.20\nconfig: {restart-strategy.exponential-delay."
                          "attempts-before-reset-backoff: 0}\n",
-                         "Flink requires "
-                         "restart-strategy.exponential-delay.attempts-before-reset-backoff to be "
-                         "at least 1, or infinite");
+                         "'0' is not a valid "
+                         "restart-strategy.exponential-delay.attempts-before-reset-backoff; "
+                         "expected an integer of at least 1, or infinite");
     support_refused_more("profile: flink-1.20\nconfig: {restart-strategy: exponential-delay, "
                          "restart-strategy.exponential-delay.backoff-multiplier: 1}\n",
                          "Flink requires a backoff-multiplier above 1");
@@ -426,13 +426,13 @@ static void VersionsHaveTheirKeys(void **state)
     static const struct {
         const char *key, *profile, *warning; // NULL: none
     } rows[] = {
-        {"high-availability.zookeeper.path.applications", "flink-1.20", "was added in Flink 2.3"},
-        {"high-availability.zookeeper.path.applications", "flink-2.2", "was added in Flink 2.3"},
+        {"high-availability.zookeeper.path.applications", "flink-1.20", "only since Flink 2.3"},
+        {"high-availability.zookeeper.path.applications", "flink-2.2", "only since Flink 2.3"},
         {"high-availability.zookeeper.path.applications", "flink-2.3", NULL},
         {"high-availability.zookeeper.path.applications", "hardened", NULL},
         {"high-availability.job.delay", "flink-1.20", NULL},
-        {"high-availability.job.delay", "flink-2.0", "was removed in Flink 2.0; 2.0 ignores it"},
-        {"high-availability.job.delay", "flink-2.1", "was removed in Flink 2.0; 2.1 ignores it"},
+        {"high-availability.job.delay", "flink-2.0", "only before Flink 2.0; 2.0 ignores it"},
+        {"high-availability.job.delay", "flink-2.1", "only before Flink 2.0; 2.1 ignores it"},
         {"high-availability.zookeeper.path.jobgraphs", "flink-2.1", NULL}, // now execution-plans
     };
     (void)state;
