@@ -61,6 +61,8 @@ struct model_snapshot {     // taken, on its way to the master
     bool failed;
 };
 
+#define COORDINATOR_HEAD_BYTES 24u // of a snapshot's content; only zeros follow
+
 struct model_coordinators {
     struct model_coordinator_state *list;
     uint32_t count;

@@ -31,6 +31,11 @@ int recoup__job_join_resets(struct recoup_job *job, uint32_t apart_max);
 // Whether a reset waits to be confirmed, under its own id.
 bool recoup__job_awaits_reset(const struct recoup_job *job, uint32_t id);
 
+// Every snapshot that the host delivers has only zeros after its first `head_bytes`, which are more
+// than 0. The job then copies those zeros once, and not with every snapshot. Nothing else changes.
+// Between recoup_create() and START.
+void recoup__job_snapshot_heads(struct recoup_job *job, uint32_t head_bytes);
+
 // How many records and snapshots the job gave up because of limits.waiting_bytes or
 // RECOUP_EVENT_SIZE_MAX, so that a simulation can tell these limits from failures.
 uint64_t recoup__job_overflows(const struct recoup_job *job);

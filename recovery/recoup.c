@@ -141,6 +141,13 @@ void recoup__job_up_since(struct recoup_job *job, int64_t since_ns)
     job->snapshots.waits_first = true;
 }
 
+void recoup__job_snapshot_heads(struct recoup_job *job, uint32_t head_bytes)
+{
+    RECOUP_ASSERT(job != NULL && head_bytes > 0);
+    RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
+    job->snapshots.head_bytes = head_bytes;
+}
+
 void recoup__job_outputs_apart(struct recoup_job *job, bool released)
 {
     RECOUP_ASSERT(job != NULL);

@@ -193,9 +193,12 @@ void recoup__snapshots_keep(struct recoup__snapshots *snapshots, uint32_t coordi
     if (kept->present && take < kept->take) {
         return; // a straggler, older than what is kept
     }
-    if (size > 0) {
-        memcpy(kept->data, data, size);
+    bool has_zeros = snapshots->head_bytes > 0 && size <= kept->zeros_end;
+    size_t copied = has_zeros && size > snapshots->head_bytes ? snapshots->head_bytes : size;
+    if (copied > 0) {
+        memcpy(kept->data, data, copied);
     }
+    kept->zeros_end = has_zeros ? kept->zeros_end : (uint32_t)size;
     kept->size = (uint32_t)size;
     kept->take = take;
     kept->present = true;

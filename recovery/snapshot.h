@@ -17,6 +17,7 @@ struct recoup__kept { // the last snapshot of one coordinator
     uint32_t capacity;
     uint32_t size;
     uint32_t take;
+    uint32_t zeros_end; // the bytes from head_bytes up to this offset are known to be zeros
     bool present;
 };
 
@@ -32,6 +33,7 @@ struct recoup__snapshots {
     uint32_t take;   // the number that the next take will have
     bool waits_first;    // the first take waits for a pause, too (imitation.h)
     int64_t up_since_ns; // from then on
+    uint32_t head_bytes; // after which snapshots have only zeros (imitation.h); 0: unknown
     struct recoup__kept *kept; // by coordinator, the shuffle master last
     uint64_t delivered;
     uint64_t delivered_bytes;

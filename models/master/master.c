@@ -75,8 +75,10 @@ static bool create_job(struct model_world *w)
         recoup__job_outputs_apart(m->job, w->config->release_partitions);
         recoup__job_flushes_again(m->job);
     }
-    if (error == 0)
+    if (error == 0) {
+        recoup__job_snapshot_heads(m->job, COORDINATOR_HEAD_BYTES);
         error = master_pad(w);
+    }
     if (error == 0)
         return true;
     w->error = error == RECOUP_ENOMEM ? SIM_ENOMEM : SIM_EINVAL;

@@ -16,7 +16,7 @@
 #define START_AT 8u
 #define END_AT 12u
 #define TIME_AT 16u
-#define SOURCE_BYTES 24u
+#define SOURCE_BYTES COORDINATOR_HEAD_BYTES
 #define SNAPSHOTS_SHIFT 4 // log2 of the snapshots in a chunk
 
 static int init_one(struct model_world *w, uint32_t index, uint32_t stage)

@@ -457,6 +457,37 @@ static void KeptSnapshotIsTheNewest(void **state)
     close_fixture(&f);
 }
 
+// Snapshots that grow, shrink and follow a restored one are kept whole, although their zeros are
+// copied only where they are new.
+static void KnownZerosAreCopiedOnce(void **state)
+{
+    (void)state;
+    static const uint32_t sizes[] = {6, 1, 0, 6, 3, 40, 9, 40};
+    unsigned char data[40] = {0};
+    struct fixture f;
+    struct recoup__snapshots s;
+    open_fixture(&f);
+    assert_int_equal(recoup__snapshots_init(&s, &f.memory, &f.graph), 0);
+    s.head_bytes = 2;
+    unsigned char *restored = recoup__allocate(&f.memory, 8);
+    assert_non_null(restored);
+    memset(restored, 0xff, 8);
+    recoup__snapshots_adopt(&s, 0, restored, 8);
+    const struct recoup__kept *kept = recoup__snapshots_kept(&s, 0);
+    for (uint32_t i = 0; i < sizeof(sizes) / sizeof(sizes[0]); i++) {
+        data[0] = data[1] = (unsigned char)(i + 1);
+        assert_int_equal(recoup__snapshots_reserve(&s, 0, sizes[i]), 0);
+        recoup__snapshots_keep(&s, 0, i + 1, data, sizes[i]);
+        assert_int_equal(kept->size, sizes[i]);
+        assert_memory_equal(kept->data, data, sizes[i]);
+    }
+    data[39] = 1; // against the promise, to show that this byte is not read
+    recoup__snapshots_keep(&s, 0, 9, data, sizeof(data));
+    assert_int_equal(((const unsigned char *)kept->data)[39], 0);
+    recoup__snapshots_release(&s);
+    close_fixture(&f);
+}
+
 static void GraphIsChecked(void **state)
 {
     (void)state;
@@ -499,6 +530,7 @@ int main(void)
         cmocka_unit_test(ClosureTimeBomb),
         cmocka_unit_test(SnapshotPolicy),
         cmocka_unit_test(KeptSnapshotIsTheNewest),
+        cmocka_unit_test(KnownZerosAreCopiedOnce),
         cmocka_unit_test(GraphIsChecked),
     };
     return cmocka_run_group_tests_name("state", tests, NULL, NULL);
