@@ -15,6 +15,7 @@
 #include "importers/import.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/flink_memory.h"
+#include "scenarios/loader/loader.h"
 
 static int load(struct scenario_sweep *sweep, const char *path, const struct results_text *text,
                 const struct util_held *held)
@@ -44,9 +45,25 @@ static int load_file(const struct cli_arguments *arguments, struct scenario_swee
     return load(sweep, arguments->words[0], NULL, NULL);
 }
 
-// Flink reads a bare number as milliseconds or bytes, but min-pause=10 hardly means 10 ms. The
-// loader asks for the units of all other paths. Returns false after a message.
-static bool has_units(const char *vary, const char *equals)
+// Appends "1000 is 1 s" if the text is a whole number other than 0. The loader rejects fractions.
+static void add_reading(const char *number, int digits, bool is_size, struct results_text *readings)
+{
+    char bare[SCENARIO_UNITS_TEXT];
+    char read[SCENARIO_UNITS_TEXT];
+    int64_t value = 0;
+    (void)snprintf(bare, sizeof(bare), "%.*s", digits, number);
+    if ((is_size ? scenario_units_flink_size : scenario_units_flink_duration)(bare, &value) !=
+            SCENARIO_UNITS_OK ||
+        value == 0) {
+        return;
+    }
+    (is_size ? scenario_units_size_text : scenario_units_duration_text)(value, read);
+    results_text_format(readings, "%s%s is %s", readings->size > 0 ? ", " : "", bare, read);
+}
+
+// Flink reads a bare number as milliseconds or bytes, but min-pause=10 may not mean 10 ms. The
+// loader asks for the units of all other paths.
+static void warn_of_bare_numbers(const char *vary, const char *equals)
 {
     static const char delimiters[] = ",[]{}:";
     char name[128];
@@ -56,23 +73,25 @@ static bool has_units(const char *vary, const char *equals)
     bool is_size =
         row != NULL && (row->type == SCENARIO_SIZE || strcmp(key, SCENARIO_FRAME_KEY) == 0);
     if (!is_size && (row == NULL || row->type != SCENARIO_DURATION)) {
-        return true;
+        return;
     }
+    struct results_text readings = {0};
     for (const char *at = equals + 1; *at != '\0'; at += strspn(at, delimiters)) {
         const char *end = at + strcspn(at, delimiters);
         const char *number = at + strspn(at, " \t'\"");
         int digits = (int)strspn(number, "0123456789.");
         bool is_label = at - vary >= 6 && strncmp(at - 6, "label:", 6) == 0;
         bool is_bare = number + digits + strspn(number + digits, " \t'\"") == end;
-        if (is_bare && !is_label && (int)strspn(number, "0.") < digits) {
-            cli_complain("--vary %s: '%.*s' needs a unit, such as %.*s%s or %.*s%s", name, digits,
-                         number, digits, number, is_size ? "k" : "s", digits, number,
-                         is_size ? "m" : "min");
-            return false;
+        if (is_bare && !is_label) {
+            add_reading(number, digits, is_size, &readings);
         }
         at = end;
     }
-    return true;
+    if (readings.size > 0) {
+        cli_complain("warning: --vary %s: as in Flink, a number without a unit is in %s: %s", name,
+                     is_size ? "bytes" : "milliseconds", results_text_string(&readings));
+    }
+    results_text_release(&readings);
 }
 
 static int collect_axes(const struct cli_arguments *arguments, struct hazard_overrides *vary)
@@ -93,9 +112,7 @@ static int collect_axes(const struct cli_arguments *arguments, struct hazard_ove
                          given->value);
             return CLI_USAGE;
         }
-        if (!has_units(given->value, equals)) {
-            return CLI_USAGE;
-        }
+        warn_of_bare_numbers(given->value, equals);
         hazard_overrides_add(vary, "%s", given->value);
     }
     return CLI_DONE;

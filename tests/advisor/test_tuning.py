@@ -95,12 +95,25 @@ class Tuning(unittest.TestCase):
         screen = self.user.run('sweep', 'job.yaml', '--db', 'new.db', *arguments).stdout
         return screen, self.user.json('recommend', 'new.db')
 
-    def test_vary_asks_for_units(self):
-        for vary, number in (('min-pause=10', 10), (f'config.{FLUSH}=1s, "250"', 250),
-                             ('buffer-size=1mb,64', 64), ('heartbeat.timeout=0,5000', 5000),
-                             ('pekko.framesize={label: 1, value: 99999}', 99999)):
-            done = self.user.run('sweep', 'job.yaml', '--vary', vary, codes=(2,))
-            self.assertIn(f"'{number}' needs a unit", done.stderr)
+    def test_vary_reads_bare_numbers_as_flink_does(self):
+        for vary, reading in (
+                ('flush-interval=100,1000', 'milliseconds: 100 is 100 ms, 1000 is 1 s'),
+                ('buffer-size=65536,1048576', 'bytes: 65536 is 64 kb, 1048576 is 1 mb'),
+                (f'config.{FLUSH}=1s, "250"', 'milliseconds: 250 is 250 ms'),
+                ('min-pause=0,60000', 'milliseconds: 60000 is 1 min'),
+                ('pekko.framesize={label: 1, value: 2097152}', 'bytes: 2097152 is 2 mb')):
+            done = self.user.run('sweep', 'job.yaml', '--vary', vary, '--print-sweep')
+            self.assertRegex(done.stderr, f'warning: --vary .* is in {reading}\n')
+        results = []
+        for number, values in enumerate(('100,1000', '100ms,1s')):
+            self.user.run('sweep', 'job.yaml', '--vary', f'flush-interval={values}', '--runs', '2',
+                          '--db', f'{number}.db')
+            with contextlib.closing(sqlite3.connect(self.user.folder / f'{number}.db')) as database:
+                results.append(sorted(database.execute('SELECT fingerprint FROM run')))
+        self.assertEqual(*results)
+        for value, message in (('banana', 'a bare number is in ms'), ('1.5', 'not a whole number')):
+            done = self.user.run('sweep', 'job.yaml', '--vary', f'min-pause={value}', codes=(2,))
+            self.assertIn(message, done.stderr)
         self.user.write('flink.yaml', FIXED + '    heartbeat.timeout: "50000"\n')
         self.user.run('sweep', 'job.yaml', '--vary', 'min-pause=0,1 min', '--vary',
                       'parallelism.default=2,4', '--print-sweep')
