@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "importers/read.h"
+#include "scenarios/config/config.h"
 #include "scenarios/loader/scenario.h"
 
 static bool reject(const char *config, const char *reason, struct results_text *errors)
@@ -17,7 +18,8 @@ static bool reject(const char *config, const char *reason, struct results_text *
 }
 
 // Loads a minimal scenario with the configuration.
-static bool loads(const char *const *layers, uint32_t n, struct results_text *errors)
+static bool loads(const char *const *layers, uint32_t n, bool *shows_platform,
+                  struct results_text *errors)
 {
     struct results_text text = {0};
     struct scenario scenario = {0};
@@ -37,6 +39,9 @@ static bool loads(const char *const *layers, uint32_t n, struct results_text *er
             results_message(errors, &scenario.errors[i], NULL);
         }
     }
+    *shows_platform = status == SCENARIO_OK && scenario.cluster != NULL &&
+                      (scenario.cluster->kubernetes ||
+                       config_platform(scenario.cluster) != CONFIG_PLATFORM_UNKNOWN);
     scenario_release(&scenario);
     results_text_release(&text);
     return status == SCENARIO_ENOMEM ? reject(layers[0], "out of memory", errors)
@@ -59,14 +64,15 @@ static bool is_usable(const char *config, struct results_text *errors)
     return true;
 }
 
-bool import_config_is_valid(const char *const *layers, uint32_t n, struct results_text *errors)
+bool import_config_is_valid(const char *const *layers, uint32_t n, bool *shows_platform,
+                            struct results_text *errors)
 {
     for (uint32_t i = 0; i < n; i++) {
         if (!is_usable(layers[i], errors)) {
             return false;
         }
     }
-    return loads(layers, n, errors);
+    return loads(layers, n, shows_platform, errors);
 }
 
 // Appends the way from one directory to another, with a final slash unless it is empty.

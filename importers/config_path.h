@@ -7,8 +7,9 @@
 #include "util/text.h"
 
 // Returns whether a scenario can use the layers of a configuration, the first being its base.
-// Otherwise appends the reasons to `errors`.
-bool import_config_is_valid(const char *const *layers, uint32_t n, struct results_text *errors);
+// Otherwise appends the reasons to `errors`. `shows_platform`: they decide the preset.
+bool import_config_is_valid(const char *const *layers, uint32_t n, bool *shows_platform,
+                            struct results_text *errors);
 // Appends the YAML value of `config-file`. Its paths are relative to the existing `folder`, so that
 // a repository with both can be moved, or as given if `folder` is NULL. Returns false after a
 // message in `errors`.

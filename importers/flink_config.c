@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The configuration in an archive, reduced to the options that affect a simulation.
+// The configuration in an archive, reduced to the options that Recoup simulates or warns about.
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "importers/flink_setup.h"
@@ -49,6 +50,16 @@ static bool is_set_to(const json_t *entries, const char *key, const char *choice
     return text != NULL && scenario_choice_index(choices, text, true) >= 0;
 }
 
+// An option that Recoup only warns about has no type, so this accepts nothing that could be a name.
+static bool is_quantity_or_choice(const char *value)
+{
+    int64_t number = 0;
+    return scenario_units_flink_duration(value, &number) == SCENARIO_UNITS_OK ||
+           value[strspn(value, "-0123456789.")] == '\0' ||
+           scenario_choice_index("true|false|full|region|none|slots|tasks|min_resources", value,
+                                 true) >= 0;
+}
+
 // Replaces paths and class names with neutral values that have the same effect. NULL: the value
 // cannot be copied.
 static const char *anonymise(const struct scenario_option *option, const char *value,
@@ -82,6 +93,9 @@ static const char *anonymise(const struct scenario_option *option, const char *v
         return "redacted.TierFactory";
     }
     bool is_plain = value[0] != '\0' && value[strspn(value, plain)] == '\0';
+    if ((option->flags & (SCENARIO_NOT_MODELLED | SCENARIO_NO_EFFECT)) != 0) {
+        return is_plain && is_quantity_or_choice(value) ? value : "redacted";
+    }
     return is_plain && option->type != SCENARIO_TEXT &&
                    !scenario_flink_value_parse(option->key, value).is_wrong
                ? value
@@ -150,6 +164,22 @@ static bool can_be_simulated(const struct results_text *options)
     return is_valid;
 }
 
+static void find_preset(struct import_job *job, const json_t *entries)
+{
+    static const char *const presets[] = {
+        [CONFIG_PLATFORM_YARN] = "yarn-zookeeper", [CONFIG_PLATFORM_KUBERNETES] = "kubernetes"};
+    struct config_setting *settings = calloc(json_array_size(entries), sizeof(*settings));
+    struct config config = {.settings = settings};
+    for (; settings != NULL && config.n_settings < json_array_size(entries); config.n_settings++) {
+        const json_t *entry = json_array_get(entries, config.n_settings);
+        settings[config.n_settings] = (struct config_setting){
+            .key = import_string(entry, "key"), .value = import_string(entry, "value")};
+    }
+    job->flink.preset = presets[config_platform(&config)];
+    job->failed = job->failed || settings == NULL;
+    free(settings);
+}
+
 void import_flink_config(struct import_job *job, const json_t *entries)
 {
     struct import_flink *flink = &job->flink;
@@ -157,11 +187,12 @@ void import_flink_config(struct import_job *job, const json_t *entries)
         return;
     }
     for (uint32_t i = 0; i < scenario_flink_keys_count(); i++) {
-        const struct scenario_option *option = &scenario_flink_keys_at(i)->option;
-        if ((option->flags & (SCENARIO_NOT_MODELLED | SCENARIO_NO_EFFECT)) == 0) {
-            copy_option(flink, entries, option);
+        const struct scenario_flink_key *key = scenario_flink_keys_at(i);
+        if ((key->option.flags & SCENARIO_NO_EFFECT) == 0 || key->is_advised) {
+            copy_option(flink, entries, &key->option);
         }
     }
+    find_preset(job, entries);
     copy_jobmanager_options(flink, entries);
     flink->slots = find_count(entries, "taskmanager.numberOfTaskSlots", MODEL_SLOTS_MAX);
     flink->max_parallelism =
@@ -181,6 +212,7 @@ void import_flink_use_cluster(struct import_job *job, const json_t *entries)
                          import_string(json_array_get(entries, 0), CONFIG_VERSION_ENTRY));
     results_text_release(&job->flink.options);
     job->flink.options = cluster.flink.options;
+    job->flink.preset = cluster.flink.preset != NULL ? cluster.flink.preset : job->flink.preset;
     job->flink.omitted_options = cluster.flink.omitted_options;
     job->flink.is_rejected = cluster.flink.is_rejected;
     job->flink.is_from_url = true;

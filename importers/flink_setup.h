@@ -6,8 +6,8 @@
 
 #include "importers/job.h"
 
-// Reads the response of /jobs/ID/jobmanager/config. Keeps only options that Recoup models, and no
-// free text.
+// Reads the response of /jobs/ID/jobmanager/config. Keeps the platform and the options that Recoup
+// simulates or warns about, and no free text.
 void import_flink_config(struct import_job *job, const json_t *entries);
 
 // Replaces the job's options and version with those of a cluster, as rest_fetch_config gives them.

@@ -43,6 +43,7 @@ struct importing {
     struct record *records;
     uint32_t n_records, records_capacity;
     struct results_text config_file; // as the scenarios name it
+    bool config_shows_platform;      // then it decides, and the recorded platform does not
     json_t *cluster;                 // the options of --config URL, which the scenarios contain
     json_t *names;   // of the scenarios so far, each with the path of its record
     json_t *folders; // of the rolled event logs so far, as keys
@@ -208,6 +209,7 @@ static void finish_job(struct importing *m, struct import_job *job, const char *
     job->exact = job->exact || m->request->exact;
     job->splits = m->request->splits;
     job->config_file = m->config_file.size > 0 ? results_text_string(&m->config_file) : NULL;
+    job->flink.preset = m->config_shows_platform ? NULL : job->flink.preset;
     good = good && import_shape_find(&shape, job, path, m->errors) && !job->failed;
     if (good && m->cluster != NULL) {
         import_flink_use_cluster(job, m->cluster);
@@ -549,7 +551,7 @@ static bool locate_config(struct importing *m)
             return copy_cluster(m, cluster);
         }
     }
-    if (!import_config_is_valid(r->configs, r->n_configs, m->errors) ||
+    if (!import_config_is_valid(r->configs, r->n_configs, &m->config_shows_platform, m->errors) ||
         (make_folder(m) &&
          !import_config_value(r->configs, r->n_configs, r->folder, &m->config_file, m->errors))) {
         worsen(m, RESULTS_IMPORT_INVALID);

@@ -40,6 +40,7 @@ enum import_connector {
 // The cluster, as far as a Flink archive records it. Zero means unknown.
 struct import_flink {
     struct results_text options; // lines of the scenario's `config`
+    const char *preset;          // of the platform that the options show; NULL: they show none
     uint32_t omitted_options;    // modelled, but set to a value that Recoup does not support
     bool is_rejected;            // `options` do not load, and are written as comments
     bool is_from_url;            // `options` are those of --config URL, not of the archive

@@ -28,10 +28,14 @@ void import_complain_input(struct results_text *errors, const char *path,
 void import_complain_job(struct results_text *errors, const char *path,
                          const struct import_job *job);
 
-// Whether the file begins like an archive or a REST response of Flink, even if it is damaged.
+// Whether the file begins like an archive, a REST response of Flink or a table, even if it is
+// damaged.
 bool import_begins_as_record(const char *path);
 // The kind of table whose header begins `head`; IMPORT_OTHER if there is none.
 enum import_kind import_table_kind(const char *head);
+// If `head` has no such kind but begins a table, reports what its header lacks and returns true.
+// `errors` may be NULL.
+bool import_table_complain(const char *path, const char *head, struct results_text *errors);
 
 // What a file is, by its content. `json` gets the document of a JSON file, to be released by
 // json_decref, and NULL for the others. IMPORT_UNKNOWN and IMPORT_OTHER come after a message;

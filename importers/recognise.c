@@ -7,6 +7,7 @@
 #include "importers/folder.h"
 #include "importers/import.h"
 #include "importers/read.h"
+#include "scenarios/loader/outline.h"
 #include "scenarios/loader/scenario.h"
 #include "util/shown.h"
 
@@ -125,13 +126,26 @@ static bool begins(const char *head, const char *with)
 bool import_begins_as_record(const char *path)
 {
     struct util_input input;
-    char head[64] = {0};
+    char head[HEAD_BYTES + 1] = {0};
 
     if (util_input_open(&input, path)) {
         (void)util_input_read(&input, head, sizeof head - 1);
     }
     util_input_close(&input);
-    return begins(head, "{\"archive\":") || begins(head, "{\"jid\":");
+    if (begins(head, "{\"archive\":") || begins(head, "{\"jid\":")) {
+        return true;
+    }
+    if (begins(head, "{") || !import_table_complain(path, head, NULL)) {
+        return false;
+    }
+    // A scenario's text may list the same words.
+    struct scenario_outline outline;
+
+    scenario_outline_read(&outline, path);
+    bool is_table = outline.kind == SCENARIO_FILE_OTHER;
+
+    scenario_outline_release(&outline);
+    return is_table;
 }
 
 // What a file that is no recorded job is instead, as far as another command takes it.
@@ -193,7 +207,7 @@ static enum import_kind recognise(struct util_input *input, const char *path, js
         }
         kind = kind_of_json(*json);
     }
-    if (kind == IMPORT_OTHER) {
+    if (kind == IMPORT_OTHER && (*json != NULL || !import_table_complain(path, head, errors))) {
         const char *what = size > 0      ? say_other(head, size)
                            : input->torn ? "the compressed data ends before any text"
                                          : "the file is empty";

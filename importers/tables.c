@@ -75,6 +75,81 @@ enum import_kind import_table_kind(const char *head)
                                                        : IMPORT_OTHER;
 }
 
+static const char *next_line(const char *text)
+{
+    text += strcspn(text, "\n");
+    return text + (*text == '\n' ? 1 : 0);
+}
+
+// The cells of the first line, with the separator that gives the most.
+static uint32_t count_cells(const char *text)
+{
+    char cell[CELL_SIZE];
+    bool is_truncated;
+    uint32_t most = 0;
+
+    for (const char *separator = UTIL_CSV_SEPARATORS; *separator != '\0'; separator++) {
+        struct util_csv_row row = {
+            .text = text, .size = strcspn(text, "\r\n"), .separator = *separator};
+        uint32_t n = 0;
+
+        while (util_csv_next(&row, cell, sizeof cell, &is_truncated)) {
+            n++;
+        }
+        most = n > most ? n : most;
+    }
+    return most;
+}
+
+// Whether two rows have equally many cells, and the first is no option or line of a log.
+static bool starts_with_rows(const char *text)
+{
+    uint32_t n = count_cells(text);
+
+    return n >= 3 && n == count_cells(next_line(text)) &&
+           strcspn(text, ":=#{[") >= strcspn(text, "\n");
+}
+
+bool import_table_complain(const char *path, const char *head, struct results_text *errors)
+{
+    static const char *const needed[] = {"stage", "index", "launch_ms", "finish_ms"};
+    struct import_place place = {path, 1, 1};
+    uint64_t first_row = 0;
+
+    for (const char *at = head; *at != '\0'; at = next_line(at), place.line++) {
+        bool has_parents = find_separator(at, "parents") != '\0';
+        const char *missing = NULL;
+        uint32_t found = has_parents ? 2 : 0;
+
+        for (size_t i = 0; i < (has_parents ? 1 : sizeof needed / sizeof needed[0]); i++) {
+            bool has = find_separator(at, needed[i]) != '\0';
+
+            found += has ? 1 : 0;
+            missing = missing == NULL && !has ? needed[i] : missing;
+        }
+        if (found >= 2 && count_cells(at) >= 2 && at[0] != '#') {
+            if (missing != NULL) {
+                import_complain(errors, &place,
+                                "the table has no column '%s'; add it, or correct "
+                                "its name in the header",
+                                missing);
+            } else {
+                import_complain(errors, &place,
+                                "the header must be the first row; delete the rows above it");
+            }
+            return true;
+        }
+        first_row =
+            first_row == 0 && place.line <= 2 && starts_with_rows(at) ? place.line : first_row;
+    }
+    if (first_row > 0) {
+        import_complain(errors, &(struct import_place){path, first_row, 1},
+                        "this table has no header with the columns stage, index, launch_ms and "
+                        "finish_ms; `recoup import --help` lists the supported formats");
+    }
+    return first_row > 0;
+}
+
 // Reads the lines of one row. Returns false at the end, or after a message with `*good` false.
 static bool read_text(struct table *t, bool *good)
 {
@@ -245,8 +320,8 @@ static bool read_task(struct import_job *job, const struct table *t)
     int64_t finish_ms = 0;
     int64_t input = 0;
 
-    if (!is_filled(t, INDEX) || !is_filled(t, LAUNCH) || !is_filled(t, FINISH) ||
-        !number(t, INDEX, 0, IMPORT_TASKS_MAX - 1, &index) ||
+    if (!is_filled(t, STAGE) || !is_filled(t, INDEX) || !is_filled(t, LAUNCH) ||
+        !is_filled(t, FINISH) || !number(t, INDEX, 0, IMPORT_TASKS_MAX - 1, &index) ||
         !number(t, ATTEMPT, 0, INT32_MAX, &attempt) ||
         !number(t, LAUNCH, -MS_MAX, MS_MAX, &launch_ms) ||
         !number(t, FINISH, launch_ms, MS_MAX, &finish_ms) ||
@@ -341,6 +416,9 @@ static bool read_stage(struct import_job *job, const struct table *t)
     int64_t submit_ms = 0;
     int64_t complete_ms = 0;
 
+    if (!is_filled(t, ID)) {
+        return false;
+    }
     if (stage == UINT32_MAX || job->stages[stage].listed) {
         return complain(t, ID, "must be a stage from the table of tasks, and appear only once");
     }

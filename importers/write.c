@@ -233,6 +233,9 @@ static void put_config(struct writer *w)
     const struct import_flink *flink = &w->job->flink;
 
     results_text_format(w->text, "profile: flink-%s\n", import_flink_profile(flink));
+    if (flink->preset != NULL) {
+        results_text_format(w->text, "preset: %s  # from the cluster's options\n", flink->preset);
+    }
     if (w->job->config_file != NULL) {
         results_text_format(w->text, "config-file: %s\n", w->job->config_file);
         return;

@@ -288,6 +288,10 @@ bool config_ignores_jvm_option(const struct config_block *block, const char *key
 
 // Whether Flink, in any version that Recoup knows, has this key.
 bool config_key_is_flink(const char *key);
+// The platform that the options show; UNKNOWN also if they contradict each other. Only `settings`
+// is read, so a manifest without such options is UNKNOWN too.
+enum config_platform { CONFIG_PLATFORM_UNKNOWN, CONFIG_PLATFORM_YARN, CONFIG_PLATFORM_KUBERNETES };
+enum config_platform config_platform(const struct config *config);
 // Whether it is written for YARN, which starts and limits masters in its own way.
 bool config_is_for_yarn(const struct config *config);
 

@@ -129,15 +129,54 @@ bool config_key_is_flink(const char *key)
     return false;
 }
 
-bool config_is_for_yarn(const struct config *config)
+// Flink sets the conclusive options when it deploys a cluster. The others may be left over from
+// another platform. An application reports the target "embedded" on both.
+static const struct {
+    const char *key; // a prefix if it ends in '.'
+    const char *value_prefix;
+    enum config_platform platform;
+    bool is_conclusive;
+} platform_signs[] = {
+    {"$internal.yarn.", "", CONFIG_PLATFORM_YARN, true},
+    {"execution.target", "yarn", CONFIG_PLATFORM_YARN, true},
+    {"high-availability.cluster-id", "application_", CONFIG_PLATFORM_YARN, true},
+    {"yarn.", "", CONFIG_PLATFORM_YARN, false},
+    {"kubernetes.internal.", "", CONFIG_PLATFORM_KUBERNETES, true},
+    {"execution.target", "kubernetes", CONFIG_PLATFORM_KUBERNETES, true},
+    {"kubernetes.cluster-id", "", CONFIG_PLATFORM_KUBERNETES, false},
+};
+
+// 2 for a conclusive sign of the platform, 1 for another, 0 for none.
+static int evidence(const struct config *config, enum config_platform platform)
 {
-    for (uint32_t i = 0; i < config->n_settings; i++) {
-        const struct config_setting *setting = &config->settings[i];
-        if (strncmp(setting->key, "yarn.", 5) == 0 ||
-            (strcmp(setting->key, "execution.target") == 0 &&
-             strncmp(setting->value, "yarn", 4) == 0)) {
-            return true;
+    int found = 0;
+    for (size_t k = 0; k < sizeof(platform_signs) / sizeof(platform_signs[0]); k++) {
+        const char *key = platform_signs[k].key;
+        const char *value = platform_signs[k].value_prefix;
+        size_t size = strlen(key) + (key[strlen(key) - 1] == '.' ? 0 : 1);
+        int weight = platform_signs[k].is_conclusive ? 2 : 1;
+        for (uint32_t i = 0; platform_signs[k].platform == platform && i < config->n_settings;
+             i++) {
+            const struct config_setting *setting = &config->settings[i];
+            if (weight > found && !setting->overridden && strncmp(setting->key, key, size) == 0 &&
+                strncmp(setting->value, value, strlen(value)) == 0) {
+                found = weight;
+            }
         }
     }
-    return false;
+    return found;
+}
+
+enum config_platform config_platform(const struct config *config)
+{
+    int yarn = evidence(config, CONFIG_PLATFORM_YARN);
+    int kubernetes = evidence(config, CONFIG_PLATFORM_KUBERNETES);
+    return yarn > kubernetes   ? CONFIG_PLATFORM_YARN
+           : kubernetes > yarn ? CONFIG_PLATFORM_KUBERNETES
+                               : CONFIG_PLATFORM_UNKNOWN;
+}
+
+bool config_is_for_yarn(const struct config *config)
+{
+    return config_platform(config) == CONFIG_PLATFORM_YARN;
 }

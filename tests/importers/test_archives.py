@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An imported job behaves like the recorded one."""
 import json
+import re
 
-from command import Case, main, recoup, simulate
+from command import Case, as_json, main, recoup, simulate
 
 AUTO = 'execution.batch.adaptive.auto-parallelism.'
 CONFIG = {
@@ -59,6 +60,67 @@ class Archives(Case):
         path.write_text('stage,index,launch_ms,finish_ms,executor\n' +
                         ''.join(','.join(map(str, row)) + '\n' for row in rows))
         return self.import_job(path)
+
+    def test_the_platform_is_written_only_if_the_options_show_it(self):
+        yarn, kubernetes = 'yarn-zookeeper', 'kubernetes'
+        entry_point = {'kubernetes.internal.jobmanager.entrypoint.class': 'hunter2'}
+        for options, preset in (
+                ({'yarn.application.name': 'hunter2'}, yarn),
+                ({'$internal.yarn.log-config-file': '/hunter2'}, yarn),
+                ({'high-availability.cluster-id': 'application_17_0042'}, yarn),
+                ({'execution.target': 'yarn-session', 'kubernetes.cluster-id': 'a'}, yarn),
+                ({'kubernetes.cluster-id': 'hunter2'}, kubernetes),
+                ({**entry_point, 'yarn.application-attempts': '3'}, kubernetes),
+                ({'kubernetes.cluster-id': 'a', 'yarn.application.name': 'a'}, None),
+                ({'high-availability.cluster-id': 'my-application_1'}, None),
+                ({'env.yarn.conf.dir': '/a'}, None)):
+            with self.subTest(options):
+                text = self.scenario(SCAN, config={**CONFIG, 'execution.target': 'embedded',
+                                                   **options}).read_text()
+                self.assertEqual(re.findall(r'(?m)^preset: (\S+)', text), [preset] * bool(preset))
+                self.assertNotIn('hunter2', text)
+
+    def test_a_given_configuration_decides_the_platform_if_it_shows_one(self):
+        archive = self.archive(SCAN, config={**CONFIG, 'yarn.application.name': 'a'})
+        config = self.new_folder() / 'config.yaml'
+        for option, is_yarn in (('kubernetes.cluster-id: a', False), ('rest.port: 1', True)):
+            config.write_text(option + '\n')
+            values = as_json('lint', self.import_job(archive, '--config', config))['values']
+            self.assertEqual('preset yarn-zookeeper' in json.dumps(values), is_yarn)
+
+    def test_options_that_are_not_modelled_warn_as_in_a_configuration(self):
+        options = {'execution.batch.speculative.enabled': 'true', 'slot.idle.timeout': '5 min',
+                   'jobmanager.execution.failover-strategy': 'full',
+                   'restart-strategy.exponential-delay.jitter-factor': '0.5',
+                   'taskmanager.load-balance.mode': 'hunter2'}
+        config = {**CONFIG, **options, 'slot.request.timeout': '5 min'}  # its default
+        file = self.new_folder() / 'config.yaml'
+        file.write_text(''.join(f'{key}: {value}\n' for key, value in config.items()))
+        archive = self.archive(SCAN, config=config)
+        scenario = self.import_job(archive)
+        self.assertNotIn('hunter2', scenario.read_text())
+        for words in ((scenario,), (archive,), (self.archive(SCAN), '--config', file)):
+            self.assertCountEqual(as_json('run', *words)['not_modelled'], options)
+            self.assertIn("speculative.enabled' affects recovery", recoup('run', *words).stderr)
+
+    def test_what_a_table_lacks_is_named(self):
+        path = self.new_folder() / 'job.csv'
+        header, rows = 'stage,index,launch_ms,finish_ms\n', 'a,0,0,9\na,1,0,9\n'
+        for text, message in (
+                (header + 'read,0,0,15\n,1,0,17\n', ':3:1: stage is empty'),
+                ('index;stage;launch_ms;finish_ms\n0;a;0;9\n1; ;0;9\n', ':3:3: stage is empty'),
+                ('Tasks of Monday\n' + header + rows, ':2:1: the header must be the first row'),
+                ('Tasks,,,\n\n' + header + rows, ':3:1: the header must be the first row'),
+                (header.replace('stage', 'vertex') + rows, ":1:1: the table has no column 'stage'"),
+                ('stage,index,start,end\n' + rows, ":1:1: the table has no column 'launch_ms'"),
+                ('id,parents\na,\n', ":1:1: the table has no column 'stage'"),
+                (rows, ':1:1: this table has no header')):
+            path.write_text(text)
+            for words in (('run', path), ('import', path, '-o', self.new_folder())):
+                with self.subTest(text=text, command=words[0]):
+                    done = recoup(*words)
+                    self.assertEqual(done.returncode, 2)
+                    self.assertIn('job.csv' + message, done.stderr)
 
     def test_decided_stage_hangs_on_an_object_store(self):
         scenario = self.scenario(SCAN, JOIN)

@@ -353,12 +353,12 @@ static void tables_of_tasks_and_stages(void **state)
 static void names_of_a_table(void **state)
 {
     static const char *const names[][2] = {
-        {"null", "'null'"},       {"~", "part-3"},       {"yes", "'yes'"},
-        {"1", "stage-1-2"},       {"a: b", "part-4"},    {"\"say \"\"x\"\" #1\"", "part-5"},
-        {"\xe6\x97\xa5", "part-6"}, {"join", "join"},      {"Join", "Join"},
-        {"stage-1", "stage-1"},   {"part-2", "part-2"},  {"", "part-7"},
-        {"1e3", "'1e3'"},         {"-", "'-'"},          {"part", "part"},
-        {"TRUE", "'TRUE'"},       {"0x1f", "'0x1f'"},    {"1_000", "'1_000'"}};
+        {"null", "'null'"},         {"~", "part-3"},      {"yes", "'yes'"},
+        {"1", "stage-1-2"},         {"a: b", "part-4"},   {"\"say \"\"x\"\" #1\"", "part-5"},
+        {"\xe6\x97\xa5", "part-6"}, {"join", "join"},     {"Join", "Join"},
+        {"stage-1", "stage-1"},     {"part-2", "part-2"}, {"?", "part-7"},
+        {"1e3", "'1e3'"},           {"-", "'-'"},         {"part", "part"},
+        {"TRUE", "'TRUE'"},         {"0x1f", "'0x1f'"},   {"1_000", "'1_000'"}};
     char paths[2][512];
     const char *files[] = {paths[0], paths[1]};
     struct results_text tasks;
@@ -385,8 +385,7 @@ static void names_of_a_table(void **state)
         (void)snprintf(wanted, sizeof wanted, "    - name: %s\n", names[k][1]);
         assert_has(i.scenario, wanted);
         (void)snprintf(wanted, sizeof wanted, "{from: %s, exchange", names[k][1]);
-        assert_true(k + 1 == sizeof names / sizeof names[0] ||
-                    strstr(i.scenario, wanted) != NULL || names[k][0][0] == '\0');
+        assert_true(k + 1 == sizeof names / sizeof names[0] || strstr(i.scenario, wanted) != NULL);
     }
     import_release(&i);
     results_text_release(&tasks);
