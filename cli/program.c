@@ -115,7 +115,7 @@ static int unknown_command(const char *name)
     struct cli_nearest nearest;
     bool option = name[0] == '-';
 
-    if (strstr(name, "://") != NULL) { // it may contain credentials
+    if (strstr(name, "://") != NULL || cli_urls_may_hold_secret(name)) {
         cli_complain("a command must come before the URL, as in: recoup advise URL");
         return CLI_USAGE;
     }
@@ -225,6 +225,20 @@ static int command_help(const struct cli_command *command)
     return code;
 }
 
+// The parser quotes the words that it rejects.
+static void mask_addresses(struct results_text *errors, int argc, char **argv)
+{
+    scenario_mask_urls(errors->data, errors->size);
+    for (int i = 0; i < argc && errors->size > 0; i++) {
+        const char *text = results_text_string(errors);
+        const char *quoted = strstr(text, argv[i]);
+
+        if (quoted != NULL && cli_urls_may_hold_secret(argv[i])) {
+            memset(errors->data + (quoted - text), '*', strlen(argv[i]));
+        }
+    }
+}
+
 static int execute(const struct cli_program *program, const struct cli_command *command, int argc,
                    char **argv)
 {
@@ -234,7 +248,7 @@ static int execute(const struct cli_program *program, const struct cli_command *
 
     results_text_init(&errors);
     if (!cli_arguments_parse(&arguments, command, argc, argv, &errors)) {
-        scenario_mask_urls(errors.data, errors.size);
+        mask_addresses(&errors, argc, argv);
         cli_complain_lines(&errors);
     } else if (arguments.help) {
         code = command_help(command);

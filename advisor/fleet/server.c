@@ -6,6 +6,12 @@
 
 #include "advisor/fleet/parts.h"
 
+static bool is_failure(enum rest_status status)
+{
+    return status == REST_REFUSED || status == REST_FAILED;
+}
+
+// Adds the job, or the reason why it is skipped, and returns the status of its requests.
 static enum rest_status fetch_one(struct fleet_server *server, const struct rest_client *client,
                                   const struct rest_address *address)
 {
@@ -15,22 +21,61 @@ static enum rest_status fetch_one(struct fleet_server *server, const struct rest
     rest_job_name(address, &name);
     const char *url = results_text_string(&name);
     enum rest_status status = rest_fetch_job(client, address, &archive);
-    if (status == REST_OK || status == REST_ABSENT) {
+    if (status == REST_UNSUITABLE) {
+        server->n_others++;
+    } else {
         server->n_jobs++;
         memcpy(fetched->id, address->job, sizeof(fetched->id));
-        if (status == REST_ABSENT ||
+        if (status != REST_OK ||
             !results_import_fetched_job(&fetched->job, url, &archive, client->errors)) {
             fleet_take_message(fetched->problem, url, client->errors);
         }
     }
-    server->n_others += status == REST_UNSUITABLE ? 1 : 0;
-    if (status != REST_REFUSED && status != REST_FAILED) {
-        results_text_release(client->errors);
-        results_text_init(client->errors);
-        status = REST_OK;
-    }
     results_text_release(&archive);
     results_text_release(&name);
+    return status;
+}
+
+// Whether the server still answers. If it does, a failure was that of one job.
+static enum rest_status probe(const struct rest_client *client, const struct rest_address *address)
+{
+    struct rest_jobs listed;
+    enum rest_status status = rest_fetch_jobs(client, address, &listed);
+    free(listed.ids);
+    return status;
+}
+
+static enum rest_status fetch_all(struct fleet_server *server, const struct rest_client *client,
+                                  const struct rest_address *address,
+                                  const struct rest_jobs *listed,
+                                  const struct campaign_many_events *events)
+{
+    struct rest_address job = *address;
+    struct results_text errors = {0};
+    struct results_text first_error = {0};
+    struct rest_client quiet = *client;
+    enum rest_status first_failure = REST_OK;
+    enum rest_status status = REST_OK;
+    bool has_job = false;
+    quiet.errors = &errors;
+    for (uint32_t i = 0; status == REST_OK && i < listed->n; i++) {
+        events->tick(events->context, i, listed->n);
+        memcpy(job.job, listed->ids[i], sizeof(job.job));
+        enum rest_status one = fetch_one(server, &quiet, &job);
+        has_job = has_job || one == REST_OK;
+        if (is_failure(one) && first_failure == REST_OK) {
+            first_failure = one;
+            results_text_add(&first_error, results_text_string(&errors));
+        }
+        status = is_failure(one) ? probe(client, address) : REST_OK;
+        results_text_release(&errors);
+        results_text_init(&errors);
+    }
+    if (status == REST_OK && !has_job) {
+        results_text_add(client->errors, results_text_string(&first_error));
+        status = first_failure;
+    }
+    results_text_release(&first_error);
     return status;
 }
 
@@ -39,7 +84,6 @@ enum rest_status fleet_server_fetch(struct fleet_server *server, const struct re
                                     const struct campaign_many_events *events)
 {
     struct rest_jobs listed;
-    struct rest_address job = *address;
     enum rest_status status = rest_fetch_jobs(client, address, &listed);
     *server = (struct fleet_server){.n_others = listed.n_others};
     if (status == REST_OK && listed.n > CAMPAIGN_FLEET_FILES_MAX) {
@@ -52,10 +96,8 @@ enum rest_status fleet_server_fetch(struct fleet_server *server, const struct re
     if (status == REST_OK && server->jobs == NULL) {
         status = rest_complain(client, REST_FAILED, address->base, "", "out of memory");
     }
-    for (uint32_t i = 0; server->jobs != NULL && status == REST_OK && i < listed.n; i++) {
-        events->tick(events->context, i, listed.n);
-        memcpy(job.job, listed.ids[i], sizeof(job.job));
-        status = fetch_one(server, client, &job);
+    if (server->jobs != NULL) {
+        status = fetch_all(server, client, address, &listed, events);
     }
     free(listed.ids);
     return status;

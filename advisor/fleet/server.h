@@ -20,9 +20,9 @@ struct fleet_server {
     uint32_t n_others; // listed, but no finished batch jobs
 };
 
-// Fetches and imports all jobs. One that has expired or cannot be imported gets a `problem`. Any
-// other failure ends the whole with a message in the client's errors. Release the server in any
-// case.
+// Fetches and imports all jobs. One that cannot be fetched or imported gets a `problem`. Fails with
+// a message in the client's errors if the server stops answering, or if failures leave no job.
+// Release the server in any case.
 enum rest_status fleet_server_fetch(struct fleet_server *server, const struct rest_client *client,
                                     const struct rest_address *address,
                                     const struct campaign_many_events *events);

@@ -7,7 +7,9 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/inputs/spawn.h"
 #include "cli/job.h"
+#include "cli/lint_files.h"
 #include "cli/output.h"
 #include "importers/import.h"
 #include "scenarios/loader/loader.h"
@@ -63,7 +65,7 @@ int cli_urls_prepare(const char *url, struct rest_address *address, struct rest_
                      struct results_text *errors)
 {
     const char *problem = rest_address_parse(address, url);
-    *client = (struct rest_client){.errors = errors};
+    *client = (struct rest_client){.errors = errors, .spawn = cli_spawn};
     if (problem != NULL) {
         cli_complain("%s", problem);
         return CLI_USAGE;
@@ -151,26 +153,65 @@ static int fetch(struct util_held *held, const char **word, enum role role, bool
 
 // --- the command line ----------------------------------------------------------------------------
 
-// Whether the word is s3://... or HOST:8081/..., which would be reported as a missing file.
-static bool is_other_address(const char *word)
+// Whether the word has the form of "USER:PASSWORD@..." or of "...?NAME=VALUE".
+static bool has_credentials(const char *word)
 {
     const char *colon = word + strcspn(word, ":/");
-    if (colon == word || colon[0] != ':' || access(word, F_OK) == 0) {
+    const char *query = strchr(word, '?');
+    return (*colon == ':' && strchr(colon, '@') != NULL) ||
+           (query != NULL && strchr(query, '=') != NULL);
+}
+
+// Whether the word starts with SCHEME:// or HOST:PORT.
+static bool has_scheme_or_port(const char *word)
+{
+    const char *host_end = word + (word[0] == '[' ? strcspn(word, "]") : 0);
+    const char *colon = host_end + strcspn(host_end, ":/");
+    if (colon == word || colon[0] != ':') {
         return false;
     }
     size_t digits = strspn(colon + 1, "0123456789");
     return strncmp(colon, "://", 3) == 0 ||
-           (digits > 0 && (colon[1 + digits] == '\0' || colon[1 + digits] == '/'));
+           (digits > 0 && strchr("/?#", colon[1 + digits]) != NULL);
+}
+
+// Also accepts FILE#NAME.
+static bool is_file(const char *word)
+{
+    char *path = strndup(word, cli_lint_path_size(word));
+    bool exists = path != NULL && access(path, F_OK) == 0;
+    free(path);
+    return exists;
+}
+
+bool cli_urls_may_hold_secret(const char *word)
+{
+    return has_credentials(word) && !is_file(word);
+}
+
+// Complains of s3://... or HOST:8081/..., which would be quoted as a missing file.
+static bool is_other_address(const char *word)
+{
+    if (util_is_url(word) || !(has_credentials(word) || has_scheme_or_port(word)) ||
+        is_file(word)) {
+        return false;
+    }
+    cli_complain("a URL must start with http:// or https://%s",
+                 has_credentials(word)
+                     ? ", and have no login or query; put a login into ~/.netrc, or a token into "
+                       "RECOUP_TOKEN"
+                     : "; copy a file from other storage first, or pipe it to - (standard input)");
+    return true;
 }
 
 static int fetch_word(struct cli_arguments *arguments, const char **word, enum role role)
 {
-    if (role != ROLE_NONE && !util_is_url(*word) && is_other_address(*word)) {
-        cli_complain("a URL must start with http:// or https://; copy a file from other storage "
-                     "first, or pipe it to - (standard input)");
+    if (role != ROLE_NONE && is_other_address(*word)) {
         return CLI_USAGE;
     }
-    if (!util_is_url(*word)) {
+    // These commands create the file or folder that they are given.
+    bool is_output = arguments->command == &cli_merge || arguments->command == &cli_examples;
+    if (!util_is_url(*word) && (is_output || !cli_urls_may_hold_secret(*word))) {
         return CLI_DONE;
     }
     if (role == ROLE_NONE) {
@@ -200,7 +241,9 @@ static int fetch_config_files(struct cli_arguments *arguments, const char *value
             cli_complain("out of memory");
             return CLI_OUTSIDE;
         }
-        code = util_is_url(name) ? fetch(&arguments->held, &word, ROLE_CONFIG, false) : CLI_DONE;
+        code = util_is_url(name) ? fetch(&arguments->held, &word, ROLE_CONFIG, false)
+               : has_credentials(name) && is_other_address(name) ? CLI_USAGE
+                                                                 : CLI_DONE;
         free(name);
         value += size;
     }
@@ -217,6 +260,9 @@ static int fetch_option(struct cli_arguments *arguments, struct cli_given *given
     if ((strcmp(name, "set") == 0 || strcmp(name, "set-b") == 0) &&
         strncmp(given->value, config_file, strlen(config_file)) == 0) {
         return fetch_config_files(arguments, given->value + strlen(config_file));
+    }
+    if (strcmp(name, "jobs") == 0) {
+        return is_other_address(given->value) ? CLI_USAGE : CLI_DONE;
     }
     bool is_job = strcmp(name, "job") == 0 ||
                   (arguments->command == &cli_postmortem && strcmp(name, "scenario") == 0);

@@ -17,6 +17,10 @@
 // the name that it has there. Returns an exit code, after a message if that is not CLI_DONE.
 int cli_urls_fetch(struct cli_arguments *arguments);
 
+// Whether a word is no file and looks like an address with a login or a query, with or without a
+// scheme. No message may quote it.
+bool cli_urls_may_hold_secret(const char *word);
+
 // Parses a URL and sets up a client from the environment. Returns an exit code in the same way.
 int cli_urls_prepare(const char *url, struct rest_address *address, struct rest_client *client,
                      struct results_text *errors);

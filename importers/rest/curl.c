@@ -6,7 +6,6 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <signal.h>
-#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -21,8 +20,6 @@
 // cannot contain this character.
 #define MARK "\x1e"
 #define CREDENTIALS "put a login for this host into ~/.netrc, or a token into RECOUP_TOKEN"
-
-extern char **environ;
 
 enum curl_exit {
     CURL_UNSUPPORTED_PROTOCOL = 1,
@@ -98,24 +95,6 @@ static void put_config(const struct transfer *t, const struct rest_answer *answe
     }
 }
 
-// Returns 0 or an errno value. `streams` become the descriptors 0 to 2.
-static int spawn(pid_t *child, const int streams[3])
-{
-    char words[][16] = {"curl", "--disable", "--config", "-"};
-    char *const argv[] = {words[0], words[1], words[2], words[3], NULL};
-    posix_spawn_file_actions_t actions;
-    int error = posix_spawn_file_actions_init(&actions);
-    if (error != 0) {
-        return error;
-    }
-    for (int fd = 0; error == 0 && fd < 3; fd++) {
-        error = posix_spawn_file_actions_adddup2(&actions, streams[fd], fd);
-    }
-    error = error == 0 ? posix_spawnp(child, argv[0], &actions, NULL, argv, environ) : error;
-    (void)posix_spawn_file_actions_destroy(&actions);
-    return error;
-}
-
 // Returns 0 or an errno value, which is EFBIG beyond the limit.
 static int read_all(int fd, size_t limit_bytes, struct results_text *text)
 {
@@ -146,6 +125,14 @@ static void close_end(int *fd)
     *fd = -1;
 }
 
+// Returns 0 or an errno value.
+static int spawn(const struct rest_client *client, pid_t *child, const int streams[3])
+{
+    char words[][16] = {"curl", "--disable", "--config", "-"};
+    char *const argv[] = {words[0], words[1], words[2], words[3], NULL};
+    return client->spawn(child, argv, streams);
+}
+
 // Reads curl's output and waits for its end. Returns 0 or an errno value.
 static int collect(struct transfer *t, pid_t child, int output)
 {
@@ -172,7 +159,7 @@ static int run(struct transfer *t, const struct results_text *config)
     pid_t child = 0;
     FILE *messages = tmpfile();
     int error = messages != NULL && open_pipe(in) && open_pipe(out)
-                    ? spawn(&child, (int[]){in[0], out[1], fileno(messages)})
+                    ? spawn(t->client, &child, (int[]){in[0], out[1], fileno(messages)})
                     : errno;
     close_end(&in[0]);
     close_end(&out[1]);

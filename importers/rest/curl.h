@@ -5,6 +5,8 @@
 #ifndef RECOUP_IMPORTERS_REST_CURL_H
 #define RECOUP_IMPORTERS_REST_CURL_H
 
+#include <sys/types.h>
+
 #include "util/text.h"
 
 enum rest_status {
@@ -21,6 +23,8 @@ struct rest_client {             // everything is borrowed
     const char *ca_file;         // NULL: the system's certificates
     int64_t timeout_ns;          // of each request
     struct results_text *errors; // receives one line for each failure
+    // Starts a program with `streams` as its descriptors 0 to 2. Returns 0 or an errno value.
+    int (*spawn)(pid_t *child, char *const argv[], const int streams[3]);
 };
 
 struct rest_answer {

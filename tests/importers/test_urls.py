@@ -6,10 +6,12 @@ import json
 import os
 import shlex
 import shutil
+import signal
 import sqlite3
 import ssl
 import subprocess
 import sys
+import threading
 import unittest
 
 from command import Case, main
@@ -151,6 +153,19 @@ class Configurations(UrlCase):
         server = self.serve('history-server')
         self.assert_fails(('lint', server.url), 2, f'use {server.url}/jobs/ID')
 
+    def test_a_response_shows_its_platform(self):
+        for options in ({'$internal.yarn.log-config-file': '/a/log4j.properties'},
+                        {'high-availability.cluster-id': 'application_17_0042'}):
+            server = self.serve()
+            self.set_options(server, options)
+            scenario = self.home / 'job.yaml'
+            scenario.write_text(self.imported(self.archive()))
+            self.assertNotIn('preset', scenario.read_text())
+            self.assertIn('preset yarn-zookeeper', json.dumps(self.json(
+                'lint', scenario, '--set', f'config-file={server.url}')))
+            self.assertIn('\npreset: yarn-zookeeper',
+                          self.imported(self.archive(), '--config', server.url))
+
     def test_masked_values_are_unknown(self):
         server = self.serve()
         self.set_options(server, {'heartbeat.timeout': '******', 's3.access.key': 'hunter2',
@@ -222,11 +237,32 @@ class Fleets(UrlCase):
         self.assertEqual(len({row[0] for row in results[0]}), 2)
         self.assertEqual(*results)
 
-    def test_a_failure_writes_no_database(self):
+    def test_an_unreadable_job_is_skipped(self):
+        server = self.serve_jobs()
+        words = ('advise', '--jobs', server.url, '--config', self.serve().url, '--runs', 2)
+        readable, other = server.responses[VERTEX], RECORDINGS['2.3.0']['job']
+        for response, reason in (((500, ''), 'HTTP 500'), ((403, ''), 'HTTP 403'),
+                                 ((200, '{"id": ['), 'damaged'),
+                                 ((200, '', {'Content-Length': 1 << 40}), 'exceed the limit')):
+            with self.subTest(reason):
+                server.responses[VERTEX] = response
+                self.assertRegex(self.recoup(*words).stdout,
+                                 f'(?s){other[:8]}.*Skipped:.*{ID}: [^\n]*{reason}')
+        server.responses[VERTEX] = readable
+        self.assertNotIn(f'{ID}: ', self.recoup(*words).stdout)
+
+    def test_a_failure_of_the_server_writes_no_database(self):
+        def break_down(handler):
+            server.responses['/jobs/overview'] = (502, '')
+            handler.reply(502, '')
         server = self.serve_jobs()
         words = ('advise', '--jobs', server.url, '--config', self.serve().url)
-        server.responses[VERTEX] = (503, '')
-        self.assert_fails(words, 7, 'HTTP 503')
+        for status, code in ((503, 7), (403, 2)):
+            server.responses.update({f'/jobs/{one["job"]}': (status, '')
+                                     for one in RECORDINGS.values()})
+            self.assert_fails(words, code, f'HTTP {status}')
+        server.responses.update({**self.serve_jobs().responses, VERTEX: break_down})
+        self.assert_fails(words, 7, 'HTTP 502')
         server.responses['/jobs/overview'] = (200, '{"jobs": []}')
         self.assert_fails(words, 2, 'no finished batch job')
 
@@ -280,6 +316,36 @@ class Errors(UrlCase):
         server = self.serve()
         server.responses[JOB] = lambda _: server.closing.wait()
         self.assert_fails(('advise', server.url + JOB), 7, 'RECOUP_TIMEOUT', RECOUP_TIMEOUT='200ms')
+
+    def test_curl_ends_with_the_command(self):
+        def stall(handler):
+            requested.set()
+            handler.rfile.read(1)  # until curl's end closes the connection
+            closed.set()
+        server = self.serve()
+        server.responses[JOB] = stall
+        for number in (signal.SIGTERM, signal.SIGHUP, signal.SIGKILL):
+            requested, closed = threading.Event(), threading.Event()
+            with subprocess.Popen([RECOUP, 'import', server.url + JOB], cwd=self.folder,
+                                  env={'PATH': os.environ['PATH'], 'HOME': self.home}) as process:
+                self.assertTrue(requested.wait(30))
+                process.send_signal(number)
+            self.assertTrue(closed.wait(30), number)
+
+    def test_an_address_without_a_scheme_keeps_its_secret(self):
+        server, archive = self.serve(), self.archive()
+        host = server.url[len('http://'):]
+        for word in (f'me:hunter2@{host}{JOB}', f'{host}?token=hunter2', f'{host}/?a=hunter2',
+                     f'me:a/hunter2#b@127.0.0.1{JOB}'):
+            for words in (('run', word), ('lint', '--config', word), ('import', word),
+                          ('advise', '--config', server.url, '--jobs', word),
+                          ('run', archive, f'--set=config-file={word}')):
+                with self.subTest(words):
+                    self.assert_fails(words, 2, 'must start with http')
+            for words in ((word,), ('run', archive, word), ('report', word), ('postmortem', word)):
+                with self.subTest(words):
+                    self.recoup(*words, codes=(2,))
+        self.recoup('run', archive.rename(self.home / 'a:b@c?d=e'), codes=(0, 1))
 
     def test_bad_addresses_and_settings_cause_no_request(self):
         server = self.serve()
