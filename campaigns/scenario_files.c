@@ -363,6 +363,7 @@ static void drop_twins(struct campaign_files *files)
 
         for (uint32_t k = 0; k < kept && !twin; k++) {
             twin = strcmp(files->list[k].path, files->list[i].path) == 0;
+            files->list[k].named = files->list[k].named || (twin && files->list[i].named);
         }
         if (twin) {
             free(files->list[i].path);

@@ -10,6 +10,7 @@
 #include "campaigns/pool/pool.h"
 #include "campaigns/regression/check.h"
 #include "campaigns/regression/check_report.h"
+#include "campaigns/regression/orphans.h"
 #include "cli/output.h"
 #include "cli/overrides.h"
 #include "cli/program.h"
@@ -29,7 +30,8 @@ static const struct cli_option check_options[] = {
     {"baselines", "DIR", CLI_TEXT, false, "folder of the baselines"},
     {"runs", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
      "require statistical baselines and repeat N of their runs"},
-    {"strict", NULL, CLI_FLAG, false, "fail on any difference and on a missing baseline"},
+    {"strict", NULL, CLI_FLAG, false,
+     "fail on any difference, and on a missing baseline or scenario"},
     {"format", "text|json|md", CLI_CHOICE("text|json|md"), false,
      "output format; md is for a pull request (text)"},
     {"tap", NULL, CLI_FLAG, false, "print the results in the Test Anything Protocol"},
@@ -44,7 +46,9 @@ struct check_command {
     struct cli_overrides overrides;
     struct campaign_check check;
     struct cli_signals signals;
-    struct results_check_case *cases; // one an item
+    struct campaign_orphans orphans;
+    struct results_check_case *cases; // the items, and then the orphans
+    uint32_t n_cases;
     struct results_style style;
     enum { FORMAT_TEXT, FORMAT_JSON, FORMAT_MARKDOWN, FORMAT_TAP } format;
     bool terminal; // progress is drawn there
@@ -93,6 +97,7 @@ static void fill_case(struct check_command *c, uint32_t index)
     out->path = item->file->path;
     out->name = item->name;
     out->passed = item->report.status == CAMPAIGN_CHECK_PASSED;
+    out->gap = item->lacks_baseline ? RESULTS_CHECK_NO_BASELINE : RESULTS_CHECK_COMPLETE;
     out->skipped = item->report.status == CAMPAIGN_CHECK_SKIPPED;
     out->open = item->report.status == CAMPAIGN_CHECK_OPEN;
     out->code = item->report.code;
@@ -192,15 +197,56 @@ static void tell_what_does_not_count(const struct check_command *c)
     for (uint32_t i = 0; i < c->check.count; i++) {
         const struct campaign_check_item *item = &c->check.items[i];
 
-        bare += item->report.status == CAMPAIGN_CHECK_OPEN && item->baseline_path != NULL &&
-                        access(item->baseline_path, F_OK) != 0
-                    ? 1
-                    : 0;
+        bare += item->report.status == CAMPAIGN_CHECK_OPEN && item->lacks_baseline ? 1 : 0;
     }
     if (bare > 0 && !c->check.options.strict && c->check.options.runs == 0) {
         cli_complain("%u %s no baseline, so only expectations were checked; to record one: "
                      "recoup bless PATH --runs 200 --why TEXT",
                      (unsigned)bare, bare == 1 ? "scenario has" : "scenarios have");
+    }
+}
+
+// If the search is incomplete, --strict cannot pass.
+static int find_orphans(struct check_command *c)
+{
+    bool is_strict = c->check.options.strict;
+
+    if (!campaign_orphans_find(&c->orphans, &c->check)) {
+        cli_complain("%scannot tell whether every baseline has a scenario: %s",
+                     is_strict ? "" : "warning: ", c->orphans.message);
+        if (is_strict) {
+            return CLI_OUTSIDE;
+        }
+    }
+    c->n_cases = c->check.count + c->orphans.count;
+    c->cases = calloc((size_t)c->n_cases + 1, sizeof(*c->cases));
+    if (c->cases == NULL) {
+        cli_complain("out of memory");
+        return CLI_OUTSIDE;
+    }
+    for (uint32_t i = 0; i < c->orphans.count; i++) {
+        struct campaign_orphan *orphan = &c->orphans.list[i];
+
+        c->cases[c->check.count + i] = (struct results_check_case){
+            .path = orphan->path,
+            .name = orphan->name,
+            .passed = !is_strict,
+            .gap = RESULTS_CHECK_NO_SCENARIO,
+            .code = is_strict ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE,
+            .details = results_text_string(&orphan->details),
+            .json = "",
+            .tables = ""};
+    }
+    return CLI_DONE;
+}
+
+static void complain_of_no_scenario(const struct check_command *c)
+{
+    cli_complain("found no scenario; a scenario has the key 'version' and either 'job' or "
+                 "'base' (other YAML or JSON files: %u)",
+                 (unsigned)c->check.files.n_other);
+    for (uint32_t i = 0; i < c->orphans.count; i++) {
+        cli_complain("the baseline %s has lost its scenario", c->orphans.list[i].path);
     }
 }
 
@@ -232,10 +278,13 @@ static int prepare(struct check_command *c, const struct cli_program *program)
     for (uint32_t i = 0; i < c->check.count; i++) {
         selected += c->check.items[i].report.status == CAMPAIGN_CHECK_OPEN ? 1 : 0;
     }
+    int code = find_orphans(c);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
     if (c->check.count == 0) {
-        cli_complain("found no scenario; a scenario has the key 'version' and either 'job' or "
-                     "'base' (other YAML or JSON files: %u)",
-                     (unsigned)c->check.files.n_other);
+        complain_of_no_scenario(c);
         return CLI_USAGE;
     }
     if (selected == 0 && options.changed_since == NULL) {
@@ -244,11 +293,6 @@ static int prepare(struct check_command *c, const struct cli_program *program)
         return CLI_USAGE;
     }
     tell_what_does_not_count(c);
-    c->cases = calloc(c->check.count, sizeof(*c->cases));
-    if (c->cases == NULL) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
     return CLI_DONE;
 }
 
@@ -257,8 +301,8 @@ static int code_of(const struct check_command *c)
 {
     int code = CLI_DONE;
 
-    for (uint32_t i = 0; i < c->check.count; i++) {
-        code = cli_worse(code, (int)c->check.items[i].report.code);
+    for (uint32_t i = 0; i < c->n_cases; i++) {
+        code = cli_worse(code, (int)c->cases[i].code);
     }
     return code;
 }
@@ -272,7 +316,7 @@ static void annotate(struct check_command *c)
         return;
     }
     results_text_init(&text);
-    results_check_annotations(c->cases, c->check.count, &text);
+    results_check_annotations(c->cases, c->n_cases, &text);
     (void)results_text_write(&text, STDERR_FILENO);
     results_text_release(&text);
 }
@@ -289,7 +333,7 @@ static int write_file(struct check_command *c, const char *option, const char *f
         return CLI_DONE;
     }
     results_text_init(&text);
-    render(c->cases, c->check.count, &text);
+    render(c->cases, c->n_cases, &text);
     error = results_replace_file(path, &text, (uint64_t)getpid());
     results_text_release(&text);
     if (error != 0) {
@@ -307,19 +351,20 @@ static int report(struct check_command *c)
     results_text_init(&text);
     switch (c->format) {
     case FORMAT_JSON:
-        results_check_json(c->cases, c->check.count, RECOUP_VERSION, &text);
+        results_check_json(c->cases, c->n_cases, RECOUP_VERSION, &text);
         break;
     case FORMAT_MARKDOWN:
-        results_check_markdown(c->cases, c->check.count, &text);
+        results_check_markdown(c->cases, c->n_cases, &text);
         break;
     case FORMAT_TAP:
-        results_check_tap(c->cases, c->check.count, &text);
+        results_check_tap(c->cases, c->n_cases, &text);
         break;
     case FORMAT_TEXT:
+        for (uint32_t i = c->check.count; i < c->n_cases; i++) {
+            results_check_line(&c->cases[i], &c->style, &text);
+        }
+        results_check_total(c->cases, c->n_cases, &c->style, &text);
         break;
-    }
-    if (c->format == FORMAT_TEXT) {
-        results_check_total(c->cases, c->check.count, &c->style, &text);
     }
     // What could not be written before is not tried, and not complained of, again.
     code = c->written != CLI_DONE ? c->written : cli_output_page(&text);
@@ -370,6 +415,7 @@ static int check_execute(const struct cli_program *program, const struct cli_arg
             cli_signals_watch(&c.signals);
             code = run(&c);
         }
+        campaign_orphans_release(&c.orphans);
         campaign_check_release(&c.check);
     }
     cli_overrides_release(&c.overrides);
@@ -393,7 +439,10 @@ const struct cli_command cli_check = {
         "run without a failure takes more time or I/O. A baseline of single seeds fails if a "
         "metric "
         "exceeds its tolerance, or if the run changed although the scenario and the model did not. "
-        "The exit code is 1 if a scenario fails.\n\n",
+        "The exit code is 1 if a scenario fails.\n\n"
+        "check also names what it cannot compare: a scenario with no baseline, a changed option "
+        "that is not simulated and, for a folder, a baseline that has lost its scenario. These "
+        "fail only with --strict.\n\n",
     .options = check_options,
     .n_options = sizeof(check_options) / sizeof(check_options[0]),
     .words_min = 1,

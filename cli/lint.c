@@ -27,6 +27,8 @@ static const struct cli_option lint_options[] = {
     {"verbose", NULL, CLI_FLAG, false, "print every value of a scenario with its origin"},
     {"given", NULL, CLI_FLAG, false, "print only the values that you set"},
     {"assumed", NULL, CLI_FLAG, false, "print only assumed values; can be combined with --given"},
+    {"strict", NULL, CLI_FLAG, false,
+     "fail on every known issue, also on a warning or in a scenario"},
     {"quiet", NULL, CLI_FLAG, false, "print no summary and skip unrelated files"},
 };
 
@@ -66,7 +68,7 @@ static void complain(const struct scenario *scenario)
     cli_complain_input(scenario->warnings, scenario->n_warnings, "warning");
 }
 
-// Known issues are messages about the input, like its warnings, and do not change the exit code.
+// Known issues are messages about the input, like its warnings.
 static int print_hazards(const struct scenario *scenario, uint32_t *n_issues)
 {
     const struct results_style style = {.width = cli_width(RESULTS_PAGE_WIDTH_MIN * 2)};
@@ -131,6 +133,9 @@ static int lint_file(const struct cli_arguments *arguments,
     }
     if (code == CLI_DONE && is_alone && !values) {
         code = print_summary(path, n_issues);
+    }
+    if (n_issues > 0 && cli_arguments_value(arguments, "strict") != NULL) {
+        code = cli_worse(code, CLI_FAILED);
     }
     scenario_release(&scenario);
     return code;
@@ -310,9 +315,10 @@ const struct cli_command cli_lint = {
         "URL is a running JobManager (http://HOST:PORT), or a job on a history server "
         "(http://HOST:PORT/jobs/ID). " CLI_URLS_HELP "\n\n"
         "For a scenario, lint reports errors in the file and the known issues that affect the "
-        "job. These issues do not change the exit code.\n\n"
+        "job.\n\n"
         "The exit code is 1 if a Flink configuration has an error, otherwise 2 if a file is "
-        "invalid.\n\n",
+        "invalid. With --strict, it is 1 if any rule reports an error or a warning, in a "
+        "configuration or in a scenario. Notes and suppressed rules never fail.\n\n",
     .options = lint_options,
     .n_options = sizeof(lint_options) / sizeof(lint_options[0]),
     .words_min = 0,

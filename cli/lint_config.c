@@ -18,6 +18,7 @@
 
 struct checkup {
     bool quiet; // files that hold no configuration of Flink are left out
+    bool is_strict; // warnings fail too
     char today[CLI_DATE_SIZE];
     struct config_file *files;
     int *errors; // of reading each file
@@ -252,7 +253,8 @@ static void examine(struct checkup *checkup, uint32_t index)
         }
         check_allowances(file, &file->configs[i]);
         checkup->cases[checkup->n_cases++] = item;
-        checkup->code = cli_worse(checkup->code, item.report.n_errors != 0 ? CLI_FAILED : CLI_DONE);
+        bool fails = item.report.n_errors > 0 || (checkup->is_strict && item.report.n_warnings > 0);
+        checkup->code = cli_worse(checkup->code, fails ? CLI_FAILED : CLI_DONE);
     }
 }
 
@@ -299,6 +301,7 @@ static bool checkup_init(struct checkup *checkup, const struct cli_arguments *ar
 {
     memset(checkup, 0, sizeof(*checkup));
     checkup->quiet = cli_arguments_value(arguments, "quiet") != NULL;
+    checkup->is_strict = cli_arguments_value(arguments, "strict") != NULL;
     checkup->files = calloc(files, sizeof(*checkup->files));
     checkup->errors = calloc(files, sizeof(*checkup->errors));
     checkup->sources = calloc(files, sizeof(const struct cli_lint_file *));

@@ -12,6 +12,7 @@
 #include "campaigns/regression/baseline_text.h"
 #include "campaigns/regression/event_words.h"
 #include "campaigns/regression/paired.h"
+#include "campaigns/regression/unsimulated.h"
 #include "scenarios/loader/loader.h"
 #include "util/input/input.h"
 #include "util/replace_file.h"
@@ -23,6 +24,7 @@ struct blessing {
     struct results_text *text;
     struct results_trail trails[SCENARIO_BASELINE_RUNS_MAX];
     uint32_t n_trails;
+    struct campaign_unsimulated unsimulated;
     uint32_t layers; // that changed in any run
     bool changed;
     bool runs_changed; // of a statistical baseline
@@ -134,6 +136,16 @@ static void compare(struct blessing *b)
     b->changed = b->changed || baseline->n_metrics != scenario_metric_count();
 }
 
+static void compare_unsimulated(struct blessing *b)
+{
+    campaign_unsimulated_text(&b->unsimulated, "      ", b->text);
+    if (b->item->has_baseline && campaign_unsimulated_is_unknown(&b->unsimulated)) {
+        results_text_add(b->text, "      adds the options that are not simulated\n");
+        b->changed = true;
+    }
+    b->changed = b->changed || b->unsimulated.n_changes > 0;
+}
+
 // The comment lines at the front of the old file, as they stand.
 static void read_head(const char *path, struct results_text *head)
 {
@@ -187,6 +199,7 @@ static enum campaign_bless_status write_baseline(struct blessing *b,
     } else {
         results_baseline_text(&new, &text);
     }
+    campaign_unsimulated_write(&b->unsimulated, &text);
     if (error == 0) {
         error = results_replace_file(path, &text, b->bless->unique);
     }
@@ -224,6 +237,7 @@ static enum campaign_bless_status bless_runs(struct blessing *b)
         return status;
     }
     compare(b);
+    compare_unsimulated(b);
     if (!b->changed) {
         return CAMPAIGN_BLESS_UNCHANGED;
     }
@@ -301,6 +315,7 @@ static enum campaign_bless_status accept_sample(struct blessing *b, struct campa
     tell_lines(b, ok && !lines.failed ? results_text_string(&lines) : "out of memory");
     ok = ok && !lines.failed;
     results_text_release(&lines);
+    compare_unsimulated(b);
     if (!ok || !b->changed) {
         return ok ? CAMPAIGN_BLESS_UNCHANGED : CAMPAIGN_BLESS_FAILED;
     }
@@ -355,7 +370,16 @@ enum campaign_bless_status campaign_bless_one(const struct campaign_bless *bless
     b->bless = bless;
     b->item = item;
     b->text = text;
-    status = bless->runs > 0 || item->baseline.n_crashes > 0 ? bless_statistical(b) : bless_runs(b);
+    if (!campaign_unsimulated_compare(&b->unsimulated, &item->scenario,
+                                      item->has_baseline ? item->baseline_path : NULL)) {
+        results_text_add(text, "      out of memory\n");
+        status = CAMPAIGN_BLESS_FAILED;
+    } else if (bless->runs > 0 || item->baseline.n_crashes > 0) {
+        status = bless_statistical(b);
+    } else {
+        status = bless_runs(b);
+    }
+    campaign_unsimulated_release(&b->unsimulated);
     for (uint32_t i = 0; i < b->n_trails; i++) {
         results_trail_release(&b->trails[i]);
     }

@@ -130,6 +130,8 @@ static bool look_at_item(struct campaign_check *check, struct campaign_check_ite
     if (item->name != NULL && !is_selected(check, item)) {
         item->report.status = CAMPAIGN_CHECK_SKIPPED;
     }
+    item->lacks_baseline =
+        item->loaded && !item->has_baseline && item->baseline.holder.n_errors == 0;
     item->is_statistical = item->has_baseline && item->baseline.n_crashes > 0 &&
                            item->baseline.n_crashes >= check->options.runs;
     campaign_check_unload(item);
@@ -201,7 +203,7 @@ bool campaign_check_prepare(struct campaign_check *check,
     check->options = *options;
     if (options->overrides.text != NULL
             ? !list_recorded_job(&check->files, options->paths[0])
-            : !campaign_files_find(&check->files, options->paths, options->n_paths)) {
+            : !campaign_files_find_all(&check->files, options->paths, options->n_paths)) {
         (void)snprintf(check->message, sizeof(check->message), "%s", check->files.message);
         return false;
     }

@@ -50,6 +50,7 @@ struct campaign_check_item {
     bool loaded; // `scenario` is valid; else its errors say why it is not
     struct scenario_baseline baseline;
     bool has_baseline;
+    bool lacks_baseline;                // the scenario is valid, and there is no such file
     bool is_statistical;                // its baseline is, and has enough runs
     char key[SCENARIO_BASELINE_DIGEST]; // of the resolved scenario
     struct campaign_check_report report;

@@ -11,16 +11,28 @@
 
 struct counts {
     uint32_t passed, failed, skipped, open;
+    uint32_t no_baseline, no_scenario; // and not failed
 };
+
+// The label of a case that was not compared and did not fail; NULL for any other.
+static const char *gap_of(const struct results_check_case *one)
+{
+    static const char *const labels[] = {
+        [RESULTS_CHECK_NO_BASELINE] = "no baseline", [RESULTS_CHECK_NO_SCENARIO] = "no scenario"};
+
+    return one->passed ? labels[one->gap] : NULL;
+}
 
 static struct counts count_all(const struct results_check_case *cases, uint32_t count)
 {
-    struct counts n = {0, 0, 0, 0};
+    struct counts n = {0};
 
     for (uint32_t i = 0; i < count; i++) {
         n.skipped += cases[i].skipped ? 1 : 0;
         n.open += cases[i].open ? 1 : 0;
-        n.passed += cases[i].passed ? 1 : 0;
+        n.passed += cases[i].passed && cases[i].gap == RESULTS_CHECK_COMPLETE ? 1 : 0;
+        n.no_baseline += cases[i].passed && cases[i].gap == RESULTS_CHECK_NO_BASELINE ? 1 : 0;
+        n.no_scenario += cases[i].passed && cases[i].gap == RESULTS_CHECK_NO_SCENARIO ? 1 : 0;
         n.failed += !cases[i].passed && !cases[i].skipped && !cases[i].open ? 1 : 0;
     }
     return n;
@@ -43,13 +55,18 @@ void results_check_line(const struct results_check_case *one, const struct resul
                         struct results_text *text)
 {
     struct results_page page;
+    const char *gap = gap_of(one);
 
-    if (one->skipped || one->open || (one->passed && one->details[0] == '\0')) {
+    if (one->skipped || one->open || (one->passed && gap == NULL && one->details[0] == '\0')) {
         return;
     }
     results_page_init(&page, text, style);
-    results_page_color(&page, one->passed ? RESULTS_GREEN : RESULTS_RED,
-                       one->passed ? "ok  " : "FAIL");
+    if (gap != NULL) {
+        results_text_add(text, gap);
+    } else {
+        results_page_color(&page, one->passed ? RESULTS_GREEN : RESULTS_RED,
+                           one->passed ? "ok  " : "FAIL");
+    }
     results_text_add(text, "  ");
     results_shown(text, one->path);
     results_text_char(text, '\n');
@@ -61,14 +78,22 @@ void results_check_total(const struct results_check_case *cases, uint32_t count,
 {
     struct counts n = count_all(cases, count);
     struct results_page page;
+    bool is_green = n.failed + n.no_baseline + n.no_scenario == 0;
     char number[48];
 
     results_page_init(&page, text, style);
     (void)snprintf(number, sizeof(number), "%" PRIu32 " passed", n.passed);
-    results_page_color(&page, n.failed == 0 ? RESULTS_GREEN : RESULTS_PLAIN, number);
+    results_page_color(&page, is_green ? RESULTS_GREEN : RESULTS_PLAIN, number);
     (void)snprintf(number, sizeof(number), "%" PRIu32 " failed", n.failed);
     results_text_add(text, ", ");
     results_page_color(&page, n.failed > 0 ? RESULTS_RED : RESULTS_PLAIN, number);
+    if (n.no_baseline > 0) {
+        results_text_format(text, ", %" PRIu32 " with no baseline", n.no_baseline);
+    }
+    if (n.no_scenario > 0) {
+        results_text_format(text, ", %" PRIu32 " baseline%s with no scenario", n.no_scenario,
+                            n.no_scenario == 1 ? "" : "s");
+    }
     if (n.skipped > 0) {
         results_text_format(text, ", %" PRIu32 " skipped", n.skipped);
     }
@@ -78,6 +103,26 @@ void results_check_total(const struct results_check_case *cases, uint32_t count,
     results_text_char(text, '\n');
 }
 
+static void put_orphans(const struct results_check_case *cases, uint32_t count,
+                        struct results_text *text)
+{
+    struct results_json json;
+
+    results_json_init(&json, text);
+    results_json_array(&json);
+    for (uint32_t i = 0; i < count; i++) {
+        if (cases[i].gap == RESULTS_CHECK_NO_SCENARIO) {
+            results_json_object(&json);
+            results_json_put_string(&json, "baseline", cases[i].path);
+            results_json_put_string(&json, "name", cases[i].name);
+            results_json_put_string(&json, "details", cases[i].details);
+            results_json_end_object(&json);
+        }
+    }
+    results_json_end_array(&json);
+}
+
+// In schema 1, `passed` includes the scenarios without a baseline.
 void results_check_json(const struct results_check_case *cases, uint32_t count, const char *version,
                         struct results_text *text)
 {
@@ -90,8 +135,8 @@ void results_check_json(const struct results_check_case *cases, uint32_t count, 
     results_json_string(&json, version);
     results_text_format(text,
                         ",\"passed\":%" PRIu32 ",\"failed\":%" PRIu32 ",\"skipped\":%" PRIu32
-                        ",\"not_run\":%" PRIu32 ",\"scenarios\":[",
-                        n.passed, n.failed, n.skipped, n.open);
+                        ",\"not_run\":%" PRIu32 ",\"no_baseline\":%" PRIu32 ",\"scenarios\":[",
+                        n.passed + n.no_baseline, n.failed, n.skipped, n.open, n.no_baseline);
     for (uint32_t i = 0; i < count; i++) {
         if (cases[i].json[0] != '\0') {
             results_text_add(text, first ? "" : ",");
@@ -99,7 +144,9 @@ void results_check_json(const struct results_check_case *cases, uint32_t count, 
             first = false;
         }
     }
-    results_text_add(text, "]}\n");
+    results_text_add(text, "],\"no_scenario\":");
+    put_orphans(cases, count, text);
+    results_text_add(text, "}\n");
 }
 
 // Indented lines are a code block, which no text inside can end, and whose commands can be pasted.
@@ -118,8 +165,11 @@ static void markdown_case(const struct results_check_case *one, struct results_t
     size_t size = strlen(one->details);
     size_t from = one->tables[0] != '\0' ? one->tables_from : size;
     size_t to = one->tables[0] != '\0' ? one->tables_to : size;
+    static const char *const titles[] = {[RESULTS_CHECK_COMPLETE] = "Passed",
+                                         [RESULTS_CHECK_NO_BASELINE] = "No baseline",
+                                         [RESULTS_CHECK_NO_SCENARIO] = "No scenario"};
 
-    results_text_add(text, one->passed ? "\n#### Passed: " : "\n#### Failed: ");
+    results_text_format(text, "\n#### %s: ", one->passed ? titles[one->gap] : "Failed");
     results_markup_markdown(text, one->path);
     results_text_add(text, "\n\n");
     put_code_block(text, one->details, from);
@@ -139,7 +189,7 @@ void results_check_markdown(const struct results_check_case *cases, uint32_t cou
     for (int passed = 0; passed <= 1; passed++) {
         for (uint32_t i = 0; i < count; i++) {
             if (cases[i].passed == passed && !cases[i].skipped && !cases[i].open &&
-                cases[i].details[0] != '\0') {
+                (cases[i].details[0] != '\0' || gap_of(&cases[i]) != NULL)) {
                 markdown_case(&cases[i], text);
             }
         }
@@ -170,6 +220,9 @@ void results_check_tap(const struct results_check_case *cases, uint32_t count,
         results_text_add(text, cases[i].skipped ? " # SKIP not selected"
                                : cases[i].open  ? " # SKIP not run"
                                                 : "");
+        if (gap_of(&cases[i]) != NULL) {
+            results_text_format(text, " # SKIP %s", gap_of(&cases[i]));
+        }
         results_text_char(text, '\n');
         put_lines(text, "# ", ran ? cases[i].details : "");
     }
@@ -239,12 +292,16 @@ static void junit_case(const struct results_check_case *one, struct results_text
                             one->skipped ? "not selected" : "not run");
         return;
     }
-    if (one->passed && one->details[0] == '\0') {
+    if (one->passed && one->details[0] == '\0' && gap_of(one) == NULL) {
         results_text_add(text, "\"/>\n");
         return;
     }
     if (one->passed) {
-        results_text_add(text, "\">\n    <system-out>");
+        results_text_add(text, "\">\n");
+        if (gap_of(one) != NULL) {
+            results_text_format(text, "    <skipped message=\"%s\"/>\n", gap_of(one));
+        }
+        results_text_add(text, "    <system-out>");
         put_xml(text, one->details);
         results_text_add(text, "</system-out>\n  </testcase>\n");
         return;
@@ -269,7 +326,7 @@ void results_check_junit(const struct results_check_case *cases, uint32_t count,
                         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
                         "<testsuite name=\"recoup check\" tests=\"%" PRIu32 "\" failures=\"%" PRIu32
                         "\" errors=\"0\" skipped=\"%" PRIu32 "\" time=\"",
-                        count, n.failed, n.skipped + n.open);
+                        count, n.failed, n.skipped + n.open + n.no_baseline + n.no_scenario);
     put_seconds(text, wall_ns);
     results_text_add(text, "\">\n");
     for (uint32_t i = 0; i < count; i++) {
@@ -309,6 +366,9 @@ void results_check_annotations(const struct results_check_case *cases, uint32_t 
     for (uint32_t i = 0; i < count; i++) {
         const char *said = cases[i].passed ? warnings_of(cases[i].details) : cases[i].details;
 
+        if (said == NULL && gap_of(&cases[i]) != NULL) {
+            said = cases[i].gap == RESULTS_CHECK_NO_SCENARIO ? cases[i].details : gap_of(&cases[i]);
+        }
         if (said != NULL && !cases[i].skipped && !cases[i].open) {
             results_text_add(text, cases[i].passed ? "::warning file=" : "::error file=");
             put_annotation(text, cases[i].path, true);

@@ -6,10 +6,18 @@
 
 #include "util/page.h"
 
+// What a case lacks for a comparison. Such a case may fail, but is never shown as passed.
+enum results_check_gap {
+    RESULTS_CHECK_COMPLETE,
+    RESULTS_CHECK_NO_BASELINE,
+    RESULTS_CHECK_NO_SCENARIO
+};
+
 struct results_check_case {
-    const char *path;
+    const char *path; // of the scenario, or of a baseline without one
     const char *name;
     bool passed;
+    enum results_check_gap gap;
     bool skipped;
     bool open;           // it never ran: the check was interrupted
     uint32_t code;       // exit code of this scenario alone
@@ -21,13 +29,14 @@ struct results_check_case {
 };
 
 // "FAIL  PATH", in red, with the details indented below; "ok    PATH" where a pass has something to
-// say. Nothing else: what passed is counted by the total.
+// say, and "no baseline  PATH" or "no scenario  PATH". Nothing else: what passed is counted by the
+// total.
 void results_check_line(const struct results_check_case *one, const struct results_style *style,
                         struct results_text *text);
-// "3 passed, 1 failed, 2 skipped"; the last part only where some were. Green where none failed.
+// "3 passed, 1 failed, 1 with no baseline, 2 skipped"; the later parts only if they are not 0.
 void results_check_total(const struct results_check_case *cases, uint32_t count,
                          const struct results_style *style, struct results_text *text);
-// One object: schema 1, the counts, and the scenarios' objects.
+// One object: schema 1, the counts, the scenarios' objects and the baselines without a scenario.
 void results_check_json(const struct results_check_case *cases, uint32_t count, const char *version,
                         struct results_text *text);
 // Markdown for a pull request: the total, and each scenario that has details, failures first.

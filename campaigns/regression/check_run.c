@@ -8,6 +8,7 @@
 #include "campaigns/regression/check.h"
 #include "campaigns/regression/paired.h"
 #include "campaigns/regression/record.h"
+#include "campaigns/regression/unsimulated.h"
 #include "results/run/run.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/error.h"
@@ -327,14 +328,50 @@ static void begin_report(const struct campaign_check *check, struct campaign_che
     results_json_array(json);
 }
 
-static void end_report(struct campaign_check_item *item, struct results_json *json)
+// No run shows the effect of these options, so a change is a warning, or fails with --strict.
+static uint32_t check_unsimulated(const struct campaign_check *check,
+                                  struct campaign_check_item *item, struct results_json *json)
+{
+    struct results_text *details = &item->report.details;
+    struct campaign_unsimulated options;
+    uint32_t code = CAMPAIGN_CODE_DONE;
+
+    if (!campaign_unsimulated_compare(&options, &item->scenario, item->baseline_path)) {
+        results_text_add(details, "out of memory\n");
+        campaign_unsimulated_release(&options);
+        return CAMPAIGN_CODE_OUTSIDE;
+    }
+    if (options.n_changes > 0 && check->options.strict && item->report.code == CAMPAIGN_CODE_DONE) {
+        code = CAMPAIGN_CODE_FAILED;
+        results_text_add(details, "the configuration changed, which fails with --strict\n");
+        campaign_unsimulated_text(&options, "", details);
+        tell_bless(check, item, "accept: ", 0);
+    } else {
+        campaign_unsimulated_text(&options, "warning: ", details);
+    }
+    if (campaign_unsimulated_is_unknown(&options)) {
+        results_text_add(details, "warning: this baseline cannot show changes to options that are "
+                                  "not simulated; update it with recoup bless\n");
+    }
+    results_json_key(json, "not_simulated");
+    campaign_unsimulated_json(&options, json);
+    campaign_unsimulated_release(&options);
+    return code;
+}
+
+static void end_report(const struct campaign_check *check, struct campaign_check_item *item,
+                       struct results_json *json)
 {
     struct campaign_check_report *report = &item->report;
 
+    if (item->loaded && item->has_baseline) {
+        report->code = worse(report->code, check_unsimulated(check, item, json));
+    }
     report->status =
         report->code == CAMPAIGN_CODE_DONE ? CAMPAIGN_CHECK_PASSED : CAMPAIGN_CHECK_FAILED;
     results_json_put_string(json, "status",
                             report->status == CAMPAIGN_CHECK_PASSED ? "passed" : "failed");
+    results_json_put_bool(json, "no_baseline", item->lacks_baseline);
     results_json_put_u64(json, "code", report->code);
     results_json_put_string(json, "details", results_text_string(&report->details));
     results_json_end_object(json);
@@ -351,7 +388,7 @@ void campaign_check_one(const struct campaign_check *check, struct campaign_chec
                         : check->options.runs > 0 ? tell_too_few(check, item)
                                                   : check_runs(check, item, arena, &json);
     results_json_end_array(&json);
-    end_report(item, &json);
+    end_report(check, item, &json);
 }
 
 // --- against a statistical baseline --------------------------------------------------------------
@@ -449,7 +486,7 @@ void campaign_check_statistical(const struct campaign_check *check,
     begin_report(check, item, &json);
     results_json_end_array(&json);
     item->report.code = check_sample(check, item, &request, &json);
-    end_report(item, &json);
+    end_report(check, item, &json);
     if (item->report.code == CAMPAIGN_CODE_INCOMPLETE) {
         item->report.status = CAMPAIGN_CHECK_OPEN;
         results_text_clear(&item->report.details);

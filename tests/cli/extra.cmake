@@ -48,6 +48,8 @@ add_test(NAME cli.lint_files COMMAND Python3::Interpreter
 # Statistical baselines, from the import of a job to a failed check.
 add_test(NAME cli.statistical COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_statistical.py $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+add_test(NAME cli.omissions COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_omissions.py $<TARGET_FILE:recoup>)
 add_test(NAME cli.front_door COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_front_door.py $<TARGET_FILE:recoup>)
 add_test(NAME cli.config_layers COMMAND Python3::Interpreter

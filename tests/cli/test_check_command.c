@@ -126,7 +126,8 @@ static void scenarios_are_found_among_other_files(void **state)
 
     (void)state;
     run(&p, RECOUP "check .", 0);
-    assert_text(p.out, "2 passed, 0 failed\n");
+    assert_text(p.out, "no baseline  ./recoup/calm.yml\nno baseline  ./recoup/crash.yaml\n"
+                       "0 passed, 0 failed, 2 with no baseline\n");
     assert_text(p.err, "recoup: skipped 1 file that is only used as a base or as the job of a "
                        "sweep\n"
                        "recoup: 2 scenarios have no baseline, so only expectations were checked; "
@@ -278,12 +279,13 @@ static void every_format_says_the_same(void **state)
     support_program_release(&p);
     junit = content("out.xml");
     assert_non_null(junit);
-    assert_non_null(strstr(junit, "tests=\"3\" failures=\"1\" errors=\"0\" skipped=\"0\""));
+    assert_non_null(strstr(junit, "tests=\"3\" failures=\"1\" errors=\"0\" skipped=\"2\""));
     assert_non_null(strstr(junit, "<failure message=\"makespan is "));
     free(junit);
     run(&p, RECOUP "check recoup --tap", 1);
     assert_says(&p, p.out,
-                "TAP version 13\n1..3\nok 1 - recoup/calm.yml\nok 2 - recoup/crash.yaml\n"
+                "TAP version 13\n1..3\nok 1 - recoup/calm.yml # SKIP no baseline\n"
+                "ok 2 - recoup/crash.yaml # SKIP no baseline\n"
                 "not ok 3 - recoup/fails.yaml\n# makespan is ");
     support_program_release(&p);
     run(&p, "GITHUB_ACTIONS=true " RECOUP "check recoup", 1);
@@ -615,7 +617,7 @@ static void a_worker_that_dies_fails_one_scenario(void **state)
     assert_says(&p, p.out,
                 "FAIL  recoup/crash.yaml\n      the process was "
                 "killed by signal 6\n");
-    assert_says(&p, p.out, "1 passed, 1 failed\n");
+    assert_says(&p, p.out, "0 passed, 1 failed, 1 with no baseline\n");
     support_program_release(&p);
     run_drop(CRASHING "run recoup/crash.yaml", 70);
     run_drop(CRASHING "run recoup/crash.yaml --runs 3", 70);

@@ -77,7 +77,7 @@ class Files(unittest.TestCase):
         self.user.write('result.json', json.dumps(self.user.json('run', 'good.yaml')))
         self.user.write('compose.yaml', 'version: "3"\nservices: {a: {job: b}}\n')
         self.user.write('template.yaml', '{{- if .Values.job }}\nspec:\n  version: 1\n  job: {}\n')
-        self.assertIn('1 passed', self.user.run('check', '.').stdout)
+        self.assertIn('1 with no baseline', self.user.run('check', '.').stdout)
         whole = block_yaml({**FAILING, 'name': 'broken'})
         for text in (json.dumps(FAILING)[:-9], 'about: [\n' + whole, '\t' + whole,
                      whole.replace('version', 'verison'), whole.replace('job:', 'jobs:')):

@@ -1,0 +1,371 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#define _XOPEN_SOURCE 700
+#include "campaigns/regression/orphans.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fnmatch.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "importers/import.h"
+#include "importers/write.h"
+#include "util/array.h"
+#include "util/input/input.h"
+#include "util/shown.h"
+#include "util/sort.h"
+
+#define ENDING ".yaml"
+#define HEAD_LINES_MAX 1000u // of a baseline, before its key `baseline`
+
+static bool fail(struct campaign_orphans *orphans, const char *path, const char *why)
+{
+    (void)snprintf(orphans->message, sizeof(orphans->message), "%s: %s", path, why);
+    return false;
+}
+
+static bool ends_with(const char *text, const char *ending)
+{
+    return strlen(text) >= strlen(ending) &&
+           strcmp(text + strlen(text) - strlen(ending), ending) == 0;
+}
+
+static const char *file_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    return slash != NULL ? slash + 1 : path;
+}
+
+static bool is_folder(const char *path)
+{
+    struct stat status;
+
+    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+}
+
+static struct campaign_orphan *find(struct campaign_orphans *orphans, const char *path)
+{
+    struct stat status;
+    bool exists = stat(path, &status) == 0;
+
+    for (uint32_t i = 0; exists && i < orphans->count; i++) {
+        if (orphans->list[i].device == status.st_dev && orphans->list[i].inode == status.st_ino) {
+            return &orphans->list[i];
+        }
+    }
+    return NULL;
+}
+
+// --- all baselines -------------------------------------------------------------------------------
+
+static bool is_baseline(const char *path)
+{
+    struct util_input input;
+    char *line;
+    size_t size;
+    bool is_open = util_input_open(&input, path);
+    bool found = false;
+
+    while (is_open && !found && input.line < HEAD_LINES_MAX &&
+           util_input_line(&input, &line, &size)) {
+        found = strncmp(line, "baseline:", strlen("baseline:")) == 0;
+    }
+    util_input_close(&input);
+    return found;
+}
+
+static bool add_baseline(struct campaign_orphans *orphans, const char *path)
+{
+    const char *name = file_name(path);
+    struct stat status;
+
+    if (name[0] == '.' || !ends_with(name, ENDING) || stat(path, &status) != 0 ||
+        !S_ISREG(status.st_mode) || find(orphans, path) != NULL || !is_baseline(path)) {
+        return true;
+    }
+    if (!UTIL_ARRAY_RESERVE(orphans->list, orphans->capacity, orphans->count + 1)) {
+        return fail(orphans, path, "out of memory");
+    }
+    struct campaign_orphan *added = &orphans->list[orphans->count++];
+
+    *added = (struct campaign_orphan){.path = strdup(path),
+                                      .name = strndup(name, strlen(name) - strlen(ENDING)),
+                                      .device = status.st_dev,
+                                      .inode = status.st_ino};
+    return (added->path != NULL && added->name != NULL) || fail(orphans, path, "out of memory");
+}
+
+static bool add_folder(struct campaign_orphans *orphans, const char *folder)
+{
+    DIR *entries = opendir(folder);
+    struct results_text path = {0};
+    bool ok = entries != NULL || fail(orphans, folder, strerror(errno));
+
+    for (const struct dirent *entry; ok && entries != NULL && (entry = readdir(entries)) != NULL;) {
+        results_text_clear(&path);
+        results_text_format(&path, "%s%s%s", folder, ends_with(folder, "/") ? "" : "/",
+                            entry->d_name);
+        ok = path.failed ? fail(orphans, folder, "out of memory")
+                         : add_baseline(orphans, results_text_string(&path));
+    }
+    if (entries != NULL) {
+        (void)closedir(entries);
+    }
+    results_text_release(&path);
+    return ok;
+}
+
+// The baselines below the checked folders. A link to a folder is listed like a file.
+static bool add_below(struct campaign_orphans *orphans, const struct campaign_files *files)
+{
+    bool ok = true;
+
+    for (uint32_t i = 0; ok && i < files->n_others; i++) {
+        const char *path = files->others[i];
+        char *folder = strndup(path, (size_t)(file_name(path) - path));
+
+        if (folder == NULL) {
+            ok = fail(orphans, path, "out of memory");
+        } else if (ends_with(folder, "/baselines/") || strcmp(folder, "baselines/") == 0) {
+            ok = add_baseline(orphans, path);
+        } else if (ends_with(path, "/baselines") && is_folder(path)) {
+            ok = add_folder(orphans, path);
+        }
+        free(folder);
+    }
+    return ok;
+}
+
+// --- their owners --------------------------------------------------------------------------------
+
+// The baseline that a file would have under this name; NULL if it is not listed.
+static struct campaign_orphan *baseline_of(struct campaign_orphans *orphans,
+                                           const struct campaign_check *check, const char *path,
+                                           const char *name)
+{
+    struct campaign_orphan *found = NULL;
+    struct results_text baseline = {0};
+    bool exists = true;
+
+    for (uint32_t i = 0; found == NULL && i < orphans->count; i++) {
+        found = strcmp(orphans->list[i].name, name) == 0 ? &orphans->list[i] : NULL;
+    }
+    if (found == NULL || check->options.baselines != NULL) {
+        return found;
+    }
+    char *folder = campaign_baselines_folder(path, &exists);
+
+    results_text_format(&baseline, "%s/%s" ENDING, folder != NULL ? folder : "", name);
+    found = find(orphans, results_text_string(&baseline));
+    results_text_release(&baseline);
+    free(folder);
+    return found;
+}
+
+// The same for the name of the file, which is usually that of its scenario.
+static struct campaign_orphan *namesake_of(struct campaign_orphans *orphans,
+                                           const struct campaign_check *check, const char *path)
+{
+    char name[MODEL_NAME_MAX + 1];
+    const char *file = file_name(path);
+    const char *dot = strrchr(file, '.');
+
+    (void)snprintf(name, sizeof(name), "%.*s", dot != NULL ? (int)(dot - file) : -1, file);
+    return baseline_of(orphans, check, path, name);
+}
+
+static void explain(struct campaign_orphan *orphan, const char *path, const char *reason)
+{
+    if (orphan != NULL && orphan->details.size == 0) {
+        results_shown(&orphan->details, path);
+        results_text_format(&orphan->details, " %s\n", reason);
+    }
+}
+
+// A scenario with an error keeps its baseline, because its own check fails.
+static void visit_scenario(struct campaign_orphans *orphans, const struct campaign_check *check,
+                           const struct campaign_file *file)
+{
+    struct scenario scenario;
+    bool is_valid = scenario_load(&scenario, file->path, &check->options.overrides) == SCENARIO_OK;
+    bool has_name = scenario.name != NULL && scenario.name[0] != '\0';
+    struct campaign_orphan *namesake = namesake_of(orphans, check, file->path);
+    struct campaign_orphan *own =
+        has_name ? baseline_of(orphans, check, file->path, scenario.name) : namesake;
+
+    if (file->serves) {
+        explain(own, file->path,
+                "is skipped as a base or as the job of a sweep; name it on the command line");
+    } else if (own != NULL) {
+        own->is_owned = true;
+    }
+    if (is_valid && namesake != own) {
+        explain(namesake, file->path, "now has another 'name'");
+    }
+    scenario_release(&scenario);
+}
+
+// A recorded job has a baseline too, although the check of a folder does not run it.
+static void visit_other(struct campaign_orphans *orphans, const struct campaign_check *check,
+                        const char *path)
+{
+    struct results_text name = {0};
+
+    if (find(orphans, path) != NULL) {
+        return;
+    }
+    import_name(&name, path);
+    struct campaign_orphan *own = baseline_of(orphans, check, path, results_text_string(&name));
+
+    if (own != NULL && !own->is_owned && results_import_what(path) != NULL) {
+        own->is_owned = true;
+    } else if (ends_with(path, ENDING) || ends_with(path, ".yml") || ends_with(path, ".json")) {
+        explain(namesake_of(orphans, check, path), path, "is empty, incomplete or not a scenario");
+    }
+    results_text_release(&name);
+}
+
+static bool has_orphan(const struct campaign_orphans *orphans)
+{
+    for (uint32_t i = 0; i < orphans->count; i++) {
+        if (!orphans->list[i].is_owned) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void visit(struct campaign_orphans *orphans, const struct campaign_check *check,
+                  const struct campaign_files *files)
+{
+    for (uint32_t i = 0; i < files->count && has_orphan(orphans); i++) {
+        visit_scenario(orphans, check, &files->list[i]);
+    }
+    for (uint32_t i = 0; i < files->n_others && has_orphan(orphans); i++) {
+        visit_other(orphans, check, files->others[i]);
+    }
+}
+
+static void visit_items(struct campaign_orphans *orphans, const struct campaign_check *check)
+{
+    for (uint32_t i = 0; i < check->count; i++) {
+        const char *path = check->items[i].baseline_path;
+        struct campaign_orphan *own = path != NULL ? find(orphans, path) : NULL;
+
+        if (own != NULL) {
+            own->is_owned = true;
+        }
+    }
+}
+
+// Adds the baselines that a scenario in `folder` would use, and searches the tree that they serve.
+static bool add_nearest(struct campaign_orphans *orphans, const struct campaign_check *check,
+                        const char *folder)
+{
+    struct results_text inside = {0};
+    struct campaign_files files = {0};
+    bool exists = false;
+
+    results_text_format(&inside, "%s%s", folder, ends_with(folder, "/") ? "" : "/");
+    char *tree =
+        inside.failed ? NULL : campaign_baselines_folder(results_text_string(&inside), &exists);
+    bool ok = tree != NULL ? !exists || add_folder(orphans, tree)
+                           : fail(orphans, folder, "out of memory");
+
+    visit_items(orphans, check);
+    if (ok && tree != NULL && exists && has_orphan(orphans)) {
+        const char *ending =
+            ends_with(tree, "/results/baselines") ? "results/baselines" : "baselines";
+
+        tree[strlen(tree) - strlen(ending)] = '\0';
+        ok = campaign_files_find_all(&files, (const char *const[]){tree}, 1);
+        (void)snprintf(orphans->message, sizeof(orphans->message), "%s", files.message);
+        visit(orphans, check, &files);
+    }
+    campaign_files_release(&files);
+    results_text_release(&inside);
+    free(tree);
+    return ok;
+}
+
+// --- the whole -----------------------------------------------------------------------------------
+
+static void release_one(struct campaign_orphan *orphan)
+{
+    free(orphan->path);
+    free(orphan->name);
+    results_text_release(&orphan->details);
+}
+
+static bool path_before(const void *left, const void *right, const void *context)
+{
+    const struct campaign_orphan *a = left;
+    const struct campaign_orphan *b = right;
+
+    (void)context;
+    return strcmp(a->path, b->path) < 0;
+}
+
+// Keeps the baselines that are selected and have no owner, and completes their details.
+static void conclude(struct campaign_orphans *orphans, const char *glob, bool is_complete)
+{
+    uint32_t kept = 0;
+
+    for (uint32_t i = 0; i < orphans->count; i++) {
+        struct campaign_orphan orphan = orphans->list[i];
+        struct results_text details = {0};
+
+        if (!is_complete || orphan.is_owned ||
+            (glob != NULL && fnmatch(glob, orphan.name, 0) != 0)) {
+            release_one(&orphan);
+            continue;
+        }
+        results_text_add(&details, "this baseline has lost its scenario '");
+        results_shown(&details, orphan.name);
+        results_text_format(&details, "'; restore the scenario, or delete the baseline\n%s",
+                            results_text_string(&orphan.details));
+        results_text_release(&orphan.details);
+        orphan.details = details;
+        orphans->list[kept++] = orphan;
+    }
+    orphans->count = kept;
+    if (kept > 0) {
+        util_sort(orphans->list, kept, sizeof(*orphans->list), path_before, NULL);
+    }
+}
+
+bool campaign_orphans_find(struct campaign_orphans *orphans, const struct campaign_check *check)
+{
+    const struct campaign_check_options *options = &check->options;
+    bool ok = true;
+
+    *orphans = (struct campaign_orphans){0};
+    if (options->overrides.text != NULL) { // a recorded job, which can be a folder
+        return true;
+    }
+    ok = options->baselines != NULL || add_below(orphans, &check->files);
+    for (uint32_t i = 0; ok && i < options->n_paths; i++) {
+        if (is_folder(options->paths[i])) {
+            ok = options->baselines != NULL ? add_folder(orphans, options->baselines)
+                                            : add_nearest(orphans, check, options->paths[i]);
+        }
+    }
+    if (ok) {
+        visit_items(orphans, check);
+        visit(orphans, check, &check->files);
+    }
+    conclude(orphans, options->name, ok);
+    return ok;
+}
+
+void campaign_orphans_release(struct campaign_orphans *orphans)
+{
+    for (uint32_t i = 0; i < orphans->count; i++) {
+        release_one(&orphans->list[i]);
+    }
+    free(orphans->list);
+    *orphans = (struct campaign_orphans){0};
+}

@@ -1,0 +1,350 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "campaigns/regression/unsimulated.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "results/database/identity.h"
+#include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/loader.h"
+#include "util/array.h"
+#include "util/input/input.h"
+#include "util/shown.h"
+
+#define HEADING "# Options that are not simulated; recoup check reads this list:"
+#define INDENT "#   "
+#define EQUALS " = "
+#define DIGEST "digest "
+#define NOT_RECORDED "not recorded"
+#define CHANGES_SHOWN 10u
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+// --- what is recorded ----------------------------------------------------------------------------
+
+static bool starts_with(const char *text, const char *prefix)
+{
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+static bool is_simulated(const char *key)
+{
+    const struct scenario_flink_key *row = scenario_flink_keys_find(key);
+
+    return row != NULL ? (row->option.flags & (SCENARIO_NOT_MODELLED | SCENARIO_NO_EFFECT)) == 0
+                       : starts_with(key, "recoup.") || strcmp(key, SCENARIO_REPLICAS_KEY) == 0;
+}
+
+// A running cluster reports new values of these after every start.
+static bool is_address(const char *key)
+{
+    static const char *const endings[] = {"address", "host", "port", "tmpdir", "id"};
+    size_t size = strlen(key);
+
+    for (size_t i = 0; i < COUNT(endings); i++) {
+        size_t n = strlen(endings[i]);
+
+        if (size > n && strcmp(key + size - n, endings[i]) == 0 &&
+            strchr(".-", key[size - n - 1]) != NULL) {
+            return true;
+        }
+    }
+    return starts_with(key, "$internal.");
+}
+
+static bool is_listed(const char *key)
+{
+    return !is_simulated(key) && !is_address(key) && !scenario_key_is_secret(key);
+}
+
+// Users choose the names below these, so a secret may have any name.
+static bool is_passed_on(const char *key)
+{
+    static const char *const prefixes[] = {
+        "containerized.", "external-resource.", "flink.", "fs.", "s3.", "security."};
+    static const char *const parts[] = {".reporter.", ".env.", "job-parameters", "authorization"};
+    bool found = !config_key_is_flink(key);
+
+    for (size_t i = 0; i < COUNT(prefixes); i++) {
+        found = found || starts_with(key, prefixes[i]);
+    }
+    for (size_t i = 0; i < COUNT(parts); i++) {
+        found = found || strstr(key, parts[i]) != NULL;
+    }
+    return found;
+}
+
+static bool is_quantity(const char *value)
+{
+    int64_t number = 0;
+
+    return strlen(value) < CAMPAIGN_OPTION_VALUE_SIZE && strpbrk(value, "\t\r\n") == NULL &&
+           (value[strspn(value, "-0123456789.")] == '\0' ||
+            scenario_choice_index("true|false", value, true) >= 0 ||
+            scenario_units_flink_duration(value, &number) == SCENARIO_UNITS_OK ||
+            scenario_units_flink_size(value, &number) == SCENARIO_UNITS_OK);
+}
+
+// Appends the words of a value that can hold no secret. Of JVM options, these are the flags of the
+// JVM itself, except -Xrs, which is simulated.
+static void add_harmless_words(const char *key, const char *value, struct results_text *words)
+{
+    bool is_jvm = starts_with(key, "env.java.") && strstr(key, "opts") != NULL;
+
+    if (!is_jvm && scenario_key_is_secret(value)) {
+        results_text_add(words, NOT_RECORDED);
+        return;
+    }
+    for (const char *at = value; *(at += strspn(at, " \t\r\n\"'")) != '\0';) {
+        size_t size = strcspn(at, " \t\r\n\"'");
+        bool is_xrs = size == strlen("-Xrs") && starts_with(at, "-Xrs");
+
+        if (!is_jvm ||
+            (starts_with(at, "-X") && !is_xrs && scenario_secret_end(at, size) == NULL)) {
+            results_text_add(words, words->size > 0 ? " " : "");
+            results_text_bytes(words, at, size);
+        }
+        at += size;
+    }
+}
+
+// Appends the value of a key, or those of each process if they differ.
+static void add_values(const struct config *config, const char *key, struct results_text *values)
+{
+    const char *previous = NULL;
+
+    for (enum config_role role = CONFIG_MASTER; role <= CONFIG_CLIENT; role++) {
+        const struct config_setting *setting = config_find(config, role, key);
+
+        if (setting != NULL && (previous == NULL || strcmp(previous, setting->value) != 0)) {
+            add_harmless_words(key, setting->value, values);
+            previous = setting->value;
+        }
+    }
+}
+
+// A digest of 16 bits shows a change, and is too short to confirm a guessed value.
+static void put_digest(struct results_text *values, char out[CAMPAIGN_OPTION_VALUE_SIZE])
+{
+    char digest[RESULTS_KEY_SIZE];
+    const char *text = results_text_string(values);
+
+    scenario_mask_urls(values->data, values->size);
+    size_t kept = 0;
+    for (size_t i = 0; i < values->size; i++) { // the number of stars is the length of a secret
+        if (text[i] != '*') {
+            values->data[kept++] = text[i];
+        }
+    }
+    values->size = kept;
+    text = results_text_string(values);
+    results_key(&text, 1, digest);
+    (void)snprintf(out, CAMPAIGN_OPTION_VALUE_SIZE, DIGEST "%.4s", digest);
+}
+
+static const struct campaign_option *find(const struct campaign_options *options, const char *key)
+{
+    for (uint32_t i = 0; i < options->count; i++) {
+        if (strcmp(options->list[i].key, key) == 0) {
+            return &options->list[i];
+        }
+    }
+    return NULL;
+}
+
+static bool add(struct campaign_options *options, const struct campaign_option *option)
+{
+    if (find(options, option->key) != NULL) {
+        return true;
+    }
+    if (!UTIL_ARRAY_RESERVE(options->list, options->capacity, options->count + 1)) {
+        return false;
+    }
+    options->list[options->count++] = *option;
+    return true;
+}
+
+static bool add_option(struct campaign_options *options, const struct config *config,
+                       const char *key)
+{
+    struct campaign_option option = {.value = NOT_RECORDED};
+    struct results_text values = {0};
+
+    // The key must fit a comment. What follows an unusual character may be a misplaced value.
+    for (size_t i = 0; i + 1 < sizeof(option.key) && key[i] != '\0' &&
+                       (isalnum((unsigned char)key[i]) || strchr("._-", key[i]) != NULL);
+         i++) {
+        option.key[i] = key[i];
+    }
+    if (!is_passed_on(key)) {
+        add_values(config, key, &values);
+        if (is_quantity(results_text_string(&values))) {
+            (void)snprintf(option.value, sizeof(option.value), "%s", results_text_string(&values));
+        } else {
+            put_digest(&values, option.value);
+        }
+    }
+    bool is_empty = option.key[0] == '\0' || option.value[0] == '\0';
+    bool ok = !values.failed && (is_empty || !is_listed(option.key) || add(options, &option));
+
+    results_text_release(&values);
+    return ok;
+}
+
+// --- the list in a baseline ----------------------------------------------------------------------
+
+static bool read_list(struct campaign_unsimulated *options, const char *path)
+{
+    struct util_input input;
+    char *line;
+    size_t size;
+    bool is_open = util_input_open(&input, path);
+    bool ok = true;
+
+    while (ok && is_open && options->before.count <= LIMIT_CONFIG_SETTINGS &&
+           util_input_line(&input, &line, &size)) {
+        const char *equals = strstr(line, EQUALS);
+        struct campaign_option option;
+
+        options->is_recorded = options->is_recorded || starts_with(line, HEADING);
+        if (!options->is_recorded || !starts_with(line, INDENT) || equals == NULL ||
+            equals < line + strlen(INDENT)) {
+            continue;
+        }
+        const char *key = line + strlen(INDENT);
+        const char *value = equals + strlen(EQUALS);
+
+        (void)snprintf(option.key, sizeof(option.key), "%.*s", (int)(equals - key), key);
+        (void)snprintf(option.value, sizeof(option.value), "%.*s", (int)strcspn(value, "\r"),
+                       value);
+        // A later release may simulate the option.
+        ok = !is_listed(option.key) || add(&options->before, &option);
+    }
+    ok = ok && input.error != UTIL_INPUT_NO_MEMORY;
+    util_input_close(&input);
+    return ok;
+}
+
+void campaign_unsimulated_write(const struct campaign_unsimulated *options,
+                                struct results_text *text)
+{
+    results_text_add(text, HEADING "\n");
+    for (uint32_t i = 0; i < options->after.count; i++) {
+        results_text_format(text, INDENT "%s" EQUALS "%s\n", options->after.list[i].key,
+                            options->after.list[i].value);
+    }
+}
+
+// --- changes -------------------------------------------------------------------------------------
+
+struct change {
+    const char *key;
+    const char *kind;           // "added", "removed" or "changed"
+    const char *before, *after; // NULL: not set, or the value is not recorded
+};
+
+static const char *shown_value(const struct campaign_option *option)
+{
+    return option != NULL && is_quantity(option->value) ? option->value : NULL;
+}
+
+// Gets the next change. `cursor` starts at 0. Returns false at the end.
+static bool next_change(const struct campaign_unsimulated *options, uint32_t *cursor,
+                        struct change *change)
+{
+    while (options->is_recorded && *cursor < options->before.count + options->after.count) {
+        uint32_t i = (*cursor)++;
+        bool is_old = i < options->before.count;
+        const char *key = is_old ? options->before.list[i].key
+                                 : options->after.list[i - options->before.count].key;
+        const struct campaign_option *before = find(&options->before, key);
+        const struct campaign_option *after = find(&options->after, key);
+
+        if (before == NULL ||
+            (is_old && (after == NULL || strcmp(before->value, after->value) != 0))) {
+            const char *kind = before == NULL ? "added" : after == NULL ? "removed" : "changed";
+
+            *change = (struct change){key, kind, shown_value(before), shown_value(after)};
+            return true;
+        }
+    }
+    return false;
+}
+
+bool campaign_unsimulated_compare(struct campaign_unsimulated *options,
+                                  const struct scenario *scenario, const char *baseline_path)
+{
+    const struct config *config = scenario->flink;
+    struct change change;
+
+    *options = (struct campaign_unsimulated){0};
+    bool ok = baseline_path == NULL || read_list(options, baseline_path);
+
+    for (uint32_t i = 0; ok && config != NULL && i < config->n_settings; i++) {
+        const char *key = config->settings[i].key;
+
+        ok = !is_listed(key) || add_option(&options->after, config, key);
+    }
+    for (uint32_t cursor = 0; next_change(options, &cursor, &change);) {
+        options->n_changes++;
+    }
+    return ok;
+}
+
+void campaign_unsimulated_release(struct campaign_unsimulated *options)
+{
+    free(options->before.list);
+    free(options->after.list);
+    *options = (struct campaign_unsimulated){0};
+}
+
+bool campaign_unsimulated_is_unknown(const struct campaign_unsimulated *options)
+{
+    return !options->is_recorded && options->after.count > 0;
+}
+
+void campaign_unsimulated_text(const struct campaign_unsimulated *options, const char *head,
+                               struct results_text *text)
+{
+    struct change change;
+
+    for (uint32_t cursor = 0, n = 0; n < CHANGES_SHOWN && next_change(options, &cursor, &change);
+         n++) {
+        results_text_format(text, "%s%s, but not simulated: ", head, change.kind);
+        results_shown(text, change.key);
+        if (change.after != NULL) {
+            results_text_format(text, ": %s", change.after);
+        }
+        if (change.before != NULL) {
+            results_text_format(text, " (was %s)", change.before);
+        }
+        results_text_char(text, '\n');
+    }
+    if (options->n_changes > CHANGES_SHOWN) {
+        results_text_format(text, "%sand %" PRIu32 " more; check --format json lists all changes\n",
+                            head, options->n_changes - CHANGES_SHOWN);
+    }
+}
+
+void campaign_unsimulated_json(const struct campaign_unsimulated *options,
+                               struct results_json *json)
+{
+    struct change change;
+
+    if (!options->is_recorded) {
+        results_json_null(json);
+        return;
+    }
+    results_json_array(json);
+    for (uint32_t cursor = 0; next_change(options, &cursor, &change);) {
+        results_json_object(json);
+        results_json_put_string(json, "key", change.key);
+        results_json_put_string(json, "change", change.kind);
+        results_json_put_string(json, "before", change.before);
+        results_json_put_string(json, "after", change.after);
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The Flink options that no run depends on, so that a check can name their changes.
+//
+// A baseline of any version lists them in comments at its end, which earlier releases ignore:
+//
+//     # Options that are not simulated; recoup check reads this list:
+//     #   taskmanager.memory.process.size = 8g
+//     #   kubernetes.container.image = digest 5e1f
+//     #   containerized.master.env.TZ = not recorded
+//
+// Secret options and addresses are omitted. An option that Flink only passes on has no value here.
+// Of the others, only numbers and booleans are kept, and 16 bits of a digest for any other text.
+#ifndef RECOUP_CAMPAIGNS_REGRESSION_UNSIMULATED_H
+#define RECOUP_CAMPAIGNS_REGRESSION_UNSIMULATED_H
+
+#include "scenarios/loader/scenario.h"
+#include "util/json.h"
+
+#define CAMPAIGN_OPTION_KEY_SIZE 200u
+#define CAMPAIGN_OPTION_VALUE_SIZE 32u
+
+struct campaign_option {
+    char key[CAMPAIGN_OPTION_KEY_SIZE];
+    char value[CAMPAIGN_OPTION_VALUE_SIZE];
+};
+
+struct campaign_options {
+    struct campaign_option *list;
+    uint32_t count, capacity;
+};
+
+struct campaign_unsimulated {
+    struct campaign_options before, after;
+    bool is_recorded; // the baseline has the list; otherwise there are no changes
+    uint32_t n_changes;
+};
+
+// Compares the options of a valid scenario with the list in a baseline, whose path may be NULL.
+// Returns false when out of memory. The result must be released in both cases.
+bool campaign_unsimulated_compare(struct campaign_unsimulated *options,
+                                  const struct scenario *scenario, const char *baseline_path);
+// Frees the lists. Accepts zeroed options.
+void campaign_unsimulated_release(struct campaign_unsimulated *options);
+
+// Whether the scenario has such options, but the baseline lacks the list.
+bool campaign_unsimulated_is_unknown(const struct campaign_unsimulated *options);
+// Appends a line that starts with `head` for each of the first changes, and counts the others.
+void campaign_unsimulated_text(const struct campaign_unsimulated *options, const char *head,
+                               struct results_text *text);
+// Writes an array of all changes, or null if the baseline lacks the list.
+void campaign_unsimulated_json(const struct campaign_unsimulated *options,
+                               struct results_json *json);
+// Appends the list of the scenario's options to a baseline.
+void campaign_unsimulated_write(const struct campaign_unsimulated *options,
+                                struct results_text *text);
+
+#endif

@@ -1,0 +1,236 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`check` and `lint --strict` do not pass for what they have not compared.
+
+    test_omissions.py RECOUP
+"""
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+from xml.etree import ElementTree
+
+RECOUP = os.path.abspath(sys.argv[1])
+JOB = """version: 1
+name: %s
+profile: flink-1.20
+cluster: {workers: 1, slots: 2}
+job: {stages: [{name: a, parallelism: 4, duration: 1 min}]}
+"""
+OPTIONS = {'high-availability.type': 'zookeeper', 'high-availability.storageDir': 'hdfs:///ha',
+           'taskmanager.memory.process.size': '8g', 'kubernetes.container.image': 'flink:1.20.1',
+           'env.java.opts.all': '-XX:+UseG1GC -Dpin=hunter2', 'rest.port': '8081',
+           's3.secret-key': 'hunter2', 'containerized.master.env.PIN': '471147',
+           'my.pin': '471147', 'state.savepoints.dir': 's3://me:hunter2@b/a?sig=hunter2'}
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+        (self.folder / '.git').mkdir()
+
+    def write(self, name, text):
+        path = self.folder / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+        return path
+
+    def recoup(self, *words, code=0, github='false'):
+        done = subprocess.run([RECOUP, *words], cwd=self.folder, text=True, capture_output=True,
+                              env={**os.environ, 'GITHUB_ACTIONS': github}, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        self.assertNotRegex(done.stdout + done.stderr, 'hunter|471147')
+        self.errors = done.stderr
+        return done.stdout
+
+    def json(self, *words, code=0):
+        return json.loads(self.recoup(*words, '--format', 'json', code=code))
+
+    def bless(self, *words):
+        return self.recoup('bless', *words, '--why', 'A test.')
+
+    def junit(self, *words, code=0):
+        self.recoup('check', *words, '--junit', 'junit.xml', code=code)
+        return ElementTree.parse(self.folder / 'junit.xml').find('testsuite')
+
+
+class NoBaseline(Case):
+    def test_every_format_says_so(self):
+        self.write('ci/a.yaml', JOB % 'a')
+        self.bless('ci')
+        self.write('ci/b.yaml', JOB % 'b')
+        total = '1 passed, 0 failed, 1 with no baseline\n'
+        self.assertEqual(self.recoup('check', 'ci', github='true'),
+                         'no baseline  ci/b.yaml\n' + total)
+        self.assertRegex(self.errors, '::warning file=ci/b.yaml.*no baseline')
+        self.assertRegex(self.recoup('check', 'ci', '--format', 'md'),
+                         total + '\n#### No baseline: ci/b')
+        self.assertIn('ok 2 - ci/b.yaml # SKIP no baseline', self.recoup('check', 'ci', '--tap'))
+        suite = self.junit('ci')
+        self.assertEqual(suite.get('skipped'), '1')
+        self.assertEqual(suite[1].find('skipped').get('message'), 'no baseline')
+        found = self.json('check', 'ci')
+        self.assertEqual((found['passed'], found['no_baseline']), (2, 1))
+        self.assertEqual([(one['status'], one['no_baseline']) for one in found['scenarios']],
+                         [('passed', False), ('passed', True)])
+        self.assertIn('1 passed, 1 failed\n', self.recoup('check', 'ci', '--strict', code=1))
+
+    def test_an_unmet_expectation_still_fails(self):
+        self.write('a.yaml', JOB % 'a' + 'expect: {state: FAILED}\n')
+        self.assertIn('0 passed, 1 failed\n', self.recoup('check', 'a.yaml', code=1))
+
+
+class NoScenario(Case):
+    def setUp(self):
+        super().setUp()
+        self.job = self.write('ci/job.yaml', JOB % 'job')
+        self.write('ci/other.yaml', JOB % 'other')
+
+    def lost(self, *words):
+        return [one['baseline'] for one in self.json('check', *words)['no_scenario']]
+
+    def test_each_way_to_lose_a_scenario(self):
+        self.bless('ci', '--runs', '2')
+        self.recoup('check', 'ci', '--strict')
+        for text, reason in (('', 'ci/job.yaml is empty'),
+                             ('version: 1\nname: job\n', 'ci/job.yaml is empty, incomplete'),
+                             (JOB % 'renamed', "ci/job.yaml now has another 'name'"),
+                             (None, 'restore the scenario')):
+            with self.subTest(text):
+                self.job.unlink() if text is None else self.job.write_text(text)
+                said = self.recoup('check', 'ci')
+                self.assertRegex(said, f'(?s)no scenario  ci/baselines/job.yaml\n.*{reason}')
+                self.assertIn('1 baseline with no scenario', said)
+                self.assertIn('FAIL  ci/baselines/job.yaml',
+                              self.recoup('check', 'ci', '--strict', code=1))
+                self.assertEqual(self.lost('ci/other.yaml'), [])
+        self.assertEqual(self.lost('ci', '--name', 'oth*'), [])
+        self.assertEqual(self.junit('ci')[1].find('skipped').get('message'), 'no scenario')
+        self.assertEqual(self.junit('ci', '--strict', code=1).get('failures'), '1')
+        self.assertEqual(self.json('check', 'ci', '--strict', code=1)['failed'], 1)
+        self.assertIn('#### No scenario: ci/b', self.recoup('check', 'ci', '--format', 'md'))
+        (self.folder / 'ci/other.yaml').unlink()
+        self.recoup('check', 'ci', code=2)
+        self.assertIn('ci/baselines/other.yaml has lost its scenario', self.errors)
+
+    def test_a_scenario_that_became_a_base(self):
+        self.bless('ci')
+        self.write('ci/variant.yaml', 'version: 1\nname: variant\nbase: job.yaml\n')
+        self.assertIn('ci/job.yaml is skipped as a base', self.recoup('check', 'ci'))
+        self.assertEqual(self.lost('ci', 'ci/job.yaml'), [])
+
+    def test_baselines_above_below_and_apart(self):
+        (self.folder / 'results/baselines').mkdir(parents=True)
+        (self.folder / 'ci/team/baselines').mkdir(parents=True)
+        (self.folder / 'apart').mkdir()
+        below = self.write('ci/team/below.yaml', JOB % 'other')
+        self.write('elsewhere/x.yaml', JOB % 'sibling')
+        self.bless('ci', 'elsewhere')
+        self.bless('ci/job.yaml', '--baselines', 'apart')
+        self.assertEqual(self.lost('ci') + self.lost('ci', '--baselines', 'apart', '--name=j*'), [])
+        self.job.unlink()
+        below.unlink()
+        self.assertEqual([os.path.normpath(path) for path in self.lost('ci')],
+                         ['results/baselines/job.yaml', 'ci/team/baselines/other.yaml'])
+        self.assertEqual(self.lost('ci', '--baselines', 'apart'), ['apart/job.yaml'])
+
+    def test_no_false_alarm(self):
+        self.write('ci/past.csv', 'stage,index,launch_ms,finish_ms\na,0,0,60000\n')
+        self.bless('ci')
+        self.bless('ci/past.csv', '--runs', '2')
+        self.write('ci/baselines/notes.yaml', 'owner: me\n')
+        self.job.rename(self.folder / 'ci/moved.yaml')
+        self.recoup('check', 'ci', '--strict')
+        self.write('ci/other.yaml', JOB % 'other' + 'jbo: 1\n')
+        self.assertEqual(self.json('check', 'ci', code=1)['no_scenario'], [])
+
+
+class NotSimulated(Case):
+    def setUp(self):
+        super().setUp()
+        self.write('job.yaml', JOB % 'job' + 'config-file: config.yaml\n')
+        self.baseline = self.folder / 'baselines/job.yaml'
+        self.configure({})
+
+    def configure(self, changes):
+        self.write('config.yaml', ''.join(f'{key}: {value}\n' for key, value
+                                          in {**OPTIONS, **changes}.items() if value is not None))
+
+    def changes(self):
+        return self.json('check', 'job.yaml')['scenarios'][0]['not_simulated']
+
+    def test_changes_are_listed_for_both_kinds_of_baseline(self):
+        for runs in ((), ('--runs', '2')):
+            self.configure({})
+            self.bless('job.yaml', *runs)
+            self.assertEqual(self.recoup('check', 'job.yaml', '--strict'), '1 passed, 0 failed\n')
+            self.configure({'taskmanager.memory.process.size': '1g', 'my.pin': None,
+                            'kubernetes.container.image': 'flink:1.20.2',
+                            'env.java.opts.all': '-XX:+UseZGC -Dpin=hunter2',
+                            'execution.batch.speculative.enabled': 'true'})
+            self.assertCountEqual([tuple(one.values()) for one in self.changes()], [
+                ('taskmanager.memory.process.size', 'changed', '8g', '1g'),
+                ('my.pin', 'removed', None, None),
+                ('kubernetes.container.image', 'changed', None, None),
+                ('env.java.opts.all', 'changed', None, None),
+                ('execution.batch.speculative.enabled', 'added', None, 'true')])
+            self.assertIn('warning: changed, but not simulated: taskmanager.memory.process.size: '
+                          '1g (was 8g)\n', self.recoup('check', 'job.yaml'))
+            self.recoup('check', 'job.yaml', '--strict', code=1)
+            self.assertIn('1 accepted', self.bless('job.yaml'))
+            self.recoup('check', 'job.yaml', '--strict')
+            self.assertIn('1 unchanged', self.bless('job.yaml'))
+
+    def test_a_baseline_does_not_depend_on_secrets_or_addresses(self):
+        self.bless('job.yaml')
+        before = self.baseline.read_text()
+        self.assertNotRegex(before, 'hunter|471147|secret')
+        self.baseline.unlink()
+        self.configure({key: value.replace('hunter2', 'hunter345').replace('47', '8')
+                        .replace('8081', '9') for key, value in OPTIONS.items()})
+        self.bless('job.yaml')
+        self.assertEqual(self.baseline.read_text(), before)
+
+    def test_a_baseline_without_the_list_says_so(self):
+        self.bless('job.yaml', '--runs', '2')
+        self.baseline.write_text(self.baseline.read_text().split('# Options that')[0])
+        self.assertIn('cannot show changes', self.recoup('check', 'job.yaml', '--strict'))
+        self.assertIsNone(self.changes())
+        self.assertIn('1 accepted', self.bless('job.yaml'))
+        self.assertEqual(self.changes(), [])
+
+    def test_many_changes_are_counted(self):
+        self.bless('job.yaml')
+        self.configure({f'my.option{i}': 'a' for i in range(13)})
+        self.assertIn('and 3 more', self.recoup('check', 'job.yaml'))
+        self.assertEqual(len(self.changes()), 13)
+
+
+class StrictLint(Case):
+    def test_errors_and_warnings_fail_unless_suppressed(self):
+        config = ('high-availability.type: zookeeper\nhigh-availability.storageDir: hdfs:///ha\n'
+                  'high-availability.zookeeper.quorum: zk:2181\n'
+                  'execution.batch.job-recovery.enabled: true\n')
+        self.write('ci/job.yaml', JOB % 'job' + 'config-file: ../config.yaml\n')
+        self.write('config.yaml', config)
+        findings = self.json('lint', 'config.yaml', code=1)['configurations'][0]['findings']
+        findings += self.json('lint', 'ci/job.yaml')['advice']
+        for allowed, code, strict_code in (((), 1, 1), (('error',), 0, 1),
+                                           (('error', 'warning'), 0, 0)):
+            self.write('config.yaml', config + ''.join(
+                f'# recoup: allow {one["rule"]} until 2999-01-01, a test\n' for one in findings
+                if one['severity'] in allowed))
+            for words in (('ci/job.yaml',), ('ci',), ('ci/job.yaml', '--format', 'json'),
+                          ('config.yaml',), ('--config', 'config.yaml')):
+                with self.subTest(allowed=allowed, words=words):
+                    self.recoup('lint', *words, code=code if 'config.yaml' in words else 0)
+                    self.recoup('lint', *words, '--strict', code=strict_code)
+
+
+if __name__ == '__main__':
+    unittest.main(argv=sys.argv[:1])
