@@ -256,6 +256,18 @@ static void put_config(struct writer *w)
     }
 }
 
+// A record shows this only if Flink was free to choose the parallelism, and chose none.
+static bool shows_fixed_parallelism(const struct import_job *job)
+{
+    bool is_shown = import_job_is_flink(job) && !job->flink.has_fixed_parallelism &&
+                    !job->pipelined && !job->is_dataset;
+
+    for (uint32_t i = 0; i < job->n_stages; i++) {
+        is_shown = is_shown && !job->stages[i].is_auto;
+    }
+    return is_shown;
+}
+
 static void put_head(struct writer *w)
 {
     const struct import_simulated *simulated = w->simulated;
@@ -285,6 +297,7 @@ static void put_head(struct writer *w)
         results_text_format(w->text, "  publish: %" PRId64 " ms\n",
                             w->shape->publish_ns / NS_PER_MS);
     }
+    results_text_add(w->text, shows_fixed_parallelism(w->job) ? "  fixed-parallelism: true\n" : "");
     results_text_add(w->text, w->job->is_dataset ? "  dataset: true\n" : "");
     results_text_add(w->text, w->job->pipelined ? "  pipelined: true\n" : "");
     results_text_add(w->text, "  stages:\n");

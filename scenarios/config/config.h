@@ -163,6 +163,7 @@ struct config {
     const char *version; // "1.20" of flinkVersion or an image's tag; "" where it is not said
     uint32_t masters;    // replicas of the master; 0: not said
     bool kubernetes;     // it is a manifest, or values of a chart
+    bool is_standalone;  // the operator, and not Flink, starts its TaskManagers
     bool streams;        // its job goes on from savepoints, so that it is no batch job
     bool is_fragment;    // other files may set what it lacks
     const char *unread;  // a source of its options that cannot be read, as a phrase; or NULL

@@ -128,6 +128,32 @@ static void parallelism_read(struct config_reader *reader, uint32_t cluster, uin
     }
 }
 
+// In standalone mode, the operator starts taskManager.replicas TaskManagers and no more.
+static void slot_limit_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                            const struct config_document *document, uint32_t spec)
+{
+    struct config *config = &reader->clusters[cluster].config;
+    struct config_setting setting = {.key = "slotmanager.number-of-slots.max", .field = "replicas"};
+    const struct config_setting *slots =
+        config_find(config, CONFIG_ALL, "taskmanager.numberOfTaskSlots");
+    const struct config_setting *limit = config_find(config, CONFIG_ALL, setting.key);
+    uint32_t replicas = field_of(document, spec, "taskManager", "replicas");
+    if (strcmp(config_node_text(document, spec, "mode"), "standalone") != 0) {
+        return;
+    }
+    config->is_standalone = true;
+    // Without the number of slots, which the operator's defaults may set, the limit is unknown.
+    setting.field_unit = slots != NULL ? config_count(slots->value, 0) : 0;
+    uint64_t count = replicas != UINT32_MAX
+                         ? setting.field_unit * config_count(document->nodes[replicas].text, 0)
+                         : 0;
+    if (count != 0 && count < (limit != NULL ? config_count(limit->value, 0) : INT32_MAX)) {
+        setting.value = scenario_print(reader->memory, "%llu", (unsigned long long)count);
+        field_add(reader, cluster, block, document,
+                  config_node_value(document, spec, "taskManager"), setting);
+    }
+}
+
 // The operator accepts Flink's sizes, and otherwise quantities of Kubernetes such as 2Gi or 1.5G.
 // Returns those in bytes, and any other text as it is.
 static const char *memory_text(struct config_reader *reader, const char *text)
@@ -271,6 +297,7 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
     uint32_t block = reader->clusters[cluster].config.n_blocks;
     settings_read(reader, cluster, document, spec, path, session_job);
     parallelism_read(reader, cluster, block, document, spec);
+    slot_limit_read(reader, cluster, block, document, spec);
     memory_read(reader, cluster, block, document, spec);
     emr_read(reader, cluster, block, document, spec);
     return true;

@@ -124,7 +124,11 @@ static void put_overrides(const struct scenario *scenario, struct results_json *
     results_json_key(json, "sets");
     results_json_array(json);
     if (scenario->cluster_set) {
+        char preset[64];
+        (void)snprintf(preset, sizeof(preset), "preset=%s", scenario->preset);
         results_json_string(json, "config-file=" CONFIG_NAME);
+        // The exported file is a manifest, which would otherwise select Kubernetes.
+        results_json_string(json, preset);
     }
     if (((const struct scenario_loader *)scenario->memory)->draft.standby) {
         results_json_string(json, CONFIG_PREFIX SCENARIO_REPLICAS_KEY "=2");

@@ -199,6 +199,24 @@ static void follow_version(struct scenario_loader *loader, const struct config *
     }
 }
 
+// --set wins over the file. The file wins over the scenario only if --config names it, and it
+// leaves a preset for Kubernetes or for standalone processes alone unless it shows YARN.
+static void follow_preset(struct scenario_loader *loader, const struct config *cluster)
+{
+    const struct scenario_node *preset = scenario_node_find(loader->root, "preset");
+    enum config_platform platform = config_platform(cluster);
+    if (loader->has_set_preset ||
+        (preset != NULL && (!loader->has_set_config || preset->kind != SCENARIO_NODE_SCALAR))) {
+        return;
+    }
+    if (platform == CONFIG_PLATFORM_YARN) {
+        select_value(loader, "preset", "yarn-zookeeper");
+    } else if ((platform == CONFIG_PLATFORM_KUBERNETES || cluster->kubernetes) &&
+               (preset == NULL || strncmp(preset->text, "yarn", strlen("yarn")) == 0)) {
+        select_value(loader, "preset", "kubernetes");
+    }
+}
+
 void scenario_follow_platform(struct scenario_loader *loader)
 {
     const struct scenario_node *config = scenario_node_find(loader->root, "config");
@@ -217,13 +235,7 @@ void scenario_follow_platform(struct scenario_loader *loader)
                          "Flink %.10s has no batch job recovery; it needs 1.20 or later",
                          cluster->version);
     }
-    const struct scenario_node *preset = scenario_node_find(loader->root, "preset");
-    if (config_is_for_yarn(cluster) && !loader->has_set_preset &&
-        (preset == NULL || (loader->has_set_config && preset->kind == SCENARIO_NODE_SCALAR))) {
-        select_value(loader, "preset", "yarn-zookeeper");
-    } else if (cluster->kubernetes && preset == NULL) {
-        select_value(loader, "preset", "kubernetes");
-    }
+    follow_preset(loader, cluster);
     // The readers warn about the other kinds of incomplete files.
     if (cluster->is_fragment && cluster->unread == NULL && cluster->session == NULL &&
         (cluster->n_blocks == 0 || cluster->blocks[0].style != CONFIG_STYLE_PATCH)) {

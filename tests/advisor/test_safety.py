@@ -137,6 +137,14 @@ class Slots(Safety):
                       self.user.run('run', 'job.yaml', '--config', 'config.yaml',
                                     '--failure', 'none').stderr)
 
+    def test_the_replicas_of_a_standalone_deployment_are_a_limit(self):
+        for mode, minutes in ('standalone', 20), ('native', 10):
+            self.user.write('d.yaml', deployment(
+                {**SAFE, 'taskmanager.numberOfTaskSlots': 2},
+                spec=f'  mode: {mode}\n  taskManager: {{replicas: 1}}\n'))
+            job = self.run_job('d.yaml', '--failure', 'none')['job']
+            self.assertEqual(round(job['makespan_ns'] / 60e9), minutes)
+
     def test_bad_limits(self):
         self.config({**SAFE, SLOTS: 1, 'taskmanager.numberOfTaskSlots': 2})
         done = self.user.run('run', 'job.yaml', '--config', 'config.yaml', codes=(2,))
@@ -216,6 +224,12 @@ class Platform(Safety):
             self.assertEqual('Assumed  Kubernetes' in self.screen('config.yaml'), is_assumed)
             self.assertEqual('Kubernetes assumed' in unwrapped(
                 self.user.run('run', 'job.yaml', '--config', 'config.yaml').stdout), is_assumed)
+
+    def test_a_given_configuration_replaces_the_platform_of_the_job(self):
+        self.user.write('job.yaml', JOB + 'preset: yarn-zookeeper\n')
+        for text, is_yarn in (lines(SAFE), True), (deployment(SAFE), False):
+            assumed = self.run_job(self.user.write('config.yaml', text))['assumed']
+            self.assertEqual('Kubernetes defaults' not in str(assumed), is_yarn)
 
     def heap_mib(self, text):
         limit = self.run_job(self.user.write('config.yaml', text))['jobmanager']['heap_limit_bytes']

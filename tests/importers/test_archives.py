@@ -145,6 +145,15 @@ class Archives(Case):
                              (vertex('Sort', [1]), {AUTO + 'enabled': 'false'})):
             self.assertIn(' parallelism: 1\n', self.scenario(scan, sort, config=config).read_text())
 
+    def test_a_job_is_fixed_only_if_flink_could_have_chosen(self):
+        scan = vertex('Source: a', [1, 1], maximum=16, early=True)
+        fixed = vertex('Sort', [1], maximum=1)
+        for chain, config, is_fixed in (((vertex('Source: a', [1], maximum=1), fixed), {}, True),
+                                        ((scan, JOIN), {}, False),
+                                        ((scan, fixed), {AUTO + 'enabled': 'false'}, False)):
+            text = self.scenario(*chain, config=config).read_text()
+            self.assertEqual('fixed-parallelism: true' in text, is_fixed, text)
+
     def test_committer_overlaps_its_writers_and_job_publishes(self):
         scenario = self.scenario(SCAN, vertex('Sink: Writer', [30, 60, 90, 120]),
                                  vertex('Sink: Committer', [1] * 4, 'FORWARD', early=True))

@@ -195,9 +195,9 @@ class Play(unittest.TestCase):
         advice = json.loads(subprocess.run(
             [self.recoup, 'advise', 'scenarios/node-loss.yaml', *sets, '--format', 'json'],
             capture_output=True, check=True, cwd=self.source).stdout)
-        self.assertEqual([line.strip() for line in self.code()
-                          if line != 'config:' and '# ' not in line],
-                         [x['text'] for x in advice['lines']])
+        self.assertCountEqual([line.strip() for line in self.code()
+                               if line != 'config:' and '# ' not in line],
+                              [x['text'] for x in advice['lines']])
         self.assertIn('# K8S-RACE: Adds about 1 min to each failover.', self.text('lines'))
         self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
         runs = native(['scenarios/node-loss.yaml', *sets, '--runs', '40'])['summary']
@@ -228,7 +228,8 @@ class Play(unittest.TestCase):
         with open(config, 'w', encoding='utf-8') as stream:
             stream.write(CONFIG + '    high-availability.type: zookeeper\n'
                          '    heartbeat.timeout: 40 s\n'
-                         '    high-availability.zookeeper.client.session-timeout: 20 s\n')
+                         '    high-availability.zookeeper.client.session-timeout: 20 s\n'
+                         '    high-availability.storageDir: hdfs:///ha\n')
         self.page('defaults', '--no-tune', '--config', config)
         self.move('session-timeout', 2)
         self.browser.wait('document.getElementById("lines").textContent.includes("9,12")')

@@ -41,7 +41,7 @@ static const struct {
     {"pods-own-heartbeat.yaml", "K8S-RACE CLUSTER-ID STUCK-WORKER RESTART-LIMIT"},
     {"silent-workers.yaml",
      "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF RESTART-LIMIT"},
-    {"old-flink.yaml", "RECOVERY-OFF NO-RESTART"},
+    {"old-flink.yaml", "UNKNOWN-KEY RECOVERY-OFF NO-RESTART"},
     {"flink-conf-filled.yaml", "WORKER-TIMER RESTART-LIMIT"},
     {"platform.yaml", "STREAMING"},
     {"savepoints.yaml", "STREAMING ONE-EXECUTE"},

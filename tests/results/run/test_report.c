@@ -270,6 +270,7 @@ static void a_job_that_does_not_finish_says_why(void **state)
         assert_verdict(&s, ". Cause: unknown. At 0 s, ");
     }
     s.result.state = MODEL_JOB_SUSPENDED;
+    s.result.diagnosis.incident = MODEL_INCIDENT_JOBMANAGER_LOST;
     s.result.diagnosis.root = MODEL_ROOT_NO_SUCCESSOR;
     assert_verdict(&s, "No JobManager takes over the job.");
 }
