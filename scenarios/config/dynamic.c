@@ -56,16 +56,25 @@ static void read_properties(struct script *script, uint32_t cluster, enum config
 static void follow_docker(struct config *config, const struct config_command *command)
 {
     bool is_container = false;
-    bool restarts = false;
+    const char *policy = NULL;
+    bool has_variable = false;
     for (uint32_t i = 1; i < command->start; i++) {
         const char *word = command->words[i].text;
         is_container = is_container || (strcmp(word, "run") == 0 &&
                                         config_is_one_of(command->words[i - 1].text, "docker"));
-        restarts = restarts || word[0] == '$' ||
-                   (config_starts_with(word, "--restart") && !config_ends_with(word, "=no") &&
-                    (i + 1 == command->n || strcmp(command->words[i + 1].text, "no") != 0));
+        has_variable = has_variable || word[0] == '$';
+        if (config_starts_with(word, "--restart=")) {
+            policy = word + strlen("--restart=");
+        } else if (strcmp(word, "--restart") == 0 && i + 1 < command->n) {
+            policy = command->words[i + 1].text;
+        }
     }
-    if (is_container && !restarts) {
+    if (is_container && policy != NULL && config_is_one_of(policy, "always unless-stopped")) {
+        config->restart =
+            (struct config_restart){.kind = CONFIG_RESTART_ALWAYS,
+                                    .line = command->words[0].line,
+                                    .repeats = "The container is restarted after every exit"};
+    } else if (is_container && !has_variable && (policy == NULL || strcmp(policy, "no") == 0)) {
         config->restart =
             (struct config_restart){.kind = CONFIG_RESTART_NEVER,
                                     .line = command->words[0].line,

@@ -117,7 +117,8 @@ def check_harm(screen, before, after):
     old, new = (statistics.mean(run['metrics']['job_makespan_ns'] for run in runs['none'])
                 for runs in (before, after))
     is_rejected = before['none'][0]['outcome'] == 'failed'
-    assert is_rejected or new <= 1.07 * old, f'takes {new / old:.2f} times as long'  # 5%, and chance
+    # The limit is 5%, and chance adds to it.
+    assert is_rejected or new <= 1.07 * old, f'takes {new / old:.2f} times as long'
 
 
 def apply(user, form, name, advise, screen):

@@ -172,6 +172,16 @@ class RunsAgain(Safety):
         self.assertFalse(self.is_reported(
             compose('always', **{'execution.runtime-mode': 'STREAMING'})))
 
+    def test_docker_run(self):
+        options = ' '.join(f'-D {key}={value}' for key, value in HA.items())
+        for policy, expected in (('--restart always', True), ('--restart=unless-stopped', True),
+                                 ('--restart on-failure:3', False), ('--restart=no', False)):
+            script = self.user.write('start.sh', f'docker run {policy} flink:1.20.1 '
+                                                 f'standalone-job {options}\n')
+            rules = self.user.lint(script)
+            self.assertEqual('RUNS-AGAIN' in rules, expected, policy)
+            self.assertEqual('NO-SUCCESSOR' in rules, policy == '--restart=no', policy)
+
     def test_kubernetes_objects(self):
         container = ('containers: [{name: jobmanager, image: "flink:1.20.1", args: [standalone-job,'
                      + ', '.join(f' -D, "{key}={value}"' for key, value in HA.items()) + ']}]')
