@@ -28,6 +28,18 @@ struct variable {
     struct cells value;
     uint32_t depth; // of the block that assigned it
     bool is_known;
+    bool is_set_by_function; // any call of a function may change it
+};
+
+// A variable before an assignment that may not outlast its command or subshell.
+struct earlier {
+    uint32_t index;
+    bool is_new;
+    struct variable variable;
+};
+
+struct subshell {
+    uint32_t n_earlier, depth; // at its opening parenthesis
 };
 
 struct lexer {
@@ -39,6 +51,19 @@ struct lexer {
     struct cells word;
     struct variable *variables;
     uint32_t n_variables, variables_capacity;
+    struct earlier *earlier;
+    uint32_t n_earlier, earlier_capacity;
+    uint32_t command_earlier; // n_earlier at the start of the current command
+    uint32_t *assignments, n_assignments; // the offsets of all words that look like one
+    size_t last_done;                     // no loop ends after this offset
+    struct subshell *subshells;
+    uint32_t n_subshells, subshells_capacity;
+    const char **functions;
+    uint32_t n_functions, functions_capacity;
+    uint32_t function_depth; // of the body of the outermost open function, or 0
+    uint32_t loop_depth;     // the same for loops
+    bool awaits_body;        // of a function
+    bool is_declaration;     // the current command began with export, local or the like
     uint32_t depth;          // of if, case, loops and functions
     uint32_t command;        // the first word of the current command
     bool has_program;        // the current command has a word that is no assignment
@@ -150,18 +175,33 @@ static struct variable *find_variable(struct lexer *lexer, const char *name, siz
 static void assign(struct lexer *lexer, const char *name, size_t size, uint32_t from, bool appends)
 {
     struct variable *variable = find_variable(lexer, name, size);
-    if (variable == NULL) {
+    bool is_new = variable == NULL;
+    if (is_new) {
         lexer->variables = config_grow(lexer->reader->memory, lexer->variables, lexer->n_variables,
                                        &lexer->variables_capacity, sizeof(*variable));
         variable = &lexer->variables[lexer->n_variables++];
         *variable = (struct variable){.name = scenario_copy(lexer->reader->memory, name, size),
                                       .is_known = true};
     }
+    lexer->earlier = config_grow(lexer->reader->memory, lexer->earlier, lexer->n_earlier,
+                                 &lexer->earlier_capacity, sizeof(*lexer->earlier));
+    lexer->earlier[lexer->n_earlier++] =
+        (struct earlier){(uint32_t)(variable - lexer->variables), is_new, *variable};
     variable->is_known = !lexer->is_conditional && (!appends || variable->is_known);
     variable->depth = lexer->depth;
-    variable->value.n = appends ? variable->value.n : 0;
+    variable->value = appends ? variable->value : (struct cells){0};
     for (uint32_t i = from; i < lexer->word.n; i++) {
         push(lexer, &variable->value, lexer->word.items[i]);
+    }
+}
+
+// Takes back all assignments but the first `n_earlier`.
+static void undo_assignments(struct lexer *lexer, uint32_t n_earlier)
+{
+    while (lexer->n_earlier > n_earlier) {
+        const struct earlier *earlier = &lexer->earlier[--lexer->n_earlier];
+        lexer->variables[earlier->index] = earlier->variable;
+        lexer->n_variables -= earlier->is_new ? 1 : 0;
     }
 }
 
@@ -170,8 +210,61 @@ static void forget_block(struct lexer *lexer)
 {
     lexer->reader->visits += lexer->n_variables / 64;
     for (uint32_t i = 0; lexer->depth > 0 && i < lexer->n_variables; i++) {
-        lexer->variables[i].is_known &= lexer->variables[i].depth < lexer->depth;
+        struct variable *variable = &lexer->variables[i];
+        variable->is_known &= variable->depth < lexer->depth;
+        variable->is_set_by_function |=
+            lexer->depth == lexer->function_depth && variable->depth >= lexer->depth;
     }
+}
+
+static void follow_call(struct lexer *lexer, const char *program)
+{
+    bool is_function = false;
+    lexer->reader->visits += (lexer->n_functions + lexer->n_variables) / 64;
+    for (uint32_t i = 0; i < lexer->n_functions; i++) {
+        is_function = is_function || strcmp(lexer->functions[i], program) == 0;
+    }
+    for (uint32_t i = 0; is_function && i < lexer->n_variables; i++) {
+        lexer->variables[i].is_known &= !lexer->variables[i].is_set_by_function;
+    }
+}
+
+static void index_assignments(struct lexer *lexer)
+{
+    const char *text = lexer->text->text;
+    uint32_t capacity = 0;
+    for (size_t at = 0; at < lexer->text->size; at++) {
+        bool begins = at == 0 || is_blank(text[at - 1]) || strchr(";(&|", text[at - 1]) != NULL;
+        size_t size = begins ? strspn(text + at, NAME_LETTERS) : 0;
+        if (size > 0 && (text[at + size] == '=' || config_starts_with(text + at + size, "+="))) {
+            lexer->assignments = config_grow(lexer->reader->memory, lexer->assignments,
+                                             lexer->n_assignments, &capacity, sizeof(uint32_t));
+            lexer->assignments[lexer->n_assignments++] = (uint32_t)at;
+        } else if (size == strlen("done") && config_starts_with(text + at, "done")) {
+            lexer->last_done = at;
+        }
+    }
+}
+
+// A function runs when it is called, and a loop runs again. Both can then see an assignment that
+// is further down, unless they set the variable themselves.
+static bool may_change(struct lexer *lexer, const struct variable *variable, const char *name,
+                       size_t size)
+{
+    bool in_function =
+        lexer->function_depth != 0 && (variable == NULL || variable->depth < lexer->function_depth);
+    bool in_loop =
+        lexer->loop_depth != 0 && (variable == NULL || variable->depth < lexer->loop_depth);
+    for (uint32_t i = lexer->n_assignments;
+         (in_function || in_loop) && i > 0 && lexer->assignments[i - 1] > lexer->at; i--) {
+        const char *text = lexer->text->text + lexer->assignments[i - 1];
+        lexer->reader->visits += i % 64 == 0 ? 1 : 0;
+        if (strncmp(text, name, size) == 0 && strchr("+=", text[size]) != NULL &&
+            (in_function || lexer->assignments[i - 1] < lexer->last_done)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static void push_unknown(struct lexer *lexer, const char *name, size_t size)
@@ -193,7 +286,8 @@ static void expand(struct lexer *lexer, const char *expression, size_t size, boo
     const struct variable *variable = find_variable(lexer, expression, size - left);
     bool has_default = left >= 2 && rest[0] == ':' && (rest[1] == '-' || rest[1] == '=');
     bool is_whole = left == 0 || (left == 3 && rest[0] == '[' && strchr("@*", rest[1]) != NULL);
-    if (variable != NULL && variable->is_known &&
+    bool is_stable = !may_change(lexer, variable, expression, size - left);
+    if (is_stable && variable != NULL && variable->is_known &&
         (is_whole || (has_default && variable->value.n > 0))) {
         lexer->reader->visits += variable->value.n / BYTES_PER_VISIT;
         for (uint32_t i = 0; i < variable->value.n && has_budget(lexer); i++) {
@@ -201,7 +295,8 @@ static void expand(struct lexer *lexer, const char *expression, size_t size, boo
             cell.separates = cell.separates || (splits && is_blank(cell.c));
             push(lexer, &lexer->word, cell);
         }
-    } else if (variable == NULL && has_default && left > 2 && strcspn(rest, "$`\"'\\}") == left) {
+    } else if (is_stable && variable == NULL && has_default && left > 2 &&
+               strcspn(rest, "$`\"'\\}") == left) {
         for (size_t i = 2; i < left; i++) {
             push(lexer, &lexer->word,
                  (struct cell){(uint32_t)(rest + i - lexer->text->text), rest[i],
@@ -355,6 +450,7 @@ static void end_command(struct lexer *lexer)
     const char *program = program_of(lexer);
     bool rebinds = config_is_one_of(program, "for read unset");
     bool is_redirected = false;
+    follow_call(lexer, program);
     for (uint32_t i = lexer->command; i < words->n; i++) {
         const char *text = words->items[i].text;
         struct variable *variable = rebinds ? find_variable(lexer, text, strlen(text)) : NULL;
@@ -371,7 +467,16 @@ static void end_command(struct lexer *lexer)
         words->items[words->n - 1].end_line = line_of(lexer, lexer->at, &column);
     }
     lexer->command = words->n;
+    lexer->command_earlier = lexer->n_earlier;
     lexer->has_program = false;
+}
+
+static void add_function(struct lexer *lexer, const char *name)
+{
+    lexer->functions = config_grow(lexer->reader->memory, lexer->functions, lexer->n_functions,
+                                   &lexer->functions_capacity, sizeof(*lexer->functions));
+    lexer->functions[lexer->n_functions++] = name;
+    lexer->awaits_body = true;
 }
 
 // Follows a reserved word at the start of a command. Returns false for any other word.
@@ -382,6 +487,15 @@ static bool follow_keyword(struct lexer *lexer, const char *word)
     }
     lexer->depth += config_is_one_of(word, "if case do {") ? 1 : 0;
     lexer->depth -= lexer->depth > 0 && config_is_one_of(word, "fi esac done }") ? 1 : 0;
+    if (lexer->function_depth > lexer->depth ||
+        (lexer->function_depth == 0 && lexer->awaits_body && strcmp(word, "{") == 0)) {
+        lexer->function_depth = strcmp(word, "{") == 0 ? lexer->depth : 0;
+    }
+    if (lexer->loop_depth > lexer->depth || (lexer->loop_depth == 0 && strcmp(word, "do") == 0)) {
+        lexer->loop_depth = strcmp(word, "do") == 0 ? lexer->depth : 0;
+    }
+    lexer->awaits_body = false;
+    lexer->is_declaration |= config_is_one_of(word, "export local readonly declare");
     return config_is_one_of(word,
                             "if then else elif fi case esac while until do done { } ! export local "
                             "readonly declare");
@@ -419,6 +533,11 @@ static void read_token(struct lexer *lexer)
         read_assignment(lexer, name, appends);
         return;
     }
+    // Assignments before a program are only for its environment.
+    if (!lexer->has_program && !lexer->is_declaration &&
+        strchr("<>", at[strspn(at, "0123456789")]) == NULL) {
+        undo_assignments(lexer, lexer->command_earlier);
+    }
     bool is_complete = read_word(lexer, true);
     for (uint32_t from = 0, to = 0; from < lexer->word.n; from = ++to) {
         while (to < lexer->word.n && !lexer->word.items[to].separates) {
@@ -433,6 +552,10 @@ static void read_token(struct lexer *lexer)
             (follow_keyword(lexer, word.text) || config_is_one_of(word.text, "-a -r -x"))) {
             end_command(lexer);
         } else {
+            if (lexer->words->n == lexer->command + 1 &&
+                strcmp(program_of(lexer), "function") == 0) {
+                add_function(lexer, word.text);
+            }
             lexer->has_program = true;
             config_words_add(lexer->reader, lexer->words, word);
         }
@@ -473,12 +596,32 @@ static void skip_document(struct lexer *lexer)
     lexer->delimiter = NULL;
 }
 
+// Assignments end with their subshell. Parentheses also follow a function's name or a case pattern.
+static void follow_subshell(struct lexer *lexer, char c, bool is_doubled)
+{
+    if (c == '(' && peek(lexer, 1) == ')' && lexer->words->n > lexer->command) {
+        add_function(lexer, lexer->words->items[lexer->words->n - 1].text);
+    }
+    if (c == '(') {
+        lexer->subshells = config_grow(lexer->reader->memory, lexer->subshells, lexer->n_subshells,
+                                       &lexer->subshells_capacity, sizeof(*lexer->subshells));
+        lexer->subshells[lexer->n_subshells++] = (struct subshell){lexer->n_earlier, lexer->depth};
+    } else if (c == ')' && lexer->at != lexer->substitution_end && lexer->n_subshells > 0 &&
+               lexer->subshells[lexer->n_subshells - 1].depth == lexer->depth) {
+        undo_assignments(lexer, lexer->subshells[--lexer->n_subshells].n_earlier);
+    } else if ((c == '|' || c == '&') && !is_doubled) {
+        undo_assignments(lexer, lexer->command_earlier);
+    }
+}
+
 static void read_separator(struct lexer *lexer)
 {
     char c = peek(lexer, 0);
     bool is_doubled = peek(lexer, 1) == c && strchr(";&|", c) != NULL;
     bool is_empty = lexer->command == lexer->words->n && !lexer->has_program;
+    follow_subshell(lexer, c, is_doubled);
     end_command(lexer);
+    lexer->is_declaration = false;
     if (lexer->substitution_end != 0 && lexer->at >= lexer->substitution_end) {
         lexer->at += lexer->is_substitution_quoted && peek(lexer, 1) == '"' ? 1 : 0;
         lexer->substitution_end = 0;
@@ -498,6 +641,7 @@ void config_shell_split(struct config_reader *reader, const struct config_text *
 {
     struct lexer lexer = {.reader = reader, .text = text, .words = words, .command = words->n};
     index_lines(&lexer);
+    index_assignments(&lexer);
     for (skip_blanks(&lexer); peek(&lexer, 0) != '\0' && has_budget(&lexer); skip_blanks(&lexer)) {
         if (peek(&lexer, 0) == '<' && peek(&lexer, 1) == '<') {
             read_delimiter(&lexer);

@@ -72,12 +72,24 @@ static void damage(const char *name, uint64_t seed)
 
 static void any_damage_is_read_or_refused(void **state)
 {
-    static const char *const names[] = {"config.yaml",  "flink-conf.yaml",   "pods.yaml",
-                                        "compose.yaml", "chart-values.yaml", "two-deployments.yaml",
-                                        "answer.json",  "submit.sh", "argo-application.yaml",
-                                        "kustomization.yaml", "main.tf", "containers.sh",
-                                        "merged-deployment.yaml", "merged-config.yaml",
-                                        "script.sql", "dataproc.sh", "emr.sh"};
+    static const char *const names[] = {"config.yaml",
+                                        "flink-conf.yaml",
+                                        "pods.yaml",
+                                        "compose.yaml",
+                                        "chart-values.yaml",
+                                        "two-deployments.yaml",
+                                        "answer.json",
+                                        "submit.sh",
+                                        "argo-application.yaml",
+                                        "kustomization.yaml",
+                                        "main.tf",
+                                        "containers.sh",
+                                        "merged-deployment.yaml",
+                                        "merged-config.yaml",
+                                        "script.sql",
+                                        "dataproc.sh",
+                                        "emr.sh",
+                                        "variables.sh"};
     (void)state;
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
         damage(names[i], i + 1);
