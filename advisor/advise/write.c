@@ -315,6 +315,9 @@ static bool check_editable(struct advice_write *write, const struct hazard_conte
     const struct config *config = hazard_file(context);
     const struct config_block *block = config_target(config, CONFIG_MASTER);
     block = block != NULL ? block : config_job_target(config);
+    for (uint32_t i = 0; block == NULL && i < config->n_blocks; i++) {
+        block = config->blocks[i].is_unprinted ? &config->blocks[i] : NULL; // the editor says why
+    }
     if (block == NULL) {
         return fail(write, ADVICE_WRITE_REFUSED, context->config_path, 0,
                     "Flink may not read its options from this file; " NAME_THE_FILE);

@@ -348,18 +348,41 @@ static void print_additions(const struct printer *p, const struct config_block *
     }
 }
 
+// Whether the line of a setting also has an earlier value of it.
+static bool is_repeated(const struct config *config, const struct config_setting *setting)
+{
+    for (uint32_t i = 0; config != NULL && i < config->n_settings; i++) {
+        const struct config_setting *other = &config->settings[i];
+        if (other->block == setting->block && other->line == setting->line &&
+            other->column < setting->column && (other->field == NULL) == (setting->field == NULL) &&
+            strcmp(other->key, setting->key) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void print_replacement(const struct printer *p, struct cursor *at)
 {
     const struct config_block *block = at->option->block;
     uint32_t column = at->option->replaces->column;
     bool is_keyed = block->style == CONFIG_STYLE_YAML || block->style == CONFIG_STYLE_STRINGS;
     uint32_t indent = is_keyed && column > 0 ? column - 1 : block->indent;
+    results_text_add(p->instruction, block->is_unprinted ? "Change " : "Replace ");
+    results_text_add(p->instruction, is_repeated(hazard_file(p->context), at->option->replaces)
+                                         ? "each copy of the option at "
+                                         : "the option at ");
+    results_shown(p->instruction, hazard_path(p->context, block));
+    results_text_format(p->instruction, ":%" PRIu32, at->replaces);
+    if (block->is_unprinted) {
+        results_text_add(p->instruction, ", which overrides config.yaml, to this value");
+        print_line(p, 0, at->text);
+        return;
+    }
     if (block->style == CONFIG_STYLE_JSON) {
         at->text[strlen(at->text) - 1] = '\0'; // the old member keeps its comma, if it has one
     }
-    results_text_add(p->instruction, "Replace the option at ");
-    results_shown(p->instruction, hazard_path(p->context, block));
-    results_text_format(p->instruction, ":%" PRIu32 " with", at->replaces);
+    results_text_add(p->instruction, " with");
     // A field is outside the block, whose layout therefore says nothing about it.
     bool is_in_line = block->layout != CONFIG_LAYOUT_LINES && at->option->replaces->field == NULL;
     print_line(p, is_in_line ? 0 : indent, at->text);
@@ -458,6 +481,21 @@ static void remark_on_unseen_file(const struct printer *p)
                       : "If that file already has one of these options, replace its value.");
 }
 
+// An argument replaces the value in the client's config.yaml.
+static void remark_on_hidden_jvm_options(const struct printer *p, const struct config_block *block)
+{
+    const struct config *file = hazard_file(p->context);
+    if (!config_block_is_command(block) || file == NULL || file->n_overlays > 0) {
+        return;
+    }
+    for (struct cursor at = {0}; next_option(p->plan, &at);) {
+        if (adds_to(&at, block) && strcmp(at.option->value, "-Xrs") == 0) {
+            remark(p, "If config.yaml has JVM options under the key of -Xrs, append -Xrs there "
+                      "instead.");
+        }
+    }
+}
+
 static void print_reasons(const struct printer *p)
 {
     for (uint32_t i = 0; i < p->plan->n_findings; i++) {
@@ -504,6 +542,8 @@ bool hazard_describe_changes(const struct hazard_context *context, const struct 
             end_snippet(&p);
             if (is_unseen(at.option->block)) {
                 remark_on_unseen_file(&p);
+            } else {
+                remark_on_hidden_jvm_options(&p, at.option->block);
             }
         }
     }

@@ -255,6 +255,7 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
     struct config_setting bare = *setting;
     if (config_starts_with(setting->key, CONFIG_DATAPROC_PREFIX)) {
         to->blocks[setting->block].is_prefixed = true;
+        to->blocks[setting->block].is_unprinted = true;
         bare.key += strlen(CONFIG_DATAPROC_PREFIX);
         bare.outer = 0;
         setting = &bare;

@@ -7,10 +7,10 @@
 #include <ctype.h>
 #include <string.h>
 
-#define KEY_TARGET "execution.target"
+#define FLAG_SIZE 32u
 #define KEY_SIZE 160u // longer than any option of Flink
 
-// The options of `flink run` and standalone-job, with and without a value.
+// The options of `flink run` and the session scripts, with and without a value.
 #define VALUED_OPTIONS                                                                             \
     "-D -yD -a --arguments -c --class -C --classpath -cm --claimMode -e --executor -j --jarfile "  \
     "-m --jobmanager -p --parallelism -rm --restoreMode -s --fromSavepoint -t --target -z "        \
@@ -19,19 +19,25 @@
     "--pyPythonPath -yat --yarnapplicationType -yid --yarnapplicationId -yj --yarnjar -yjm "       \
     "--yarnjobManagerMemory -ynl --yarnnodeLabel -ynm --yarnname -yqu --yarnqueue -ys "            \
     "--yarnslots -yt --yarnship -ytm --yarntaskManagerMemory -yz --yarnzookeeperNamespace "        \
-    "--job-classname -jid --job-id -jars --jars --configDir -r --webui-port --host -nm --name"
+    "-nm --name -jm --jobManagerMemory"
 #define FLAGS                                                                                      \
     "-d --detached -n --allowNonRestoredState -sae --shutdownOnAttachedExit -v --verbose -yd "     \
-    "--yarndetached start start-foreground"
+    "--yarndetached"
+// The same for standalone-job, which takes any other option for an argument of the program.
+#define JOB_VALUED_OPTIONS                                                                         \
+    "-D -j --job-classname -jid --job-id -jars --jars -c --configDir -r --webui-port -h --host "   \
+    "-s --fromSavepoint"
+#define JOB_FLAGS "-n --allowNonRestoredState start start-foreground"
 
 struct argument {
     const struct config_word *word;
     const char *flag;  // one of VALUED_OPTIONS, or "" for any other word
     const char *value; // of the flag; otherwise the word
+    const char *second; // the value in "-D key value", or NULL
     const struct config_word *value_word;
     bool is_for_program; // Flink's parser has stopped before it
     uint32_t next;
-    char flag_text[32];
+    char flag_text[FLAG_SIZE];
 };
 
 static bool is_property(const struct argument *argument)
@@ -86,12 +92,24 @@ static size_t flag_size(const char *word)
     return strcspn(word, "=");
 }
 
+// A value may begin with '-', as -1 and -Xrs do, unless it is an option of Flink's.
+static bool is_value_at(const struct config_command *command, uint32_t at)
+{
+    const char *text = at < command->n ? command->words[at].text : "-D";
+    char flag[FLAG_SIZE] = "";
+    memcpy(flag, text, flag_size(text) < sizeof(flag) ? flag_size(text) : 0);
+    return text[0] != '-' ||
+           !(config_is_one_of(flag, VALUED_OPTIONS) || config_is_one_of(flag, FLAGS));
+}
+
 // Moves to the next argument; `argument` starts zeroed. Returns false after the last.
 static bool next_argument(const struct config_command *command, struct argument *argument)
 {
     bool is_first = argument->word == NULL;
+    bool is_job = command->program == CONFIG_PROGRAM_STANDALONE_JOB;
     if (!is_first && argument->flag[0] == '\0' && stops_at_unknown_argument(command) &&
-        !config_is_one_of(argument->value, FLAGS) && !may_be_options(argument->value)) {
+        !config_is_one_of(argument->value, is_job ? JOB_FLAGS : FLAGS) &&
+        !may_be_options(argument->value)) {
         argument->is_for_program = true;
     }
     uint32_t at = is_first ? command->start : argument->next;
@@ -105,14 +123,20 @@ static bool next_argument(const struct config_command *command, struct argument 
     argument->flag_text[size] = '\0';
     argument->word = argument->value_word = &command->words[at];
     argument->flag =
-        config_is_one_of(argument->flag_text, VALUED_OPTIONS) ? argument->flag_text : "";
+        config_is_one_of(argument->flag_text, is_job ? JOB_VALUED_OPTIONS : VALUED_OPTIONS)
+            ? argument->flag_text
+            : "";
     argument->value = text;
+    argument->second = NULL;
     if (argument->flag[0] != '\0' && text[size] != '\0') {
         argument->value = text + size + (text[size] == '=' ? 1 : 0);
-    } else if (argument->flag[0] != '\0' && at + 1 < command->n &&
-               command->words[at + 1].text[0] != '-') {
+    } else if (argument->flag[0] != '\0' && is_value_at(command, at + 1)) {
         argument->value_word = &command->words[++at];
         argument->value = argument->value_word->text;
+        if (is_property(argument) && strpbrk(argument->value, "=$") == NULL &&
+            is_value_at(command, at + 1)) {
+            argument->second = command->words[++at].text;
+        }
     }
     argument->next = at + 1;
     return true;
@@ -122,9 +146,14 @@ static bool next_argument(const struct config_command *command, struct argument 
 static const char *property_value(const struct argument *argument, const char *key)
 {
     size_t size = strlen(key);
-    bool matches = is_property(argument) && strncmp(argument->value, key, size) == 0 &&
-                   argument->value[size] == '=';
-    return matches ? argument->value + size + 1 : NULL;
+    if (!is_property(argument) || strcspn(argument->value, "=") != size ||
+        strncmp(argument->value, key, size) != 0) {
+        return NULL;
+    }
+    if (argument->value[size] == '=') {
+        return argument->value + size + 1;
+    }
+    return argument->second != NULL ? argument->second : "true";
 }
 
 static bool sets_flink_key(const struct argument *argument)
@@ -186,24 +215,29 @@ static void find_program(struct config_command *command)
     }
 }
 
-// Flink prefers -t to its YARN options, and those to -m. A property overrides -t.
-static void find_target(struct config_command *command)
+// Flink prefers -t or a configured target to its YARN options, and those to -m. A property
+// overrides -t. Of a repeated flag, the first counts.
+static void find_target(struct config_command *command, struct config_client client)
 {
-    struct argument generic = {0};
+    struct argument generic = {.value = client.target};
     struct argument yarn = {0};
     const char *property = NULL;
+    if (client.has_yarn_id && command->program == CONFIG_PROGRAM_RUN) {
+        yarn = (struct argument){.value_word = command->words, .value = "yarn-session"};
+    }
     for (struct argument at = {0}; next_argument(command, &at) && !at.is_for_program;) {
         bool is_address = config_is_one_of(at.flag, "-m --jobmanager");
-        if (config_is_one_of(at.flag, "-t --target -e --executor")) {
+        if (config_is_one_of(at.flag, "-t --target -e --executor") && generic.word == NULL) {
             generic = at;
         } else if (config_is_one_of(at.flag, "-yid --yarnapplicationId")) {
             yarn = (struct argument){.value_word = at.value_word, .value = "yarn-session"};
         } else if (is_address && strcmp(at.value, "yarn-cluster") == 0 && yarn.value == NULL) {
             yarn = (struct argument){.value_word = at.value_word, .value = "yarn-per-job"};
-        } else if (strcmp(at.flag, "-D") == 0 && property_value(&at, KEY_TARGET) != NULL) {
-            property = property_value(&at, KEY_TARGET);
+        } else if (strcmp(at.flag, "-D") == 0 && property_value(&at, CONFIG_TARGET) != NULL) {
+            property = property_value(&at, CONFIG_TARGET);
         }
     }
+    command->has_configured_target = client.target != NULL;
     command->uses_yarn_options = generic.value == NULL && yarn.value != NULL;
     const struct argument *chosen = command->uses_yarn_options ? &yarn : &generic;
     if (property != NULL && !command->uses_yarn_options) {
@@ -247,7 +281,8 @@ static void find_name_and_options(struct config_command *command)
     }
 }
 
-struct config_command config_command_at(const struct config_words *words, uint32_t from)
+struct config_command config_command_at(const struct config_words *words, uint32_t from,
+                                        struct config_client client)
 {
     struct config_command command = {.words = words->items + from, .target = "", .name = ""};
     while (from + command.n < words->n && command.words[command.n++].end_line == 0) {
@@ -260,7 +295,7 @@ struct config_command config_command_at(const struct config_words *words, uint32
                              : "kubernetes-session";
     } else if (command.program != CONFIG_PROGRAM_OTHER &&
                config_command_role(&command) == CONFIG_ALL) {
-        find_target(&command);
+        find_target(&command, client);
         command.joins_cluster =
             strcmp(command.target, "remote") == 0 || config_ends_with(command.target, "-session") ||
             (command.program == CONFIG_PROGRAM_SQL_CLIENT && command.target[0] == '\0');
@@ -306,8 +341,12 @@ static const char *why_ignored(const struct config_command *command,
     if (!config_command_submits(command) || is_yarn == command->uses_yarn_options) {
         return NULL;
     }
+    if (is_yarn && command->has_configured_target) {
+        return "the configuration sets " CONFIG_TARGET ", which disables -yD; write -D";
+    }
     return is_yarn ? "-yD works only with -m yarn-cluster or -yid, and without -t; write -D"
-                   : "-D does not work with -m yarn-cluster or -yid; write -yD, or use -t";
+                   : "-D does not work with -m yarn-cluster or a YARN application ID; write -yD, "
+                     "or use -t";
 }
 
 static void read_property(struct config_reader *reader, uint32_t cluster, uint32_t block,
@@ -324,32 +363,97 @@ static void read_property(struct config_reader *reader, uint32_t cluster, uint32
                         "Flink ignores '%.100s', because %s", key, reason);
     } else if (reason == NULL && is_unknown(key)) {
         config_unread(reader, cluster, word->line, word->column, "the value of %.64s", key);
-    } else if (reason == NULL && size > 0 && argument->value[size] == '=') {
-        struct config_setting setting = setting_at(word, block, key, argument->value + size + 1);
+    } else if (reason == NULL && size > 0 && key[0] != '-') {
+        struct config_setting setting = setting_at(word, block, key, property_value(argument, key));
         config_setting_add(reader, cluster, &setting);
     }
 }
 
-// Options with flags of their own, which Flink applies after the properties.
-static void read_flags(struct config_reader *reader, uint32_t cluster, uint32_t block,
-                       const struct config_command *command)
+// An option with flags of its own, of which the first counts. A number gets `unit`.
+static void read_flag(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                      const struct config_command *command, const char *flags, const char *key,
+                      const char *unit)
 {
     for (struct argument at = {0}; next_argument(command, &at) && !at.is_for_program;) {
-        struct config_setting setting = setting_at(at.word, block, NULL, at.value);
-        if (config_is_one_of(at.flag, "-p --parallelism")) {
-            setting.key = "parallelism.default";
-        } else if (command->uses_yarn_options &&
-                   config_is_one_of(at.flag, "-yjm --yarnjobManagerMemory")) {
-            setting.key = "jobmanager.memory.process.size";
-            setting.value = config_count(at.value, 0) != 0
-                                ? scenario_print(reader->memory, "%sm", at.value)
-                                : at.value;
-        }
-        if (setting.key != NULL) {
+        if (config_is_one_of(at.flag, flags)) {
+            struct config_setting setting =
+                setting_at(at.word, block, key,
+                           scenario_print(reader->memory, "%s%s", at.value,
+                                          config_count(at.value, 0) != 0 ? unit : ""));
             setting.field = scenario_copy_text(reader->memory, at.flag);
             config_setting_add(reader, cluster, &setting);
+            return;
         }
     }
+}
+
+// The index of the first argument after the action of a start script.
+static uint32_t after_action(const struct config_command *command)
+{
+    bool has_action =
+        command->start < command->n &&
+        config_is_one_of(command->words[command->start].text, "start start-foreground");
+    return command->start + (has_action ? 1 : 0);
+}
+
+// jobmanager.sh takes its first two arguments for a host and a port, up to a separate -D.
+static void check_host_and_port(struct config_reader *reader, const struct config_command *command)
+{
+    uint32_t first = after_action(command);
+    for (uint32_t i = first; i < first + 2 && i < command->n; i++) {
+        const struct config_word *word = &command->words[i];
+        if (strcmp(word->text, "-D") == 0 || is_unknown(word->text)) {
+            return;
+        }
+        if (config_starts_with(word->text, "-D")) {
+            config_complain(reader, true, word->line, word->column,
+                            "jobmanager.sh takes this argument for the JobManager's %s; write -D "
+                            "and key=value as two arguments",
+                            i == first ? "host" : "port");
+            return;
+        }
+    }
+}
+
+// Spellings of a property that stop a command.
+static void check_spelling(struct config_reader *reader, const struct config_command *command,
+                           const struct argument *argument)
+{
+    const struct config_word *word = argument->word;
+    if (argument->second != NULL && config_command_role(command) != CONFIG_ALL) {
+        config_complain(reader, true, word->line, word->column,
+                        "a start script rejects a key and a value in two arguments; write "
+                        "-D key=value");
+    } else if (command->program != CONFIG_PROGRAM_OTHER && !argument->is_for_program &&
+               word != argument->value_word && argument->second == NULL &&
+               strpbrk(argument->value, "=$") == NULL) {
+        config_complain(reader, true, word->line, word->column,
+                        "Flink rejects this option, because it has no value; write key=value");
+    } else if (config_command_submits(command) && !argument->is_for_program &&
+               config_starts_with(word->text, "-yD") && word == argument->value_word) {
+        config_complain(reader, true, word->line, word->column,
+                        "Flink takes this argument for the JAR; write -yD and key=value as two "
+                        "arguments");
+    }
+}
+
+// Where Flink's parser certainly reads further options; NULL if it does so anywhere.
+static const char *position_of(struct config_reader *reader, const struct config_command *command)
+{
+    if (command->program == CONFIG_PROGRAM_JOBMANAGER) {
+        return "at the end of the command";
+    }
+    bool is_before_jar = command->has_jar;
+    for (struct argument at = {0}; next_argument(command, &at) && !at.is_for_program;) {
+        is_before_jar = is_before_jar && !config_is_one_of(at.flag, "-j --jarfile -py --python");
+    }
+    if (!stops_at_unknown_argument(command)) {
+        return NULL;
+    }
+    return is_before_jar
+               ? "before the JAR"
+               : scenario_print(reader->memory, "directly after %s",
+                                config_base_name(command->words[after_action(command) - 1].text));
 }
 
 static void follow_target(struct config_reader *reader, uint32_t cluster, uint32_t block,
@@ -370,8 +474,8 @@ static void follow_target(struct config_reader *reader, uint32_t cluster, uint32
         config_unread(reader, cluster, word->line, word->column, "the target %.64s",
                       command->target);
     } else if (word != NULL && (!command->joins_cluster ||
-                                config_find(&to->config, CONFIG_ALL, KEY_TARGET) == NULL)) {
-        struct config_setting setting = setting_at(word, block, KEY_TARGET, command->target);
+                                config_find(&to->config, CONFIG_ALL, CONFIG_TARGET) == NULL)) {
+        struct config_setting setting = setting_at(word, block, CONFIG_TARGET, command->target);
         config_setting_add(reader, cluster, &setting);
     }
 }
@@ -380,16 +484,30 @@ void config_command_read(struct config_reader *reader, uint32_t cluster,
                          const struct config_command *command, struct config_block place)
 {
     place.wrapper = CONFIG_WRAPPER_DYNAMIC;
-    place.style = command->uses_yarn_options ? CONFIG_STYLE_YARN : CONFIG_STYLE_DYNAMIC;
+    place.style = command->uses_yarn_options                      ? CONFIG_STYLE_YARN
+                  : command->program == CONFIG_PROGRAM_JOBMANAGER ? CONFIG_STYLE_SPACED
+                                                                  : CONFIG_STYLE_DYNAMIC;
+    // The arguments of a container pass through the entrypoint of its image.
+    place.is_unprinted |= config_command_role(command) != CONFIG_ALL &&
+                          !config_ends_with(command->words[command->start - 1].text, ".sh");
     place.of_job = command->joins_cluster && place.role != CONFIG_CLIENT;
-    if (stops_at_unknown_argument(command)) {
-        place.position = command->has_jar ? "before the JAR" : "before the program's arguments";
+    place.position = position_of(reader, command);
+    if (command->program == CONFIG_PROGRAM_JOBMANAGER) {
+        check_host_and_port(reader, command);
     }
     uint32_t block = config_block_add(reader, cluster, &place);
     follow_target(reader, cluster, block, command);
+    // A property overrides the flag for memory, but not the flag for parallelism.
+    if (command->uses_yarn_options || command->program == CONFIG_PROGRAM_SESSION) {
+        read_flag(reader, cluster, block, command,
+                  command->uses_yarn_options ? "-yjm --yarnjobManagerMemory"
+                                             : "-jm --jobManagerMemory",
+                  "jobmanager.memory.process.size", "m");
+    }
     for (struct argument at = {0}; next_argument(command, &at);) {
         reader->visits++;
         if (is_property(&at)) {
+            check_spelling(reader, command, &at);
             read_property(reader, cluster, block, command, &at);
         } else if (at.flag[0] == '\0' && !at.is_for_program && may_be_options(at.value) &&
                    command->program != CONFIG_PROGRAM_OTHER) {
@@ -398,6 +516,6 @@ void config_command_read(struct config_reader *reader, uint32_t cluster,
         }
     }
     if (config_command_submits(command)) {
-        read_flags(reader, cluster, block, command);
+        read_flag(reader, cluster, block, command, "-p --parallelism", "parallelism.default", "");
     }
 }

@@ -51,16 +51,18 @@ struct config_command {
     uint32_t start; // of the program's arguments
     enum config_program program;
     const char *target;                    // the value of execution.target, or ""
-    const struct config_word *target_word; // that implies it; NULL if a -D argument sets it
+    const struct config_word *target_word; // that implies it; NULL if an option sets it
     const char *name;                      // of the application or its JAR, or ""
     bool uses_yarn_options;                // Flink reads -yD instead of -D
+    bool has_configured_target;            // in the client's configuration file
     bool joins_cluster;                    // it submits to a cluster that is already running
     bool has_jar;
     bool has_options; // a -D argument has one of Flink's keys
 };
 
 // Describes the command that begins at word `from`.
-struct config_command config_command_at(const struct config_words *words, uint32_t from);
+struct config_command config_command_at(const struct config_words *words, uint32_t from,
+                                        struct config_client client);
 // Whether the command submits a job.
 bool config_command_submits(const struct config_command *command);
 // The role of the processes that get the command's options.

@@ -54,6 +54,7 @@ enum config_style {
     CONFIG_STYLE_LINES,   // key: value, taken as it stands, without quotes
     CONFIG_STYLE_EQUALS,  // key=value
     CONFIG_STYLE_DYNAMIC, // -Dkey=value
+    CONFIG_STYLE_SPACED,  // -D key=value, as jobmanager.sh needs it
     CONFIG_STYLE_YARN,    // -yD key=value
     CONFIG_STYLE_JSON,    // "key": "value",
     CONFIG_STYLE_PATCH,   // - {op: add, path: /spec/flinkConfiguration/key, value: "value"}
@@ -93,6 +94,7 @@ struct config_block {
     const char *file; // the overlay or included file that contains it; NULL: the main file
     bool is_whole;    // one value, such as a text: in an overlay it replaces the place below it
     bool is_prefixed; // its keys are written with CONFIG_DATAPROC_PREFIX
+    bool is_unprinted; // no test shows that Flink accepts snippets in its syntax, so it gets none
     bool is_included; // it is in a file that the main file refers to
     const char *position; // where new arguments must go, such as "before the JAR"; may be NULL
 };
@@ -207,6 +209,8 @@ struct config_file {
     bool is_log;      // its lines begin with times
     bool is_python;   // a program, whose options Recoup does not read
     bool is_foreign;  // none of its keys is Flink's, whether it could be read or not
+    bool has_client;  // its meaning depends on the target in the client's own configuration
+    const struct config_file *last_overlay; // as config_overlay has read it, with its problems
     const char *text; // decoded, for messages that show the line
     size_t size;
     const struct config *configs; // at least one after CONFIG_OK
@@ -237,6 +241,8 @@ int config_parse_layer_into(struct config_file *file, struct scenario_memory *me
 
 // Lays `overlay`, which must outlive `file`, over the clusters of `file` that it names, or over all
 // if it names none. `path` is added to their `overlays`. Returns false if no cluster matches.
+// An overlay with `has_client` is read again for these clusters, so report the problems of
+// `last_overlay` instead of its own.
 bool config_overlay(struct config_file *file, struct scenario_memory *memory,
                     const struct config_file *overlay, const char *path);
 // The same for a file that owns its memory. CONFIG_INVALID: no cluster matches.
@@ -267,7 +273,7 @@ const struct config_block *config_job_target(const struct config *config);
 
 // The line that sets `key` in `block`'s wrapper, without indentation, zero-terminated:
 // "heartbeat.timeout: 10 s", "-Dheartbeat.timeout=10s". Returns the length that was wanted, as
-// snprintf does. `block` NULL: as in config.yaml.
+// snprintf does. A block that is NULL or unprinted gets the syntax of config.yaml.
 size_t config_line(const struct config_block *block, const char *key, const char *value, char *line,
                    size_t size);
 

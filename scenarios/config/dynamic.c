@@ -269,7 +269,9 @@ void config_dynamic_read(struct config_reader *reader, const struct config_text 
         script.commands = config_grow(reader->memory, script.commands, script.n_commands, &capacity,
                                       sizeof(*script.commands));
         struct config_command *command = &script.commands[script.n_commands++];
-        *command = config_command_at(&words, at);
+        *command = config_command_at(&words, at, reader->client);
+        reader->file->has_client |=
+            config_command_submits(command) || command->program == CONFIG_PROGRAM_ARGUMENTS;
         for (uint32_t i = 0; i < (command->start > 0 ? command->start : command->n); i++) {
             script.edits =
                 selects_configuration(&command->words[i]) ? &command->words[i] : script.edits;

@@ -7,9 +7,14 @@
 
 #include "scenarios/config/parts.h"
 
+static bool takes_options(const struct config_block *block)
+{
+    return block->writable && !block->is_unprinted;
+}
+
 static bool serves(const struct config_block *block, enum config_role role)
 {
-    return block->writable && !block->of_job &&
+    return takes_options(block) && !block->of_job &&
            (block->role == role || (role != CONFIG_ALL && block->role == CONFIG_ALL));
 }
 
@@ -26,7 +31,8 @@ const struct config_block *config_target(const struct config *config, enum confi
     }
     for (uint32_t i = 0; found == NULL && i < config->n_blocks; i++) {
         const struct config_block *block = &config->blocks[i];
-        found = block->writable && !block->of_job && block->role != CONFIG_CLIENT ? block : NULL;
+        found =
+            takes_options(block) && !block->of_job && block->role != CONFIG_CLIENT ? block : NULL;
     }
     return found;
 }
@@ -35,30 +41,32 @@ const struct config_block *config_job_target(const struct config *config)
 {
     const struct config_block *found = NULL;
     for (uint32_t i = 0; i < config->n_blocks; i++) {
-        found = config->blocks[i].writable && config->blocks[i].of_job ? &config->blocks[i] : found;
+        const struct config_block *block = &config->blocks[i];
+        found = takes_options(block) && block->of_job ? block : found;
     }
     return found;
 }
 
 bool config_block_is_command(const struct config_block *block)
 {
-    return block->style == CONFIG_STYLE_DYNAMIC || block->style == CONFIG_STYLE_YARN;
+    return block->style == CONFIG_STYLE_DYNAMIC || block->style == CONFIG_STYLE_SPACED ||
+           block->style == CONFIG_STYLE_YARN;
 }
 
 bool config_block_has_comments(const struct config_block *block)
 {
     // The entrypoint of Flink's image reads every line of FLINK_PROPERTIES as an option.
-    return block == NULL ||
-           (!block->is_included && block->wrapper != CONFIG_WRAPPER_PROPERTIES &&
-            !config_block_is_command(block) && block->style != CONFIG_STYLE_JSON &&
-            block->layout != CONFIG_LAYOUT_FLOW && block->style != CONFIG_STYLE_SQL &&
-            !(block->is_prefixed && block->style == CONFIG_STYLE_EQUALS));
+    return block == NULL || (!block->is_included && block->wrapper != CONFIG_WRAPPER_PROPERTIES &&
+                             !config_block_is_command(block) && block->style != CONFIG_STYLE_JSON &&
+                             block->layout != CONFIG_LAYOUT_FLOW &&
+                             block->style != CONFIG_STYLE_SQL && !block->is_unprinted);
 }
 
 bool config_keeps_spaces(const struct config_block *block)
 {
     // The entrypoint of Flink's image removes white space from FLINK_PROPERTIES.
-    return block->wrapper != CONFIG_WRAPPER_PROPERTIES && !config_block_is_command(block);
+    return block->wrapper != CONFIG_WRAPPER_PROPERTIES && !config_block_is_command(block) &&
+           !block->is_unprinted;
 }
 
 bool config_ignores_jvm_option(const struct config_block *block, const char *key)
@@ -91,11 +99,11 @@ size_t config_line(const struct config_block *block, const char *key, const char
                    size_t size)
 {
     char word[256];
-    char prefixed[256];
     int wanted = 0;
-    if (block != NULL && block->is_prefixed) {
-        (void)snprintf(prefixed, sizeof(prefixed), CONFIG_DATAPROC_PREFIX "%s", key);
-        key = prefixed;
+    without_blanks(value, word, sizeof(word));
+    if (block != NULL && block->is_unprinted) {
+        value = word; // so that it needs no quotes in any syntax
+        block = NULL;
     }
     switch (block != NULL ? block->style : CONFIG_STYLE_YAML) {
     case CONFIG_STYLE_STRINGS:
@@ -103,29 +111,26 @@ size_t config_line(const struct config_block *block, const char *key, const char
         break;
     case CONFIG_STYLE_YAML:
     case CONFIG_STYLE_LINES:
+    case CONFIG_STYLE_PATCH: // unprinted
         wanted = snprintf(line, size, "%s: %s", key, value);
         break;
     case CONFIG_STYLE_EQUALS:
-        without_blanks(value, word, sizeof(word));
-        wanted = key == prefixed ? snprintf(line, size, "%s=%s,", key, word)
-                                 : snprintf(line, size, "%s=%s", key, value);
+        wanted = snprintf(line, size, "%s=%s", key, value);
         break;
     case CONFIG_STYLE_SQL:
         wanted = snprintf(line, size, "SET '%s' = '%s';", key, value);
         break;
     case CONFIG_STYLE_DYNAMIC:
+        wanted = snprintf(line, size, "-D%s=%s", key, word);
+        break;
+    case CONFIG_STYLE_SPACED:
+        wanted = snprintf(line, size, "-D %s=%s", key, word);
+        break;
     case CONFIG_STYLE_YARN:
-        without_blanks(value, word, sizeof(word));
-        wanted = snprintf(line, size, block->style == CONFIG_STYLE_YARN ? "-yD %s=%s" : "-D%s=%s",
-                          key, word);
+        wanted = snprintf(line, size, "-yD %s=%s", key, word);
         break;
     case CONFIG_STYLE_JSON:
         wanted = snprintf(line, size, "\"%s\": \"%s\",", key, value);
-        break;
-    case CONFIG_STYLE_PATCH:
-        wanted =
-            snprintf(line, size, "- {op: add, path: /spec/flinkConfiguration/%s, value: \"%s\"}",
-                     key, value);
         break;
     case CONFIG_STYLE_HCL:
         wanted = snprintf(line, size, "\"%s\" = \"%s\"", key, value);
@@ -165,6 +170,7 @@ uint32_t config_line_in_place(const struct config_block *block, const struct con
                        old->field, value);
         return old->line;
     }
-    (void)config_line(block, key + (placed ? old->outer : 0), value, line, size);
+    (void)config_line(block, key + (placed && !block->is_unprinted ? old->outer : 0), value, line,
+                      size);
     return placed ? old->line : 0;
 }

@@ -142,7 +142,9 @@ struct config config_merge(struct scenario_memory *memory, const struct config *
     all.n_allowances += over->n_allowances;
     all.version = over->version[0] != '\0' ? over->version : under->version;
     // A patch without a job does not turn an application into a session.
-    if (under->mode == CONFIG_MODE_UNKNOWN || over->mode == CONFIG_MODE_APPLICATION) {
+    if (under->mode == CONFIG_MODE_UNKNOWN || over->mode == CONFIG_MODE_APPLICATION ||
+        (over->mode != CONFIG_MODE_UNKNOWN &&
+         config_find(over, CONFIG_ALL, CONFIG_TARGET) != NULL)) {
         all.mode = over->mode;
     }
     all.masters = over->masters != 0 && !over->has_default_masters ? over->masters : under->masters;
@@ -177,6 +179,46 @@ static bool applies(const struct config_file *file, const struct config *under,
            (file->n_configs == 1 && overlay->n_configs == 1);
 }
 
+static struct config_client client_of(const struct config *config)
+{
+    const struct config_setting *target = config_find(config, CONFIG_CLIENT, CONFIG_TARGET);
+    struct config_client client = {
+        .has_yarn_id = config_find(config, CONFIG_CLIENT, "yarn.application.id") != NULL};
+    if (contains(config->later_keys, config->n_later_keys, CONFIG_TARGET)) {
+        client.target = "${" CONFIG_TARGET "}";
+    } else if (target != NULL && !config_block_is_command(&config->blocks[target->block])) {
+        client.target = target->value;
+    }
+    return client;
+}
+
+// A client chooses the parser of its arguments after it has loaded its configuration file.
+static const struct config_file *read_above(const struct config_file *file,
+                                            struct scenario_memory *memory,
+                                            const struct config_file *overlay)
+{
+    struct config_client client = {0};
+    for (uint32_t i = 0; overlay->has_client && i < file->n_configs; i++) {
+        struct config_client own = client_of(&file->configs[i]);
+        bool is_same = own.has_yarn_id == client.has_yarn_id &&
+                       strcmp(own.target != NULL ? own.target : "",
+                              client.target != NULL ? client.target : "") == 0;
+        client = i == 0 || is_same ? own : (struct config_client){"${" CONFIG_TARGET "}", false};
+    }
+    if (client.target == NULL && !client.has_yarn_id) {
+        return overlay;
+    }
+    struct config_file *again = scenario_allocate(memory, sizeof(*again));
+    (void)config_parse_above(again, memory, overlay, client); // the caller reports its problems
+    struct config *configs =
+        joined(memory, again->configs, again->n_configs, NULL, 0, sizeof(*configs));
+    for (uint32_t i = 0; i < again->n_configs; i++) {
+        configs[i].path = overlay->path; // its address identifies the layer
+    }
+    again->configs = configs;
+    return again;
+}
+
 bool config_overlay(struct config_file *file, struct scenario_memory *memory,
                     const struct config_file *overlay, const char *path)
 {
@@ -184,6 +226,7 @@ bool config_overlay(struct config_file *file, struct scenario_memory *memory,
         joined(memory, file->configs, file->n_configs, NULL, 0, sizeof(*configs));
     const char *copy = scenario_copy_text(memory, path);
     bool is_used = false;
+    overlay = file->last_overlay = read_above(file, memory, overlay);
     for (uint32_t i = 0; i < file->n_configs; i++) {
         struct config *config = &configs[i];
         for (uint32_t k = 0; k < overlay->n_configs; k++) {

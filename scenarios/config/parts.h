@@ -10,6 +10,7 @@
 
 #include "scenarios/config/config.h"
 
+#define CONFIG_TARGET "execution.target"
 #define CONFIG_DEPTH_MAX ((unsigned)LIMIT_CONFIG_DEPTH) // of nested maps and lists
 #define CONFIG_VISITS_FREE ((unsigned)LIMIT_CONFIG_VISITS_FREE)
 #define CONFIG_CLUSTERS_MAX ((unsigned)LIMIT_CONFIG_CLUSTERS)
@@ -81,7 +82,18 @@ struct config_cluster {
     uint32_t session_jobs; // sent to it, with settings of their own
 };
 
+// The options in a client's configuration file that select the parser of its arguments.
+struct config_client {
+    const char *target; // execution.target, or NULL
+    bool has_yarn_id;   // yarn.application.id is set
+};
+
+// config_parse_layer_into for a layer above a file with these options.
+int config_parse_above(struct config_file *file, struct scenario_memory *memory,
+                       const struct config_file *layer, struct config_client client);
+
 struct config_reader {
+    struct config_client client;
     struct scenario_memory *memory;
     struct config_file *file;
     struct config_cluster *clusters;

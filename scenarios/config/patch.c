@@ -80,7 +80,8 @@ bool config_patch_read(struct config_reader *reader, const struct config_documen
                                  .path = "",
                                  .line = node->line,
                                  .indent = node->column - 1,
-                                 .writable = true};
+                                 .writable = true,
+                                 .is_unprinted = true};
     reader->clusters[cluster].config.kubernetes = true;
     reader->clusters[cluster].config.is_fragment = true;
     uint32_t index = config_block_add(reader, cluster, &block);

@@ -80,7 +80,7 @@ static void judge_command(const struct config_words *words, struct process *proc
 {
     struct config_command *command = &process->command;
     for (uint32_t at = 0; at < words->n && command->program <= CONFIG_PROGRAM_ARGUMENTS;) {
-        struct config_command next = config_command_at(words, at);
+        struct config_command next = config_command_at(words, at, (struct config_client){0});
         if (next.program != CONFIG_PROGRAM_OTHER || next.has_options) {
             *command = next;
         }
@@ -224,6 +224,7 @@ static void command_read(struct config_reader *reader, uint32_t cluster,
                                 .line = first->line,
                                 .indent = first->column - 1,
                                 .writable = true,
+                                .is_unprinted = true,
                                 .is_whole = true});
     }
 }
@@ -296,7 +297,8 @@ static void silent_process(struct config_reader *reader, uint32_t cluster,
     const struct config_cluster *to = &reader->clusters[cluster];
     bool shared = false;
     for (uint32_t i = 0; i < to->config.n_blocks; i++) {
-        shared = shared || (to->blocks[i].role == CONFIG_ALL && to->blocks[i].writable);
+        shared = shared || (to->blocks[i].role == CONFIG_ALL && to->blocks[i].writable &&
+                            !to->blocks[i].is_unprinted);
     }
     struct config_block block = {
         .wrapper = CONFIG_WRAPPER_PROPERTIES,
@@ -374,10 +376,10 @@ static void process_read(struct config_reader *reader, const struct config_docum
     uint32_t blocks = config->n_blocks;
     (process->kubernetes ? mounts_read : volumes_read)(reader, cluster, document, map, process);
     environment_read(reader, cluster, document, map, process);
-    command_read(reader, cluster, process);
     if (config->n_blocks == blocks && process->role != CONFIG_ALL && !process->has_unread_options) {
         silent_process(reader, cluster, process, &document->nodes[map]);
     }
+    command_read(reader, cluster, process);
 }
 
 static void services_read(struct config_reader *reader, const struct config_document *document,

@@ -86,11 +86,15 @@ static bool read_script(struct config_reader *reader, const struct config_docume
 }
 
 // A script may also be valid YAML, and its commands need not have any option.
-static bool is_submission_script(const struct config_file *file)
+static bool is_submission_script(const struct config_reader *reader)
 {
+    const struct config_file *file = reader->file;
+    // Without options, these scripts say something only above another layer.
+    bool starts_process = reader->is_layer && (strstr(file->text, "manager.sh") != NULL ||
+                                               strstr(file->text, "standalone-job.sh") != NULL);
     return (config_starts_with(file->text, "#!") || config_starts_with(file->text, "flink run") ||
             config_ends_with(file->path, ".sh")) &&
-           config_mentions_command(file->text, file->size);
+           (starts_process || config_mentions_command(file->text, file->size));
 }
 
 static bool is_python(const struct config_file *file)
@@ -154,7 +158,7 @@ static void read_any(struct config_reader *reader)
     bool properties =
         config_dynamic_properties(&text) &&
         (document == NULL || words || known == 0 || config_dynamic_is_env(&text));
-    if (properties || is_submission_script(reader->file) ||
+    if (properties || is_submission_script(reader) ||
         ((fault != NULL || words) && config_dynamic_known(&text) > known)) {
         read_dynamic(reader);
     } else if (fault != NULL && known > other &&
@@ -342,6 +346,31 @@ static void version_from_options(struct config_reader *reader, struct config *co
     }
 }
 
+// config.sh joins the default and the other JVM options, and removes a double quote from either
+// end of the result. The shell then fails on the remaining quote.
+static void check_jvm_quotes(struct config_reader *reader, const struct config *config)
+{
+    for (uint32_t i = 0; i < config->n_settings; i++) {
+        const struct config_setting *setting = &config->settings[i];
+        const struct config_block *block = &config->blocks[setting->block];
+        bool loses_quote =
+            config_is_one_of(setting->key, "env.java.opts.jobmanager env.java.opts.all")
+                ? config_ends_with(setting->value, "\"")
+                : config_is_one_of(setting->key,
+                                   "env.java.default-opts.jobmanager env.java.default-opts.all") &&
+                      setting->value[0] == '"';
+        if (loses_quote && !setting->overridden && block->wrapper != CONFIG_WRAPPER_DYNAMIC &&
+            block->wrapper != CONFIG_WRAPPER_ANSWER && !block->is_included &&
+            !config_is_for_yarn(config)) {
+            config_complain(reader, false, setting->line, setting->column,
+                            "the start scripts of Flink 1.20 and later remove one quote of '%s', "
+                            "and the JobManager then gets no JVM options, not even -Xrs; remove "
+                            "the double quotes",
+                            setting->key);
+        }
+    }
+}
+
 // Whether an earlier configuration has the name of this one, for example in another namespace.
 static bool has_namesake(const struct config *configs, uint32_t index)
 {
@@ -362,6 +391,7 @@ static void publish(struct config_reader *reader)
         configs[i].path = reader->file->path;
         configs[i].is_unnamed = configs[i].name[0] == '\0';
         complete(&configs[i]);
+        check_jvm_quotes(reader, &configs[i]);
         version_from_options(reader, &configs[i]);
         if (configs[i].name[0] == '\0' && reader->n_clusters > 1) {
             configs[i].name = scenario_print(reader->memory, "%u", (unsigned)i + 1);
@@ -400,13 +430,14 @@ static bool is_log(const char *text)
 }
 
 static int parse_into(struct config_file *file, struct scenario_memory *memory, const char *path,
-                      const char *text, size_t size, bool is_layer)
+                      const char *text, size_t size, bool is_layer, struct config_client client)
 {
     struct config_reader *reader = scenario_allocate(memory, sizeof(*reader));
     memset(file, 0, sizeof(*file));
     reader->memory = memory;
     reader->file = file;
     reader->is_layer = is_layer;
+    reader->client = client;
     file->path = scenario_copy_text(memory, path);
     file->text = scenario_decode(memory, text, size, &file->size);
     if (size > CONFIG_FILE_BYTES_MAX) {
@@ -460,13 +491,19 @@ static int parse_into(struct config_file *file, struct scenario_memory *memory, 
 int config_parse_into(struct config_file *file, struct scenario_memory *memory, const char *path,
                       const char *text, size_t size)
 {
-    return parse_into(file, memory, path, text, size, false);
+    return parse_into(file, memory, path, text, size, false, (struct config_client){0});
 }
 
 int config_parse_layer_into(struct config_file *file, struct scenario_memory *memory,
                             const char *path, const char *text, size_t size)
 {
-    return parse_into(file, memory, path, text, size, true);
+    return parse_into(file, memory, path, text, size, true, (struct config_client){0});
+}
+
+int config_parse_above(struct config_file *file, struct scenario_memory *memory,
+                       const struct config_file *layer, struct config_client client)
+{
+    return parse_into(file, memory, layer->path, layer->text, layer->size, true, client);
 }
 
 static int read_into(struct config_file *file, struct scenario_memory *memory, const char *path,
@@ -477,7 +514,7 @@ static int read_into(struct config_file *file, struct scenario_memory *memory, c
         text = util_input_load(memory, path, CONFIG_FILE_BYTES_MAX, &size, &status);
     }
     if (text != NULL) {
-        return parse_into(file, memory, path, text, size, is_layer);
+        return parse_into(file, memory, path, text, size, is_layer, (struct config_client){0});
     }
     struct config_reader reader = {.memory = memory, .file = file};
     file->path = scenario_copy_text(memory, path);

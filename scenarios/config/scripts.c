@@ -186,6 +186,11 @@ static void read_options(struct config_reader *reader, struct position position,
     for (const char *at = position.at; at < end; at = next_statement(at)) {
         advance(&position, at);
         if (read_set(reader->memory, at, &key, &value)) {
+            if (strchr(value, ' ') != NULL && strcspn(at, "'") > strcspn(at, ";")) {
+                config_complain(reader, false, position.line, 1,
+                                "Flink's SQL client rejects a value with spaces but no quotes; "
+                                "write SET 'key' = 'value'");
+            }
             add(reader, cluster, index, &position, key, value);
         } else if (keyword(at, "RESET") != NULL) {
             reset(reader, cluster, keyword(at, "RESET"));
@@ -234,8 +239,8 @@ bool config_sql_read(struct config_reader *reader)
                                  .style = CONFIG_STYLE_SQL,
                                  .path = "",
                                  .line = 1,
-                                 .writable = true,
-                                 .of_job = true};
+                                 .writable = true};
+    const char *target = reader->client.target != NULL ? reader->client.target : "";
     // YAML and shell scripts may contain SQL, but do not begin with it.
     size_t word = strcspn(first, BLANKS);
     bool is_sql = config_ends_with(reader->file->path, ".sql") ||
@@ -243,14 +248,14 @@ bool config_sql_read(struct config_reader *reader)
     for (const char *at = first; is_sql && *at != '\0'; at = next_statement(at)) {
         if (read_set(reader->memory, at, &key, &value)) {
             found = found || config_key_is_flink(key);
-            if (strcmp(key, "execution.target") == 0) {
-                block.of_job = !strstr(value, "application") && !strstr(value, "per-job");
-            }
+            target = strcmp(key, CONFIG_TARGET) == 0 ? value : target;
         }
     }
     if (!found) {
         return false;
     }
+    block.of_job = strstr(target, "application") == NULL && strstr(target, "per-job") == NULL;
+    reader->file->has_client = true;
     read_submissions(reader, first, &block);
     return true;
 }
@@ -336,7 +341,7 @@ static struct scenario_buffer take_json(struct scenario_memory *memory, const ch
     return json;
 }
 
-static void read_json(struct config_reader *reader, const struct config_text *text)
+static void read_json(struct config_reader *reader, const struct config_text *text, bool is_escaped)
 {
     const char *fault = NULL;
     uint32_t line = 0;
@@ -344,7 +349,13 @@ static void read_json(struct config_reader *reader, const struct config_text *te
     struct config_document *document =
         config_documents(reader->memory, text, &fault, &line, &column);
     if (document != NULL) {
+        uint32_t first = reader->n_clusters;
         config_objects_read(reader, document);
+        for (uint32_t i = first; is_escaped && i < reader->n_clusters; i++) {
+            for (uint32_t k = 0; k < reader->clusters[i].config.n_blocks; k++) {
+                reader->clusters[i].blocks[k].is_unprinted = true;
+            }
+        }
     } else if (strstr(text->text, "flink-conf") != NULL) {
         config_complain(reader, true, line, column, "this is not valid JSON: %s", fault);
     }
@@ -368,7 +379,7 @@ bool config_inner_json_read(struct config_reader *reader)
         advance(&position, at);
         const char *json = take_json(reader->memory, &at, is_escaped).text;
         struct config_text text = {json, strlen(json), position.line, 0, true};
-        read_json(reader, &text);
+        read_json(reader, &text, is_escaped);
     }
     reader->is_json = false;
     return reader->n_clusters > 0 || reader->n_errors > 0;

@@ -179,7 +179,7 @@ static struct scenario_node *config_nodes(struct scenario_loader *loader,
 
 // Reads the file that `node` names and reports its problems. Returns false after an error.
 static bool layer_read(struct scenario_loader *loader, const struct scenario_node *node,
-                       const char *written, bool is_layer, struct layer *layer)
+                       const char *written, bool is_layer, bool is_overlay, struct layer *layer)
 {
     const char *path = scenario_path_join(loader, node->place.file, written);
     struct stat found;
@@ -197,7 +197,9 @@ static bool layer_read(struct scenario_loader *loader, const struct scenario_nod
     layer->file.is_config = true;
     int code = (is_layer ? config_parse_layer_into : config_parse_into)(
         &layer->read, &loader->memory, path, file->text, file->size);
-    take_problems(loader, &layer->file, &layer->read);
+    if (code != CONFIG_OK || !is_overlay || !layer->read.has_client) {
+        take_problems(loader, &layer->file, &layer->read);
+    }
     return code == CONFIG_OK;
 }
 
@@ -221,18 +223,21 @@ static struct scenario_node *config_file_read(struct scenario_loader *loader,
     struct layer *layers = scenario_allocate_array(&loader->memory, n, sizeof(*layers));
     const char *written;
     const char *name = cluster_name(loader, node->text, &written);
-    if (!layer_read(loader, node, written, n > 1, &layers[0])) {
+    if (!layer_read(loader, node, written, n > 1, false, &layers[0])) {
         return NULL;
     }
     struct config_file *read = &layers[0].read;
     const struct scenario_node *item = node->next;
     for (uint32_t i = 1; i < n; i++, item = item->next) {
-        if (!layer_read(loader, item, item->text, true, &layers[i])) {
+        if (!layer_read(loader, item, item->text, true, true, &layers[i])) {
             return NULL;
         }
         if (!config_overlay(read, &loader->memory, &layers[i].read, layers[i].read.path)) {
             scenario_error(loader, item->place, CONFIG_OVERLAY_UNUSED);
             return NULL;
+        }
+        if (layers[i].read.has_client) {
+            take_problems(loader, &layers[i].file, read->last_overlay);
         }
     }
     read->path = written;

@@ -20,3 +20,7 @@ set_tests_properties(advice.first_use PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FIL
 # Folders of jobs, by the built program.
 add_test(NAME fleet.folders COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_fleet.py
     $<TARGET_FILE:recoup> ${PROJECT_SOURCE_DIR})
+
+# Scripts and commands, as the shell and Flink read them.
+add_test(NAME advice.commands COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_commands.py)
+set_tests_properties(advice.commands PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FILE:recoup>)

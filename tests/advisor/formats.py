@@ -14,8 +14,8 @@ def quoted(options, indent):
     return flat(options, indent, '{}: "{}"')
 
 
-def arguments(options):
-    return ' '.join(f'-D{key}={value.replace(" ", "")}' for key, value in options.items())
+def arguments(options, flag='-D'):
+    return ' '.join(f'{flag}{key}={value.replace(" ", "")}' for key, value in options.items())
 
 
 def manifest_head(version):
@@ -114,7 +114,7 @@ def compose_without_worker_options(options, version):
 
 def compose_arguments(options, version):
     return 'compose.yaml', 'services:\n' + ''.join(
-        service(role, f'{role} {arguments(options)}', {}, version)
+        service(role, f'{role} {arguments(options, "-D ")}', {}, version)
         for role in ('jobmanager', 'taskmanager'))
 
 

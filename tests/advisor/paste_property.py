@@ -177,7 +177,11 @@ def check(seed, user, tunes):
     if name.endswith('.json'):
         json.loads(user.read(name))
     assert not (adaptive and 'has a fixed parallelism' in screen), 'suppressed a rule that applies'
-    for rule, finding in user.lint(name).items():
+    layers = [name]
+    if form is formats.kustomize_patch:  # its new options go to config.yaml
+        added = dict(each.removeprefix('--set=config.').split('=', 1) for each in sets)
+        layers.insert(0, user.write('config.yaml', formats.flat({'rest.port': 8081, **added})))
+    for rule, finding in user.lint(*layers).items():
         # JSON cannot hold a suppression, and the screen says so.
         is_named = (rule == 'STORE-HANG' and name.endswith('.json') and
                     'lint still reports' in ' '.join(screen.split()))

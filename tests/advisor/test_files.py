@@ -165,7 +165,7 @@ class Scripts(Case):
         xrs = '-Denv.java.opts.jobmanager=-Xrs'
         self.script(f'{RUN} {ALL} {xrs} a.jar')
         self.assertTrue(self.shutdown_is_a_crash())
-        for command in ('bin/standalone-job.sh start', 'bin/jobmanager.sh start-foreground'):
+        for command in ('bin/standalone-job.sh start', 'bin/jobmanager.sh start -D rest.port=1'):
             with self.subTest(command):
                 self.script(f'{command} {ALL} {xrs}')
                 self.assertFalse(self.shutdown_is_a_crash())

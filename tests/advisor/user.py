@@ -7,6 +7,11 @@ import pathlib
 import re
 import sqlite3
 import subprocess
+import sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'validation' / 'flink'))
+
+from paste import paste, without_comments  # noqa: E402 - found through the line above
 
 RECOUP = os.path.abspath(os.environ['RECOUP'])
 
@@ -36,26 +41,24 @@ class User:
         with contextlib.closing(sqlite3.connect(self.folder / database)) as connection, connection:
             return connection.execute(query).fetchall()
 
-    def lint(self, name):
+    def lint(self, name, *overlays):
         """The findings that are not suppressed, by rule."""
-        findings = self.json('lint', '--config', name)['configurations'][0]['findings']
+        result = self.json('lint', '--config', name, *(f'--overlay={each}' for each in overlays))
+        findings = result['configurations'][0]['findings']
         return {each['rule']: each for each in findings if each['accepted_until'] is None}
 
     def paste(self, screen, name):
         """Makes the edits that the screen asks for in the file `name`.
 
-        Returns overrides for the JVM options that a Compose command cannot take."""
-        lines, overrides = self.read(name).splitlines(keepends=True), []
-        for heading, snippet in re.findall(r'^((?:Add|Replace|Create) .*):\n((?:.+\n)+)', screen,
-                                           re.MULTILINE):
-            if name == 'compose.yaml' and heading == "Add to the cluster's config.yaml":
-                snippet = without_comments(snippet)
-                assert re.fullmatch(r'env\.java\.opts\.jobmanager: .*\n', snippet), snippet
-                overrides.append('--set=config.' + snippet.strip().replace(': ', '=', 1))
-            else:
-                edit(lines, heading, snippet, name)
-        self.write(name, ''.join(lines))
-        return overrides
+        Returns overrides for the options that go to the cluster's config.yaml."""
+        files, unseen = paste(screen, {name: self.read(name)})
+        options = dict(line.split(': ', 1) for line in unseen.splitlines())
+        if name == 'config.json':  # the REST response then shows the options
+            options = {each['key']: each['value'] for each in json.loads(files[name])} | options
+            self.write(name, json.dumps([{'key': k, 'value': v} for k, v in options.items()]))
+            return []
+        self.write(name, files[name])
+        return [f'--set=config.{key}={value}' for key, value in options.items()]
 
     @staticmethod
     def job_options(screen):
@@ -69,61 +72,4 @@ class User:
 def plan_of(screen):
     """The paragraphs of a screen that say what to change, with the rules and their costs."""
     return [paragraph.rstrip('\n') for paragraph in screen.split('\n\n')
-            if re.match(r'(Add|Replace|Create|Set|Also set) .*:\n|Costs  ', paragraph)]
-
-
-def without_comments(snippet):
-    return re.sub(r'(?m)^ *#.*\n', '', snippet)
-
-
-def replace_lines(lines, ranges, snippet):
-    """Replaces the lines '5,18-21'."""
-    bounds = [[int(n) for n in part.split('-')] for part in ranges.split(',')]
-    numbers = [n for bound in bounds for n in range(bound[0], bound[-1] + 1)]
-    for n in numbers:
-        lines[n - 1] = snippet if n == numbers[0] else ''
-
-
-def replace(line, snippet):
-    """Replaces one option of a line, which may hold several."""
-    new = snippet.strip()
-    if new.startswith('-p '):
-        return re.sub(r'-p \d+', new, line)
-    if new.startswith(('-D', '-yD')):
-        return re.sub(re.escape(new.split('=')[0]) + r'=[^\s,\]]+', new, line)
-    if new.startswith('- {op'):
-        return snippet
-    key = re.match(r'[^:=]+[:=]', new)[0]
-    if '{' not in line and line.startswith(snippet[:snippet.index(key)]) and key[0] != '"':
-        return snippet
-    assert key in line, (line, snippet)
-    return re.sub(re.escape(key) + r'[^,}\n]+', new, line, count=1)
-
-
-def edit(lines, heading, snippet, name):
-    """Inserted text joins an existing item of `lines`, so that line numbers stay valid."""
-    position = re.search(re.escape(name) + r':(\d+)', heading)
-    at = int(position[1]) - 1 if position else -1
-    if heading == "Add to the cluster's config.yaml":  # the REST response then shows the options
-        options = {each['key']: each['value'] for each in json.loads(''.join(lines))}
-        options.update(line.split(': ', 1) for line in without_comments(snippet).splitlines())
-        lines[:] = [json.dumps([{'key': k, 'value': v} for k, v in options.items()])]
-        return
-    assert name in heading, heading
-    if heading.startswith('Replace the options') or (heading.startswith('Replace') and
-                                                     snippet.count('\n') > 1):
-        replace_lines(lines, re.search(r':([-,\d]+) with$', heading)[1], snippet)
-    elif heading.startswith('Replace'):
-        lines[at] = replace(lines[at], snippet)
-    elif heading.startswith('Add after the opening brace'):
-        lines[at] = lines[at].replace('{', '{' + snippet.strip() + ' ', 1)
-    elif heading.startswith('Add these arguments'):
-        lines[at] = re.sub(r'-y?D', lambda flag: f'{snippet.strip()} {flag[0]}', lines[at], count=1)
-    elif heading.startswith('Add these lines to the environment variable'):
-        lines[at] += f'    environment: {{FLINK_PROPERTIES: {json.dumps(snippet)}}}\n'
-    elif heading.startswith('Create'):
-        lines[at] = snippet + lines[at]
-    elif name.endswith('.tf') and heading.startswith('Add to'):
-        lines[1] += snippet
-    else:
-        lines[at] += snippet
+            if re.match(r'(Add|Replace|Change|Create|Set|Also set) .*:\n|Costs  ', paragraph)]

@@ -37,7 +37,7 @@ spec:
       containers:
         - name: jobmanager
           image: flink:1.20
-          args: [jobmanager, -Dhigh-availability.type=kubernetes]
+          args: [jobmanager, -D, high-availability.type=kubernetes]
 '''
 
 

@@ -27,7 +27,7 @@ static void print_config(struct scenario_memory *memory, struct scenario_buffer 
         scenario_buffer_print(memory, out, "  %s '%s' for %s, line %u; new: %*s%s\n",
                               wrappers[block->wrapper], block->path, roles[block->role],
                               (unsigned)block->line, (int)block->indent, "",
-                              block->writable ? line : "none");
+                              block->writable && !block->is_unprinted ? line : "none");
     }
     for (uint32_t i = 0; i < config->n_settings; i++) {
         const struct config_setting *setting = &config->settings[i];
