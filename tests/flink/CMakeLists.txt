@@ -16,3 +16,6 @@ foreach(name rules hazards bugs effects options)
     add_test(NAME flink.${name} COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TARGET_FILE:recoup>
         ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
 endforeach()
+add_test(NAME flink.syntax COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TARGET_FILE:recoup>
+    STEP=$<IF:$<BOOL:${RECOUP_SANITIZE}>,7,1> ${Python3_EXECUTABLE}
+    ${CMAKE_CURRENT_SOURCE_DIR}/test_syntax.py)

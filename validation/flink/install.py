@@ -12,6 +12,8 @@ from collections.abc import Callable
 HERE = pathlib.Path(__file__).resolve().parent
 BUILD = HERE.parents[1] / 'build' / 'flink'
 HADOOP = '3.4.1'
+# The release whose SQL gateway is used for one that the Maven repository lacks.
+GATEWAYS = {'1.20.5': '1.20.3'}
 DEPENDENCY_PLUGIN = 'org.apache.maven.plugins:maven-dependency-plugin:3.6.1'
 
 
@@ -80,6 +82,13 @@ class Flink:
     def s3_plugins(self) -> pathlib.Path:
         return once(self.folder / 'plugins', lambda folder: copy_jars(
             folder / 's3', f'org.apache.flink:flink-s3-fs-hadoop:{self.version}'))
+
+    @functools.cached_property
+    def sql_gateway(self) -> pathlib.Path:
+        """The SQL client needs it, and the PyPI packages do not contain it."""
+        version = GATEWAYS.get(self.version, self.version)
+        return once(self.folder / 'sql-gateway', lambda folder: copy_jars(
+            folder, f'org.apache.flink:flink-sql-gateway:{version}'))
 
     @functools.cached_property
     def jar(self) -> pathlib.Path:
