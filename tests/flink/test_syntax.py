@@ -28,8 +28,9 @@ STEP = int(os.environ.get('STEP', 1))  # the sanitizers get a part of the cases
 
 
 def accepted_syntax(case):
-    return {shape for each in CASES if each['form'] == case['form']
-            for shape in each.get('syntax', [])}
+    """A flag such as -p is only ever printed in place of itself, so any form can vouch for it."""
+    return {shape for each in CASES for shape in each.get('syntax', [])
+            if each['form'] == case['form'] or shape == '-FLAG V'}
 
 
 def check_advice(case):
@@ -39,7 +40,7 @@ def check_advice(case):
     if after is None:
         return ['Recoup rejects the pasted advice']
     expected = simulated(reported(case['input']['flink']), after, recoup.advice())
-    return (differences('the advice simulates', listed(expected, after), after) +
+    return (differences('the advice simulates', listed(expected, after, files), after) +
             [f'Flink has not judged {shape}' for shape in set(syntax) - accepted_syntax(case)])
 
 

@@ -16,6 +16,7 @@ Files = dict[str, str]
 
 OBSERVATIONS = pathlib.Path(__file__).resolve().parent / 'syntax.jsonl.gz'
 STATES = ('input', 'pasted', 'written')
+ATTEMPTS = 'restart-strategy.fixed-delay.attempts'
 XRS = 'the JVM has -Xrs'
 JOB = '''version: 1
 name: job
@@ -148,9 +149,14 @@ def shapes(snippet: str) -> list[str]:
             for line in text.splitlines()]
 
 
-def listed(options: dict[str, str], ours: dict[str, str]) -> dict[str, str]:
-    """Without the advised options that Recoup does not list, since they have no effect in a run."""
-    return {key: value for key, value in options.items() if key in KEYS or key in ours}
+def listed(options: dict[str, str], ours: dict[str, str], files: Files) -> dict[str, str]:
+    """Without the options that Recoup does not list, since they have no effect in its runs."""
+    keys = set(KEYS)
+    # Recoup takes config.yaml for the session's alone, so it does not combine the type of restart
+    # strategy from one file with the attempts from the other. Here the client reads both.
+    if len(files) > 1 and ours.get('restart-strategy.type') == 'fixed-delay':
+        keys.remove(ATTEMPTS)
+    return {key: value for key, value in options.items() if key in keys or key in ours}
 
 
 def compared_keys(advice: dict[str, str]) -> set[str]:
@@ -177,7 +183,7 @@ def check_state(recoup: Recoup, name: str) -> list[str]:
         return [] if is_agreed else [f'Flink rejects it: {flink["error"]}']
     if ours is None or case['invalid']:
         return ['Flink accepts it']
-    found = differences('Recoup reads', ours, listed(reported(flink), ours))
+    found = differences('Recoup reads', ours, listed(reported(flink), ours, case[name]['files']))
     if name != 'input' and 'error' not in before:
         found += differences('the advice simulated', simulated(
             reported(before), reported(flink), case['advice']), reported(flink))
