@@ -2,7 +2,7 @@
 //
 // Which keys are Flink's: the first two words of every option of Flink 1.20 to 2.3, its older names
 // and the prefixes that it hands on. Enough to tell a configuration from a chart's own values; what
-// a key means stands in scenarios/loader/flink_keys.c.
+// a key means stands in scenarios/loader/flink/keys.c.
 #include <string.h>
 
 #include "scenarios/config/parts.h"

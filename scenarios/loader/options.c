@@ -456,7 +456,7 @@ static const struct scenario_option rows[] = {
      "The minimum and maximum.", NULL},
 };
 
-// Flink's own keys come last; they stand in flink_keys.c.
+// Flink's own keys come last; they stand in flink/keys.c.
 #define ROWS ((uint32_t)(sizeof(rows) / sizeof(rows[0])))
 
 uint32_t scenario_options_count(void)

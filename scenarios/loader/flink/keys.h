@@ -2,7 +2,7 @@
 //
 // Flink's option keys: which versions have them, their older names, and what Recoup does with each.
 //
-// A new key of Flink takes one row in flink_keys.c. Where it acts, models/ read the field that the
+// A new key of Flink takes one row in flink/keys.c. Where it acts, models/ read the field that the
 // row names (an offset into struct scenario_draft, whose `config` is the model's configuration).
 // Reference, schema, `recoup list options`, lint and sweeps follow from the row.
 #ifndef RECOUP_SCENARIOS_LOADER_FLINK_KEYS_H
@@ -135,8 +135,8 @@ int scenario_flink_ha_type(const char *text);
 // Whether a value of shuffle-service-factory.class names Flink's own shuffle service.
 bool scenario_flink_is_builtin_shuffle(const char *factory);
 // The keys that hold JVM options of the JobManager.
-#define SCENARIO_JVM_KEYS \
-    "env.java.opts.jobmanager|env.java.opts.all|env.java.opts|" \
+#define SCENARIO_JVM_KEYS                                                                          \
+    "env.java.opts.jobmanager|env.java.opts.all|env.java.opts|"                                    \
     "env.java.default-opts.jobmanager|env.java.default-opts.all"
 // Whether JVM options include -Xrs, with which SIGTERM runs no shutdown hooks.
 bool scenario_flink_has_xrs(const char *options);
@@ -150,7 +150,7 @@ struct scenario_flink_exchanges {
 // Whether the job has pipelined exchanges and gets a scheduler that rejects them.
 bool scenario_flink_rejects_exchanges(const struct scenario_flink_exchanges *exchanges);
 
-// The values that flink_keys.c reads and binds by hand (flink_values.c).
+// The values that flink/keys.c reads and binds by hand (flink/values.c).
 bool scenario_flink_read_ha_type(const char *text, int64_t *number);
 bool scenario_flink_read_attempts(const char *text, int64_t *number);
 bool scenario_flink_read_parallelism(const char *text, int64_t *number);
