@@ -44,8 +44,8 @@ def replace(line: str, snippet: str, count: int) -> str:
     new = snippet.strip()
     if found := re.match(r'(-y?D) ?([^=]+)=', new):
         key = names(found[2])
-        return substitute(rf'''{found[1]} ?(?:{key}[= ]{WORD}|(["']){key}=.*?\1)''', new, line,
-                          count)
+        forms = rf''' ?{key}={WORD}| {key} {WORD}|{key}(?!\S)| ?(["']){key}=.*?\1'''
+        return substitute(f'{found[1]}(?:{forms})', new, line, count)
     if new.startswith('-'):
         return substitute(rf'(?<!\S){new.split()[0]}[ =]?-?\d\S*', new, line, count)
     if new.startswith('SET '):

@@ -107,37 +107,25 @@ class Parsers(Judge):
         java.parent.mkdir(parents=True)
         java.write_text(JAVA, encoding='utf-8')
         java.chmod(0o755)
-        self.jvm = self.start()
-        self.variables['JAVA_HOME'] = str(self.work / 'jdk')
-
-    def start(self) -> subprocess.Popen[bytes]:
-        home = self.flink.home
-        path = (f'{home}/lib/*:{home}/opt/*:{install.hdfs_client()}/*:'
-                f'{self.variables["HADOOP_CLASSPATH"]}:{home}/bin/*')
-        with (self.work / 'parsers.log').open('ab') as log:
-            return subprocess.Popen(
+        path = (f'{flink.home}/lib/*:{flink.home}/opt/*:{install.hdfs_client()}/*:'
+                f'{self.variables["HADOOP_CLASSPATH"]}:{flink.home}/bin/*')
+        with (self.work / 'parsers.log').open('wb') as log:
+            self.jvm = subprocess.Popen(
                 ['java', *JVM_OPTIONS, *OPENS, f'-Djava.io.tmpdir={self.work}',
                  f'-Duser.home={self.work}', '-cp', path, 'recoup.flink.Parsers'], cwd=self.work,
                 env=self.variables, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        self.variables['JAVA_HOME'] = str(self.work / 'jdk')
 
     def close(self) -> None:
         self.jvm.kill()
         self.jvm.wait()
 
-    def answers(self, files: dict[str, str], limit_s: float) -> bool:
-        (self.work / 'observed').write_bytes(b'')
-        with self.running(self.prepare(files, 'SET;', 8081)) as ended:
-            return has_ended(ended, limit_s)
-
     def observe(self, files: dict[str, str]) -> Seen:
         observed = self.work / 'observed'
-        # The SQL client is not made for many starts in one JVM, and has hung there.
-        if not self.answers(files, LIMIT_S / 3):
-            print(f'Flink {self.flink.version}: no answer; restarting the parsers', flush=True)
-            self.close()
-            self.jvm = self.start()
-            if not self.answers(files, LIMIT_S):
-                raise TimeoutError(f'the parsers do not answer; see {self.work}')
+        observed.write_bytes(b'')
+        with self.running(self.prepare(files, 'SET;', 8081)) as ended:
+            if not has_ended(ended, LIMIT_S):
+                raise TimeoutError(f'the parsers do not answer; see {self.work}, for {files}')
         seen: Seen = {}
         for process in map(json.loads, observed.read_text(encoding='utf-8').splitlines()):
             if 'error' in process:
