@@ -86,9 +86,11 @@ int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments 
         const struct cli_given *given = &arguments->given[i];
         if (strcmp(arguments->command->options[given->option].name, "overlay") == 0) {
             struct config_file *file = &overlays->files[overlays->n++];
-            code = cli_worse(
-                code, exit_code(cli_read_config(file, &arguments->held, given->value, true)));
-            cli_complain_config(file);
+            int error = cli_read_config(file, &arguments->held, given->value, true);
+            code = cli_worse(code, exit_code(error));
+            if (error != CONFIG_OK || !file->has_client) { // otherwise when it is applied
+                cli_complain_config(file);
+            }
         }
     }
     if (overlays->n > 0 && cli_arguments_value(arguments, "config") == NULL) {
@@ -101,6 +103,9 @@ int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments 
 int cli_overlay_apply(struct config_file *file, const struct config_file *overlay, const char *path)
 {
     int error = config_file_overlay(file, overlay, path);
+    if (error != CONFIG_ENOMEM && overlay->has_client) {
+        cli_complain_config(file->last_overlay);
+    }
     if (error == CONFIG_INVALID) {
         cli_complain("%s: " CONFIG_OVERLAY_UNUSED " (%s)", overlay->path, file->path);
     } else if (error != CONFIG_OK) {

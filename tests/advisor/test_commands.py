@@ -66,6 +66,10 @@ class Commands(Case):
                 self.assertEqual(options.get('heartbeat.timeout'), '31 s')
                 self.assertFalse({'heartbeat.interval', MEMORY} & set(options))
                 self.assertEqual(self.ignored(), ['heartbeat.interval'])
+                lint = self.user.run('lint', '--config', 'c.yaml', '--overlay', 's.sh',
+                                     codes=(0, 1)).stderr
+                self.assertEqual(lint.count('Flink ignores'), 1)
+                self.assertIn("ignores 'heartbeat.interval'", lint)
                 lines = self.user.json('advise', '--config', 'c.yaml', '--overlay', 's.sh')['lines']
                 self.assertEqual({line['text'][:2] for line in lines}, {'-D'})
         options = self.options('flink run -Dparallelism.default=2 -yD parallelism.default=3 a.jar',
