@@ -234,7 +234,7 @@ const struct cli_command cli_advise = {
              "values, and leaves the rest of the file as it is.\n\n"
              "With a rate, it also estimates the cost per month. The types "
              "are " SCENARIO_FAILURE_WORDS ". The rate of taskmanager-loss applies to each "
-             "TaskManager.\n\n"
+             "TaskManager, and that of taskmanager-node-loss to each of their nodes.\n\n"
              "With --jobs, it recommends one set of options for all jobs in a folder or all "
              "finished batch jobs on a server, ranks them, and does not tune. Repeat the command "
              "to resume after an interruption.\n\n",

@@ -105,7 +105,7 @@ static bool read_typed_rate(struct advise_rates *rates, const char *text)
     size_t size = strcspn(text, "=");
     (void)snprintf(name, sizeof(name), "%.*s", (int)size, text);
     enum scenario_failure_type type = scenario_failure_find(name);
-    if (text[size] != '=' || type >= SCENARIO_FAILURE_NONE) {
+    if (text[size] != '=' || type == SCENARIO_FAILURE_NONE || type == SCENARIO_FAILURE_COUNT) {
         cli_complain("--rate: expected TYPE=RATE such as taskmanager-loss=0.5, found '%s'; "
                      "the types are " SCENARIO_FAILURE_WORDS,
                      text);

@@ -41,6 +41,8 @@ struct model_source {
     uint64_t split_state_bytes; // bytes of one split in a snapshot
     uint64_t split_heap_bytes;  // of one split in the enumerator
     enum model_assignment assignment;
+    bool pushes_splits;   // the enumerator hands them out unasked, as Kafka's does
+    bool pools_reruns;    // the durations are recorded from readers that pulled their splits
     bool is_input_format; // it has no coordinator, so `present` is false
 };
 
@@ -91,6 +93,12 @@ struct model_cluster {
     int64_t refused_ns;     // until a deployment to a worker that is gone has failed
     struct sim_law restart; // of a killed worker
     bool restart_never;
+    uint32_t workers_per_node; // 0 counts as 1
+    uint32_t tcp_retries;      // net.ipv4.tcp_retries2
+    // The platform manages the workers: it reports an exit after `exit_notice`, and deletes a
+    // worker whose heartbeat has timed out.
+    bool reports_exits;
+    struct sim_law exit_notice;
     struct sim_law reconnect; // until the master answers a registration
     bool reconnect_given;     // else one latency, and
     bool answers_by_load;     // what that many workers cost the master (connection.c)
@@ -202,6 +210,7 @@ struct model_timeouts {
     int64_t ask_timeout_ns;                 // pekko.ask.timeout
     int64_t request_backoff_initial_ns;     // taskmanager.network.request-backoff.*
     int64_t request_backoff_max_ns;
+    uint32_t connect_timeout_s; // taskmanager.network.netty.client.connectTimeoutSec; 0: none
 };
 
 enum model_restart_kind {
@@ -268,10 +277,11 @@ struct model_fault {
     enum model_fault_moment moment;
     int error;      // STORE_ERROR: the RECOUP_E... code that the operation reports
     uint64_t count; // STORE_ERROR: operations that fail from the nth on; EVERY: strikes; 0: all
-    bool loses_node;       // KILL of the master: its whole node fails
+    bool loses_node;       // KILL: the whole node fails, and closes no connection
     bool loses_power;      // with loses_node: data that is not durable is lost or torn
-    bool drains_node;      // TERMINATE of the master: the workers on its node get SIGTERM, too
-    uint32_t node_workers; // that run on this node
+    bool drains_node;      // TERMINATE: the workers on the node get SIGTERM, too
+    uint32_t node_workers; // that end with the node
+    bool stays_on_node;    // if that node has fewer, no other worker makes up the number
 };
 
 // --- the whole -----------------------------------------------------------------------------------
@@ -291,6 +301,7 @@ struct model_config {
     struct model_auto_parallelism auto_parallelism;
     uint32_t default_parallelism; // parallelism.default; 0: not set
     bool release_partitions; // jobmanager.partition.release-during-job-execution
+    bool has_remote_shuffle; // a service stores the partitions, so they outlive their workers
     bool hybrid_hangs;       // hybrid shuffle on Flink 1.20: recovered outputs are never consumable
     int64_t variation_nano;  // all durations of a run differ together by up to this share
     int64_t publish_ns;      // from the end of the last subtask to the end of the job
@@ -308,5 +319,15 @@ struct model_config {
     int64_t stop_at_ns;  // 0: 20 times the fault-free makespan plus all timeouts
     uint64_t events_max; // 0: without a limit; else the run ends as TIMEOUT, `limited` set
 };
+
+// Whether the job has partitions that are lost with their worker.
+static inline bool model_workers_hold_partitions(const struct model_config *config)
+{
+    bool has_exchange = false;
+
+    for (uint32_t i = 0; i < config->n_stages; i++)
+        has_exchange = has_exchange || config->stages[i].n_inputs > 0;
+    return has_exchange && !config->has_remote_shuffle;
+}
 
 #endif

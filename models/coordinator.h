@@ -29,6 +29,7 @@ struct model_coordinator_state {
     uint32_t *held;            // per subtask: the last change that assigned it splits, MODEL_NONE
     uint32_t holders;          // subtasks that hold splits
     int64_t mean_ns;           // of the stage's duration; -1: its variance is infinite
+    struct model_pooled_work *pooled; // per subtask, from the first rerun on (pooling.c)
     // Built only when a late result is offered for adoption.
     uint32_t *last_reader; // per split: 1 + the last subtask that pulled it; 0: none
     uint32_t *last_read;   // per subtask: how many splits name it there
@@ -127,6 +128,8 @@ enumerator_change(const struct model_coordinator_state *c, uint32_t position)
 // Whether the subtasks of the stage read splits until none is left. Otherwise each takes its drawn
 // duration, over which a `fixed` share of splits is handed out at an even pace.
 bool splits_are_pulled(const struct model_world *w, uint32_t stage);
+// The duration of a starting attempt of a source with `pools_reruns` (pooling.c).
+int64_t pooling_duration_ns(struct model_world *w, uint32_t attempt);
 // An attempt of a stage with a coordinator starts. Its end is planned, unless it pulls.
 void splits_attempt_started(struct model_world *w, uint32_t attempt);
 // Event: its request for a split reaches the master.
@@ -135,8 +138,6 @@ void splits_requested(struct model_world *w, uint32_t attempt);
 void splits_master_frozen(struct model_world *w, int64_t lasts_ns);
 // The attempt's request has reached the paused master, and waits for the end of the pause.
 void splits_request_delayed(struct model_world *w, uint32_t attempt);
-// Event: a request has waited for pekko.ask.timeout, which fails its attempt.
-void splits_request_timed_out(struct model_world *w, uint32_t attempt);
 // The bytes that an attempt writes, of the output drawn for a subtask with an even share.
 uint64_t splits_output_bytes(struct model_world *w, const struct model_attempt *attempt,
                              uint64_t drawn);

@@ -39,6 +39,7 @@
     X(FRAME_SIZE, "FRAME-SIZE", true)                                                              \
     X(NO_RESTART, "NO-RESTART", true)                                                              \
     X(STORAGE_DIR, "STORAGE-DIR", true)                                                            \
+    X(ZOOKEEPER_BREAK, "ZOOKEEPER-BREAK", true)                                                    \
     X(WORKER_RESTART, "cluster.restart", false)                                                    \
     X(STOP_AT, "stop-at", false)                                                                   \
     X(EVENTS_MAX, "events-max", false)
@@ -57,9 +58,11 @@ enum model_root_cause {
     X(OUT_OF_HEAP, "out-of-heap")                                                                  \
     X(RECOVERY_FAILED, "recovery-failed")                                                          \
     X(TASKMANAGER_LOST, "taskmanager-lost")                                                        \
+    X(TASKMANAGER_VANISHED, "taskmanager-node-lost")                                               \
     X(TASKMANAGER_PAUSED, "taskmanager-paused")                                                    \
     X(JOBMANAGER_PAUSED, "jobmanager-paused")                                                      \
     X(SPLIT_TIMED_OUT, "split-request-timed-out")                                                  \
+    X(START_TIMED_OUT, "start-report-timed-out")                                                   \
     X(TASKMANAGER_DISCONNECTED, "taskmanager-disconnected")                                        \
     X(PARTITION_RELEASED, "partition-released")                                                    \
     X(STAGE_NOT_INITIALIZED, "stage-not-initialized")                                              \

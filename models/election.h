@@ -64,7 +64,7 @@ void election_steps_down(struct model_world *w, uint32_t incarnation, bool was_f
 // connection to ZooKeeper suspended.
 bool election_misses_renewal(struct model_world *w, int64_t lasts_ns);
 // Whether nobody notices that a frozen leader's claim has expired: only a contender looks at a
-// Kubernetes lease, and without a standby there is none.
+// Kubernetes lease, and without a standby there is none. YARN starts none while the process lives.
 bool election_waits_for_leader(const struct model_world *w);
 // ZooKeeper restarts: it is down for so long, and the connections of all processes are closed. The
 // leader gives its leadership up at once, and takes part in the election again afterwards.

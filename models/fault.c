@@ -271,15 +271,36 @@ static uint32_t random_worker(struct model_world *w, uint32_t fault)
     return MODEL_NONE;
 }
 
-static void end_node_workers(struct model_world *w, uint32_t fault)
+static enum model_worker_end end_of(const struct model_fault *f)
 {
-    for (uint32_t i = 0; i < fault_of(w, fault)->node_workers; i++) {
-        uint32_t worker = random_worker(w, fault);
+    // A new master never sends readers to a worker that has not registered with it, so the workers
+    // on the old master's node need not be told from crashed ones.
+    return f->kind == MODEL_FAULT_TERMINATE                      ? MODEL_WORKER_STOPS
+           : f->loses_node && f->process == MODEL_PROCESS_WORKER ? MODEL_WORKER_VANISHES
+                                                                 : MODEL_WORKER_CRASHES;
+}
 
+// Ends workers node by node, from the node of `worker` on. MODEL_NONE stands for a random one.
+static void end_node_workers(struct model_world *w, uint32_t fault, uint32_t worker)
+{
+    const struct model_fault *f = fault_of(w, fault);
+    const struct model_cluster *cluster = &w->config->cluster;
+    uint32_t per_node = cluster->workers_per_node > 0 ? cluster->workers_per_node : 1;
+
+    for (uint32_t left = f->node_workers; left > 0; worker = MODEL_NONE) {
+        worker = worker != MODEL_NONE ? worker : random_worker(w, fault);
         if (worker == MODEL_NONE || w->ended) {
             return;
         }
-        worker_kill(w, worker, fault_of(w, fault)->drains_node, MODEL_ROOT_WORKER_LOST);
+        for (uint32_t i = 0; i < per_node && left > 0; i++) {
+            uint32_t victim = worker - worker % per_node + (worker + i) % per_node;
+
+            if (victim < cluster->workers && w->workers.list[victim].alive) {
+                worker_kill(w, victim, end_of(f), MODEL_ROOT_WORKER_LOST);
+                left--;
+            }
+        }
+        left = f->stays_on_node ? 0 : left;
     }
 }
 
@@ -290,7 +311,7 @@ static void lose_node(struct model_world *w, uint32_t fault)
         storage_lose_power(w);
     }
     master_kill(w);
-    end_node_workers(w, fault);
+    end_node_workers(w, fault, MODEL_NONE);
 }
 
 static void send_sigterm(struct model_world *w, uint32_t fault)
@@ -309,7 +330,7 @@ static void send_sigterm(struct model_world *w, uint32_t fault)
     } else {
         master_kill(w);
     }
-    end_node_workers(w, fault);
+    end_node_workers(w, fault, MODEL_NONE);
 }
 
 static void strike_master(struct model_world *w, uint32_t fault)
@@ -352,8 +373,10 @@ static void strike_worker(struct model_world *w, uint32_t fault, uint32_t worker
     record(w, fault, worker);
     if (f->kind == MODEL_FAULT_FREEZE) {
         worker_freeze(w, worker, f->lasts_ns);
+    } else if (f->loses_node || f->drains_node) {
+        end_node_workers(w, fault, worker);
     } else {
-        worker_kill(w, worker, f->kind == MODEL_FAULT_TERMINATE, MODEL_ROOT_WORKER_LOST);
+        worker_kill(w, worker, end_of(f), MODEL_ROOT_WORKER_LOST);
     }
 }
 

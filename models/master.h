@@ -154,6 +154,12 @@ struct recoup_event master_finish_event(struct model_world *w, uint32_t attempt)
 // The running attempt fails, for want of an input (`missing`: stage << 32 | subtask) or not
 // (MODEL_INPUTS_THERE). The master learns of it one latency later.
 void master_attempt_failed(struct model_world *w, uint32_t attempt, uint64_t missing);
+// The attempt called the frozen master at `asked_ns`. It fails with this incident if the pause
+// outlasts pekko.ask.timeout.
+void master_call_waits(struct model_world *w, uint32_t attempt, int64_t asked_ns,
+                       enum model_incident incident);
+// Event: that timeout expires.
+void master_call_timed_out(struct model_world *w, uint32_t attempt, enum model_incident incident);
 // The attempt was deployed to a worker that was gone.
 void master_attempt_refused(struct model_world *w, uint32_t attempt);
 void master_failure_report(struct model_world *w, uint32_t attempt, uint64_t missing); // event

@@ -134,6 +134,7 @@ static int fill_result(struct model_world *w, struct model_result *r)
     fill_io(w, r);
     storage_finish(w, r);
     heap_finish(w, r);
+    r->shuffle_peak_bytes = w->workers.peak_held_bytes;
     if (w->options->without_faults || w->config->n_faults == 0) {
         r->faultless_io =
             (struct model_usual_io){true, r->io.bytes, r->io.server_requests, r->io.cost_nanousd,
@@ -157,12 +158,22 @@ static int fill_result(struct model_world *w, struct model_result *r)
 
 // --- the run ------------------------------------------------------------------------------------
 
-static int64_t node_replacement_ns(const struct model_config *config)
+// The longest wait that one of the faults brings with it.
+static int64_t fault_wait_ns(const struct model_config *config)
 {
-    for (uint32_t i = 0; i < config->n_faults; i++)
-        if (config->faults[i].loses_node)
-            return sim_law_mean_approximate(&config->master.replace);
-    return 0;
+    int64_t longest_ns = 0;
+
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        const struct model_fault *fault = &config->faults[i];
+        int64_t ns = fault->loses_node ? sim_law_mean_approximate(&config->master.replace) : 0;
+
+        if (fault->process == MODEL_PROCESS_WORKER)
+            ns = !fault->loses_node ? fault->lasts_ns
+                                    : inputs_tcp_timeout_ns(config) +
+                                          config->timeouts.connect_timeout_s * SIM_LAW_NANO;
+        longest_ns = ns > longest_ns ? ns : longest_ns;
+    }
+    return longest_ns;
 }
 
 static int64_t sum_of_timeouts(const struct model_config *c)
@@ -179,7 +190,7 @@ static int64_t sum_of_timeouts(const struct model_config *c)
                              sim_law_mean_approximate(&c->master.start),
                              sim_law_mean_approximate(&c->master.restart),
                              sim_law_mean_approximate(&c->cluster.restart),
-                             node_replacement_ns(c),
+                             fault_wait_ns(c),
                              c->restart.delay_ns};
     int64_t sum = 0;
 

@@ -11,6 +11,7 @@
 
 #include "models/bitset.h"
 
+struct model_config;
 struct model_world;
 
 struct model_schedule {
@@ -56,6 +57,16 @@ bool inputs_found(struct model_world *w, uint32_t attempt);
 void inputs_given_up(struct model_world *w, uint32_t attempt, uint64_t missing);
 // The worker is dead: attempts elsewhere that still read from it fail.
 void inputs_worker_died(struct model_world *w, uint32_t worker);
+// A running attempt waits until the frozen workers that hold its inputs continue.
+void inputs_await_frozen(struct model_world *w, uint32_t attempt);
+// The same for all attempts that still read, after this worker froze.
+void inputs_worker_froze(struct model_world *w, uint32_t worker);
+// A frozen worker continues. Its readers fail if it has dropped their inputs.
+void inputs_worker_thawed(struct model_world *w);
+// How long TCP retransmits unacknowledged data before it closes a connection.
+int64_t inputs_tcp_timeout_ns(const struct model_config *config);
+// The size of an attempt's partition, as schedule_output_bytes gives it.
+uint64_t schedule_stored_bytes(struct model_world *w, const struct model_attempt *attempt);
 
 void schedule_attempt_start(struct model_world *w, uint32_t attempt); // event
 void schedule_attempt_end(struct model_world *w, uint32_t attempt);   // event

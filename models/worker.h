@@ -58,6 +58,10 @@ struct model_worker {
     int64_t reported_ns;        // its last answer to the question for its partitions; -1: none
     int64_t disconnected_ns;
     int64_t expired_ns;         // when it last dropped all after its full retention time; -1: never
+    uint64_t held_bytes;        // of its partitions
+    bool has_read;              // this process has connections to the other workers,
+    int64_t first_read_ns;      // since then
+    int64_t connection_tried_ns, connection_fails_ns; // its last connection to a vanished host
     struct model_diagnosis disruption; // why it last died, or it and its master gave each other up
 };
 
@@ -67,6 +71,9 @@ struct model_workers {
     // until its death is noticed: the master's view.
     uint32_t *slot_attempt;
     uint32_t n_alive;
+    uint32_t freezes;               // so far
+    int64_t last_thaw_ns;           // no worker is frozen after that
+    uint64_t peak_held_bytes;       // of any one worker
     uint32_t published;             // incarnation whose address is published, 0: none
     uint32_t telling;               // WORKERS_TOLD events under way (counted by election.c)
     struct sim_chunks held_blocks;    // struct model_held
@@ -79,11 +86,15 @@ struct model_workers {
 int workers_init(struct model_world *w);   // all alive, connected to incarnation 1, slots free
 
 // --- the process (worker.c)
-// The process dies now: what it runs ends (worker-failure), what it holds is lost. Graceful: it
-// says good-bye to its master, who notices one latency later; else the master notices by failed
-// heartbeats. No-op when it is dead. A graceful end takes no time: a worker that is told to stop
-// cancels its tasks at once. `root` is why it dies.
-void worker_kill(struct model_world *w, uint32_t worker, bool graceful, enum model_root_cause root);
+enum model_worker_end {
+    MODEL_WORKER_STOPS,    // it cancels its tasks at once, and tells its master
+    MODEL_WORKER_CRASHES,  // its host refuses connections, so heartbeats fail
+    MODEL_WORKER_VANISHES, // with its host, so only timeouts reveal it
+};
+// The process dies now: what it runs ends (worker-failure), what it holds is lost. No-op when it is
+// dead. `root` is why it dies.
+void worker_kill(struct model_world *w, uint32_t worker, enum model_worker_end end,
+                 enum model_root_cause root);
 void worker_back(struct model_world *w, uint32_t worker);  // event: a new process, without data
 // The process does nothing for so long (a long collection, a stopped host): what it runs takes that
 // much longer, and what reaches it waits.
@@ -152,7 +163,7 @@ int64_t worker_takes_refusal_ns(struct model_world *w, uint32_t worker);
 // The worker is frozen from now on: when its master takes it for dead.
 void worker_silence_unnoticed(struct model_world *w, uint32_t worker);
 // The worker died now: when its master learns of it.
-void worker_death_unnoticed(struct model_world *w, uint32_t worker, bool graceful);
+void worker_death_unnoticed(struct model_world *w, uint32_t worker, enum model_worker_end end);
 // Events DEAD_NOTICED and GOODBYE: the master learns that the worker of a registration is gone.
 void worker_dead_noticed(struct model_world *w, uint32_t worker, uint64_t registration);
 

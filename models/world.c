@@ -44,7 +44,7 @@ static const uint8_t class_of[MODEL_EVENT_KINDS] = {
     [MODEL_EVENT_THAW] = SIM_CLASS_HAPPENING,
     [MODEL_EVENT_STEPS_DOWN] = SIM_CLASS_HAPPENING,
     [MODEL_EVENT_MASTER_SILENT] = SIM_CLASS_TIMER,
-    [MODEL_EVENT_SPLIT_TIMEOUT] = SIM_CLASS_TIMER,
+    [MODEL_EVENT_ASK_TIMEOUT] = SIM_CLASS_TIMER,
     [MODEL_EVENT_MASTER_WAKES] = SIM_CLASS_HAPPENING,
     [MODEL_EVENT_SAVE] = SIM_CLASS_FAULT,
     [MODEL_EVENT_PUBLISHED] = SIM_CLASS_HAPPENING,
@@ -347,8 +347,8 @@ static void dispatch_master(struct model_world *w, const struct sim_event *event
         faults_thaw(w, event->entity, event->arg);
     else if (event->kind == MODEL_EVENT_INPUT_MISSING)
         inputs_given_up(w, event->entity, event->arg);
-    else if (event->kind == MODEL_EVENT_SPLIT_TIMEOUT)
-        splits_request_timed_out(w, event->entity);
+    else if (event->kind == MODEL_EVENT_ASK_TIMEOUT)
+        master_call_timed_out(w, event->entity, (enum model_incident)event->arg);
     else if (event->kind == MODEL_EVENT_FAILURE_REPORT)
         master_failure_report(w, event->entity, event->arg);
     else if (event->kind == MODEL_EVENT_LEADERSHIP_LOST)

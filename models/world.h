@@ -64,6 +64,7 @@ enum model_stream {
                                // entity 1: whether one that wakes up sends out more before; from
                                // 2 on: whether a worker hears of an orderly end from the election
     MODEL_STREAM_RECORDS = 23, // where a producer begins to deal them: entity subtask, n = 0
+    MODEL_STREAM_EXIT_NOTICE = 24, // entity worker, n-th death
 };
 
 // Kinds of simulation events. The class of each is fixed (contract.md section 2, "At one instant").
@@ -120,7 +121,8 @@ enum model_event_kind {
     MODEL_EVENT_PUBLISHED,     // happening: the output is published; entity = the last attempt
     MODEL_EVENT_MASTER_SILENT, // timer: entity = worker; its heartbeat timeout for a frozen master;
                                // arg = worker_life
-    MODEL_EVENT_SPLIT_TIMEOUT, // timer: entity = attempt; a frozen master has not answered it
+    MODEL_EVENT_ASK_TIMEOUT, // timer: entity = attempt; a frozen master has not answered it; arg =
+                             // the incident
     MODEL_EVENT_KINDS
 };
 
@@ -167,6 +169,7 @@ struct model_attempt { // 48 bytes; index = low 32 bits of the library's attempt
     bool worker_died : 1; // before its finish report arrived
     bool closed : 1;      // its worker has let go of its output, while it ran (H36)
     bool cut : 1;         // a worker died that it still reads from
+    bool stalled : 1;     // it waits for an input on a frozen worker
 };
 
 // --- stages and subtasks, as the current master sees them (besides what the library owns)
@@ -209,6 +212,7 @@ struct model_world_stage {
     int64_t snapshots_end_ns; // its coordinator serializes snapshots until then (cpu.c)
     uint64_t damage;       // grows when a partition of the stage is gone
     uint64_t damage_checked; // its value when the whole output was last looked through
+    uint32_t freezes_checked; // workers.freezes when no frozen worker held any of its output
     uint32_t missing;        // and the first subtask whose output was not there then, MODEL_NONE
 };
 

@@ -18,6 +18,10 @@ void recoup__job_up_since(struct recoup_job *job, int64_t since_ns);
 // Between recoup_create() and START.
 void recoup__job_outputs_apart(struct recoup_job *job, bool released);
 
+// No partition is released because its consumers have finished, as with Flink's
+// jobmanager.partition.release-during-job-execution: false. Between recoup_create() and START.
+void recoup__job_keeps_partitions(struct recoup_job *job);
+
 // After a write or a flush that failed, Flink flushes its buffer once more as it closes the file,
 // so that what had been written stands there twice. Not where an error does not end recording
 // (event-store.on-error: rearm). Between recoup_create() and START.

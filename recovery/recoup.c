@@ -156,6 +156,13 @@ void recoup__job_outputs_apart(struct recoup_job *job, bool released)
     job->state.outputs_apart_released = released;
 }
 
+void recoup__job_keeps_partitions(struct recoup_job *job)
+{
+    RECOUP_ASSERT(job != NULL);
+    RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
+    job->releases.keeps_all = true;
+}
+
 uint64_t recoup__job_overflows(const struct recoup_job *job)
 {
     return job->store != NULL ? recoup__store_overflows(job->store) : 0;

@@ -135,6 +135,9 @@ void recoup__releases_finished(struct recoup__releases *releases, uint32_t stage
     uint32_t wait_for = releases->after_point ? take : 0;
     RECOUP_ASSERT(recoup__state_initialized(releases->state, stage));
     RECOUP_ASSERT(recoup__state_is_finished(state, stage, subtask));
+    if (releases->keeps_all) {
+        return;
+    }
     for (uint32_t e = 0; e < state->graph->nodes[stage].in_count; e++) {
         const struct recoup_edge_spec *edge = recoup__graph_in(state->graph, stage, e);
         uint32_t producers = state->stages[edge->producer].parallelism;
@@ -155,7 +158,7 @@ void recoup__releases_finished(struct recoup__releases *releases, uint32_t stage
 int recoup__releases_recovered(struct recoup__releases *releases)
 {
     const struct recoup__state *state = releases->state;
-    if (!releases->recovered_too) {
+    if (!releases->recovered_too || releases->keeps_all) {
         return 0;
     }
     int rc = reserve(releases, state->graph->n_stages);

@@ -32,6 +32,7 @@ struct recoup__releases {
     struct recoup__state *state;
     bool after_point;                    // policy partitions.release-after
     bool recovered_too;                  // policy partitions.release-recovered
+    bool keeps_all;                      // see recoup__job_keeps_partitions
     struct recoup__release_range *queue; // ring
     uint32_t capacity;
     uint32_t head;

@@ -95,11 +95,19 @@ bool advice_is_worse_type(const struct advice *advice, bool is_recommended,
                           : is_worse(&a->current, &b->current);
 }
 
+bool advice_has_type(const struct advice *advice, enum scenario_failure_type type)
+{
+    return type < SCENARIO_FAILURE_NONE || (advice->job.input.rates.types & ADVISE_ONLY(type)) != 0;
+}
+
 enum scenario_failure_type advice_worst_type(const struct advice *advice, bool is_recommended)
 {
     enum scenario_failure_type worst = SCENARIO_FAILURE_KILLED;
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_NONE; type++) {
-        worst = advice_is_worse_type(advice, is_recommended, type, worst) ? type : worst;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (advice_has_type(advice, type) &&
+            advice_is_worse_type(advice, is_recommended, type, worst)) {
+            worst = type;
+        }
     }
     return worst;
 }
@@ -118,6 +126,45 @@ int64_t advice_period_ns(const struct advice *advice)
     int64_t given_ns = advice->job.input.rates.period_ns;
     return given_ns > 0 ? given_ns
                         : (advice_duration_ns(advice) / ASSUMED_PERIOD_NS + 1) * ASSUMED_PERIOD_NS;
+}
+
+struct advise_monthly advice_estimate_month(struct advice *advice,
+                                            const struct advise_variant *variant)
+{
+    struct advise_job *job = &advice->job;
+    const struct model_cluster *cluster = &job->scenario.config.cluster;
+    const int64_t duration = advice_duration_ns(advice);
+    const uint64_t slots = (uint64_t)cluster->workers * cluster->slots;
+    const struct advise_schedule schedule = {advice_period_ns(advice), &duration, &cluster->workers,
+                                             &slots};
+    struct advise_monthly month = {.runs = 0};
+    if (job->input.rates.types != 0 && duration > 0) {
+        advise_monthly_estimate(job, variant, &schedule, &month);
+    }
+    return month;
+}
+
+double advice_weigh_delay(const struct advice *advice, enum scenario_failure_type type,
+                          double delay_ns)
+{
+    const struct advise_monthly *month = &advice->month_recommended;
+    return month->runs > 0 ? month->failures_of[type] * delay_ns : delay_ns;
+}
+
+enum scenario_failure_type advice_costliest_type(const struct advice *advice)
+{
+    enum scenario_failure_type costliest = SCENARIO_FAILURE_NONE;
+    double largest_ns = 0;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct results_summary *summary = &advice->effects[type].recommended;
+        double delay_ns =
+            advice_weigh_delay(advice, type, summary->costs[RESULTS_COST_EFFECTIVE_DELAY].mean);
+        if (type != SCENARIO_FAILURE_NONE && delay_ns > largest_ns) {
+            costliest = type;
+            largest_ns = delay_ns;
+        }
+    }
+    return costliest;
 }
 
 bool advice_exceeds_exposure(const struct advice *advice)

@@ -13,8 +13,9 @@
 #include "advisor/advise/experiments/harm.h"
 #include "advisor/advise/experiments/monthly.h"
 
-#define ADVICE_ALTERNATIVES_MAX 20u // the fixed ones, and one for each fix that can be withheld
+#define ADVICE_ALTERNATIVES_MAX 24u // the fixed ones, and one for each fix that can be withheld
 #define ADVICE_TIMEOUT_TRIALS_MAX 6u
+#define ADVICE_REMEDIES_MAX 6u
 #define ADVICE_TITLE_SIZE 64u
 
 // The effect of the recommended options on one type of failure.
@@ -33,9 +34,20 @@ struct advice_alternative {
     bool is_preferred;
     bool is_withheld;                   // it is a fix that did harm
     enum scenario_failure_type failure; // that was simulated
-    struct results_summary summary;
+    struct results_summary before, summary; // with the recommended options, and with the change
     struct results_comparison change; // from the recommended options
     struct results_comparison usual;  // the same without a failure
+};
+
+// A way to lessen the cost of lost TaskManagers, on top of the recommended options.
+struct advice_remedy {
+    const char *name; // in JSON
+    char title[ADVICE_TITLE_SIZE];
+    char note[ADVICE_TITLE_SIZE]; // its main cost or condition, for a table
+    const char *details;          // sentences on how to apply it
+    struct advise_monthly month;
+    uint64_t shuffle_peak_bytes; // per TaskManager, if it keeps partitions; else 0
+    double break_even;           // of nodes that are not reclaimed, as a share of the price; else 0
 };
 
 // A fix that is not among the options to paste, because it did harm in the simulation.
@@ -73,6 +85,8 @@ struct advice {
     struct advice_effect effects[SCENARIO_FAILURE_COUNT];
     struct advice_alternative alternatives[ADVICE_ALTERNATIVES_MAX];
     uint32_t n_alternatives;
+    struct advice_remedy remedies[ADVICE_REMEDIES_MAX]; // by the delay that remains
+    uint32_t n_remedies;
     struct advice_loss loss;
     struct advise_monthly month_current, month_recommended; // if the input has rates
     bool is_tuned; // the default sweep ran, whether or not it changed the plan
@@ -95,6 +109,11 @@ void advice_review_plan(struct advice *advice);
 void advice_review_runs(struct advice *advice);
 // Simulates the alternatives to the plan.
 void advice_find_alternatives(struct advice *advice);
+// Simulates the remedies, if lost TaskManagers cost the most in the month.
+void advice_find_remedies(struct advice *advice);
+// Simulates the month of a variant. It has no runs if the input has no rates.
+struct advise_monthly advice_estimate_month(struct advice *advice,
+                                            const struct advise_variant *variant);
 
 // The context in which the plan counts as applied.
 struct hazard_context advice_context_with_plan(const struct advice *advice);
@@ -107,6 +126,13 @@ void advice_withhold(struct advice *advice, const struct advice_withheld *withhe
 void advice_explain_withheld(const struct advice_withheld *withheld, struct results_text *text);
 // The number of recommended options.
 uint32_t advice_count_options(const struct advice *advice);
+// Whether `effects` has this type of failure. NONE is not one.
+bool advice_has_type(const struct advice *advice, enum scenario_failure_type type);
+// The delay of one failure, times the failures of its type per month if there are rates.
+double advice_weigh_delay(const struct advice *advice, enum scenario_failure_type type,
+                          double delay_ns);
+// The type with the largest such delay under the recommended options; NONE if none has a delay.
+enum scenario_failure_type advice_costliest_type(const struct advice *advice);
 // The failure type with the worst result, under the current or the recommended options.
 enum scenario_failure_type advice_worst_type(const struct advice *advice, bool is_recommended);
 // Whether a type has a worse result than another, under the current or the recommended options.

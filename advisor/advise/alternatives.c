@@ -21,6 +21,7 @@ static bool simulate(struct advice *advice, struct advice_alternative *alternati
     struct advise_trials before =
         advise_simulate(job, &(struct advise_variant){.plan = &advice->plan}, types);
     struct advise_trials after = advise_simulate(job, &variant, types);
+    alternative->before = advise_summarize(job, before.of[type]);
     alternative->summary = advise_summarize(job, after.of[type]);
     alternative->change = advise_compare(job, before.of[type], after.of[type]);
     alternative->usual =
@@ -170,12 +171,36 @@ static void try_tolerating_pause(struct advice *advice)
     if (advice_pause_suspends_zookeeper(advice) && hazard_value(&check, KEY_TOLERATE).number == 0) {
         hazard_remedy(&context, hazard_find("ZOOKEEPER-BREAK"), &finding);
     }
-    hazard_protect_split_requests(&check, scenario_failure_pause_ns(&advice->job.input.failure));
+    hazard_raise_ask_timeout(&check, scenario_failure_pause_ns(&advice->job.input.failure));
     struct advice_alternative alternative = {.title = "Let the job wait for a paused JobManager",
                                              .failure = SCENARIO_FAILURE_PAUSED,
                                              .fix = finding.fix};
     if (finding.fix.n_options > 0) {
         try_alternative(advice, &alternative, NULL);
+    }
+}
+
+static void try_shorter_stall(struct advice *advice)
+{
+    const struct hazard_context context = advice_context_with_plan(advice);
+    const struct model_config *config = &advice->job.scenario.config;
+    struct hazard_finding finding;
+    if (!model_workers_hold_partitions(config)) {
+        return;
+    }
+    hazard_remedy(&context, hazard_find("SILENT-HOST"), &finding);
+    struct advice_alternative timeout = {.title = "Shorten the connect timeout (SILENT-HOST)",
+                                         .failure = SCENARIO_FAILURE_WORKER_NODE_LOST,
+                                         .fix = finding.fix};
+    struct advice_alternative sysctl = timeout;
+    if (finding.fix.n_options > 0) {
+        try_alternative(advice, &timeout, NULL);
+    }
+    if (config->cluster.tcp_retries > HAZARD_SHORT_TCP_RETRIES) {
+        (void)snprintf(sysctl.title, sizeof(sysctl.title),
+                       "Set the sysctl net.ipv4.tcp_retries2=8 (SILENT-HOST)");
+        hazard_cost(&sysctl.fix, "%s", finding.hazard->caveat);
+        try_alternative(advice, &sysctl, HAZARD_SHORT_TCP_RETRIES_SET);
     }
 }
 
@@ -186,6 +211,7 @@ void advice_find_alternatives(struct advice *advice)
     try_hdfs(advice);
     try_standby(advice);
     try_tolerating_pause(advice);
+    try_shorter_stall(advice);
     for (uint32_t i = 0; i < advice->n_withheld; i++) {
         offer_withheld(advice, &advice->withheld[i]);
     }

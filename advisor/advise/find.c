@@ -40,10 +40,10 @@ static bool has_cost(const struct advice_effect *effect)
 void advice_measure(struct advice *advice)
 {
     struct advise_job *job = &advice->job;
-    struct advise_trials current =
-        advise_simulate(job, &(struct advise_variant){0}, ADVISE_ALL_TYPES);
+    unsigned types = ADVISE_ALL_TYPES | job->input.rates.types;
+    struct advise_trials current = advise_simulate(job, &(struct advise_variant){0}, types);
     struct advise_trials recommended =
-        advise_simulate(job, &(struct advise_variant){.plan = &advice->plan}, ADVISE_ALL_TYPES);
+        advise_simulate(job, &(struct advise_variant){.plan = &advice->plan}, types);
     for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         advice->effects[type] = (struct advice_effect){
             .current = advise_summarize(job, current.of[type]),
@@ -52,22 +52,6 @@ void advice_measure(struct advice *advice)
             .is_worse =
                 advise_does_harm(job, ADVISE_HARM_DELAY, current.of[type], recommended.of[type])};
         advice->effects[type].has_cost = has_cost(&advice->effects[type]);
-    }
-}
-
-static void estimate_month(struct advice *advice)
-{
-    struct advise_job *job = &advice->job;
-    const struct model_cluster *cluster = &job->scenario.config.cluster;
-    const int64_t duration = advice_duration_ns(advice);
-    const uint64_t slots = (uint64_t)cluster->workers * cluster->slots;
-    const struct advise_schedule schedule = {advice_period_ns(advice), &duration, &cluster->workers,
-                                             &slots};
-    if (job->input.rates.types != 0 && duration > 0) {
-        advise_monthly_estimate(job, &(struct advise_variant){0}, &schedule,
-                                &advice->month_current);
-        advise_monthly_estimate(job, &(struct advise_variant){.plan = &advice->plan}, &schedule,
-                                &advice->month_recommended);
     }
 }
 
@@ -90,7 +74,10 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
     advice_review_plan(advice);
     advice_review_runs(advice);
     advice_find_alternatives(advice);
-    estimate_month(advice);
+    advice->month_current = advice_estimate_month(advice, &(struct advise_variant){0});
+    advice->month_recommended =
+        advice_estimate_month(advice, &(struct advise_variant){.plan = &advice->plan});
+    advice_find_remedies(advice);
     return job->status;
 }
 

@@ -153,8 +153,8 @@ void advice_timeouts_fix(const struct hazard_context *context, const struct haza
         set(&s, HAZARD_JOBMANAGER, KEY_WORKER_WAIT, choice->worker_wait_ns);
     }
     describe_cost(&s);
-    hazard_protect_split_requests(&(struct hazard_check){.context = context, .finding = finding},
-                                  choice->split_wait_ns);
+    hazard_raise_ask_timeout(&(struct hazard_check){.context = context, .finding = finding},
+                             choice->split_wait_ns);
 }
 
 void advice_timeouts_complete(const struct hazard_context *context,

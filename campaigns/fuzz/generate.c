@@ -21,6 +21,7 @@ static const struct fuzz_kind kinds[] = {
     {"drain", MODEL_FAULT_TERMINATE, 1, false,
      "drain: master, grace: <0|1|30> s, workers: <0|1|1>"},
     {"node loss", MODEL_FAULT_KILL, 1, false, "node-loss: master, workers: <0|1>"},
+    {"worker's node loss", MODEL_FAULT_KILL, 1, false, "node-loss: worker" TARGET},
     {"power loss", MODEL_FAULT_KILL, 2, true, "power-loss: master, workers: <0|0|1>"},
     {"partition master", MODEL_FAULT_PARTITION, 1, true, "partition: master, for: " SPAN},
     {"HA unreachable", MODEL_FAULT_UNREACHABLE, 1, true, "partition: master, heals-after: " SPAN},

@@ -285,6 +285,8 @@ static bool compare_sample(struct blessing *b, const struct campaign_sample *sam
         results_text_add(lines, "replaces a baseline of single seeds, and its tolerances\n");
     } else if (old->n_failure_types == 1) {
         results_text_add(lines, "adds the other failure types to a baseline of crashes\n");
+    } else if (old->n_crashes > 0 && old->n_failure_types < request->n_types) {
+        results_text_add(lines, "adds the failure type taskmanager-node-loss\n");
     }
     bool ok = has_same_runs || campaign_sample_describe(sample, lines);
     if (old->pause_ns != request->pause_ns) {

@@ -78,6 +78,10 @@ static void put_fault(const struct campaign_explain *e, const struct campaign_en
         results_text_add(text, "ZooKeeper restarts");
     } else if (e->scenario->config.faults[strike->fault].loses_power) {
         results_text_add(text, "The JobManager's node loses power");
+    } else if (strike->worker != UINT32_MAX &&
+               e->scenario->config.faults[strike->fault].node_workers > 0) {
+        results_text_format(text, "The node of TaskManager %" PRIu32 " is %s", strike->worker,
+                            kind == MODEL_FAULT_KILL ? "lost" : "drained");
     } else if (e->scenario->config.faults[strike->fault].drains_node) {
         results_text_add(text, "The JobManager's node is drained");
     } else if (strike->worker == UINT32_MAX) {

@@ -20,7 +20,7 @@ struct campaign_check_options;
 struct campaign_sample_request {
     const struct campaign_check_options *options;
     uint32_t runs;    // of each failure type
-    uint32_t n_types; // the first ones: SCENARIO_FAILURE_COUNT, or 1 for the process crash alone
+    uint32_t n_types; // the first ones; an older baseline has fewer than SCENARIO_FAILURE_COUNT
     int64_t pause_ns;
     const struct scenario_baseline_crash *repeated; // NULL: derive the seeds from the scenario's
     uint32_t workers;

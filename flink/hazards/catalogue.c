@@ -18,9 +18,9 @@
 const struct hazard *hazard_at(uint32_t index)
 {
     static const struct hazard *const *const subjects[] = {
-        hazards_of_files,    hazards_of_availability, hazards_of_output,
-        hazards_of_shutdown, hazards_of_partitions,   hazards_of_event_log,
-        hazards_of_recovery, hazards_of_resources,    hazards_of_restarts};
+        hazards_of_files,      hazards_of_availability, hazards_of_output,    hazards_of_shutdown,
+        hazards_of_partitions, hazards_of_workers,      hazards_of_event_log, hazards_of_recovery,
+        hazards_of_resources,  hazards_of_restarts};
     for (size_t i = 0; i < sizeof(subjects) / sizeof(subjects[0]); i++) {
         for (const struct hazard *const *entry = subjects[i]; *entry != NULL; entry++) {
             if (index-- == 0) {

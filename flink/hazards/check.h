@@ -83,15 +83,18 @@ void hazard_cost(struct hazard_fix *fix, const char *format, ...)
 // A fix should make at most one in this many crashes hang the job (FIRST-SECOND).
 #define HAZARD_CRASHES_PER_HANG 500
 #define HAZARD_SHORT_FLUSH_NS (100 * NS_PER_MS)
-// The cost of that interval, where it is part of another rule's fix.
+// The value of net.ipv4.tcp_retries2 that SILENT-HOST names, and the override that simulates it.
+#define HAZARD_SHORT_TCP_RETRIES 8u
+#define HAZARD_SHORT_TCP_RETRIES_SET "cluster.tcp-retries=8"
+// The cost of the short flush interval, where it is part of another rule's fix.
 #define HAZARD_SHORT_FLUSH_COST "Up to ten flushes per second keep FIRST-SECOND hangs rare."
 // Adds the short flush interval to the finding's fix if the job needs it for that.
 void hazard_limit_early_hangs(struct hazard_check *check);
 // The time that a timeout must tolerate for a pause of this length: a fifth more, rounded up.
 int64_t hazard_pause_tolerance_ns(int64_t pause_ns);
 // Adds a longer pekko.ask.timeout to the finding's fix if a JobManager pause of this length can
-// fail the job's sources.
-void hazard_protect_split_requests(struct hazard_check *check, int64_t pause_ns);
+// fail subtasks that start or request a split.
+void hazard_raise_ask_timeout(struct hazard_check *check, int64_t pause_ns);
 
 // The entries, by subject. Each list ends with NULL.
 extern const struct hazard *const hazards_of_files[];
@@ -99,6 +102,7 @@ extern const struct hazard *const hazards_of_availability[];
 extern const struct hazard *const hazards_of_output[];
 extern const struct hazard *const hazards_of_shutdown[];
 extern const struct hazard *const hazards_of_partitions[];
+extern const struct hazard *const hazards_of_workers[];
 extern const struct hazard *const hazards_of_event_log[];
 extern const struct hazard *const hazards_of_recovery[];
 extern const struct hazard *const hazards_of_resources[];

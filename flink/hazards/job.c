@@ -144,7 +144,6 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
         job.max_parallelism = (uint32_t)larger(job.max_parallelism, parallelism[i]);
         job.has_committer = job.has_committer || stage->commits;
         job.has_input_format = job.has_input_format || stage->source.is_input_format;
-        job.requests_splits = job.requests_splits || stage->source.present;
         job.has_adaptive_join = job.has_adaptive_join || stage->adaptive_join;
     }
     estimate_durations(config, parallelism, &job);
@@ -177,7 +176,6 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     all->slots = (uint32_t)larger(all->slots, job->slots);
     all->has_committer = all->has_committer || job->has_committer;
     all->has_input_format = all->has_input_format || job->has_input_format;
-    all->requests_splits = all->requests_splits || job->requests_splits;
     all->has_adaptive_join = all->has_adaptive_join || job->has_adaptive_join;
     all->restart_ns = larger(all->restart_ns, job->restart_ns);
     all->reconnect_ns = larger(all->reconnect_ns, job->reconnect_ns);

@@ -34,6 +34,9 @@
 #define KEY_MAX_PARALLELISM "execution.batch.adaptive.auto-parallelism.max-parallelism"
 #define KEY_DEFAULT_PARALLELISM "parallelism.default"
 
+#define KEY_CONNECT_TIMEOUT "taskmanager.network.netty.client.connectTimeoutSec"
+#define KEY_RELEASE_PARTITIONS "jobmanager.partition.release-during-job-execution"
+
 #define KEY_RESTART "restart-strategy.type"
 
 #endif

@@ -95,8 +95,6 @@ static void ask_workers(struct model_world *w, bool on)
 static void release(struct model_world *w, const struct recoup_partition *partitions, uint32_t n)
 {
     SIM_ASSERT(n == 0 || partitions != NULL);
-    if (!w->config->release_partitions && w->master.running)
-        return; // jobmanager.partition.release-during-job-execution: false
     for (uint32_t i = 0; i < n; i++) {
         SIM_ALWAYS(attempt_index(partitions[i].attempt) < w->n_attempts);
         worker_release(w, attempt_index(partitions[i].attempt), w->incidents.release);

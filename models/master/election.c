@@ -433,12 +433,27 @@ void election_unreachable(struct model_world *w, int64_t lasts_ns)
     SIM_ASSERT(e->back_ns > w->now_ns);
 }
 
+// On YARN, a leader that steps down stops its workers and exits
+// (ResourceManagerServiceImpl.revokeLeadership). Returns whether it does.
+static bool exits_with_workers(struct model_world *w)
+{
+    struct model_election *e = &w->election;
+
+    if (!w->config->master.stops_workers || w->master.terminating) {
+        return false;
+    }
+    e->stops_workers = true;
+    e->back_ns = 0;
+    master_terminate(w, w->config->timeouts.heartbeat_timeout_ns);
+    return true;
+}
+
 void election_steps_down(struct model_world *w, uint32_t incarnation, bool was_frozen)
 {
     struct model_election *e = &w->election;
 
     SIM_ASSERT(incarnation <= e->incarnation);
-    if (!w->master.alive || w->master.incarnation != incarnation) {
+    if (!w->master.alive || w->master.incarnation != incarnation || exits_with_workers(w)) {
         return;
     }
     // Seen on Flink 1.20.5. With Kubernetes, the workers learn of it from the election and keep
@@ -457,6 +472,10 @@ bool election_misses_renewal(struct model_world *w, int64_t lasts_ns)
     const struct model_ha *ha = &w->config->ha;
 
     SIM_ASSERT(w->election.leading && lasts_ns >= 0);
+    if (ha->kind == MODEL_HA_ZOOKEEPER && election_waits_for_leader(w) &&
+        election_claim_left_ns(w) <= lasts_ns) {
+        return true;
+    }
     return (ha->kind == MODEL_HA_KUBERNETES ||
             (ha->kind == MODEL_HA_ZOOKEEPER && !ha->tolerates_suspended)) &&
            patience_ns(w) < lasts_ns;
@@ -464,7 +483,11 @@ bool election_misses_renewal(struct model_world *w, int64_t lasts_ns)
 
 bool election_waits_for_leader(const struct model_world *w)
 {
-    return w->config->ha.kind == MODEL_HA_KUBERNETES && !w->config->master.standby;
+    const struct model_config *config = w->config;
+
+    return !config->master.standby &&
+           (config->ha.kind == MODEL_HA_KUBERNETES ||
+            (config->ha.kind == MODEL_HA_ZOOKEEPER && config->master.stops_workers));
 }
 
 void election_hangs(struct model_world *w, int64_t wakes_ns)
@@ -487,6 +510,9 @@ void election_restarts(struct model_world *w, int64_t lasts_ns)
         return;
     }
     e->held_until_ns = 0;
+    if (exits_with_workers(w)) {
+        return;
+    }
     e->down_until_ns = w->now_ns + found_again_ns(w, lasts_ns);
     e->back_ns = e->down_until_ns;
     e->suspended = true;

@@ -269,6 +269,27 @@ void master_attempt_failed(struct model_world *w, uint32_t index, uint64_t missi
     worker_task_ended(w, attempt->worker);
 }
 
+void master_call_waits(struct model_world *w, uint32_t index, int64_t asked_ns,
+                       enum model_incident incident)
+{
+    int64_t timeout_ns = asked_ns + w->config->timeouts.ask_timeout_ns;
+
+    if (timeout_ns < w->master.thaws_ns)
+        world_push(w, timeout_ns > w->now_ns ? timeout_ns : w->now_ns, MODEL_EVENT_ASK_TIMEOUT,
+                   index, incident);
+}
+
+void master_call_timed_out(struct model_world *w, uint32_t index, enum model_incident incident)
+{
+    const struct model_attempt *attempt = world_attempt(w, index);
+
+    if (attempt->state != MODEL_ATTEMPT_RUNNING || w->workers.list[attempt->worker].frozen)
+        return;
+    SIM_ASSERT(w->master.alive && w->master.thaws_ns > w->now_ns);
+    incident_mark(w, index, incident_now(w, incident, MODEL_ROOT_GC_PAUSE));
+    master_attempt_failed(w, index, MODEL_INPUTS_THERE);
+}
+
 // A dead worker's slots look free until its death is noticed, so that subtasks are deployed there
 // again and again. Each time the call is refused, which is one more failure of a task.
 void master_attempt_refused(struct model_world *w, uint32_t index)
@@ -277,9 +298,13 @@ void master_attempt_refused(struct model_world *w, uint32_t index)
 
     SIM_ASSERT(attempt->state == MODEL_ATTEMPT_ENDED);
     SIM_ASSERT(attempt->incarnation == w->master.incarnation);
-    incident_mark(w, index, w->workers.list[attempt->worker].disruption);
-    world_push(w, w->now_ns + w->config->cluster.refused_ns, MODEL_EVENT_FAILURE_REPORT, index,
-               MODEL_INPUTS_THERE);
+    struct model_diagnosis why = w->workers.list[attempt->worker].disruption;
+    // A host that has vanished refuses nothing, so the call times out.
+    int64_t after_ns = why.incident == MODEL_INCIDENT_TASKMANAGER_VANISHED
+                           ? w->config->timeouts.ask_timeout_ns
+                           : w->config->cluster.refused_ns;
+    incident_mark(w, index, why);
+    world_push(w, w->now_ns + after_ns, MODEL_EVENT_FAILURE_REPORT, index, MODEL_INPUTS_THERE);
 }
 
 // Tells the library that the output which the master believes to be there is not.
@@ -361,7 +386,7 @@ void master_worker_lost(struct model_world *w, uint32_t worker)
     w->incidents.failure = w->workers.list[worker].disruption;
     fail_subtasks_of(w, worker);
     event.worker_lost.worker = worker;
-    if (m->alive && !w->ended)
+    if (m->alive && !w->ended && !w->config->has_remote_shuffle)
         master_step(w, &event);
     after_failure(w);
 }

@@ -5,10 +5,19 @@
 // and does not have it is asked again for as long as the request back-off lasts (Flink's
 // PartitionConnectionException and PartitionNotFoundException). A worker that dies while others
 // still read from it fails them, whoever has read everything goes on.
+//
+// Reads have no timeout, and the master cancels no reader when it gives a worker up. A reader
+// therefore waits for a frozen worker, and for a host that has vanished until its connection fails.
 #include "models/master.h"
 #include "models/world.h"
+#include "sim/time_units.h"
 
 #include "sim/banned.h"
+
+// Linux doubles the retransmission timeout from 200 ms up to 120 s, which takes nine steps.
+#define TCP_RTO_MIN_NS (200 * NS_PER_MS)
+#define TCP_RTO_MAX_NS (120 * NS_PER_S)
+#define TCP_DOUBLINGS 9u
 
 void schedule_partition_gone(struct model_world *w, uint32_t attempt)
 {
@@ -52,6 +61,20 @@ static uint32_t first_missing_of_all(struct model_world *w, struct model_world_s
     return found;
 }
 
+// The producers that an attempt reads over an edge: `first` and those after it, before `end`.
+static void producers_of(const struct model_world *w, const struct model_attempt *attempt,
+                         const struct recoup_edge_spec *edge, uint32_t *first, uint32_t *end)
+{
+    const struct model_world_stage *stage = &w->stages[attempt->stage];
+    uint32_t count = w->stages[edge->producer].parallelism;
+
+    *first = 0;
+    if (edge->exchange == RECOUP_POINTWISE)
+        recoup_pointwise_producers(count, stage->parallelism, attempt->gid - stage->gid_first,
+                                   first, &count);
+    *end = *first + count;
+}
+
 // The first producer, as stage << 32 | subtask, whose output the attempt reads and which is not
 // there; MODEL_INPUTS_THERE: none.
 static uint64_t missing_input(struct model_world *w, const struct model_attempt *attempt)
@@ -62,16 +85,10 @@ static uint64_t missing_input(struct model_world *w, const struct model_attempt 
     for (uint32_t e = 0; e < stage->n_in_edges; e++) {
         const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
         struct model_world_stage *producer = &w->stages[edge->producer];
-        uint32_t end = producer->parallelism, found;
-        if (edge->exchange == RECOUP_POINTWISE) {
-            uint32_t first, count;
-            recoup_pointwise_producers(producer->parallelism, stage->parallelism,
-                                       attempt->gid - stage->gid_first, &first, &count);
-            end = first + count;
-            found = first_missing(w, producer, first, end);
-        } else {
-            found = first_missing_of_all(w, producer);
-        }
+        uint32_t first, end;
+        producers_of(w, attempt, edge, &first, &end);
+        uint32_t found = edge->exchange == RECOUP_POINTWISE ? first_missing(w, producer, first, end)
+                                                            : first_missing_of_all(w, producer);
         if (found < end)
             return (uint64_t)edge->producer << 32 | found;
     }
@@ -121,16 +138,58 @@ static void inherit_incident(struct model_world *w, uint32_t index, uint64_t mis
     incident_mark(w, index, diagnosis);
 }
 
+int64_t inputs_tcp_timeout_ns(const struct model_config *config)
+{
+    uint32_t retries = config->cluster.tcp_retries;
+    uint32_t doublings = retries < TCP_DOUBLINGS ? retries : TCP_DOUBLINGS;
+
+    return ((INT64_C(2) << doublings) - 1) * TCP_RTO_MIN_NS +
+           (retries - doublings) * TCP_RTO_MAX_NS;
+}
+
+// When a reader that asks a vanished host now gets its error. The readers of a worker share one
+// connection to each host, and so its end. An open one ends when TCP gives up, and a new one after
+// the connect timeout.
+static int64_t connection_fails_ns(struct model_world *w, uint32_t index)
+{
+    struct model_worker *worker = &w->workers.list[world_attempt(w, index)->worker];
+    int64_t vanished_ns = incident_of(w, index).at_ns;
+    int64_t connect_ns = w->config->timeouts.connect_timeout_s * NS_PER_S;
+    bool has_tried = worker->connection_tried_ns >= vanished_ns && worker->connection_fails_ns > 0;
+
+    if (has_tried && worker->connection_fails_ns > w->now_ns)
+        return worker->connection_fails_ns;
+    bool is_open = !has_tried && worker->has_read && worker->first_read_ns < vanished_ns;
+    worker->connection_tried_ns = w->now_ns;
+    // Without a connect timeout, Linux gives up after about as long as Flink's default.
+    worker->connection_fails_ns = w->now_ns + (is_open          ? inputs_tcp_timeout_ns(w->config)
+                                               : connect_ns > 0 ? connect_ns
+                                                                : TCP_RTO_MAX_NS);
+    return worker->connection_fails_ns;
+}
+
+static bool reads_vanished_host(const struct model_world *w, uint32_t index)
+{
+    return incident_of(w, index).incident == MODEL_INCIDENT_TASKMANAGER_VANISHED;
+}
+
 bool inputs_found(struct model_world *w, uint32_t index)
 {
     const struct model_attempt *attempt = world_attempt(w, index);
+    struct model_worker *worker = &w->workers.list[attempt->worker];
     uint64_t missing = missing_input(w, attempt);
 
     SIM_DEBUG_ASSERT(attempt->state == MODEL_ATTEMPT_RUNNING);
+    if (!worker->has_read && w->stages[attempt->stage].n_in_edges > 0) {
+        worker->has_read = true;
+        worker->first_read_ns = w->now_ns;
+    }
     if (missing == MODEL_INPUTS_THERE)
         return true;
     inherit_incident(w, index, missing);
-    int64_t left_ns = lost_with_worker(w, missing) ? 0 : asking_ns(&w->config->timeouts);
+    int64_t left_ns = reads_vanished_host(w, index)  ? connection_fails_ns(w, index) - w->now_ns
+                      : lost_with_worker(w, missing) ? 0
+                                                     : asking_ns(&w->config->timeouts);
     if (left_ns == 0)
         master_attempt_failed(w, index, missing);
     else
@@ -146,44 +205,145 @@ void inputs_given_up(struct model_world *w, uint32_t index, uint64_t missing)
     SIM_ASSERT(world_attempt(w, index)->state != MODEL_ATTEMPT_RUNNING);
 }
 
+static void fail_at(struct model_world *w, uint32_t index, int64_t at_ns)
+{
+    struct model_attempt *attempt = world_attempt(w, index);
+
+    SIM_ASSERT(attempt->state == MODEL_ATTEMPT_RUNNING);
+    SIM_ASSERT(at_ns >= w->now_ns);
+    // An event that comes too early schedules itself again.
+    if (at_ns < attempt->end_ns)
+        world_push(w, at_ns, MODEL_EVENT_ATTEMPT_END, index, 0);
+    attempt->cut = true;
+    attempt->end_ns = at_ns;
+}
+
 // The attempt fails when it asks for more of its inputs: a sort or a join may work for long before.
 static void cut(struct model_world *w, uint32_t index)
 {
     struct model_attempt *attempt = world_attempt(w, index);
     int64_t read_ns = attempt->start_ns + w->config->stages[attempt->stage].reading_ns;
 
-    SIM_ASSERT(attempt->state == MODEL_ATTEMPT_RUNNING);
-    SIM_ASSERT(read_ns > w->now_ns);
+    if (reads_vanished_host(w, index))
+        fail_at(w, index, connection_fails_ns(w, index));
+    else if (attempt->stalled)
+        fail_at(w, index, w->now_ns);
+    else if (read_ns < attempt->end_ns)
+        fail_at(w, index, read_ns);
     attempt->cut = true;
-    if (read_ns < attempt->end_ns) {
-        attempt->end_ns = read_ns;
-        world_push(w, read_ns, MODEL_EVENT_ATTEMPT_END, index, 0);
-    }
 }
 
-static bool still_reads(const struct model_world *w, const struct model_attempt *attempt)
+// The attempt in a slot of the cluster, if it still reads its inputs; else MODEL_NONE.
+static uint32_t reader_in(const struct model_world *w, uint32_t slot)
 {
-    uint32_t stage = attempt->stage;
+    uint32_t index = w->workers.slot_attempt[slot];
 
-    SIM_ASSERT(attempt->start_ns <= w->now_ns || attempt->state != MODEL_ATTEMPT_RUNNING);
-    return attempt->state == MODEL_ATTEMPT_RUNNING && w->stages[stage].n_in_edges > 0 &&
-           w->now_ns - attempt->start_ns < w->config->stages[stage].reading_ns;
+    if (index == MODEL_NONE)
+        return MODEL_NONE;
+    const struct model_attempt *attempt = world_attempt(w, index);
+    bool reads = attempt->state == MODEL_ATTEMPT_RUNNING &&
+                 w->stages[attempt->stage].n_in_edges > 0 &&
+                 (attempt->stalled ||
+                  w->now_ns - attempt->start_ns < w->config->stages[attempt->stage].reading_ns);
+    return reads ? index : MODEL_NONE;
+}
+
+static uint32_t count_slots(const struct model_world *w)
+{
+    return w->master.running ? w->config->cluster.workers * w->config->cluster.slots : 0;
 }
 
 void inputs_worker_died(struct model_world *w, uint32_t worker)
 {
-    uint32_t slots = w->config->cluster.slots;
-
     SIM_ASSERT(!w->workers.list[worker].alive);
-    for (uint32_t i = 0; w->master.running && i < w->config->cluster.workers * slots; i++) {
-        uint32_t attempt = w->workers.slot_attempt[i];
-        if (i / slots == worker || attempt == MODEL_NONE ||
-            !still_reads(w, world_attempt(w, attempt)))
-            continue;
-        uint64_t missing = missing_input(w, world_attempt(w, attempt));
+    for (uint32_t slot = 0; slot < count_slots(w); slot++) {
+        uint32_t index = reader_in(w, slot);
+        uint64_t missing =
+            index != MODEL_NONE ? missing_input(w, world_attempt(w, index)) : MODEL_INPUTS_THERE;
         if (missing != MODEL_INPUTS_THERE && lost_with_worker(w, missing)) {
-            inherit_incident(w, attempt, missing);
-            cut(w, attempt);
+            inherit_incident(w, index, missing);
+            cut(w, index);
         }
+    }
+}
+
+// --- frozen workers ------------------------------------------------------------------------------
+
+// When all workers that hold the attempt's inputs run again, but for `ignored`; now at the
+// earliest.
+static int64_t inputs_thaw_ns(struct model_world *w, const struct model_attempt *attempt,
+                              uint32_t ignored)
+{
+    const struct model_world_stage *stage = &w->stages[attempt->stage];
+    int64_t thaws_ns = w->now_ns;
+
+    for (uint32_t e = 0; e < stage->n_in_edges && !w->config->has_remote_shuffle; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
+        struct model_world_stage *producer = &w->stages[edge->producer];
+        bool any_frozen = false;
+        uint32_t at, end;
+        // A frozen worker finishes nothing, so a stage without output there stays so.
+        if (producer->freezes_checked == w->workers.freezes)
+            continue;
+        producers_of(w, attempt, edge, &at, &end);
+        for (; at < end && thaws_ns < w->workers.last_thaw_ns; at++) {
+            uint32_t gid = producer->gid_first + at;
+            uint32_t holder = output_present(w, gid)
+                                  ? world_attempt(w, w->subtasks[gid].attempt)->worker
+                                  : MODEL_NONE;
+            if (holder == MODEL_NONE || !w->workers.list[holder].frozen)
+                continue;
+            any_frozen = true;
+            if (holder != ignored && w->workers.list[holder].thaws_ns > thaws_ns)
+                thaws_ns = w->workers.list[holder].thaws_ns;
+        }
+        if (!any_frozen && at == end && edge->exchange == RECOUP_ALL_TO_ALL)
+            producer->freezes_checked = w->workers.freezes;
+    }
+    return thaws_ns;
+}
+
+// The attempt's end already allows for a wait until `waits_ns`.
+static void stall(struct model_world *w, struct model_attempt *attempt, int64_t waits_ns)
+{
+    int64_t thaws_ns = inputs_thaw_ns(w, attempt, MODEL_NONE);
+
+    attempt->stalled = thaws_ns > w->now_ns;
+    // A reader that is going to fail keeps its time.
+    if (thaws_ns > waits_ns && !attempt->cut)
+        attempt->end_ns += thaws_ns - waits_ns;
+}
+
+void inputs_await_frozen(struct model_world *w, uint32_t index)
+{
+    stall(w, world_attempt(w, index), w->now_ns);
+}
+
+void inputs_worker_froze(struct model_world *w, uint32_t worker)
+{
+    for (uint32_t slot = 0; slot < count_slots(w); slot++) {
+        uint32_t index = reader_in(w, slot);
+        if (index == MODEL_NONE)
+            continue;
+        struct model_attempt *attempt = world_attempt(w, index);
+        const struct model_worker *own = &w->workers.list[attempt->worker];
+        int64_t waits_ns = attempt->stalled ? inputs_thaw_ns(w, attempt, worker) : w->now_ns;
+        stall(w, attempt, own->frozen && own->thaws_ns > waits_ns ? own->thaws_ns : waits_ns);
+    }
+}
+
+void inputs_worker_thawed(struct model_world *w)
+{
+    for (uint32_t slot = 0; slot < count_slots(w); slot++) {
+        uint32_t index = reader_in(w, slot);
+        if (index == MODEL_NONE || !world_attempt(w, index)->stalled)
+            continue;
+        struct model_attempt *attempt = world_attempt(w, index);
+        uint64_t missing = missing_input(w, attempt);
+        if (missing != MODEL_INPUTS_THERE && !attempt->cut) {
+            inherit_incident(w, index, missing);
+            cut(w, index);
+        }
+        attempt->stalled = inputs_thaw_ns(w, attempt, MODEL_NONE) > w->now_ns;
     }
 }

@@ -75,6 +75,8 @@ static bool create_job(struct model_world *w)
         recoup__job_outputs_apart(m->job, w->config->release_partitions);
         recoup__job_flushes_again(m->job);
     }
+    if (error == 0 && !w->config->release_partitions)
+        recoup__job_keeps_partitions(m->job);
     if (error == 0) {
         recoup__job_snapshot_heads(m->job, COORDINATOR_HEAD_BYTES);
         error = master_pad(w);
@@ -261,7 +263,8 @@ static void die(struct model_world *w, enum death how)
         workers_master_disconnects(w);
     else
         workers_master_killed(w);
-    if (how == DEATH_KILLED)
+    // YARN counts the exit after a lost leadership as a failed attempt.
+    if (how == DEATH_KILLED || (w->election.stops_workers && !w->election.got_sigterm))
         election_process_died(w);
     election_leader_gone(w, how == DEATH_IN_ORDER);
 }

@@ -256,6 +256,19 @@ uint64_t schedule_output_bytes(struct model_world *w, const struct model_attempt
                                             : splits_output_bytes(w, attempt, (uint64_t)drawn);
 }
 
+uint64_t schedule_stored_bytes(struct model_world *w, const struct model_attempt *attempt)
+{
+    // This repeats the draw of the finish report, so it is neither counted nor observed.
+    uint64_t drawn = w->draws.counts[MODEL_STREAM_OUTPUT];
+    struct model_draw *last_draws = w->last_draws;
+
+    w->last_draws = NULL;
+    uint64_t bytes = schedule_output_bytes(w, attempt);
+    w->draws.counts[MODEL_STREAM_OUTPUT] = drawn;
+    w->last_draws = last_draws;
+    return bytes;
+}
+
 static void deploy(struct model_world *w, uint32_t gid, uint32_t worker)
 {
     struct model_subtask *subtask = &w->subtasks[gid];
@@ -325,6 +338,9 @@ void schedule_attempt_start(struct model_world *w, uint32_t index)
     }
     attempt->state = MODEL_ATTEMPT_RUNNING;
     ledger_started(w, index);
+    // The worker reports the start and expects an answer (TaskExecutor.updateTaskExecutionState).
+    if (w->master.thaws_ns > w->now_ns)
+        master_call_waits(w, index, w->now_ns, MODEL_INCIDENT_START_TIMED_OUT);
     if (!inputs_found(w, index))
         return;
     if (w->config->stages[stage].commits)
@@ -332,12 +348,16 @@ void schedule_attempt_start(struct model_world *w, uint32_t index)
     bool pulls = splits_are_pulled(w, stage);
     // A draw is a long chain of dependent operations: before the checks the processor does both at
     // once.
-    if (!pulls)
+    if (w->config->stages[stage].source.pools_reruns)
+        attempt->end_ns = w->now_ns + pooling_duration_ns(w, index);
+    else if (!pulls)
         attempt->end_ns =
             w->now_ns + duration_sample_ns(w, attempt, MODEL_STREAM_DURATION, attempt->gid,
                                            attempt->gid - w->stages[stage].gid_first);
     if (w->stages[stage].coordinator != MODEL_NONE)
         splits_attempt_started(w, index);
+    if (w->workers.last_thaw_ns > w->now_ns)
+        inputs_await_frozen(w, index);
     invariants_attempt_started(w, index);
     if (!pulls)
         world_push(w, attempt->end_ns, MODEL_EVENT_ATTEMPT_END, index, 0);

@@ -208,10 +208,13 @@ void workers_master_disconnects(struct model_world *w)
         struct model_worker *self = worker_of(w, i);
 
         if (w->election.stops_workers && self->alive) {
+            enum model_root_cause root =
+                w->election.got_sigterm ? MODEL_ROOT_STOP : MODEL_ROOT_ZOOKEEPER_BREAK;
+
             if (self->connected) {
-                worker_disconnect(w, i, false, disconnect_incident(w, MODEL_ROOT_STOP));
+                worker_disconnect(w, i, false, disconnect_incident(w, root));
             }
-            worker_kill(w, i, true, MODEL_ROOT_STOP);
+            worker_kill(w, i, MODEL_WORKER_STOPS, root);
         }
         forget(w, i);
         if (counts_on(w, self)) {
@@ -518,7 +521,7 @@ void worker_slots_ready(struct model_world *w, uint32_t worker, uint64_t life)
 
 // When failed heartbeats tell the master: at the last of the tolerated number of failed requests,
 // or after a whole heartbeat timeout without an answer.
-static int64_t silence_noticed(struct model_world *w, uint32_t worker)
+static int64_t silence_noticed(struct model_world *w, uint32_t worker, bool is_refused)
 {
     const struct model_timeouts *timeouts = &w->config->timeouts;
     int64_t next_ns, by_timeout_ns, by_failures_ns;
@@ -532,7 +535,7 @@ static int64_t silence_noticed(struct model_world *w, uint32_t worker)
     if (by_timeout_ns < w->now_ns) {
         by_timeout_ns = w->now_ns;
     }
-    if (timeouts->heartbeat_rpc_failures <= 0) {
+    if (timeouts->heartbeat_rpc_failures <= 0 || !is_refused) {
         return by_timeout_ns;
     }
     by_failures_ns = next_ns + (timeouts->heartbeat_rpc_failures - 1) *
@@ -559,7 +562,7 @@ void worker_silence_unnoticed(struct model_world *w, uint32_t worker)
     }
 }
 
-void worker_death_unnoticed(struct model_world *w, uint32_t worker, bool graceful)
+void worker_death_unnoticed(struct model_world *w, uint32_t worker, enum model_worker_end end)
 {
     const struct model_worker *self = worker_of(w, worker);
 
@@ -571,13 +574,21 @@ void worker_death_unnoticed(struct model_world *w, uint32_t worker, bool gracefu
         SIM_ASSERT(self->frozen);
         return;  // the master has already removed it after a heartbeat timeout
     }
-    if (graceful) {
+    if (end == MODEL_WORKER_STOPS) {
         world_push(w, w->now_ns + worker_latency_to_master(w, worker), MODEL_EVENT_WORKER_GOODBYE,
                    worker, self->registrations);
-    } else {
-        world_push(w, silence_noticed(w, worker), MODEL_EVENT_WORKER_DEAD_NOTICED, worker,
-                   self->registrations);
+        return;
     }
+    int64_t noticed_ns = silence_noticed(w, worker, end == MODEL_WORKER_CRASHES);
+    // The platform sees a process exit, but not a node that is silent
+    // (ActiveResourceManager.onWorkerTerminated).
+    if (end == MODEL_WORKER_CRASHES && w->config->cluster.reports_exits) {
+        int64_t reported_ns =
+            w->now_ns + world_sample(w, &w->config->cluster.exit_notice, MODEL_STREAM_EXIT_NOTICE,
+                                     worker, self->deaths, worker);
+        noticed_ns = reported_ns < noticed_ns ? reported_ns : noticed_ns;
+    }
+    world_push(w, noticed_ns, MODEL_EVENT_WORKER_DEAD_NOTICED, worker, self->registrations);
 }
 
 void worker_dead_noticed(struct model_world *w, uint32_t worker, uint64_t registration)
@@ -600,6 +611,10 @@ void worker_dead_noticed(struct model_world *w, uint32_t worker, uint64_t regist
         worker_disconnect(w, worker, keeps_always(w), self->disruption);
     }
     lose_registration(w, worker);
+    // The platform deletes it, which ends the wait of its readers (stopWorkerIfSupported).
+    if (self->frozen && self->connected && w->config->cluster.reports_exits) {
+        worker_kill(w, worker, MODEL_WORKER_CRASHES, MODEL_ROOT_GC_PAUSE);
+    }
     if (self->alive && !self->frozen && w->master.alive && !w->ended && w->workers.published != 0) {
         worker_leader_seen(w, worker, w->workers.published);
     }

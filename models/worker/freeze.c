@@ -22,6 +22,10 @@ void worker_freeze(struct model_world *w, uint32_t worker, int64_t lasts_ns)
         if (index != MODEL_NONE && world_attempt(w, index)->state == MODEL_ATTEMPT_RUNNING)
             world_attempt(w, index)->end_ns += lasts_ns; // its planned end, or next request
     }
+    w->workers.freezes++;
+    if (self->thaws_ns > w->workers.last_thaw_ns)
+        w->workers.last_thaw_ns = self->thaws_ns;
+    inputs_worker_froze(w, worker);
     worker_silence_unnoticed(w, worker);
     world_push(w, self->thaws_ns, MODEL_EVENT_THAW, worker, self->deaths);
     SIM_ASSERT(self->thaws_ns >= w->now_ns);
@@ -41,6 +45,7 @@ void worker_thaw(struct model_world *w, uint32_t worker)
     else if (self->connected && self->told)
         worker_notices_loss(w, worker);
     self->told = false;
+    inputs_worker_thawed(w);
     if (w->workers.published != 0 && w->workers.published != self->refused_by &&
         (!self->connected || self->leader != w->workers.published))
         worker_leader_seen(w, worker, w->workers.published);

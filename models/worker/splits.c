@@ -190,11 +190,8 @@ uint64_t splits_output_bytes(struct model_world *w, const struct model_attempt *
 // (RpcTaskOperatorEventGateway).
 static void await_answer(struct model_world *w, uint32_t index, int64_t asked_ns)
 {
-    int64_t timeout_ns = asked_ns + w->config->timeouts.ask_timeout_ns;
-
-    if (timeout_ns < w->master.thaws_ns)
-        world_push(w, timeout_ns > w->now_ns ? timeout_ns : w->now_ns, MODEL_EVENT_SPLIT_TIMEOUT,
-                   index, 0);
+    if (!w->config->stages[world_attempt(w, index)->stage].source.pushes_splits)
+        master_call_waits(w, index, asked_ns, MODEL_INCIDENT_SPLIT_TIMED_OUT);
 }
 
 void splits_master_frozen(struct model_world *w, int64_t lasts_ns)
@@ -204,7 +201,8 @@ void splits_master_frozen(struct model_world *w, int64_t lasts_ns)
     for (uint32_t i = 0; i < w->n_attempts; i++) {
         struct model_attempt *attempt = world_attempt(w, i);
 
-        if (attempt->state != MODEL_ATTEMPT_RUNNING || attempt->splits == MODEL_NONE)
+        if (attempt->state != MODEL_ATTEMPT_RUNNING || attempt->splits == MODEL_NONE ||
+            w->config->stages[attempt->stage].source.pushes_splits)
             continue;
         const struct model_assignment_change *range =
             enumerator_change(coordinator_of(w, attempt->stage), attempt->splits);
@@ -227,17 +225,6 @@ void splits_request_delayed(struct model_world *w, uint32_t index)
     // Otherwise the event is early, because a pause has postponed the request.
     if (attempt->state == MODEL_ATTEMPT_RUNNING && attempt->end_ns <= w->now_ns)
         await_answer(w, index, attempt->end_ns);
-}
-
-void splits_request_timed_out(struct model_world *w, uint32_t index)
-{
-    const struct model_attempt *attempt = world_attempt(w, index);
-
-    if (attempt->state != MODEL_ATTEMPT_RUNNING || w->workers.list[attempt->worker].frozen)
-        return;
-    SIM_ASSERT(w->master.alive && w->master.thaws_ns > w->now_ns);
-    incident_mark(w, index, incident_now(w, MODEL_INCIDENT_SPLIT_TIMED_OUT, MODEL_ROOT_GC_PAUSE));
-    master_attempt_failed(w, index, MODEL_INPUTS_THERE);
 }
 
 // --- back to the pool ----------------------------------------------------------------------------

@@ -131,7 +131,16 @@ void worker_hold(struct model_world *w, uint32_t attempt)
     SIM_ASSERT(a->partition == MODEL_PARTITION_NONE);
     SIM_ASSERT(worker->alive);
     a->partition = MODEL_PARTITION_HELD;
+    if (w->config->has_remote_shuffle) {
+        return;
+    }
     held_add(w, worker, attempt);
+    uint64_t bytes = schedule_stored_bytes(w, a);
+    worker->held_bytes =
+        bytes < INT64_MAX - worker->held_bytes ? worker->held_bytes + bytes : INT64_MAX;
+    if (worker->held_bytes > w->workers.peak_held_bytes) {
+        w->workers.peak_held_bytes = worker->held_bytes;
+    }
 }
 
 // A held partition is gone, for ever.
@@ -143,6 +152,10 @@ static void drop(struct model_world *w, uint32_t attempt, enum model_drop_reason
     SIM_ASSERT(a->partition == MODEL_PARTITION_HELD);
     SIM_ASSERT(reason < MODEL_DROP_REASONS);
     a->partition = reason == MODEL_DROP_KILLED ? MODEL_PARTITION_LOST : MODEL_PARTITION_RELEASED;
+    // A source's bytes depend on its parallelism, which a new master may decide differently.
+    uint64_t *held_bytes = &worker_of(w, a->worker)->held_bytes;
+    uint64_t bytes = schedule_stored_bytes(w, a);
+    *held_bytes -= bytes < *held_bytes ? bytes : *held_bytes;
     if (why.incident != MODEL_INCIDENT_NONE) {
         incident_mark(w, attempt, why);
     }
@@ -157,7 +170,8 @@ void worker_release(struct model_world *w, uint32_t attempt, struct model_diagno
     SIM_ASSERT(attempt < w->n_attempts);
     // A worker that is gone cannot drop anything, nor one that the master only thinks is there.
     if (world_attempt(w, attempt)->partition == MODEL_PARTITION_HELD) {
-        SIM_ASSERT(worker_of(w, world_attempt(w, attempt)->worker)->alive);
+        SIM_ASSERT(worker_of(w, world_attempt(w, attempt)->worker)->alive ||
+                   w->config->has_remote_shuffle);
         drop(w, attempt, MODEL_DROP_ORDERED, why);
     }
 }
@@ -180,6 +194,7 @@ static void drop_all(struct model_world *w, uint32_t worker, enum model_drop_rea
         drop(w, w->workers.report_attempts[i], reason, why);
     }
     held_clear(w, self);
+    self->held_bytes = 0;
     SIM_ASSERT(self->listed == 0);
 }
 
@@ -293,7 +308,8 @@ void workers_discard_finishes(struct model_world *w, uint32_t worker)
 
 // --- death and return ---------------------------------------------------------------------------
 
-void worker_kill(struct model_world *w, uint32_t worker, bool graceful, enum model_root_cause root)
+void worker_kill(struct model_world *w, uint32_t worker, enum model_worker_end end,
+                 enum model_root_cause root)
 {
     const struct model_cluster *cluster = &w->config->cluster;
     struct model_worker *self = worker_of(w, worker);
@@ -309,14 +325,18 @@ void worker_kill(struct model_world *w, uint32_t worker, bool graceful, enum mod
             kill_attempt(w, attempt);
         }
     }
-    self->disruption = incident_now(w, MODEL_INCIDENT_TASKMANAGER_LOST, root);
+    bool vanishes = end == MODEL_WORKER_VANISHES;
+    self->disruption = incident_now(
+        w, vanishes ? MODEL_INCIDENT_TASKMANAGER_VANISHED : MODEL_INCIDENT_TASKMANAGER_LOST, root);
     drop_all(w, worker, MODEL_DROP_KILLED, self->disruption);
-    worker_death_unnoticed(w, worker, graceful);
+    worker_death_unnoticed(w, worker, end);
     w->coordinators.worker_died_ns = w->now_ns;
     self->alive = false;
     self->connected = false;
     self->in_cleanup = false;
     self->dropping = self->clearing = self->frozen = self->told = false;
+    self->has_read = false;
+    self->connection_fails_ns = 0;
     self->connection++;
     self->deaths++;
     w->workers.n_alive--;
@@ -326,6 +346,8 @@ void worker_kill(struct model_world *w, uint32_t worker, bool graceful, enum mod
         int64_t after_ns = world_sample(w, &cluster->restart, MODEL_STREAM_WORKER_RESTART, worker,
                                         self->deaths - 1, worker);
 
+        // Nobody orders a replacement before the silence is noticed.
+        after_ns += vanishes ? w->config->timeouts.heartbeat_timeout_ns : 0;
         world_push(w, w->now_ns + after_ns, MODEL_EVENT_WORKER_BACK, worker, 0);
     }
     SIM_ASSERT(self->listed == 0 || w->error != 0);

@@ -77,7 +77,10 @@ static bool put_failures(struct results_json *json, const struct scenario *scena
     results_json_key(json, "failures");
     results_json_array(json);
     failure.at = "TIME";
-    for (failure.type = 0; failure.type < SCENARIO_FAILURE_NONE; failure.type++) {
+    for (failure.type = 0; failure.type < SCENARIO_FAILURE_COUNT; failure.type++) {
+        if (failure.type == SCENARIO_FAILURE_NONE) {
+            continue;
+        }
         results_text_add(&set, "faults=");
         scenario_failure_faults(scenario, &failure, &set);
         results_json_object(json);

@@ -58,7 +58,8 @@
     X(jobmanager_heap_peak_bytes, 4, r->jobmanager.heap_peak_bytes)                                \
     X(jobmanager_heap_replayed_bytes, 4, r->jobmanager.heap_replayed_bytes)                        \
     X(jobmanager_heap_limit_bytes, 4, r->jobmanager.heap_limit_bytes)                              \
-    X(jobmanager_partition_report_bytes, 2, r->jobmanager.partition_report_bytes)
+    X(jobmanager_partition_report_bytes, 2, r->jobmanager.partition_report_bytes)                  \
+    X(taskmanager_shuffle_peak_bytes, 2, r->shuffle_peak_bytes)
 
 enum results_column_id {
 #define X(column, nullable, expression) RESULTS_COLUMN_##column,

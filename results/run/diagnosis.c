@@ -15,10 +15,13 @@ static const char *const incidents[MODEL_INCIDENT_COUNT] = {
     [MODEL_INCIDENT_OUT_OF_HEAP] = "the JobManager ran out of heap",
     [MODEL_INCIDENT_RECOVERY_FAILED] = "the new JobManager could not use the event log",
     [MODEL_INCIDENT_TASKMANAGER_LOST] = "a TaskManager was lost",
+    [MODEL_INCIDENT_TASKMANAGER_VANISHED] = "a TaskManager's node was lost",
     [MODEL_INCIDENT_TASKMANAGER_PAUSED] = "a paused TaskManager missed heartbeat.timeout",
     [MODEL_INCIDENT_JOBMANAGER_PAUSED] = "the paused JobManager missed heartbeat.timeout",
     [MODEL_INCIDENT_SPLIT_TIMED_OUT] =
         "the paused JobManager did not answer a split request within pekko.ask.timeout",
+    [MODEL_INCIDENT_START_TIMED_OUT] =
+        "the paused JobManager did not answer a starting subtask within pekko.ask.timeout",
     [MODEL_INCIDENT_TASKMANAGER_DISCONNECTED] = "a TaskManager disconnected from the JobManager",
     [MODEL_INCIDENT_PARTITION_RELEASED] = "the job lost a partition that it still needed",
     [MODEL_INCIDENT_STAGE_NOT_INITIALIZED] =

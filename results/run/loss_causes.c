@@ -50,6 +50,18 @@ static const struct hazard *deactivating_rule(const struct hazard_report *lint)
     return NULL;
 }
 
+static bool has_lost_worker_node(const struct model_config *config,
+                                 const struct model_result *result)
+{
+    for (uint32_t i = 0; i < result->n_fired; i++) {
+        const struct model_fault *fault = &config->faults[result->fired[i].fault];
+        if (result->fired[i].fired && fault->loses_node && fault->process == MODEL_PROCESS_WORKER) {
+            return true;
+        }
+    }
+    return false;
+}
+
 const struct hazard *results_loss_rule(const struct hazard_context *context,
                                        const struct hazard_report *lint,
                                        const struct model_result *result, enum model_cause cause)
@@ -57,6 +69,12 @@ const struct hazard *results_loss_rule(const struct hazard_context *context,
     SIM_ALWAYS(cause < MODEL_CAUSE_COUNT);
     if (cause == MODEL_CAUSE_RECOVERY_DISABLED) {
         return deactivating_rule(lint);
+    }
+    // The readers that waited for the node fail, or are reset when the first one has failed.
+    if ((cause == MODEL_CAUSE_TASK_FAILURE || cause == MODEL_CAUSE_DOWNSTREAM_OF_RESET) &&
+        !context->scenario->config.has_remote_shuffle &&
+        has_lost_worker_node(&context->scenario->config, result)) {
+        return hazard_find("SILENT-HOST");
     }
     if (cause == MODEL_CAUSE_NOT_RECORDED &&
         context->scenario->config.storage.durable_at == RECOUP_DURABLE_AT_CLOSE) {

@@ -192,6 +192,10 @@ static void write_jobmanager(const struct model_result *r, struct results_json *
     }
     results_json_put_u64(json, "partition_report_bytes", r->jobmanager.partition_report_bytes);
     results_json_end_object(json);
+    results_json_key(json, "taskmanager");
+    results_json_object(json);
+    results_json_put_u64(json, "shuffle_peak_bytes", r->shuffle_peak_bytes);
+    results_json_end_object(json);
 }
 
 static void write_faults(const struct results_run *run, struct results_json *json)

@@ -49,9 +49,10 @@ static void read_failure(const char *lines, struct survey_conditions *conditions
     char fault[MODEL_NAME_MAX + 16] = "";
     conditions->n_faults = find_faults(lines, fault);
     conditions->failure = conditions->n_faults > 0 ? SCENARIO_FAILURE_COUNT : SCENARIO_FAILURE_NONE;
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_NONE; type++) {
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         const struct scenario_failure_info *info = scenario_failure_info(type);
-        if (conditions->n_faults > 0 && is(lines, fault, info->action, info->process)) {
+        if (conditions->n_faults > 0 && info->action != NULL &&
+            is(lines, fault, info->action, info->process)) {
             conditions->failure = type;
         }
     }

@@ -475,13 +475,14 @@ static void read_crashes(struct reader *r, const struct scenario_node *map, cons
 static void read_failures(struct reader *r, const struct scenario_node *map)
 {
     const char *names[SCENARIO_FAILURE_COUNT];
+    uint32_t n = r->baseline->n_failure_types;
     for (uint32_t i = 0; i < SCENARIO_FAILURE_COUNT; i++) {
         names[i] = scenario_failure_info((enum scenario_failure_type)i)->name;
     }
-    if (!check_keys(r, map, "failures", names, SCENARIO_FAILURE_COUNT, SCENARIO_FAILURE_COUNT)) {
+    if (!check_keys(r, map, "failures", names, n, n)) {
         return;
     }
-    for (uint32_t i = 0; i < SCENARIO_FAILURE_COUNT; i++) {
+    for (uint32_t i = 0; i < n && i < SCENARIO_FAILURE_COUNT; i++) {
         read_crashes(r, map, names[i], (enum scenario_failure_type)i);
     }
 }
@@ -514,7 +515,6 @@ static void read_statistics(struct reader *r, const struct scenario_node *root, 
                        "expectations-met must be true or false");
     }
     r->baseline->expectations_met = met == 1;
-    r->baseline->n_failure_types = has_all_types ? SCENARIO_FAILURE_COUNT : 1;
     read_tolerances(r, scenario_node_find(root, "tolerances"),
                     has_all_types ? SCENARIO_TOLERANCE_COUNT : SCENARIO_MEASURE_DURATION);
     read_settings(r, scenario_node_find(root, "settings"));
@@ -578,6 +578,10 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
     digest(r, root, "scenario", baseline->scenario);
     read_reasons(r, root);
     if (is_statistical) {
+        baseline->n_failure_types = format == SCENARIO_BASELINE_VERSION_SIX_TYPES
+                                        ? SCENARIO_FAILURE_NONE + 1
+                                    : has_all_types ? SCENARIO_FAILURE_COUNT
+                                                    : 1;
         read_statistics(r, root, has_all_types);
         return;
     }

@@ -43,7 +43,8 @@
 
 #define SCENARIO_BASELINE_VERSION 2 // that is written for single seeds
 #define SCENARIO_BASELINE_VERSION_CRASHES 3
-#define SCENARIO_BASELINE_VERSION_STATISTICAL 4 // the newest; all from 1 on are read
+#define SCENARIO_BASELINE_VERSION_SIX_TYPES 4
+#define SCENARIO_BASELINE_VERSION_STATISTICAL 5 // the newest; all from 1 on are read
 #define SCENARIO_BASELINE_CRASHES_MIN 2u
 #define SCENARIO_BASELINE_CRASHES_MAX 5000u // so that the file stays below the loader's limit
 #define SCENARIO_BASELINE_RUNS_MAX 64u
@@ -125,7 +126,7 @@ struct scenario_baseline {
     // The runs of each failure type. 0: the baseline is not statistical, and the members below are
     // unused.
     uint32_t n_crashes;
-    uint32_t n_failure_types; // SCENARIO_FAILURE_COUNT; 1 in version 3
+    uint32_t n_failure_types; // the first ones: all, those up to NONE in version 4, and 1 in 3
     const struct scenario_baseline_crash *crashes[SCENARIO_FAILURE_COUNT];
     int64_t pause_ns; // 0 in version 3
     const char *const *known_issues;

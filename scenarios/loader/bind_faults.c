@@ -271,7 +271,10 @@ static void bind_effect(const struct fault_binding *b)
     b->fault->loses_power = strcmp(node->key, "power-loss") == 0;
     b->fault->loses_node = b->fault->loses_power || strcmp(node->key, "node-loss") == 0;
     b->fault->drains_node = strcmp(node->key, "drain") == 0;
-    b->fault->node_workers = b->fault->loses_node || b->fault->drains_node ? 1 : 0;
+    if (b->fault->loses_node || b->fault->drains_node) {
+        b->fault->node_workers = b->loader->draft.config.cluster.workers_per_node;
+        b->fault->stays_on_node = field(b, "workers") == NULL;
+    }
     b->fault->kind = strcmp(node->key, "kill") == 0        ? MODEL_FAULT_KILL
                      : b->fault->loses_node                ? MODEL_FAULT_KILL
                      : strcmp(node->key, "terminate") == 0 ? MODEL_FAULT_TERMINATE
@@ -316,6 +319,10 @@ static void check_combination(const struct fault_binding *b)
         scenario_error(b->loader, field(b, "workers")->place,
                        "workers must be at most cluster.workers (%" PRIu32 ")",
                        b->loader->draft.config.cluster.workers);
+    }
+    if (field(b, "workers") != NULL && worker && b->fault->node_workers == 0) {
+        scenario_error(b->loader, field(b, "workers")->place,
+                       "workers must be at least 1 for a TaskManager's node");
     }
     refuse(b, "target", worker, "it requires a TaskManager fault");
 }

@@ -264,6 +264,18 @@ static void default_split_sizes(struct scenario_loader *loader, const struct sce
     }
 }
 
+// Import gives a source that pulls its splits `assignment: fixed` with the recorded durations.
+static void decide_split_requests(const struct scenario_node *connector, struct model_stage *stage)
+{
+    struct model_source *source = &stage->source;
+    bool is_fixed = source->assignment == MODEL_ASSIGNMENT_FIXED;
+    bool is_recorded = stage->duration.kind == SIM_LAW_TRACE;
+    source->pushes_splits = connector != NULL && connector->kind == SCENARIO_NODE_SCALAR
+                                ? strcmp(connector->text, "kafka") == 0
+                                : is_fixed && !is_recorded;
+    source->pools_reruns = source->present && is_fixed && is_recorded && !source->pushes_splits;
+}
+
 static void bind_source(struct scenario_loader *loader, const struct scenario_node *map,
                         const char *path, struct model_stage *stage)
 {
@@ -302,6 +314,7 @@ static void bind_source(struct scenario_loader *loader, const struct scenario_no
     } else {
         scenario_error(loader, map->place, "a source needs 'batch-snapshot' or 'connector'");
     }
+    decide_split_requests(named, stage);
 }
 
 static void bind_coordinator(struct scenario_loader *loader, const struct scenario_node *map,

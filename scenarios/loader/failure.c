@@ -24,6 +24,9 @@ static const struct scenario_failure_info types[SCENARIO_FAILURE_COUNT] = {
     [SCENARIO_FAILURE_PAUSED] = {"paused", "pause", "JobManager pause", "a JobManager pause",
                                  "freeze", "master"},
     [SCENARIO_FAILURE_NONE] = {"none", "none", "No failure", "no failure", NULL, NULL},
+    [SCENARIO_FAILURE_WORKER_NODE_LOST] = {"worker-node-lost", "taskmanager-node-loss",
+                                           "TaskManager node loss", "a TaskManager node loss",
+                                           "node-loss", "worker"},
 };
 
 const struct scenario_failure_info *scenario_failure_info(enum scenario_failure_type type)
@@ -94,9 +97,18 @@ struct scenario_failure scenario_failure_of(const struct scenario *scenario)
     return (struct scenario_failure){.type = SCENARIO_FAILURE_KILLED};
 }
 
+bool scenario_failure_is_of_workers(enum scenario_failure_type type)
+{
+    return type == SCENARIO_FAILURE_WORKER_LOST || type == SCENARIO_FAILURE_WORKER_NODE_LOST;
+}
+
 unsigned scenario_node_workers(const struct model_config *config)
 {
-    return config->cluster.workers > 1 || !config->cluster.restart_never ? 1 : 0;
+    const struct model_cluster *cluster = &config->cluster;
+    if (cluster->workers > cluster->workers_per_node) {
+        return cluster->workers_per_node;
+    }
+    return cluster->restart_never ? 0 : cluster->workers;
 }
 
 // --- the list of faults --------------------------------------------------------------------------
@@ -150,7 +162,10 @@ static void append_failure(const struct scenario *scenario, const struct scenari
         results_text_format(text, ", grace: %s", time);
     }
     if (failure->type == SCENARIO_FAILURE_NODE_LOST || failure->type == SCENARIO_FAILURE_DRAINED) {
-        results_text_format(text, ", workers: %u", scenario_node_workers(&scenario->config));
+        // Without the key, the fault takes the TaskManagers of one node.
+        if (scenario_node_workers(&scenario->config) <= 1) {
+            results_text_format(text, ", workers: %u", scenario_node_workers(&scenario->config));
+        }
     } else if (failure->type == SCENARIO_FAILURE_PAUSED) {
         scenario_units_duration_text(scenario_failure_pause_ns(failure), time);
         results_text_format(text, ", for: %s", time);

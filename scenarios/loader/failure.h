@@ -8,7 +8,9 @@
 #include "scenarios/loader/scenario.h"
 #include "sim/time_units.h"
 
-// The order is that of `deaths` in the JSON of `recoup advise`, so new types go before NONE.
+// The order is that of `deaths` in the JSON of `recoup advise`, and of baselines. Later types
+// follow NONE, so that an older baseline has the first ones. `advise` includes them if they have a
+// rate.
 enum scenario_failure_type {
     SCENARIO_FAILURE_KILLED,
     SCENARIO_FAILURE_STOPPED,
@@ -17,12 +19,15 @@ enum scenario_failure_type {
     SCENARIO_FAILURE_WORKER_LOST,
     SCENARIO_FAILURE_PAUSED,
     SCENARIO_FAILURE_NONE, // the run without a failure
+    SCENARIO_FAILURE_WORKER_NODE_LOST,
     SCENARIO_FAILURE_COUNT
 };
 
 // The words of all types but NONE, for help and messages.
-#define SCENARIO_FAILURE_WORDS "crash, shutdown, node-loss, drain, taskmanager-loss, pause"
-#define SCENARIO_FAILURE_CHOICES "crash|shutdown|node-loss|drain|taskmanager-loss|pause|none"
+#define SCENARIO_FAILURE_WORDS                                                                     \
+    "crash, shutdown, node-loss, drain, taskmanager-loss, taskmanager-node-loss, pause"
+#define SCENARIO_FAILURE_CHOICES                                                                   \
+    "crash|shutdown|node-loss|drain|taskmanager-loss|taskmanager-node-loss|pause|none"
 #define SCENARIO_ASSUMED_PAUSE_NS (30 * NS_PER_S)
 
 struct scenario_failure_info {
@@ -59,7 +64,9 @@ struct scenario_failure scenario_failure_of(const struct scenario *scenario);
 int64_t scenario_failure_pause_ns(const struct scenario_failure *failure);
 // Whether a failure replaces this fault of a scenario.
 bool scenario_failure_replaces(const struct model_fault *fault);
-// The number of TaskManagers on the JobManager's node: one, unless none would be left for good.
+// Whether the type concerns TaskManagers alone.
+bool scenario_failure_is_of_workers(enum scenario_failure_type type);
+// The number of TaskManagers on the JobManager's node; 0 if none would be left for good.
 unsigned scenario_node_workers(const struct model_config *config);
 // Appends a value for the path `faults`: the failure, followed by the faults that it does not
 // replace. These include the faults of `--fault`, which must not be applied again.

@@ -75,20 +75,37 @@ static void follow_storage(struct scenario_loader *loader, const struct scenario
     }
 }
 
-// The result becomes part of `master`, so that an exported or simplified scenario keeps it.
-static void follow_master(struct scenario_loader *loader, const char *key, const char *text,
-                          const char *detail)
+// The result becomes part of its section, so that an exported or simplified scenario keeps it.
+static void follow_member(struct scenario_loader *loader, struct scenario_node *section,
+                          const char *key, const char *text, const char *detail)
 {
-    struct scenario_node *master = scenario_node_find(loader->root, "master");
-    if (master == NULL) {
-        master = follow(loader, "master", "{}", detail, NULL);
-    }
-    if (master->kind == SCENARIO_NODE_MAP && scenario_node_find(master, key) == NULL) {
+    if (section->kind == SCENARIO_NODE_MAP && scenario_node_find(section, key) == NULL) {
         struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
         note->detail = detail;
         struct scenario_node *node = scenario_node_default(loader, text, SCENARIO_CONFIG, note);
         node->key = key;
-        scenario_node_append(master, node);
+        scenario_node_append(section, node);
+    }
+}
+
+static void follow_master(struct scenario_loader *loader, const char *key, const char *text,
+                          const char *detail)
+{
+    struct scenario_node *master = scenario_node_find(loader->root, "master");
+    follow_member(loader, master != NULL ? master : follow(loader, "master", "{}", detail, NULL),
+                  key, text, detail);
+}
+
+// Where Flink starts its own TaskManagers, the platform tells it of their exits.
+static void follow_exit_notice(struct scenario_loader *loader, const struct scenario_node *config)
+{
+    struct scenario_node *cluster = scenario_node_find(loader->root, "cluster");
+    if (cluster != NULL && strncmp(loader->preset, "yarn", strlen("yarn")) == 0) {
+        follow_member(loader, cluster, "exit-notice", "{uniform: {from: 0 s, to: 5 s}}",
+                      "YARN's heartbeat interval");
+    } else if (cluster != NULL && config != NULL && config->cluster != NULL &&
+               scenario_flink_starts_workers(config->cluster)) {
+        follow_member(loader, cluster, "exit-notice", "1 s", "config-file: native Kubernetes");
     }
 }
 
@@ -132,6 +149,7 @@ bool scenario_follow_jobmanager(struct scenario_loader *loader, const struct sce
 void scenario_follow_config(struct scenario_loader *loader, const struct scenario_node *config)
 {
     follow_storage(loader, config);
+    follow_exit_notice(loader, config);
     if (config == NULL || config->cluster == NULL) {
         return;
     }

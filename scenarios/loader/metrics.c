@@ -119,6 +119,9 @@ static const struct row rows[] = {
     {{"partition-report", "jobmanager_partition_report_bytes", BYTES, LOW,
       "The largest partition report of one TaskManager."},
      R(jobmanager.partition_report_bytes)},
+    {{"shuffle-peak", "taskmanager_shuffle_peak_bytes", BYTES, LOW,
+      "The most bytes of finished partitions that one TaskManager held, before compression."},
+     R(shuffle_peak_bytes)},
 };
 #define FIXED ((uint32_t)(sizeof(rows) / sizeof(rows[0])))
 

@@ -183,7 +183,8 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_SOURCE, "assignment", SCENARIO_CHOICE, "pull|fixed", 0, 0, "pull", 0,
      MODEL(source, assignment), NONE,
      "Whether subtasks request splits until none is left, or get a fixed share as with Kafka. "
-     "In both cases, a JobManager pause can time out their requests.",
+     "Import writes fixed with recorded durations, and reruns then share their splits. A "
+     "JobManager pause can time out requests, except with kafka, or fixed without a connector.",
      "Flink 1.20 FileSource and IteratorSourceReaderBase pull"},
     {SCENARIO_SECTION_SOURCE, "split-state", SCENARIO_SIZE, NULL, 0, RECOUP_EVENT_SIZE_MAX, NULL, 0,
      MODEL(source, split_state_bytes), NONE,
@@ -208,6 +209,22 @@ static const struct scenario_option rows[] = {
      SCENARIO_REQUIRED, CONFIG(cluster.workers), NONE, "Number of TaskManagers.", NULL},
     {SCENARIO_SECTION_CLUSTER, "slots", SCENARIO_COUNT32, NULL, 1, MODEL_SLOTS_MAX, NULL,
      SCENARIO_REQUIRED, CONFIG(cluster.slots), NONE, "Slots per TaskManager.", NULL},
+    {SCENARIO_SECTION_CLUSTER, "workers-per-node", SCENARIO_COUNT32, NULL, 1, MODEL_WORKERS_MAX,
+     "1", 0, CONFIG(cluster.workers_per_node), NONE,
+     "TaskManagers on one node. A node loss or drain ends them all.", NULL},
+    {SCENARIO_SECTION_CLUSTER, "tcp-retries", SCENARIO_COUNT32, NULL, 1, 255, "15", 0,
+     CONFIG(cluster.tcp_retries), NONE,
+     "The sysctl net.ipv4.tcp_retries2 of the TaskManagers. An open connection to a lost node "
+     "fails "
+     "after 925 s with 15, and after 102 s with 8.",
+     "Linux"},
+    {SCENARIO_SECTION_CLUSTER, "exit-notice", SCENARIO_LAW, NULL, 0, 0, NULL, SCENARIO_FLAG,
+     CONFIG(cluster.exit_notice), CONFIG(cluster.reports_exits),
+     "Time until the platform reports a crashed TaskManager. Such a platform also deletes one "
+     "whose "
+     "heartbeat times out. The default is up to 5 s on YARN, and 1 s if the configuration shows "
+     "native Kubernetes. Elsewhere, only heartbeats reveal a crash.",
+     NULL},
     {SCENARIO_SECTION_CLUSTER, "deploy", SCENARIO_LAW, NULL, 0, 0, NULL, SCENARIO_PRESET_ROW,
      CONFIG(cluster.deploy), NONE, "Time to deploy a subtask.", NULL},
     {SCENARIO_SECTION_CLUSTER, "refused", SCENARIO_DURATION, NULL, 0, TIME_MAX, "100 ms", 0,
@@ -381,23 +398,23 @@ static const struct scenario_option rows[] = {
      "Effect: a process crash (SIGKILL).", NULL},
     {SCENARIO_SECTION_FAULT, "terminate", SCENARIO_CHOICE, PROCESSES, 0, 0, NULL, 0, NONE, NONE,
      "Effect: a graceful shutdown (SIGTERM), as in an eviction or upgrade.", NULL},
-    {SCENARIO_SECTION_FAULT, "drain", SCENARIO_CHOICE, "master|jobmanager", 0, 0, NULL, 0, NONE,
-     NONE, "Effect: the JobManager and the TaskManagers on its node get SIGTERM at the same time.",
-     NULL},
-    {SCENARIO_SECTION_FAULT, "node-loss", SCENARIO_CHOICE, "master|jobmanager", 0, 0, NULL, 0, NONE,
-     NONE,
-     "Effect: the JobManager's node fails. Without a standby, a replacement starts after "
-     "master.replace.",
+    {SCENARIO_SECTION_FAULT, "drain", SCENARIO_CHOICE, PROCESSES, 0, 0, NULL, 0, NONE, NONE,
+     "Effect: the process and the TaskManagers on its node get SIGTERM at the same time.", NULL},
+    {SCENARIO_SECTION_FAULT, "node-loss", SCENARIO_CHOICE, PROCESSES, 0, 0, NULL, 0, NONE, NONE,
+     "Effect: the node fails without closing its connections. Without a standby, a JobManager is "
+     "replaced after master.replace. A TaskManager is replaced after heartbeat.timeout and "
+     "cluster.restart.",
      NULL},
     {SCENARIO_SECTION_FAULT, "power-loss", SCENARIO_CHOICE, "master|jobmanager", 0, 0, NULL, 0,
      NONE, NONE,
      "Effect: like node-loss. On posix and nfs storage, writes that are not yet durable are also "
      "lost or torn at random.",
      NULL},
-    {SCENARIO_SECTION_FAULT, "workers", SCENARIO_COUNT32, NULL, 0, MODEL_WORKERS_MAX, "1", 0,
+    {SCENARIO_SECTION_FAULT, "workers", SCENARIO_COUNT32, NULL, 0, MODEL_WORKERS_MAX, NULL, 0,
      MODEL(fault, node_workers), NONE,
-     "With drain, node-loss and power-loss: the number of random TaskManagers on the node.",
-     ASSUMPTION},
+     "With drain, node-loss and power-loss: the number of TaskManagers that end. The default is "
+     "those of one node (cluster.workers-per-node).",
+     NULL},
     {SCENARIO_SECTION_FAULT, "partition", SCENARIO_CHOICE, "master|jobmanager", 0, 0, NULL, 0, NONE,
      NONE,
      "Effect: the JobManager loses contact with TaskManagers and the HA service, but keeps writing "

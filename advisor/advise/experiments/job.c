@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/advise/experiments/job.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -110,6 +111,7 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
         if (job->status == ADVISE_OK &&
             check_loaded(job, load(job, &job->scenario), &job->scenario)) {
             job->context = hazard_context_of_scenario(&job->scenario);
+            job->input.rates.workers_per_node = job->scenario.config.cluster.workers_per_node;
             note_storage(job, &original);
         }
         scenario_release(&original);
@@ -157,6 +159,12 @@ void advise_variant_overrides(const struct advise_job *job, const struct advise_
     }
     if (variant->extra != NULL) {
         hazard_overrides_add_fix(overrides, &job->context, variant->extra);
+    }
+    if (variant->slots > 0) {
+        const struct model_cluster *cluster = &job->scenario.config.cluster;
+        hazard_overrides_add(overrides, "cluster.slots=%" PRIu32, variant->slots);
+        hazard_overrides_add(overrides, "cluster.workers=%" PRIu32,
+                             cluster->workers * cluster->slots / variant->slots);
     }
     if (variant->set != NULL) {
         hazard_overrides_add(overrides, "%s", variant->set);

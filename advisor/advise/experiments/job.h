@@ -49,6 +49,7 @@ struct advise_variant {
     const struct hazard_report *plan; // fixes to apply; may be NULL
     const struct hazard *omitted;     // except this one; may be NULL
     const struct hazard_fix *extra;   // and this one; may be NULL
+    uint32_t slots;                   // per TaskManager, with the same total; 0: unchanged
     const char *set;                  // a last override; may be NULL
     const char *at;                   // as in struct scenario_failure
     // By job, or NULL. Further failures then follow the first one, at the rates of the input, for a

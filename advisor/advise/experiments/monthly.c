@@ -120,7 +120,7 @@ static struct advise_monthly estimate_job(const struct estimation *e, uint32_t i
         advise_summarize_job(e->job, e->single.of[SCENARIO_FAILURE_NONE], index);
     bool is_complete = exposure.total <= ADVISE_SEQUENCE_EXPOSURE_MAX &&
                        add_runs(&month, month.runs * (1 - hit), &summary);
-    for (int type = 0; is_complete && type < SCENARIO_FAILURE_NONE; type++) {
+    for (int type = 0; is_complete && type < SCENARIO_FAILURE_COUNT; type++) {
         if (exposure.of[type] > 0) {
             summary = advise_summarize_job(
                 e->job, (has_sequences ? &e->sequences : &e->single)->of[type], index);
@@ -129,7 +129,7 @@ static struct advise_monthly estimate_job(const struct estimation *e, uint32_t i
         }
     }
     month.failures = month.runs * exposure.total;
-    for (int type = 0; type < SCENARIO_FAILURE_NONE; type++) {
+    for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         month.failures_of[type] = month.runs * exposure.of[type];
     }
     add_resubmissions(&month);
@@ -161,7 +161,7 @@ void advise_monthly_add(struct advise_monthly *sum, const struct advise_monthly 
 {
     sum->runs += month->runs;
     sum->failures += month->failures;
-    for (int type = 0; type < SCENARIO_FAILURE_NONE; type++) {
+    for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         sum->failures_of[type] += month->failures_of[type];
     }
     sum->added_slot_ns += month->added_slot_ns;

@@ -21,7 +21,7 @@ enum advise_total {
 
 struct advise_monthly {
     double runs;
-    double failures, failures_of[SCENARIO_FAILURE_NONE]; // of all types, and by type
+    double failures, failures_of[SCENARIO_FAILURE_COUNT]; // of all types, and by type
     double totals[ADVISE_TOTALS];
     double variances[ADVISE_TOTALS]; // of these estimates
     double added_slot_ns;            // that the options cost in runs without a failure

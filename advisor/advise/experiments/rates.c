@@ -81,8 +81,9 @@ bool advise_rates_read(struct advise_rates *rates, enum scenario_failure_type ty
     double count = 0;
 
     if (process != NULL) {
-        text = after_word(process,
-                          type == SCENARIO_FAILURE_WORKER_LOST ? "TaskManager" : "JobManager");
+        text = after_word(process, type == SCENARIO_FAILURE_WORKER_LOST        ? "TaskManager"
+                                   : type == SCENARIO_FAILURE_WORKER_NODE_LOST ? "node"
+                                                                               : "JobManager");
     }
     text = text != NULL ? read_number(text, RATE_MAX, &count) : NULL;
     double days = text != NULL ? days_of_interval(text) : 0;
@@ -125,11 +126,15 @@ struct advise_exposure advise_exposure_of(const struct advise_rates *rates, int6
                                           uint32_t workers)
 {
     struct advise_exposure exposure = {.total = 0};
+    uint32_t per_node = rates->workers_per_node > 0 ? rates->workers_per_node : 1;
+    uint32_t nodes = (workers + per_node - 1) / per_node;
 
-    for (int type = 0; type < SCENARIO_FAILURE_NONE; type++) {
+    for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         exposure.of[type] = rates->per_month[type] * (double)duration_ns /
                             (double)ADVISE_NS_PER_MONTH *
-                            (type == SCENARIO_FAILURE_WORKER_LOST ? workers : 1);
+                            (type == SCENARIO_FAILURE_WORKER_LOST        ? workers
+                             : type == SCENARIO_FAILURE_WORKER_NODE_LOST ? nodes
+                                                                         : 1);
         exposure.total += exposure.of[type];
     }
     return exposure;

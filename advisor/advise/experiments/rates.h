@@ -11,10 +11,11 @@
 
 struct advise_rates {
     // Failures per month of one process that runs all the time: of each TaskManager for
-    // WORKER_LOST, and otherwise of the JobManager.
-    double per_month[SCENARIO_FAILURE_NONE];
+    // WORKER_LOST, of each of their nodes for WORKER_NODE_LOST, and otherwise of the JobManager.
+    double per_month[SCENARIO_FAILURE_COUNT];
     unsigned types;    // the bit set of the types that have a rate, which may be 0 per month
     int64_t period_ns; // in which each job runs once; 0: not given
+    uint32_t workers_per_node; // of the job, once it is loaded; 0 counts as 1
     bool has_slot_price;
     double slot_hour_usd;
 };
@@ -30,7 +31,7 @@ bool advise_rates_read_slot_price(struct advise_rates *rates, const char *text);
 
 // The expected failures within a fault-free run.
 struct advise_exposure {
-    double of[SCENARIO_FAILURE_NONE];
+    double of[SCENARIO_FAILURE_COUNT];
     double total;
 };
 // Returns them for a job with this duration and this many TaskManagers.

@@ -50,7 +50,7 @@ static enum scenario_failure_type draw_type(const struct advise_exposure *exposu
 {
     enum scenario_failure_type found = SCENARIO_FAILURE_KILLED;
     double left = uniform * exposure->total;
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_NONE && left >= 0; type++) {
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT && left >= 0; type++) {
         found = exposure->of[type] > 0 ? type : found;
         left -= exposure->of[type];
     }

@@ -30,10 +30,10 @@ static void add_fix_key(const struct hazard_fix *fix, struct results_text *key)
 void advise_variant_key(const struct advise_job *job, const struct advise_variant *variant,
                         struct results_text *key)
 {
-    results_text_format(key, "%" PRId64 " %s %s", job->input.failure.pause_ns,
-                        variant->at != NULL ? variant->at : "",
+    results_text_format(key, "%" PRId64 " %" PRIu32 " %s %s", job->input.failure.pause_ns,
+                        variant->slots, variant->at != NULL ? variant->at : "",
                         variant->set != NULL ? variant->set : "");
-    for (int type = 0; variant->durations_ns != NULL && type < SCENARIO_FAILURE_NONE; type++) {
+    for (int type = 0; variant->durations_ns != NULL && type < SCENARIO_FAILURE_COUNT; type++) {
         results_text_format(key, " %a", job->input.rates.per_month[type]);
     }
     for (uint32_t i = 0; variant->plan != NULL && i < variant->plan->n_findings; i++) {

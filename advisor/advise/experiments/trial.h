@@ -11,7 +11,8 @@
 
 // Sets of failure types.
 #define ADVISE_ONLY(type) (1u << (type))
-#define ADVISE_ALL_TYPES (ADVISE_ONLY(SCENARIO_FAILURE_COUNT) - 1)
+// Those that are simulated even without a rate, and the run without a failure.
+#define ADVISE_ALL_TYPES (ADVISE_ONLY(SCENARIO_FAILURE_NONE + 1) - 1)
 
 struct advise_runs { // plain data: it is copied between processes
     uint64_t n;

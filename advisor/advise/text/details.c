@@ -19,12 +19,11 @@ static void describe_usual_bytes(const struct results_difference *bytes, struct 
     }
 }
 
-void advice_describe_alternative(const struct advice *advice,
-                                 const struct advice_alternative *alternative, bool has_details,
+void advice_describe_alternative(const struct advice_alternative *alternative, bool has_details,
                                  const struct results_style *style, struct results_text *text)
 {
     static const enum results_cost costs[] = {RESULTS_COST_EFFECTIVE_DELAY, RESULTS_COST_LOST_WORK};
-    const struct results_summary *before = &advice->effects[alternative->failure].recommended;
+    const struct results_summary *before = &alternative->before;
     const struct results_summary *after = &alternative->summary;
     results_text_add(text, alternative->title);
     if (!has_details && after->outcomes.bad < before->outcomes.bad) {
@@ -103,10 +102,11 @@ static void print_method(const struct advice *advice, struct results_page *page)
     results_text_format(&text,
                         "Costs are means with their 95%% confidence intervals. Failed runs include "
                         "hung ones. Delay includes the time to rerun a failed job. Each failure "
-                        "occurs at a random time%s. A node loss or drain hits the JobManager %s "
-                        "TaskManager.",
+                        "occurs at a random time%s. A node loss or drain hits the JobManager %s.",
                         replaces_faults ? ", and replaces the scenario's JobManager faults" : "",
-                        scenario_node_workers(config) > 0 ? "and one" : "but no");
+                        scenario_node_workers(config) > 1    ? "and the TaskManagers of its node"
+                        : scenario_node_workers(config) == 1 ? "and one TaskManager"
+                                                             : "but no TaskManager");
     for (uint32_t i = 0; crash->current.outcomes.counts[MODEL_OUTCOME_FAILED] > 0 &&
                          i < advice->findings.n_findings;
          i++) {
@@ -137,8 +137,7 @@ void advice_print_details(const struct advice *advice, struct results_page *page
         if (!advice->alternatives[i].is_preferred) {
             results_text_add(page->text, heading);
             heading = "";
-            advice_describe_alternative(advice, &advice->alternatives[i], true, &page->style,
-                                        &text);
+            advice_describe_alternative(&advice->alternatives[i], true, &page->style, &text);
             results_page_paragraph(page, "  -", 4, RESULTS_PLAIN, &text);
         }
     }

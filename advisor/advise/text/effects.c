@@ -60,6 +60,14 @@ static bool is_uneventful(const struct results_summary *summary)
            summary->costs[RESULTS_COST_LOST_WORK].max == 0;
 }
 
+// The remedies take the room of the types without a rate, unless these end badly or get worse.
+static bool gives_way(const struct advice *advice, enum scenario_failure_type type)
+{
+    const struct advice_effect *effect = &advice->effects[type];
+    return advice->n_remedies > 0 && (advice->job.input.rates.types & ADVISE_ONLY(type)) == 0 &&
+           !effect->has_cost && effect->recommended.outcomes.bad == 0;
+}
+
 static struct layout lay_out(const struct advice *advice, const struct results_style *style)
 {
     bool has_month = advice->month_current.runs > 0;
@@ -72,8 +80,10 @@ static struct layout lay_out(const struct advice *advice, const struct results_s
                      !has_month || style->verbose},
         .units = {[COLUMN_DELAY] = util_time_unit(largest_mean(advice, cost_of(COLUMN_DELAY))),
                   [COLUMN_LOST] = util_slot_time_unit(largest_mean(advice, cost_of(COLUMN_LOST)))}};
-    for (enum scenario_failure_type type = 0; type < NONE; type++) {
-        layout.rows[layout.n_rows++] = type;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (advice_has_type(advice, type) && (style->verbose || !gives_way(advice, type))) {
+            layout.rows[layout.n_rows++] = type;
+        }
     }
     if (has_month) {
         util_sort(layout.rows, layout.n_rows, sizeof(layout.rows[0]), costs_more, advice);

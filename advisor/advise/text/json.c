@@ -80,8 +80,10 @@ void advice_effects_json(const struct advice *advice, struct results_json *json)
     bool has_runs = advice->effects[SCENARIO_FAILURE_KILLED].current.outcomes.runs > 0;
     results_json_key(json, "deaths");
     results_json_array(json);
-    for (enum scenario_failure_type type = 0; has_runs && type < SCENARIO_FAILURE_NONE; type++) {
-        put_effect(json, advice, type);
+    for (enum scenario_failure_type type = 0; has_runs && type < SCENARIO_FAILURE_COUNT; type++) {
+        if (advice_has_type(advice, type)) {
+            put_effect(json, advice, type);
+        }
     }
     results_json_end_array(json);
     results_json_key(json, "no_failure");
@@ -263,6 +265,7 @@ void advice_json(const struct advice *advice, const struct advice_write *write,
     put_lines(&json, advice);
     put_timeouts(&json, advice);
     put_alternatives(&json, advice);
+    advice_remedies_json(advice, &json);
     put_loss(&json, &advice->loss);
     put_findings(&json, "findings", &advice->findings);
     advice_caveats_json(advice, &json);

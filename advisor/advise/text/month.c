@@ -94,7 +94,8 @@ void advise_monthly_print(const struct advise_input *input, const struct advise_
 void advise_monthly_describe_limits(const struct advise_input *input,
                                     const struct advise_monthly *current, struct results_text *text)
 {
-    if (input->rates.types != ADVISE_ONLY(SCENARIO_FAILURE_NONE) - 1) {
+    if ((input->rates.types | ADVISE_ONLY(SCENARIO_FAILURE_NONE)) !=
+        ADVISE_ONLY(SCENARIO_FAILURE_COUNT) - 1) {
         results_text_add(text, " Types without a rate are not counted.");
     }
     if (current->totals[ADVISE_TOTAL_UNFINISHED] > 0) {

@@ -101,32 +101,23 @@ static void print_usual_run(const struct advice *advice, struct results_page *pa
     print_line(page, "Effect", RESULTS_PLAIN, &text);
 }
 
-// The delay that remains, weighted by the rates if there are any.
-static double weigh(const struct advice *advice, enum scenario_failure_type type, double delay_ns)
-{
-    const struct advise_monthly *month = &advice->month_recommended;
-    return month->runs > 0 ? month->failures_of[type] * delay_ns : delay_ns;
-}
-
 static void print_largest_delay(const struct advice *advice, struct results_page *page)
 {
-    enum scenario_failure_type largest = SCENARIO_FAILURE_NONE;
-    double largest_ns = 0;
+    enum scenario_failure_type largest = advice_costliest_type(advice);
     struct results_text text = {0};
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_NONE; type++) {
-        double delay_ns = weigh(advice, type, advice->effects[type].recommended.costs[DELAY].mean);
-        largest = delay_ns > largest_ns ? type : largest;
-        largest_ns = fmax(largest_ns, delay_ns);
-    }
     // Without changes and rates, the headline has said the same.
     if (largest == SCENARIO_FAILURE_NONE ||
         (advice->plan.n_findings == 0 && advice->month_current.runs <= 0)) {
         return;
     }
     const struct results_spread *delay = &advice->effects[largest].recommended.costs[DELAY];
-    results_text_format(&text, "%s delay %s%s.", results_mean(&page->style, DELAY, delay).text,
-                        scenario_failure_occasion(largest).text,
-                        largest == SCENARIO_FAILURE_WORKER_LOST ? ": its partitions are lost" : "");
+    results_text_format(&text, "%s delay %s", results_mean(&page->style, DELAY, delay).text,
+                        scenario_failure_occasion(largest).text);
+    if (scenario_failure_is_of_workers(largest)) {
+        results_text_format(&text, ": %s. --rate compares the remedies",
+                            advice_explain_worker_loss(advice));
+    }
+    results_text_char(&text, '.');
     print_line(page, "Left", RESULTS_PLAIN, &text);
 }
 
@@ -144,7 +135,7 @@ static void print_best_alternative(const struct advice *advice, struct results_p
                                      bad->after < bad->before
                                  ? bad->before - bad->after
                                  : 0;
-        double saved_ns = weigh(advice, one->failure, -one->change.costs[DELAY].mean);
+        double saved_ns = advice_weigh_delay(advice, one->failure, -one->change.costs[DELAY].mean);
         if (!one->is_preferred && !one->is_withheld &&
             (prevented > best_prevented || (prevented == best_prevented && saved_ns > best_ns)) &&
             results_prefer(&one->change, DELAY) == RESULTS_CLEARLY_BETTER) {
@@ -154,7 +145,7 @@ static void print_best_alternative(const struct advice *advice, struct results_p
         }
     }
     if (best != NULL && !page->style.verbose) {
-        advice_describe_alternative(advice, best, false, &page->style, &text);
+        advice_describe_alternative(best, false, &page->style, &text);
         print_line(page, "Option", RESULTS_PLAIN, &text);
     }
 }
@@ -203,12 +194,17 @@ void advice_print_remainder(const struct advice *advice, bool offers_write,
 {
     struct results_text next = {0};
     results_page_line(page);
+    if (advice->n_remedies > 0) {
+        advice_print_remedies(advice, page);
+    }
     print_not_modelled(advice, page);
     print_risks(advice, page);
     if (advice->job.input.path != NULL) {
         print_usual_run(advice, page);
-        print_largest_delay(advice, page);
-        print_best_alternative(advice, page);
+        if (advice->n_remedies == 0) {
+            print_largest_delay(advice, page);
+            print_best_alternative(advice, page);
+        }
         print_assumptions(advice, page);
     }
     results_text_format(&next, "%s%s", offers_write ? "--write makes the changes. " : "",

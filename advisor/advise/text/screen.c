@@ -82,8 +82,7 @@ static void print_preferred_alternatives(const struct advice *advice, struct res
         struct results_text text = {0};
         if (advice->alternatives[i].is_preferred) {
             results_text_add(&text, "Consider first: ");
-            advice_describe_alternative(advice, &advice->alternatives[i], true, &page->style,
-                                        &text);
+            advice_describe_alternative(&advice->alternatives[i], true, &page->style, &text);
             results_page_line(page);
             results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
         }

@@ -20,12 +20,17 @@ void advice_print_effects(const struct advice *advice, struct results_page *page
 // Appends the lines after the options: remaining risks and costs, and assumptions.
 void advice_print_remainder(const struct advice *advice, bool offers_write,
                             struct results_page *page);
+// Why the costliest type of failure costs so much if it is a loss of TaskManagers, as a clause.
+const char *advice_explain_worker_loss(const struct advice *advice);
+// Appends that reason and the table of the remedies, of which there must be one.
+void advice_print_remedies(const struct advice *advice, struct results_page *page);
+// Writes the member `remedies` into the open JSON object.
+void advice_remedies_json(const struct advice *advice, struct results_json *json);
 // Appends the alternatives and the method, for --verbose.
 void advice_print_details(const struct advice *advice, struct results_page *page);
 // Appends a sentence on an alternative and its simulated effect, with its options and costs if
 // `has_details`.
-void advice_describe_alternative(const struct advice *advice,
-                                 const struct advice_alternative *alternative, bool has_details,
+void advice_describe_alternative(const struct advice_alternative *alternative, bool has_details,
                                  const struct results_style *style, struct results_text *text);
 // Whether a risk is an error that no option fixes, and that the simulation assumes to be corrected.
 bool advice_is_blocking(const struct advice *advice, const struct hazard_finding *risk);

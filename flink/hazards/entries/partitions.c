@@ -382,11 +382,10 @@ int64_t hazard_pause_tolerance_ns(int64_t pause_ns)
     return round_up(pause_ns + pause_ns / 5, 5 * NS_PER_S);
 }
 
-void hazard_protect_split_requests(struct hazard_check *check, int64_t pause_ns)
+void hazard_raise_ask_timeout(struct hazard_check *check, int64_t pause_ns)
 {
     int64_t timeout_ns = hazard_pause_tolerance_ns(pause_ns);
-    if (check->context->job.requests_splits &&
-        !scenario_flink_is_later(check->context->config, KEY_ASK_TIMEOUT) &&
+    if (!scenario_flink_is_later(check->context->config, KEY_ASK_TIMEOUT) &&
         hazard_value(check, KEY_ASK_TIMEOUT).number < pause_ns) {
         hazard_set(check, HAZARD_CLUSTER, KEY_ASK_TIMEOUT, hazard_duration(timeout_ns).text);
         hazard_cost(&check->finding->fix, "A call to a hung process fails only after %s.",
@@ -417,7 +416,7 @@ static void raise_heartbeat(struct hazard_check *check, int64_t pause_ns)
 static void gc_pause_fix(struct hazard_check *check)
 {
     raise_heartbeat(check, longest_pause_ns(check->context->scenario, true));
-    hazard_protect_split_requests(check, longest_pause_ns(check->context->scenario, false));
+    hazard_raise_ask_timeout(check, longest_pause_ns(check->context->scenario, false));
 }
 
 static const struct hazard gc_pause = {
@@ -427,15 +426,14 @@ static const struct hazard gc_pause = {
     .description = "Flink treats a process as failed when heartbeat.timeout expires, whatever the "
                    "cause. A TaskManager's tasks fail, and its finished subtasks run again. A "
                    "stall of the JobManager's main thread, which sends the heartbeats, fails every "
-                   "running task. A source subtask fails sooner, when the paused JobManager "
-                   "leaves its split request unanswered for pekko.ask.timeout (10 s).",
+                   "running task. A subtask that starts or requests a split fails sooner, when "
+                   "the paused JobManager does not answer for pekko.ask.timeout (10 s).",
     .evidence = "Flink's documentation. Flink 1.20.5 and 2.3.0: a JobManager pause of 13 s failed "
                 "a job with a FileSource in 2 of 2 runs, and in 0 of 2 with a pekko.ask.timeout of "
                 "40 s.",
     .remedy = "Keep heartbeat.timeout and pekko.ask.timeout above the longest pause in your GC "
               "logs.",
-    .caveat = "Recoup assumes that every source requests its splits. Kafka's source does not, so "
-              "its simulated split timeouts do not occur.",
+    .caveat = "An imported job has no deployment time, so only its split requests time out.",
     .last_resort = "heartbeat.timeout and pekko.ask.timeout must exceed the longest pause in your "
                    "GC logs.",
     .example = "scenarios/tpcds/q72-faultless.yaml --set heartbeat.timeout=10s --set "
@@ -445,6 +443,23 @@ static const struct hazard gc_pause = {
     .fix = gc_pause_fix,
 };
 
+// Elsewhere, a lost leadership costs only the running subtasks.
+static bool zookeeper_break_applies(struct hazard_check *check)
+{
+    const struct hazard_context *context = check->context;
+    bool is_yarn = context->scenario != NULL ? context->scenario->config.master.stops_workers
+                                             : config_is_for_yarn(context->config);
+    if (!is_yarn || hazard_ha(check) != MODEL_HA_ZOOKEEPER || hazard_is_streaming(check) ||
+        hazard_value(check, KEY_TOLERATE).number != 0) {
+        return false;
+    }
+    check->finding->severity = HAZARD_WARNING;
+    hazard_describe(check, KEY_TOLERATE,
+                    "On YARN, a JobManager that loses its connection to ZooKeeper stops all "
+                    "TaskManagers and exits, so all finished work is lost.");
+    return true;
+}
+
 static void zookeeper_break_fix(struct hazard_check *check)
 {
     hazard_set(check, HAZARD_CLUSTER, KEY_TOLERATE, "true");
@@ -452,30 +467,24 @@ static void zookeeper_break_fix(struct hazard_check *check)
 
 static const struct hazard zookeeper_break = {
     .name = "ZOOKEEPER-BREAK",
+    .failure = SCENARIO_FAILURE_PAUSED,
     .severity = HAZARD_NOTE,
-    .title = "a short ZooKeeper outage restarts the running subtasks",
+    .title = "a short ZooKeeper outage ends the JobManager's leadership",
     .description = "The JobManager gives up its leadership when its connection to ZooKeeper is "
                    "suspended, for example during a server restart. It then recovers the job and "
-                   "keeps the finished subtasks.",
+                   "keeps the finished subtasks. On YARN, it stops the TaskManagers and exits, "
+                   "which loses all work and uses one application attempt.",
     .evidence = "Flink 1.20.1: 2 of 2. The job resumed 12 s after a restart of 2 s, and 6 s after "
-                "a restart of 10 s. The fix was tested only with a pause (see TIMEOUTS).",
+                "a restart of 10 s. The fix was tested only with a pause (see TIMEOUTS). "
+                "The behaviour on YARN was read in Flink's source.",
     .remedy = "Set " KEY_TOLERATE " to true.",
     .cost = "A disconnected JobManager acts as the leader until its session expires, possibly at "
             "the same time as its successor.",
     .example = "scenarios/tpcds/q72-faultless.yaml --set preset=standalone-zookeeper --fault '{at: "
                "50%, restart: zookeeper, for: 2 s}'",
     .example_result = "Recovered 1,057 of 1,057 finished subtasks",
+    .applies = zookeeper_break_applies,
     .fix = zookeeper_break_fix,
-};
-
-static const struct hazard worker_lost = {
-    .name = "WORKER-LOST",
-    .severity = HAZARD_NOTE,
-    .title = "partitions were lost with their TaskManager",
-    .description = "Partitions are stored on the TaskManager that produced them. If it fails "
-                   "together with the JobManager, their subtasks run again.",
-    .evidence = "Observed on Flink 1.20.",
-    .remedy = "No option prevents it. Find out why the TaskManager failed or did not reconnect.",
 };
 
 static const struct hazard left_overs = {
@@ -494,4 +503,4 @@ static const struct hazard left_overs = {
 
 const struct hazard *const hazards_of_partitions[] = {
     &race,         &registration, &timer,           &stuck_worker, &wait_short, &master_wakes,
-    &leader_first, &gc_pause,     &zookeeper_break, &worker_lost,  &left_overs, NULL};
+    &leader_first, &gc_pause,     &zookeeper_break, &left_overs,   NULL};

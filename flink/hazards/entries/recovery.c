@@ -321,13 +321,15 @@ static bool remote_shuffle_applies(struct hazard_check *check)
                     "%s is not Flink's built-in service, so a JobManager crash loses all finished "
                     "work.",
                     key);
-    weigh_by_use(check);
+    // The service may well be worth more than job recovery, so only unused recovery is a fault.
+    check->finding->severity =
+        hazard_value(check, KEY_RECOVERY).number != 0 ? HAZARD_WARNING : HAZARD_NOTE;
     return true;
 }
 
 static const struct hazard remote_shuffle = {
     .name = "REMOTE-SHUFFLE",
-    .severity = HAZARD_ERROR,
+    .severity = HAZARD_WARNING,
     .title = "this shuffle service does not support job recovery",
     .description =
         "Flink records job events only if the shuffle master supports batch snapshots. That of "
@@ -335,8 +337,8 @@ static const struct hazard remote_shuffle = {
         "Celeborn's tier for hybrid shuffle keeps its state in the JobManager's memory.",
     .evidence =
         "Read in the source of Flink and of Celeborn 0.5.4 to 0.7.0. Vendors' builds may differ.",
-    .remedy = "For job recovery, remove " KEY_SHUFFLE_SERVICE " or the external hybrid tier"
-              ". Partitions are then stored on the TaskManagers and are lost with them.",
+    .remedy = "Do not rely on job recovery here. A remote service protects against lost "
+              "TaskManagers instead, which is worth more if they fail far more often.",
     .example = "scenarios/defaults.yaml --set "
                "config.shuffle-service-factory.class=RemoteShuffleServiceFactory",
     .example_result = "Recovered 0 of 88 finished subtasks",

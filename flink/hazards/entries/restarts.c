@@ -19,6 +19,10 @@
 // A lost TaskManager fails its own tasks, and then tasks that read its partitions.
 #define FAILURES_PER_SLOT 2
 #define ATTEMPTS_STEP 10
+// The count starts again only after an hour without a failure, so the limit must last for several
+// losses. One took up to seven restarts on Flink 2.3.0, with a backoff of 1 s.
+#define LOSSES_SURVIVED 3
+#define RESTARTS_PER_LOSS 7
 
 static int64_t slots_per_worker(struct hazard_check *check)
 {
@@ -95,8 +99,10 @@ static int64_t round_to_step(int64_t attempts)
 
 static int64_t needed_attempts(struct hazard_check *check)
 {
-    int64_t failures = FAILURES_PER_SLOT * slots_per_worker(check) + attempts_until_noticed(check);
-    return round_to_step(failures);
+    int64_t of_slots = FAILURES_PER_SLOT * slots_per_worker(check);
+    int64_t of_losses = (int64_t)LOSSES_SURVIVED * RESTARTS_PER_LOSS;
+    return round_to_step((of_slots > of_losses ? of_slots : of_losses) +
+                         LOSSES_SURVIVED * attempts_until_noticed(check));
 }
 
 // Before Flink 1.19, exponential-delay has no limit, so a permanent error would never end the job.
@@ -213,10 +219,10 @@ static const struct hazard no_restart = {
                    "of a TaskManager.",
     .evidence = "Flink 1.20.5 with four slots: a lost TaskManager failed the job in 2 of 2 runs "
                 "with fixed-delay and 3 attempts, and used 5 and 9 of 10 attempts. With the fix it "
-                "used 4 and 5.",
+                "used 4 and 5. On Flink 2.3.0, one loss used up to 7, and 30 last for three.",
     .remedy =
         "Set " KEY_RESTART " to exponential-delay, and " KEY_BACKOFF_ATTEMPTS
-        " to twice the slots of a TaskManager, but at least 10. On a cluster that other jobs "
+        " to twice the slots of a TaskManager, but at least 30. On a cluster that other jobs "
         "share, set both for the batch job alone. Before Flink 1.19, use fixed-delay with two "
         "attempts for each slot of the cluster.",
     .last_resort =
@@ -245,7 +251,7 @@ static const struct hazard restart_limit = {
     .description = "The strategy exponential-delay is unlimited by default. One bad record then "
                    "restarts a batch job indefinitely.",
     .evidence = "Read in Flink's source.",
-    .remedy = "Set " KEY_BACKOFF_ATTEMPTS " to twice the slots of a TaskManager, but at least 10.",
+    .remedy = "Set " KEY_BACKOFF_ATTEMPTS " to twice the slots of a TaskManager, but at least 30.",
     .caveat = "The count is reset after reset-backoff-threshold (1 h) without a failure. Raise "
               "that option if subtasks run longer.",
     .applies = restart_limit_applies,

@@ -230,9 +230,11 @@ static const struct scenario_flink_key rows[] = {
              "JobManagerOptions"),
      .bind = scenario_flink_bind_hybrid_constraint, .since = FLINK_1_17,
      .words = "UNFINISHED_PRODUCERS|ONLY_FINISHED_PRODUCERS|ALL_PRODUCERS_FINISHED"},
-    {APPLIED("shuffle-service-factory.class", SCENARIO_SPECIAL, "a class", 0, 0, NULL, NONE,
-             "The shuffle service. Only the built-in one supports recovery.",
-             "ShuffleServiceOptions"),
+    {APPLIED(
+         "shuffle-service-factory.class", SCENARIO_SPECIAL, "a class", 0, 0, NULL, NONE,
+         "The shuffle service. Only the built-in one supports recovery. With a "
+         "RemoteShuffleServiceFactory such as Celeborn's, partitions survive their TaskManager.",
+         "ShuffleServiceOptions"),
      .bind = scenario_flink_bind_shuffle_service},
     {APPLIED(SCENARIO_REMOTE_TIER_KEY, SCENARIO_SPECIAL, "a class", 0, 0, NULL, NONE,
              "An external tier of the hybrid shuffle. None is known to support recovery.",
@@ -334,6 +336,11 @@ static const struct scenario_flink_key rows[] = {
              "10 s", CONFIG(timeouts.request_backoff_max_ns),
              "Maximum of that delay. The task then fails.", "NettyShuffleEnvironmentOptions"),
      .old = "taskmanager.net.request-backoff.max", .units_since = FLINK_VERSIONS},
+    {APPLIED("taskmanager.network.netty.client.connectTimeoutSec", SCENARIO_COUNT32, NULL, 0,
+             INT32_MAX, "120", CONFIG(timeouts.connect_timeout_s),
+             "Seconds until a new connection to a lost node fails.",
+             "NettyShuffleEnvironmentOptions"),
+     .old = "taskmanager.net.client.connectTimeoutSec"},
 
     {NOT_MODELLED("cluster.evenly-spread-out-slots", "false",
                   "Spreads subtasks over all TaskManagers.", "ClusterOptions"),

@@ -331,14 +331,36 @@ bool scenario_flink_has_xrs(const char *options)
     return false;
 }
 
+// Celeborn can be told to use Flink's own shuffle for every job.
+static bool always_falls_back(const struct scenario_loader *loader)
+{
+    static const char key[] = "celeborn.client.flink.shuffle.fallback.policy";
+    const struct scenario_node *config = scenario_node_find(loader->root, "config");
+    const struct scenario_node *node = scenario_node_find(config, key);
+    const struct config_setting *setting =
+        config->cluster != NULL ? config_find(config->cluster, CONFIG_MASTER, key) : NULL;
+    const char *policy = node != NULL && node->kind == SCENARIO_NODE_SCALAR ? node->text
+                         : setting != NULL                                  ? setting->value
+                                                                            : "";
+    return scenario_choice_index("ALWAYS", policy, true) == 0;
+}
+
 void scenario_flink_bind_shuffle_service(struct scenario_loader *loader,
                                          const struct scenario_option *row,
                                          const struct scenario_node *node)
 {
     const char *text = word_bind(loader, row, node);
-    if (text != NULL && !scenario_flink_is_builtin_shuffle(text)) {
-        no_recovery(loader, node, "only the built-in shuffle service is known to support recovery");
+    if (text == NULL || scenario_flink_is_builtin_shuffle(text)) {
+        return;
+    }
+    no_recovery(loader, node, "only the built-in shuffle service is known to support recovery");
+    // Another class may well store its partitions on the TaskManagers.
+    if (strstr(text, "RemoteShuffleServiceFactory") == NULL) {
         scenario_not_modelled(loader, node);
+    } else if (always_falls_back(loader)) {
+        scenario_buffer_print(&loader->memory, &loader->canonical, "shuffle = local\n");
+    } else {
+        loader->draft.config.has_remote_shuffle = true;
     }
 }
 

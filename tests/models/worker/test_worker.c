@@ -542,7 +542,7 @@ static void deployments_to_the_dead_are_refused(void **state)
     step_until(&run_, 10 * SECOND);
     // Worker 0 has finished its first task, and dies while the report is on its way.
     assert_int_equal(world_attempt(w, 0)->state, MODEL_ATTEMPT_REPORTING);
-    worker_kill(w, 0, false, MODEL_ROOT_WORKER_LOST);
+    worker_kill(w, 0, MODEL_WORKER_CRASHES, MODEL_ROOT_WORKER_LOST);
     step_until(&run_, w->now_ns + 60 * MILLI);
     // The report arrived all the same, and the freed slot was used again.
     assert_int_equal(world_attempt(w, 0)->state, MODEL_ATTEMPT_FINISHED);

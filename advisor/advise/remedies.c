@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What helps against lost TaskManagers. No option does much, so most remedies change the platform,
+// and each is judged by the month that it leads to.
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "advisor/advise/advice.h"
+#include "flink/hazards/check.h"
+#include "sim/assert.h"
+#include "util/sort.h"
+#include "util/units.h"
+
+#define DELAY RESULTS_COST_EFFECTIVE_DELAY
+
+// `rate_factor` scales the rates of the TaskManagers' failures.
+static struct advice_remedy *add(struct advice *advice, const struct advice_remedy *remedy,
+                                 struct advise_variant variant, double rate_factor)
+{
+    struct advise_rates *rates = &advice->job.input.rates;
+    const struct advise_rates given = *rates;
+    SIM_ALWAYS(advice->n_remedies < ADVICE_REMEDIES_MAX);
+    struct advice_remedy *added = &advice->remedies[advice->n_remedies];
+    rates->per_month[SCENARIO_FAILURE_WORKER_LOST] *= rate_factor;
+    rates->per_month[SCENARIO_FAILURE_WORKER_NODE_LOST] *= rate_factor;
+    variant.plan = &advice->plan;
+    *added = *remedy;
+    added->month = advice_estimate_month(advice, &variant);
+    *rates = given;
+    advice->n_remedies += added->month.runs > 0 ? 1 : 0;
+    return added;
+}
+
+// The most that a TaskManager holds in any run without a failure.
+static uint64_t shuffle_peak_bytes(struct advice *advice, const char *set)
+{
+    const struct scenario_failure none = {.type = SCENARIO_FAILURE_NONE};
+    const struct advise_request request = {.failures = &none, .n_failures = 1};
+    struct campaign_many campaign;
+    int64_t peak = 0;
+    bool ok =
+        advise_job_run(&advice->job, &(struct advise_variant){.plan = &advice->plan, .set = set},
+                       &request, &campaign);
+    for (uint32_t i = 0; ok && i < campaign.n_seeds; i++) {
+        const struct results_value *values = campaign.runs[i].record.facts.values;
+        int64_t bytes = values[RESULTS_COLUMN_taskmanager_shuffle_peak_bytes].value;
+        peak = campaign.runs[i].ended && bytes > peak ? bytes : peak;
+    }
+    campaign_many_release(&campaign);
+    return (uint64_t)peak;
+}
+
+static void keep_partitions(struct advice *advice)
+{
+    static const char set[] = "config." KEY_RELEASE_PARTITIONS "=false";
+    struct advice_remedy remedy = {.name = "keep-partitions",
+                                   .title = "Keep partitions",
+                                   .note = "more disk",
+                                   .details = "Set " KEY_RELEASE_PARTITIONS " to false. The disk "
+                                              "use is counted before compression.",
+                                   .shuffle_peak_bytes = shuffle_peak_bytes(advice, set)};
+    char size[RESULTS_UNITS_SIZE];
+    if (remedy.shuffle_peak_bytes > 0) {
+        (void)snprintf(remedy.note, sizeof(remedy.note), "%.20s per TaskManager",
+                       results_size(size, remedy.shuffle_peak_bytes));
+    }
+    (void)add(advice, &remedy, (struct advise_variant){.set = set}, 1);
+}
+
+static void use_remote_shuffle(struct advice *advice)
+{
+    const struct advice_remedy remedy = {
+        .name = "remote-shuffle",
+        .title = "Remote shuffle",
+        .note = "a service; no job recovery",
+        .details = "A service such as Apache Celeborn stores the partitions. The month includes "
+                   "the higher cost of JobManager failures, but no failure of the service."};
+    (void)add(advice, &remedy,
+              (struct advise_variant){
+                  .set = "config.shuffle-service-factory.class=RemoteShuffleServiceFactory"},
+              1);
+}
+
+// Both kinds of node are paid for the job's slots, and for the work that is done again.
+static void use_stable_nodes(struct advice *advice)
+{
+    const struct model_cluster *cluster = &advice->job.scenario.config.cluster;
+    const struct advise_monthly *now = &advice->month_recommended;
+    const struct advice_remedy remedy = {
+        .name = "stable-nodes",
+        .title = "On-demand nodes",
+        .details = "This assumes that every TaskManager loss is a reclaimed node. The price at "
+                   "which they pay off counts slot time only, not deadlines."};
+    struct advice_remedy *added = add(advice, &remedy, (struct advise_variant){0}, 0);
+    double usual_ns =
+        now->runs * (double)advice_duration_ns(advice) * cluster->workers * cluster->slots;
+    double lost_ns = added->month.totals[ADVISE_TOTAL_LOST_NS];
+    added->break_even =
+        fmax(0, (now->totals[ADVISE_TOTAL_LOST_NS] - lost_ns) / (usual_ns + lost_ns));
+    (void)snprintf(added->note, sizeof(added->note),
+                   added->break_even < 0.1 ? "pay off below +%.2g%% price"
+                                           : "pay off below +%.0f%% price",
+                   100 * added->break_even);
+}
+
+// A fault that names or counts TaskManagers may not fit another number of them.
+static bool can_resize(const struct model_config *config, uint32_t slots)
+{
+    uint64_t total = (uint64_t)config->cluster.workers * config->cluster.slots;
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        if (config->faults[i].target == MODEL_TARGET_NUMBER || config->faults[i].node_workers > 1) {
+            return false;
+        }
+    }
+    return slots > 0 && slots <= MODEL_SLOTS_MAX && total % slots == 0 && total / slots > 1 &&
+           total / slots <= MODEL_WORKERS_MAX;
+}
+
+// Returns whether the gain is clear: the intervals of one failure's delay, times its rate, lie
+// apart.
+static bool resize_workers(struct advice *advice, enum scenario_failure_type type, uint32_t slots)
+{
+    const struct model_config *config = &advice->job.scenario.config;
+    const struct advise_variant variant = {.plan = &advice->plan, .slots = slots};
+    const struct results_summary *before = &advice->effects[type].recommended;
+    if (!can_resize(config, slots)) {
+        return false;
+    }
+    double rate_factor = (double)config->cluster.slots / slots;
+    struct results_summary after = advise_summarize(
+        &advice->job, advise_simulate(&advice->job, &variant, ADVISE_ONLY(type)).of[type]);
+    if (after.costs[DELAY].n < 2 || after.outcomes.bad > before->outcomes.bad ||
+        rate_factor * after.costs[DELAY].high_95 >= before->costs[DELAY].low_95) {
+        return false;
+    }
+    struct advice_remedy remedy = {
+        .name = "slots",
+        .details = "Change taskmanager.numberOfTaskSlots and the size of the nodes. The total of "
+                   "slots, and the rate of losses per node, are assumed to stay the same."};
+    (void)snprintf(remedy.title, sizeof(remedy.title), "%" PRIu32 " slot%s each", slots,
+                   slots == 1 ? "" : "s");
+    (void)snprintf(remedy.note, sizeof(remedy.note), "%s as many nodes",
+                   rate_factor < 1 ? "half" : "twice");
+    (void)add(advice, &remedy, variant, rate_factor);
+    return true;
+}
+
+static void shorten_stall(struct advice *advice)
+{
+    const struct hazard_context context = advice_context_with_plan(advice);
+    struct hazard_finding finding;
+    hazard_remedy(&context, hazard_find("SILENT-HOST"), &finding);
+    const struct advice_remedy remedy = {.name = "silent-host",
+                                         .title = "SILENT-HOST fix",
+                                         .note = "an option and a sysctl",
+                                         .details = finding.hazard->remedy};
+    if (advice->job.scenario.config.cluster.tcp_retries > HAZARD_SHORT_TCP_RETRIES) {
+        (void)add(
+            advice, &remedy,
+            (struct advise_variant){.extra = &finding.fix, .set = HAZARD_SHORT_TCP_RETRIES_SET}, 1);
+    }
+}
+
+static bool leaves_less_delay(const void *a, const void *b, const void *context)
+{
+    (void)context;
+    return ((const struct advice_remedy *)a)->month.totals[ADVISE_TOTAL_DELAY_NS] <
+           ((const struct advice_remedy *)b)->month.totals[ADVISE_TOTAL_DELAY_NS];
+}
+
+void advice_find_remedies(struct advice *advice)
+{
+    const struct model_config *config = &advice->job.scenario.config;
+    enum scenario_failure_type type = advice_costliest_type(advice);
+    if (advice->month_recommended.runs <= 0 || !scenario_failure_is_of_workers(type)) {
+        return;
+    }
+    if (model_workers_hold_partitions(config)) {
+        if (config->release_partitions) {
+            keep_partitions(advice);
+        }
+        use_remote_shuffle(advice);
+        if (advice->month_recommended.failures_of[SCENARIO_FAILURE_WORKER_NODE_LOST] > 0) {
+            shorten_stall(advice);
+        }
+    }
+    use_stable_nodes(advice);
+    if (!resize_workers(advice, type, 2 * config->cluster.slots) &&
+        config->cluster.slots % 2 == 0) {
+        (void)resize_workers(advice, type, config->cluster.slots / 2);
+    }
+    util_sort(advice->remedies, advice->n_remedies, sizeof(advice->remedies[0]), leaves_less_delay,
+              NULL);
+}
