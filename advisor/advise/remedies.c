@@ -56,12 +56,13 @@ static void keep_partitions(struct advice *advice)
     struct advice_remedy remedy = {.name = "keep-partitions",
                                    .title = "Keep partitions",
                                    .note = "more disk",
-                                   .details = "Set " KEY_RELEASE_PARTITIONS " to false. The disk "
-                                              "use is counted before compression.",
+                                   .details =
+                                       "Set " KEY_RELEASE_PARTITIONS " to false. The disk "
+                                       "use is the peak of one TaskManager, before compression.",
                                    .shuffle_peak_bytes = shuffle_peak_bytes(advice, set)};
     char size[RESULTS_UNITS_SIZE];
     if (remedy.shuffle_peak_bytes > 0) {
-        (void)snprintf(remedy.note, sizeof(remedy.note), "%.20s per TaskManager",
+        (void)snprintf(remedy.note, sizeof(remedy.note), "%.20s disk each",
                        results_size(size, remedy.shuffle_peak_bytes));
     }
     (void)add(advice, &remedy, (struct advise_variant){.set = set}, 1);
@@ -72,7 +73,7 @@ static void use_remote_shuffle(struct advice *advice)
     const struct advice_remedy remedy = {
         .name = "remote-shuffle",
         .title = "Remote shuffle",
-        .note = "a service; no job recovery",
+        .note = "no job recovery",
         .details = "A service such as Apache Celeborn stores the partitions. The month includes "
                    "the higher cost of JobManager failures, but no failure of the service."};
     (void)add(advice, &remedy,
@@ -98,8 +99,7 @@ static void use_stable_nodes(struct advice *advice)
     added->break_even =
         fmax(0, (now->totals[ADVISE_TOTAL_LOST_NS] - lost_ns) / (usual_ns + lost_ns));
     (void)snprintf(added->note, sizeof(added->note),
-                   added->break_even < 0.1 ? "pay off below +%.2g%% price"
-                                           : "pay off below +%.0f%% price",
+                   added->break_even < 0.1 ? "price below +%.2g%%" : "price below +%.0f%%",
                    100 * added->break_even);
 }
 
@@ -152,7 +152,7 @@ static void shorten_stall(struct advice *advice)
     hazard_remedy(&context, hazard_find("SILENT-HOST"), &finding);
     const struct advice_remedy remedy = {.name = "silent-host",
                                          .title = "SILENT-HOST fix",
-                                         .note = "an option and a sysctl",
+                                         .note = "needs a sysctl",
                                          .details = finding.hazard->remedy};
     if (advice->job.scenario.config.cluster.tcp_retries > HAZARD_SHORT_TCP_RETRIES) {
         (void)add(

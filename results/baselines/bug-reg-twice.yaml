@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-reg-twice
-scenario: 9ff36a3763ff2235094469e355e95e79
+scenario: 5fafa7b982afe08c6966a853e59bbb96
 recoup: '0.3.0'
 model: 6
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FAILED
@@ -67,6 +68,7 @@ metrics:
   heap-needed: {values: [25185096], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [25185096], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [2888], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [1048576], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [22700000000], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -83,3 +85,4 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+# Options that are not simulated; recoup check reads this list:

@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-twice-closure
-scenario: 8e95140f58dbccc5ec0b0e4a84790721
+scenario: 6c3f698d6d65b3a0d2cdd00f1460404b
 recoup: '0.3.0'
 model: 6
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -68,6 +69,7 @@ metrics:
   heap-needed: {values: [25204368], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [25204368], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [2888], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [2097152], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [9739000000], better: lower, tolerance: 1%, gate: false}
@@ -84,3 +86,4 @@ metrics:
   lost-work.partition-lost: {values: [10000000000], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+# Options that are not simulated; recoup check reads this list:

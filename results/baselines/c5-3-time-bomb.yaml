@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: c5-3-time-bomb
-scenario: 928771d40a05c21dd798b4f8c53c789e
+scenario: 17269f2606de3ddbf0a1905d1138842b
 recoup: '0.3.0'
 model: 6
 reasons:
@@ -19,6 +19,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -80,6 +81,7 @@ metrics:
   heap-needed: {values: [25271538], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [25264128], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [2888], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [12582912], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [5000000000], better: lower, tolerance: 1%, gate: false}
@@ -96,3 +98,4 @@ metrics:
   lost-work.partition-lost: {values: [10000000000], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+# Options that are not simulated; recoup check reads this list:

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: crash-during-replay
-scenario: 42869ed09ddcbd7ad8b9b67cec69c994
+scenario: f645abff3ab2baa183b5179d6fc5c35c
 recoup: '0.3.0'
 model: 6
 reasons:
@@ -20,6 +20,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -83,6 +84,7 @@ metrics:
   heap-needed: {values: [27411960], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [27195688], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [9806], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [684510412], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -99,3 +101,4 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+# Options that are not simulated; recoup check reads this list:

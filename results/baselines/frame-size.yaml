@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: frame-size
-scenario: 8e6e9a117394159819adfcb184c12a43
+scenario: c03e0d0563b6e3bc72814fa018dc9b15
 recoup: '0.3.0'
 model: 6
 reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -71,6 +72,7 @@ metrics:
   heap-needed: {values: [51934304], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [26746880], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [12596367], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [201326592], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -87,3 +89,4 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+# Options that are not simulated; recoup check reads this list:

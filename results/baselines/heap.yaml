@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: heap
-scenario: fd5fc72a392d1aaf44989006f857d067
+scenario: edc75634b033120596782a79685412ce
 recoup: '0.3.0'
 model: 6
 reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FAILED
@@ -74,6 +75,7 @@ metrics:
   heap-needed: {values: [201468690], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [144055085], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [805306368], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -90,3 +92,4 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [4355287707753], better: lower, tolerance: 1%, gate: false}
+# Options that are not simulated; recoup check reads this list:

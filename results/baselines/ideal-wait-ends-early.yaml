@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: ideal-wait-ends-early
-scenario: 415d8ee532aba90379d7ea070ba175f7
+scenario: 007dc6581478da69467b34cf254616ef
 recoup: '0.3.0'
 model: 6
 reasons:
@@ -18,6 +18,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -77,6 +78,7 @@ metrics:
   heap-needed: {values: [25237698], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [25237698], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [3169], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [2097152], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -93,3 +95,4 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+# Options that are not simulated; recoup check reads this list:

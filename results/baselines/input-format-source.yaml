@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: input-format-source
-scenario: 45dc0ea790145b03832ff50358f4cbdc
+scenario: b5770ed3854797342182a758d7adafa7
 recoup: '0.3.0'
 model: 6
 reasons:
@@ -13,6 +13,7 @@ reasons:
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'Lists the options that are not simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -73,6 +74,7 @@ metrics:
   heap-needed: {values: [25333776], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [25332833], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [3169], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

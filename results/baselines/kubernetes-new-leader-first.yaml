@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: kubernetes-new-leader-first
-scenario: 2c757200d2f1002265ec8acc676bb3bb
+scenario: f1a024566d9a9b325b6701fc38a01ef2
 recoup: '0.3.0'
 model: 6
 reasons:
@@ -22,6 +22,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FAILED
@@ -88,6 +89,7 @@ metrics:
   heap-needed: {values: [27411960], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [27195688], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [9806], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [617401548], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [908000000000], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -104,3 +106,4 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [976864671155], better: lower, tolerance: 1%, gate: false}
+# Options that are not simulated; recoup check reads this list:

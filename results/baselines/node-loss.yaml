@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: node-loss
-scenario: b16b0ae0a0b372173b7a2f73e4c03df4
+scenario: 33b9f9c10b19bf8e374d75487dacf0e2
 recoup: '0.3.0'
 model: 6
 reasons:
@@ -11,6 +11,7 @@ reasons:
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'Lists the options that are not simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -72,6 +73,7 @@ metrics:
   heap-needed: {values: [25376520], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [25376520], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [3811], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [402653184], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: q72-recovery-off
-scenario: e02fb5b72bced79a54bac29f4a289c11
+scenario: 97bcd189f94b5336b4a42f1e397a751b
 recoup: '0.3.0'
 model: 6
 reasons:
@@ -18,6 +18,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -82,6 +83,7 @@ metrics:
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [2318972309], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -98,3 +100,4 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+# Options that are not simulated; recoup check reads this list:

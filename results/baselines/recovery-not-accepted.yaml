@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: recovery-not-accepted
-scenario: 9f8e783aedf00a455e63f6063a087454
+scenario: fd6ad7f4576cf6a13f311b97fe6f0759
 recoup: '0.3.0'
 model: 6
 reasons:
@@ -21,6 +21,7 @@ reasons:
   - {recoup: '0.2.0', why: 'After a failed recovery, the master asks the workers again and releases their partitions.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -84,6 +85,7 @@ metrics:
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [617401548], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -100,3 +102,4 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+# Options that are not simulated; recoup check reads this list:

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: worker-too-late
-scenario: 4efc131df9481234c3694fce229f545a
+scenario: 18e4546e8dec0a45375d96b4e7980bd3
 recoup: '0.3.0'
 model: 6
 reasons:
@@ -20,6 +20,7 @@ reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
+  - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -85,6 +86,7 @@ metrics:
   heap-needed: {values: [27575160], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [27550156], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [9261], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [1207959552], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -101,3 +103,4 @@ metrics:
   lost-work.partition-lost: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.downstream-of-reset: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.job-failed: {values: [0], better: lower, tolerance: 1%, gate: false}
+# Options that are not simulated; recoup check reads this list:

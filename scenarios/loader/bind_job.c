@@ -264,12 +264,13 @@ static void default_split_sizes(struct scenario_loader *loader, const struct sce
     }
 }
 
-// Import gives a source that pulls its splits `assignment: fixed` with the recorded durations.
+// Import gives a source that pulls its splits `assignment: fixed` with the recorded durations
+// and their variation. A list of durations alone may be that of a source with real shares.
 static void decide_split_requests(const struct scenario_node *connector, struct model_stage *stage)
 {
     struct model_source *source = &stage->source;
     bool is_fixed = source->assignment == MODEL_ASSIGNMENT_FIXED;
-    bool is_recorded = stage->duration.kind == SIM_LAW_TRACE;
+    bool is_recorded = stage->duration.kind == SIM_LAW_TRACE && stage->variation_nano > 0;
     source->pushes_splits = connector != NULL && connector->kind == SCENARIO_NODE_SCALAR
                                 ? strcmp(connector->text, "kafka") == 0
                                 : is_fixed && !is_recorded;

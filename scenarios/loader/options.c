@@ -183,7 +183,8 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_SOURCE, "assignment", SCENARIO_CHOICE, "pull|fixed", 0, 0, "pull", 0,
      MODEL(source, assignment), NONE,
      "Whether subtasks request splits until none is left, or get a fixed share as with Kafka. "
-     "Import writes fixed with recorded durations, and reruns then share their splits. A "
+     "Import writes fixed with a list of durations and a variation, and reruns then share their "
+     "splits. A "
      "JobManager pause can time out requests, except with kafka, or fixed without a connector.",
      "Flink 1.20 FileSource and IteratorSourceReaderBase pull"},
     {SCENARIO_SECTION_SOURCE, "split-state", SCENARIO_SIZE, NULL, 0, RECOUP_EVENT_SIZE_MAX, NULL, 0,

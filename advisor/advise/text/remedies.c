@@ -42,7 +42,7 @@ void advice_print_remedies(const struct advice *advice, struct results_page *pag
     for (size_t c = first; c < 3; c++) {
         util_table_add(&table, headings[c]);
     }
-    util_table_add(&table, "Cost");
+    util_table_add(&table, "Condition");
     for (uint32_t i = 0; i < advice->n_remedies; i++) {
         const struct advice_remedy *remedy = &advice->remedies[i];
         util_table_add(&table, remedy->title);
