@@ -3,14 +3,16 @@
 # The advice, followed as a user would. For a longer campaign: RECOUP=PROGRAM paste_property.py 1000
 add_test(NAME advice.cases COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_cases.py)
 add_test(NAME advice.tuning COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_tuning.py)
-foreach(name failures monthly resources files recoverable write one_plan tables safety)
+foreach(name failures monthly resources files recoverable write one_plan tables safety
+        lost_workers)
     add_test(NAME advice.${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
 endforeach()
 add_test(NAME advice.paste_property COMMAND ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/paste_property.py $<IF:$<BOOL:${RECOUP_SANITIZE}>,4,23>)
 set_tests_properties(advice.cases advice.tuning advice.failures advice.monthly
     advice.resources advice.files advice.recoverable advice.write advice.one_plan advice.tables
-    advice.safety advice.paste_property PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FILE:recoup>)
+    advice.safety advice.lost_workers advice.paste_property
+    PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FILE:recoup>)
 
 # The screens for a job of 1,600 subtasks, which is too slow under the sanitizers.
 add_test(NAME advice.first_use COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_first_use.py)
