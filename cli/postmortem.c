@@ -50,7 +50,8 @@ const struct cli_command cli_postmortem = {
     .about =
         "Each LOG is a file or a folder with the logs of one cluster. Include every JobManager "
         "that ran the job, and the TaskManagers if you have their logs. Files may be rotated or "
-        "compressed. Flink's default log level, INFO, is sufficient.\n\n"
+        "compressed. Flink's default log level, INFO, is sufficient. Without logs, pass a "
+        "file with the stack trace from Flink's web UI or client.\n\n"
         "For each job, the report shows the final state, the lost work, the cause with its log "
         "line, and the remedy. For each JobManager failover, it adds the outage by phase and the "
         "number of recovered subtasks. It also reports a job that hangs or whose output may "

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/postmortem/failure_kinds.h"
 
+#define NO_ANSWER_REMEDY                                                                           \
+    "Look in the TaskManager's log for a pause, overload or network problem at that time. If "     \
+    "it was only slow, raise pekko.ask.timeout (akka.ask.timeout before Flink 1.18)."
+
 static const struct failure_kind in_subtasks[LOG_FAILURES] = {
     [LOG_FAILURE_UNKNOWN] = {"unknown", "the cause is unknown, because the log has no stack trace",
                              "Provide the log with its stack traces, or read the exception history "
@@ -16,6 +20,16 @@ static const struct failure_kind in_subtasks[LOG_FAILURES] = {
                               "leave slots free. If TaskManagers only start slowly, raise "
                               "slot.request.timeout.",
                               false},
+    [LOG_FAILURE_SUBTASK_GONE] = {"subtask-unreachable",
+                                  "the JobManager lost contact with a subtask", NO_ANSWER_REMEDY,
+                                  true},
+    [LOG_FAILURE_NO_ANSWER] = {"taskmanager-unresponsive",
+                               "a TaskManager did not answer the JobManager in time",
+                               NO_ANSWER_REMEDY, true},
+    [LOG_FAILURE_SHUFFLE_SERVICE] = {"shuffle-service",
+                                     "a shuffle service worker failed or was unreachable",
+                                     "Find out why from the logs of Celeborn's workers and master.",
+                                     true},
     [LOG_FAILURE_WORKER_LOST] = {"taskmanager-lost", "a TaskManager was lost",
                                  "Find out from the TaskManager's log or its platform why it "
                                  "stopped or became unreachable.",
@@ -30,6 +44,17 @@ static const struct failure_kind in_subtasks[LOG_FAILURES] = {
                                "Provide more disk space. Result partitions and spilled data are in "
                                "the TaskManagers' io.tmp.dirs.",
                                false},
+    [LOG_FAILURE_DISK_EVICTION] = {"disk-eviction", "a TaskManager's pod was evicted for disk use",
+                                   "Provide more disk space for io.tmp.dirs: raise the pod's "
+                                   "ephemeral-storage or the emptyDir's sizeLimit, or mount a "
+                                   "larger volume. A restart writes the same data again.",
+                                   false},
+    [LOG_FAILURE_VIRTUAL_MEMORY] = {"container-memory",
+                                    "a TaskManager was killed for exceeding its virtual memory "
+                                    "limit",
+                                    "In YARN, raise yarn.nodemanager.vmem-pmem-ratio or set "
+                                    "yarn.nodemanager.vmem-check-enabled to false.",
+                                    false},
     [LOG_FAILURE_CONTAINER_MEMORY] = {"container-memory",
                                       "a TaskManager was killed for exceeding its memory limit",
                                       "Raise taskmanager.memory.jvm-overhead.fraction and its "

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/postmortem/judge.h"
+#include "advisor/postmortem/failure_kinds.h"
 #include "flink/hazards/check.h"
 #include "sim/assert.h"
 
 #include <string.h>
 
 #define QUIET_MS 10000 // a job that recovered and started nothing for so long hangs
+#define RESIGN_MS 5000 // from a suspended connection to the end of the leadership
 #define WRITE_MS 1000  // a flush may take this long, for example while HDFS closes a file
 
 static bool seen(const struct story_failover *f, enum sign sign)
@@ -379,14 +381,54 @@ static bool failed_by_failover(const struct story *story, const struct story_fai
     for (uint32_t i = f->evidence[SIGN_NO_RESTART]; i > f->after; i--) {
         const struct log_trace *trace = story->events[i].trace;
 
-        if (trace != NULL) {
-            return trace->kind == LOG_FAILURE_UNKNOWN || trace->kind == LOG_FAILURE_RECOVERY ||
-                   trace->kind == LOG_FAILURE_PARTITION_LOST ||
-                   trace->kind == LOG_FAILURE_WORKER_LOST || seen(f, SIGN_OUTPUT_CLOSED) ||
+        if (trace != NULL && story->events[i].sign != SIGN_WORKER_ENDED) {
+            return trace->kind == LOG_FAILURE_UNKNOWN ||
+                   failure_kind_of(trace->kind, false).is_transient ||
+                   seen(f, SIGN_OUTPUT_CLOSED) ||
                    (f->how == STORY_DEATH_HUNG && seen(f, SIGN_CUT_OFF));
         }
     }
     return true;
+}
+
+uint32_t judge_zookeeper_break(const struct story *story, uint32_t start, int64_t at_ms,
+                               const struct logged_config *logged, const char **doubt)
+{
+    uint32_t process = story->events[start].process;
+    uint32_t found = STORY_NONE;
+
+    *doubt = "likely; the log does not show that the connection returned before the session ended";
+    if (hazard_lookup(&logged->context, CONFIG_MASTER, KEY_TOLERATE).number != 0) {
+        return STORY_NONE;
+    }
+    for (uint32_t i = start; i < story->n_events && story->events[i].process == process; i++) {
+        const struct story_event *e = &story->events[i];
+
+        if (found == STORY_NONE) {
+            bool is_near = e->at_ms >= at_ms - RESIGN_MS && e->at_ms <= at_ms + WRITE_MS;
+
+            found = e->sign == SIGN_ZOOKEEPER_SUSPENDED && is_near ? i : found;
+        } else if (e->sign == SIGN_ZOOKEEPER_LOST) {
+            return STORY_NONE; // no option keeps the leadership without a session
+        } else if (e->sign == SIGN_ZOOKEEPER_RECONNECTED) {
+            *doubt = NULL;
+            break;
+        }
+    }
+    return found;
+}
+
+static void judge_resignation(struct judge_verdict *v, const struct story *story,
+                              const struct story_failover *f)
+{
+    const char *doubt = NULL;
+    uint32_t evidence =
+        f->resigned ? judge_zookeeper_break(story, f->before, f->death_ms, &v->logged, &doubt)
+                    : STORY_NONE;
+
+    if (evidence != STORY_NONE) {
+        add(v, "ZOOKEEPER-BREAK", evidence, doubt);
+    }
 }
 
 static void find_causes(struct judge_verdict *v, const struct story *story,
@@ -456,6 +498,7 @@ void judge(struct judge_verdict *verdict, const struct story *story,
          (seen(failover, SIGN_LATE_REPORT) && failover->missing == 0));
     judge_duplicates(verdict, failover);
     find_causes(verdict, story, failover);
+    judge_resignation(verdict, story, failover);
 }
 
 void judge_release(struct judge_verdict *verdict)

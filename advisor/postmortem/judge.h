@@ -33,6 +33,11 @@ void judge(struct judge_verdict *verdict, const struct story *story,
            const struct story_failover *failover);
 void judge_release(struct judge_verdict *verdict);
 
+// The event that shows a short ZooKeeper outage for which the JobManager of the event `start` gave
+// up its leadership at `at_ms`, or STORY_NONE. Sets `*doubt` as in a cause.
+uint32_t judge_zookeeper_break(const struct story *story, uint32_t start, int64_t at_ms,
+                               const struct logged_config *logged, const char **doubt);
+
 // The remedy for a cause under any configuration.
 void judge_remedy(const struct hazard_context *context, const struct hazard *hazard, int64_t job_ns,
                   struct hazard_finding *finding);

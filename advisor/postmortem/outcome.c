@@ -9,6 +9,7 @@
 #include "sim/assert.h"
 
 #define REPORT_MS 120000 // a platform reports the end of a TaskManager within this of its failures
+#define SILENCE_MS 10000 // a shorter silence hardly changes the lost work
 #define SLACK_MS 2000    // between the lines of one moment
 
 struct inquiry {
@@ -170,7 +171,7 @@ static enum log_failure kind_at(const struct story *story, uint32_t event)
 static bool names_worker(const struct story_event *failure, const struct story_event *report)
 {
     const char *name = report->text + strlen("Worker ");
-    size_t size = strcspn(name, " ");
+    size_t size = strcspn(name, " ("); // YARN adds the host in parentheses
     const char *texts[] = {failure->text, failure->trace->exception};
 
     for (size_t i = 0; i < 2; i++) {
@@ -221,6 +222,23 @@ static const char *exception_remedy(const struct inquiry *q, bool is_fatal)
     return is_fatal ? "Fix the cause of the exception." : NULL;
 }
 
+// Whether the JobManager notices a failure of this kind only some time after it began.
+static bool is_out_of_contact(enum log_failure kind)
+{
+    return kind == LOG_FAILURE_WORKER_LOST || kind == LOG_FAILURE_NO_ANSWER ||
+           kind == LOG_FAILURE_SUBTASK_GONE;
+}
+
+static uint32_t count_worker_losses(const struct story_run *run)
+{
+    uint32_t count = 0;
+
+    for (enum log_failure kind = 0; kind < LOG_FAILURES; kind++) {
+        count += log_failure_loses_worker(kind) ? run->failures[kind].count : 0;
+    }
+    return count;
+}
+
 // Adds the cause that the trace of an event shows.
 static void add_failure(struct inquiry *q, uint32_t event, bool is_fatal)
 {
@@ -228,11 +246,14 @@ static void add_failure(struct inquiry *q, uint32_t event, bool is_fatal)
     const struct story_event *e = &story->events[event];
     enum log_failure kind = kind_at(story, event);
     enum log_failure shown = kind;
-    uint32_t report = kind == LOG_FAILURE_WORKER_LOST ? find_worker_end(story, event) : STORY_NONE;
+    uint32_t report = is_out_of_contact(kind) ? find_worker_end(story, event) : STORY_NONE;
     struct outcome_quote reported = outcome_quote_of(story, report);
 
-    if (report != STORY_NONE && log_failure_of(reported.text) > LOG_FAILURE_RECOVERY) {
-        shown = log_failure_of(reported.text);
+    if (report != STORY_NONE) {
+        enum log_failure end = kind_at(story, report); // the quote may be cut
+
+        end = end != LOG_FAILURE_UNKNOWN ? end : log_failure_of(reported.text);
+        shown = end > LOG_FAILURE_RECOVERY ? end : kind;
     }
     bool is_subtask = e->sign == SIGN_SUBTASK_STATE;
     // A job's own trace does not show where the exception arose.
@@ -245,15 +266,24 @@ static void add_failure(struct inquiry *q, uint32_t event, bool is_fatal)
                            ? NULL
                            : "Find the process that logged the error, and raise its memory.";
     }
+    bool is_imposed = kind == LOG_FAILURE_EXCEPTION && e->trace != NULL &&
+                      e->trace->is_of_jobmanager && e->trace->frame[0] == '\0' &&
+                      (is_subtask || (!is_placed && e->trace->strategy[0] != '\0'));
+    if (is_imposed) {
+        about.name = "jobmanager-exception";
+        about.title = "the JobManager created an exception";
+        about.remedy = "The job's code did not throw it. Read the logs of the JobManager and the "
+                       "TaskManagers before that time.";
+    }
     struct outcome_cause *cause =
         add_cause(q->outcome, about.name, about.title, outcome_quote_of(story, event));
     cause->quotes[1] = reported;
     cause->count = q->run != NULL && e->sign != SIGN_FATAL ? q->run->failures[kind].count : 0;
     cause->subtask = is_subtask ? e : NULL;
     cause->frame = e->trace != NULL && e->trace->frame[0] != '\0' ? e->trace->frame : NULL;
-    bool follows_loss = kind == LOG_FAILURE_PARTITION_LOST && q->run != NULL &&
-                        q->run->failures[LOG_FAILURE_WORKER_LOST].count > 0;
-    if (kind == LOG_FAILURE_EXCEPTION && shown == kind) {
+    bool follows_loss =
+        kind == LOG_FAILURE_PARTITION_LOST && q->run != NULL && count_worker_losses(q->run) > 0;
+    if (kind == LOG_FAILURE_EXCEPTION && shown == kind && !is_imposed) {
         advise(q->outcome,
                q->run != NULL ? exception_remedy(q, is_fatal) : "Fix the cause of the exception.");
     } else if (!follows_loss && (is_fatal || kind != LOG_FAILURE_UNKNOWN)) {
@@ -316,6 +346,22 @@ static enum log_failure judge_job_failure(struct inquiry *q)
     return kind;
 }
 
+static void judge_stalls(struct inquiry *q)
+{
+    const struct story_stalls *stalls = &q->run->stalls;
+    struct outcome *outcome = q->outcome;
+
+    add_issue(q, "SILENT-HOST", outcome_quote_of(q->story, stalls->heartbeat));
+    struct outcome_cause *cause = &outcome->causes[outcome->n_causes - 1];
+    cause->stalls = stalls;
+    cause->quotes[1] = outcome_quote_of(q->story, stalls->reader);
+    if (outcome->reason == NULL && !outcome->is_open) {
+        outcome->reason = "it stalled while readers waited for a host that had vanished";
+    }
+    advise(outcome, "Readers on open connections wait until TCP gives up. Only a lower "
+                    "net.ipv4.tcp_retries2 on the TaskManagers' hosts or pods shortens that.");
+}
+
 // --- the end of a JobManager ---------------------------------------------------------------------
 
 // The first incident of this sign that the job's last JobManager logged after the job's start.
@@ -355,6 +401,21 @@ static uint32_t find_witness(const struct inquiry *q)
     return STORY_NONE;
 }
 
+static void judge_suspension(struct inquiry *q)
+{
+    struct outcome *outcome = q->outcome;
+    const char *doubt = NULL;
+    uint32_t evidence =
+        judge_zookeeper_break(q->story, q->run->last, q->run->end_ms, &outcome->logged, &doubt);
+
+    (void)add_cause(outcome, "suspended", "the JobManager lost its leadership or shut down",
+                    outcome_quote_of(q->story, q->run->end));
+    if (evidence != STORY_NONE) {
+        add_issue(q, "ZOOKEEPER-BREAK", outcome_quote_of(q->story, evidence));
+        outcome->causes[outcome->n_causes - 1].doubt = doubt;
+    }
+}
+
 // Explains a job that did not end and has no further JobManager in the logs.
 static void judge_interruption(struct inquiry *q)
 {
@@ -371,8 +432,7 @@ static void judge_interruption(struct inquiry *q)
         advise(outcome, "Find out what stopped the JobManager: a node drain, an eviction, an "
                         "upgrade or a user.");
     } else if (is_state(outcome, "SUSPENDED")) {
-        (void)add_cause(outcome, "suspended", "the JobManager lost its leadership or shut down",
-                        outcome_quote_of(q->story, q->run->end));
+        judge_suspension(q);
     } else if (witness != STORY_NONE) {
         (void)add_cause(outcome, "jobmanager-lost", "the TaskManagers lost the JobManager",
                         outcome_quote_of(q->story, witness));
@@ -412,6 +472,41 @@ static void judge_repetition(struct inquiry *q)
 
 // --- the whole -----------------------------------------------------------------------------------
 
+// Keeps the longest silence of the JobManager of `event` that reached up to `at_ms`, or nearly.
+static void note_silence(struct inquiry *q, uint32_t event, int64_t at_ms)
+{
+    for (uint32_t i = 0; i < q->story->n_silences; i++) {
+        const struct story_silence *s = &q->story->silences[i];
+        const struct story_silence *longest = q->outcome->silence;
+
+        if (s->process == q->story->events[event].process && s->from_ms <= at_ms &&
+            s->to_ms >= at_ms - SILENCE_MS &&
+            s->to_ms - s->from_ms >=
+                (longest != NULL ? longest->to_ms - longest->from_ms : SILENCE_MS)) {
+            q->outcome->silence = s;
+        }
+    }
+}
+
+// An attempt counts until its end is logged, which is late after a pause or a lost contact.
+static void find_silence(struct inquiry *q)
+{
+    for (enum log_failure kind = 0; kind < LOG_FAILURES; kind++) {
+        const struct story_failures *same = &q->run->failures[kind];
+
+        if (same->count > 0 && is_out_of_contact(kind)) {
+            note_silence(q, same->last, q->story->events[same->last].at_ms);
+        }
+    }
+    for (uint32_t i = 0; i < q->run->n_failovers; i++) {
+        const struct story_failover *f = &q->story->failovers[q->run->first_failover + i];
+
+        if (f->how == STORY_DEATH_STOPPED || f->how == STORY_DEATH_HUNG) {
+            note_silence(q, f->before, f->death_ms);
+        }
+    }
+}
+
 static void sum_lost_work(struct inquiry *q)
 {
     struct outcome *outcome = q->outcome;
@@ -429,6 +524,9 @@ static void sum_lost_work(struct inquiry *q)
     outcome->knows_lost_work = !run->is_streaming && !run->shares_subtasks &&
                                (run->has_attempts || q->start->sign == SIGN_JOB_CREATED) &&
                                (run->slot_ms > 0 || run->n_untimed == 0);
+    if (outcome->knows_lost_work && outcome->lost_ms > 0) {
+        find_silence(q);
+    }
 }
 
 static void finish(struct inquiry *q)
@@ -459,6 +557,9 @@ void outcome_of_run(struct outcome *outcome, const struct story *story, const st
     } else if (!is_state(outcome, "FINISHED")) {
         outcome->reason = "a user or a tool cancelled it; Flink does not log which";
     }
+    if (run->stalls.count > 0) {
+        judge_stalls(&q);
+    }
     for (enum log_failure kind = LOG_FAILURES; kind-- > 0;) {
         if (kind != fatal && run->failures[kind].count > 0 && !is_explained_by_failover(&q, kind)) {
             add_failure(&q, run->failures[kind].last, false);
@@ -486,6 +587,30 @@ bool outcome_of_startup(struct outcome *outcome, const struct story *story)
     }
     finish(&q);
     return outcome->n_causes > 0;
+}
+
+void outcome_of_trace(struct outcome *outcome, const struct bare_trace *bare)
+{
+    // It is judged as a log whose only event is the failure of a job.
+    struct story_process process = {.file = bare->file};
+    struct story_event event = {
+        .sign = SIGN_JOB_STATE, .line = bare->line, .trace = (struct log_trace *)&bare->trace};
+    struct story story = {.processes = &process, .n_processes = 1, .events = &event, .n_events = 1};
+    struct story_run run = {.failing = 0, .culprit = STORY_NONE};
+    struct inquiry q = {.outcome = outcome, .story = &story, .run = &run, .start = &event};
+    const char *strategy = strategy_of(&story, &run);
+
+    memset(outcome, 0, sizeof *outcome);
+    outcome->state = strategy != NULL ? "FAILED" : NULL;
+    logged_config_read(&outcome->logged, &process, strategy);
+    outcome->logged.config.version = ""; // it would point into `process`
+    (void)judge_job_failure(&q);
+    if (bare->trace.kind == LOG_FAILURE_UNKNOWN) {
+        outcome->causes[0].title = "the cause is unknown, because the trace ends before it";
+        outcome->causes[0].quotes[0].text = strategy;
+        outcome->reason = outcome->causes[0].title;
+    }
+    finish(&q);
 }
 
 void outcome_release(struct outcome *outcome)

@@ -6,7 +6,7 @@
 
 #include "advisor/postmortem/judge.h"
 
-#define OUTCOME_CAUSES_MAX (LOG_FAILURES + 5u)
+#define OUTCOME_CAUSES_MAX (LOG_FAILURES + 7u)
 
 // A line of a log.
 struct outcome_quote {
@@ -23,12 +23,14 @@ struct outcome_cause {
     uint32_t count;                    // of failures of this kind
     const struct story_event *subtask; // the last that failed of it; may be NULL
     const char *frame;                 // in the user's code; may be NULL
+    const char *doubt;                 // what else it may be; NULL: the evidence is plain
+    const struct story_stalls *stalls; // that it caused; may be NULL
     struct outcome_quote quotes[2];
 };
 
 // It points into the story and into itself.
 struct outcome {
-    const char *state;  // as Flink names it
+    const char *state;  // as Flink names it; NULL: a bare trace does not show it
     const char *reason; // a clause for the headline; NULL: there is nothing to explain
     bool hangs;
     bool is_open; // the logs do not show the end of the job
@@ -37,6 +39,7 @@ struct outcome {
     bool lost_all;    // nothing of the job's work can be used
     bool is_at_least; // the logs lack some of the work
     int64_t lost_ms;
+    const struct story_silence *silence; // in which lost attempts may have ended; may be NULL
 
     struct outcome_cause causes[OUTCOME_CAUSES_MAX]; // the one that ended the job is the first
     uint32_t n_causes;
@@ -52,6 +55,8 @@ void outcome_of_run(struct outcome *outcome, const struct story *story,
 // Judges the fatal error of a JobManager that started no job. Returns false if there is none. To be
 // released in any case.
 bool outcome_of_startup(struct outcome *outcome, const struct story *story);
+// Judges a stack trace without a log. To be released in any case.
+void outcome_of_trace(struct outcome *outcome, const struct bare_trace *bare);
 // Frees the outcome.
 void outcome_release(struct outcome *outcome);
 

@@ -48,10 +48,8 @@ void outcome_print_quote(struct outcome_quote quote, struct results_text *text)
 }
 
 // Limited, because a log may have any dates.
-static int64_t duration_ns(const struct story *story, const struct story_run *run)
+static int64_t limited_ns(int64_t ms)
 {
-    int64_t ms = run->end_ms - story->events[run->first].at_ms;
-
     return (ms < 0 ? 0 : ms < 36500 * DAY_MS ? ms : 36500 * DAY_MS) * NS_PER_MS;
 }
 
@@ -69,10 +67,10 @@ static void print_headline(const struct outcome *outcome, const struct story *st
     } else {
         bool is_interrupted = !is_final && outcome->reason != NULL;
 
-        results_text_format(text, " %s%s after %s%s", is_verb ? "" : "was ",
-                            is_interrupted ? "interrupted" : outcome->state,
-                            run->begins_late ? "at least " : "",
-                            results_duration(duration, duration_ns(story, run)));
+        results_text_format(
+            text, " %s%s after %s%s", is_verb ? "" : "was ",
+            is_interrupted ? "interrupted" : outcome->state, run->begins_late ? "at least " : "",
+            results_duration(duration, limited_ns(run->end_ms - story->events[run->first].at_ms)));
     }
     if (outcome->reason != NULL) {
         results_text_format(text, ": %s", outcome->reason);
@@ -107,6 +105,15 @@ static void print_lost_work(const struct outcome *outcome, const struct story_ru
                                               : results_percent(amount, (uint64_t)outcome->lost_ms,
                                                                 (uint64_t)run->slot_ms));
     }
+    if (outcome->silence != NULL) {
+        int64_t ms = outcome->silence->to_ms - outcome->silence->from_ms;
+
+        results_text_format(text, INDENT "%s: attempts may have ended in the %s before ",
+                            outcome->is_at_least ? "possibly less" : "an upper bound",
+                            results_duration(amount, limited_ns(ms)));
+        outcome_print_clock(outcome->silence->to_ms, text);
+        results_text_add(text, ",\n" INDENT "in which the JobManager logged nothing\n");
+    }
 }
 
 void outcome_print_summary(const struct outcome *outcome, const struct story *story,
@@ -138,6 +145,18 @@ static void print_subtask(const struct story_event *subtask, struct results_text
     results_text_char(text, '\n');
 }
 
+static void print_stalls(const struct story_stalls *stalls, struct results_text *text)
+{
+    char duration[RESULTS_UNITS_SIZE];
+
+    results_text_format(text, INDENT "Stalled for %s",
+                        results_duration(duration, limited_ns(stalls->total_ms)));
+    if (stalls->count > 1) {
+        results_text_format(text, " in %" PRIu32 " stalls", stalls->count);
+    }
+    results_text_add(text, ", from the heartbeat timeout until a reader timed out\n");
+}
+
 void outcome_print_causes(const struct outcome *outcome, struct results_text *text)
 {
     for (uint32_t i = 0; i < outcome->n_causes; i++) {
@@ -151,6 +170,12 @@ void outcome_print_causes(const struct outcome *outcome, struct results_text *te
                                 cause->count);
         }
         results_text_char(text, '\n');
+        if (cause->doubt != NULL) {
+            results_text_format(text, INDENT "%s\n", cause->doubt);
+        }
+        if (cause->stalls != NULL) {
+            print_stalls(cause->stalls, text);
+        }
         if (cause->subtask != NULL) {
             print_subtask(cause->subtask, text);
         }
@@ -225,6 +250,23 @@ static void put_known(struct results_json *json, const char *key, bool is_known,
     }
 }
 
+void outcome_remedies_json(struct outcome *outcome, struct results_json *json)
+{
+    results_json_put_string(json, "remedy", results_text_string(&outcome->advice));
+    results_json_key(json, "settings");
+    results_json_object(json);
+    for (uint32_t i = 0; i < outcome->plan.n_findings; i++) {
+        const struct hazard_fix *fix = &outcome->plan.findings[i].fix;
+
+        for (uint32_t k = 0; k < fix->n_options; k++) {
+            if (hazard_plan_option(&outcome->plan, fix->options[k].key) == &fix->options[k]) {
+                results_json_put_string(json, fix->options[k].key, fix->options[k].value);
+            }
+        }
+    }
+    results_json_end_object(json);
+}
+
 void outcome_json(struct outcome *outcome, const struct story *story, const struct story_run *run,
                   struct results_json *json)
 {
@@ -240,6 +282,9 @@ void outcome_json(struct outcome *outcome, const struct story *story, const stru
     put_known(json, "slot_time_ms", outcome->knows_lost_work, run->slot_ms);
     put_known(json, "lost_work_ms", outcome->knows_lost_work, outcome->lost_ms);
     results_json_put_bool(json, "lost_work_is_lower_bound", outcome->is_at_least);
+    results_json_put_bool(json, "lost_work_is_upper_bound",
+                          outcome->silence != NULL && !outcome->is_at_least);
+    results_json_put_i64(json, "stalled_ms", run->stalls.total_ms);
     results_json_key(json, "failovers");
     results_json_array(json);
     for (uint32_t i = 0; i < run->n_failovers; i++) {
@@ -247,18 +292,6 @@ void outcome_json(struct outcome *outcome, const struct story *story, const stru
     }
     results_json_end_array(json);
     outcome_causes_json(outcome, json);
-    results_json_put_string(json, "remedy", results_text_string(&outcome->advice));
-    results_json_key(json, "settings");
-    results_json_object(json);
-    for (uint32_t i = 0; i < outcome->plan.n_findings; i++) {
-        const struct hazard_fix *fix = &outcome->plan.findings[i].fix;
-
-        for (uint32_t k = 0; k < fix->n_options; k++) {
-            if (hazard_plan_option(&outcome->plan, fix->options[k].key) == &fix->options[k]) {
-                results_json_put_string(json, fix->options[k].key, fix->options[k].value);
-            }
-        }
-    }
-    results_json_end_object(json);
+    outcome_remedies_json(outcome, json);
     results_json_end_object(json);
 }

@@ -26,5 +26,7 @@ void outcome_json(struct outcome *outcome, const struct story *story, const stru
                   struct results_json *json);
 // Writes the array "causes" into the open object.
 void outcome_causes_json(const struct outcome *outcome, struct results_json *json);
+// Writes the members "remedy" and "settings".
+void outcome_remedies_json(struct outcome *outcome, struct results_json *json);
 
 #endif

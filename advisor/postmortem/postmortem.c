@@ -345,6 +345,28 @@ static void put_run(struct results_text *page, const struct story *story,
     outcome_release(&outcome);
 }
 
+// A log of a job shows more than a trace does.
+static uint32_t count_used_traces(const struct story *story)
+{
+    return story->n_runs == 0 ? story->bare.count : 0;
+}
+
+static void put_trace(struct results_text *page, const struct bare_trace *bare)
+{
+    struct outcome outcome;
+
+    outcome_of_trace(&outcome, bare);
+    results_text_format(page, "%s: %s.\n",
+                        outcome.state != NULL ? "The job FAILED" : "The trace shows a failure",
+                        outcome.reason);
+    results_text_format(page, "Unknown   %sthe times and the lost work; add the JobManager's log\n",
+                        outcome.state != NULL ? "" : "the job's final state, ");
+    outcome_print_causes(&outcome, page);
+    outcome_print_remedies(&outcome, page);
+    page->failed = page->failed || outcome.failed;
+    outcome_release(&outcome);
+}
+
 static void put_startup(struct results_text *page, const struct story *story)
 {
     struct outcome outcome;
@@ -353,7 +375,7 @@ static void put_startup(struct results_text *page, const struct story *story)
         results_text_add(page, "The JobManager FAILED, and no job starts in these logs.\n");
         outcome_print_causes(&outcome, page);
         outcome_print_remedies(&outcome, page);
-    } else {
+    } else if (story->bare.count == 0) {
         results_text_add(page, "No job starts in these logs. Add the JobManager logs.\n");
     }
     page->failed = page->failed || outcome.failed;
@@ -370,6 +392,10 @@ static void put_story(struct results_text *page, const struct story *story,
     if (story->n_runs == 0) {
         put_startup(page, story);
     }
+    for (uint32_t i = 0; i < count_used_traces(story); i++) {
+        results_text_add(page, page->size > 0 ? "\n" : "");
+        put_trace(page, &story->bare.items[i]);
+    }
     if (asked && story->n_failovers == 0) {
         results_text_add(page, "\nPredicted nothing, because these logs show no JobManager "
                                "failover\n");
@@ -383,6 +409,27 @@ static void put_story(struct results_text *page, const struct story *story,
                                   "job.\n",
                             story->n_together);
     }
+}
+
+static void json_traces(struct results_text *page, struct results_json *json,
+                        const struct story *story)
+{
+    results_json_key(json, "traces");
+    results_json_array(json);
+    for (uint32_t i = 0; i < count_used_traces(story); i++) {
+        struct outcome outcome;
+
+        outcome_of_trace(&outcome, &story->bare.items[i]);
+        results_json_object(json);
+        results_json_put_string(json, "state", outcome.state);
+        results_json_put_string(json, "reason", outcome.reason);
+        outcome_causes_json(&outcome, json);
+        outcome_remedies_json(&outcome, json);
+        results_json_end_object(json);
+        page->failed = page->failed || outcome.failed;
+        outcome_release(&outcome);
+    }
+    results_json_end_array(json);
 }
 
 static void json_story(struct results_text *page, const struct story *story,
@@ -406,6 +453,9 @@ static void json_story(struct results_text *page, const struct story *story,
         (void)outcome_of_startup(&outcome, story);
         outcome_causes_json(&outcome, &json);
         outcome_release(&outcome);
+    }
+    if (count_used_traces(story) > 0) {
+        json_traces(page, &json, story);
     }
     results_json_key(&json, "failovers");
     results_json_array(&json);
@@ -432,6 +482,19 @@ static void complain_of_orphan(const struct story *story, struct results_text *e
                    "your log collector)",
                    start->job);
     results_message(errors, &message, NULL);
+}
+
+static void complain_of_traces(const struct story *story, struct results_text *errors)
+{
+    for (uint32_t i = count_used_traces(story); i < story->bare.count; i++) {
+        struct scenario_message message = {
+            .file = story->bare.items[i].file,
+            .text = "skipped: a stack trace cannot be matched with a job; pass this file alone"};
+
+        if (i == 0 || message.file != story->bare.items[i - 1].file) {
+            results_message(errors, &message, NULL);
+        }
+    }
 }
 
 enum results_postmortem results_postmortem(const char *const *files, uint32_t n_files,
@@ -467,6 +530,7 @@ enum results_postmortem results_postmortem_held(const char *const *files, uint32
         if (story.orphan != STORY_NONE) {
             complain_of_orphan(&story, errors);
         }
+        complain_of_traces(&story, errors);
         if (json) {
             json_story(page, &story, &predicted);
         } else {

@@ -17,6 +17,8 @@
 #define BACKOFF_MAX_MS                                                                             \
     INT64_C(360000) // Kubernetes waits up to 5 min before it restarts a container
 #define PROMPT_RESTART_MS INT64_C(60000)
+#define STALL_MIN_MS 10000   // a reader that fails sooner did not delay the restart
+#define STALL_MAX_MS 1200000 // by default, Linux gives up on a connection after about 16 min
 
 static bool is_state(const struct story_event *event, const char *state)
 {
@@ -186,6 +188,37 @@ static void take_state(const struct story *story, struct story_run *run, uint32_
     run->end = index;
 }
 
+// Whether two heartbeat timeouts are those of one TaskManager, which Flink logs several times.
+static bool have_same_worker(const struct story_event *a, const struct story_event *b)
+{
+    size_t start = strlen("Heartbeat of TaskManager with id ");
+    size_t size = strlen(a->text) > start ? strcspn(a->text + start, " (") : 0;
+
+    return size > 0 && strlen(b->text) > start && size == strcspn(b->text + start, " (") &&
+           memcmp(a->text + start, b->text + start, size) == 0;
+}
+
+// A stall lasts from a heartbeat timeout until the first reader's connection times out.
+// `heartbeat` is the event of the last such timeout, or STORY_NONE.
+static void observe_stall(const struct story *story, struct story_stalls *stalls, uint32_t index,
+                          uint32_t *heartbeat)
+{
+    const struct story_event *e = &story->events[index];
+    const struct story_event *lost = *heartbeat != STORY_NONE ? &story->events[*heartbeat] : NULL;
+    int64_t ms = lost != NULL ? e->at_ms - lost->at_ms : INT64_MAX;
+
+    if (e->sign == SIGN_WORKER_SILENT && (ms > STALL_MAX_MS || !have_same_worker(lost, e))) {
+        *heartbeat = index;
+    } else if (e->has_subtask && e->trace != NULL && e->trace->has_timeout &&
+               e->trace->kind == LOG_FAILURE_WORKER_LOST) {
+        if (ms >= STALL_MIN_MS && ms <= STALL_MAX_MS) {
+            *stalls =
+                (struct story_stalls){stalls->count + 1, stalls->total_ms + ms, *heartbeat, index};
+        }
+        *heartbeat = STORY_NONE;
+    }
+}
+
 // Reads the events under one JobManager, up to the end of the job.
 static void follow(struct story *story, struct story_run *run, struct slot_time *time,
                    uint32_t start, int64_t until_ms)
@@ -193,6 +226,7 @@ static void follow(struct story *story, struct story_run *run, struct slot_time 
     const struct story_event *begin = &story->events[start];
     uint32_t end = begin->end != 0 ? begin->end : story->n_events;
     uint32_t last_failure = STORY_NONE;
+    uint32_t heartbeat = STORY_NONE;
 
     run->last = start;
     run->job = begin->job;
@@ -220,6 +254,7 @@ static void follow(struct story *story, struct story_run *run, struct slot_time 
             take_state(story, run, i, &last_failure);
         }
         slot_time_observe(time, e, run);
+        observe_stall(story, &run->stalls, i, &heartbeat);
         if (is_job_state(e) && (story_is_terminal(e) || is_state(e, "SUSPENDED"))) {
             run->end_ms = e->at_ms;
             break;

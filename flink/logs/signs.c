@@ -53,6 +53,14 @@ static const struct sign_row rows[] = {
     {SIGN_GLOBAL_FAILURE, "Trying to recover from a global failure", NULL, "1.20"},
     {SIGN_REPORT_TIMEOUT, "Timeout occurred after ", " while fetching partition", "1.20"},
     {SIGN_WORKER_ENDED, "Worker ", " is terminated. Diagnostics: ", "1.20"},
+    {SIGN_WORKER_SILENT, "Heartbeat of TaskManager with id ", " timed out", "1.20"},
+    {SIGN_WORKER_SILENT, "heartbeat of TaskManager with id ", " timed out", "1.20"},
+    {SIGN_ZOOKEEPER_SUSPENDED, "State change: SUSPENDED", NULL, "1.20"},
+    {SIGN_ZOOKEEPER_SUSPENDED, "Connection to ZooKeeper suspended", NULL, "1.20"},
+    {SIGN_ZOOKEEPER_RECONNECTED, "State change: RECONNECTED", NULL, "1.20"},
+    {SIGN_ZOOKEEPER_RECONNECTED, "Connection to ZooKeeper was reconnected", NULL, "1.20"},
+    {SIGN_ZOOKEEPER_LOST, "State change: LOST", NULL, "1.20"},
+    {SIGN_ZOOKEEPER_LOST, "Connection to ZooKeeper lost", NULL, "1.20"},
 };
 
 #define N_ROWS (sizeof rows / sizeof rows[0])

@@ -45,7 +45,11 @@ enum sign {
     SIGN_CHECKPOINT, // so the job is a streaming job
     SIGN_GLOBAL_FAILURE,
     SIGN_REPORT_TIMEOUT,
-    SIGN_WORKER_ENDED, // as Kubernetes or YARN reports it
+    SIGN_WORKER_ENDED,  // as Kubernetes or YARN reports it
+    SIGN_WORKER_SILENT, // its heartbeat timed out
+    SIGN_ZOOKEEPER_SUSPENDED,
+    SIGN_ZOOKEEPER_RECONNECTED,
+    SIGN_ZOOKEEPER_LOST, // the session has expired
     // TaskManager
     SIGN_OUTPUT_GONE,
     SIGN_OUTPUT_CLOSED,   // deleted while it was being written

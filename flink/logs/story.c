@@ -198,6 +198,7 @@ static void note_leader(struct story *story, struct story_process *process,
 static bool may_have_trace(const struct sign_line *line)
 {
     return line->sign == SIGN_FATAL || line->sign == SIGN_GLOBAL_FAILURE ||
+           line->sign == SIGN_WORKER_ENDED ||
            (strncmp(line->state, "FAIL", strlen("FAIL")) == 0 && !line->of_worker);
 }
 
@@ -221,23 +222,32 @@ static void take_line(struct story *story, struct story_process *process,
     }
 }
 
+// The trace of the process's last failure. NULL: out of memory.
+static struct log_trace *open_trace(struct story *story, const struct story_process *process)
+{
+    struct story_event *event = &story->events[process->traced - 1];
+
+    event->trace = event->trace != NULL ? event->trace : calloc(1, sizeof *event->trace);
+    story->failed = story->failed || event->trace == NULL;
+    return event->trace;
+}
+
 // Adds a line to the stack trace of the last failure, or ends that trace.
 static void take_trace(struct story *story, struct story_process *process,
                        const struct log_line *line, struct sign_line *found)
 {
-    found->timed = found->timed && !log_trace_is_header(line->text);
+    const struct log_trace *last =
+        process->traced != 0 ? story->events[process->traced - 1].trace : NULL;
+
+    found->timed = found->timed && !log_trace_is_header(line->text) &&
+                   (last == NULL || !log_trace_continues(last, line->text));
     if (found->timed && (found->time.collected || !process->stamped) &&
         !log_trace_is_stamped(line->text)) {
         process->traced = 0;
     }
-    if (process->traced == 0) {
-        return;
-    }
-    struct story_event *event = &story->events[process->traced - 1];
-    event->trace = event->trace != NULL ? event->trace : calloc(1, sizeof *event->trace);
-    story->failed = story->failed || event->trace == NULL;
-    if (event->trace != NULL) {
-        log_trace_add(event->trace, line->text, line->number);
+    struct log_trace *trace = process->traced != 0 ? open_trace(story, process) : NULL;
+    if (trace != NULL) {
+        log_trace_add(trace, line->text, line->number);
     }
 }
 
@@ -249,7 +259,8 @@ static bool complain(struct results_text *errors, const char *path, const char *
     return false;
 }
 
-static bool read_lines(struct story *story, const char *path, struct log_lines *lines)
+static bool read_lines(struct story *story, const char *path, struct log_lines *lines,
+                       struct bare_reader *bare)
 {
     uint32_t first = story->n_processes;
     struct log_line line;
@@ -260,12 +271,22 @@ static bool read_lines(struct story *story, const char *path, struct log_lines *
         bool tells = sign_read(&found, line.text, line.size);
         struct story_process *process = process_of(story, first, path, lines->source, &found);
 
+        if (!bare_add(bare, &story->bare, line.text, line.number, found.timed)) {
+            story->failed = true;
+        }
         if (process != NULL) {
             take_trace(story, process, &line, &found);
         }
         if (process != NULL && tells) {
             timed = timed || found.timed;
             take_line(story, process, &found, line.number);
+        }
+        if (process != NULL && found.sign == SIGN_WORKER_ENDED && !story->failed) {
+            struct log_trace *trace = open_trace(story, process);
+
+            if (trace != NULL) {
+                log_trace_add_report(trace, strstr(line.text, "Worker "), line.number);
+            }
         }
     }
     return timed;
@@ -292,7 +313,9 @@ static bool take_lines(struct story *story, const char *path, struct log_lines *
     uint32_t processes = story->n_processes;
     uint32_t events = story->n_events;
     uint32_t silences = story->n_silences;
-    bool timed = read_lines(story, path, lines);
+    struct bare_reader bare = {.file = path, .first = story->bare.count};
+    bool timed = read_lines(story, path, lines, &bare);
+    bool is_bare = bare_finish(&bare, &story->bare);
     int64_t steps = 0;
 
     for (uint32_t i = processes; i < story->n_processes; i++) {
@@ -304,10 +327,10 @@ static bool take_lines(struct story *story, const char *path, struct log_lines *
                : timed ? "its newest line comes first; save it oldest first, or reverse it with tac"
                        : "no line has a date and time; use a format such as 2026-12-18 "
                          "13:05:12,345";
-    if (!timed || steps < 0) {
+    if (is_bare || !timed || steps < 0) {
         forget(story, processes, events, silences);
     }
-    return timed && steps >= 0;
+    return is_bare || (timed && steps >= 0);
 }
 
 bool story_read(struct story *story, const char *path, struct results_text *errors)
@@ -348,6 +371,7 @@ void story_release(struct story *story)
     free(story->silences);
     free(story->graphs);
     free(story->incidents);
+    free(story->bare.items);
     memset(story, 0, sizeof *story);
 }
 
@@ -511,8 +535,7 @@ static void note_first(int64_t *ms, int64_t at_ms)
 static bool loses_worker(const struct story_event *e)
 {
     return e->sign == SIGN_WORKER_ENDED ||
-           (e->trace != NULL && (e->trace->kind == LOG_FAILURE_WORKER_LOST ||
-                                 e->trace->kind == LOG_FAILURE_CONTAINER_MEMORY));
+           (e->trace != NULL && log_failure_loses_worker(e->trace->kind));
 }
 
 // The time from which no line is about this failover, because its job or its JobManager has ended.

@@ -4,6 +4,7 @@
 #ifndef RECOUP_FLINK_LOGS_STORY_H
 #define RECOUP_FLINK_LOGS_STORY_H
 
+#include "flink/logs/bare.h"
 #include "flink/logs/entry.h"
 #include "flink/logs/signs.h"
 #include "flink/logs/trace.h"
@@ -104,6 +105,13 @@ struct story_failures {
     bool differ;   // their exceptions are of different classes
 };
 
+// Waits of readers for a TaskManager whose heartbeat had timed out.
+struct story_stalls {
+    uint32_t count;
+    int64_t total_ms;
+    uint32_t heartbeat, reader; // events of the last one: the timeout, and the first failed reader
+};
+
 // One execution of a job, under one JobManager after the other.
 struct story_run {
     const char *job;      // its last ID; NULL: the logs do not name it
@@ -128,6 +136,7 @@ struct story_run {
     uint32_t n_untimed; // attempts whose start is not in the logs
 
     struct story_failures failures[LOG_FAILURES];
+    struct story_stalls stalls;
     // Events, or STORY_NONE.
     uint32_t failing; // the job's failure
     uint32_t culprit; // the failure of a subtask that led to it
@@ -141,6 +150,7 @@ struct story {
     struct story_failover *failovers;
     struct story_silence *silences;
     struct story_graph *graphs;
+    struct bare_traces bare; // of files that hold no log
     uint32_t *incidents; // ascending indices of the few events about the end or loss of a process
     uint32_t n_incidents, incidents_capacity;
     uint32_t n_graphs, graphs_capacity;
@@ -149,7 +159,7 @@ struct story {
     uint32_t n_events, events_capacity;
     uint32_t n_failovers;
     uint32_t n_together; // the most of them that one JobManager had before the first went on
-    uint32_t n_logs; // files with a time in them
+    uint32_t n_logs;     // files with a time or a stack trace in them
     uint32_t orphan; // event: a job's first start, though a JobManager had it before; STORY_NONE
     bool zoned;      // a time named its zone
     int32_t zone_ms; // the first such zone: all times are told in it

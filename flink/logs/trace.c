@@ -11,6 +11,8 @@
 
 #define CAUSED_BY "Caused by: "
 #define SUPPRESSED_BY "Recovery is suppressed by "
+#define CELEBORN "org.apache.celeborn."
+#define RUNTIME "org.apache.flink.runtime."
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define CLASS_CHARACTERS LETTERS "0123456789_$."
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
@@ -91,6 +93,31 @@ void log_copy_name(char *into, size_t capacity, const char *text, size_t size)
 
 // --- traces --------------------------------------------------------------------------------------
 
+bool log_failure_loses_worker(enum log_failure kind)
+{
+    return kind == LOG_FAILURE_WORKER_LOST || kind == LOG_FAILURE_DISK_EVICTION ||
+           kind == LOG_FAILURE_VIRTUAL_MEMORY || kind == LOG_FAILURE_CONTAINER_MEMORY;
+}
+
+static bool is_yarn_report(const char *message)
+{
+    return strstr(message, "Container container_") != NULL &&
+           (strstr(message, " marked as failed") != NULL ||
+            strstr(message, "Diagnostics:") != NULL);
+}
+
+static bool is_timeout(const char *message)
+{
+    return strstr(message, "onnection timed out") != NULL ||
+           strstr(message, "ConnectTimeoutException") != NULL;
+}
+
+static bool is_transport(const char *message)
+{
+    return strstr(message, "LocalTransportException") != NULL ||
+           strstr(message, "RemoteTransportException") != NULL;
+}
+
 enum log_failure log_failure_of(const char *message)
 {
     // The first row that matches counts.
@@ -108,6 +135,15 @@ enum log_failure log_failure_of(const char *message)
         {LOG_FAILURE_CONTAINER_MEMORY, "OOMKilled"},
         {LOG_FAILURE_CONTAINER_MEMORY, "beyond physical memory limits"},
         {LOG_FAILURE_CONTAINER_MEMORY, "beyond the 'PHYSICAL' memory limit"},
+        {LOG_FAILURE_CONTAINER_MEMORY, "Exit code:-104"},
+        {LOG_FAILURE_VIRTUAL_MEMORY, "beyond virtual memory limits"},
+        {LOG_FAILURE_VIRTUAL_MEMORY, "beyond the 'VIRTUAL' memory limit"},
+        {LOG_FAILURE_VIRTUAL_MEMORY, "Exit code:-103"},
+        {LOG_FAILURE_DISK_EVICTION, "low on resource: ephemeral-storage"},
+        {LOG_FAILURE_DISK_EVICTION, "Usage of EmptyDir volume"},
+        {LOG_FAILURE_DISK_EVICTION, "ephemeral local storage usage exceeds"},
+        {LOG_FAILURE_DISK_EVICTION, "exceeded its local ephemeral storage limit"},
+        {LOG_FAILURE_SHUFFLE_SERVICE, CELEBORN "common.exception."},
         {LOG_FAILURE_DISK_FULL, "No space left on device"},
         {LOG_FAILURE_NETWORK_BUFFERS, "Insufficient number of network buffers"},
         {LOG_FAILURE_RECOVERY, "Recover failed from JM failover"},
@@ -124,6 +160,10 @@ enum log_failure log_failure_of(const char *message)
         {LOG_FAILURE_WORKER_LOST, "Container released on a *lost* node"},
         {LOG_FAILURE_WORKER_LOST, "Container preempted by scheduler"},
         {LOG_FAILURE_WORKER_LOST, "Container killed on request"},
+        {LOG_FAILURE_NO_ANSWER, "not responding after a rpcTimeout"},
+        {LOG_FAILURE_NO_ANSWER, "Invocation of [RemoteRpcInvocation(TaskExecutor"},
+        {LOG_FAILURE_SUBTASK_GONE, "is unexpectedly no longer running on task executor"},
+        {LOG_FAILURE_SUBTASK_GONE, "from an OperatorCoordinator to a task was lost"},
         {LOG_FAILURE_NO_SLOTS, "NoResourceAvailableException"},
         {LOG_FAILURE_NO_SLOTS, "slot request timed out"},
         {LOG_FAILURE_NO_SLOTS, "Slot request bulk is not fulfillable"},
@@ -134,6 +174,9 @@ enum log_failure log_failure_of(const char *message)
         if (strstr(message, rows[i].text) != NULL) {
             return rows[i].kind;
         }
+    }
+    if (is_yarn_report(message) || (is_transport(message) && is_timeout(message))) {
+        return LOG_FAILURE_WORKER_LOST;
     }
     bool is_unreachable = strstr(message, "is no longer reachable") != NULL ||
                           (strstr(message, "RecipientUnreachableException") != NULL &&
@@ -189,6 +232,30 @@ static const char *find_exception(const struct log_trace *trace, const char *lin
     return cause != NULL ? cause + strlen(CAUSED_BY) : NULL;
 }
 
+static bool starts_with(const char *text, const char *start)
+{
+    return strncmp(text, start, strlen(start)) == 0;
+}
+
+// The first frame of an exception shows who created it.
+static void note_origin(struct log_trace *trace, const char *frame)
+{
+    static const char *const jobmanager[] = {RUNTIME "executiongraph.", RUNTIME "jobmaster.",
+                                             RUNTIME "resourcemanager.", RUNTIME "scheduler."};
+    bool misses_data = strstr(trace->exception, "PartitionConnectionException") != NULL ||
+                       trace->kind == LOG_FAILURE_PARTITION_LOST;
+
+    for (size_t i = 0; i < COUNT(jobmanager); i++) {
+        trace->is_of_jobmanager = trace->is_of_jobmanager || starts_with(frame, jobmanager[i]);
+    }
+    if (misses_data && starts_with(frame, CELEBORN)) { // it uses Flink's exceptions
+        trace->kind = LOG_FAILURE_SHUFFLE_SERVICE;
+    } else if (trace->kind == LOG_FAILURE_EXCEPTION &&
+               strstr(frame, "ActiveResourceManager.onWorkerTerminated(") != NULL) {
+        trace->kind = LOG_FAILURE_WORKER_LOST;
+    }
+}
+
 static void add_frame(struct log_trace *trace, const char *line)
 {
     static const char *const platform[] = {"java.",
@@ -198,6 +265,7 @@ static void add_frame(struct log_trace *trace, const char *line)
                                            "com.sun.",
                                            "scala.",
                                            "akka.",
+                                           CELEBORN,
                                            "org.apache.flink.",
                                            "org.apache.pekko."};
     const char *at = strstr(line, "at ");
@@ -211,13 +279,60 @@ static void add_frame(struct log_trace *trace, const char *line)
     if (frame[method] != '(' || frame[method + strcspn(frame + method, ")")] != ')') {
         return;
     }
+    if (trace->in_message) {
+        note_origin(trace, frame);
+    }
+    trace->in_message = false;
     for (size_t i = 0; i < COUNT(platform); i++) {
-        if (strncmp(frame, platform[i], strlen(platform[i])) == 0) {
+        if (starts_with(frame, platform[i])) {
             return;
         }
     }
     log_copy_name(trace->frame, sizeof trace->frame, frame, strcspn(frame, ")") + 1);
     trace->has_own_frame = true;
+}
+
+static void take_kind(struct log_trace *trace, enum log_failure kind, const char *text,
+                      uint64_t number)
+{
+    if (kind >= trace->kind) {
+        trace->kind = kind;
+        trace->line = number;
+        log_copy_message(trace->exception, sizeof trace->exception, text, strcspn(text, "\r"));
+    }
+}
+
+// A further line of a message counts only if it names an exhausted resource.
+static void add_message(struct log_trace *trace, const char *line, uint64_t number)
+{
+    enum log_failure kind = log_failure_of(line);
+
+    if (kind > LOG_FAILURE_RECOVERY) {
+        take_kind(trace, kind, line + strspn(line, " \t"), number);
+    }
+}
+
+void log_trace_add_report(struct log_trace *trace, const char *line, uint64_t number)
+{
+    trace->has_header = true;
+    trace->in_message = true;
+    trace->has_diagnostics = is_yarn_report(line);
+    add_message(trace, line, number);
+}
+
+bool log_trace_continues(const struct log_trace *trace, const char *line)
+{
+    if (!trace->in_message || !trace->has_diagnostics) {
+        return false;
+    }
+    // "[2026-03-09 01:31:58.110]Container killed on request"
+    for (const char *at = strchr(line, ']'); at != NULL; at = strchr(at + 1, ']')) {
+        if (at - line >= 24 && at[-24] == '[' && at[-4] == '.' &&
+            isupper((unsigned char)at[1]) != 0 && islower((unsigned char)at[2]) != 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void log_trace_add(struct log_trace *trace, const char *line, uint64_t number)
@@ -227,11 +342,18 @@ void log_trace_add(struct log_trace *trace, const char *line, uint64_t number)
     if (exception == NULL) {
         trace->in_suppressed = trace->in_suppressed || strstr(line, "Suppressed: ") != NULL;
         add_frame(trace, line);
+        if (trace->in_message && !trace->in_suppressed) {
+            add_message(trace, line, number);
+        }
         return;
     }
     const char *strategy = strstr(exception, SUPPRESSED_BY);
-    enum log_failure kind = log_failure_of(exception);
 
+    trace->in_message = true;
+    trace->is_of_jobmanager = false;
+    trace->has_diagnostics = is_yarn_report(exception);
+    trace->is_of_transport = trace->is_of_transport || is_transport(exception);
+    trace->has_timeout = trace->has_timeout || (trace->is_of_transport && is_timeout(exception));
     trace->has_header = true;
     trace->has_own_frame = false;
     trace->in_suppressed = false;
@@ -239,10 +361,7 @@ void log_trace_add(struct log_trace *trace, const char *line, uint64_t number)
         strategy += strlen(SUPPRESSED_BY);
         log_copy_message(trace->strategy, sizeof trace->strategy, strategy,
                          strcspn(strategy, "\r"));
-    } else if (kind >= trace->kind) {
-        trace->kind = kind;
-        trace->line = number;
-        log_copy_message(trace->exception, sizeof trace->exception, exception,
-                         strcspn(exception, "\r"));
+    } else {
+        take_kind(trace, log_failure_of(exception), exception, number);
     }
 }

@@ -14,10 +14,15 @@ enum log_failure {
     LOG_FAILURE_EXCEPTION,
     LOG_FAILURE_PARTITION_LOST,
     LOG_FAILURE_NO_SLOTS,
+    LOG_FAILURE_SUBTASK_GONE,
+    LOG_FAILURE_NO_ANSWER,
     LOG_FAILURE_WORKER_LOST,
+    LOG_FAILURE_SHUFFLE_SERVICE,
     LOG_FAILURE_RECOVERY,
     LOG_FAILURE_NETWORK_BUFFERS,
     LOG_FAILURE_DISK_FULL,
+    LOG_FAILURE_DISK_EVICTION,
+    LOG_FAILURE_VIRTUAL_MEMORY,
     LOG_FAILURE_CONTAINER_MEMORY,
     LOG_FAILURE_OTHER_MEMORY,
     LOG_FAILURE_DIRECT_MEMORY,
@@ -36,16 +41,28 @@ struct log_trace {
     bool has_header;
     bool has_own_frame; // `frame` belongs to the last exception
     bool in_suppressed;
+    bool in_message;       // the last exception has had no frame yet
+    bool has_diagnostics;  // of YARN, whose lines have times of their own
+    bool is_of_jobmanager; // the JobManager's own code created the root cause
+    bool is_of_transport;  // a connection between TaskManagers failed
+    bool has_timeout;      // of a TCP connection, or of the attempt to open one
 };
 
 // Adds the next line of a trace. `number` is its number in the file.
 void log_trace_add(struct log_trace *trace, const char *line, uint64_t number);
+// Begins the trace with a platform's report on a TaskManager, which may have further lines.
+void log_trace_add_report(struct log_trace *trace, const char *line, uint64_t number);
+// Whether the line continues YARN's diagnostics, so that a time in it is part of the message.
+bool log_trace_continues(const struct log_trace *trace, const char *line);
 // Whether the line begins with an exception, so that a time in it is part of the message.
 bool log_trace_is_header(const char *line);
 // Whether the line is part of a trace behind a time, as in exports with one entry per line.
 bool log_trace_is_stamped(const char *line);
 // The kind of failure that a message shows; LOG_FAILURE_EXCEPTION if it shows none.
 enum log_failure log_failure_of(const char *message);
+
+// Whether a failure of this kind shows that a TaskManager has gone.
+bool log_failure_loses_worker(enum log_failure kind);
 
 // Copies a message, without the credentials of URLs and without what follows a word that marks a
 // secret. A cut is marked with "...".

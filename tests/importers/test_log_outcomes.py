@@ -14,7 +14,7 @@ HA = {'high-availability.type': 'zookeeper', 'high-availability.storageDir': 'hd
 NO_RESTART = 'NoRestartBackoffTimeStrategy'
 FIXED = 'FixedDelayRestartBackoffTimeStrategy(maxNumberRestartAttempts=1, backoffTimeMS=5000)'
 EXPONENTIAL = ('ExponentialDelayRestartBackoffTimeStrategy(initialBackoffMS=1000, '
-               'maxBackoffMS=60000, attemptsBeforeResetBackoff=20, currentRestartAttempt=21)')
+               'maxBackoffMS=60000, attemptsBeforeResetBackoff=40, currentRestartAttempt=41)')
 UNREACHABLE = ('org.apache.flink.runtime.jobmaster.JobMasterException: TaskManager with id tm-1 '
                'is no longer reachable.')
 HEAP = 'java.lang.OutOfMemoryError: Java heap space'
@@ -28,6 +28,22 @@ Caused by: java.lang.NumberFormatException: For input string: "2020-01-01 00:00:
 \tat java.base/java.lang.Long.parseLong(Long.java:711)
 \tat com.acme.Parse.number(Parse.java:7)
 \t... 12 more"""
+
+RUNTIME = 'org.apache.flink.runtime.'
+SILENT = 'java.util.concurrent.TimeoutException: Heartbeat of TaskManager with id tm-1 timed out.'
+NO_CONNECTION = (f'{RUNTIME}io.network.partition.consumer.PartitionConnectionException: Connection '
+                 'for partition p not reachable.')
+CONNECT_TIMEOUT = (f'{NO_CONNECTION}\nCaused by: a.RemoteTransportException: Connecting to remote '
+                   "task manager 'h:1' has failed.\n"
+                   'Caused by: a.ConnectTimeoutException: connection timed out: h:1')
+READ_TIMEOUT = ('a.LocalTransportException: readAddress(..) failed: Connection timed out '
+                "(connection to 'h:1')")
+
+
+def yarn(code, diagnostics):
+    return (f'Container container_7_01_000009 marked as failed.\n Exit code:{code}.\n'
+            f' Diagnostics:[2026-01-04 18:00:00.100]{diagnostics}\n'
+            '[2026-01-04 18:00:00.200]Container killed on request. Exit code is 143')
 
 
 class Log:
@@ -146,6 +162,152 @@ class Outcomes(Case):
         self.assertEqual(line, 'Caused by: ' + cause['evidence'])
         self.assertIn('NumberFormatException', line)
         self.assertEqual(job['settings'], {})
+
+    def test_diagnostics_on_further_lines(self):
+        for code, text, kinds, remedy in (
+                (-104, "Container is running 1B beyond the 'PHYSICAL' memory limit.",
+                 ['container-memory'], 'jvm-overhead'),
+                (143, 'Container is running beyond physical memory limits.',
+                 ['container-memory'], 'jvm-overhead'),
+                (-103, "Container is running 1B beyond the 'VIRTUAL' memory limit.",
+                 ['container-memory'], 'vmem-pmem-ratio'),
+                (137, 'Killed by external signal',
+                 ['taskmanager-lost', 'no-restart-strategy'], 'its platform')):
+            with self.subTest(text):
+                (job,) = self.report(failed('java.lang.Exception: ' + yarn(code, text)))
+                self.check(job, 'FAILED', 3 * HOUR, kinds)
+                self.assertIn(remedy, job['remedy'])
+
+    def test_diagnostics_in_the_platforms_report_only(self):
+        log = failed(UNREACHABLE)
+        log.add(2 * HOUR + 1, 'Worker tm-1(host:8041) is terminated. Diagnostics: ' +
+                yarn(-104, "Container is running 1B beyond the 'PHYSICAL' memory limit."))
+        self.assertEqual(self.report(log)[0]['causes'][0]['kind'], 'container-memory')
+
+    def test_eviction_for_disk_use(self):
+        pod = ('java.lang.Exception: Pod terminated, container termination statuses: [], pod '
+               'status: Failed(reason=Evicted, message=')
+        for text in ('The node was low on resource: ephemeral-storage.',
+                     'Usage of EmptyDir volume "tmp" exceeds the limit "5Gi".',
+                     'Pod ephemeral local storage usage exceeds the total limit of containers'):
+            (job,) = self.report(failed(pod + text))
+            self.check(job, 'FAILED', 3 * HOUR, ['disk-eviction'])
+            self.assertIn('io.tmp.dirs', job['remedy'])
+        (job,) = self.report(failed(pod + 'Taint manager eviction)'))
+        self.assertEqual(job['causes'][0]['kind'], 'taskmanager-lost')
+
+    def test_shuffle_service(self):
+        frame = '\n\tat org.apache.celeborn.plugin.flink.Gate.fail(Gate.java:1)'
+        for trace in (NO_CONNECTION + frame, MISSING + frame, NO_CONNECTION +
+                      '\nCaused by: org.apache.celeborn.common.exception.CelebornIOException: x'):
+            (job,) = self.report(failed(trace))
+            self.check(job, 'FAILED', 3 * HOUR, ['shuffle-service', 'no-restart-strategy'])
+            self.assertIsNone(job['causes'][0]['frame'])
+
+    def test_failures_that_the_jobmanager_creates(self):
+        for message, kind, remedy in (
+                ('Cannot deploy task a - TaskManager (tm-1) not responding after a rpcTimeout of '
+                 '10000 ms', 'taskmanager-unresponsive', 'pekko.ask.timeout'),
+                ('Execution a is unexpectedly no longer running on task executor tm-1.',
+                 'subtask-unreachable', 'pekko.ask.timeout'),
+                (f'New text\n\tat {RUNTIME}resourcemanager.active.ActiveResourceManager.'
+                 'onWorkerTerminated(A.java:1)', 'taskmanager-lost', 'its platform'),
+                (f'New text\n\tat {RUNTIME}jobmaster.JobMaster.fail(JobMaster.java:1)',
+                 'jobmanager-exception', "The job's code did not throw it")):
+            with self.subTest(kind):
+                (job,) = self.report(failed('java.lang.Exception: ' + message))
+                self.assertEqual(job['causes'][0]['kind'], kind)
+                self.assertIn(remedy, job['remedy'])
+                self.assertNotIn('Fix the cause', self.text)
+                self.assertEqual('restart-strategy.type' in job['settings'],
+                                 kind != 'jobmanager-exception')
+
+    def test_zookeeper_break(self):
+        tolerate = 'high-availability.zookeeper.client.tolerate-suspended-connections'
+        for options, then, certain in (({}, 'State change: RECONNECTED', [True]),
+                                       ({}, 'Connection to ZooKeeper was reconnected.', [True]),
+                                       ({}, 'Nothing', [False]), ({}, 'State change: LOST', []),
+                                       ({tolerate: 'true'}, 'State change: RECONNECTED', [])):
+            with self.subTest(then=then, options=options):
+                old = Job(Log(options={**HA, **options}), 0)
+                old.run(0, 50, 0)
+                old.log.add(100, 'State change: SUSPENDED')
+                old.log.add(100.1, 'Runner was revoked leadership with leader id 1.')
+                old.log.add(100.2, f"Stopping the JobMaster for job 'etl' ({old.id}).")
+                old.state(100.3, 'SUSPENDED')
+                old.log.add(104, then)
+                self.assertEqual(tolerate in self.report(old.log)[0]['settings'], bool(certain))
+                new = Job(old.log, 130)
+                new.log.add(131, 'Try to recover status from previously failed job master.')
+                recover(new)
+                new.run(134, 140, 1)
+                new.state(140, 'FINISHED')
+                self.report(old.log)
+                self.assertEqual([c['certain'] for c in self.json['failovers'][0]['causes']
+                                  if c['rule'] == 'ZOOKEEPER-BREAK'], certain)
+
+    def test_bare_traces(self):
+        wrapper = f'{RUNTIME}JobException: Recovery is suppressed by {NO_RESTART}\n\tat a.B.c(B)\n'
+        client = ('The program finished with the following exception:\n\n'
+                  'org.apache.flink.client.program.ProgramInvocationException: failed\nCaused by: ')
+        lost = ('FAILED', ['taskmanager-lost', 'no-restart-strategy'])
+        for text, expected in (
+                (f'2026-01-05 02:00:00\n{wrapper}Caused by: {SILENT}', [lost]),
+                (f'{client}{wrapper}Caused by: {UNREACHABLE}', [lost]),
+                (f'{wrapper}Caused by: {USER}\n\n{UNREACHABLE}',
+                 [('FAILED', ['exception']), (None, ['taskmanager-lost'])]),
+                (f'{wrapper}Caused by: java.lang.Exception: ' + yarn(-104, 'Container is large'),
+                 [('FAILED', ['container-memory'])]),
+                (wrapper, [('FAILED', ['unknown'])])):
+            with self.subTest(text):
+                self.assertEqual(self.report(text), [])
+                self.assertEqual([(trace['state'], [c['kind'] for c in trace['causes']])
+                                  for trace in self.json['traces']], expected)
+                self.assertIn('the times and the lost work', self.text)
+        self.assertEqual(len(self.report(failed(USER), wrapper)), 1)
+        self.assertIn('process-1.log: skipped: a stack trace', self.errors)
+
+    def test_a_silence_makes_lost_work_an_upper_bound(self):
+        for trace, last_line, is_bound in ((SILENT, 80, True), (UNREACHABLE, 0, True),
+                                           (UNREACHABLE, 99, False), (USER, 0, False)):
+            job = Job(Log(), 0)
+            for at in range(last_line + 1):
+                job.log.add(at, 'Something')
+            job.run(0, 100, 0, trace=trace)
+            job.run(101, 105, 0, 1)
+            job.state(105, 'FINISHED')
+            self.assertEqual(self.report(job.log)[0]['lost_work_is_upper_bound'], is_bound)
+            self.assertEqual('an upper bound' in self.text, is_bound)
+
+    def test_a_silence_before_a_drain_makes_lost_work_an_upper_bound(self):
+        old, _, new = crashed(HA)
+        old.add(100, 'RECEIVED SIGNAL 15: SIGTERM.')
+        recover(new)
+        new.run(134, 140, 1, 1)
+        new.state(140, 'FINISHED')
+        self.assertTrue(self.report(old, new.log)[0]['lost_work_is_upper_bound'])
+        self.assertIn('an upper bound: attempts may have ended in the 50 s before', self.text)
+
+    def test_stall_after_a_host_vanished(self):
+        database = 'java.net.ConnectException: Connection timed out'
+        for loss, trace, wait, stall in (
+                (SILENT, CONNECT_TIMEOUT, 120, 120), (SILENT, READ_TIMEOUT, 895, 895),
+                (None, READ_TIMEOUT, 60, 60), (SILENT, database, 120, 0),
+                (SILENT, CONNECT_TIMEOUT, 1, 0), (SILENT, READ_TIMEOUT, HOUR, 0),
+                (UNREACHABLE, NO_CONNECTION, 120, 0)):
+            with self.subTest(trace=trace, wait=wait):
+                job = Job(Log(), 0)
+                job.run(0, 100, 0, trace=loss)
+                if loss != UNREACHABLE:
+                    job.log.add(104 if loss else 100,
+                                'The heartbeat of TaskManager with id tm-1 timed out.')
+                job.run(0, 100 + wait, 1, trace=trace)
+                job.run(0, 101 + wait, 2, trace=trace)
+                job.state(200 + wait, 'FINISHED')
+                (found,) = self.report(job.log)
+                self.assertEqual(found['stalled_ms'], stall * 1000)
+                for part in 'SILENT-HOST', 'Stalled for', 'connectTimeoutSec', 'tcp_retries2':
+                    self.assertEqual(part in self.text, stall > 0, part)
 
     def test_traces_in_other_layouts(self):
         lines = failed(USER).text().splitlines()

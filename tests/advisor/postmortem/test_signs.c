@@ -65,6 +65,14 @@ static const struct example examples[] = {
     {SIGN_WORKER_ENDED, "Worker tm-1 is terminated. Diagnostics: Pod terminated"},
     {SIGN_REVOKED, "Runner for job " JOB " was revoked leadership with leader id 3f. Stopping"},
     {SIGN_PING_MISSED, "Client session timed out, have not heard from server in 34994ms"},
+    {SIGN_WORKER_SILENT, "a.TimeoutException: Heartbeat of TaskManager with id tm-1 timed out."},
+    {SIGN_WORKER_SILENT, "The heartbeat of TaskManager with id tm-1 timed out."},
+    {SIGN_ZOOKEEPER_SUSPENDED, "State change: SUSPENDED"},
+    {SIGN_ZOOKEEPER_SUSPENDED, "Connection to ZooKeeper suspended, waiting for reconnection."},
+    {SIGN_ZOOKEEPER_RECONNECTED, "State change: RECONNECTED"},
+    {SIGN_ZOOKEEPER_RECONNECTED, "Connection to ZooKeeper was reconnected. Leader election can"},
+    {SIGN_ZOOKEEPER_LOST, "State change: LOST"},
+    {SIGN_ZOOKEEPER_LOST, "Connection to ZooKeeper lost. None of the contenders participates"},
 };
 
 #define N_EXAMPLES (sizeof examples / sizeof examples[0])
