@@ -10,7 +10,7 @@
 
 #include "cli/output.h"
 #include "flink/hazards/print.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "util/array.h"
 #include "util/nearest.h"
 

@@ -12,7 +12,7 @@
 #define CLI_FAILURE_OPTION                                                                         \
     {                                                                                              \
         "failure", "TYPE", CLI_SUGGESTED(SCENARIO_FAILURE_CHOICES), false,                         \
-            SCENARIO_FAILURE_WORDS " or none"                                                      \
+            "crash, shutdown, node-loss, drain, taskmanager-[node-]loss, pause or none"            \
     }
 
 #define CLI_LONGEST_PAUSE_OPTION                                                                   \

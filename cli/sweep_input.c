@@ -13,8 +13,8 @@
 #include "cli/output.h"
 #include "cli/sweeper.h"
 #include "importers/import.h"
-#include "scenarios/loader/flink/keys.h"
-#include "scenarios/loader/flink/memory.h"
+#include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/flink_memory.h"
 #include "scenarios/loader/loader.h"
 
 static int load(struct scenario_sweep *sweep, const char *path, const struct results_text *text,

@@ -9,7 +9,7 @@
 #include "importers/read.h"
 #include "models/config.h"
 #include "scenarios/config/config.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/storage_profiles.h"
 #include "scenarios/loader/trial.h"

@@ -6,7 +6,7 @@
 
 #include "importers/flink_setup.h"
 #include "importers/read.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 
 #define DEFAULT_MAX_PARALLELISM_MIN 128
 #define DEFAULT_MAX_PARALLELISM_MAX 32768

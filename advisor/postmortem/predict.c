@@ -8,7 +8,7 @@
 
 #include "campaigns/scenario_files.h"
 #include "importers/import.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/scenario.h"
 #include "scenarios/loader/storage_profiles.h"
 #include "scenarios/loader/trial.h"

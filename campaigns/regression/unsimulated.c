@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "results/database/identity.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "util/array.h"
 #include "util/input/input.h"

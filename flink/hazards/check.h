@@ -6,7 +6,7 @@
 
 #include "flink/hazards/catalogue.h"
 #include "flink/hazards/keys.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "sim/time_units.h"
 
 #define HAZARD_CLUSTER (HAZARD_JOBMANAGER | HAZARD_TASKMANAGER)

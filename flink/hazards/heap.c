@@ -6,7 +6,7 @@
 
 #include "flink/hazards/check.h"
 #include "models/heap.h"
-#include "scenarios/loader/flink/memory.h"
+#include "scenarios/loader/flink_memory.h"
 #include "util/units.h"
 
 #define MIB (INT64_C(1) << 20)

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "util/json.h"
 
 const char *results_axis_kind_name(enum scenario_axis_kind kind)

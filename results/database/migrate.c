@@ -114,11 +114,16 @@ static int from_version_3(struct results_database *database)
     return results_database_execute_text(database, &sql);
 }
 
-// Version 5 had no v_setting. The next sweep or merge fills in the roles of the points.
+// Version 5 had no v_setting and no peak of shuffle bytes. The next sweep or merge fills in the
+// roles of the points.
 static int from_version_5(struct results_database *database)
 {
     struct results_text sql = {0};
+    int code = add_missing_columns(database);
 
+    if (code != SQLITE_OK) {
+        return code;
+    }
     results_schema_roles(&sql);
     results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
                         RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);

@@ -8,7 +8,7 @@
 
 #include "flink/hazards/print.h"
 #include "results/recommend/parts.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "results/statistics/warnings.h"
 #include "util/json.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "results/recommend/parts.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/options.h"
 

@@ -12,7 +12,7 @@
 #include "results/database/definition.h"
 #include "results/recommend/parts.h"
 #include "results/recommend/tables.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "results/run/report_parts.h"
 #include "results/statistics/warnings.h"
 #include "scenarios/loader/loader.h"

@@ -50,12 +50,22 @@ static const struct hazard *deactivating_rule(const struct hazard_report *lint)
     return NULL;
 }
 
-static bool has_lost_worker_node(const struct model_config *config,
-                                 const struct model_result *result)
+static bool loses_worker_node(const struct model_fault *fault)
+{
+    return fault->loses_node && fault->process == MODEL_PROCESS_WORKER;
+}
+
+static bool interrupts_election(const struct model_fault *fault)
+{
+    return fault->kind == MODEL_FAULT_RESTART || fault->kind == MODEL_FAULT_UNREACHABLE ||
+           (fault->kind == MODEL_FAULT_FREEZE && fault->process == MODEL_PROCESS_MASTER);
+}
+
+static bool has_fired(const struct model_config *config, const struct model_result *result,
+                      bool (*matches)(const struct model_fault *fault))
 {
     for (uint32_t i = 0; i < result->n_fired; i++) {
-        const struct model_fault *fault = &config->faults[result->fired[i].fault];
-        if (result->fired[i].fired && fault->loses_node && fault->process == MODEL_PROCESS_WORKER) {
+        if (result->fired[i].fired && matches(&config->faults[result->fired[i].fault])) {
             return true;
         }
     }
@@ -73,8 +83,13 @@ const struct hazard *results_loss_rule(const struct hazard_context *context,
     // The readers that waited for the node fail, or are reset when the first one has failed.
     if ((cause == MODEL_CAUSE_TASK_FAILURE || cause == MODEL_CAUSE_DOWNSTREAM_OF_RESET) &&
         !context->scenario->config.has_remote_shuffle &&
-        has_lost_worker_node(&context->scenario->config, result)) {
+        has_fired(&context->scenario->config, result, loses_worker_node)) {
         return hazard_find("SILENT-HOST");
+    }
+    if (cause == MODEL_CAUSE_PARTITION_RELEASED && context->scenario->config.master.stops_workers &&
+        result->n_failovers > 0 &&
+        has_fired(&context->scenario->config, result, interrupts_election)) {
+        return hazard_find("ZOOKEEPER-BREAK");
     }
     if (cause == MODEL_CAUSE_NOT_RECORDED &&
         context->scenario->config.storage.durable_at == RECOUP_DURABLE_AT_CLOSE) {

@@ -12,7 +12,7 @@
 #include <xxhash.h>
 
 #include "results/survey/parts.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "sim/assert.h"
 #include "util/label.h"

@@ -8,7 +8,7 @@
 #include "flink/hazards/print.h"
 #include "results/database/rerun.h"
 #include "results/database/statement.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 
 #define EAGER_POINTS_MAX 256u
 

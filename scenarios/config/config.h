@@ -16,7 +16,7 @@
 // Kubernetes (FlinkDeployment, FlinkSessionJob, ConfigMap, pods with FLINK_PROPERTIES or -D), Helm
 // values, compose files, the answer of /jobmanager/config, lines or a command with -Dkey=value.
 // Keys stay as written: old names are the business of whoever looks them up
-// (scenarios/loader/flink/keys.h knows them). Nothing here judges values.
+// (scenarios/loader/flink_keys.h knows them). Nothing here judges values.
 #ifndef RECOUP_SCENARIOS_CONFIG_CONFIG_H
 #define RECOUP_SCENARIOS_CONFIG_CONFIG_H
 

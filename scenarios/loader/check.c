@@ -3,7 +3,7 @@
 // What is only wrong, or only doubtful, together: values that are legal one by one.
 #include <string.h>
 
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "sim/law.h"
 #include "sim/time_units.h"

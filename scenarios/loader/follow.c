@@ -5,7 +5,7 @@
 // the scenario gives itself are left alone.
 #include <string.h>
 
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/storage_profiles.h"
 

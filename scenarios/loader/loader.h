@@ -15,7 +15,7 @@
 
 #include "models/config.h"
 #include "scenarios/config/config.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/options.h"
 #include "scenarios/loader/scenario.h"
 #include "util/decode.h"

@@ -165,7 +165,7 @@ class Cases(unittest.TestCase):
     def test_restart_strategies(self):
         for options in (ON, {**ON, 'restart-strategy.type': 'fixed-delay'}):
             lines = self.user.lint(self.config(options))['NO-RESTART']['lines']
-            self.assertEqual(list(values(lines).values()), ['exponential-delay', '10'])
+            self.assertEqual(list(values(lines).values()), ['exponential-delay', '30'])
 
     def test_a_grace_period_of_zero_is_not_recommended(self):
         text = unwrapped(self.user.run('advise', '--show', 'drain').stdout)

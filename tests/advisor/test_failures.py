@@ -98,7 +98,7 @@ class Restarts(Case):
         self.assertGreater(bad(death(advice, 'worker-lost')['today']), 5)
         self.assertEqual([bad(each['with_lines']) for each in advice['deaths']], [0] * 6)
         self.assertEqual(values(advice), {RESTART: 'exponential-delay',
-                                          BACKOFF + 'attempts-before-reset-backoff': '10',
+                                          BACKOFF + 'attempts-before-reset-backoff': '30',
                                           BACKOFF + 'initial-backoff': '30 s'})
         screen = prose(self.screen())
         self.assertRegex(screen,

@@ -23,6 +23,7 @@ job:
 # The first wave of a recorded source has read all splits.
 RECORDED = """version: 1
 name: recorded
+profile: flink-1.20
 config: {restart-strategy.type: exponential-delay}
 cluster: {workers: 4, slots: 1, deploy: 0 s, restart: 1 s, exit-notice: 0 s}
 job:
@@ -38,6 +39,7 @@ REMOTE = 'shuffle-service-factory.class=org.example.RemoteShuffleServiceFactory'
 KEEP = 'jobmanager.partition.release-during-job-execution=false'
 CONNECT = 'taskmanager.network.netty.client.connectTimeoutSec'
 TOLERATE = 'high-availability.zookeeper.client.tolerate-suspended-connections'
+RESTART = 'restart-strategy.type=exponential-delay'
 MIB = 1 << 20
 
 
@@ -74,7 +76,7 @@ class Partitions(Workers):
         for policy, reruns in ('ALWAYS', 8), ('AUTO', 0):
             self.user.write('config.yaml', REMOTE.replace('=', ': ') + '\n'
                             f'celeborn.client.flink.shuffle.fallback.policy: {policy}\n')
-            self.assertEqual(self.reruns(fault, 'config-file=config.yaml'), reruns)
+            self.assertEqual(self.reruns(fault, 'config-file=config.yaml', RESTART), reruns)
 
     def test_kept_partitions_spare_the_first_stage_and_take_disk(self):
         for profile in ('flink-1.20', 'flink-2.3', 'hardened'):
@@ -108,7 +110,8 @@ class Detection(Workers):
             self.user.write('cluster.yaml', 'apiVersion: flink.apache.org/v1beta1\nkind: '
                             f'FlinkDeployment\nspec: {{flinkVersion: v1_20, mode: {mode}, '
                             'taskManager: {replicas: 4}, flinkConfiguration: {rest.port: "1"}}\n')
-            delay_s = self.delay_s('{at: 50 s, kill: worker}', 'config-file=cluster.yaml')
+            fault = '{at: 50 s, kill: worker}'
+            delay_s = self.delay_s(fault, 'config-file=cluster.yaml', RESTART)
             self.assertEqual(delay_s < 57, is_fast, mode)
 
     def test_readers_wait_for_a_frozen_taskmanager(self):
@@ -163,12 +166,12 @@ class Nodes(Workers):
         self.user.run('bless', 'chain.yaml', '--runs', 4, '--why', 'first')
         path = next(self.user.folder.glob('**/baselines/chain.yaml'))
         text = path.read_text()
-        self.user.run('check', 'chain.yaml', '--set', 'cluster.tcp-retries=200', '--set',
-                      f'{CONNECT}=3000', codes=(1,))
+        self.user.write('chain.yaml', CHAIN.replace('config:\n', f'config:\n  {CONNECT}: 3000\n'))
+        self.assertIn('TaskManager node loss',
+                      self.user.run('check', 'chain.yaml', codes=(1,)).stdout)
         start = text.index('  worker-node-lost:')
         path.write_text(text[:start].replace('version: 5', 'version: 4'))
-        self.user.run('check', 'chain.yaml', '--set', 'cluster.tcp-retries=200', '--set',
-                      f'{CONNECT}=3000')
+        self.user.run('check', 'chain.yaml')
 
 
 class Leadership(Workers):

@@ -43,7 +43,7 @@ class OnePlan(Case):
         name = self.user.write(*formats.application(
             {**KUBERNETES, 'heartbeat.rpc-failure-threshold': '-1'}, '1.20'))
         plan = self.plan(name, '--longest-pause', '10min', runs=20)
-        self.assertRegex(plan, 'attempts-before-reset-backoff: "?30')
+        self.assertRegex(plan, 'attempts-before-reset-backoff: "?90')
         self.assertIn('# K8S-RACE: Adds about 12 min 20 s to each failover.', plan)
         self.assertEqual(self.stored(), plan)
         report = self.user.run('report', 'a.db', '--format', 'md').stdout

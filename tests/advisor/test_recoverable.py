@@ -99,7 +99,7 @@ class Support(Case):
         self.assertEqual(self.recovered('config.yaml', formats.flat(options)), 4)
         options['execution.batch-shuffle-mode'] = 'ALL_EXCHANGES_HYBRID_SELECTIVE'
         self.assertEqual(self.recovered('config.yaml', formats.flat(options)), 0)
-        self.assertEqual(self.errors('config.yaml'), {'REMOTE-SHUFFLE'})
+        self.assertEqual(self.user.lint('config.yaml')['REMOTE-SHUFFLE']['severity'], 'warning')
 
     def test_the_recorded_job_decides(self):
         self.user.write('config.yaml', formats.flat(SAFE))

@@ -291,7 +291,7 @@ class RestartStrategy(Safety):
                for each in self.user.lint(name)['RESTART-LIMIT']['lines']}
         self.assertEqual(fix, {
             self.TYPE: 'exponential-delay', **backoff,
-            'restart-strategy.exponential-delay.attempts-before-reset-backoff': '10'})
+            'restart-strategy.exponential-delay.attempts-before-reset-backoff': '30'})
 
 
 class Withheld(Safety):

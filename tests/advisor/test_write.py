@@ -24,13 +24,13 @@ except ImportError:
 TYPE = 'restart-strategy.type'
 ATTEMPTS = 'restart-strategy.exponential-delay.attempts-before-reset-backoff'
 JVM = 'env.java.opts.jobmanager'
-RESTART = {TYPE: 'exponential-delay', ATTEMPTS: '10'}
+RESTART = {TYPE: 'exponential-delay', ATTEMPTS: '30'}
 # The advice for GOOD is empty. That for OLD has a change, a removal and an addition.
 REST = {**SAFE, JVM: '-Xrs'}
 GOOD = {**REST, **RESTART}
 OLD = {**REST, TYPE: 'fixed-delay', 'restart-strategy.fixed-delay.attempts': '1'}
 HEAD = formats.flat(REST)
-ADDED = f'{ATTEMPTS}: 10\n'
+ADDED = f'{ATTEMPTS}: 30\n'
 APPLICATION = '  job:\n    jarURI: local:///a.jar\n'
 WITH_JOB = ('job.yaml', '--no-tune', '--runs', 4, '-j', 1)
 
@@ -129,7 +129,7 @@ class Forms(WriteCase):
     def test_a_manifest_without_options(self):
         self.put('base.yaml', manifest(without(GOOD, *RESTART)))
         head = formats.manifest_head('1.20')
-        added = f'    {TYPE}: exponential-delay\n    {ATTEMPTS}: "10"\n'
+        added = f'    {TYPE}: exponential-delay\n    {ATTEMPTS}: "30"\n'
         for before, after in (
                 (APPLICATION + 'status: {}\n',
                  APPLICATION + '  flinkConfiguration:\n' + added + 'status: {}\n'),
@@ -166,7 +166,7 @@ class Forms(WriteCase):
                '  deploymentName: etl\n')
         self.check('flink.yaml', manifest(OLD, job),
                    manifest(OLD, job + f'  flinkConfiguration:\n    {TYPE}: exponential-delay\n'
-                                       f'    {ATTEMPTS}: "10"\n'), *WITH_JOB)
+                                       f'    {ATTEMPTS}: "30"\n'), *WITH_JOB)
 
     def test_options_for_the_job_alone_are_left_to_the_user(self):
         before = manifest(OLD, '')
@@ -176,7 +176,7 @@ class Forms(WriteCase):
                          r'^    # recoup: allow NO-RESTART until \S+, each batch job .*\n$')
         self.assertTrue(self.user.read('flink.yaml').startswith(before))
         self.assertIn('Still to set for the batch job alone (flink run -D, or SET in SQL):\n'
-                      f'    {TYPE}: exponential-delay\n    {ATTEMPTS}: 10\n', screen)
+                      f'    {TYPE}: exponential-delay\n    {ATTEMPTS}: 30\n', screen)
         self.assertNotIn('NO-RESTART', self.user.lint('flink.yaml'))
 
     def test_several_documents(self):

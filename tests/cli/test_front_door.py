@@ -92,8 +92,9 @@ class FailureNames(Case):
         for arguments in (('run', 'job.yaml', '--failure', 'cras'),
                           ('sweep', 'job.yaml', '--failure', ''),
                           ('advise', 'job.yaml', '--rate', 'crashes=1')):
-            self.assertIn(', '.join(word for word, _, _ in TYPES),
-                          self.recoup(*arguments, codes=(2,)).stderr)
+            message = self.recoup(*arguments, codes=(2,)).stderr
+            for word in (*(word for word, _, _ in TYPES), 'taskmanager-node-loss'):
+                self.assertRegex(message, f' {word}\\b')
 
 
 class Help(Case):

@@ -160,7 +160,7 @@ class Options(unittest.TestCase):
 
     def test_rules_compute_with_the_values_that_are_simulated(self):
         key = 'restart-strategy.exponential-delay.attempts-before-reset-backoff'
-        for threshold, attempts in (2, '10'), (-1, '20'):
+        for threshold, attempts in (2, '30'), (-1, '80'):
             self.write('1.20', {'heartbeat.timeout': '8 min',
                                 'heartbeat.rpc-failure-threshold': threshold})
             fix, = [each['lines'] for each in self.findings() if each['rule'] == 'NO-RESTART']

@@ -25,7 +25,7 @@ DEPLOYMENT = '''apiVersion: flink.apache.org/v1beta1
 kind: FlinkDeployment
 metadata: {name: cluster}
 spec:
-  flinkConfiguration: {high-availability.type: kubernetes}
+  flinkConfiguration: {high-availability.type: kubernetes, high-availability.storageDir: 's3://ha'}
 '''
 PODS = '''apiVersion: apps/v1
 kind: Deployment
@@ -37,7 +37,8 @@ spec:
       containers:
         - name: jobmanager
           image: flink:1.20
-          args: [jobmanager, -D, high-availability.type=kubernetes]
+          args: [jobmanager, -D, high-availability.type=kubernetes,
+                 -D, 'high-availability.storageDir=s3://ha']
 '''
 
 
@@ -103,7 +104,7 @@ class Sigterm(unittest.TestCase):
                          run(f'{{{at}, kill: master}}')['faults'][0]['at_ns'])
 
     def test_invalid_drains_are_rejected(self) -> None:
-        for fault, message in (('drain: worker', 'master'),
+        for fault, message in (('drain: zookeeper', 'master'),
                                ('drain: master, workers: 3', 'at most cluster.workers'),
                                ('drain: master, for: 1 s', "'for' is not allowed")):
             done = recoup('run', JOB, '--set', f'faults=[{{at: 1 s, {fault}}}]')

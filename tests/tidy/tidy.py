@@ -52,6 +52,7 @@ ROOMS = {
     'util/input': {'util'},
     'scenarios/config': set(),
     'scenarios/loader': {'scenarios/config'},
+    'scenarios/loader/flink': {'scenarios/loader', 'scenarios/config'},
     'scenarios/loader/sweep': {'scenarios/loader'},
     'scenarios/loader/print': {'scenarios/loader', 'scenarios/loader/sweep'},
     'importers/rest': {'importers'},
@@ -201,7 +202,8 @@ def check_script(tidy, name, text):
         except SyntaxError as error:
             tidy.report(name, error.lineno or 1, '%s; python3 must be able to read it' % error.msg)
     elif text.startswith('#!/bin/sh') or name.endswith('.sh'):
-        parsed = subprocess.run(['sh', '-n', os.path.join(tidy.root, name)], text=True,
+        shell = 'bash' if text.startswith('#!/bin/bash') else 'sh'
+        parsed = subprocess.run([shell, '-n', os.path.join(tidy.root, name)], text=True,
                                 stderr=subprocess.PIPE)
         if parsed.returncode != 0:
             tidy.report(name, 1, parsed.stderr.strip())

@@ -8,7 +8,7 @@
 
 #include "advisor/advise/experiments/trial.h"
 #include "flink/hazards/keys.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/storage_profiles.h"
 #include "util/json.h"
 

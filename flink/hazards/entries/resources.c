@@ -7,7 +7,7 @@
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
 #include "models/heap.h"
-#include "scenarios/loader/flink/memory.h"
+#include "scenarios/loader/flink_memory.h"
 #include "util/units.h"
 
 #define FRAME_MAX_BYTES (UINT64_C(1) << 30)

@@ -2,11 +2,11 @@
 //
 // The table of Flink's keys. A key below a prefix that Recoup models must stand here, or it is
 // taken for a slip of the hand; any other may be missing.
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 
 #include <string.h>
 
-#include "scenarios/loader/flink/memory.h"
+#include "scenarios/loader/flink_memory.h"
 #include "scenarios/loader/loader.h"
 #include "sim/law.h"
 

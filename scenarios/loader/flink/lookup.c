@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/loader/flink/memory.h"
+#include "scenarios/loader/flink_memory.h"
 #include "scenarios/loader/loader.h"
 
 #define RESTART_PREFIX "restart-strategy."

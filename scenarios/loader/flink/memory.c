@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "scenarios/loader/flink/memory.h"
+#include "scenarios/loader/flink_memory.h"
 
 #include <inttypes.h>
 #include <string.h>

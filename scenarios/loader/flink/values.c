@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "sim/law.h"
 

@@ -4,7 +4,7 @@
 // not follows from the table of its keys.
 #include <string.h>
 
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/print/print.h"
 
 struct profile {

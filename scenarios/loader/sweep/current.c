@@ -4,7 +4,7 @@
 // values.
 #include <string.h>
 
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/redact.h"
 #include "scenarios/loader/sweep/parts.h"
 

@@ -7,7 +7,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/sweep/parts.h"
 #include "sim/det_math.h"
 #include "sim/law.h"

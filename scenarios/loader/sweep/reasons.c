@@ -4,7 +4,7 @@
 // cannot print one value and simulate another.
 #include <string.h>
 
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/sweep/parts.h"
 
 static const char *canonical_key(const char *key)

@@ -22,7 +22,7 @@ static const struct {
     {"operator-basic.yaml", "NO-HA RUNS-AGAIN NO-RESTART"},
     {"operator-volume.yaml", "LOCAL-DISK RECOVERY-OFF NO-RESTART ONE-EXECUTE"},
     {"streaming.yaml", "STREAMING"},
-    {"flink-conf-yarn.yaml", "YARN-ONCE WORKER-TIMER NO-RESTART"},
+    {"flink-conf-yarn.yaml", "YARN-ONCE WORKER-TIMER ZOOKEEPER-BREAK NO-RESTART"},
     {"batch-on-s3.yaml", "K8S-RACE REG-TWICE WORKER-TIMER STORE-HANG NO-RESTART"},
     {"batch-on-s3-mended.yaml", "STUCK-WORKER RESTART-LIMIT"},
     {"compose.yaml", "WORKERS-HA NO-SUCCESSOR REG-TWICE WORKER-TIMER WORKERS-OFF RESTART-LIMIT"},

@@ -6,7 +6,9 @@ config: {
   execution.batch.job-recovery.enabled: true,
   execution.batch.adaptive.auto-parallelism.max-parallelism: 12}
 profile: flink-1.20
-preset: yarn-zookeeper
+preset: standalone-zookeeper
+storage: hdfs
+master: {standby: false, restart: 15 s}
 cluster: {workers: 2, slots: 1, restart: 60 s, reconnect: 35 s}
 job: {stages: [
   {name: s0, duration: {uniform: {from: 0 s, to: 3 s}}, parallelism: auto},

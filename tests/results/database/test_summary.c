@@ -112,7 +112,7 @@ static void a_point_that_no_failure_hit_says_so(void **state)
     ask(&database, "SELECT warnings FROM v_summary WHERE metric = 'lost-work'",
         "few-runs, no-failure, few-for-p95, few-for-p99");
     ask(&database, "SELECT count(*) FROM v_summary_failover", "0");
-    ask(&database, "SELECT count(*) FROM v_summary WHERE sd IS NULL AND low_95 IS NULL", "57");
+    ask(&database, "SELECT count(*) FROM v_summary WHERE sd IS NULL AND low_95 IS NULL", "58");
     results_database_close(&database);
 }
 

@@ -3,7 +3,7 @@
 // Damaged configurations never crash or hang whoever reads them: each is read or refused with
 // messages that have a place inside the file. The damages follow from a fixed seed.
 #include "scenarios/config/config.h"
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 #include "tests/scenarios/support.h"
 #include "tests/scenarios/support_mutant.h"
 

@@ -4,7 +4,7 @@
 #ifndef RECOUP_SCENARIOS_LOADER_FLINK_MEMORY_H
 #define RECOUP_SCENARIOS_LOADER_FLINK_MEMORY_H
 
-#include "scenarios/loader/flink/keys.h"
+#include "scenarios/loader/flink_keys.h"
 
 #define SCENARIO_MEMORY_PREFIX "jobmanager.memory."
 #define SCENARIO_OLD_MEMORY_KEY "jobmanager.heap.size"
