@@ -128,7 +128,7 @@ struct changed {
 };
 
 static const struct changed broken[] = {
-    {"version: 2", "version: 5", "b.yaml:2:10: version must be 1 to 5"},
+    {"version: 2", "version: 6", "b.yaml:2:10: version must be 1 to 5"},
     {"version: 2", "version: 1", "unknown key 'model'"},
     {"model: ", "model: 0 #", "expected an integer of at least 1, found '0'"},
     {"baseline:", "basline:", "unknown key 'basline'; did you mean 'baseline'?"},

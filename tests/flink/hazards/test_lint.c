@@ -35,7 +35,7 @@ static const struct {
     {"short-wait-config.yaml", "WORKER-TIMER WAIT-SHORT RESTART-LIMIT"},
     {"answer.json", "K8S-RACE REG-TWICE WORKER-TIMER NO-RESTART ONE-EXECUTE"},
     {"chart-values.yaml", "REG-TWICE WORKER-TIMER STORE-HANG RESTART-LIMIT"},
-    {"submit.sh", "REG-TWICE WORKER-TIMER NO-RESTART ONE-EXECUTE"},
+    {"submit.sh", "REG-TWICE WORKER-TIMER ZOOKEEPER-BREAK NO-RESTART ONE-EXECUTE"},
     {"no-quorum-config.yaml", "ZK-QUORUM RECOVERY-OFF NO-RESTART"},
     {"no-directory-config.yaml", "STORAGE-DIR WORKER-TIMER NO-RESTART"},
     {"pods-own-heartbeat.yaml", "K8S-RACE CLUSTER-ID STUCK-WORKER RESTART-LIMIT"},

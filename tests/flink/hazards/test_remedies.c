@@ -51,7 +51,7 @@ static const struct simulated {
     {"SILENT-HOST",
      BAD_OUTCOME,
      false,
-     {"faults=[{at: 9 min, node-loss: worker}]", "config." KEY_CONNECT_TIMEOUT "=1000000",
+     {"faults=[{at: 11 min, node-loss: worker}]", "config." KEY_CONNECT_TIMEOUT "=1000000",
       "config.restart-strategy.type=exponential-delay", "stop-at=5 h"}},
     {"STORE-HANG",
      BAD_OUTCOME,
