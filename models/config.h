@@ -211,6 +211,9 @@ struct model_timeouts {
     int64_t request_backoff_initial_ns;     // taskmanager.network.request-backoff.*
     int64_t request_backoff_max_ns;
     uint32_t connect_timeout_s; // taskmanager.network.netty.client.connectTimeoutSec; 0: none
+    // Until a connection to a vanished host fails: a new one, and one with unacknowledged data. The
+    // loader derives them from connect_timeout_s and cluster.tcp_retries.
+    int64_t connect_timeout_ns, tcp_timeout_ns;
 };
 
 enum model_restart_kind {

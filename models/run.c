@@ -168,9 +168,9 @@ static int64_t fault_wait_ns(const struct model_config *config)
         int64_t ns = fault->loses_node ? sim_law_mean_approximate(&config->master.replace) : 0;
 
         if (fault->process == MODEL_PROCESS_WORKER)
-            ns = !fault->loses_node ? fault->lasts_ns
-                                    : inputs_tcp_timeout_ns(config) +
-                                          config->timeouts.connect_timeout_s * SIM_LAW_NANO;
+            ns = fault->loses_node
+                     ? config->timeouts.tcp_timeout_ns + config->timeouts.connect_timeout_ns
+                     : fault->lasts_ns;
         longest_ns = ns > longest_ns ? ns : longest_ns;
     }
     return longest_ns;

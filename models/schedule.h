@@ -11,7 +11,6 @@
 
 #include "models/bitset.h"
 
-struct model_config;
 struct model_world;
 
 struct model_schedule {
@@ -63,8 +62,6 @@ void inputs_await_frozen(struct model_world *w, uint32_t attempt);
 void inputs_worker_froze(struct model_world *w, uint32_t worker);
 // A frozen worker continues. Its readers fail if it has dropped their inputs.
 void inputs_worker_thawed(struct model_world *w);
-// How long TCP retransmits unacknowledged data before it closes a connection.
-int64_t inputs_tcp_timeout_ns(const struct model_config *config);
 // The size of an attempt's partition, as schedule_output_bytes gives it.
 uint64_t schedule_stored_bytes(struct model_world *w, const struct model_attempt *attempt);
 

@@ -10,14 +10,8 @@
 // therefore waits for a frozen worker, and for a host that has vanished until its connection fails.
 #include "models/master.h"
 #include "models/world.h"
-#include "sim/time_units.h"
 
 #include "sim/banned.h"
-
-// Linux doubles the retransmission timeout from 200 ms up to 120 s, which takes nine steps.
-#define TCP_RTO_MIN_NS (200 * NS_PER_MS)
-#define TCP_RTO_MAX_NS (120 * NS_PER_S)
-#define TCP_DOUBLINGS 9u
 
 void schedule_partition_gone(struct model_world *w, uint32_t attempt)
 {
@@ -138,15 +132,6 @@ static void inherit_incident(struct model_world *w, uint32_t index, uint64_t mis
     incident_mark(w, index, diagnosis);
 }
 
-int64_t inputs_tcp_timeout_ns(const struct model_config *config)
-{
-    uint32_t retries = config->cluster.tcp_retries;
-    uint32_t doublings = retries < TCP_DOUBLINGS ? retries : TCP_DOUBLINGS;
-
-    return ((INT64_C(2) << doublings) - 1) * TCP_RTO_MIN_NS +
-           (retries - doublings) * TCP_RTO_MAX_NS;
-}
-
 // When a reader that asks a vanished host now gets its error. The readers of a worker share one
 // connection to each host, and so its end. An open one ends when TCP gives up, and a new one after
 // the connect timeout.
@@ -154,17 +139,15 @@ static int64_t connection_fails_ns(struct model_world *w, uint32_t index)
 {
     struct model_worker *worker = &w->workers.list[world_attempt(w, index)->worker];
     int64_t vanished_ns = incident_of(w, index).at_ns;
-    int64_t connect_ns = w->config->timeouts.connect_timeout_s * NS_PER_S;
+    const struct model_timeouts *timeouts = &w->config->timeouts;
     bool has_tried = worker->connection_tried_ns >= vanished_ns && worker->connection_fails_ns > 0;
 
     if (has_tried && worker->connection_fails_ns > w->now_ns)
         return worker->connection_fails_ns;
     bool is_open = !has_tried && worker->has_read && worker->first_read_ns < vanished_ns;
     worker->connection_tried_ns = w->now_ns;
-    // Without a connect timeout, Linux gives up after about as long as Flink's default.
-    worker->connection_fails_ns = w->now_ns + (is_open          ? inputs_tcp_timeout_ns(w->config)
-                                               : connect_ns > 0 ? connect_ns
-                                                                : TCP_RTO_MAX_NS);
+    worker->connection_fails_ns =
+        w->now_ns + (is_open ? timeouts->tcp_timeout_ns : timeouts->connect_timeout_ns);
     return worker->connection_fails_ns;
 }
 

@@ -7,6 +7,7 @@
 
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/storage_profiles.h"
+#include "sim/time_units.h"
 
 // --- ha ------------------------------------------------------------------------------------------
 
@@ -352,11 +353,27 @@ static void bind_storage(struct scenario_loader *loader)
     }
 }
 
+// Linux doubles the retransmission timeout from 200 ms up to 120 s, which takes nine steps.
+static void derive_connection_timeouts(struct model_config *config)
+{
+    const int64_t first_ns = 200 * NS_PER_MS;
+    const int64_t longest_ns = 120 * NS_PER_S;
+    uint32_t retries = config->cluster.tcp_retries;
+    uint32_t doublings = retries < 9 ? retries : 9;
+    config->timeouts.tcp_timeout_ns =
+        ((INT64_C(2) << doublings) - 1) * first_ns + (retries - doublings) * longest_ns;
+    // Without a connect timeout, Linux gives up after about as long as Flink's default.
+    config->timeouts.connect_timeout_ns = config->timeouts.connect_timeout_s > 0
+                                              ? config->timeouts.connect_timeout_s * NS_PER_S
+                                              : longest_ns;
+}
+
 void scenario_bind_environment(struct scenario_loader *loader)
 {
     struct model_config *config = &loader->draft.config;
     bind_ha(loader);
     bind_storage(loader);
+    derive_connection_timeouts(config);
     // Where messages take no time, masters do not either: such a world is computed by hand.
     config->cluster.answers_by_load =
         !config->cluster.reconnect_given && sim_law_max(&config->network_latency) > 0;

@@ -107,7 +107,7 @@ class Restarts(Case):
         self.assertIn('only if the sinks tolerate retries', screen)
 
     def test_lint_compares_restarts_with_slots(self):
-        for slots, attempts in (1, None), (4, '10'), (16, '40'):
+        for slots, attempts in (1, None), (4, '30'), (16, '40'):
             self.configure({**SAFE, **THREE_RESTARTS, 'taskmanager.numberOfTaskSlots': slots})
             finding = self.user.lint('config.yaml').get('NO-RESTART', {'lines': []})
             self.assertEqual(values(finding).get(BACKOFF + 'attempts-before-reset-backoff'),

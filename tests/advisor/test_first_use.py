@@ -31,8 +31,13 @@ class FirstUse(Case):
         screen = done.stdout
         self.assertLessEqual(len(screen.splitlines()), 40)
         self.assertLessEqual(len(screen.split()), 350)
-        self.assertRegex(screen, r'^nightly \(53 min, deadline 75 min\): 2\.1 ± 0\.2 failed runs a')
-        self.assertRegex(screen, r'runs each .*\nTaskManager loss .* 27 ± 4 -> +25 ± 4\n')
+        self.assertRegex(screen, r'^nightly \(53 min, deadline 75 min\): 2\.7 ± 0\.2 failed runs a')
+        self.assertRegex(screen, r'runs each .*\nTaskManager loss .* 26 ± 4 -> +23 ± 4\n')
+        self.assertIn('a lost partition restarts every later stage', screen)
+        missed = [float(re.search(pattern, screen)[1])
+                  for pattern in (r'\nChanged +0 +(\S+)', r'\nRemote shuffle +(\S+)')]
+        self.assertLess(missed[1], missed[0] / 2)
+        self.assertLessEqual(max(map(len, screen.splitlines())), 80)
         self.assertNotIn('node drain', screen)
         self.assertIn('Replace the options at nightly-before.yaml:18-21 with:', screen)
         self.assertIn('auto-parallelism.enabled: "false"', screen)

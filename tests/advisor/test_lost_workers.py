@@ -166,7 +166,7 @@ class Nodes(Workers):
         self.user.run('bless', 'chain.yaml', '--runs', 4, '--why', 'first')
         path = next(self.user.folder.glob('**/baselines/chain.yaml'))
         text = path.read_text()
-        self.user.write('chain.yaml', CHAIN.replace('config:\n', f'config:\n  {CONNECT}: 3000\n'))
+        self.user.write('chain.yaml', CHAIN.replace('slots: 1,', 'slots: 1, tcp-retries: 30,'))
         self.assertIn('TaskManager node loss',
                       self.user.run('check', 'chain.yaml', codes=(1,)).stdout)
         start = text.index('  worker-node-lost:')

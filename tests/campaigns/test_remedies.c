@@ -162,8 +162,7 @@ static void remedies_remove_their_cause(void **state)
         const struct counts *n = &c->counts[root];
 
         if (n->with_options > 0 && hazard_of_root((enum model_root_cause)root)->is_partial) {
-            // It only claims to make the cause rarer, which a few runs need not show.
-            assert_true(4 * (n->gone + 1) > n->with_options);
+            assert_true(4 * n->gone >= n->with_options); // it only claims to make the cause rarer
         } else {
             assert_int_equal(n->gone, n->with_options);
         }

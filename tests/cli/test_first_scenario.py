@@ -57,7 +57,7 @@ class FirstScenario(unittest.TestCase):
                                 self.screen('advise etl.yaml --no-tune'))[1]
             self.assertEqual(snippet.count('profile: flink-1.20\n'), profiles)
             self.scenario.write_text(SCENARIO + more + snippet)
-            self.assertIn('(Flink 1.20, seed', self.prose('run etl.yaml'))
+            self.assertIn('(Flink 1.20, Kubernetes assumed, seed', self.prose('run etl.yaml'))
 
     def test_the_default_profile_is_pointed_out(self):
         for command in ('run etl.yaml', 'run etl.yaml --runs 2', 'curve etl.yaml'):

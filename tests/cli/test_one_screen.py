@@ -37,7 +37,8 @@ def mistakes(page, verbose):
             found.append('more than three digits: ' + line)
     # Sentences are wrapped, so they are looked for without regard to lines.
     words = ' '.join(page.split())
-    if not re.search(r'This is one run \((Flink [12]\.\d+|profile hardened), seed', words):
+    if not re.search(r'This is one run \((Flink [12]\.\d+|profile hardened), '
+                     r'(Kubernetes assumed, )?seed', words):
         found.append('no profile')
     for text, parts in ((page, ('Duration', 'Lost work', 'Event log', 'Checks')),
                         (verbose, ('Assumed', 'Reproduce'))):

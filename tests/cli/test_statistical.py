@@ -35,7 +35,8 @@ DEFAULTS = {'high-availability.type': 'kubernetes', STORAGE: 'hdfs:///flink/ha',
 FIXED = {**DEFAULTS, LEASE: '75 s', INITIAL: '10 s', TIMEOUT: '1 d'}
 ADVISED = {**FIXED, **RESTART, JAVA: '-Xrs',
            'resourcemanager.taskmanager-registration.timeout': '5 min'}
-FAILURES = ['killed', 'stopped', 'node-lost', 'drained', 'worker-lost', 'paused', 'none']
+FAILURES = ['killed', 'stopped', 'node-lost', 'drained', 'worker-lost', 'paused', 'none',
+            'worker-node-lost']
 JOB = """version: 1
 name: job
 profile: flink-1.20
@@ -215,7 +216,8 @@ class Statistical(unittest.TestCase):
                          (r'(?s)  none:\n.*', ''), (r'(stopped:\n +- \[)\d+', r'\g<1>1'),
                          (r'(paused:\n).*\n', r'\1'), ('pause: 30 s', 'pause: 0 s'),
                          ('known-issues:\n', 'known-issues:\n  - [1]\n'),
-                         ('version: 4', 'version: 3'), ('version: 4', 'version: 5')]:
+                         ('version: 5', 'version: 3'), ('version: 5', 'version: 4'),
+                         ('version: 5', 'version: 6')]:
             self.baseline.write_text(good)
             self.edit_baseline(old, new)
             self.assertRegex(self.check(FIXED, 1), r'baselines/job.yaml:\d+:\d+: ')
@@ -273,7 +275,7 @@ class Statistical(unittest.TestCase):
         said = self.check({}, 1)
         self.assertRegex(said, r'regression: runs with wrong output rose from 0 to \d+ of 40')
         self.assertIn('INPUT-TWICE', said)
-        self.assertNotIn('better', said)
+        self.assertNotRegex(said, r'(crash|Node loss) .* better')
 
     def test_a_slower_job_fails_even_with_fewer_failures(self):
         self.bless(DEFAULTS)

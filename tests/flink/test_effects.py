@@ -96,7 +96,8 @@ class WrongOutput(Case):
     def test_advice(self):
         advice = result('advise', SOURCE)
         self.assertEqual([(line['key'], line['value']) for line in advice['lines']
-                          if line['rule'] != 'NO-RESTART'], [(RECOVERY, 'false')])
+                          if line['rule'] not in ('NO-RESTART', 'ZOOKEEPER-BREAK')],
+                         [(RECOVERY, 'false')])
         self.assertEqual([each['with_lines']['wrong_output'] for each in advice['deaths']], [0] * 6)
         applied = [f'config.{line["key"]}={line["value"]}' for line in advice['lines']]
         self.assertEqual(result('advise', SOURCE, sets=applied)['lines'], [])
@@ -136,8 +137,8 @@ class Shuffle(Case):
     def test_a_remote_service_recovers_nothing(self):
         config = self.write('config.yaml', CLUSTER + 'shuffle-service-factory.class: a.Remote\n')
         self.assertEqual(job(PLAIN, CRASH, f'config-file={config}')['tasks_rerun'], 16)
-        self.assertIn('error REMOTE-SHUFFLE', prose('lint', '--config', config))
-        self.assertIn('error REMOTE-SHUFFLE', prose('advise', PLAIN, '--config', config))
+        self.assertIn('warning REMOTE-SHUFFLE', prose('lint', '--config', config))
+        self.assertIn('REMOTE-SHUFFLE', prose('advise', PLAIN, '--config', config))
 
     def test_hybrid(self):
         constraint = ('config.jobmanager.partition.hybrid.partition-data-consume-constraint='

@@ -152,9 +152,9 @@ static void make_fault_constant(struct model_fault *fault)
 static void build_constant(const struct drawn *d, struct model_test *t)
 {
     struct model_config *c = &t->config;
-    struct sim_law *const laws[] = {&c->cluster.deploy, &c->cluster.restart, &c->cluster.reconnect,
-                                    &c->master.start,   &c->master.restart,  &c->master.replace,
-                                    &c->network_latency};
+    struct sim_law *const laws[] = {
+        &c->cluster.exit_notice, &c->cluster.deploy, &c->cluster.restart, &c->cluster.reconnect,
+        &c->master.start,        &c->master.restart, &c->master.replace,  &c->network_latency};
 
     build(d, t);
     for (size_t i = 0; i < sizeof(laws) / sizeof(laws[0]); i++)
@@ -437,6 +437,8 @@ static void scale_config(struct model_test *t)
                               &c->timeouts.request_backoff_initial_ns,
                               &c->timeouts.request_backoff_max_ns,
                               &c->cluster.refused_ns,
+                              &c->timeouts.connect_timeout_ns,
+                              &c->timeouts.tcp_timeout_ns,
                               &c->restart.delay_ns,
                               &c->restart.interval_ns,
                               &c->restart.delay_max_ns,
@@ -444,9 +446,10 @@ static void scale_config(struct model_test *t)
                               &c->accept_ns,
                               &c->master.attempts_interval_ns,
                               &c->stop_at_ns};
-    struct sim_law *const laws[] = {&c->cluster.deploy, &c->cluster.restart, &c->cluster.reconnect,
-                                    &c->master.start,   &c->master.restart,  &c->ha.detect,
-                                    &c->master.replace, &c->network_latency};
+    struct sim_law *const laws[] = {
+        &c->cluster.exit_notice, &c->cluster.deploy, &c->cluster.restart,
+        &c->cluster.reconnect,   &c->master.start,   &c->master.restart,
+        &c->ha.detect,           &c->master.replace, &c->network_latency};
 
     for (size_t i = 0; i < sizeof(times) / sizeof(times[0]); i++)
         *times[i] *= SCALE;
