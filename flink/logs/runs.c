@@ -204,8 +204,8 @@ static void observe_stall(const struct story *story, struct story_stalls *stalls
                           uint32_t *heartbeat)
 {
     const struct story_event *e = &story->events[index];
-    const struct story_event *lost = *heartbeat != STORY_NONE ? &story->events[*heartbeat] : NULL;
-    int64_t ms = lost != NULL ? e->at_ms - lost->at_ms : INT64_MAX;
+    const struct story_event *lost = &story->events[*heartbeat != STORY_NONE ? *heartbeat : index];
+    int64_t ms = *heartbeat != STORY_NONE ? e->at_ms - lost->at_ms : INT64_MAX;
 
     if (e->sign == SIGN_WORKER_SILENT && (ms > STALL_MAX_MS || !have_same_worker(lost, e))) {
         *heartbeat = index;

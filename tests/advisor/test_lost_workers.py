@@ -1,7 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Lost, frozen and vanished TaskManagers: what they cost, and what Recoup advises against them."""
+import collections
 import json
+import pathlib
+import statistics
 import unittest
 
 from support import Case, unwrapped
@@ -41,6 +44,7 @@ CONNECT = 'taskmanager.network.netty.client.connectTimeoutSec'
 TOLERATE = 'high-availability.zookeeper.client.tolerate-suspended-connections'
 RESTART = 'restart-strategy.type=exponential-delay'
 MIB = 1 << 20
+REAL_RUNS = pathlib.Path(__file__).resolve().parents[3] / 'shared' / 'data' / 'flink-runs' / 'wide'
 
 
 class Workers(Case):
@@ -163,7 +167,7 @@ class Nodes(Workers):
         self.assertIn('workers must be at least 1', done.stderr)
 
     def test_a_new_baseline_has_the_type_and_an_old_one_keeps_six(self):
-        self.user.run('bless', 'chain.yaml', '--runs', 4, '--why', 'first')
+        self.user.run('bless', 'chain.yaml', '--runs', 30, '--why', 'first')
         path = next(self.user.folder.glob('**/baselines/chain.yaml'))
         text = path.read_text()
         self.user.write('chain.yaml', CHAIN.replace('slots: 1,', 'slots: 1, tcp-retries: 30,'))
@@ -254,6 +258,28 @@ class Advice(Workers):
         self.assertIn('restart-strategy.exponential-delay.attempts-before-reset-backoff=30', sets)
         faults = ', '.join(f'{{at: {at} s, kill: worker}}' for at in (105, 305, 505))
         self.assertEqual(self.result(faults, *sets, name='job.yaml')['job']['state'], 'FINISHED')
+
+
+@unittest.skipUnless(REAL_RUNS.exists(), 'the real runs of wide jobs are absent')
+class RealRuns(Case):
+    def test_mean_lost_work_is_within_a_tenth_for_each_configuration(self):
+        sums = collections.defaultdict(lambda: [0, 0])
+        for run in map(json.loads, (REAL_RUNS / 'runs.jsonl').read_text().splitlines()):
+            fault, folder = run['faults'][0], REAL_RUNS / run['job']
+            # A negative delay means that the job had ended before its fault.
+            if fault['type'] != 'worker-lost' or run['delay_s'] < 0:
+                continue
+            done = self.user.run(
+                'run', folder / f"{run['job']}.yaml", '--config', folder / run['config'], '--set',
+                f"faults=[{{at: {fault['at_s']} s, kill: worker}}]", '--runs', 40, '--format',
+                'json', codes=(0, 1))
+            sums[run['config']][0] += run['lost_slot_s']
+            sums[run['config']][1] += statistics.mean(
+                each['metrics']['job_lost_work_ns'] / 1e9
+                for each in json.loads(done.stdout)['runs'])
+        self.assertEqual(len(sums), 3)
+        for config, (real, simulated) in sums.items():
+            self.assertAlmostEqual(simulated / real, 1, delta=0.1, msg=config)
 
 
 if __name__ == '__main__':

@@ -195,8 +195,9 @@ class Play(unittest.TestCase):
         advice = json.loads(subprocess.run(
             [self.recoup, 'advise', 'scenarios/node-loss.yaml', *sets, '--format', 'json'],
             capture_output=True, check=True, cwd=self.source).stdout)
-        self.assertCountEqual([line.strip() for line in self.code()
-                               if line != 'config:' and '# ' not in line],
+        # The options that a client needs appear a second time.
+        self.assertCountEqual({line.strip() for line in self.code()
+                               if line != 'config:' and '# ' not in line},
                               [x['text'] for x in advice['lines']])
         self.assertIn('# K8S-RACE: Adds about 1 min to each failover.', self.text('lines'))
         self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
