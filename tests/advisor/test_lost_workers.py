@@ -234,6 +234,9 @@ class Advice(Workers):
         self.assertEqual(self.remedies('--rate', 'taskmanager-loss=0.01', '--rate', 'crash=9'), {})
         self.assertEqual(set(self.remedies(*rates, '--set', REMOTE)) - {'slots'}, {'stable-nodes'})
 
+    def test_help_on_spot_nodes_leads_to_the_remedies(self):
+        self.assertIn('--rate taskmanager-loss', unwrapped(self.user.run('help', 'spot').stdout))
+
     def test_the_node_loss_is_listed_only_with_a_rate(self):
         advice = self.advice()
         self.assertEqual(len(advice['deaths']), 6)
