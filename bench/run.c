@@ -77,10 +77,18 @@ static void build(struct world *b, uint32_t subtasks, uint32_t workers)
     c->ha.kind = MODEL_HA_FIXED;
     c->storage.kind = MODEL_STORAGE_HDFS;
     c->storage.durable_at = RECOUP_DURABLE_AT_FLUSH;
-    c->timeouts = (struct model_timeouts){10 * NS_PER_S, 50 * NS_PER_S,  2,
-                                          NS_PER_S / 10, 30 * NS_PER_S,  10 * NS_PER_S,
-                                          30 * NS_PER_S, 300 * NS_PER_S, 10 * NS_PER_S,
-                                          10 * NS_PER_S, NS_PER_S / 10,  10 * NS_PER_S};
+    c->timeouts = (struct model_timeouts){.heartbeat_interval_ns = 10 * NS_PER_S,
+                                          .heartbeat_timeout_ns = 50 * NS_PER_S,
+                                          .heartbeat_rpc_failures = 2,
+                                          .registration_initial_timeout_ns = NS_PER_S / 10,
+                                          .registration_max_timeout_ns = 30 * NS_PER_S,
+                                          .registration_error_delay_ns = 10 * NS_PER_S,
+                                          .registration_refused_delay_ns = 30 * NS_PER_S,
+                                          .worker_registration_timeout_ns = 300 * NS_PER_S,
+                                          .slot_timeout_ns = 10 * NS_PER_S,
+                                          .ask_timeout_ns = 10 * NS_PER_S,
+                                          .request_backoff_initial_ns = NS_PER_S / 10,
+                                          .request_backoff_max_ns = 10 * NS_PER_S};
     laws(c);
     c->faults = &b->fault;
     c->n_faults = 1;
