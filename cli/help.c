@@ -258,7 +258,7 @@ static int help_execute(const struct cli_program *program, const struct cli_argu
         hazard_print_manual(&text);
     } else if (is_index) {
         hazard_print_index(&page);
-    } else if (!results_print_topic(strcmp(word, "spot") == 0 ? "WORKER-LOST" : word, &page)) {
+    } else if (!results_print_topic(word, &page)) {
         results_text_release(&text);
         return unknown_topic(word);
     }

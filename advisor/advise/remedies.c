@@ -17,16 +17,15 @@
 static struct advice_remedy *add(struct advice *advice, const struct advice_remedy *remedy,
                                  struct advise_variant variant, double rate_factor)
 {
-    struct advise_rates *rates = &advice->job.input.rates;
-    const struct advise_rates given = *rates;
+    struct advise_rates rates = advice->job.input.rates;
     SIM_ALWAYS(advice->n_remedies < ADVICE_REMEDIES_MAX);
     struct advice_remedy *added = &advice->remedies[advice->n_remedies];
-    rates->per_month[SCENARIO_FAILURE_WORKER_LOST] *= rate_factor;
-    rates->per_month[SCENARIO_FAILURE_WORKER_NODE_LOST] *= rate_factor;
+    rates.per_month[SCENARIO_FAILURE_WORKER_LOST] *= rate_factor;
+    rates.per_month[SCENARIO_FAILURE_WORKER_NODE_LOST] *= rate_factor;
     variant.plan = &advice->plan;
+    variant.rates = &rates;
     *added = *remedy;
     added->month = advice_estimate_month(advice, &variant);
-    *rates = given;
     advice->n_remedies += added->month.runs > 0 ? 1 : 0;
     return added;
 }

@@ -37,6 +37,7 @@ struct hazard_check;
 struct hazard {
     const char *name;    // "K8S-RACE"
     const char *numbers; // the H-numbers of invariant violations, such as "H35 H31"; may be NULL
+    const char *topics;  // other words ("a|b") for which `recoup help` prints it; may be NULL
     const char *option;  // whose value decides how much work is lost; may be NULL
     enum hazard_severity severity;
     enum scenario_failure_type failure; // that shows the effect of the fix; by default a crash

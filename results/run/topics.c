@@ -22,7 +22,9 @@ static void print_hazards(const char *name, struct results_page *page)
 {
     const struct hazard *named = hazard_find(name);
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
-        if (hazard_at(i) == named || hazard_numbers_include(hazard_at(i)->numbers, name)) {
+        const char *topics = hazard_at(i)->topics;
+        if (hazard_at(i) == named || hazard_numbers_include(hazard_at(i)->numbers, name) ||
+            (topics != NULL && scenario_choice_index(topics, name, true) >= 0)) {
             results_text_add(page->text, page->text->size > 0 ? "\n" : "");
             hazard_print_help(hazard_at(i), page);
         }

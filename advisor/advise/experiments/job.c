@@ -141,6 +141,12 @@ static bool omits_needed_lease(const struct advise_variant *variant)
            hazard_plan_option(variant->plan, KEY_RENEW_DEADLINE) != NULL;
 }
 
+const struct advise_rates *advise_variant_rates(const struct advise_job *job,
+                                                const struct advise_variant *variant)
+{
+    return variant->rates != NULL ? variant->rates : &job->input.rates;
+}
+
 void advise_variant_overrides(const struct advise_job *job, const struct advise_variant *variant,
                               struct hazard_overrides *overrides)
 {

@@ -52,8 +52,9 @@ struct advise_variant {
     uint32_t slots;                   // per TaskManager, with the same total; 0: unchanged
     const char *set;                  // a last override; may be NULL
     const char *at;                   // as in struct scenario_failure
-    // By job, or NULL. Further failures then follow the first one, at the rates of the input, for a
-    // job of this duration.
+    const struct advise_rates *rates; // replace those of the input; may be NULL
+    // By job, or NULL. Further failures then follow the first one, at the rates, for a job of this
+    // duration.
     const int64_t *durations_ns;
 };
 
@@ -113,6 +114,9 @@ struct advise_request {
 // the campaign was started. It must be released in any case.
 bool advise_job_run(struct advise_job *job, const struct advise_variant *variant,
                     const struct advise_request *request, struct campaign_many *campaign);
+// The rates of failures that apply to a variant.
+const struct advise_rates *advise_variant_rates(const struct advise_job *job,
+                                                const struct advise_variant *variant);
 // Appends the overrides of a variant, which follow those of the input.
 void advise_variant_overrides(const struct advise_job *job, const struct advise_variant *variant,
                               struct hazard_overrides *overrides);

@@ -87,6 +87,7 @@ static void add_resubmissions(struct advise_monthly *month)
 struct estimation {
     struct advise_job *job;
     const struct advise_schedule *schedule;
+    const struct advise_rates *rates;
     struct advise_trials current, single, sequences;
 };
 
@@ -104,7 +105,7 @@ static void add_slowdown(const struct estimation *e, uint32_t index, struct advi
 
 static struct advise_exposure exposure_of(const struct estimation *e, uint32_t index)
 {
-    return advise_exposure_of(&e->job->input.rates, e->schedule->durations_ns[index],
+    return advise_exposure_of(e->rates, e->schedule->durations_ns[index],
                               e->schedule->workers[index]);
 }
 
@@ -141,7 +142,8 @@ void advise_monthly_estimate(struct advise_job *job, const struct advise_variant
                              const struct advise_schedule *schedule, struct advise_monthly *by_job)
 {
     const unsigned none = ADVISE_ONLY(SCENARIO_FAILURE_NONE);
-    struct estimation e = {.job = job, .schedule = schedule};
+    struct estimation e = {
+        .job = job, .schedule = schedule, .rates = advise_variant_rates(job, variant)};
     struct advise_variant sequences = *variant;
     bool has_sequences = false;
     for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {

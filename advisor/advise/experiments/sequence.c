@@ -113,7 +113,8 @@ struct advise_runs *advise_simulate_sequences(struct advise_job *job,
                                               enum scenario_failure_type first)
 {
     struct process p = {job,
-                        advise_exposure_of(&job->input.rates, variant->durations_ns[0],
+                        advise_exposure_of(advise_variant_rates(job, variant),
+                                           variant->durations_ns[0],
                                            job->scenario.config.cluster.workers),
                         first, job->input.seeds};
     if (!advise_needs_sequences(&p.exposure) || p.exposure.of[first] <= 0) {

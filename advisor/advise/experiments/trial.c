@@ -34,7 +34,7 @@ void advise_variant_key(const struct advise_job *job, const struct advise_varian
                         variant->slots, variant->at != NULL ? variant->at : "",
                         variant->set != NULL ? variant->set : "");
     for (int type = 0; variant->durations_ns != NULL && type < SCENARIO_FAILURE_COUNT; type++) {
-        results_text_format(key, " %a", job->input.rates.per_month[type]);
+        results_text_format(key, " %a", advise_variant_rates(job, variant)->per_month[type]);
     }
     for (uint32_t i = 0; variant->plan != NULL && i < variant->plan->n_findings; i++) {
         if (variant->plan->findings[i].hazard != variant->omitted) {
