@@ -74,6 +74,20 @@ static void add_residual_risks(struct advice *advice, const struct hazard_contex
     }
 }
 
+// The failure is simulated only if it has a rate, so the table can read as if nothing stalls.
+static void add_silent_host(struct advice *advice)
+{
+    const struct advise_job *job = &advice->job;
+    struct hazard_finding finding = {.hazard = hazard_find("SILENT-HOST"), .severity = HAZARD_NOTE};
+    if (job->input.path != NULL && model_workers_hold_partitions(&job->scenario.config) &&
+        !advice_has_type(advice, SCENARIO_FAILURE_WORKER_NODE_LOST)) {
+        (void)snprintf(finding.message, sizeof(finding.message),
+                       "The results leave out a TaskManager's node that vanishes, which can stall "
+                       "the job. --rate taskmanager-node-loss=RATE includes it.");
+        append(advice, &advice->risks, &finding);
+    }
+}
+
 void advice_review_plan(struct advice *advice)
 {
     const struct hazard_context context = advice_context_with_plan(advice);
@@ -90,6 +104,7 @@ void advice_review_plan(struct advice *advice)
         append(advice, &advice->risks, &stop);
     }
     add_residual_risks(advice, &context);
+    add_silent_host(advice);
 }
 
 // --- what the runs show --------------------------------------------------------------------------

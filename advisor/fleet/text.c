@@ -203,7 +203,7 @@ void fleet_text(const struct fleet_answer *a, const struct results_style *style,
     hazard_print_changes(&a->advice->job.context, &a->advice->changes, &page);
     print_contributions(a, &page);
     print_harms(a, &page);
-    advice_print_remainder(a->advice, false, &page);
+    advice_print_remainder(a->advice, false, ADVICE_REMEDIES_MAX, &page);
     print_jobs(a, &page);
     print_skipped(a, &page);
     results_text_add(text, "\nThe simulated results are stored in ");

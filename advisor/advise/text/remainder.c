@@ -189,13 +189,13 @@ static void print_assumptions(const struct advice *advice, struct results_page *
     print_line(page, "Assumed", RESULTS_PLAIN, &text);
 }
 
-void advice_print_remainder(const struct advice *advice, bool offers_write,
+void advice_print_remainder(const struct advice *advice, bool offers_write, uint32_t remedies_max,
                             struct results_page *page)
 {
     struct results_text next = {0};
     results_page_line(page);
     if (advice->n_remedies > 0) {
-        advice_print_remedies(advice, page);
+        advice_print_remedies(advice, remedies_max, page);
     }
     print_not_modelled(advice, page);
     print_risks(advice, page);
@@ -209,6 +209,8 @@ void advice_print_remainder(const struct advice *advice, bool offers_write,
     }
     results_text_format(&next, "%s%s", offers_write ? "--write makes the changes. " : "",
                         page->style.verbose ? "recoup help RULE has the evidence."
-                                            : "--verbose has reasons and alternatives.");
+                        : advice->n_remedies > remedies_max
+                            ? "--verbose has reasons and more remedies."
+                            : "--verbose has reasons and alternatives.");
     print_line(page, "Next", RESULTS_DIM, &next);
 }

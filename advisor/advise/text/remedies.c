@@ -15,40 +15,57 @@ const char *advice_explain_worker_loss(const struct advice *advice)
                : "a lost partition restarts every later stage";
 }
 
-// Failed runs take the place of missed deadlines if a remedy has any and there is no deadline.
-static bool choose_count(const struct advice *advice, enum advise_total *total)
+static const struct {
+    const char *heading;
+    enum advise_total total;
+} columns[] = {{"Failed", ADVISE_TOTAL_UNFINISHED},
+               {"Wrong", ADVISE_TOTAL_WRONG_OUTPUT},
+               {"Missed", ADVISE_TOTAL_DEADLINE_MISSED},
+               {"Delay (h)", ADVISE_TOTAL_DELAY_NS},
+               {"Lost slot-h", ADVISE_TOTAL_LOST_NS}};
+#define N_COLUMNS (sizeof(columns) / sizeof(columns[0]))
+
+static bool is_shown(const struct advice *advice, enum advise_total total)
 {
-    bool has_failed_runs = false;
-    for (uint32_t i = 0; i < advice->n_remedies; i++) {
-        has_failed_runs |= advice->remedies[i].month.totals[ADVISE_TOTAL_UNFINISHED] > 0;
+    if (total == ADVISE_TOTAL_DEADLINE_MISSED) {
+        return advice->job.input.deadline_ns > 0;
     }
-    bool has_deadline = advice->job.input.deadline_ns > 0;
-    *total = has_deadline ? ADVISE_TOTAL_DEADLINE_MISSED : ADVISE_TOTAL_UNFINISHED;
-    return has_deadline || has_failed_runs;
+    // A remedy that ends runs badly must not look like one that only saves time.
+    bool is_needed = total == ADVISE_TOTAL_DELAY_NS || total == ADVISE_TOTAL_LOST_NS;
+    for (uint32_t i = 0; i < advice->n_remedies; i++) {
+        is_needed = is_needed || advice->remedies[i].month.totals[total] > 0;
+    }
+    return is_needed;
 }
 
-void advice_print_remedies(const struct advice *advice, struct results_page *page)
+void advice_print_remedies(const struct advice *advice, uint32_t rows_max,
+                           struct results_page *page)
 {
-    enum advise_total totals[] = {ADVISE_TOTAL_UNFINISHED, ADVISE_TOTAL_DELAY_NS,
-                                  ADVISE_TOTAL_LOST_NS};
-    size_t first = choose_count(advice, &totals[0]) ? 0 : 1;
-    const char *const headings[] = {totals[0] == ADVISE_TOTAL_UNFINISHED ? "Failed" : "Missed",
-                                    "Delay (h)", "Lost slot-h"};
+    char alignment[N_COLUMNS + 3] = "l";
+    size_t shown[N_COLUMNS];
+    size_t n = 0;
     struct util_table table;
+    for (size_t c = 0; c < N_COLUMNS; c++) {
+        if (is_shown(advice, columns[c].total)) {
+            shown[n++] = c;
+            alignment[n] = 'r';
+        }
+    }
+    alignment[n + 1] = 'l';
     results_text_format(page->text, "TaskManager losses cost most: %s.\n",
                         advice_explain_worker_loss(advice));
-    util_table_init(&table, first == 0 ? "lrrrl" : "lrrl");
+    util_table_init(&table, alignment);
     util_table_add(&table, "Remedy, monthly");
-    for (size_t c = first; c < 3; c++) {
-        util_table_add(&table, headings[c]);
+    for (size_t c = 0; c < n; c++) {
+        util_table_add(&table, columns[shown[c]].heading);
     }
     util_table_add(&table, "Condition");
-    for (uint32_t i = 0; i < advice->n_remedies; i++) {
+    for (uint32_t i = 0; i < advice->n_remedies && i < rows_max; i++) {
         const struct advice_remedy *remedy = &advice->remedies[i];
         util_table_add(&table, remedy->title);
-        for (size_t c = first; c < 3; c++) {
-            util_table_add(&table,
-                           advise_monthly_total(&page->style, &remedy->month, totals[c]).text);
+        for (size_t c = 0; c < n; c++) {
+            enum advise_total total = columns[shown[c]].total;
+            util_table_add(&table, advise_monthly_total(&page->style, &remedy->month, total).text);
         }
         util_table_add(&table, remedy->note);
     }

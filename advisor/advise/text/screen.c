@@ -7,6 +7,13 @@
 #include "flink/hazards/print.h"
 #include "scenarios/config/edit.h"
 
+#define SCREEN_LINES 40u
+#define FEW_REMEDIES 3u
+
+// What a screen leaves to --verbose, in the order in which it is given up. The options, their costs
+// and all warnings stay.
+enum omission { OMIT_NOTHING, OMIT_FAILURE_TYPES, OMIT_WEAKER_REMEDIES };
+
 void advice_print_warnings(const struct advice *advice, struct results_page *page)
 {
     const struct scenario_overrides *overrides = advice->job.input.overrides;
@@ -100,14 +107,17 @@ static bool can_write(const struct advice *advice)
     return option != NULL;
 }
 
-void advice_print(const struct advice *advice, const struct advice_write *write,
-                  struct results_page *page)
+static void print_screen(const struct advice *advice, const struct advice_write *write,
+                         enum omission omission, struct results_page *page)
 {
     advice_print_warnings(advice, page);
     if (advice->job.input.path != NULL) {
         advice_print_headline(advice, advice->job.scenario.name, page);
         print_month(advice, page);
-        advice_print_effects(advice, page);
+        // The month sums up the types, and the headline names those that still end badly.
+        if (omission < OMIT_FAILURE_TYPES || advice->month_current.runs <= 0) {
+            advice_print_effects(advice, page);
+        }
     } else {
         print_without_job(advice, page);
     }
@@ -121,5 +131,24 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
     if (page->style.verbose && advice->job.input.path != NULL) {
         advice_print_details(advice, page);
     }
-    advice_print_remainder(advice, write == NULL && can_write(advice), page);
+    advice_print_remainder(advice, write == NULL && can_write(advice),
+                           omission < OMIT_WEAKER_REMEDIES ? ADVICE_REMEDIES_MAX : FEW_REMEDIES,
+                           page);
+}
+
+void advice_print(const struct advice *advice, const struct advice_write *write,
+                  struct results_page *page)
+{
+    size_t start = page->text->size;
+    for (enum omission omission = OMIT_NOTHING;; omission++) {
+        uint32_t lines = 0;
+        page->text->size = start;
+        print_screen(advice, write, omission, page);
+        for (size_t i = start; i < page->text->size; i++) {
+            lines += page->text->data[i] == '\n';
+        }
+        if (lines <= SCREEN_LINES || page->style.verbose || omission == OMIT_WEAKER_REMEDIES) {
+            return;
+        }
+    }
 }

@@ -17,13 +17,14 @@ void advice_print_headline(const struct advice *advice, const char *subject,
                            struct results_page *page);
 // Appends its table of the failure types.
 void advice_print_effects(const struct advice *advice, struct results_page *page);
-// Appends the lines after the options: remaining risks and costs, and assumptions.
-void advice_print_remainder(const struct advice *advice, bool offers_write,
+// Appends the lines after the options: remedies, remaining risks and costs, and assumptions.
+void advice_print_remainder(const struct advice *advice, bool offers_write, uint32_t remedies_max,
                             struct results_page *page);
 // Why the costliest type of failure costs so much if it is a loss of TaskManagers, as a clause.
 const char *advice_explain_worker_loss(const struct advice *advice);
-// Appends that reason and the table of the remedies, of which there must be one.
-void advice_print_remedies(const struct advice *advice, struct results_page *page);
+// Appends that reason and a table of the best remedies, of which there must be one.
+void advice_print_remedies(const struct advice *advice, uint32_t rows_max,
+                           struct results_page *page);
 // Writes the member `remedies` into the open JSON object.
 void advice_remedies_json(const struct advice *advice, struct results_json *json);
 // Appends the alternatives and the method, for --verbose.
