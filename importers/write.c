@@ -331,6 +331,9 @@ void import_write_ending(struct results_text *text, struct import_variation vari
     } else if (variation.percent > 0) {
         results_text_add(text, "; to measure it, import several runs of the job together\n");
     }
+    if (variation.percent > 0) {
+        results_text_add(text, "  scheduling-delay: {exponential: {mean: 50 ms}}  # assumed\n");
+    }
     results_text_add(text, "faults:\n  - {at: 70%, kill: jobmanager}  # terminate: jobmanager is a "
                            "drain or an upgrade\n");
 }

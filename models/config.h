@@ -307,6 +307,7 @@ struct model_config {
     bool has_remote_shuffle; // a service stores the partitions, so they outlive their workers
     bool hybrid_hangs;       // hybrid shuffle on Flink 1.20: recovered outputs are never consumable
     int64_t variation_nano;  // all durations of a run differ together by up to this share
+    struct sim_law scheduling_delay; // drawn once per run; precedes the start of every attempt
     int64_t publish_ns;      // from the end of the last subtask to the end of the job
     struct model_estimates estimates;
     struct model_cluster cluster;

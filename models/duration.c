@@ -10,6 +10,8 @@
 // An entity after those of all subtasks. With the default seed, this one draws a factor close to 1,
 // so a single run has the scenario's own durations.
 #define WHOLE_RUN ((UINT64_C(1) << 32) + 615)
+// Likewise, this one draws almost the shortest scheduling delay with the default seed.
+#define WHOLE_RUN_DELAY ((UINT64_C(1) << 32) + 17049)
 #define ROOT_SCALE 256u // square roots are computed in 1/256
 
 static int64_t draw_factor_nano(struct model_world *w, int64_t variation_nano,
@@ -37,6 +39,9 @@ void duration_init(struct model_world *w)
 {
     w->duration_factor_nano =
         draw_factor_nano(w, w->config->variation_nano, MODEL_STREAM_DURATION, WHOLE_RUN, 0);
+    // Delays of single subtasks would average out. The master's load holds for a whole run.
+    w->scheduling_delay_ns =
+        world_sample(w, &w->config->scheduling_delay, MODEL_STREAM_DEPLOY, WHOLE_RUN_DELAY, 0, 0);
 }
 
 // Applies the variation of the stage, averaged over `count` durations, and that of the run.

@@ -6,7 +6,7 @@
 
 #include "models/world.h"
 
-// Draws the factor that all durations of this run share.
+// Draws the factor and the scheduling delay that all subtasks of this run share.
 void duration_init(struct model_world *w);
 
 // Samples the duration of the attempt's stage as world_sample does, and applies the variation of

@@ -308,7 +308,8 @@ static uint64_t expected_snapshots(const struct model_config *config,
 {
     uint64_t slots = smaller(n, (uint64_t)config->cluster.workers * config->cluster.slots);
     uint64_t waves = divide_up(n, slots);
-    uint64_t deploy_ns = (uint64_t)sim_law_mean_approximate(&config->cluster.deploy);
+    uint64_t deploy_ns = (uint64_t)sim_law_mean_approximate(&config->cluster.deploy) +
+                         (uint64_t)sim_law_mean_approximate(&config->scheduling_delay);
     uint64_t mean_ns = (uint64_t)sim_law_mean_approximate(&stage->duration);
     uint64_t width_ns = spread_ns(&stage->duration, SPREAD_DRAWS) +
                         spread_ns(&config->cluster.deploy, SPREAD_DRAWS) +

@@ -242,6 +242,7 @@ struct model_world {
     struct sim_random draws;
     uint64_t overflows;           // as in struct model_result
     int64_t duration_factor_nano; // of this run (duration.h)
+    int64_t scheduling_delay_ns;  // likewise
     struct sim_fingerprint fingerprint;
     struct model_draw *last_draws; // by stream; NULL: nobody watches
     int64_t now_ns;

@@ -47,7 +47,8 @@ static double stage_bound_ns(const struct model_config *config, const struct mod
                              uint32_t subtasks)
 {
     double slots = (double)config->cluster.workers * config->cluster.slots;
-    double deploy_ns = (double)sim_law_mean_approximate(&config->cluster.deploy);
+    double deploy_ns = (double)sim_law_mean_approximate(&config->cluster.deploy) +
+                       (double)sim_law_mean_approximate(&config->scheduling_delay);
     double factor = work_factor(stage, subtasks) * (1 + (double)stage->variation_nano / 1e9) *
                     (1 + (double)config->variation_nano / 1e9);
     double mean_ns = deploy_ns + factor * (double)sim_law_mean_approximate(&stage->duration);

@@ -293,9 +293,9 @@ static void deploy(struct model_world *w, uint32_t gid, uint32_t worker)
         subtask->attempts++;
     subtask->state = MODEL_SUBTASK_ACTIVE;
     subtask->attempt = index;
-    attempt->start_ns =
-        w->now_ns + world_sample(w, &w->config->cluster.deploy, MODEL_STREAM_DEPLOY, gid,
-                                 attempt->number, gid - w->stages[stage].gid_first);
+    attempt->start_ns = w->now_ns + w->scheduling_delay_ns +
+                        world_sample(w, &w->config->cluster.deploy, MODEL_STREAM_DEPLOY, gid,
+                                     attempt->number, gid - w->stages[stage].gid_first);
     // A reader gets its first split only when the coordinator has time for it.
     if (attempt->start_ns < cpu_coordinator_free_ns(w, stage))
         attempt->start_ns = cpu_coordinator_free_ns(w, stage);

@@ -92,6 +92,11 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_JOB, "variation", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
      CONFIG(variation_nano), NONE,
      "Largest random share by which all subtasks of a run are faster or slower together.", NULL},
+    {SCENARIO_SECTION_JOB, "scheduling-delay", SCENARIO_LAW, NULL, 0, 0, NULL, 0,
+     CONFIG(scheduling_delay), NONE,
+     "Time for which a slot is idle before each subtask, as with a busy JobManager. It is drawn "
+     "once per run.",
+     NULL},
     {SCENARIO_SECTION_JOB, "dataset", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0, CONFIG(is_dataset),
      NONE,
      "Whether the job uses the DataSet API. Flink then recovers nothing, unless "
@@ -183,9 +188,9 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_SOURCE, "assignment", SCENARIO_CHOICE, "pull|fixed", 0, 0, "pull", 0,
      MODEL(source, assignment), NONE,
      "Whether subtasks request splits until none is left, or get a fixed share as with Kafka. "
-     "Import writes fixed with a list of durations and a variation, and reruns then share their "
-     "splits. A "
-     "JobManager pause can time out requests, except with kafka, or fixed without a connector.",
+     "An imported source has fixed, a list of durations and a variation, but counts as requesting "
+     "its splits, which its reruns share. A JobManager pause can time out requests. It spares "
+     "kafka, and any other fixed source without a connector.",
      "Flink 1.20 FileSource and IteratorSourceReaderBase pull"},
     {SCENARIO_SECTION_SOURCE, "split-state", SCENARIO_SIZE, NULL, 0, RECOUP_EVENT_SIZE_MAX, NULL, 0,
      MODEL(source, split_state_bytes), NONE,

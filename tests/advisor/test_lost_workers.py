@@ -213,6 +213,19 @@ class Leadership(Workers):
             self.assertEqual('ZOOKEEPER-BREAK' in self.user.lint(name), is_reported)
 
 
+class Variation(Workers):
+    def test_a_run_has_one_scheduling_delay_that_is_no_work(self):
+        done = self.user.json('run', 'chain.yaml', '--runs', 50, '--set',
+                              'job.scheduling-delay={exponential: {mean: 2 s}}')
+        usual = self.user.json('run', 'chain.yaml')['job']['makespan_ns']
+        # The three stages make three waves.
+        delays = [(run['metrics']['job_makespan_ns'] - usual) / 3e9 for run in done['runs']]
+        self.assertLess(delays[0], 0.001)
+        self.assertAlmostEqual(statistics.mean(delays), 2, delta=0.7)
+        self.assertAlmostEqual(statistics.stdev(delays), 2, delta=0.7)
+        self.assertEqual({run['metrics']['job_busy_ns'] for run in done['runs']}, {1200 * 10**9})
+
+
 class Advice(Workers):
     def advice(self, *more):
         return self.user.json('advise', 'chain.yaml', '--no-tune', '--runs', 8, *more)
@@ -234,6 +247,28 @@ class Advice(Workers):
         self.assertEqual(self.remedies('--rate', 'taskmanager-loss=0.01', '--rate', 'crash=9'), {})
         self.assertEqual(set(self.remedies(*rates, '--set', REMOTE)) - {'slots'}, {'stable-nodes'})
 
+    def test_a_long_screen_gives_up_its_least_important_rows(self):
+        self.user.write('job.yaml', CHAIN.replace('fixed-delay\n  restart-strategy.fixed-delay.'
+                                                  'attempts: 100', 'none'))
+        words = ('advise', 'job.yaml', '--no-tune', '--runs', 8, '--rate', 'crash=1', '--rate',
+                 'taskmanager-loss=30', '--rate', 'taskmanager-node-loss=5')
+        screen = self.user.run(*words).stdout
+        verbose = self.user.run(*words, '--verbose').stdout
+        # Eleven options with their costs take 25 of these lines.
+        self.assertLessEqual(screen.count('\n'), 45)
+        for part in 'Remote shuffle', 'more remedies', 'env.java.opts.jobmanager':
+            self.assertIn(part, screen)
+        for part in '8 runs each', 'Keep partitions':
+            self.assertNotIn(part, screen)
+            self.assertIn(part, verbose)
+
+    def test_failed_runs_of_a_remedy_are_shown_beside_missed_deadlines(self):
+        words = ('advise', 'chain.yaml', '--no-tune', '--runs', 8, '--deadline', '10min', '--set',
+                 'restart-strategy.type=none', '--rate')
+        for rate, headings in (30, 'Missed'), (6000, 'Failed +Missed'):
+            self.assertRegex(self.user.run(*words, f'taskmanager-loss={rate}').stdout,
+                             f'Remedy, monthly +{headings} +Delay')
+
     def test_help_on_spot_nodes_leads_to_the_remedies(self):
         self.assertIn('--rate taskmanager-loss', unwrapped(self.user.run('help', 'spot').stdout))
 
@@ -241,9 +276,11 @@ class Advice(Workers):
         advice = self.advice()
         self.assertEqual(len(advice['deaths']), 6)
         self.assertIn(CONNECT, json.dumps(advice['alternatives']))
+        self.assertIn('SILENT-HOST', json.dumps(advice['risks']))
         rate = ('--rate', 'taskmanager-node-loss=each node 20 a month')
         advice = self.advice(*rate)
         self.assertEqual(advice['deaths'][6]['death'], 'worker-node-lost')
+        self.assertNotIn('SILENT-HOST', json.dumps(advice['risks']))
         self.assertLess(self.remedies(*rate)['silent-host']['month']['delay_ns'],
                         advice['month_with_lines']['delay_ns'])
         halved = self.advice(*rate, '--set', 'cluster.workers-per-node=2')['month_today']
@@ -265,21 +302,30 @@ class Advice(Workers):
 
 @unittest.skipUnless(REAL_RUNS.exists(), 'the real runs of wide jobs are absent')
 class RealRuns(Case):
-    def test_mean_lost_work_is_within_a_tenth_for_each_configuration(self):
-        sums = collections.defaultdict(lambda: [0, 0])
+    FAULTS = {'worker-lost': 'kill: worker', 'drained': 'drain: master',
+              'paused': 'freeze: master, for: {for_s} s'}
+
+    def test_the_means_and_ranges_of_lost_work_agree(self):
+        sums, held = collections.defaultdict(lambda: [0, 0]), []
+        for job in 'funnel', 'margins':
+            self.user.run('import', REAL_RUNS / job / f'{job}.json.gz', '--splits', 500)
         for run in map(json.loads, (REAL_RUNS / 'runs.jsonl').read_text().splitlines()):
-            fault, folder = run['faults'][0], REAL_RUNS / run['job']
-            # A negative delay means that the job had ended before its fault.
-            if fault['type'] != 'worker-lost' or run['delay_s'] < 0:
+            fault = run['faults'][0]
+            if run['delay_s'] < 0:  # the job had ended before its fault
                 continue
+            action = self.FAULTS[fault['type']].format(**fault)
             done = self.user.run(
-                'run', folder / f"{run['job']}.yaml", '--config', folder / run['config'], '--set',
-                f"faults=[{{at: {fault['at_s']} s, kill: worker}}]", '--runs', 40, '--format',
-                'json', codes=(0, 1))
-            sums[run['config']][0] += run['lost_slot_s']
-            sums[run['config']][1] += statistics.mean(
-                each['metrics']['job_lost_work_ns'] / 1e9
-                for each in json.loads(done.stdout)['runs'])
+                'run', f"{run['job']}.yaml", '--config', REAL_RUNS / run['job'] / run['config'],
+                '--set', 'master.pid-1=false', '--set', 'master.replace=15s', '--set',
+                f"faults=[{{at: {fault['at_s']} s, {action}}}]", '--runs', 200, '--format', 'json',
+                codes=(0, 1))
+            lost_s = sorted(each['metrics']['job_lost_work_ns'] / 1e9
+                            for each in json.loads(done.stdout)['runs'])
+            held.append(lost_s[10] <= run['lost_slot_s'] <= lost_s[-11])
+            if fault['type'] == 'worker-lost':
+                sums[run['config']][0] += run['lost_slot_s']
+                sums[run['config']][1] += statistics.mean(lost_s)
+        self.assertGreaterEqual(statistics.mean(held), 0.8)
         self.assertEqual(len(sums), 3)
         for config, (real, simulated) in sums.items():
             self.assertAlmostEqual(simulated / real, 1, delta=0.1, msg=config)

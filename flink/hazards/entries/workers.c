@@ -9,6 +9,7 @@
 
 static const struct hazard worker_lost = {
     .name = "WORKER-LOST",
+    .topics = "spot|preemptible",
     .failure = SCENARIO_FAILURE_WORKER_LOST,
     .severity = HAZARD_NOTE,
     .title = "partitions were lost with their TaskManager",
@@ -44,10 +45,11 @@ static const struct hazard silent_host = {
         "restarts only its own subtasks. Readers on other TaskManagers keep waiting. A new "
         "connection fails after 120 s, and an open one when TCP gives up, after about 16 min. "
         "The first such failure restarts the lost producers.",
-    .evidence = "Flink 1.20.5, 8 runs of a 70 s job: delays of 175, 244 and 956 s fell to 88, 149 "
-                "and 968 s with a connect timeout of 20 s and keepalive. With tcp_retries2 of 8, "
-                "the longest fell to 123 s. Keepalive alone does not help, because the connections "
-                "hold unacknowledged requests.",
+    .evidence =
+        "Flink 1.20.5, a 70 s job: the delay was 175 to 956 s in four runs with the "
+        "defaults, and 63 to 162 s in five with both changes. Without the sysctl it was 88, "
+        "149 and 968 s. Keepalive does not help, because the connections hold "
+        "unacknowledged requests.",
     .remedy = "Set " KEY_CONNECT_TIMEOUT " to " TEXT(SHORT_CONNECT_TIMEOUT_S) ". " SYSCTL_STEP,
     .last_resort = SYSCTL_STEP,
     .cost = "A TaskManager that accepts no connection for 20 s fails its readers.",
