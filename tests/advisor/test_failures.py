@@ -240,7 +240,7 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
         self.configure(SAFE)
         self.assertLessEqual({'FIRST-SECOND', 'TWICE', 'WRITE-ERROR'},
                              {risk['rule'] for risk in self.advice()['risks']})
-        self.assertRegex(self.screen(), 'Not ruled out: FIRST-SECOND, WRITE-ERROR, TWICE')
+        self.assertRegex(self.screen(), 'Possible: FIRST-SECOND, WRITE-ERROR, TWICE')
         self.assertIn('recoup fuzz', prose(self.screen('--verbose')))
 
 

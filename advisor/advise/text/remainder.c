@@ -54,7 +54,7 @@ static void print_risks(const struct advice *advice, struct results_page *page)
             print_line(page, "Check", RESULTS_YELLOW, &text);
         } else if (is_note && !page->style.verbose) {
             results_text_format(&names, "%s%s",
-                                names.size > 0 ? ", " : "Not ruled out: ", risk->hazard->name);
+                                names.size > 0 ? ", " : "Possible: ", risk->hazard->name);
         } else if (!advice_is_blocking(advice, risk)) { // those open the screen
             results_text_format(&text, "%s: %s", risk->hazard->name, risk->message);
             print_line(page, is_note ? "Risk" : "Warning", is_note ? RESULTS_PLAIN : RESULTS_YELLOW,
