@@ -4,19 +4,21 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "util/allocate.h"
+
 #define CAPACITY_MIN 8u
 
-static bool reserve(void *array, size_t *capacity, uint64_t needed, size_t size, size_t limit)
+static void reserve(void *array, size_t *capacity, uint64_t needed, size_t size, size_t limit)
 {
     size_t wanted;
     void *items;
 
     if (needed <= *capacity) {
-        return true;
+        return;
     }
     limit = limit < PTRDIFF_MAX / size ? limit : PTRDIFF_MAX / size;
     if (needed > limit) {
-        return false;
+        util_out_of_memory();
     }
     wanted = *capacity == 0 ? CAPACITY_MIN : *capacity * 2;
     if (wanted < needed || wanted > limit) {
@@ -24,26 +26,22 @@ static bool reserve(void *array, size_t *capacity, uint64_t needed, size_t size,
     }
     // Copied because the caller's pointer has another type than void *.
     memcpy(&items, array, sizeof(items));
-    items = realloc(items, wanted * size);
-    if (items == NULL) {
-        return false;
-    }
+    items = util_realloc(items, wanted * size);
     memcpy(array, &items, sizeof(items));
     *capacity = wanted;
-    return true;
 }
 
 bool util_array_reserve(void *array, size_t *capacity, uint64_t needed, size_t size)
 {
-    return reserve(array, capacity, needed, size, SIZE_MAX);
+    reserve(array, capacity, needed, size, SIZE_MAX);
+    return true;
 }
 
 bool util_array_reserve_u32(void *array, uint32_t *capacity, uint64_t needed, size_t size)
 {
     size_t wide = *capacity;
     // One less than the maximum, so that a caller's count + 1 never wraps.
-    bool reserved = reserve(array, &wide, needed, size, UINT32_MAX - 1);
-
+    reserve(array, &wide, needed, size, UINT32_MAX - 1);
     *capacity = (uint32_t)wide;
-    return reserved;
+    return true;
 }

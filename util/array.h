@@ -9,10 +9,10 @@
 #include <stdint.h>
 
 // Makes room for `needed` items in `items`, a pointer that is NULL or came from malloc. Updates
-// `items` and `capacity`, a uint32_t or size_t. New items are not initialised. Returns false and
-// changes nothing if memory runs out or the size overflows.
+// `items` and `capacity`, a uint32_t or size_t. New items are not initialised. Exits if memory
+// runs out or the size overflows (util/allocate.h).
 //
-//     if (!UTIL_ARRAY_RESERVE(list->items, list->capacity, (uint64_t)list->count + 1)) ...
+//     UTIL_ARRAY_RESERVE(list->items, list->capacity, (uint64_t)list->count + 1);
 #define UTIL_ARRAY_RESERVE(items, capacity, needed)                                                \
     _Generic((capacity), uint32_t : util_array_reserve_u32, default : util_array_reserve)(         \
         &(items), &(capacity), (needed), sizeof(*(items))) // NOLINT(bugprone-sizeof-expression)

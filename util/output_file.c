@@ -136,8 +136,7 @@ void results_output_name_page(struct results_text *name, enum results_output kin
     results_text_add(name, ".html");
     const char *path = results_text_string(name);
 
-    if (!name->failed && stat(path, &status) == 0 && S_ISREG(status.st_mode) &&
-        read_head(path, head) > 0 &&
+    if (stat(path, &status) == 0 && S_ISREG(status.st_mode) && read_head(path, head) > 0 &&
         matches(is_play ? RESULTS_OUTPUT_HTML : RESULTS_OUTPUT_PLAY, head)) {
         name->size = stem;
         results_text_add(name, is_play ? "-play.html" : "-report.html");

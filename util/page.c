@@ -162,7 +162,6 @@ void results_page_lines(struct results_page *page, const char *lines)
         results_page_wrap(page, "", indent, RESULTS_PLAIN, results_text_string(&line));
         lines += size + (lines[size] == '\n' ? 1 : 0);
     }
-    page->text->failed = page->text->failed || line.failed;
     results_text_release(&line);
 }
 
@@ -265,7 +264,5 @@ void results_page_paragraph(struct results_page *page, const char *label, uint32
                             enum results_color color, struct results_text *words)
 {
     results_page_wrap(page, label, indent, color, results_text_string(words));
-    page->text->failed = page->text->failed || words->failed;
     results_text_release(words);
-    results_text_init(words);
 }

@@ -41,7 +41,7 @@ void results_page_color(struct results_page *page, enum results_color color, con
 // columns; later lines are indented as far. Ends with a line feed.
 void results_page_wrap(struct results_page *page, const char *label, uint32_t indent,
                        enum results_color color, const char *words);
-// The same for a text that was built for this call. Releases it and passes on its failure.
+// The same for a text that was built for this call. Releases it.
 void results_page_paragraph(struct results_page *page, const char *label, uint32_t indent,
                             enum results_color color, struct results_text *words);
 // Lines that were written without a width, each wrapped under its own first word.

@@ -163,9 +163,6 @@ int results_replace_file(const char *path, const struct results_text *text, uint
     struct stat status;
     int error;
 
-    if (text->failed) {
-        return ENOMEM;
-    }
     if (stat(path, &status) == 0 && !S_ISREG(status.st_mode)) {
         return write_and_close(open(path, O_WRONLY | O_CLOEXEC), text, false);
     }

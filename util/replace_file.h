@@ -18,7 +18,8 @@ struct util_staged_file {
     bool changes_owner; // this user may not give the new file the old one's owner and group
 };
 // Writes the temporary file, with the permissions of the regular file at `path` if there is one.
-// Returns 0 or an errno value. To be released in both cases.
+// Returns 0 or an errno value. To be released in both cases. It returns ENOMEM and does not exit,
+// so that the caller can delete the files that it has already staged.
 int util_staged_write(struct util_staged_file *staged, const char *path,
                       const struct results_text *text, uint64_t unique);
 // Renames it to the target. Returns 0 or an errno value.

@@ -13,7 +13,7 @@ static bool put_hidden(struct results_text *text, const char *word)
 
     results_text_init(&shown);
     results_shown(&shown, word);
-    hidden = strcmp(results_text_string(&shown), word) != 0 && !shown.failed;
+    hidden = strcmp(results_text_string(&shown), word) != 0;
     if (hidden) {
         results_text_add(text, "$'");
         for (const char *c = word; *c != '\0'; c++) {
@@ -25,7 +25,6 @@ static bool put_hidden(struct results_text *text, const char *word)
         }
         results_text_char(text, '\'');
     }
-    text->failed = text->failed || shown.failed;
     results_text_release(&shown);
     return hidden;
 }

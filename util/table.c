@@ -39,7 +39,7 @@ void util_table_format(struct util_table *table, const char *format, ...)
     results_text_arguments(&table->cells, format, arguments);
     va_end(arguments);
     results_text_char(&table->cells, '\0');
-    width = table->cells.failed ? 0 : cell_width(table->cells.data + start);
+    width = cell_width(table->cells.data + start);
     if (width > table->widths[table->column]) {
         table->widths[table->column] = width;
     }
@@ -83,8 +83,7 @@ static size_t print_row(const struct util_table *table, size_t offset, size_t sp
 void util_table_finish(struct util_table *table, uint32_t indent, struct results_text *out)
 {
     util_table_end_row(table);
-    out->failed = out->failed || table->cells.failed;
-    for (size_t offset = 0; !out->failed && offset < table->cells.size;) {
+    for (size_t offset = 0; offset < table->cells.size;) {
         offset = print_row(table, offset, indent, out);
     }
     results_text_release(&table->cells);

@@ -25,8 +25,7 @@ void util_table_format(struct util_table *table, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 // Fills the rest of an incomplete row with empty cells.
 void util_table_end_row(struct util_table *table);
-// Appends the table to `out`, indented by `indent` spaces, and releases the table. Sets
-// `out->failed` if memory ran out at any point.
+// Appends the table to `out`, indented by `indent` spaces, and releases the table.
 void util_table_finish(struct util_table *table, uint32_t indent, struct results_text *out);
 
 #endif

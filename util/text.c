@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "util/array.h"
 #include "util/text.h"
 
 #include <errno.h>
@@ -8,6 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+
+#include "util/allocate.h"
+#include "util/array.h"
 
 void results_text_init(struct results_text *text)
 {
@@ -27,17 +29,18 @@ void results_text_clear(struct results_text *text)
     text->size = 0;
 }
 
-// Room for `more` bytes and a final zero.
-static bool text_reserve(struct results_text *text, size_t more)
+void results_text_reserve(struct results_text *text, size_t more)
 {
-    text->failed = text->failed || more >= RESULTS_TEXT_MAX - text->size ||
-                   !UTIL_ARRAY_RESERVE(text->data, text->capacity, text->size + more + 1);
-    return !text->failed;
+    if (more >= RESULTS_TEXT_MAX - text->size) {
+        util_exit_memory("an output exceeds the size limit of 1 GiB");
+    }
+    UTIL_ARRAY_RESERVE(text->data, text->capacity, text->size + more + 1);
 }
 
 void results_text_bytes(struct results_text *text, const char *bytes, size_t size)
 {
-    if (size > 0 && text_reserve(text, size)) {
+    if (size > 0) {
+        results_text_reserve(text, size);
         memcpy(text->data + text->size, bytes, size);
         text->size += size;
     }
@@ -55,7 +58,7 @@ void results_text_char(struct results_text *text, char c)
 
 void results_text_repeat(struct results_text *text, const char *string, size_t times)
 {
-    for (size_t i = 0; i < times && !text->failed; i++) {
+    for (size_t i = 0; i < times; i++) {
         results_text_add(text, string);
     }
 }
@@ -108,20 +111,16 @@ void results_text_arguments(struct results_text *text, const char *format, va_li
 
     va_copy(again, arguments);
     wanted = vsnprintf(NULL, 0, format, arguments);
-    if (wanted < 0) {
-        text->failed = true;
-    } else if (text_reserve(text, (size_t)wanted)) {
-        (void)vsnprintf(text->data + text->size, (size_t)wanted + 1, format, again);
-        text->size += (size_t)wanted;
-    }
+    // A negative result means more than INT_MAX bytes, or no memory for the conversion.
+    results_text_reserve(text, wanted < 0 ? SIZE_MAX : (size_t)wanted);
+    (void)vsnprintf(text->data + text->size, (size_t)wanted + 1, format, again);
+    text->size += (size_t)wanted;
     va_end(again);
 }
 
 const char *results_text_string(struct results_text *text)
 {
-    if (text->failed || !text_reserve(text, 0) || text->data == NULL) {
-        return "";
-    }
+    results_text_reserve(text, 0);
     text->data[text->size] = '\0';
     return text->data;
 }
@@ -146,8 +145,5 @@ int results_write_bytes(int fd, const char *bytes, size_t size)
 
 int results_text_write(const struct results_text *text, int fd)
 {
-    if (text->failed) {
-        return ENOMEM;
-    }
     return results_write_bytes(fd, text->data, text->size);
 }

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "campaigns/pool/pool_parts.h"
+#include "util/allocate.h"
 #include "util/array.h"
 
 #define POOL_HAND_NS INT64_C(20000000) // of work in one worker's hands, where the pool decides
@@ -454,9 +455,11 @@ static void report_crash(struct pool *pool, struct pool_worker *worker, int stat
 {
     struct campaign_outcome outcome = {.errors = words};
 
-    outcome.end = worker->timed_out ? CAMPAIGN_LIMITED : CAMPAIGN_CRASHED;
     outcome.signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
     outcome.exit_code = WIFEXITED(status) ? WEXITSTATUS(status) : 0;
+    // Running out of time or memory is a limit of the machine, and no evidence of a bug.
+    outcome.out_of_memory = outcome.exit_code == UTIL_EXIT_MEMORY;
+    outcome.end = worker->timed_out || outcome.out_of_memory ? CAMPAIGN_LIMITED : CAMPAIGN_CRASHED;
     outcome.wall_ns = campaign_clock_ns() - atomic_load(&worker->progress->begun_at_ns);
     pool->deaths = 0;
     deliver(pool, worker, &outcome);

@@ -52,14 +52,14 @@ char *campaign_reader_text(struct campaign_reader *reader);
 enum campaign_end {
     CAMPAIGN_ANSWERED, // `bytes` is what the worker said
     CAMPAIGN_CRASHED,  // the worker died: `signal` or `exit_code`, `errors` its last words
-    CAMPAIGN_LIMITED   // the item took longer than `item_wall_ns`, or its reply failed
+    CAMPAIGN_LIMITED   // the item took longer than `item_wall_ns`, or too much memory
 };
 
 struct campaign_outcome {
     enum campaign_end end;
     const unsigned char *bytes;
     size_t size;
-    bool out_of_memory; // of CAMPAIGN_LIMITED: the reply failed; else it took too long
+    bool out_of_memory; // of CAMPAIGN_LIMITED: false if it took too long
     int signal;         // of a crash; 0: it left by itself with `exit_code`
     int exit_code;
     const char *errors; // the last lines of standard error, at most 2 KiB; "" where there are none

@@ -534,7 +534,7 @@ static int edit_text(struct editor *e, const struct results_text *bytes,
     results_text_clear(result);
     if (!is_text) {
         (void)refuse(e, 0, "the file is not valid text");
-        return result->failed ? CONFIG_ENOMEM : CONFIG_INVALID;
+        return CONFIG_INVALID;
     }
     // A missing final line end is added for the edit, and removed after it.
     bool is_open = size == 0 || text[size - 1] != '\n';
@@ -552,7 +552,7 @@ static int edit_text(struct editor *e, const struct results_text *bytes,
         joined.size -= !ends_in_return && config_ends_with(joined.text, "\r\n") ? 2 : 1;
     }
     util_encode(&decoder, joined.text, joined.size, result);
-    return result->failed ? CONFIG_ENOMEM : CONFIG_OK;
+    return CONFIG_OK;
 }
 
 int config_edit(const struct results_text *bytes, const struct config_edit *edits, uint32_t n_edits,

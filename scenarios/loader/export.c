@@ -16,7 +16,6 @@
 static void put_file(struct results_json *json, const char *name, struct results_text *content)
 {
     results_json_put_string(json, name, results_text_string(content));
-    json->text->failed = json->text->failed || content->failed;
     results_text_release(content);
 }
 
@@ -140,7 +139,6 @@ static void put_overrides(const struct scenario *scenario, struct results_json *
             results_text_format(&set, "%s=", value->path);
             add_quoted(&set, value->value);
             results_json_string(json, results_text_string(&set));
-            json->text->failed = json->text->failed || set.failed;
         }
         results_text_release(&set);
     }

@@ -234,7 +234,7 @@ int scenario_parse_with_failure(struct scenario *scenario, const char *file, con
     scenario_failure_faults(scenario, overrides->failure, &set);
     scenario_release(scenario);
     const char *faults = results_text_string(&set);
-    const char **joined = set.failed ? NULL : join_sets(overrides, &faults, 1);
+    const char **joined = join_sets(overrides, &faults, 1);
     all.sets = joined;
     all.n_sets++;
     all.n_faults = 0;

@@ -469,11 +469,8 @@ void results_message(struct results_text *text, const struct scenario_message *m
     one.file = results_text_string(&file);
     size = scenario_message_format(&one, severity, NULL, 0);
     results_text_repeat(&whole, " ", size + 1);
-    if (!whole.failed) {
-        (void)scenario_message_format(&one, severity, whole.data, size + 1);
-        results_shown_lines(text, whole.data, size);
-    }
-    text->failed = text->failed || whole.failed || file.failed;
+    (void)scenario_message_format(&one, severity, whole.data, size + 1);
+    results_shown_lines(text, whole.data, size);
     results_text_release(&file);
     results_text_release(&whole);
 }

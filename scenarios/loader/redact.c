@@ -42,7 +42,7 @@ void scenario_set_redact(struct results_text *text, const char *set)
     const char *replaced = replacement(path, value);
     results_text_bytes(text, set, (size_t)(value - set));
     results_text_add(text, replaced != NULL ? replaced : value);
-    if (!text->failed && strstr(value, "://") != NULL) {
+    if (strstr(value, "://") != NULL) {
         (void)results_text_string(text); // terminates it
         scenario_mask_urls(text->data + start, text->size - start);
     }
@@ -53,6 +53,5 @@ void scenario_set_quote(struct results_text *text, const char *set)
     struct results_text redacted = {0};
     scenario_set_redact(&redacted, set);
     results_shell_word(text, results_text_string(&redacted));
-    text->failed = text->failed || redacted.failed;
     results_text_release(&redacted);
 }

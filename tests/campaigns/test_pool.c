@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "campaigns/pool/pool.h"
+#include "util/allocate.h"
 
 #define ITEMS_MAX 20000u
 
@@ -559,9 +560,8 @@ static void workers_die_with_the_parent(void **state)
 static void take_memory(uint64_t item, struct campaign_reply *reply)
 {
     // Volatile, or clang takes an allocation that nobody reads for one that always succeeds.
-    void *volatile memory = malloc((size_t)1 << 30);
+    void *volatile memory = util_malloc((size_t)1 << 30);
 
-    reply->failed = memory == NULL;
     free(memory);
     campaign_reply_u32(reply, (uint32_t)item * 3);
 }

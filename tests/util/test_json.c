@@ -79,21 +79,6 @@ static void strings_survive(void **state)
     }
 }
 
-static void a_failed_text_stays_failed_and_is_not_written(void **state)
-{
-    struct results_text text;
-
-    (void)state;
-    results_text_init(&text);
-    results_text_add(&text, "x");
-    text.failed = true;
-    results_text_add(&text, "y");
-    assert_u64(text.size, 1);
-    assert_text(results_text_string(&text), "");
-    assert_i64(results_text_write(&text, STDERR_FILENO), ENOMEM);
-    results_text_release(&text);
-}
-
 // A full disk is an error, not a short result.
 static void a_full_disk_is_reported(void **state)
 {
@@ -114,7 +99,6 @@ static void a_full_disk_is_reported(void **state)
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(nesting_commas_and_keys),
     cmocka_unit_test(strings_survive),
-    cmocka_unit_test(a_failed_text_stays_failed_and_is_not_written),
     cmocka_unit_test(a_full_disk_is_reported),
 };
 

@@ -24,22 +24,8 @@ static void aligns_by_visible_width(void **state)
     results_text_release(&out);
 }
 
-static void reports_a_failed_allocation(void **state)
-{
-    struct results_text out = {0};
-    struct util_table table;
-
-    (void)state;
-    util_table_init(&table, "ll");
-    table.cells.failed = true;
-    util_table_add(&table, "lost");
-    util_table_finish(&table, 0, &out);
-    assert_true(out.failed);
-}
-
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(aligns_by_visible_width),
-    cmocka_unit_test(reports_a_failed_allocation),
 };
 
 int main(int argc, char **argv)

@@ -22,6 +22,8 @@ const struct util_codec *util_codec_find(const char *head, size_t size)
 #include <zstd.h>
 #include <zstd_errors.h>
 
+#include "util/allocate.h"
+
 #define GZIP_WINDOW (15 + 16) // the largest window, with gzip's header
 
 static void *zstd_create(void)
@@ -50,8 +52,8 @@ static enum util_codec_status zstd_step(void *state, struct util_codec_buffers *
 
 static void *gzip_create(void)
 {
-    z_stream *stream = calloc(1, sizeof(*stream));
-    if (stream != NULL && inflateInit2(stream, GZIP_WINDOW) != Z_OK) {
+    z_stream *stream = util_calloc(1, sizeof(*stream));
+    if (inflateInit2(stream, GZIP_WINDOW) != Z_OK) {
         free(stream);
         return NULL;
     }

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "util/allocate.h"
 #include "util/array.h"
 
 bool util_is_url(const char *name)
@@ -22,13 +23,8 @@ const struct util_held_input *util_held_add(struct util_held *held, const char *
                                             struct results_text *text, bool is_imported)
 {
     (void)results_text_string(text);
-    char *copy = text->failed ? NULL : strdup(name);
-    if (copy == NULL || !UTIL_ARRAY_RESERVE(held->inputs, held->capacity, held->n + 1)) {
-        free(copy);
-        results_text_release(text);
-        return NULL;
-    }
-    held->inputs[held->n] = (struct util_held_input){copy, *text, is_imported};
+    UTIL_ARRAY_RESERVE(held->inputs, held->capacity, held->n + 1);
+    held->inputs[held->n] = (struct util_held_input){util_strdup(name), *text, is_imported};
     *text = (struct results_text){0};
     return &held->inputs[held->n++];
 }

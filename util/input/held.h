@@ -21,7 +21,7 @@ struct util_held {
 // Whether a name starts with http:// or https://.
 bool util_is_url(const char *name);
 // Takes over `text` and returns the input, which is valid until the next call. Its name stays
-// valid. Returns NULL if memory runs out.
+// valid.
 const struct util_held_input *util_held_add(struct util_held *held, const char *name,
                                             struct results_text *text, bool is_imported);
 // Returns the input with this name, or NULL. `held` may be NULL.

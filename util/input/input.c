@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/input/codec.h"
 #include "util/input/held.h"
@@ -21,11 +22,6 @@ static bool fail(struct util_input *input, enum util_input_error error, const ch
     input->error = error;
     input->problem = problem;
     return false;
-}
-
-static bool fail_without_memory(struct util_input *input)
-{
-    return fail(input, UTIL_INPUT_NO_MEMORY, "out of memory");
 }
 
 // Fills the raw buffer, so that a pipe gives the same chunks as a file. Returns false at the end.
@@ -72,17 +68,11 @@ bool util_input_open(struct util_input *input, const char *path)
     if (fstat(input->fd, &status) == 0 && S_ISDIR(status.st_mode)) {
         return fail(input, UTIL_INPUT_FOLDER, "this is a folder; name the files in it");
     }
-    input->raw = malloc(CHUNK_BYTES);
-    if (input->raw == NULL) {
-        return fail_without_memory(input);
-    }
+    input->raw = util_malloc(CHUNK_BYTES);
     input->codec = read_raw(input) ? util_codec_find(input->raw, input->raw_size) : NULL;
     if (input->codec != NULL) {
-        input->codec_state = input->codec->create();
-        input->unpacked = malloc(CHUNK_BYTES);
-        if (input->codec_state == NULL || input->unpacked == NULL) {
-            return fail_without_memory(input);
-        }
+        input->codec_state = util_allocated(input->codec->create());
+        input->unpacked = util_malloc(CHUNK_BYTES);
     }
     return input->error == UTIL_INPUT_OK;
 }
@@ -101,7 +91,7 @@ void util_input_close(struct util_input *input)
     *input = (struct util_input){.fd = -1};
 }
 
-static bool add_text(struct util_input *input, const char *bytes, size_t size)
+static void add_text(struct util_input *input, const char *bytes, size_t size)
 {
     size_t needed = UTIL_DECODED_MAX(size) + 1;
     if (input->capacity - input->size < needed && input->at > 0) {
@@ -109,11 +99,8 @@ static bool add_text(struct util_input *input, const char *bytes, size_t size)
         input->size -= input->at;
         input->at = 0;
     }
-    if (!UTIL_ARRAY_RESERVE(input->text, input->capacity, input->size + needed)) {
-        return fail_without_memory(input);
-    }
+    UTIL_ARRAY_RESERVE(input->text, input->capacity, input->size + needed);
     input->size += util_decode(&input->decoder, bytes, size, input->text + input->size);
-    return true;
 }
 
 static bool unpack(struct util_input *input)
@@ -127,7 +114,7 @@ static bool unpack(struct util_input *input)
         return fail(input, UTIL_INPUT_DAMAGED, input->codec->damaged);
     }
     if (status == UTIL_CODEC_NO_MEMORY) {
-        return fail_without_memory(input);
+        util_out_of_memory();
     }
     if (buffers.in_used > 0 || buffers.out_used > 0) { // an idle step says nothing about frames
         input->torn = status == UTIL_CODEC_INSIDE_FRAME;
@@ -142,7 +129,8 @@ static bool unpack(struct util_input *input)
                     "the compressed data expands more than " LIMIT_TEXT(LIMIT_EXPANSION_RATIO)
                     " times; if that is intended, unpack it first");
     }
-    return add_text(input, input->unpacked, buffers.out_used);
+    add_text(input, input->unpacked, buffers.out_used);
+    return true;
 }
 
 // Makes progress towards more text. Returns false at the end and after an error.
@@ -156,7 +144,8 @@ static bool fill(struct util_input *input)
         return unpack(input);
     }
     input->raw_at = input->raw_size;
-    return add_text(input, input->raw, input->raw_size);
+    add_text(input, input->raw, input->raw_size);
+    return true;
 }
 
 const char *util_input_peek(struct util_input *input, size_t size, size_t *found)
@@ -224,9 +213,7 @@ struct util_input_status util_input_read_file(const char *path, size_t limit,
         results_text_bytes(text, chunk, size);
         input.at += size;
         limit -= size;
-        if (text->failed) {
-            (void)fail_without_memory(&input);
-        } else if (found > size) {
+        if (found > size) {
             (void)fail(&input, UTIL_INPUT_TOO_LARGE, "the file is too large");
         }
     }
@@ -255,9 +242,6 @@ const char *util_input_load(struct scenario_memory *memory, const char *path, si
     }
     memory->cleanup = release_text;
     memory->cleanup_context = &text;
-    if (status->error == UTIL_INPUT_NO_MEMORY || text.failed) {
-        scenario_out_of_memory(memory);
-    }
     if (status->error == UTIL_INPUT_OK) {
         copy = scenario_copy(memory, results_text_string(&text), text.size);
     }

@@ -15,6 +15,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/input/limits.h"
 
@@ -65,7 +66,7 @@ static uint32_t read_u32(const char *bytes, bool is_big_endian)
 
 static void *blocks_create(void)
 {
-    return calloc(1, sizeof(struct blocks));
+    return util_calloc(1, sizeof(struct blocks));
 }
 
 static void blocks_destroy(void *state)
@@ -90,9 +91,7 @@ static enum util_codec_status read_block(struct blocks *s, const struct framing 
             return s->in.size == 0 ? UTIL_CODEC_BETWEEN_FRAMES : UTIL_CODEC_INSIDE_FRAME;
         }
         size = size < needed - s->in.size ? size : needed - s->in.size;
-        if (!UTIL_ARRAY_RESERVE(s->in.data, s->in.capacity, s->in.size + size)) {
-            return UTIL_CODEC_NO_MEMORY;
-        }
+        UTIL_ARRAY_RESERVE(s->in.data, s->in.capacity, s->in.size + size);
         memcpy(s->in.data + s->in.size, b->in + b->in_used, size);
         s->in.size += size;
         b->in_used += size;
@@ -138,9 +137,7 @@ static enum util_codec_status lz4_decompress(const struct bytes *in, struct byte
     if (original == 0) { // the end mark, after which another stream may follow
         return size == 0 ? UTIL_CODEC_BETWEEN_FRAMES : UTIL_CODEC_DAMAGED;
     }
-    if (!UTIL_ARRAY_RESERVE(out->data, out->capacity, original)) {
-        return UTIL_CODEC_NO_MEMORY;
-    }
+    UTIL_ARRAY_RESERVE(out->data, out->capacity, original);
     if (method == LZ4_JAVA_STORED && size == original) {
         memcpy(out->data, block, size);
     } else if (method != LZ4_JAVA_COMPRESSED ||
@@ -190,9 +187,7 @@ static enum util_codec_status snappy_decompress(const struct bytes *in, struct b
         original > BLOCK_BYTES_MAX) {
         return UTIL_CODEC_DAMAGED;
     }
-    if (!UTIL_ARRAY_RESERVE(out->data, out->capacity, original + 1)) {
-        return UTIL_CODEC_NO_MEMORY;
-    }
+    UTIL_ARRAY_RESERVE(out->data, out->capacity, original + 1);
     if (snappy_uncompress(block, size, out->data, &original) != SNAPPY_OK) {
         return UTIL_CODEC_DAMAGED;
     }

@@ -23,9 +23,6 @@ const char *sweep_redact(struct scenario_memory *memory, const char *set)
     scenario_set_redact(&text, set);
     memory->cleanup = release_text;
     memory->cleanup_context = &text;
-    if (text.failed) {
-        scenario_out_of_memory(memory);
-    }
     const char *copy = scenario_copy(memory, text.data, text.size);
     memory->cleanup = NULL;
     memory->cleanup_context = NULL;

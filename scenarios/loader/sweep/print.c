@@ -38,7 +38,7 @@ int scenario_sweep_print_axes(const struct scenario_sweep *sweep, FILE *out)
         results_text_clear(&text);
     }
     util_table_finish(&table, 0, &text);
-    failed = fputs(results_text_string(&text), out) < 0 || text.failed;
+    failed = fputs(results_text_string(&text), out) < 0;
     results_text_release(&text);
     return failed ? -1 : 0;
 }
