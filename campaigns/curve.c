@@ -5,6 +5,7 @@
 
 #include "scenarios/loader/loader.h"
 #include "sim/time_units.h"
+#include "util/allocate.h"
 
 // The middle of one of the job's equal parts, computed without overflow.
 static int64_t crash_time_ns(const struct results_crash_curve *result, uint32_t point)
@@ -23,10 +24,9 @@ bool campaign_curve_prepare(struct campaign_curve *curve, const char *path,
 {
     const struct results_crash_curve *result = &curve->result;
 
-    curve->at_ns = calloc(result->asked, sizeof(*curve->at_ns));
-    curve->records = calloc(result->asked, sizeof(const struct results_record *));
-    if (curve->at_ns == NULL || curve->records == NULL ||
-        !campaign_many_init(&curve->crashes, result->asked, result->scenario->config.seed, 1)) {
+    curve->at_ns = util_calloc(result->asked, sizeof(*curve->at_ns));
+    curve->records = util_calloc(result->asked, sizeof(const struct results_record *));
+    if (!campaign_many_init(&curve->crashes, result->asked, result->scenario->config.seed, 1)) {
         return false;
     }
     curve->crashes.invariants_on = true;

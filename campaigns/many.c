@@ -188,7 +188,6 @@ static void answer_case(struct worker *worker, struct campaign_many *many, uint3
         campaign_reply_u32(reply, ANSWER_RECORD);
         campaign_reply_u32(reply, (uint32_t)worker->bytes.size);
         campaign_reply_add(reply, worker->bytes.data, worker->bytes.size);
-        reply->failed = reply->failed || worker->bytes.failed;
         scenario_verdict_release(&verdict);
     } else if (error == SIM_ENOMEM) {
         reply->failed = true;

@@ -3,14 +3,14 @@
 #include "campaigns/scenario_files.h"
 #include "scenarios/config/config.h"
 #include "scenarios/loader/outline.h"
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/input/held.h"
 #include "util/input/input.h"
 #include "util/shell.h"
 #include "util/shown.h"
-#include "util/sort.h"
+#include "util/walk.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,17 +19,6 @@
 #include <sys/stat.h>
 
 #define LEVELS_MAX 16u
-
-static char *print_path(const char *folder, const char *between, const char *name)
-{
-    size_t size = strlen(folder) + strlen(between) + strlen(name) + 1;
-    char *path = malloc(size);
-
-    if (path != NULL) {
-        (void)snprintf(path, size, "%s%s%s", folder, between, name);
-    }
-    return path;
-}
 
 static bool fail(struct campaign_files *files, const char *path, const char *why)
 {
@@ -80,36 +69,27 @@ bool campaign_describe_misplaced(const char *path, const char *command, struct r
     return is_known;
 }
 
-// The path that a file names, seen from where that file is; NULL: none (or no memory).
+// The path that a file names, seen from where that file is; NULL: none.
 static char *named_path(const char *path, const char *named)
 {
     const char *slash = strrchr(path, '/');
-    char *folder = named == NULL                     ? NULL
-                   : slash != NULL && named[0] != '/' ? strndup(path, (size_t)(slash - path) + 1)
-                                                      : strdup("");
-    char *joined = folder != NULL ? print_path(folder, "", named) : NULL;
+    int length = slash != NULL && named != NULL && named[0] != '/' ? (int)(slash - path) + 1 : 0;
 
-    free(folder);
-    return joined;
+    return named != NULL ? util_format("%.*s%s", length, path, named) : NULL;
 }
 
-// Takes over `path`.
-static bool add(struct campaign_files *files, char *path, bool named,
+static bool add(struct campaign_files *files, const char *path, bool named,
                 const struct scenario_outline *p)
 {
-    struct campaign_file *file;
-
-    if (files->count >= CAMPAIGN_FILES_MAX ||
-        !UTIL_ARRAY_RESERVE(files->list, files->capacity, files->count + 1)) {
-        fail(files, path,
-             files->count < CAMPAIGN_FILES_MAX ? "out of memory" : "more than 100000 scenarios");
-        free(path);
-        return false;
+    if (files->count >= CAMPAIGN_FILES_MAX) {
+        return fail(files, path, "more than 100000 scenarios");
     }
-    file = &files->list[files->count++];
-    *file = (struct campaign_file){
-        .path = path, .named = named, .has_about = p->has_about, .readable = p->is_readable};
-    file->base = named_path(path, p->base);
+    UTIL_ARRAY_RESERVE(files->list, files->capacity, files->count + 1);
+    files->list[files->count++] = (struct campaign_file){.path = util_strdup(path),
+                                                         .named = named,
+                                                         .has_about = p->has_about,
+                                                         .readable = p->is_readable,
+                                                         .base = named_path(path, p->base)};
     return true;
 }
 
@@ -121,31 +101,15 @@ static char *job_of_sweep(const char *path, const char *named)
     return below ? named_path(path, named) : NULL;
 }
 
-static bool add_job(struct campaign_files *files, char *job)
+static void add_other(struct campaign_files *files, const char *path)
 {
-    if (!UTIL_ARRAY_RESERVE(files->jobs, files->jobs_capacity, files->n_jobs + 1)) {
-        return fail(files, job, "out of memory");
+    if (files->lists_others) {
+        UTIL_ARRAY_RESERVE(files->others, files->others_capacity, files->n_others + 1);
+        files->others[files->n_others++] = util_strdup(path);
     }
-    files->jobs[files->n_jobs++] = job;
-    return true;
 }
 
-// Takes over `path`.
-static bool add_other(struct campaign_files *files, char *path)
-{
-    bool ok = !files->lists_others ||
-              UTIL_ARRAY_RESERVE(files->others, files->others_capacity, files->n_others + 1) ||
-              fail(files, path, "out of memory");
-
-    if (ok && files->lists_others) {
-        files->others[files->n_others++] = path;
-    } else {
-        free(path);
-    }
-    return ok;
-}
-
-static bool consider(struct campaign_files *files, char *path, bool named)
+static bool consider(struct campaign_files *files, const char *path, bool named)
 {
     struct scenario_outline outline;
     bool ok = true;
@@ -158,72 +122,18 @@ static bool consider(struct campaign_files *files, char *path, bool named)
         char *job =
             outline.kind == SCENARIO_FILE_SWEEP ? job_of_sweep(path, outline.scenario) : NULL;
 
-        ok = job == NULL || add_job(files, job);
-        free(ok ? NULL : job);
+        if (job != NULL) {
+            UTIL_ARRAY_RESERVE(files->jobs, files->jobs_capacity, files->n_jobs + 1);
+            files->jobs[files->n_jobs++] = job;
+        }
         files->n_other++;
-        ok = add_other(files, path) && ok;
+        add_other(files, path);
     }
     scenario_outline_release(&outline);
     return ok;
 }
 
 // --- folders -------------------------------------------------------------------------------------
-
-struct names {
-    char **list;
-    size_t count, capacity;
-};
-
-static void names_release(struct names *names)
-{
-    for (size_t i = 0; i < names->count; i++) {
-        free(names->list[i]);
-    }
-    free(names->list);
-    memset(names, 0, sizeof(*names));
-}
-
-static bool names_add(struct names *names, const char *name)
-{
-    if (!UTIL_ARRAY_RESERVE(names->list, names->capacity, names->count + 1)) {
-        return false;
-    }
-    names->list[names->count] = print_path(name, "", "");
-    return names->list[names->count] != NULL && names->count++ < SIZE_MAX;
-}
-
-static bool name_before(const void *left, const void *right, const void *context)
-{
-    char *const *a = left;
-    char *const *b = right;
-
-    (void)context;
-    return strcmp(*a, *b) < 0;
-}
-
-static bool read_folder(struct campaign_files *files, const char *path, struct names *names)
-{
-    DIR *folder = opendir(path);
-    const struct dirent *entry;
-    bool ok = true;
-    int error;
-
-    if (folder == NULL) {
-        return fail(files, path, strerror(errno));
-    }
-    errno = 0;
-    while (ok && (entry = readdir(folder)) != NULL) {
-        ok = entry->d_name[0] == '.' || names_add(names, entry->d_name);
-        errno = ok ? 0 : ENOMEM;
-    }
-    error = errno;
-    (void)closedir(folder);
-    if (error != 0) {
-        return fail(files, path, strerror(error));
-    }
-    util_sort(names->list, names->count, sizeof(*names->list), name_before, NULL);
-    return true;
-}
 
 static bool may_be_scenario(const char *name)
 {
@@ -244,69 +154,40 @@ static bool may_be_scenario(const char *name)
     return false;
 }
 
-struct level {
-    struct names names;
-    size_t next;
-    char *path;
-};
-
-static bool level_open(struct campaign_files *files, struct level *level, char *path)
+static uint32_t depth_of(const char *relative)
 {
-    memset(level, 0, sizeof(*level));
-    level->path = path;
-    return path != NULL ? read_folder(files, path, &level->names)
-                        : fail(files, "a folder", "out of memory");
-}
-
-static void level_close(struct level *level)
-{
-    names_release(&level->names);
-    free(level->path);
-}
-
-// The next entry of the deepest folder: a file is looked at, a folder becomes the deepest.
-static bool visit(struct campaign_files *files, struct level *levels, uint32_t *depth)
-{
-    struct level *level = &levels[*depth - 1];
-    const char *name = level->names.list[level->next++];
-    size_t size = strlen(level->path);
-    char *path = print_path(level->path, size > 0 && level->path[size - 1] == '/' ? "" : "/", name);
-    struct stat status;
-
-    if (path == NULL) {
-        return fail(files, name, "out of memory");
-    }
-    if (lstat(path, &status) == 0 && S_ISDIR(status.st_mode)) {
-        if (*depth == CAMPAIGN_DEPTH_MAX) {
-            bool failed = fail(files, path, "folders are nested more than 32 levels deep");
-
-            free(path);
-            return failed;
-        }
-        return level_open(files, &levels[(*depth)++], path);
-    }
-    if (may_be_scenario(name) && (stat(path, &status) != 0 || S_ISREG(status.st_mode))) {
-        return consider(files, path, false);
-    }
-    return add_other(files, path);
-}
-
-static bool walk(struct campaign_files *files, const char *path)
-{
-    struct level levels[CAMPAIGN_DEPTH_MAX];
     uint32_t depth = 1;
-    bool ok = level_open(files, &levels[0], print_path(path, "", ""));
 
-    while (ok && depth > 0) {
-        if (levels[depth - 1].next == levels[depth - 1].names.count) {
-            level_close(&levels[--depth]);
+    for (; *relative != '\0'; relative++) {
+        depth += *relative == '/';
+    }
+    return depth;
+}
+
+static bool enter(struct campaign_files *files, struct util_walk *walk, const char *folder)
+{
+    return util_walk_enter(walk, folder) || fail(files, folder, strerror(errno));
+}
+
+static bool walk(struct campaign_files *files, const char *folder)
+{
+    struct util_walk walk = {.is_depth_first = true};
+    bool ok = enter(files, &walk, folder);
+
+    while (ok && util_walk_next(&walk)) {
+        if (walk.is_folder) {
+            ok = depth_of(walk.path + strlen(folder) + 1) < CAMPAIGN_DEPTH_MAX
+                     ? enter(files, &walk, walk.path)
+                     : fail(files, walk.path, "folders are nested more than 32 levels deep");
+        } else if (may_be_scenario(strrchr(walk.path, '/')) &&
+                   (!walk.exists || S_ISREG(walk.status.st_mode))) {
+            // A broken link may have been a scenario, so it must fail and not be skipped.
+            ok = consider(files, walk.path, false);
         } else {
-            ok = visit(files, levels, &depth);
+            add_other(files, walk.path);
         }
     }
-    while (depth > 0) {
-        level_close(&levels[--depth]);
-    }
+    util_walk_release(&walk);
     return ok;
 }
 
@@ -387,10 +268,7 @@ static bool find(struct campaign_files *files, const char *const *paths, uint32_
         } else if (S_ISDIR(status.st_mode)) {
             ok = walk(files, paths[i]);
         } else {
-            char *path = print_path(paths[i], "", "");
-
-            ok = path != NULL ? consider(files, path, true)
-                              : fail(files, paths[i], "out of memory");
+            ok = consider(files, paths[i], true);
         }
     }
     drop_twins(files);
@@ -438,15 +316,15 @@ static bool is_folder(const char *path)
     return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
 }
 
-// Looks in one folder for `baselines` and `results/baselines`. NULL: none (or no memory).
+// Looks in one folder for `baselines` and `results/baselines`. NULL: none.
 static char *baselines_in(const char *folder)
 {
     static const char *const names[] = {"/baselines", "/results/baselines"};
 
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-        char *path = print_path(folder, names[i], "");
+        char *path = util_format("%s%s", folder, names[i]);
 
-        if (path == NULL || is_folder(path)) {
+        if (is_folder(path)) {
             return path;
         }
         free(path);
@@ -456,9 +334,9 @@ static char *baselines_in(const char *folder)
 
 static bool is_top(const char *folder)
 {
-    char *git = print_path(folder, "/.git", "");
+    char *git = util_format("%s/.git", folder);
     struct stat status;
-    bool top = git == NULL || stat(git, &status) == 0;
+    bool top = stat(git, &status) == 0;
 
     free(git);
     return top || same_file(folder, "/");
@@ -471,25 +349,26 @@ static char *folder_above(const char *folder)
     const char *last = slash != NULL ? slash + 1 : folder;
 
     if (strcmp(last, "..") == 0 || (strcmp(last, ".") == 0 && slash != NULL)) {
-        return print_path(folder, "/..", "");
+        return util_format("%s/..", folder);
     }
     if (slash == NULL) {
-        return print_path(strcmp(folder, ".") == 0 ? ".." : ".", "", "");
+        return util_strdup(strcmp(folder, ".") == 0 ? ".." : ".");
     }
-    return slash == folder ? print_path("/", "", "") : strndup(folder, (size_t)(slash - folder));
+    return util_strndup(folder, slash == folder ? 1 : (size_t)(slash - folder));
 }
 
 char *campaign_baselines_folder(const char *scenario_path, bool *exists)
 {
     const char *slash = util_is_url(scenario_path) ? NULL : strrchr(scenario_path, '/');
-    char *own = slash == NULL            ? print_path(".", "", "")
-                : slash == scenario_path ? print_path("/", "", "")
-                                         : strndup(scenario_path, (size_t)(slash - scenario_path));
-    char *folder = own != NULL ? print_path(own, "", "") : NULL;
+    char *own = slash == NULL
+                    ? util_strdup(".")
+                    : util_strndup(scenario_path,
+                                   slash == scenario_path ? 1 : (size_t)(slash - scenario_path));
+    char *folder = util_strdup(own);
     char *found = NULL;
 
     *exists = false;
-    for (uint32_t i = 0; folder != NULL && i < LEVELS_MAX; i++) {
+    for (uint32_t i = 0; i < LEVELS_MAX; i++) {
         char *above;
 
         found = baselines_in(folder);
@@ -501,8 +380,8 @@ char *campaign_baselines_folder(const char *scenario_path, bool *exists)
         folder = above;
     }
     *exists = found != NULL;
-    if (found == NULL && own != NULL) {
-        found = print_path(own, "/baselines", "");
+    if (found == NULL) {
+        found = util_format("%s/baselines", own);
     }
     free(folder);
     free(own);

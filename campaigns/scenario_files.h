@@ -52,7 +52,7 @@ struct campaign_files {
 };
 
 // Collects. False: `message` says what failed (a path that does not exist, a folder that cannot be
-// read, too many files, no memory). To be released in any case.
+// read, too many files). To be released in any case.
 bool campaign_files_find(struct campaign_files *files, const char *const *paths, uint32_t n_paths);
 // The same, and lists `others` too.
 bool campaign_files_find_all(struct campaign_files *files, const char *const *paths,
@@ -60,7 +60,7 @@ bool campaign_files_find_all(struct campaign_files *files, const char *const *pa
 void campaign_files_release(struct campaign_files *files);
 
 // The folder of the scenario's baselines, from malloc. `*exists` says whether it is there; if not,
-// it is where they would be made: `baselines` beside the scenario. NULL: out of memory.
+// it is where they would be made: `baselines` beside the scenario.
 char *campaign_baselines_folder(const char *scenario_path, bool *exists);
 
 #endif

@@ -10,22 +10,10 @@
 #include "results/run/rules.h"
 #include "scenarios/loader/options.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 
 #define CONFIG "config."
 #define POLICY "recoup."
-
-static char *printed(const char *format, ...) __attribute__((format(printf, 1, 2)));
-
-static char *printed(const char *format, ...)
-{
-    char text[512];
-    va_list arguments;
-
-    va_start(arguments, format);
-    (void)vsnprintf(text, sizeof(text), format, arguments);
-    va_end(arguments);
-    return strdup(text);
-}
 
 // --- thinking of changes -------------------------------------------------------------------------
 
@@ -40,11 +28,9 @@ static void add(struct campaign_what_if *w, enum results_owner owner, const char
     }
     change->owner = owner;
     hazard_overrides_add(&change->overrides, "%s=%s", path, to);
-    change->what = printed("%s: %s -> %s", name, from, to);
-    change->key = strdup(name);
-    change->to = strdup(to);
-    w->failed = w->failed || change->overrides.failed || change->what == NULL ||
-                change->key == NULL || change->to == NULL;
+    change->what = util_format("%s: %s -> %s", name, from, to);
+    change->key = util_strdup(name);
+    change->to = util_strdup(to);
     w->n_changes++;
 }
 
@@ -120,7 +106,7 @@ static void add_policies(struct campaign_what_if *w, const struct scenario *base
     }
 }
 
-static bool add_profile(struct campaign_what_if *w, const struct scenario *base, const char *path,
+static void add_profile(struct campaign_what_if *w, const struct scenario *base, const char *path,
                         const struct scenario_overrides *overrides)
 {
     bool flink = base->config.profile == RECOUP_PROFILE_FLINK_1_20;
@@ -131,16 +117,13 @@ static bool add_profile(struct campaign_what_if *w, const struct scenario *base,
     struct scenario other;
     char set[64];
     const char *const sets[] = {set};
-    int error;
 
     (void)snprintf(set, sizeof(set), "profile=%s", to);
     add(w, owner, "profile", from, to);
-    error = scenario_load_with(&other, path, overrides, sets, 1);
-    if (error == SCENARIO_OK) {
+    if (scenario_or_exit(scenario_load_with(&other, path, overrides, sets, 1)) == SCENARIO_OK) {
         add_policies(w, base, &other, owner);
     }
     scenario_release(&other);
-    return error != SCENARIO_ENOMEM;
 }
 
 // The plan is one change: with few seeds, a part of it can look sufficient when it is not.
@@ -155,36 +138,36 @@ static void add_fixes(struct campaign_what_if *w)
         hazard_overrides_add_fix(&change.overrides, &w->context, &finding->fix);
         results_text_format(&names, "%s%s", i > 0 ? " + " : "", finding->hazard->name);
     }
-    w->failed = w->failed || names.failed || change.overrides.failed;
     if (change.overrides.n_sets == 0) { // the model has none of its options
         hazard_overrides_release(&change.overrides);
     } else {
-        change.what = printed("The fix for %s", results_text_string(&names));
-        change.key = strdup("fixes");
-        change.to = strdup(results_text_string(&names));
-        w->failed = w->failed || change.what == NULL || change.key == NULL || change.to == NULL;
+        change.what = util_format("The fix for %s", results_text_string(&names));
+        change.key = util_strdup("fixes");
+        change.to = util_strdup(results_text_string(&names));
         SIM_ALWAYS(w->n_changes < CAMPAIGN_CHANGES_MAX);
         w->changes[w->n_changes++] = change;
     }
     results_text_release(&names);
 }
 
-static bool add_plan(struct campaign_what_if *w, const struct scenario *base,
+static void add_plan(struct campaign_what_if *w, const struct scenario *base,
                      const struct campaign_what_if_input *input)
 {
     const struct hazard_context own = hazard_context_of_scenario(base);
-    bool ok = hazard_lint(&own, &w->lint);
+    hazard_lint(&own, &w->lint);
 
     w->context = input->plan != NULL ? *input->context : own;
-    ok = ok && (input->plan != NULL || hazard_plan(&own, NULL, &w->plan));
-    for (uint32_t i = 0; ok && input->plan != NULL && i < input->plan->n_findings; i++) {
-        ok = hazard_report_add(&w->plan, &input->plan->findings[i]);
+    if (input->plan == NULL) {
+        hazard_plan(&own, NULL, &w->plan);
+    }
+    for (uint32_t i = 0; input->plan != NULL && i < input->plan->n_findings; i++) {
+        hazard_report_add(&w->plan, &input->plan->findings[i]);
     }
     add_fixes(w);
-    return ok && hazard_plan_add_exempt(&w->context, &w->plan);
+    hazard_plan_add_exempt(&w->context, &w->plan);
 }
 
-static bool think(struct campaign_what_if *w, const struct scenario *base, const char *path,
+static void think(struct campaign_what_if *w, const struct scenario *base, const char *path,
                   const struct scenario_overrides *overrides)
 {
     const char *storage = value_of(base, "storage.profile");
@@ -202,7 +185,7 @@ static bool think(struct campaign_what_if *w, const struct scenario *base, const
     if (standby != NULL) {
         add_choices(w, RESULTS_OWNER_CLUSTER, "master.standby", standby, "false|true");
     }
-    return add_profile(w, base, path, overrides);
+    add_profile(w, base, path, overrides);
 }
 
 // --- making them scenarios -----------------------------------------------------------------------
@@ -225,60 +208,56 @@ static void drop(struct campaign_what_if *w, uint32_t index)
     memset(&w->changes[w->n_changes], 0, sizeof(w->changes[0]));
 }
 
-// Flags a change whose value a rule rejects, or that causes a finding. The plan is never
-// flagged. Returns false when out of memory.
-static bool flag(const struct campaign_what_if *w, struct campaign_change *change,
+// Flags a change whose value a rule rejects, or that causes a finding. The plan is never flagged.
+static void flag(const struct campaign_what_if *w, struct campaign_change *change,
                  const struct scenario *changed)
 {
     struct hazard_context context = hazard_context_of_scenario(changed);
     const struct hazard_finding *finding;
     struct hazard_report report;
-    bool ok;
 
     if (change->is_plan) {
-        return true;
+        return;
     }
     // The rule's condition needs a path, which a storage class does not have.
     if (strcmp(change->key, "storage") == 0 &&
         changed->config.storage.kind == MODEL_STORAGE_POSIX) {
         change->flagged = "LOCAL-DISK";
-        return true;
+        return;
     }
-    ok = hazard_lint(&context, &report);
+    hazard_lint(&context, &report);
     finding = results_rule_rejecting(&report, change->key);
     for (uint32_t i = 0; finding == NULL && i < report.n_findings; i++) {
         finding = results_rule_is_new(&report.findings[i], &w->lint) ? &report.findings[i] : NULL;
     }
     change->flagged = finding != NULL ? finding->hazard->name : NULL;
     hazard_report_release(&report);
-    return ok;
 }
 
-// False when out of memory. A change that makes no other scenario goes; one that is refused says
-// why.
-static bool load(struct campaign_what_if *w, uint32_t index, const char *path,
+// A change that makes no other scenario goes; one that is refused says why.
+static void load(struct campaign_what_if *w, uint32_t index, const char *path,
                  const struct scenario_overrides *overrides, uint32_t *n_cases, bool *dropped)
 {
     struct campaign_change *change = &w->changes[index];
     struct scenario *scenario = &w->many.cases[*n_cases].scenario;
-    int error = scenario_load_with(scenario, path, overrides, change->overrides.sets,
-                                   change->overrides.n_sets);
+    int error = scenario_or_exit(scenario_load_with(
+        scenario, path, overrides, change->overrides.sets, change->overrides.n_sets));
 
     *dropped = false;
     if (error == SCENARIO_OK &&
         strcmp(scenario->canonical, w->many.cases[0].scenario.canonical) != 0) {
         change->one = (*n_cases)++;
-        return flag(w, change, scenario);
+        flag(w, change, scenario);
+        return;
     }
     if (error == SCENARIO_OK) {
         *dropped = true;
         drop(w, index);
-    } else if (error == SCENARIO_INVALID) {
-        change->refused = strdup(scenario->n_errors > 0 ? scenario->errors[0].text : "refused");
-        w->failed = w->failed || change->refused == NULL;
+    } else {
+        change->refused =
+            util_strdup(scenario->n_errors > 0 ? scenario->errors[0].text : "refused");
     }
     scenario_release(scenario);
-    return error != SCENARIO_ENOMEM;
 }
 
 bool campaign_what_if_init(struct campaign_what_if *w, struct scenario *base,
@@ -288,8 +267,9 @@ bool campaign_what_if_init(struct campaign_what_if *w, struct scenario *base,
     bool dropped;
 
     memset(w, 0, sizeof(*w));
-    if (!add_plan(w, base, input) || !think(w, base, input->path, input->overrides) || w->failed ||
-        !campaign_many_init(&w->many, w->n_changes + 1, base->config.seed, input->runs)) {
+    add_plan(w, base, input);
+    think(w, base, input->path, input->overrides);
+    if (!campaign_many_init(&w->many, w->n_changes + 1, base->config.seed, input->runs)) {
         scenario_release(base);
         return false;
     }
@@ -302,12 +282,10 @@ bool campaign_what_if_init(struct campaign_what_if *w, struct scenario *base,
         w->context = hazard_context_of_scenario(&w->many.cases[0].scenario);
     }
     for (uint32_t i = 0; i < w->n_changes; i += dropped ? 0 : 1) {
-        if (!load(w, i, input->path, input->overrides, &n_cases, &dropped)) {
-            return false;
-        }
+        load(w, i, input->path, input->overrides, &n_cases, &dropped);
     }
     w->many.n_cases = n_cases;
-    return !w->failed;
+    return true;
 }
 
 void campaign_what_if_release(struct campaign_what_if *w)

@@ -27,8 +27,7 @@ struct campaign_what_if {
     struct hazard_report lint;     // of the unchanged scenario
     struct hazard_report plan;     // as it is printed, with the errors to suppress
     struct hazard_context context; // of the plan
-    struct campaign_many many; // case 0 is the scenario as it is
-    bool failed;               // out of memory
+    struct campaign_many many;     // case 0 is the scenario as it is
 };
 
 struct campaign_what_if_input { // everything is borrowed

@@ -17,6 +17,7 @@
 #include "cli/many.h"
 #include "cli/output.h"
 #include "flink/hazards/print.h"
+#include "util/allocate.h"
 
 static const struct cli_option advise_options[] = {
     {"config", "FILE", CLI_TEXT, false, "Flink configuration file, or the URL of a JobManager"},
@@ -202,11 +203,7 @@ static int advise_execute(const struct cli_program *program, const struct cli_ar
     if (cli_arguments_value(arguments, "show") != NULL) {
         return print(arguments, NULL, NULL);
     }
-    c = calloc(1, sizeof(*c));
-    if (c == NULL) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
+    c = util_calloc(1, sizeof(*c));
     code = cli_many_init(&c->advisor.shared, program, arguments, CLI_ADVISOR_RUNS);
     if (code == CLI_DONE) {
         code = advise_all(c);

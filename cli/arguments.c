@@ -8,6 +8,7 @@
 
 #include "cli/command.h"
 #include "scenarios/loader/loader.h"
+#include "util/allocate.h"
 #include "util/nearest.h"
 
 static uint32_t option_find(const struct cli_command *command, const char *name, size_t size)
@@ -231,13 +232,9 @@ bool cli_arguments_parse(struct cli_arguments *arguments, const struct cli_comma
         results_text_format(errors, "too many arguments; the limit is %u\n", CLI_ARGUMENTS_MAX);
         return false;
     }
-    arguments->words = calloc((size_t)argc + 1, sizeof(*arguments->words));
-    arguments->given = calloc((size_t)argc + 1, sizeof(*arguments->given));
-    arguments->shipped = calloc((size_t)argc + 1, sizeof(*arguments->shipped));
-    if (arguments->words == NULL || arguments->given == NULL || arguments->shipped == NULL) {
-        results_text_add(errors, "out of memory\n");
-        return false;
-    }
+    arguments->words = util_calloc((size_t)argc + 1, sizeof(*arguments->words));
+    arguments->given = util_calloc((size_t)argc + 1, sizeof(*arguments->given));
+    arguments->shipped = util_calloc((size_t)argc + 1, sizeof(*arguments->shipped));
     for (int i = 0; i < argc; i++) {
         if (options && strcmp(argv[i], "--") == 0) {
             options = false;
@@ -254,7 +251,7 @@ bool cli_arguments_parse(struct cli_arguments *arguments, const struct cli_comma
     if (!arguments->help) {
         check_words(arguments, errors);
     }
-    return arguments->help || (errors->size == 0 && !errors->failed);
+    return arguments->help || errors->size == 0;
 }
 
 void cli_arguments_release(struct cli_arguments *arguments)

@@ -148,10 +148,8 @@ static int bless_item(struct bless_command *c, struct campaign_check_item *item)
 
     results_text_init(&text);
     results_text_init(&line);
-    if (!campaign_check_load(&c->check, item)) {
-        status = CAMPAIGN_BLESS_FAILED;
-        results_text_add(&text, "      out of memory\n");
-    } else if (!item->loaded && campaign_check_is_misplaced(item, &line)) {
+    campaign_check_load(&c->check, item);
+    if (!item->loaded && campaign_check_is_misplaced(item, &line)) {
         results_text_format(&text, "      %s", results_text_string(&line));
         results_text_clear(&line);
     } else if (!item->loaded) {

@@ -15,6 +15,7 @@
 #include "cli/overrides.h"
 #include "cli/program.h"
 #include "cli/signals.h"
+#include "util/allocate.h"
 #include "util/replace_file.h"
 
 #define WORKERS_MAX 4096u
@@ -219,11 +220,7 @@ static int find_orphans(struct check_command *c)
         }
     }
     c->n_cases = c->check.count + c->orphans.count;
-    c->cases = calloc((size_t)c->n_cases + 1, sizeof(*c->cases));
-    if (c->cases == NULL) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
+    c->cases = util_calloc((size_t)c->n_cases + 1, sizeof(*c->cases));
     for (uint32_t i = 0; i < c->orphans.count; i++) {
         struct campaign_orphan *orphan = &c->orphans.list[i];
 

@@ -8,6 +8,7 @@
 #include "cli/output.h"
 #include "results/figures/crash_curve.h"
 #include "results/statistics/compare.h"
+#include "util/allocate.h"
 
 #define POINTS_DEFAULT 40u
 #define POINTS_MAX 1000u
@@ -142,7 +143,9 @@ static int print(struct curve_command *c)
         struct stage_band stages;
 
         // The same run has succeeded before, so only memory can be lacking.
-        text.failed = stage_band_make(&stages, &c->alone.cases[0].scenario.config) != 0;
+        if (stage_band_make(&stages, &c->alone.cases[0].scenario.config) != 0) {
+            util_out_of_memory();
+        }
         results_crash_curve_svg(&curve, &stages, &text);
         stage_band_release(&stages);
     } else {

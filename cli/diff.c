@@ -92,10 +92,6 @@ static int collect(struct diff_command *c, const struct cli_arguments *arguments
     }
     b->sets = c->overrides[1].sets.sets;
     b->n_sets = c->overrides[1].sets.n_sets;
-    if (c->overrides[1].sets.failed) {
-        cli_complain("out of memory");
-        code = CLI_OUTSIDE;
-    }
     c->sides[0].overrides = c->overrides[0].scenario;
     c->sides[1].overrides = c->overrides[1].scenario;
     c->sides[1].tie_seed = cli_arguments_number(arguments, "tie-seed-b", 0);

@@ -10,6 +10,7 @@
 #include "advisor/fleet/fleet.h"
 #include "cli/inputs/urls.h"
 #include "cli/output.h"
+#include "util/allocate.h"
 
 struct fleet_command {
     struct cli_many *shared;
@@ -74,7 +75,6 @@ static int fetch_jobs(struct fleet_command *c)
     results_text_add(&c->database, ".db");
     results_text_format(&c->url, "%s/jobs", address.base);
     c->answer.folder = results_text_string(&c->url);
-    errors.failed = errors.failed || c->url.failed || c->database.failed;
     return cli_urls_conclude(&client, status);
 }
 
@@ -133,10 +133,7 @@ static int run(struct fleet_command *c)
     if (!ok) {
         return c->campaign.refused ? CLI_USAGE : CLI_OUTSIDE;
     }
-    if (!fleet_answer_find(&c->answer)) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
+    fleet_answer_find(&c->answer);
     if (c->answer.interrupted) {
         cli_complain("interrupted; run the same command again to resume");
     }
@@ -161,13 +158,9 @@ static int answer(struct fleet_command *c)
 
 int cli_fleet(struct cli_many *shared, const struct advise_input *input)
 {
-    struct fleet_command *c = calloc(1, sizeof(*c));
+    struct fleet_command *c = util_calloc(1, sizeof(*c));
     int code;
 
-    if (c == NULL) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
     c->shared = shared;
     c->input = input;
     code = read_options(c);

@@ -13,6 +13,7 @@
 #include "cli/output.h"
 #include "cli/program.h"
 #include "importers/import.h"
+#include "util/allocate.h"
 
 #define SPLITS_MAX 100000000
 
@@ -70,10 +71,10 @@ static const char *output_file(const char *path)
 static char *output_folder(const char *path, const char *file)
 {
     if (path == NULL || file == path) {
-        return strdup(".");
+        return util_strdup(".");
     }
-    return file == NULL ? strdup(path)
-                        : strndup(path, file > path + 1 ? (size_t)(file - path) - 1 : 1);
+    return file == NULL ? util_strdup(path)
+                        : util_strndup(path, file > path + 1 ? (size_t)(file - path) - 1 : 1);
 }
 
 static int import_execute(const struct cli_program *program, const struct cli_arguments *arguments)
@@ -104,10 +105,6 @@ static int import_execute(const struct cli_program *program, const struct cli_ar
         return CLI_USAGE;
     }
     char *folder = output_folder(output, request.output);
-    if (folder == NULL) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
     request.folder = folder;
     results_text_init(&errors);
     results_text_init(&page);

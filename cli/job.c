@@ -12,7 +12,9 @@
 #include "cli/lint_config.h"
 #include "cli/output.h"
 #include "importers/import.h"
+#include "util/allocate.h"
 #include "util/input/input.h"
+#include "util/replace_file.h"
 
 // A file without a name, such as the one that replaces a shell's pipe, cannot be found again.
 // A URL has been fetched, and stays in memory.
@@ -26,21 +28,14 @@ static bool can_be_reopened(const char *path)
 // Each simulation reads the configuration, but a pipe can be read only once.
 static bool keep_copy(struct cli_job *job)
 {
-    const char *variable = getenv("TMPDIR");
-    const char *folder = variable != NULL && variable[0] != '\0' ? variable : "/tmp";
-    struct results_text path = {0};
-    results_text_format(&path, "%s/recoup-config-XXXXXX", folder);
-    job->copy = strdup(results_text_string(&path));
-    results_text_release(&path);
-    int fd = job->copy != NULL ? mkstemp(job->copy) : -1;
-    int error = fd >= 0 ? results_write_bytes(fd, job->file.text, job->file.size) : errno;
-    if (fd >= 0 && close(fd) != 0 && error == 0) {
-        error = errno;
-    }
+    job->copy_fd = util_temporary_open(getenv("TMPDIR"), "recoup-config", &job->copy);
+    int error = job->copy_fd >= 0
+                    ? results_write_bytes(job->copy_fd, job->file.text, job->file.size)
+                    : errno;
     if (error != 0) {
-        cli_complain("cannot copy the configuration to a temporary file in %s: %s; specify a file "
+        cli_complain("cannot copy the configuration to the temporary file %s: %s; specify a file "
                      "instead of a pipe",
-                     folder, strerror(error));
+                     job->copy, strerror(error));
     }
     return error == 0;
 }
@@ -50,7 +45,7 @@ static bool keep_copy(struct cli_job *job)
 static size_t folder_prefix(const char *scenario, const char *path)
 {
     const char *slash = scenario != NULL ? strrchr(scenario, '/') : NULL;
-    char *given = slash != NULL ? strndup(scenario, (size_t)(slash - scenario) + 1) : NULL;
+    char *given = slash != NULL ? util_strndup(scenario, (size_t)(slash - scenario) + 1) : NULL;
     char *folder = given != NULL ? realpath(given, NULL) : NULL;
     size_t size = folder != NULL ? strlen(folder) : 0;
     bool is_below = size > 1 && strncmp(path, folder, size) == 0 && path[size] == '/';
@@ -65,18 +60,12 @@ static char *path_for_scenario(const struct cli_job *job, const char *path, cons
     bool is_in_working_directory = job->path != NULL && strchr(job->path, '/') == NULL;
     bool is_copy = path == job->copy;
     bool is_as_given = util_is_url(path) || (!is_copy && is_in_working_directory);
-    char *file = is_as_given ? strdup(path) : realpath(path, NULL);
-    char *found = NULL;
-    struct results_text whole = {0};
-    if (file != NULL) {
-        results_text_format(&whole, "%s%s", file + (is_copy ? 0 : folder_prefix(job->path, file)),
-                            name);
-        found = whole.failed ? NULL : strdup(results_text_string(&whole));
-    }
-    if (found == NULL) {
+    char *file = is_as_given ? util_strdup(path) : realpath(path, NULL);
+    if (file == NULL) {
         cli_complain("cannot resolve the path %s: %s", path, strerror(errno));
+        return NULL;
     }
-    results_text_release(&whole);
+    char *found = util_format("%s%s", file + (is_copy ? 0 : folder_prefix(job->path, file)), name);
     free(file);
     return found;
 }
@@ -115,9 +104,8 @@ static int read_config(struct cli_job *job, const struct cli_arguments *argument
     const struct util_held *held = &arguments->held;
     bool is_loaded_again = arguments->command->job == CLI_SIMULATES_JOB && job->path != NULL;
     const char *name = strrchr(given, '#');
-    char *path = strndup(given, name != NULL ? (size_t)(name - given) : strlen(given));
-    int error =
-        path != NULL ? cli_read_config(&job->file, held, path, job->overlays.n > 0) : CONFIG_ENOMEM;
+    char *path = util_strndup(given, name != NULL ? (size_t)(name - given) : strlen(given));
+    int error = cli_read_config(&job->file, held, path, job->overlays.n > 0);
     int code = error == CONFIG_ENOMEM ? CLI_OUTSIDE : CLI_USAGE;
     if (error != CONFIG_OK || !is_loaded_again) {
         cli_complain_config(&job->file);
@@ -149,13 +137,12 @@ static int import(struct cli_job *job, const struct util_held *held)
     bool is_file = util_input_stat(job->path, &status) == 0 && S_ISREG(status.st_mode);
     if (fetched != NULL) {
         results_text_bytes(&job->imported, fetched->text.data, fetched->text.size);
-        errors.failed = job->imported.failed;
     } else if ((is_file ? campaign_kind_of(job->path) == CAMPAIGN_KIND_OTHER
                         : results_import_is_job_folder(job->path)) &&
                !results_import_scenario(job->path, &job->imported, &errors)) {
         cli_complain(CLI_JOB_INEXACT);
     }
-    int code = errors.failed ? CLI_OUTSIDE : errors.size > 0 ? CLI_USAGE : CLI_DONE;
+    int code = errors.size > 0 ? CLI_USAGE : CLI_DONE;
     cli_complain_lines(&errors);
     results_text_release(&errors);
     return code;
@@ -211,7 +198,8 @@ void cli_job_release(struct cli_job *job)
     results_text_release(&job->imported);
     config_release(&job->file);
     cli_overlays_release(&job->overlays);
-    if (job->copy != NULL) {
+    if (job->copy != NULL && job->copy_fd >= 0) {
+        (void)close(job->copy_fd);
         (void)unlink(job->copy);
     }
     free(job->copy);

@@ -32,6 +32,7 @@ struct cli_job {
     const struct config *config; // NULL without --config
     char *config_path;           // by which the scenario finds it: "FILE" or "FILE#NAME"
     char *copy;                  // of a configuration that cannot be read twice
+    int copy_fd;                 // stays open, so that the copy is deleted if memory runs out
 };
 
 // Reads the configuration and imports a recorded job. Returns an exit code, after a message if that

@@ -69,7 +69,7 @@ static void complain(const struct scenario *scenario)
 }
 
 // Known issues are messages about the input, like its warnings.
-static int print_hazards(const struct scenario *scenario, uint32_t *n_issues)
+static void print_hazards(const struct scenario *scenario, uint32_t *n_issues)
 {
     const struct results_style style = {.width = cli_width(RESULTS_PAGE_WIDTH_MIN * 2)};
     struct results_text text = {0};
@@ -80,15 +80,9 @@ static int print_hazards(const struct scenario *scenario, uint32_t *n_issues)
     results_page_init(&page, &text, &style);
     *n_issues = results_lint_hazards(scenario, cli_today(today), &page);
     results_shown_lines(&shown, text.data, text.size);
-    bool failed = text.failed || shown.failed;
-    if (failed) {
-        cli_complain("out of memory");
-    } else {
-        (void)fputs(results_text_string(&shown), stderr);
-    }
+    (void)fputs(results_text_string(&shown), stderr);
     results_text_release(&text);
     results_text_release(&shown);
-    return failed ? CLI_OUTSIDE : CLI_DONE;
 }
 
 static int print_summary(const char *path, uint32_t n_issues)
@@ -117,19 +111,16 @@ static int lint_file(const struct cli_arguments *arguments,
     bool json = format != NULL && strcmp(format, "json") == 0;
     bool values = is_alone && (json || asks_for_values(arguments));
     struct scenario scenario;
-    int error = scenario_load(&scenario, path, overrides);
+    int error = scenario_or_exit(scenario_load(&scenario, path, overrides));
     int code = error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
     uint32_t n_issues = 0;
 
     complain(&scenario);
-    if (error == SCENARIO_ENOMEM) {
-        cli_complain("out of memory");
-        code = CLI_OUTSIDE;
-    } else if (values && (code == CLI_DONE || json)) {
+    if (values && (code == CLI_DONE || json)) {
         code = cli_worse(print(&scenario, arguments, json), code);
     }
     if (error == SCENARIO_OK) {
-        code = cli_worse(code, print_hazards(&scenario, &n_issues));
+        print_hazards(&scenario, &n_issues);
     }
     if (code == CLI_DONE && is_alone && !values) {
         code = print_summary(path, n_issues);
@@ -144,7 +135,7 @@ static int lint_file(const struct cli_arguments *arguments,
 static int lint_sweep(const char *path)
 {
     struct scenario_sweep sweep;
-    int error = scenario_sweep_load(&sweep, path);
+    int error = scenario_or_exit(scenario_sweep_load(&sweep, path));
 
     cli_complain_input(sweep.errors, sweep.n_errors, NULL);
     if (sweep.errors_cut) {
@@ -152,10 +143,6 @@ static int lint_sweep(const char *path)
     }
     cli_complain_input(sweep.warnings, sweep.n_warnings, "warning");
     scenario_sweep_release(&sweep);
-    if (error == SCENARIO_ENOMEM) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
     return error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
 }
 

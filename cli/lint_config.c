@@ -11,6 +11,7 @@
 #include "cli/output.h"
 #include "flink/hazards/print.h"
 #include "scenarios/loader/flink_keys.h"
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/nearest.h"
 
@@ -39,9 +40,9 @@ const char *cli_today(char text[CLI_DATE_SIZE])
 // Standard input, terminated; NULL after an error.
 static char *read_input(size_t *size)
 {
-    char *text = malloc(STDIN_BYTES_MAX + 1);
-    *size = text != NULL ? fread(text, 1, STDIN_BYTES_MAX, stdin) : 0;
-    if (text == NULL || ferror(stdin) != 0) {
+    char *text = util_malloc(STDIN_BYTES_MAX + 1);
+    *size = fread(text, 1, STDIN_BYTES_MAX, stdin);
+    if (ferror(stdin) != 0) {
         cli_complain("cannot read standard input: %s", strerror(errno));
         free(text);
         return NULL;
@@ -77,11 +78,8 @@ static int exit_code(int error)
 int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments *arguments)
 {
     int code = CLI_DONE;
-    *overlays = (struct cli_overlays){calloc(arguments->n_given + 1, sizeof(*overlays->files)), 0};
-    if (overlays->files == NULL) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
+    *overlays =
+        (struct cli_overlays){util_calloc(arguments->n_given + 1, sizeof(*overlays->files)), 0};
     for (uint32_t i = 0; i < arguments->n_given; i++) {
         const struct cli_given *given = &arguments->given[i];
         if (strcmp(arguments->command->options[given->option].name, "overlay") == 0) {
@@ -126,12 +124,9 @@ void cli_overlays_release(struct cli_overlays *overlays)
 void cli_complain_config(const struct config_file *file)
 {
     struct scenario messages;
-    if (scenario_config_messages(&messages, file) == SCENARIO_OK) {
-        cli_complain_input(messages.errors, messages.n_errors, NULL);
-        cli_complain_input(messages.warnings, messages.n_warnings, "warning");
-    } else {
-        cli_complain("out of memory");
-    }
+    (void)scenario_or_exit(scenario_config_messages(&messages, file));
+    cli_complain_input(messages.errors, messages.n_errors, NULL);
+    cli_complain_input(messages.warnings, messages.n_warnings, "warning");
     scenario_release(&messages);
 }
 
@@ -158,11 +153,11 @@ static void check_allowances(const struct config_file *file, const struct config
 static void read_file(struct checkup *checkup, const struct util_held *held,
                       const struct cli_lint_file *source)
 {
-    char *path = strndup(source->path, cli_lint_path_size(source->path));
+    char *path = util_strndup(source->path, cli_lint_path_size(source->path));
     struct config_file *file = &checkup->files[checkup->n_files];
     checkup->sources[checkup->n_files] = source;
     checkup->errors[checkup->n_files++] =
-        path != NULL ? cli_read_config(file, held, path, checkup->overlays.n > 0) : CONFIG_ENOMEM;
+        cli_read_config(file, held, path, checkup->overlays.n > 0);
     free(path);
 }
 
@@ -243,19 +238,14 @@ static void examine(struct checkup *checkup, uint32_t index)
             continue;
         }
         const struct config *session = session_of(checkup, config);
-        bool is_ready =
-            session == NULL || config_file_join(file, session, config, &config) == CONFIG_OK;
+        if (session != NULL && config_file_join(file, session, config, &config) != CONFIG_OK) {
+            util_out_of_memory();
+        }
         struct hazard_case item = {.context = hazard_context_of_config(config),
                                    .is_named = file->n_configs > 1};
         item.context.today = cli_today(checkup->today);
-        if (!is_ready ||
-            !UTIL_ARRAY_RESERVE(checkup->cases, checkup->capacity, checkup->n_cases + 1) ||
-            !hazard_lint(&item.context, &item.report)) {
-            hazard_report_release(&item.report);
-            cli_complain("out of memory");
-            checkup->code = cli_worse(checkup->code, CLI_OUTSIDE);
-            return;
-        }
+        UTIL_ARRAY_RESERVE(checkup->cases, checkup->capacity, checkup->n_cases + 1);
+        hazard_lint(&item.context, &item.report);
         check_allowances(file, &file->configs[i]);
         checkup->cases[checkup->n_cases++] = item;
         bool fails = item.report.n_errors > 0 || (checkup->is_strict && item.report.n_warnings > 0);
@@ -301,16 +291,15 @@ static int print(const struct checkup *checkup, const char *format)
     return code;
 }
 
-static bool checkup_init(struct checkup *checkup, const struct cli_arguments *arguments,
+static void checkup_init(struct checkup *checkup, const struct cli_arguments *arguments,
                          size_t files)
 {
     memset(checkup, 0, sizeof(*checkup));
     checkup->quiet = cli_arguments_value(arguments, "quiet") != NULL;
     checkup->is_strict = cli_arguments_value(arguments, "strict") != NULL;
-    checkup->files = calloc(files, sizeof(*checkup->files));
-    checkup->errors = calloc(files, sizeof(*checkup->errors));
-    checkup->sources = calloc(files, sizeof(const struct cli_lint_file *));
-    return checkup->files != NULL && checkup->errors != NULL && checkup->sources != NULL;
+    checkup->files = util_calloc(files, sizeof(*checkup->files));
+    checkup->errors = util_calloc(files, sizeof(*checkup->errors));
+    checkup->sources = util_calloc(files, sizeof(const struct cli_lint_file *));
 }
 
 static void checkup_release(struct checkup *checkup)
@@ -332,11 +321,7 @@ int cli_lint_config(const struct cli_arguments *arguments, const struct cli_lint
 {
     const char *format = cli_arguments_value(arguments, "format");
     struct checkup checkup;
-    if (!checkup_init(&checkup, arguments, (size_t)files->count + 1)) {
-        cli_complain("out of memory");
-        checkup_release(&checkup);
-        return CLI_OUTSIDE;
-    }
+    checkup_init(&checkup, arguments, (size_t)files->count + 1);
     int code = cli_overlays_read(&checkup.overlays, arguments);
     if (code != CLI_DONE) {
         checkup_release(&checkup);

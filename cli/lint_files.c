@@ -13,6 +13,7 @@
 #include "cli/command.h"
 #include "cli/output.h"
 #include "scenarios/config/config.h"
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/input/held.h"
 
@@ -104,21 +105,17 @@ static enum cli_lint_type type_of(const char *path)
     return is_config ? CLI_LINT_CONFIG : CLI_LINT_OTHER;
 }
 
-static bool add(struct cli_lint_files *files, const char *path, enum cli_lint_type type,
+static void add(struct cli_lint_files *files, const char *path, enum cli_lint_type type,
                 bool is_named)
 {
     files->counts[type]++;
     if (type == CLI_LINT_OTHER && !is_named) {
-        return true;
+        return;
     }
-    char *copy = strdup(path);
+    char *copy = util_strdup(path);
 
-    if (copy == NULL || !UTIL_ARRAY_RESERVE(files->list, files->capacity, files->count + 1)) {
-        free(copy);
-        return false;
-    }
+    UTIL_ARRAY_RESERVE(files->list, files->capacity, files->count + 1);
     files->list[files->count++] = (struct cli_lint_file){copy, type, is_named};
-    return true;
 }
 
 // Documents and programs mention options too, so a folder's files are selected by their names.
@@ -141,42 +138,36 @@ static int add_folder(struct cli_lint_files *files, const char *path, bool is_co
 {
     struct campaign_files found;
     int code = campaign_files_find_all(&found, &path, 1) ? CLI_DONE : CLI_USAGE;
-    bool ok = true;
 
     files->has_folder = true;
     if (code != CLI_DONE) {
         cli_complain("%s", found.message);
     }
-    for (uint32_t i = 0; ok && code == CLI_DONE && i < found.count; i++) {
+    for (uint32_t i = 0; code == CLI_DONE && i < found.count; i++) {
         // A file that cannot be read may be either, and must fail.
         bool is_skipped = is_config && found.list[i].readable;
 
-        ok = add(files, found.list[i].path, is_skipped ? CLI_LINT_OTHER : CLI_LINT_SCENARIO, false);
+        add(files, found.list[i].path, is_skipped ? CLI_LINT_OTHER : CLI_LINT_SCENARIO, false);
     }
-    for (uint32_t i = 0; ok && code == CLI_DONE && i < found.n_others; i++) {
+    for (uint32_t i = 0; code == CLI_DONE && i < found.n_others; i++) {
         const char *other = found.others[i];
         enum cli_lint_type type = may_be_configuration(other) ? type_of(other) : CLI_LINT_OTHER;
 
-        ok = add(files, other, is_config && type == CLI_LINT_SWEEP ? CLI_LINT_OTHER : type, false);
+        add(files, other, is_config && type == CLI_LINT_SWEEP ? CLI_LINT_OTHER : type, false);
     }
     campaign_files_release(&found);
-    return ok ? code : CLI_OUTSIDE;
+    return code;
 }
 
 int cli_lint_files_add(struct cli_lint_files *files, const char *path, bool is_config)
 {
     struct stat status;
-    int code = CLI_DONE;
 
     if (stat(path, &status) == 0 && S_ISDIR(status.st_mode)) {
-        code = add_folder(files, path, is_config);
-    } else if (!add(files, path, is_config ? CLI_LINT_CONFIG : type_of(path), true)) {
-        code = CLI_OUTSIDE;
+        return add_folder(files, path, is_config);
     }
-    if (code == CLI_OUTSIDE) {
-        cli_complain("out of memory");
-    }
-    return code;
+    add(files, path, is_config ? CLI_LINT_CONFIG : type_of(path), true);
+    return CLI_DONE;
 }
 
 void cli_lint_files_release(struct cli_lint_files *files)
@@ -201,7 +192,7 @@ static char *find_below(const struct stat *base, const char *const *paths, uint3
 
         if (files.list[i].base != NULL && stat(files.list[i].base, &other) == 0 &&
             other.st_dev == base->st_dev && other.st_ino == base->st_ino) {
-            user = strdup(files.list[i].path);
+            user = util_strdup(files.list[i].path);
         }
     }
     campaign_files_release(&files);
@@ -211,7 +202,7 @@ static char *find_below(const struct stat *base, const char *const *paths, uint3
 char *cli_lint_find_user(const char *base, const char *const *paths, uint32_t n_paths)
 {
     struct stat status;
-    char *copy = stat(base, &status) == 0 ? strdup(base) : NULL;
+    char *copy = stat(base, &status) == 0 ? util_strdup(base) : NULL;
 
     if (copy == NULL) {
         return NULL;

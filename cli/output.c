@@ -53,7 +53,6 @@ int cli_output_page(const struct results_text *text)
 
     results_text_init(&shown);
     results_shown_lines(&shown, text->data != NULL ? text->data : "", text->size);
-    shown.failed = shown.failed || text->failed;
     code = cli_output_result(&shown);
     results_text_release(&shown);
     return code;
@@ -73,7 +72,6 @@ int cli_output_lines(struct results_text *text)
     cli_style(&style, NULL);
     results_page_init(&page, &wrapped, &style);
     results_page_lines(&page, results_text_string(text));
-    wrapped.failed = wrapped.failed || text->failed;
     code = cli_output_page(&wrapped);
     results_text_release(&wrapped);
     return code;
@@ -187,9 +185,6 @@ void cli_complain_lines(struct results_text *lines)
 {
     const char *line = results_text_string(lines);
 
-    if (lines->failed) {
-        cli_complain("out of memory");
-    }
     while (*line != '\0') {
         size_t size = strcspn(line, "\n");
 
@@ -218,11 +213,7 @@ int cli_complain_scenario(const struct scenario *scenario, int error)
         cli_complain("there are more errors; fix these first");
     }
     cli_complain_input(scenario->warnings, scenario->n_warnings, "warning");
-    if (error == SCENARIO_ENOMEM) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
-    return error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
+    return scenario_or_exit(error) == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
 }
 
 static bool environment_set(const char *name)

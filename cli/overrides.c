@@ -9,6 +9,7 @@
 #include "cli/output.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/redact.h"
+#include "util/allocate.h"
 #include "util/shell.h"
 
 static int collect_one(struct cli_overrides *overrides, const char *name, const char *value)
@@ -70,11 +71,7 @@ int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_argu
     int code = CLI_DONE;
 
     memset(overrides, 0, sizeof(*overrides));
-    overrides->faults = calloc((size_t)arguments->n_given + 1, sizeof(*overrides->faults));
-    if (overrides->faults == NULL) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
+    overrides->faults = util_calloc((size_t)arguments->n_given + 1, sizeof(*overrides->faults));
     if (arguments->command->job != CLI_NO_JOB) {
         code = cli_job_open(job, arguments);
     }
@@ -96,10 +93,6 @@ int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_argu
     overrides->scenario.held = &arguments->held;
     collect_config_words(&overrides->config_words, arguments);
     overrides->scenario.text = job->imported.size > 0 ? &job->imported : NULL;
-    if (overrides->sets.failed || overrides->config_words.failed) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
     return code;
 }
 

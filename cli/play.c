@@ -54,12 +54,9 @@ static void choose_path(const struct cli_arguments *arguments, struct results_te
 static int load(const struct cli_arguments *arguments, const struct cli_overrides *overrides,
                 struct scenario *scenario)
 {
-    int error = scenario_load(scenario, arguments->words[0], &overrides->scenario);
+    int error =
+        scenario_or_exit(scenario_load(scenario, arguments->words[0], &overrides->scenario));
 
-    if (error == SCENARIO_ENOMEM) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
     cli_complain_input(scenario->errors, scenario->n_errors, NULL);
     return error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
 }
@@ -86,12 +83,10 @@ static int make_page(struct cli_advisor *advisor, const struct results_text *mod
     struct results_play_setting settings[RESULTS_PLAY_SETTINGS_MAX];
     struct results_play_page page = {
         .settings = settings, .module = module->data, .module_size = module->size};
-    struct results_text why, command;
+    struct results_text command = {0};
     struct scenario scenario;
     int code;
 
-    results_text_init(&why);
-    results_text_init(&command);
     memset(&scenario, 0, sizeof(scenario));
     code = load(arguments, overrides, &scenario);
     if (code == CLI_DONE) {
@@ -107,14 +102,10 @@ static int make_page(struct cli_advisor *advisor, const struct results_text *mod
         page.scenario = &scenario;
         page.n_settings =
             results_play_settings(&scenario, arguments->words[0], &overrides->scenario, settings);
-        if (!results_play_write(&page, html, &why)) {
-            cli_complain("%s", results_text_string(&why));
-            code = CLI_OUTSIDE;
-        }
+        results_play_write(&page, html);
     }
     advice_release(&advice);
     scenario_release(&scenario);
-    results_text_release(&why);
     results_text_release(&command);
     return code;
 }

@@ -30,10 +30,7 @@ static int postmortem_execute(const struct cli_program *program,
                                       cli_arguments_value(arguments, "scenario"), &arguments->held,
                                       json, &page, &errors);
     cli_complain_lines(&errors);
-    if (outcome == RESULTS_POSTMORTEM_NO_MEMORY) {
-        cli_complain("out of memory");
-        code = CLI_OUTSIDE;
-    } else if (outcome == RESULTS_POSTMORTEM_INVALID) {
+    if (outcome == RESULTS_POSTMORTEM_INVALID) {
         code = CLI_USAGE;
     } else {
         code = json ? cli_output_result(&page) : cli_output_page(&page);

@@ -2,6 +2,7 @@
 #define _XOPEN_SOURCE 700
 #include "cli/program.h"
 
+#include <jansson.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
@@ -15,6 +16,7 @@
 #include "models/version.h"
 #include "recoup_commit.h"
 #include "scenarios/loader/loader.h"
+#include "util/allocate.h"
 #include "util/nearest.h"
 #include "util/shell.h"
 
@@ -252,10 +254,10 @@ static int execute(const struct cli_program *program, const struct cli_command *
         cli_complain_lines(&errors);
     } else if (arguments.help) {
         code = command_help(command);
-    } else if (command->takes_shipped && !cli_shipped_resolve(&arguments)) {
-        cli_complain("out of memory");
-        code = CLI_OUTSIDE;
     } else {
+        if (command->takes_shipped) {
+            cli_shipped_resolve(&arguments);
+        }
         code = cli_pipes_keep(&arguments);
         code = code == CLI_DONE ? cli_urls_fetch(&arguments) : code;
         if (code == CLI_DONE && is_other_kind(&arguments)) {
@@ -304,6 +306,8 @@ int cli_main(int argc, char **argv)
     struct cli_program program = {argc > 0 ? argv[0] : "recoup", cli_clock_ns()};
     int code;
 
+    // Jansson would report a failed allocation as a syntax error, or as a missing member.
+    json_set_alloc_funcs(util_malloc, free);
     cli_output_prepare();
     code = dispatch(&program, argc, argv);
     return cli_worse(code, cli_output_close());

@@ -12,6 +12,7 @@
 #include "results/database/database.h"
 #include "results/run/many.h"
 #include "results/statistics/compare.h"
+#include "util/allocate.h"
 
 struct many_command {
     struct cli_many shared;
@@ -74,13 +75,9 @@ static int prepare(struct many_command *c)
     }
     c->campaign.invariants_on = invariants == NULL || strcmp(invariants, "off") != 0;
     c->campaign.version = RECOUP_VERSION;
-    c->seeds = calloc(c->shared.runs, sizeof(*c->seeds));
-    c->records = calloc(c->shared.runs, sizeof(*c->records));
-    c->failures = calloc(c->shared.runs, sizeof(*c->failures));
-    if (c->seeds == NULL || c->records == NULL || c->failures == NULL) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
+    c->seeds = util_calloc(c->shared.runs, sizeof(*c->seeds));
+    c->records = util_calloc(c->shared.runs, sizeof(*c->records));
+    c->failures = util_calloc(c->shared.runs, sizeof(*c->failures));
     cli_signals_watch(&c->shared.signals);
     return open_database(c);
 }
@@ -139,17 +136,13 @@ static int print(struct many_command *c)
 
 static int store(struct many_command *c)
 {
-    struct results_append *runs = calloc((size_t)c->campaign.n_seeds + 1, sizeof(*runs));
+    struct results_append *runs = util_calloc((size_t)c->campaign.n_seeds + 1, sizeof(*runs));
     struct results_run like = {.invariants_on = c->campaign.invariants_on,
                                .version = RECOUP_VERSION};
     uint32_t counts[RESULTS_DATABASE_FAILED];
     uint32_t n = 0;
     bool done;
 
-    if (runs == NULL) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
     cli_command_words(&c->words, c->shared.arguments);
     like.words = results_text_string(&c->words);
     for (uint32_t i = 0; i < c->campaign.n_seeds; i++) {

@@ -15,6 +15,7 @@
 
 #include "campaigns/scenario_files.h"
 #include "cli/output.h"
+#include "util/allocate.h"
 #include "util/copy_folder.h"
 #include "util/json.h"
 #include "util/shell.h"
@@ -67,27 +68,21 @@ static bool is_name(const char *word)
     return word[0] != '\0' && word[0] != '/' && word[0] != '.' && strstr(word, "/..") == NULL;
 }
 
-// Sets *found to the path of what `word` names, with or without its .yaml, or to NULL. False when
-// memory is out.
-static bool find(const char *folder, const char *word, char **found)
+// Returns the path of what `word` names, with or without its .yaml, or NULL.
+static char *find(const char *folder, const char *word)
 {
-    struct results_text path;
-    bool there;
+    for (int i = 0; i < 2; i++) {
+        char *path = util_format("%s%s%s", folder, word, i == 0 ? "" : ".yaml");
 
-    results_text_init(&path);
-    results_text_format(&path, "%s%s", folder, word);
-    there = !path.failed && access(results_text_string(&path), R_OK) == 0;
-    if (!there) {
-        results_text_add(&path, ".yaml");
-        there = !path.failed && access(results_text_string(&path), R_OK) == 0;
+        if (access(path, R_OK) == 0) {
+            return path;
+        }
+        free(path);
     }
-    *found = there ? strdup(results_text_string(&path)) : NULL;
-    there = !path.failed && (!there || *found != NULL);
-    results_text_release(&path);
-    return there;
+    return NULL;
 }
 
-bool cli_shipped_resolve(struct cli_arguments *arguments)
+void cli_shipped_resolve(struct cli_arguments *arguments)
 {
     char folder[CLI_PATH_SIZE];
     bool known = false;
@@ -100,18 +95,15 @@ bool cli_shipped_resolve(struct cli_arguments *arguments)
             continue;
         }
         if (!known && !cli_shipped_folder(folder)) {
-            return true;
+            return;
         }
         known = true;
-        if (!find(folder, word, &path)) {
-            return false;
-        }
+        path = find(folder, word);
         if (path != NULL) {
             arguments->shipped[arguments->n_shipped++] = path;
             arguments->words[i] = path;
         }
     }
-    return true;
 }
 
 bool cli_shipped_folder(char path[CLI_PATH_SIZE])

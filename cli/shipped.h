@@ -11,8 +11,7 @@
 
 // Puts the path of the shipped file or folder in the place of each word that names one, unless the
 // word names something from the working directory, too. The paths live as long as `arguments`.
-// False when memory is out.
-bool cli_shipped_resolve(struct cli_arguments *arguments);
+void cli_shipped_resolve(struct cli_arguments *arguments);
 
 // The path of share/recoup/NAME. False if it does not exist.
 bool cli_shipped_path(const char *name, char path[CLI_PATH_SIZE]);

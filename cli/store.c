@@ -142,13 +142,9 @@ static int verify(struct store_command *c)
 static int load(struct store_command *c, const char *path, struct scenario *scenario)
 {
     struct scenario_overrides overrides = {.sets = NULL};
-    int error = scenario_load(scenario, path, &overrides);
+    int error = scenario_or_exit(scenario_load(scenario, path, &overrides));
 
     cli_complain_input(scenario->errors, scenario->n_errors, NULL);
-    if (error == SCENARIO_ENOMEM) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
     if (error != SCENARIO_OK) {
         return CLI_USAGE;
     }

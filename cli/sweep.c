@@ -129,13 +129,9 @@ static int load_where(struct sweep_command *c)
     if (text == NULL) {
         return CLI_DONE;
     }
-    error = scenario_where_parse(&c->where, &c->sweep, "--where", text);
+    error = scenario_or_exit(scenario_where_parse(&c->where, &c->sweep, "--where", text));
     cli_complain_input(c->where.errors, c->where.n_errors, NULL);
     c->sweeper.options.where = &c->where;
-    if (error == SCENARIO_ENOMEM) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
     if (error != SCENARIO_OK) {
         return CLI_USAGE;
     }

@@ -135,8 +135,7 @@ static int write_default_sweep(struct cli_advisor *advisor, struct advice *advic
     input.sweep = NULL;
     input.keeps_profile = true;
     input.keeps_records = vary.n_sets == 0 && !is_printed;
-    if (code == CLI_DONE && advice_find_plan(advice, &input) == ADVISE_OK &&
-        advise_job_check(&advice->job, !vary.failed)) {
+    if (code == CLI_DONE && advice_find_plan(advice, &input) == ADVISE_OK) {
         advice_write_sweep(advice, absolute != NULL ? absolute : input.path, true, text);
     }
     code = code == CLI_DONE ? cli_advisor_check(advisor, &advice->job) : code;

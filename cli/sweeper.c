@@ -91,9 +91,5 @@ int cli_complain_sweep(const struct scenario_sweep *sweep, int error)
     if (sweep->errors_cut) {
         cli_complain("there are more errors; fix these first");
     }
-    if (error == SCENARIO_ENOMEM) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
-    return error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
+    return scenario_or_exit(error) == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
 }

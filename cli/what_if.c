@@ -7,6 +7,7 @@
 #include "campaigns/what_if.h"
 #include "cli/advisor.h"
 #include "cli/output.h"
+#include "util/allocate.h"
 
 #define RUNS_DEFAULT 20u
 
@@ -74,11 +75,8 @@ static bool collect(struct what_if_command *c)
     const struct campaign_many *many = &c->campaign.many;
     size_t n = (size_t)many->n_cases * many->n_seeds;
 
-    c->records = calloc(n + 1, sizeof(*c->records));
-    c->changes = calloc((size_t)c->campaign.n_changes + 1, sizeof(*c->changes));
-    if (c->records == NULL || c->changes == NULL) {
-        return false;
-    }
+    c->records = util_calloc(n + 1, sizeof(*c->records));
+    c->changes = util_calloc((size_t)c->campaign.n_changes + 1, sizeof(*c->changes));
     for (size_t i = 0; i < n; i++) {
         c->records[i] = many->runs[i].ended ? &many->runs[i].record : NULL;
     }
@@ -160,13 +158,9 @@ static int run_all(struct what_if_command *c)
 
 int cli_run_what_if(const struct cli_program *program, const struct cli_arguments *arguments)
 {
-    struct what_if_command *c = calloc(1, sizeof(*c));
+    struct what_if_command *c = util_calloc(1, sizeof(*c));
     int code;
 
-    if (c == NULL) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
     results_text_init(&c->command);
     code = cli_many_init(&c->advisor.shared, program, arguments, RUNS_DEFAULT);
     if (code == CLI_DONE) {

@@ -9,6 +9,7 @@
 #include "scenarios/loader/scenario.h"
 #include "sim/time_units.h"
 #include "scenarios/loader/trial.h"
+#include "util/allocate.h"
 #include "util/memory_limit.h"
 #include "util/shown.h"
 
@@ -173,7 +174,7 @@ static bool crash(struct weighing *w, const char **sets, uint32_t n_sets,
     return true;
 }
 
-static bool weigh(struct weighing *w, enum import_assumption assumption,
+static void weigh(struct weighing *w, enum import_assumption assumption,
                   const int64_t usual_ns[INSTANTS], struct import_assumed *assumed)
 {
     struct results_text texts;
@@ -181,18 +182,16 @@ static bool weigh(struct weighing *w, enum import_assumption assumption,
     const char **sets;
     const char *at;
     int64_t delays_ns[INSTANTS];
-    bool good;
 
     results_text_init(&texts);
     n_sets = put_sets(w, assumption, &texts);
     at = results_text_string(&texts);
-    sets = calloc((size_t)n_sets + CRASH_SETS, sizeof *sets);
-    good = sets != NULL && !texts.failed;
-    for (uint32_t i = 0; good && i < n_sets; i++) {
+    sets = util_calloc((size_t)n_sets + CRASH_SETS, sizeof *sets);
+    for (uint32_t i = 0; i < n_sets; i++) {
         sets[i] = at;
         at += strlen(at) + 1;
     }
-    if (good && n_sets > 0 && crash(w, sets, n_sets, delays_ns)) {
+    if (n_sets > 0 && crash(w, sets, n_sets, delays_ns)) {
         for (uint32_t i = 0; i < INSTANTS; i++) {
             int64_t effect_ns = delays_ns[i] - usual_ns[i];
 
@@ -206,7 +205,6 @@ static bool weigh(struct weighing *w, enum import_assumption assumption,
     }
     free(sets);
     results_text_release(&texts);
-    return good;
 }
 
 bool import_weigh(const struct import_job *job, const struct import_shape *shape, const char *path,
@@ -226,7 +224,7 @@ bool import_weigh(const struct import_job *job, const struct import_shape *shape
     good = good && crash(&w, sets, 0, usual_ns);
     for (int i = 0; good && i < IMPORT_ASSUMPTIONS; i++) {
         if (assumed[i].made && import_assumption_risk((enum import_assumption)i) == NULL) {
-            good = weigh(&w, (enum import_assumption)i, usual_ns, &assumed[i]);
+            weigh(&w, (enum import_assumption)i, usual_ns, &assumed[i]);
         }
     }
     simulated->runs = w.runs;

@@ -7,6 +7,7 @@
 
 #include "importers/shape.h"
 #include "models/config.h"
+#include "util/allocate.h"
 
 struct worker_now {
     uint32_t running;
@@ -18,18 +19,16 @@ struct worker_now {
 // Starts and ends by time; at one instant ends come first. `order` is the task.
 static struct import_ranked *changes_of(const struct import_job *job, int64_t base_ns)
 {
-    struct import_ranked *changes = malloc((2 * (size_t)job->n_tasks + 1) * sizeof *changes);
+    struct import_ranked *changes = util_malloc((2 * (size_t)job->n_tasks + 1) * sizeof *changes);
 
-    for (size_t i = 0; changes != NULL && i < job->n_tasks; i++) {
+    for (size_t i = 0; i < job->n_tasks; i++) {
         int64_t start_ns = job->tasks[i].start_ns - base_ns;
 
         changes[2 * i] = (struct import_ranked){2 * start_ns + 1, (uint32_t)i};
         changes[2 * i + 1] =
             (struct import_ranked){2 * (start_ns + job->tasks[i].duration_ns), (uint32_t)i};
     }
-    if (changes != NULL) {
-        import_sort(changes, 2 * job->n_tasks);
-    }
+    import_sort(changes, 2 * job->n_tasks);
     return changes;
 }
 
@@ -172,7 +171,7 @@ static void infer_from_times(struct import_job *job, const struct import_ranked 
     }
 }
 
-bool import_cluster_infer(struct import_job *job, bool *known)
+void import_cluster_infer(struct import_job *job, bool *known)
 {
     struct worker_now *workers;
     struct import_ranked *changes;
@@ -184,18 +183,14 @@ bool import_cluster_infer(struct import_job *job, bool *known)
         job->slots = 1;
     }
     if (job->slots > 0) {
-        return true;
+        return;
     }
     for (uint32_t i = 0; i < job->n_tasks; i++) {
         base_ns = job->tasks[i].start_ns < base_ns ? job->tasks[i].start_ns : base_ns;
     }
-    workers = calloc((size_t)job->workers + 1, sizeof *workers);
+    workers = util_calloc((size_t)job->workers + 1, sizeof *workers);
     changes = changes_of(job, base_ns);
-    job->failed = workers == NULL || changes == NULL;
-    if (!job->failed) {
-        infer_from_times(job, changes, workers, known);
-    }
+    infer_from_times(job, changes, workers, known);
     free(workers);
     free(changes);
-    return !job->failed;
 }

@@ -10,6 +10,7 @@
 #include "importers/read.h"
 #include "scenarios/config/config.h"
 #include "scenarios/loader/scenario.h"
+#include "util/allocate.h"
 
 static bool reject(const char *config, const char *reason, struct results_text *errors)
 {
@@ -25,13 +26,12 @@ static bool loads(const char *const *layers, uint32_t n, bool *shows_platform,
     struct scenario scenario = {0};
 
     results_text_add(&text, "config-file: ");
-    (void)import_config_value(layers, n, NULL, &text, NULL); // the text records a failure
+    (void)import_config_value(layers, n, NULL, &text, NULL);
     results_text_add(&text, "\nversion: 1\nname: probe\nprofile: flink-1.20\n"
                             "cluster: {workers: 1, slots: 1}\n"
                             "job: {stages: [{name: a, parallelism: 1, duration: 1 s}]}\n");
-    int status = text.failed ? SCENARIO_ENOMEM
-                             : scenario_parse(&scenario, "--config", text.data, text.size,
-                                              &(struct scenario_overrides){0});
+    int status = scenario_parse(&scenario, "--config", text.data, text.size,
+                                &(struct scenario_overrides){0});
     for (uint32_t i = 0; i < scenario.n_errors; i++) {
         if (strcmp(scenario.errors[i].file, "--config") == 0) {
             (void)reject("--config", scenario.errors[i].text, errors);
@@ -44,8 +44,10 @@ static bool loads(const char *const *layers, uint32_t n, bool *shows_platform,
                        config_platform(scenario.cluster) != CONFIG_PLATFORM_UNKNOWN);
     scenario_release(&scenario);
     results_text_release(&text);
-    return status == SCENARIO_ENOMEM ? reject(layers[0], "out of memory", errors)
-                                     : status == SCENARIO_OK;
+    if (status == SCENARIO_ENOMEM) {
+        util_out_of_memory();
+    }
+    return status == SCENARIO_OK;
 }
 
 static bool is_usable(const char *config, struct results_text *errors)
@@ -101,8 +103,9 @@ static bool find_relative(const char *config, const char *folder, struct results
     // Only the directory is resolved: a link to the file may later point to another version.
     const char *slash = strrchr(config, '/');
     const char *name = slash != NULL ? slash + 1 : config;
-    char *directory = slash != NULL ? strndup(config, (size_t)(name - config)) : strdup(".");
-    char *to = directory != NULL ? realpath(directory, NULL) : NULL;
+    char *directory =
+        slash != NULL ? util_strndup(config, (size_t)(name - config)) : util_strdup(".");
+    char *to = realpath(directory, NULL);
     char *from = to != NULL ? realpath(folder, NULL) : NULL;
     bool ok = from != NULL || reject(to != NULL ? folder : config, strerror(errno), errors);
 
@@ -135,7 +138,6 @@ bool import_config_value(const char *const *layers, uint32_t n, const char *fold
         results_text_char(value, '\'');
     }
     results_text_add(value, n > 1 ? "]" : "");
-    value->failed = value->failed || path.failed;
     results_text_release(&path);
-    return ok && (!value->failed || reject(layers[0], "out of memory", errors));
+    return ok;
 }

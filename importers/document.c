@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "importers/document.h"
 
-#include <errno.h>
-
 #include "util/input/limits.h"
 
 // What Jansson allocates, including the overhead of malloc.
@@ -58,12 +56,6 @@ static bool admit(struct import_json *json, const char *text, size_t size)
 
 static void explain(struct import_json *json, const json_error_t *error)
 {
-    // Jansson reports most failed allocations as syntax errors, or without any text.
-    if (errno == ENOMEM || error->text[0] == '\0') {
-        json->is_out_of_memory = true;
-        json->problem = "out of memory";
-        return;
-    }
     enum json_error_code code = json_error_code(error);
     json->line = error->line > 0 ? (uint64_t)error->line : 0;
     json->column = error->column > 0 ? (uint64_t)error->column : 1;
@@ -88,11 +80,9 @@ json_t *import_json_read(struct import_json *json, struct util_input *input)
     struct source source = {json, input};
     json_error_t error;
 
-    errno = 0;
     json_t *document = json_load_callback(give, &source, JSON_ALLOW_NUL, &error);
     if (input->problem != NULL) {
         json->problem = input->problem;
-        json->is_out_of_memory = input->error == UTIL_INPUT_NO_MEMORY;
     } else if (document == NULL && json->problem == NULL) {
         explain(json, &error);
     }
@@ -110,7 +100,6 @@ json_t *import_json_parse(struct import_json *json, const char *text, size_t siz
     if (!admit(json, text, size)) {
         return NULL;
     }
-    errno = 0;
     json_t *document = json_loadb(text, size, flags | JSON_ALLOW_NUL, &error);
     if (document == NULL) {
         explain(json, &error);

@@ -14,7 +14,6 @@
 struct import_json {
     const char *problem;   // NULL without an error
     uint64_t line, column; // of the problem; 0: unknown
-    bool is_out_of_memory;
 
     uint64_t text_bytes, memory_bytes;
     uint32_t depth;

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "importers/shape.h"
+#include "util/allocate.h"
 
 struct edges {
     struct import_job *job;
@@ -63,7 +64,7 @@ static void infer_all(struct edges *e, uint32_t *candidates)
 {
     uint32_t n_recorded = e->job->n_edges;
 
-    for (uint32_t i = 0; i < e->job->n_stages && !e->job->failed; i++) {
+    for (uint32_t i = 0; i < e->job->n_stages; i++) {
         uint32_t stage = e->by_start[i].order;
         uint32_t n = 0;
 
@@ -95,26 +96,21 @@ static void look(struct edges *e)
     }
 }
 
-bool import_edges_infer(struct import_job *job)
+void import_edges_infer(struct import_job *job)
 {
     struct edges e = {.job = job, .words = job->n_stages / 64 + 1};
-    uint32_t *candidates = calloc((size_t)job->n_stages + 1, sizeof *candidates);
+    uint32_t *candidates = util_calloc((size_t)job->n_stages + 1, sizeof *candidates);
 
-    e.reach = calloc((size_t)job->n_stages * e.words + 1, sizeof *e.reach);
-    e.read = calloc((size_t)job->n_stages + 1, sizeof *e.read);
-    e.waits = calloc((size_t)job->n_stages + 1, sizeof *e.waits);
-    e.by_start = calloc((size_t)job->n_stages + 1, sizeof *e.by_start);
-    job->failed = job->failed || candidates == NULL || e.reach == NULL || e.read == NULL ||
-                  e.waits == NULL || e.by_start == NULL;
-    if (!job->failed) {
-        look(&e);
-        import_sort(e.by_start, job->n_stages);
-        infer_all(&e, candidates);
-    }
+    e.reach = util_calloc((size_t)job->n_stages * e.words + 1, sizeof *e.reach);
+    e.read = util_calloc((size_t)job->n_stages + 1, sizeof *e.read);
+    e.waits = util_calloc((size_t)job->n_stages + 1, sizeof *e.waits);
+    e.by_start = util_calloc((size_t)job->n_stages + 1, sizeof *e.by_start);
+    look(&e);
+    import_sort(e.by_start, job->n_stages);
+    infer_all(&e, candidates);
     free(candidates);
     free(e.reach);
     free(e.read);
     free(e.waits);
     free(e.by_start);
-    return !job->failed;
 }

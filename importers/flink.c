@@ -10,6 +10,7 @@
 #include "importers/read.h"
 #include "importers/variation.h"
 #include "models/config.h"
+#include "util/allocate.h"
 
 // Words of Flink's own operators, from which a stage gets its name. Anything else in the name of a
 // vertex may be SQL or a table of somebody's.
@@ -285,9 +286,8 @@ static void read_vertex(struct import_job *job, const json_t *document, int rank
 
 bool import_read_flink(struct import_job *job, json_t *const *documents, uint32_t count)
 {
-    int *told = calloc(MODEL_STAGES_MAX, sizeof *told);
+    int *told = util_calloc(MODEL_STAGES_MAX, sizeof *told);
 
-    job->failed = job->failed || told == NULL;
     for (uint32_t i = 0; i < count && !job->failed; i++) {
         import_flink_config(job, documents[i]);
         import_flink_classpath(job, json_object_get(documents[i], "classpath"));
@@ -344,11 +344,7 @@ bool import_open_archive(const char *path, const json_t *archive, json_t ***docu
     size_t i;
 
     *count = 0;
-    *documents = calloc(json_array_size(entries) + 1, sizeof(json_t *));
-    if (*documents == NULL) {
-        import_complain_job(errors, path, &(struct import_job){.limit = NULL});
-        return false;
-    }
+    *documents = util_calloc(json_array_size(entries) + 1, sizeof(json_t *));
     json_array_foreach(entries, i, entry) {
         const char *text = import_string(entry, "json");
         json_t *document;
@@ -357,10 +353,6 @@ bool import_open_archive(const char *path, const json_t *archive, json_t ***docu
             continue;
         }
         document = import_json_parse(&json, text, strlen(text), 0);
-        if (json.is_out_of_memory) {
-            import_complain_json(errors, &(struct import_place){path, 0, 0}, &json);
-            return false;
-        }
         if (document == NULL) {
             import_complain(errors, &(struct import_place){path, 0, 0},
                             "entry %zu of the archive: %s", i + 1, json.problem);

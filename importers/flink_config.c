@@ -13,6 +13,7 @@
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/storage_profiles.h"
 #include "scenarios/loader/trial.h"
+#include "util/allocate.h"
 
 #define VALUE_SIZE 64u
 #define AUTO_PARALLELISM "execution.batch.adaptive.auto-parallelism."
@@ -156,7 +157,7 @@ static bool can_be_simulated(const struct results_text *options)
                             "cluster: {workers: 1, slots: 1}\n"
                             "job: {stages: [{name: a, parallelism: 1, duration: 1 s}]}\nconfig:\n");
     results_text_bytes(&text, options->data, options->size);
-    bool is_valid = !text.failed && scenario_trial_run(&trial, &result, NULL, &errors);
+    bool is_valid = scenario_trial_run(&trial, &result, NULL, &errors);
     sim_arena_release(&arena);
     model_result_release(&result);
     results_text_release(&errors);
@@ -168,15 +169,14 @@ static void find_preset(struct import_job *job, const json_t *entries)
 {
     static const char *const presets[] = {
         [CONFIG_PLATFORM_YARN] = "yarn-zookeeper", [CONFIG_PLATFORM_KUBERNETES] = "kubernetes"};
-    struct config_setting *settings = calloc(json_array_size(entries), sizeof(*settings));
+    struct config_setting *settings = util_calloc(json_array_size(entries), sizeof(*settings));
     struct config config = {.settings = settings};
-    for (; settings != NULL && config.n_settings < json_array_size(entries); config.n_settings++) {
+    for (; config.n_settings < json_array_size(entries); config.n_settings++) {
         const json_t *entry = json_array_get(entries, config.n_settings);
         settings[config.n_settings] = (struct config_setting){
             .key = import_string(entry, "key"), .value = import_string(entry, "value")};
     }
     job->flink.preset = presets[config_platform(&config)];
-    job->failed = job->failed || settings == NULL;
     free(settings);
 }
 
@@ -199,8 +199,7 @@ void import_flink_config(struct import_job *job, const json_t *entries)
         find_count(entries, AUTO_PARALLELISM "max-parallelism", RECOUP_PARALLELISM_MAX);
     flink->has_fixed_parallelism = is_set_to(entries, AUTO_PARALLELISM "enabled", "false") ||
                                    is_set_to(entries, "jobmanager.scheduler", "Default|Ng");
-    job->failed = job->failed || flink->options.failed;
-    flink->is_rejected = !job->failed && !can_be_simulated(&flink->options);
+    flink->is_rejected = !can_be_simulated(&flink->options);
 }
 
 void import_flink_use_cluster(struct import_job *job, const json_t *entries)
@@ -216,5 +215,4 @@ void import_flink_use_cluster(struct import_job *job, const json_t *entries)
     job->flink.omitted_options = cluster.flink.omitted_options;
     job->flink.is_rejected = cluster.flink.is_rejected;
     job->flink.is_from_url = true;
-    job->failed = job->failed || cluster.failed;
 }

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "importers/import.h"
+#include "util/allocate.h"
 #include "util/sort.h"
 
 #define ARCHIVE_DEPTH 5u // CLUSTER/applications/ID/jobs/ID
@@ -41,8 +42,7 @@ bool import_glob(const char *folder, const char *pattern, glob_t *found)
     }
     results_text_add(&whole, pattern);
     memset(found, 0, sizeof *found);
-    bool good = folder[0] != '\0' && !whole.failed &&
-                glob(results_text_string(&whole), 0, NULL, found) == 0;
+    bool good = folder[0] != '\0' && glob(results_text_string(&whole), 0, NULL, found) == 0;
     results_text_release(&whole);
     return good;
 }
@@ -127,7 +127,7 @@ bool import_parts_find(struct import_parts *parts, const char *folder)
     if (!import_glob(folder, "/*", &parts->files)) {
         return false;
     }
-    parts->paths = (const char **)calloc(parts->files.gl_pathc, sizeof *parts->paths);
+    parts->paths = (const char **)util_calloc(parts->files.gl_pathc, sizeof *parts->paths);
     for (size_t i = 0; parts->paths != NULL && i < parts->files.gl_pathc; i++) {
         const char *path = parts->files.gl_pathv[i];
 
@@ -179,7 +179,7 @@ static bool find_only_archive(const char *folder, struct results_text *path)
         globfree(&found);
     }
     const char *file = results_text_string(path);
-    return is_only && !path->failed && fnmatch("*/jobs/*", file, 0) == 0 && !is_folder(file) &&
+    return is_only && fnmatch("*/jobs/*", file, 0) == 0 && !is_folder(file) &&
            strspn(base_name(file), "0123456789abcdef") == 32;
 }
 
@@ -198,7 +198,7 @@ static bool find_log_folder(const char *file, struct results_text *folder)
     results_text_add(folder, found ? real : "");
     import_parts_release(&parts);
     free(real);
-    return found && !folder->failed;
+    return found;
 }
 
 const char *import_resolve(const char *path, struct results_text *room)

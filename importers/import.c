@@ -17,6 +17,7 @@
 #include "importers/read.h"
 #include "importers/report.h"
 #include "importers/write.h"
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/replace_file.h"
 
@@ -54,15 +55,6 @@ struct importing {
 static void worsen(struct importing *m, enum results_imported outcome)
 {
     m->outcome = outcome > m->outcome ? outcome : m->outcome;
-}
-
-// Records a lack of memory, and lets the messages about other files through.
-static void note_memory(struct importing *m)
-{
-    if (m->errors->failed) {
-        m->errors->failed = false;
-        worsen(m, RESULTS_IMPORT_UNWRITTEN);
-    }
 }
 
 static void complain(struct importing *m, const char *path, const char *text)
@@ -155,8 +147,8 @@ static bool write_job(struct importing *m, const struct import_job *job,
     const char *path = results_text_string(&o->path);
 
     import_write_table(&o->table, job, shape);
-    if (!import_write_scenario(&o->text, job, shape, name, &report->simulated, report->assumed) ||
-        o->table.failed || !make_folder(m) ||
+    import_write_scenario(&o->text, job, shape, name, &report->simulated, report->assumed);
+    if (!make_folder(m) ||
         (o->table.size > 0 && !write_file(m, results_text_string(&o->table_path), &o->table))) {
         return false;
     }
@@ -166,39 +158,37 @@ static bool write_job(struct importing *m, const struct import_job *job,
         return false;
     }
     results_text_clear(&o->text);
-    if (!import_write_scenario(&o->text, job, shape, name, &report->simulated, report->assumed)) {
-        return false;
-    }
+    import_write_scenario(&o->text, job, shape, name, &report->simulated, report->assumed);
     import_write_ending(&o->text, report->variation);
-    return !o->text.failed && write_file(m, path, &o->text);
+    return write_file(m, path, &o->text);
 }
 
 // Numbers the names of different records that would otherwise be the same.
-static bool choose_name(struct importing *m, const char *path, struct outputs *o)
+static void choose_name(struct importing *m, const char *path, struct outputs *o)
 {
     const char *output = m->request->output;
     if (output != NULL) {
         results_text_bytes(&o->stem, output, (size_t)(strrchr(output, '.') - output));
         import_name(&o->name, results_text_string(&o->stem));
-        return !o->name.failed && !o->stem.failed;
+        return;
     }
     import_name(&o->name, path);
     import_file_stem(&o->stem, path);
     size_t name_size = o->name.size;
     size_t stem_size = o->stem.size;
-    for (uint32_t n = 2; !o->name.failed && !o->stem.failed; n++) {
+    for (uint32_t n = 2;; n++) {
         const char *name = results_text_string(&o->name);
         const char *owner = json_string_value(json_object_get(m->names, name));
 
         if (owner == NULL || strcmp(owner, path) == 0) {
-            return json_object_set_new_nocheck(m->names, name, json_string_nocheck(path)) == 0;
+            (void)json_object_set_new_nocheck(m->names, name, json_string_nocheck(path));
+            return;
         }
         o->name.size = name_size;
         o->stem.size = stem_size;
         results_text_format(&o->name, "-%" PRIu32, n);
         results_text_format(&o->stem, "-%" PRIu32, n);
     }
-    return false;
 }
 
 // Takes over what was read.
@@ -211,21 +201,18 @@ static void finish_job(struct importing *m, struct import_job *job, const char *
     job->config_file = m->config_file.size > 0 ? results_text_string(&m->config_file) : NULL;
     job->flink.preset = m->config_shows_platform ? NULL : job->flink.preset;
     good = good && import_shape_find(&shape, job, path, m->errors) && !job->failed;
-    if (good && m->cluster != NULL) {
-        import_flink_use_cluster(job, m->cluster);
-        good = !job->failed;
-    }
-    char *copy = good ? strdup(path) : NULL;
-    if (copy != NULL && UTIL_ARRAY_RESERVE(m->records, m->records_capacity, m->n_records + 1)) {
-        m->records[m->n_records++] = (struct record){*job, shape, copy};
+    if (good) {
+        if (m->cluster != NULL) {
+            import_flink_use_cluster(job, m->cluster);
+        }
+        UTIL_ARRAY_RESERVE(m->records, m->records_capacity, m->n_records + 1);
+        m->records[m->n_records++] = (struct record){*job, shape, util_strdup(path)};
         return;
     }
-    if (good || job->failed) {
+    if (job->failed) {
         import_complain_job(m->errors, path, job);
     }
-    note_memory(m);
     worsen(m, RESULTS_IMPORT_INVALID);
-    free(copy);
     import_shape_release(&shape);
     import_job_release(job);
 }
@@ -236,21 +223,12 @@ static void write_record(struct importing *m, struct record *record,
     struct import_job *job = &record->job;
     struct import_report report = {.job = job, .shape = &record->shape, .variation = variation};
     struct outputs o = {.name = {.data = NULL}};
-    bool good = choose_name(m, record->path, &o);
 
-    job->failed = !good;
-    if (good) {
-        put_path(&o.path, m, results_text_string(&o.stem),
-                 m->request->output != NULL ? strrchr(m->request->output, '.') : ".yaml");
-        put_path(&o.table_path, m, results_text_string(&o.name), ".csv");
-        good = write_job(m, job, &record->shape, &o, &report);
-    }
-    if (job->failed || o.text.failed || o.path.failed || o.table_path.failed) {
-        import_complain_job(m->errors, record->path, job);
-        good = false;
-    }
-    note_memory(m);
-    if (good) {
+    choose_name(m, record->path, &o);
+    put_path(&o.path, m, results_text_string(&o.stem),
+             m->request->output != NULL ? strrchr(m->request->output, '.') : ".yaml");
+    put_path(&o.table_path, m, results_text_string(&o.name), ".csv");
+    if (write_job(m, job, &record->shape, &o, &report)) {
         report.path = results_text_string(&o.path);
         import_report(m->page, &report, m->is_brief);
     } else {
@@ -262,12 +240,8 @@ static void write_record(struct importing *m, struct record *record,
 // Writes and releases the records.
 static void write_records(struct importing *m)
 {
-    struct import_sample *samples = calloc((size_t)m->n_records + 1, sizeof *samples);
+    struct import_sample *samples = util_calloc((size_t)m->n_records + 1, sizeof *samples);
 
-    if (samples == NULL) {
-        results_text_add(m->errors, "out of memory\n");
-        worsen(m, RESULTS_IMPORT_UNWRITTEN);
-    }
     if (m->request->output != NULL && m->n_records > 1) {
         import_complain(m->errors, &(struct import_place){m->request->output, 0, 0},
                         "one file cannot hold %" PRIu32 " jobs; specify a folder with -o",
@@ -331,17 +305,17 @@ static bool belongs(const json_t *job, const json_t *vertex)
 // The answers of one job: `lead` is that of /jobs/ID, or NULL.
 static void import_answers(struct importing *m, struct part *lead, const char *path)
 {
-    json_t **documents = calloc((size_t)m->n_parts + 1, sizeof(json_t *));
+    json_t **documents = util_calloc((size_t)m->n_parts + 1, sizeof(json_t *));
     struct import_job job;
     uint32_t count = 0;
     bool good;
 
     import_job_init(&job, lead != NULL ? IMPORT_FLINK_JOB : IMPORT_FLINK_VERTEX);
-    if (lead != NULL && documents != NULL) {
+    if (lead != NULL) {
         documents[count++] = lead->document;
         lead->used = true;
     }
-    for (uint32_t i = 0; documents != NULL && i < m->n_parts; i++) {
+    for (uint32_t i = 0; i < m->n_parts; i++) {
         struct part *part = &m->parts[i];
 
         if (part->kind == IMPORT_FLINK_VERTEX && !part->used &&
@@ -350,7 +324,7 @@ static void import_answers(struct importing *m, struct part *lead, const char *p
             part->used = true;
         }
     }
-    good = documents != NULL && import_read_flink(&job, documents, count);
+    good = import_read_flink(&job, documents, count);
     free(documents);
     finish_job(m, &job, path, good);
 }
@@ -444,7 +418,6 @@ static void take_file(struct importing *m, const char *path, bool is_named)
     struct import_job job;
 
     if (kind <= IMPORT_OTHER) {
-        note_memory(m);
         worsen(m, RESULTS_IMPORT_INVALID);
         return;
     }
@@ -494,8 +467,7 @@ static void take_file_or_log(struct importing *m, const char *path)
     if (folder == path) {
         take_file(m, path, true);
     } else if (json_object_get(m->folders, folder) == NULL) {
-        m->errors->failed = json_object_set_new_nocheck(m->folders, folder, json_true()) != 0;
-        note_memory(m);
+        (void)json_object_set_new_nocheck(m->folders, folder, json_true());
         take_file(m, folder, false);
     }
     results_text_release(&room);
@@ -530,7 +502,6 @@ static bool copy_cluster(struct importing *m, const struct util_held_input *clus
     m->cluster = import_json_parse(&json, cluster->text.data, cluster->text.size, 0);
     if (m->cluster == NULL) {
         import_complain_json(m->errors, &(struct import_place){cluster->name, 0, 0}, &json);
-        note_memory(m);
         worsen(m, RESULTS_IMPORT_INVALID);
     }
     return m->cluster != NULL;
@@ -579,11 +550,7 @@ enum results_imported results_import(const struct results_import_request *reques
     struct importing m = {.request = request, .page = page, .errors = errors};
 
     m.is_brief = has_many_jobs(request);
-    m.parts = calloc((size_t)request->n_files + 1, sizeof *m.parts);
-    if (m.parts == NULL) {
-        results_text_add(errors, "out of memory\n");
-        return RESULTS_IMPORT_UNWRITTEN;
-    }
+    m.parts = util_calloc((size_t)request->n_files + 1, sizeof *m.parts);
     m.names = json_object();
     m.folders = json_object();
     bool is_ready = locate_config(&m);

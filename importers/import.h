@@ -65,7 +65,7 @@ void results_import_job_release(struct results_import_job *job);
 bool results_import_is_job_folder(const char *path);
 
 // If the file is a recorded job, converts it to a scenario or appends messages to `errors`. Leaves
-// both texts empty for any other file. Sets `errors->failed` if memory runs out. Returns false
+// both texts empty for any other file. Returns false
 // if the scenario does not reproduce the recorded duration.
 bool results_import_scenario(const char *path, struct results_text *scenario,
                              struct results_text *errors);

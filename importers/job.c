@@ -16,7 +16,6 @@ void import_job_init(struct import_job *job, enum import_kind kind)
     job->end_ns = IMPORT_TIME_UNKNOWN;
     job->stage_keys = json_object();
     job->worker_keys = json_object();
-    job->failed = job->stage_keys == NULL || job->worker_keys == NULL;
 }
 
 void import_job_release(struct import_job *job)
@@ -36,27 +35,16 @@ bool import_job_is_flink(const struct import_job *job)
            job->kind == IMPORT_FLINK_VERTEX;
 }
 
-static bool fail(struct import_job *job, const char *limit)
+static void fail(struct import_job *job, const char *limit)
 {
     job->failed = true;
     job->limit = limit;
-    return false;
 }
 
 void import_job_refuse_streaming(struct import_job *job)
 {
-    (void)fail(job, "this is a streaming job, which recovers from checkpoints; Recoup simulates "
-                    "only batch jobs");
-}
-
-// Makes room for one more in a list of things of `size` bytes.
-static bool grow(struct import_job *job, void **list, uint32_t *capacity, uint32_t count,
-                 size_t size)
-{
-    if (job->failed) {
-        return false;
-    }
-    return util_array_reserve_u32(list, capacity, count + 1, size) || fail(job, NULL);
+    fail(job, "this is a streaming job, which recovers from checkpoints; Recoup simulates "
+              "only batch jobs");
 }
 
 static uint32_t find(const json_t *keys, const char *key)
@@ -64,11 +52,6 @@ static uint32_t find(const json_t *keys, const char *key)
     const json_t *index = json_object_get(keys, key);
 
     return index == NULL ? UINT32_MAX : (uint32_t)json_integer_value(index);
-}
-
-static bool remember(struct import_job *job, json_t *keys, const char *key, uint32_t index)
-{
-    return json_object_set_new_nocheck(keys, key, json_integer(index)) == 0 || fail(job, NULL);
 }
 
 uint32_t import_job_find_stage(const struct import_job *job, const char *key)
@@ -79,22 +62,16 @@ uint32_t import_job_find_stage(const struct import_job *job, const char *key)
 uint32_t import_job_stage(struct import_job *job, const char *key)
 {
     uint32_t index = find(job->stage_keys, key);
-    void *list = job->stages;
 
     if (index != UINT32_MAX || job->failed) {
         return index;
     }
     if (job->n_stages == MODEL_STAGES_MAX) {
-        (void)fail(job, "more than 4,096 stages");
+        fail(job, "more than 4,096 stages");
         return UINT32_MAX;
     }
-    if (!grow(job, &list, &job->stages_capacity, job->n_stages, sizeof *job->stages)) {
-        return UINT32_MAX;
-    }
-    job->stages = list;
-    if (!remember(job, job->stage_keys, key, job->n_stages)) {
-        return UINT32_MAX;
-    }
+    UTIL_ARRAY_RESERVE(job->stages, job->stages_capacity, job->n_stages + 1);
+    (void)json_object_set_new_nocheck(job->stage_keys, key, json_integer(job->n_stages));
     job->stages[job->n_stages] = (struct import_stage){.start_ns = IMPORT_TIME_UNKNOWN,
                                                        .end_ns = IMPORT_TIME_UNKNOWN,
                                                        .output_bytes = -1};
@@ -109,35 +86,32 @@ uint32_t import_job_worker(struct import_job *job, const char *key)
         return index;
     }
     if (job->workers == MODEL_WORKERS_MAX) {
-        (void)fail(job, "more than 1,000,000 TaskManagers");
+        fail(job, "more than 1,000,000 TaskManagers");
         return UINT32_MAX;
     }
-    return remember(job, job->worker_keys, key, job->workers) ? job->workers++ : UINT32_MAX;
+    (void)json_object_set_new_nocheck(job->worker_keys, key, json_integer(job->workers));
+    return job->workers++;
 }
 
 void import_job_add_task(struct import_job *job, const struct import_task *task)
 {
-    void *list = job->tasks;
-
     if (job->n_tasks == IMPORT_TASKS_MAX) {
-        (void)fail(job, "more than 100,000,000 tasks");
-    } else if (grow(job, &list, &job->tasks_capacity, job->n_tasks, sizeof *job->tasks)) {
-        job->tasks = list;
+        fail(job, "more than 100,000,000 tasks");
+    } else if (!job->failed) {
+        UTIL_ARRAY_RESERVE(job->tasks, job->tasks_capacity, job->n_tasks + 1);
         job->tasks[job->n_tasks++] = *task;
     }
 }
 
 void import_job_add_edge(struct import_job *job, uint32_t from, uint32_t to, bool pointwise)
 {
-    void *list = job->edges;
-
     for (uint32_t i = job->n_edges; i > 0 && job->edges[i - 1].to == to; i--) {
         if (job->edges[i - 1].from == from) {
             return; // a stage reads another one once
         }
     }
-    if (grow(job, &list, &job->edges_capacity, job->n_edges, sizeof *job->edges)) {
-        job->edges = list;
+    if (!job->failed) {
+        UTIL_ARRAY_RESERVE(job->edges, job->edges_capacity, job->n_edges + 1);
         job->edges[job->n_edges++] = (struct import_edge){from, to, pointwise};
     }
 }

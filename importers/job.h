@@ -115,8 +115,8 @@ struct import_job {
     bool even;                // tasks were made of what is known of their stage
     bool splits_known;        // a source's tasks are its splits
     bool exact;               // durations and outputs go into a CSV file
-    bool failed;              // out of memory, or beyond a limit
-    const char *limit;        // which one; NULL: out of memory
+    bool failed;              // beyond a limit
+    const char *limit;        // which one
 };
 
 void import_job_init(struct import_job *job, enum import_kind kind);

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "util/allocate.h"
+
 #define LINE_WIDTH 72u // after which a list continues on the next line
 
 // Durations in the largest of these units that holds all values of a law exactly.
@@ -46,15 +48,12 @@ static void put_single(struct results_text *text, int64_t value, int64_t unit_ns
 }
 
 // Replaces neighbouring values by their mean so that about `limit` runs remain. The largest values
-// stay as they are, because they decide when a stage ends. False: out of memory.
-static bool condense(struct import_ranked *values, uint32_t count, uint32_t limit, int64_t unit_ns)
+// stay as they are, because they decide when a stage ends.
+static void condense(struct import_ranked *values, uint32_t count, uint32_t limit, int64_t unit_ns)
 {
-    struct import_ranked *sorted = malloc(count * sizeof *sorted);
+    struct import_ranked *sorted = util_malloc(count * sizeof *sorted);
     uint32_t block = limit > 1 ? count / (limit / 2) + 1 : count;
 
-    if (sorted == NULL) {
-        return false;
-    }
     memcpy(sorted, values, count * sizeof *sorted);
     import_sort(sorted, count);
     int64_t ordinary_max = sorted[count - 1 - limit / 4].key;
@@ -74,7 +73,6 @@ static bool condense(struct import_ranked *values, uint32_t count, uint32_t limi
         }
         first += n > 0 ? n : 1;
     }
-    return true;
 }
 
 static uint32_t run_length(const struct import_ranked *values, uint32_t count)
@@ -87,7 +85,7 @@ static uint32_t run_length(const struct import_ranked *values, uint32_t count)
     return n;
 }
 
-bool import_law(struct results_text *text, struct import_ranked *values, uint32_t count,
+void import_law(struct results_text *text, struct import_ranked *values, uint32_t count,
                 uint32_t limit, enum import_unit unit)
 {
     int64_t unit_ns = unit == IMPORT_BYTES ? 1 : unit_of(values, count);
@@ -95,10 +93,10 @@ bool import_law(struct results_text *text, struct import_ranked *values, uint32_
 
     if (run_length(values, count) == count) {
         put_single(text, values[0].key / unit_ns, unit_ns, unit);
-        return true;
+        return;
     }
-    if (count > limit && !condense(values, count, limit, unit_ns)) {
-        return false;
+    if (count > limit) {
+        condense(values, count, limit, unit_ns);
     }
     results_text_add(text, "{values: [");
     for (uint32_t i = 0; i < count;) {
@@ -118,5 +116,4 @@ bool import_law(struct results_text *text, struct import_ranked *values, uint32_
         i += n;
     }
     results_text_add(text, "]}");
-    return true;
 }

@@ -10,8 +10,8 @@
 enum import_unit { IMPORT_NS, IMPORT_BYTES };
 
 // Appends "1445 ms", or a list of the values in their order. More than `limit` values (at least 4)
-// are condensed in place, keeping their sum and the largest ones. False: out of memory.
-bool import_law(struct results_text *text, struct import_ranked *values, uint32_t count,
+// are condensed in place, keeping their sum and the largest ones.
+void import_law(struct results_text *text, struct import_ranked *values, uint32_t count,
                 uint32_t limit, enum import_unit unit);
 
 #endif

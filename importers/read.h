@@ -19,8 +19,7 @@ struct import_place {
 void import_complain(struct results_text *errors, const struct import_place *place,
                      const char *format, ...) __attribute__((format(printf, 3, 4)));
 
-// These report a problem of the parser, the input or the job. If it is a lack of memory, they set
-// `errors->failed` after the message.
+// These report a problem of the parser, the input or the job.
 void import_complain_json(struct results_text *errors, const struct import_place *place,
                           const struct import_json *json);
 void import_complain_input(struct results_text *errors, const char *path,
@@ -47,7 +46,7 @@ enum import_kind import_recognise_fetched(const char *url, const struct results_
 // "a history-server archive of Flink".
 const char *import_kind_text(enum import_kind kind);
 
-// Each reads one job. False after a message, or when the job has failed for memory or a limit.
+// Each reads one job. False after a message, or when the job has failed at a limit.
 bool import_read_flink(struct import_job *job, json_t *const *documents, uint32_t count);
 bool import_read_spark(struct import_job *job, const char *path, struct results_text *errors);
 bool import_read_workflow(struct import_job *job, const char *path, const json_t *document,

@@ -51,33 +51,22 @@ void import_complain(struct results_text *errors, const struct import_place *pla
     results_text_release(&text);
 }
 
-static void report(struct results_text *errors, const struct import_place *place,
-                   const char *problem, bool is_out_of_memory)
-{
-    import_complain(errors, place, "%s", problem);
-    if (errors != NULL && is_out_of_memory) {
-        errors->failed = true;
-    }
-}
-
 void import_complain_json(struct results_text *errors, const struct import_place *place,
                           const struct import_json *json)
 {
-    report(errors, place, json->problem, json->is_out_of_memory);
+    import_complain(errors, place, "%s", json->problem);
 }
 
 void import_complain_input(struct results_text *errors, const char *path,
                            const struct util_input *input)
 {
-    report(errors, &(struct import_place){path, 0, 0}, input->problem,
-           input->error == UTIL_INPUT_NO_MEMORY);
+    import_complain(errors, &(struct import_place){path, 0, 0}, "%s", input->problem);
 }
 
 void import_complain_job(struct results_text *errors, const char *path,
                          const struct import_job *job)
 {
-    report(errors, &(struct import_place){path, 0, 0},
-           job->limit != NULL ? job->limit : "out of memory", job->limit == NULL);
+    import_complain(errors, &(struct import_place){path, 0, 0}, "%s", job->limit);
 }
 
 static json_t *read_json(struct util_input *input, const char *path, struct results_text *errors)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "importers/read.h"
+#include "util/allocate.h"
 
 #define SPAN_NS_MAX (INT64_MAX / 4) // 73 years from the first start to the last end
 
@@ -25,21 +26,18 @@ static bool complain(const char *path, struct results_text *errors, const char *
 }
 
 // Puts the tasks in the order of stages and indices. Of the attempts of one the last counts.
-static bool order_tasks(struct import_job *job)
+static void order_tasks(struct import_job *job)
 {
-    struct import_ranked *ranked = malloc(((size_t)job->n_tasks + 1) * sizeof *ranked);
-    struct import_task *ordered = malloc(((size_t)job->n_tasks + 1) * sizeof *ordered);
+    struct import_ranked *ranked = util_malloc(((size_t)job->n_tasks + 1) * sizeof *ranked);
+    struct import_task *ordered = util_malloc(((size_t)job->n_tasks + 1) * sizeof *ordered);
     uint32_t n = 0;
-    bool good = ranked != NULL && ordered != NULL;
 
-    for (uint32_t i = 0; good && i < job->n_tasks; i++) {
+    for (uint32_t i = 0; i < job->n_tasks; i++) {
         ranked[i] = (struct import_ranked){
             (int64_t)job->tasks[i].stage << 32 | job->tasks[i].index, i};
     }
-    if (good) {
-        import_sort(ranked, job->n_tasks);
-    }
-    for (uint32_t i = 0; good && i < job->n_tasks; i++) {
+    import_sort(ranked, job->n_tasks);
+    for (uint32_t i = 0; i < job->n_tasks; i++) {
         bool again = i > 0 && ranked[i].key == ranked[i - 1].key;
 
         n -= again ? 1 : 0;
@@ -48,16 +46,10 @@ static bool order_tasks(struct import_job *job)
         n++;
     }
     free(ranked);
-    if (!good) {
-        free(ordered);
-        job->failed = true;
-        return false;
-    }
     free(job->tasks);
     job->tasks = ordered;
     job->tasks_capacity = job->n_tasks + 1;
     job->n_tasks = n;
-    return true;
 }
 
 static void count_tasks(struct import_job *job)
@@ -96,24 +88,20 @@ static bool check_counts(const struct import_job *job, const char *path,
 }
 
 // The middle start of a stage's tasks, the later one of two.
-static bool middle_start(const struct import_job *job, struct import_stage *stage)
+static void middle_start(const struct import_job *job, struct import_stage *stage)
 {
-    struct import_ranked *starts = malloc((size_t)stage->count * sizeof *starts);
-    bool good = starts != NULL;
+    struct import_ranked *starts = util_malloc((size_t)stage->count * sizeof *starts);
 
-    for (uint32_t i = 0; good && i < stage->count; i++) {
+    for (uint32_t i = 0; i < stage->count; i++) {
         starts[i] = (struct import_ranked){job->tasks[stage->first + i].start_ns, i};
     }
-    if (good) {
-        import_sort(starts, stage->count);
-        stage->order_ns = starts[stage->count / 2].key;
-    }
+    import_sort(starts, stage->count);
+    stage->order_ns = starts[stage->count / 2].key;
     free(starts);
-    return good;
 }
 
 // Fills in the times of stages from their tasks, and those of the job. False where they are out of
-// bounds or memory is out.
+// bounds.
 static bool find_times(struct import_job *job, struct import_shape *shape)
 {
     int64_t first_ns = INT64_MAX;
@@ -136,7 +124,7 @@ static bool find_times(struct import_job *job, struct import_shape *shape)
         stage->end_ns = stage->end_ns == IMPORT_TIME_UNKNOWN ? end_ns : stage->end_ns;
         first_ns = start_ns < first_ns ? start_ns : first_ns;
         last_ns = end_ns > last_ns ? end_ns : last_ns;
-        job->failed = job->failed || !middle_start(job, stage);
+        middle_start(job, stage);
     }
     if (last_ns / 2 - first_ns / 2 > SPAN_NS_MAX / 2) {
         return false;
@@ -150,24 +138,21 @@ static bool find_times(struct import_job *job, struct import_shape *shape)
     if (import_job_is_flink(job) && !job->unfinished && job->recovered < job->n_tasks) {
         shape->publish_ns = job->end_ns - last_ns;
     }
-    return !job->failed;
+    return true;
 }
 
 // How long no task ran between the job's start and its end.
-static bool find_idle(struct import_job *job, struct import_shape *shape)
+static void find_idle(struct import_job *job, struct import_shape *shape)
 {
-    struct import_ranked *starts = malloc(((size_t)job->n_tasks + 1) * sizeof *starts);
+    struct import_ranked *starts = util_malloc(((size_t)job->n_tasks + 1) * sizeof *starts);
     int64_t until_ns = job->start_ns;
-    bool good = starts != NULL;
 
-    for (uint32_t i = 0; good && i < job->n_tasks; i++) {
+    for (uint32_t i = 0; i < job->n_tasks; i++) {
         starts[i] = (struct import_ranked){job->tasks[i].start_ns, i};
     }
-    if (good) {
-        import_sort(starts, job->n_tasks);
-    }
+    import_sort(starts, job->n_tasks);
     shape->idle_ns = 0;
-    for (uint32_t i = 0; good && i < job->n_tasks; i++) {
+    for (uint32_t i = 0; i < job->n_tasks; i++) {
         int64_t end_ns = starts[i].key + job->tasks[starts[i].order].duration_ns;
 
         shape->idle_ns += starts[i].key > until_ns ? starts[i].key - until_ns : 0;
@@ -175,33 +160,27 @@ static bool find_idle(struct import_job *job, struct import_shape *shape)
     }
     shape->idle_ns += job->end_ns > until_ns ? job->end_ns - until_ns - shape->publish_ns : 0;
     free(starts);
-    job->failed = job->failed || !good;
-    return good;
 }
 
 // Sorts the edges by the stage that reads.
-static bool order_edges(struct import_shape *shape, struct import_job *job)
+static void order_edges(struct import_shape *shape, struct import_job *job)
 {
-    struct import_ranked *ranked = malloc(((size_t)job->n_edges + 1) * sizeof *ranked);
+    struct import_ranked *ranked = util_malloc(((size_t)job->n_edges + 1) * sizeof *ranked);
 
-    shape->first_input = calloc((size_t)job->n_stages + 2, sizeof *shape->first_input);
-    shape->inputs = calloc((size_t)job->n_edges + 1, sizeof *shape->inputs);
-    job->failed = ranked == NULL || shape->first_input == NULL || shape->inputs == NULL;
-    for (uint32_t i = 0; !job->failed && i < job->n_edges; i++) {
+    shape->first_input = util_calloc((size_t)job->n_stages + 2, sizeof *shape->first_input);
+    shape->inputs = util_calloc((size_t)job->n_edges + 1, sizeof *shape->inputs);
+    for (uint32_t i = 0; i < job->n_edges; i++) {
         ranked[i] = (struct import_ranked){job->edges[i].to, i};
         shape->first_input[job->edges[i].to + 1]++;
     }
-    if (!job->failed) {
-        import_sort(ranked, job->n_edges);
-    }
-    for (uint32_t i = 0; !job->failed && i < job->n_edges; i++) {
+    import_sort(ranked, job->n_edges);
+    for (uint32_t i = 0; i < job->n_edges; i++) {
         shape->inputs[i] = ranked[i].order;
     }
-    for (uint32_t i = 0; !job->failed && i < job->n_stages; i++) {
+    for (uint32_t i = 0; i < job->n_stages; i++) {
         shape->first_input[i + 1] += shape->first_input[i];
     }
     free(ranked);
-    return !job->failed;
 }
 
 // What reads nothing that another stage made reads from outside.
@@ -228,19 +207,16 @@ static bool is_ready(const struct import_shape *shape, const struct import_job *
 // Producers before consumers, and else as the run worked on them. False where they form a circle.
 static bool order_stages(struct import_shape *shape, struct import_job *job)
 {
-    struct import_ranked *ranked = malloc(((size_t)job->n_stages + 1) * sizeof *ranked);
-    bool *placed = calloc((size_t)job->n_stages + 1, sizeof *placed);
+    struct import_ranked *ranked = util_malloc(((size_t)job->n_stages + 1) * sizeof *ranked);
+    bool *placed = util_calloc((size_t)job->n_stages + 1, sizeof *placed);
     uint32_t n = 0;
 
-    shape->order = calloc((size_t)job->n_stages + 1, sizeof *shape->order);
-    job->failed = ranked == NULL || placed == NULL || shape->order == NULL;
-    for (uint32_t i = 0; !job->failed && i < job->n_stages; i++) {
+    shape->order = util_calloc((size_t)job->n_stages + 1, sizeof *shape->order);
+    for (uint32_t i = 0; i < job->n_stages; i++) {
         ranked[i] = (struct import_ranked){job->stages[i].order_ns, i};
     }
-    if (!job->failed) {
-        import_sort(ranked, job->n_stages);
-    }
-    while (!job->failed && n < job->n_stages) {
+    import_sort(ranked, job->n_stages);
+    while (n < job->n_stages) {
         uint32_t i = 0;
 
         while (i < job->n_stages &&
@@ -255,7 +231,7 @@ static bool order_stages(struct import_shape *shape, struct import_job *job)
     }
     free(ranked);
     free(placed);
-    return !job->failed && n == job->n_stages;
+    return n == job->n_stages;
 }
 
 // Whether a stage has this name already: one of the first `n`, or one that the recording has named.
@@ -309,9 +285,7 @@ bool import_shape_find(struct import_shape *shape, struct import_job *job, const
                                           ? forgotten
                                           : "no subtask has finished; import a run that finished");
     }
-    if (!order_tasks(job)) {
-        return false;
-    }
+    order_tasks(job);
     count_tasks(job);
     if (!check_counts(job, path, errors)) {
         return false;
@@ -320,26 +294,26 @@ bool import_shape_find(struct import_shape *shape, struct import_job *job, const
     shape->makespan_ns = job->makespan_ns;
     shape->idle_ns = -1;
     if (timed && !find_times(job, shape)) {
-        return job->failed ? false : complain(path, errors, "its timestamps are more than 73 years "
-                                                            "apart; check their unit");
+        return complain(path, errors,
+                        "its timestamps are more than 73 years "
+                        "apart; check their unit");
     }
     for (uint32_t i = 0; !timed && i < job->n_stages; i++) {
         job->stages[i].order_ns = i;
     }
-    if (timed && !find_idle(job, shape)) {
-        return false;
+    if (timed) {
+        find_idle(job, shape);
     }
     if (job->taken_over) {
         shape->makespan_ns = 0; // the record begins behind the crash
     }
-    if (timed && (job->driven || !job->edges_known) && !import_edges_infer(job)) {
-        return false;
+    if (timed && (job->driven || !job->edges_known)) {
+        import_edges_infer(job);
     }
-    if (!import_cluster_infer(job, &shape->cluster_known) || !order_edges(shape, job)) {
-        return false;
-    }
+    import_cluster_infer(job, &shape->cluster_known);
+    order_edges(shape, job);
     if (!order_stages(shape, job)) {
-        return job->failed ? false : complain(path, errors, "its stages have a cyclic dependency");
+        return complain(path, errors, "its stages have a cyclic dependency");
     }
     find_sources(shape, job);
     make_names_unique(shape, job);

@@ -26,7 +26,7 @@ bool import_shape_find(struct import_shape *shape, struct import_job *job, const
 void import_shape_release(struct import_shape *shape);
 
 // The parts of it, a file each.
-bool import_edges_infer(struct import_job *job);
-bool import_cluster_infer(struct import_job *job, bool *known);
+void import_edges_infer(struct import_job *job);
+void import_cluster_infer(struct import_job *job, bool *known);
 
 #endif

@@ -12,6 +12,7 @@
 
 #include "importers/folder.h"
 #include "importers/read.h"
+#include "util/allocate.h"
 
 struct spark {
     struct import_job *job;
@@ -30,11 +31,11 @@ static const char *key_of(char key[KEY_SIZE], int64_t id)
     return key;
 }
 
-static void put(struct spark *s, json_t *map, int64_t id, json_t *value)
+static void put(json_t *map, int64_t id, json_t *value)
 {
     char key[KEY_SIZE];
 
-    s->job->failed = json_object_set_new(map, key_of(key, id), value) != 0 || s->job->failed;
+    (void)json_object_set_new(map, key_of(key, id), value);
 }
 
 static int64_t rdd_of(const json_t *info)
@@ -53,7 +54,7 @@ static void read_job_start(struct spark *s, const json_t *event)
         import_job_refuse_streaming(s->job);
     }
     json_array_foreach(json_object_get(event, "Stage Infos"), i, info) {
-        put(s, s->rdds, import_integer(info, "Stage ID", -1), json_integer(rdd_of(info)));
+        put(s->rdds, import_integer(info, "Stage ID", -1), json_integer(rdd_of(info)));
     }
 }
 
@@ -61,7 +62,7 @@ static void read_submitted(struct spark *s, const json_t *event)
 {
     const json_t *info = json_object_get(event, "Stage Info");
 
-    put(s, s->open, import_integer(info, "Stage ID", -1), json_true());
+    put(s->open, import_integer(info, "Stage ID", -1), json_true());
 }
 
 static void read_completed(struct spark *s, const json_t *event)
@@ -92,9 +93,9 @@ static void read_completed(struct spark *s, const json_t *event)
         stage->end_ns = import_time(info, "Completion Time");
     }
     (void)snprintf(s->job->stages[index].name, IMPORT_NAME_SIZE, "stage-%" PRId64, id);
-    put(s, s->rdds, id, json_integer(rdd_of(info)));
-    put(s, s->ran, rdd_of(info), json_integer(id));
-    put(s, s->parents, id, parents != NULL ? json_incref(parents) : json_array());
+    put(s->rdds, id, json_integer(rdd_of(info)));
+    put(s->ran, rdd_of(info), json_integer(id));
+    put(s->parents, id, parents != NULL ? json_incref(parents) : json_array());
     (void)json_object_del(s->open, key);
 }
 
@@ -153,15 +154,11 @@ static void keep_started_stages(struct import_job *job)
 static void keep_complete_stages(struct spark *s)
 {
     struct import_job *job = s->job;
-    uint32_t *numbers = calloc((size_t)job->n_stages + 1, sizeof *numbers);
+    uint32_t *numbers = util_calloc((size_t)job->n_stages + 1, sizeof *numbers);
     uint32_t n = 0;
     const char *key;
     json_t *value;
 
-    if (numbers == NULL) {
-        job->failed = true;
-        return;
-    }
     for (uint32_t i = 0; i < job->n_tasks; i++) {
         numbers[job->tasks[i].stage]++;
     }
@@ -194,11 +191,10 @@ static void keep_complete_stages(struct spark *s)
 // gaps that the first attempt left. The others repeat work that is already counted.
 static void place_retries(struct import_job *job)
 {
-    struct import_ranked *ranked = calloc((size_t)job->n_tasks + 1, sizeof *ranked);
-    bool *is_taken = calloc((size_t)job->n_tasks + 1, sizeof *is_taken);
+    struct import_ranked *ranked = util_calloc((size_t)job->n_tasks + 1, sizeof *ranked);
+    bool *is_taken = util_calloc((size_t)job->n_tasks + 1, sizeof *is_taken);
     uint32_t n = 0;
 
-    job->failed = job->failed || ranked == NULL || is_taken == NULL;
     for (uint32_t i = 0; !job->failed && i < job->n_tasks; i++) {
         ranked[i] =
             (struct import_ranked){(int64_t)job->tasks[i].stage << 32 | job->tasks[i].index, i};
@@ -368,13 +364,11 @@ static bool read_log(struct spark *s, const char *path, struct results_text *err
 bool import_read_spark(struct import_job *job, const char *path, struct results_text *errors)
 {
     struct spark s = {job, json_object(), json_object(), json_object(), json_object()};
-    bool good = s.rdds != NULL && s.ran != NULL && s.parents != NULL && s.open != NULL;
 
-    job->failed = job->failed || !good;
     job->edges_known = true;
     job->splits_known = true;
     job->driven = true;
-    good = good && read_log(&s, path, errors);
+    bool good = read_log(&s, path, errors);
     if (good && json_object_size(s.parents) == 0) {
         keep_started_stages(job);
     }

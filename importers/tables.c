@@ -10,6 +10,7 @@
 
 #include "importers/read.h"
 #include "scenarios/loader/loader.h"
+#include "util/allocate.h"
 #include "util/input/csv.h"
 #include "util/input/limits.h"
 
@@ -162,10 +163,6 @@ static bool read_text(struct table *t, bool *good)
     while (t->row.size <= LIMIT_MIB(LIMIT_LINE_MIB) && util_input_line(&t->input, &line, &size)) {
         results_text_bytes(&t->row, line, size > 0 && line[size - 1] == '\r' ? size - 1 : size);
         in_quotes = util_csv_ends_in_quotes(line, size, in_quotes);
-        if (t->row.failed) {
-            import_complain_job(t->errors, t->path, &(struct import_job){.limit = NULL});
-            *good = false;
-        }
         if (!in_quotes || !*good) {
             return *good;
         }
@@ -392,14 +389,13 @@ static bool read_parents(struct import_job *job, const struct table *t, uint32_t
     }
     while (*at != '\0' && good) {
         size_t size = strcspn(at, " ");
-        char *key = strndup(at, size);
-        uint32_t from = key == NULL ? UINT32_MAX : import_job_find_stage(job, key);
+        char *key = util_strndup(at, size);
+        uint32_t from = import_job_find_stage(job, key);
 
-        job->failed = job->failed || key == NULL;
         good = from != UINT32_MAX && from != stage;
         if (good) {
             import_job_add_edge(job, from, stage, false);
-        } else if (key != NULL) {
+        } else {
             (void)complain(t, PARENTS, "must list stages from the table of tasks, separated by "
                                        "spaces");
         }

@@ -10,6 +10,7 @@
 #include "importers/import.h"
 #include "importers/read.h"
 #include "importers/write.h"
+#include "util/allocate.h"
 
 #define NAME "job"
 #define YEAR_2000_NS INT64_C(946684800000000000) // earlier times count from another origin
@@ -38,8 +39,8 @@ static char *find_beside(const char *path, const char *word, const char *with)
     results_text_bytes(&other, path, (size_t)(at - path));
     results_text_add(&other, with);
     results_text_add(&other, at + strlen(word));
-    if (!other.failed && access(results_text_string(&other), R_OK) == 0) {
-        found = strdup(results_text_string(&other));
+    if (access(results_text_string(&other), R_OK) == 0) {
+        found = util_strdup(results_text_string(&other));
     }
     results_text_release(&other);
     return found;
@@ -105,8 +106,8 @@ static bool write_job(struct results_import_job *whole, struct import_job *job, 
     if (good) {
         // A table of exact times would have to lie beside the scenario.
         job->exact = false;
-        good = import_write_scenario(&whole->scenario, job, &shape, name, &simulated, assumed);
-        whole->is_inexact = good && !import_reproduces(job, &shape, path, &whole->scenario);
+        import_write_scenario(&whole->scenario, job, &shape, name, &simulated, assumed);
+        whole->is_inexact = !import_reproduces(job, &shape, path, &whole->scenario);
         whole->kind = import_kind_text(job->kind);
         whole->stages = job->n_stages;
         whole->subtasks = job->n_tasks;
@@ -130,7 +131,7 @@ static bool convert(struct results_import_job *whole, const char *path, enum imp
 
     import_job_init(&job, kind);
     good = read_job(&job, path, document, errors) && write_job(whole, &job, path, name, errors);
-    if (job.failed || whole->scenario.failed) {
+    if (job.failed) {
         import_complain_job(errors, path, &job);
         good = false;
     }
@@ -155,7 +156,6 @@ static bool make_scenario(const char *path, enum import_kind kind, json_t *docum
     bool is_reproduced = !whole.is_inexact;
     if (good) {
         import_write_ending(&whole.scenario, IMPORT_VARIATION_ASSUMED);
-        errors->failed = errors->failed || whole.scenario.failed || name.failed;
         *scenario = whole.scenario;
     } else {
         results_import_job_release(&whole);

@@ -10,6 +10,7 @@
 
 #include "importers/read.h"
 #include "models/config.h"
+#include "util/allocate.h"
 
 struct workflow {
     struct import_job *job;
@@ -42,9 +43,7 @@ static bool index_tasks(struct workflow *w)
             return complain(w, "duplicate task id", id);
         }
         w->n_edges += (uint32_t)json_array_size(json_object_get(task, "parents"));
-        if (json_object_set_new(w->indices, id, json_integer((json_int_t)i)) != 0) {
-            return complain(w, "a task has no id:", id);
-        }
+        (void)json_object_set_new(w->indices, id, json_integer((json_int_t)i));
     }
     return true;
 }
@@ -57,12 +56,8 @@ static bool collect_edges(struct workflow *w)
     size_t i;
     size_t k;
 
-    w->parents = calloc((size_t)w->n_edges + 1, sizeof *w->parents);
-    w->children = calloc((size_t)w->n_edges + 1, sizeof *w->children);
-    if (w->parents == NULL || w->children == NULL) {
-        w->job->failed = true;
-        return false;
-    }
+    w->parents = util_calloc((size_t)w->n_edges + 1, sizeof *w->parents);
+    w->children = util_calloc((size_t)w->n_edges + 1, sizeof *w->children);
     json_array_foreach(w->tasks, i, task) {
         json_array_foreach(json_object_get(task, "parents"), k, parent) {
             const char *id = json_is_string(parent) ? json_string_value(parent) : "";
@@ -148,11 +143,9 @@ static bool make_stages(struct workflow *w, uint32_t *stage_of)
         put_neighbours(&key, w->children, w->n_edges, &child, i);
         stage = import_job_stage(w->job, results_text_string(&key));
         stage_of[i] = stage;
-        good = stage != UINT32_MAX && !key.failed &&
-               put_task(w, stage, w->job->stages[stage].parallelism++,
-                        json_array_get(w->tasks, i));
+        good = stage != UINT32_MAX &&
+               put_task(w, stage, w->job->stages[stage].parallelism++, json_array_get(w->tasks, i));
     }
-    w->job->failed = w->job->failed || key.failed;
     results_text_release(&key);
     return good;
 }
@@ -167,9 +160,9 @@ static void name_stages(struct import_job *job)
 static bool make_graph(struct workflow *w)
 {
     uint32_t n = (uint32_t)json_array_size(w->tasks);
-    uint32_t *stage_of = calloc((size_t)n + 1, sizeof *stage_of);
-    uint32_t *first_of = calloc((size_t)n + 1, sizeof *first_of);
-    bool good = stage_of != NULL && first_of != NULL && make_stages(w, stage_of);
+    uint32_t *stage_of = util_calloc((size_t)n + 1, sizeof *stage_of);
+    uint32_t *first_of = util_calloc((size_t)n + 1, sizeof *first_of);
+    bool good = make_stages(w, stage_of);
 
     for (uint32_t i = n; good && i > 0; i--) {
         first_of[stage_of[i - 1]] = i - 1;
@@ -182,7 +175,6 @@ static bool make_graph(struct workflow *w)
                                 false);
         }
     }
-    w->job->failed = w->job->failed || stage_of == NULL || first_of == NULL;
     name_stages(w->job);
     free(stage_of);
     free(first_of);

@@ -13,6 +13,7 @@
 #include "importers/law.h"
 #include "importers/read.h"
 #include "sim/time_units.h"
+#include "util/allocate.h"
 #include "util/units.h"
 
 // Fitted to real runs (docs/accuracy.md).
@@ -30,7 +31,6 @@ struct writer {
     uint32_t told;      // the line that this comment refers to; 0: none
     uint32_t line; // that is being written, once counted
     size_t counted;
-    bool failed;
 };
 
 // A name as YAML takes it for text: null, yes, 1e3 and - mean something else without quotes.
@@ -119,13 +119,12 @@ static void put_law(struct writer *w, const struct import_stage *stage, enum imp
                             unit == IMPORT_NS ? "ns" : "bytes");
         return;
     }
-    values = calloc(stage->count, sizeof *values);
-    for (uint32_t i = 0; values != NULL && i < stage->count; i++) {
+    values = util_calloc(stage->count, sizeof *values);
+    for (uint32_t i = 0; i < stage->count; i++) {
         values[i].key = unit == IMPORT_NS ? tasks[i].duration_ns : tasks[i].output_bytes;
         values[i].order = i;
     }
-    w->failed = w->failed || values == NULL ||
-                !import_law(w->text, values, stage->count, list_limit(w->job, stage), unit);
+    import_law(w->text, values, stage->count, list_limit(w->job, stage), unit);
     free(values);
 }
 
@@ -303,7 +302,7 @@ static void put_head(struct writer *w)
     results_text_add(w->text, "  stages:\n");
 }
 
-bool import_write_scenario(struct results_text *text, const struct import_job *job,
+void import_write_scenario(struct results_text *text, const struct import_job *job,
                            const struct import_shape *shape, const char *name,
                            const struct import_simulated *simulated,
                            struct import_assumed assumed[IMPORT_ASSUMPTIONS])
@@ -318,7 +317,6 @@ bool import_write_scenario(struct results_text *text, const struct import_job *j
     for (uint32_t i = 0; i < job->n_stages; i++) {
         put_stage(&w, shape->order[i]);
     }
-    return !w.failed && !text->failed;
 }
 
 void import_write_ending(struct results_text *text, struct import_variation variation)

@@ -12,8 +12,8 @@
 #define IMPORT_LISTED_MAX 16000u // subtasks whose values fit into a scenario file
 
 // `name`: of the scenario; the table is NAME.csv beside it. Notes in `assumed` what is assumed and
-// in which line; what is known of its effects is said there. False: out of memory.
-bool import_write_scenario(struct results_text *text, const struct import_job *job,
+// in which line; what is known of its effects is said there.
+void import_write_scenario(struct results_text *text, const struct import_job *job,
                            const struct import_shape *shape, const char *name,
                            const struct import_simulated *simulated,
                            struct import_assumed assumed[IMPORT_ASSUMPTIONS]);

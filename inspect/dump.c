@@ -18,7 +18,7 @@ void results_store_output_init(struct results_store_output *output, int fd)
 
 bool results_store_output_drain(struct results_store_output *output, bool all)
 {
-    if (output->error == 0 && (all || output->text.size >= DRAIN_BYTES || output->text.failed)) {
+    if (output->error == 0 && (all || output->text.size >= DRAIN_BYTES)) {
         output->error = results_text_write(&output->text, output->fd);
         results_text_clear(&output->text);
     }
@@ -230,11 +230,7 @@ enum results_store_outcome results_store_dump(const struct results_store_files *
     enum results_store_outcome outcome = RESULTS_STORE_UNREAD;
     enum results_store_step step = RESULTS_STORE_FILE;
 
-    if (!results_store_scan_init(&d.scan, files, watch)) {
-        results_text_add(message, "out of memory");
-        results_store_scan_release(&d.scan);
-        return RESULTS_STORE_UNREAD;
-    }
+    results_store_scan_init(&d.scan, files, watch);
     while (step < RESULTS_STORE_DONE && results_store_output_drain(output, false)) {
         step = results_store_scan_next(&d.scan);
         show(&d, step, json);

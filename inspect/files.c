@@ -117,9 +117,7 @@ static int take_name(struct results_store_files *files, const char *name)
     if (files->n_files == RESULTS_STORE_FILES_MAX) {
         return EOVERFLOW;
     }
-    if (!UTIL_ARRAY_RESERVE(files->files, files->capacity, files->n_files + 1)) {
-        return ENOMEM;
-    }
+    UTIL_ARRAY_RESERVE(files->files, files->capacity, files->n_files + 1);
     file.fenced = kind == RECOUP__NAME_FENCED;
     file.size = (uint64_t)status.st_size;
     memcpy(file.name, name, strlen(name) + 1);

@@ -4,17 +4,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-static bool allocate(struct results_store_graph *g, size_t stages, size_t edges,
+#include "util/allocate.h"
+
+static void allocate(struct results_store_graph *g, size_t stages, size_t edges,
                      size_t coordinators)
 {
     memset(g, 0, sizeof *g);
-    g->stages = calloc(stages + 1, sizeof *g->stages);
-    g->edges = calloc(edges + 1, sizeof *g->edges);
-    g->coordinators = calloc(coordinators + 1, sizeof *g->coordinators);
+    g->stages = util_calloc(stages + 1, sizeof *g->stages);
+    g->edges = util_calloc(edges + 1, sizeof *g->edges);
+    g->coordinators = util_calloc(coordinators + 1, sizeof *g->coordinators);
     g->graph.stages = g->stages;
     g->graph.edges = g->edges;
     g->graph.coordinators = g->coordinators;
-    return g->stages != NULL && g->edges != NULL && g->coordinators != NULL;
 }
 
 static bool has_coordinator(const struct model_stage *stage)
@@ -42,7 +43,7 @@ static void add_stage(struct results_store_graph *g, const struct model_config *
     }
 }
 
-bool results_store_graph_config(struct results_store_graph *graph,
+void results_store_graph_config(struct results_store_graph *graph,
                                 const struct model_config *config)
 {
     size_t edges = 0;
@@ -50,25 +51,20 @@ bool results_store_graph_config(struct results_store_graph *graph,
     for (uint32_t i = 0; i < config->n_stages; i++) {
         edges += config->stages[i].n_inputs;
     }
-    if (!allocate(graph, config->n_stages, edges, config->n_stages)) {
-        return false;
-    }
+    allocate(graph, config->n_stages, edges, config->n_stages);
     graph->graph.n_stages = config->n_stages;
     for (uint32_t i = 0; i < config->n_stages; i++) {
         add_stage(graph, config, i);
     }
-    return true;
 }
 
-bool results_store_graph_infer(struct results_store_graph *graph, const uint32_t *parallelism,
+void results_store_graph_infer(struct results_store_graph *graph, const uint32_t *parallelism,
                                uint32_t n_stages, uint32_t n_coordinators)
 {
     uint32_t stages = n_stages > n_coordinators ? n_stages : n_coordinators;
 
     stages = stages == 0 ? 1 : stages;
-    if (!allocate(graph, stages, 0, n_coordinators)) {
-        return false;
-    }
+    allocate(graph, stages, 0, n_coordinators);
     graph->inferred = true;
     graph->graph.n_stages = stages;
     graph->graph.n_coordinators = n_coordinators;
@@ -79,7 +75,6 @@ bool results_store_graph_infer(struct results_store_graph *graph, const uint32_t
     for (uint32_t i = 0; i < n_coordinators; i++) {
         graph->coordinators[i] = (struct recoup_coordinator_spec){i, true};
     }
-    return true;
 }
 
 void results_store_graph_release(struct results_store_graph *graph)

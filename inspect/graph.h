@@ -16,14 +16,14 @@ struct results_store_graph {
     bool inferred;
 };
 
-// Both return false when out of memory; the graph is to be released in every case.
-bool results_store_graph_config(struct results_store_graph *graph,
+// After either, the graph is to be released.
+void results_store_graph_config(struct results_store_graph *graph,
                                 const struct model_config *config);
 
 // From what the log's records name: a stage per INITIALIZED record, a coordinator per snapshot,
 // coordinator i belonging to stage i. `parallelism` is that of each of n_stages stages, 0: never
 // initialized.
-bool results_store_graph_infer(struct results_store_graph *graph, const uint32_t *parallelism,
+void results_store_graph_infer(struct results_store_graph *graph, const uint32_t *parallelism,
                                uint32_t n_stages, uint32_t n_coordinators);
 void results_store_graph_release(struct results_store_graph *graph);
 

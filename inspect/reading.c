@@ -7,7 +7,9 @@
 #include <string.h>
 #include <unistd.h>
 
-bool results_store_host_init(struct results_store_host *host,
+#include "util/allocate.h"
+
+void results_store_host_init(struct results_store_host *host,
                              const struct results_store_files *files,
                              const struct results_store_watch *watch)
 {
@@ -19,17 +21,13 @@ bool results_store_host_init(struct results_store_host *host,
     host->files = files;
     host->watch = watch;
     host->fd = -1;
-    host->names = malloc((files->n_files + strangers + 1) * sizeof *host->names);
-    if (host->names == NULL) {
-        return false;
-    }
+    host->names = util_malloc((files->n_files + strangers + 1) * sizeof *host->names);
     for (uint32_t i = 0; i < files->n_files; i++) {
         host->names[host->n_names++] = files->files[i].name;
     }
     for (uint32_t i = 0; i < strangers; i++) {
         host->names[host->n_names++] = files->strangers[i];
     }
-    return true;
 }
 
 void results_store_host_release(struct results_store_host *host)
@@ -87,11 +85,8 @@ static int read_file(struct results_store_host *host, const struct recoup_action
     }
     if (action->io.size > host->capacity) {
         free(host->buffer);
-        host->buffer = malloc(action->io.size);
-        host->capacity = host->buffer == NULL ? 0 : action->io.size;
-        if (host->buffer == NULL) {
-            return RECOUP_EIO;
-        }
+        host->buffer = util_malloc(action->io.size);
+        host->capacity = action->io.size;
     }
     size = results_store_read(host->fd, action->io.offset, host->buffer, action->io.size);
     if (size < 0) {
@@ -317,12 +312,10 @@ int results_store_read_log(struct results_store_reading *reading,
     }
     config.callbacks.on_checkpoint = no_checkpoint;
     config.callbacks.on_settled = no_settled;
-    reading->limits = calloc(files->n_files + 1, sizeof *reading->limits);
-    reading->counted = calloc(files->n_files + 1, sizeof *reading->counted);
-    if (results_store_host_init(&r.host, files, watch) && reading->limits != NULL &&
-        reading->counted != NULL) {
-        error = recoup__store_create(&config, &r.store);
-    }
+    reading->limits = util_calloc(files->n_files + 1, sizeof *reading->limits);
+    reading->counted = util_calloc(files->n_files + 1, sizeof *reading->counted);
+    results_store_host_init(&r.host, files, watch);
+    error = recoup__store_create(&config, &r.store);
     if (error == 0) {
         error = run(&r, files);
     }

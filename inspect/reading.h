@@ -23,8 +23,8 @@ struct results_store_host {
     char created[32]; // last; a listing shows it, although nothing is created
 };
 
-// False when out of memory. To be released in both cases.
-bool results_store_host_init(struct results_store_host *host,
+// To be released.
+void results_store_host_init(struct results_store_host *host,
                              const struct results_store_files *files,
                              const struct results_store_watch *watch);
 void results_store_host_release(struct results_store_host *host);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "inspect/recover.h"
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/sort.h"
 
@@ -22,7 +23,6 @@ struct run {
     bool gathered;
     bool asking;
     bool ended;
-    bool out_of_memory;
     int64_t now_ns;
     int64_t waiting_since_ns;
 };
@@ -67,10 +67,7 @@ static void take_reset(struct run *r, const struct recoup_action *action)
     if (!action->reset_subtasks.confirm) {
         return;
     }
-    if (!UTIL_ARRAY_RESERVE(r->confirms, r->confirms_capacity, r->n_confirms + 1)) {
-        r->out_of_memory = true;
-        return;
-    }
+    UTIL_ARRAY_RESERVE(r->confirms, r->confirms_capacity, r->n_confirms + 1);
     r->confirms[r->n_confirms++] = action->reset_subtasks.reset;
 }
 
@@ -113,8 +110,7 @@ static void step(struct run *r, const struct recoup_event *event)
     int error = recoup_step(r->recovery->job, r->now_ns, event, &update);
 
     if (error == RECOUP_ENOMEM) {
-        r->out_of_memory = true;
-        return;
+        util_out_of_memory();
     }
     if (error != 0) {
         r->recovery->error = error;
@@ -156,11 +152,7 @@ static void gather(struct run *r)
             n += held(&tracks->stages[i].subtasks[k]) ? 1 : 0;
         }
     }
-    r->partitions = calloc((size_t)n + 1, sizeof *r->partitions);
-    if (r->partitions == NULL) {
-        r->out_of_memory = true;
-        return;
-    }
+    r->partitions = util_calloc((size_t)n + 1, sizeof *r->partitions);
     for (uint32_t i = 0; i < tracks->n_stages; i++) {
         for (uint32_t k = 0; k < tracks->stages[i].parallelism; k++) {
             const struct results_store_subtask *s = &tracks->stages[i].subtasks[k];
@@ -186,7 +178,7 @@ static bool report(struct run *r)
     if (!r->gathered) {
         gather(r);
     }
-    if (r->out_of_memory || first == r->n_partitions) {
+    if (first == r->n_partitions) {
         return false;
     }
     while (r->next_partition < r->n_partitions &&
@@ -245,7 +237,7 @@ static void run_to_end(struct run *r)
 
     event.start.epoch = results_store_epoch(r->recovery->files);
     step(r, &event);
-    for (uint64_t i = 0; i < STEPS_MAX && !r->ended && !r->out_of_memory; i++) {
+    for (uint64_t i = 0; i < STEPS_MAX && !r->ended; i++) {
         if (r->host.cancelled) {
             return;
         }
@@ -270,12 +262,6 @@ static int create(struct results_store_recovery *recovery)
     return recoup_create(&config, &recovery->job);
 }
 
-static enum results_store_outcome out_of_memory(struct results_text *message)
-{
-    results_text_add(message, "out of memory");
-    return RESULTS_STORE_UNREAD;
-}
-
 // What the files hold, record by record.
 static enum results_store_outcome scan_files(struct results_store_recovery *recovery,
                                              struct results_text *message)
@@ -283,17 +269,15 @@ static enum results_store_outcome scan_files(struct results_store_recovery *reco
     struct results_store_scan scan;
     enum results_store_step found = RESULTS_STORE_FILE;
     enum results_store_outcome outcome = RESULTS_STORE_INTACT;
-    bool ok = results_store_scan_init(&scan, recovery->files, recovery->watch);
+    results_store_scan_init(&scan, recovery->files, recovery->watch);
 
-    while (ok && found < RESULTS_STORE_DONE) {
+    while (found < RESULTS_STORE_DONE) {
         found = results_store_scan_next(&scan);
         if (found == RESULTS_STORE_RECORD) {
-            ok = results_store_track_file(&recovery->tracks, &scan.record);
+            results_store_track_file(&recovery->tracks, &scan.record);
         }
     }
-    if (!ok) {
-        outcome = out_of_memory(message);
-    } else if (found > RESULTS_STORE_DONE) {
+    if (found > RESULTS_STORE_DONE) {
         outcome = results_store_scan_outcome(&scan, found, message);
     }
     results_store_scan_release(&scan);
@@ -309,8 +293,7 @@ static int on_record(void *context, const struct recoup__record *record,
 }
 
 // What of it the recovery reads.
-static enum results_store_outcome read_log(struct results_store_recovery *recovery,
-                                           struct results_text *message)
+static enum results_store_outcome read_log(struct results_store_recovery *recovery)
 {
     struct recoup__store_callbacks callbacks = {.context = &recovery->tracks,
                                                 .on_record = on_record};
@@ -320,50 +303,46 @@ static enum results_store_outcome read_log(struct results_store_recovery *recove
 
     results_store_reading_release(&reading);
     if (status == RESULTS_STORE_READ_ENOMEM) {
-        return out_of_memory(message);
+        util_out_of_memory();
     }
     return status == RESULTS_STORE_READ_CANCELLED ? RESULTS_STORE_CANCELLED : RESULTS_STORE_INTACT;
 }
 
-static bool make_graph(struct results_store_recovery *recovery)
+static void make_graph(struct results_store_recovery *recovery)
 {
     const struct results_store_tracks *tracks = &recovery->tracks;
     uint32_t *parallelism;
-    bool ok;
 
     if (recovery->config != NULL) {
-        return results_store_graph_config(&recovery->graph, recovery->config);
+        results_store_graph_config(&recovery->graph, recovery->config);
+        return;
     }
-    parallelism = calloc((size_t)tracks->n_stages + 1, sizeof *parallelism);
-    for (uint32_t i = 0; i < tracks->n_stages && parallelism != NULL; i++) {
+    parallelism = util_calloc((size_t)tracks->n_stages + 1, sizeof *parallelism);
+    for (uint32_t i = 0; i < tracks->n_stages; i++) {
         parallelism[i] = tracks->stages[i].parallelism;
     }
-    ok = parallelism != NULL &&
-         results_store_graph_infer(&recovery->graph, parallelism, tracks->n_stages,
-                                   tracks->n_coordinators);
+    results_store_graph_infer(&recovery->graph, parallelism, tracks->n_stages,
+                              tracks->n_coordinators);
     free(parallelism);
-    return ok;
 }
 
-static enum results_store_outcome perform(struct results_store_recovery *recovery,
-                                          struct results_text *message)
+static enum results_store_outcome perform(struct results_store_recovery *recovery)
 {
     struct run r;
     enum results_store_outcome outcome = RESULTS_STORE_INTACT;
 
     memset(&r, 0, sizeof r);
     r.recovery = recovery;
-    if (!results_store_host_init(&r.host, recovery->files, recovery->watch)) {
-        return out_of_memory(message);
-    }
+    results_store_host_init(&r.host, recovery->files, recovery->watch);
     recovery->error = create(recovery);
     recovery->started = recovery->error == 0;
     if (recovery->started) {
         run_to_end(&r);
     }
-    if (recovery->error == RECOUP_ENOMEM || r.out_of_memory) {
-        outcome = out_of_memory(message);
-    } else if (r.host.cancelled) {
+    if (recovery->error == RECOUP_ENOMEM) {
+        util_out_of_memory();
+    }
+    if (r.host.cancelled) {
         outcome = RESULTS_STORE_CANCELLED;
     } else if (recovery->started) {
         struct recoup_stats stats;
@@ -396,12 +375,13 @@ enum results_store_outcome results_store_recover(struct results_store_recovery *
         }
     }
     if (outcome == RESULTS_STORE_INTACT) {
-        outcome = read_log(recovery, message);
+        outcome = read_log(recovery);
     }
-    if (outcome == RESULTS_STORE_INTACT && !make_graph(recovery)) {
-        outcome = out_of_memory(message);
+    if (outcome != RESULTS_STORE_INTACT) {
+        return outcome;
     }
-    return outcome == RESULTS_STORE_INTACT ? perform(recovery, message) : outcome;
+    make_graph(recovery);
+    return perform(recovery);
 }
 
 void results_store_recovery_release(struct results_store_recovery *recovery)

@@ -7,9 +7,11 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "util/allocate.h"
+
 #define READ_BYTES (1u << 20)
 
-bool results_store_scan_init(struct results_store_scan *scan,
+void results_store_scan_init(struct results_store_scan *scan,
                              const struct results_store_files *files,
                              const struct results_store_watch *watch)
 {
@@ -22,8 +24,7 @@ bool results_store_scan_init(struct results_store_scan *scan,
     recoup__memory_init(&scan->memory, &allocator);
     recoup__scanner_init(&scan->scanner, &scan->memory);
     recoup__decoder_init(&scan->decoder, &scan->memory);
-    scan->buffer = malloc(READ_BYTES);
-    return scan->buffer != NULL;
+    scan->buffer = util_malloc(READ_BYTES);
 }
 
 static void close_file(struct results_store_scan *scan)

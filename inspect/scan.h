@@ -47,8 +47,8 @@ struct results_store_scan {
     bool stop;
 };
 
-// False when out of memory. To be released in both cases. `watch` may be NULL.
-bool results_store_scan_init(struct results_store_scan *scan,
+// To be released. `watch` may be NULL.
+void results_store_scan_init(struct results_store_scan *scan,
                              const struct results_store_files *files,
                              const struct results_store_watch *watch);
 void results_store_scan_release(struct results_store_scan *scan);

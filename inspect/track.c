@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "recovery/replay.h"
+#include "util/allocate.h"
 
 struct fate_words {
     const char *name;
@@ -54,48 +55,42 @@ struct results_store_subtask *results_store_track_find(struct results_store_trac
     return &tracks->stages[stage].subtasks[subtask];
 }
 
-static bool initialize(struct results_store_tracks *tracks, uint32_t stage, uint32_t parallelism)
+static void initialize(struct results_store_tracks *tracks, uint32_t stage, uint32_t parallelism)
 {
     struct results_store_subtask *subtasks;
 
     if (stage >= RECOUP_STAGES_MAX || parallelism > RECOUP_PARALLELISM_MAX) {
-        return true; // the recovery refuses such a record
+        return; // the recovery refuses such a record
     }
     if (stage >= tracks->n_stages) {
         struct results_store_stage *stages =
-            realloc(tracks->stages, (stage + 1) * sizeof *stages);
+            util_realloc(tracks->stages, (stage + 1) * sizeof *stages);
 
-        if (stages == NULL) {
-            return false;
-        }
         memset(stages + tracks->n_stages, 0, (stage + 1 - tracks->n_stages) * sizeof *stages);
         tracks->stages = stages;
         tracks->n_stages = stage + 1;
     }
     if (parallelism <= tracks->stages[stage].parallelism) {
-        return true;
+        return;
     }
-    subtasks = realloc(tracks->stages[stage].subtasks, parallelism * sizeof *subtasks);
-    if (subtasks == NULL) {
-        return false;
-    }
+    subtasks = util_realloc(tracks->stages[stage].subtasks, parallelism * sizeof *subtasks);
     memset(subtasks + tracks->stages[stage].parallelism, 0,
            (parallelism - tracks->stages[stage].parallelism) * sizeof *subtasks);
     tracks->stages[stage].subtasks = subtasks;
     tracks->stages[stage].parallelism = parallelism;
-    return true;
 }
 
-bool results_store_track_file(struct results_store_tracks *tracks,
+void results_store_track_file(struct results_store_tracks *tracks,
                               const struct recoup__record *record)
 {
     struct results_store_subtask *subtask;
 
     if (record->type == RECOUP__RECORD_INITIALIZED) {
-        return initialize(tracks, record->initialized.stage, record->initialized.parallelism);
+        initialize(tracks, record->initialized.stage, record->initialized.parallelism);
+        return;
     }
     if (record->type != RECOUP__RECORD_FINISHED && record->type != RECOUP__RECORD_SNAPSHOT) {
-        return true;
+        return;
     }
     for (uint32_t i = 0; i < record->finished.n_snapshots; i++) {
         uint32_t coordinator = record->finished.snapshots[i].coordinator;
@@ -108,7 +103,6 @@ bool results_store_track_file(struct results_store_tracks *tracks,
     if (subtask != NULL && record->type == RECOUP__RECORD_FINISHED) {
         subtask->flags |= RESULTS_STORE_IN_FILES;
     }
-    return true;
 }
 
 static void read_finished(struct results_store_tracks *tracks, const struct recoup__record *record)

@@ -57,8 +57,8 @@ struct results_store_tracks {
 
 void results_store_tracks_release(struct results_store_tracks *tracks);
 
-// A record as it stands in the files. False when out of memory.
-bool results_store_track_file(struct results_store_tracks *tracks,
+// A record as it stands in the files.
+void results_store_track_file(struct results_store_tracks *tracks,
                               const struct recoup__record *record);
 // A record as the recovery reads it, in its order.
 void results_store_track_read(struct results_store_tracks *tracks,

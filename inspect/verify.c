@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "util/allocate.h"
+
 // Where the checks are.
 struct place {
     bool first_record; // of the file
@@ -461,20 +463,17 @@ enum results_store_outcome results_store_verify(struct results_store_verificatio
     struct verify v = {
         .out = verification, .files = files, .options = &options, .watch = watch};
     struct results_store_watch monotone = {.go_on = go_on, .context = &v};
-    enum results_store_outcome outcome = RESULTS_STORE_UNREAD;
+    enum results_store_outcome outcome;
 
     memset(verification, 0, sizeof *verification);
     verification->profile = profile;
     v.hardened = profile == RECOUP_PROFILE_HARDENED;
-    verification->findings = calloc(RESULTS_STORE_FINDINGS_MAX, sizeof *verification->findings);
-    v.findings_before = calloc(RESULTS_STORE_FINDINGS_MAX, sizeof *v.findings_before);
+    verification->findings =
+        util_calloc(RESULTS_STORE_FINDINGS_MAX, sizeof *verification->findings);
+    v.findings_before = util_calloc(RESULTS_STORE_FINDINGS_MAX, sizeof *v.findings_before);
     results_store_options(files, profile, &options);
-    if (results_store_scan_init(&v.scan, files, &monotone) && verification->findings != NULL &&
-        v.findings_before != NULL) {
-        outcome = read_all(&v, &monotone, message);
-    } else {
-        results_text_add(message, "out of memory");
-    }
+    results_store_scan_init(&v.scan, files, &monotone);
+    outcome = read_all(&v, &monotone, message);
     results_store_scan_release(&v.scan);
     free(v.findings_before);
     return outcome;

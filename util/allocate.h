@@ -8,11 +8,11 @@
 
 #include <stdlib.h>
 
-#define UTIL_EXIT_MEMORY 7 // the exit code of a system error
+#define UTIL_EXIT_FATAL 7 // the exit code of a system error
 
-// Prints "recoup: " and `message` to standard error, and exits with UTIL_EXIT_MEMORY. No cleanup
-// runs, so do not allocate while a temporary file has a name.
-_Noreturn void util_exit_memory(const char *message);
+// Prints "recoup: " and `message` to standard error, and exits with UTIL_EXIT_FATAL. The only
+// cleanup is to delete the open temporary files of util/replace_file.h.
+_Noreturn void util_fatal(const char *message);
 // The same with the message "out of memory".
 _Noreturn void util_out_of_memory(void);
 // Returns `pointer`, the result of another library's allocation, or exits if it is NULL.
@@ -28,5 +28,8 @@ void *util_realloc(void *pointer, size_t size) __attribute__((returns_nonnull));
 char *util_strdup(const char *string) __attribute__((malloc, returns_nonnull));
 // As strndup.
 char *util_strndup(const char *string, size_t size) __attribute__((malloc, returns_nonnull));
+
+// Returns a string formatted as by printf.
+char *util_format(const char *format, ...) __attribute__((format(printf, 1, 2), returns_nonnull));
 
 #endif

@@ -31,17 +31,15 @@ static void reserve(void *array, size_t *capacity, uint64_t needed, size_t size,
     *capacity = wanted;
 }
 
-bool util_array_reserve(void *array, size_t *capacity, uint64_t needed, size_t size)
+void util_array_reserve(void *array, size_t *capacity, uint64_t needed, size_t size)
 {
     reserve(array, capacity, needed, size, SIZE_MAX);
-    return true;
 }
 
-bool util_array_reserve_u32(void *array, uint32_t *capacity, uint64_t needed, size_t size)
+void util_array_reserve_u32(void *array, uint32_t *capacity, uint64_t needed, size_t size)
 {
     size_t wide = *capacity;
     // One less than the maximum, so that a caller's count + 1 never wraps.
     reserve(array, &wide, needed, size, UINT32_MAX - 1);
     *capacity = (uint32_t)wide;
-    return true;
 }

@@ -4,7 +4,6 @@
 #ifndef RECOUP_UTIL_ARRAY_H
 #define RECOUP_UTIL_ARRAY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -18,8 +17,8 @@
         &(items), &(capacity), (needed), sizeof(*(items))) // NOLINT(bugprone-sizeof-expression)
 
 // The function behind the macro. `array` is the address of the pointer to items of `size` bytes.
-bool util_array_reserve(void *array, size_t *capacity, uint64_t needed, size_t size);
+void util_array_reserve(void *array, size_t *capacity, uint64_t needed, size_t size);
 // The same for a 32-bit capacity.
-bool util_array_reserve_u32(void *array, uint32_t *capacity, uint64_t needed, size_t size);
+void util_array_reserve_u32(void *array, uint32_t *capacity, uint64_t needed, size_t size);
 
 #endif

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#define _XOPEN_SOURCE 700
+#define _DEFAULT_SOURCE // mkstemps
 #include "util/replace_file.h"
 
 #include <dirent.h>
@@ -16,23 +16,7 @@
 #include <sys/xattr.h>
 #endif
 
-// Writes and closes a file that open returned.
-static int write_and_close(int fd, const struct results_text *text, bool is_durable)
-{
-    int error;
-
-    if (fd < 0) {
-        return errno;
-    }
-    error = results_text_write(text, fd);
-    if (error == 0 && is_durable && fsync(fd) != 0) {
-        error = errno;
-    }
-    if (close(fd) != 0 && error == 0) {
-        error = errno;
-    }
-    return error;
-}
+#include "util/allocate.h"
 
 // Whether `name` is TARGET.PID.tmp, and that process has ended.
 static bool is_abandoned(const char *name, const char *target)
@@ -53,8 +37,9 @@ static bool is_abandoned(const char *name, const char *target)
 static void remove_abandoned(const char *target)
 {
     const char *slash = strrchr(target, '/');
-    char *path = slash != NULL ? strndup(target, (size_t)(slash - target) + 1) : strdup(".");
-    DIR *folder = path != NULL ? opendir(path) : NULL;
+    char *path =
+        slash != NULL ? util_strndup(target, (size_t)(slash - target) + 1) : util_strdup(".");
+    DIR *folder = opendir(path);
 
     free(path);
     if (folder == NULL) {
@@ -90,27 +75,22 @@ static int copy_access_list(const char *from, int fd)
     return 0;
 }
 
-static int write_temporary(struct util_staged_file *staged, const struct results_text *text,
-                           const struct stat *old)
+static int create_temporary(struct util_staged_file *staged, const struct stat *old)
 {
     // The old file may be private, so nobody else may open the new one before it has its mode.
     (void)unlink(staged->temporary);
-    int fd = open(staged->temporary, O_WRONLY | O_CLOEXEC | O_CREAT | O_EXCL,
-                  old != NULL ? 0600 : 0666);
-    if (fd >= 0 && old != NULL) {
-        staged->changes_owner = fchown(fd, old->st_uid, old->st_gid) != 0;
-        int error = copy_access_list(staged->target, fd);
-        error = error == 0 && fchmod(fd, old->st_mode & 0777) != 0 ? errno : error;
-        if (error != 0) {
-            (void)close(fd);
-            return error;
-        }
+    staged->fd =
+        open(staged->temporary, O_WRONLY | O_CLOEXEC | O_CREAT | O_EXCL, old != NULL ? 0600 : 0666);
+    staged->is_open = staged->fd >= 0;
+    if (!staged->is_open || old == NULL) {
+        return staged->is_open ? 0 : errno;
     }
-    return write_and_close(fd, text, true);
+    staged->changes_owner = fchown(staged->fd, old->st_uid, old->st_gid) != 0;
+    int error = copy_access_list(staged->target, staged->fd);
+    return error == 0 && fchmod(staged->fd, old->st_mode & 0777) != 0 ? errno : error;
 }
 
-int util_staged_write(struct util_staged_file *staged, const char *path,
-                      const struct results_text *text, uint64_t unique)
+int util_staged_open(struct util_staged_file *staged, const char *path, uint64_t unique)
 {
     struct stat status;
     bool exists = stat(path, &status) == 0;
@@ -119,27 +99,39 @@ int util_staged_write(struct util_staged_file *staged, const char *path,
     if (!exists && errno != ENOENT) {
         return errno;
     }
+    // A pipe or a device cannot be replaced, and has no content that could be lost.
+    if (exists && !S_ISREG(status.st_mode)) {
+        staged->fd = open(path, O_WRONLY | O_CLOEXEC);
+        staged->is_open = staged->fd >= 0;
+        return staged->is_open ? 0 : errno;
+    }
     // A symbolic link keeps pointing to the file, which is replaced where it really is.
-    staged->target = exists ? realpath(path, NULL) : strdup(path);
+    staged->target = exists ? realpath(path, NULL) : util_strdup(path);
     if (staged->target == NULL) {
         return errno;
     }
-    size_t size = strlen(staged->target) + sizeof(".18446744073709551615.tmp");
-    staged->temporary = malloc(size);
-    if (staged->temporary == NULL) {
-        return ENOMEM;
-    }
     remove_abandoned(staged->target);
-    (void)snprintf(staged->temporary, size, "%s.%" PRIu64 ".tmp", staged->target, unique);
-    return write_temporary(staged, text, exists ? &status : NULL);
+    staged->temporary = util_format("%s.%" PRIu64 ".tmp", staged->target, unique);
+    return create_temporary(staged, exists ? &status : NULL);
+}
+
+int util_staged_write(struct util_staged_file *staged, const char *path,
+                      const struct results_text *text, uint64_t unique)
+{
+    int error = util_staged_open(staged, path, unique);
+
+    error = error == 0 ? results_text_write(text, staged->fd) : error;
+    return error == 0 && staged->temporary != NULL && fsync(staged->fd) != 0 ? errno : error;
 }
 
 int util_staged_commit(struct util_staged_file *staged)
 {
-    if (staged->temporary == NULL || staged->target == NULL) {
+    if (!staged->is_open) {
         return EINVAL;
     }
-    if (rename(staged->temporary, staged->target) != 0) {
+    staged->is_open = false;
+    if (close(staged->fd) != 0 ||
+        (staged->temporary != NULL && rename(staged->temporary, staged->target) != 0)) {
         return errno;
     }
     free(staged->temporary);
@@ -149,6 +141,9 @@ int util_staged_commit(struct util_staged_file *staged)
 
 void util_staged_release(struct util_staged_file *staged)
 {
+    if (staged->is_open) {
+        (void)close(staged->fd);
+    }
     if (staged->temporary != NULL) {
         (void)unlink(staged->temporary);
     }
@@ -157,16 +152,21 @@ void util_staged_release(struct util_staged_file *staged)
     *staged = (struct util_staged_file){0};
 }
 
+int util_temporary_open(const char *folder, const char *stem, char **path)
+{
+    int length = snprintf(NULL, 0, ".%ld.tmp", (long)getpid());
+
+    *path =
+        util_format("%s/%s-XXXXXX.%ld.tmp", folder != NULL && folder[0] != '\0' ? folder : "/tmp",
+                    stem, (long)getpid());
+    return mkstemps(*path, length);
+}
+
 int results_replace_file(const char *path, const struct results_text *text, uint64_t unique)
 {
     struct util_staged_file staged;
-    struct stat status;
-    int error;
+    int error = util_staged_write(&staged, path, text, unique);
 
-    if (stat(path, &status) == 0 && !S_ISREG(status.st_mode)) {
-        return write_and_close(open(path, O_WRONLY | O_CLOEXEC), text, false);
-    }
-    error = util_staged_write(&staged, path, text, unique);
     error = error == 0 ? util_staged_commit(&staged) : error;
     util_staged_release(&staged);
     return error;

@@ -12,19 +12,27 @@
 // written directly. Temporary files of this path whose process has ended are removed.
 int results_replace_file(const char *path, const struct results_text *text, uint64_t unique);
 
-// The same in two steps, for several files that should be replaced together.
+// The same in steps, for a long output or for files that should be replaced together. The file
+// stays open until the end, so that util_fatal finds and deletes it.
 struct util_staged_file {
-    char *target, *temporary;
+    char *target, *temporary; // NULL for a pipe or a device
+    int fd;
+    bool is_open;
     bool changes_owner; // this user may not give the new file the old one's owner and group
 };
-// Writes the temporary file, with the permissions of the regular file at `path` if there is one.
-// Returns 0 or an errno value. To be released in both cases. It returns ENOMEM and does not exit,
-// so that the caller can delete the files that it has already staged.
+// Creates the temporary file, with the permissions of the regular file at `path` if there is one.
+// Returns 0 or an errno value. To be released in both cases.
+int util_staged_open(struct util_staged_file *staged, const char *path, uint64_t unique);
+// The same, and writes the text durably.
 int util_staged_write(struct util_staged_file *staged, const char *path,
                       const struct results_text *text, uint64_t unique);
-// Renames it to the target. Returns 0 or an errno value.
+// Closes it and renames it to the target. Returns 0 or an errno value.
 int util_staged_commit(struct util_staged_file *staged);
 // Deletes the temporary file unless it was committed. Accepts a zeroed one.
 void util_staged_release(struct util_staged_file *staged);
+
+// Creates and opens a private file in `folder`, or in /tmp if that is NULL or empty. Returns the
+// descriptor, or -1 with errno. The caller deletes the file, and frees `*path` in both cases.
+int util_temporary_open(const char *folder, const char *stem, char **path);
 
 #endif

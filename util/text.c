@@ -32,7 +32,7 @@ void results_text_clear(struct results_text *text)
 void results_text_reserve(struct results_text *text, size_t more)
 {
     if (more >= RESULTS_TEXT_MAX - text->size) {
-        util_exit_memory("an output exceeds the size limit of 1 GiB");
+        util_fatal("an output exceeds the size limit of 1 GiB");
     }
     UTIL_ARRAY_RESERVE(text->data, text->capacity, text->size + more + 1);
 }

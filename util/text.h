@@ -17,7 +17,6 @@ struct results_text {
     char *data; // not terminated; see results_text_string
     size_t size;
     size_t capacity;
-    bool failed; // never set by util/
 };
 
 void results_text_init(struct results_text *text);    // empty; takes no memory

@@ -28,11 +28,8 @@ const struct advice_withheld *advice_find_withheld(const struct advice *advice,
 
 void advice_withhold(struct advice *advice, const struct advice_withheld *withheld)
 {
-    if (advise_job_check(&advice->job,
-                         UTIL_ARRAY_RESERVE(advice->withheld, advice->withheld_capacity,
-                                            advice->n_withheld + 1))) {
-        advice->withheld[advice->n_withheld++] = *withheld;
-    }
+    UTIL_ARRAY_RESERVE(advice->withheld, advice->withheld_capacity, advice->n_withheld + 1);
+    advice->withheld[advice->n_withheld++] = *withheld;
 }
 
 void advice_explain_withheld(const struct advice_withheld *withheld, struct results_text *text)

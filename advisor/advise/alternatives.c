@@ -74,7 +74,6 @@ static void offer_withheld(struct advice *advice, const struct advice_withheld *
                    hazard->name);
     (void)snprintf(alternative.fix.cost, sizeof(alternative.fix.cost),
                    "It is not among the changes, because %s.", results_text_string(&reason));
-    (void)advise_job_check(&advice->job, !reason.failed);
     results_text_release(&reason);
     (void)simulate(advice, &alternative, NULL);
     add(advice, &alternative);

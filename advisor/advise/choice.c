@@ -25,38 +25,35 @@ struct advice_choice advice_choice_without(struct advice_choice choice, const st
     return choice;
 }
 
-static bool build_fixes(const struct hazard_context *context, const struct advice_choice *choice,
+static void build_fixes(const struct hazard_context *context, const struct advice_choice *choice,
                         struct hazard_report *plan)
 {
     const struct hazard *restart = hazard_find("NO-RESTART");
     if (choice->replaces_restart_strategy && !advice_choice_skips(choice, restart)) {
         struct hazard_finding finding;
         hazard_remedy(context, restart, &finding);
-        if (hazard_finding_is_open(&finding) && finding.fix.n_options > 0 &&
-            !hazard_report_add(plan, &finding)) {
-            return false;
+        if (hazard_finding_is_open(&finding) && finding.fix.n_options > 0) {
+            hazard_report_add(plan, &finding);
         }
     }
-    return hazard_plan_extend(context, choice->skipped, plan);
+    hazard_plan_extend(context, choice->skipped, plan);
 }
 
 // The timeouts come first, because other fixes follow from them. They are then moved to the end.
-static bool build_with_timeouts(const struct hazard_context *context,
+static void build_with_timeouts(const struct hazard_context *context,
                                 const struct advice_choice *choice, struct hazard_report *plan)
 {
     struct hazard_finding timeouts;
     advice_timeouts_fix(context, plan, &choice->timeouts, &timeouts);
     if (timeouts.fix.n_options == 0 || advice_choice_skips(choice, timeouts.hazard)) {
-        return true;
+        return;
     }
     hazard_report_release(plan);
-    if (!hazard_report_add(plan, &timeouts) || !build_fixes(context, choice, plan)) {
-        return false;
-    }
+    hazard_report_add(plan, &timeouts);
+    build_fixes(context, choice, plan);
     advice_timeouts_complete(context, plan, &timeouts);
     memmove(plan->findings, plan->findings + 1, (plan->n_findings - 1) * sizeof(*plan->findings));
     plan->findings[plan->n_findings - 1] = timeouts;
-    return true;
 }
 
 void advice_build_plan(struct advice *advice, const struct advice_choice *choice,
@@ -66,8 +63,8 @@ void advice_build_plan(struct advice *advice, const struct advice_choice *choice
     context.job.min_duration_ns = choice->shortens_flush ? 0 : context.job.min_duration_ns;
     context.job.needs_parallelism = choice->raises_parallelism;
     hazard_report_release(plan);
-    (void)advise_job_check(&advice->job, build_fixes(&context, choice, plan) &&
-                                             build_with_timeouts(&context, choice, plan));
+    build_fixes(&context, choice, plan);
+    build_with_timeouts(&context, choice, plan);
 }
 
 struct advise_trials advice_try(struct advice *advice, const struct advice_choice *choice,

@@ -62,7 +62,7 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
     if (advise_job_open(job, input) != ADVISE_OK) {
         return job->status;
     }
-    (void)advise_job_check(job, hazard_lint(&job->context, &advice->findings));
+    hazard_lint(&job->context, &advice->findings);
     if (input->path == NULL) {
         advice_build_plan(advice, &(struct advice_choice){.shortens_flush = false}, &advice->plan);
         advice_review_plan(advice);

@@ -8,12 +8,6 @@
 #include "advisor/advise/advice.h"
 #include "flink/hazards/check.h"
 
-static void append(struct advice *advice, struct hazard_report *report,
-                   const struct hazard_finding *finding)
-{
-    (void)advise_job_check(&advice->job, hazard_report_add(report, finding));
-}
-
 // Replaces the message of a finding whose fix is not recommended by the reason.
 static void explain_omission(struct advice *advice, struct hazard_finding *finding)
 {
@@ -31,7 +25,7 @@ static void explain_omission(struct advice *advice, struct hazard_finding *findi
                                       : "was not clearly better in the simulation",
                             lacks_fix ? advice->withheld[0].finding.hazard->name : "");
     }
-    if (advise_job_check(&advice->job, !text.failed) && text.size > 0) {
+    if (text.size > 0) {
         (void)snprintf(finding->message, sizeof(finding->message), "%s",
                        results_text_string(&text));
     }
@@ -41,7 +35,7 @@ static void explain_omission(struct advice *advice, struct hazard_finding *findi
 static void add_findings(struct advice *advice, const struct hazard_context *context)
 {
     struct hazard_report left;
-    (void)advise_job_check(&advice->job, hazard_lint(context, &left));
+    hazard_lint(context, &left);
     for (uint32_t i = 0; i < left.n_findings; i++) {
         struct hazard_finding *finding = &left.findings[i];
         bool needs_suppression = finding->exemption != NULL && finding->accepted == NULL &&
@@ -49,7 +43,7 @@ static void add_findings(struct advice *advice, const struct hazard_context *con
         explain_omission(advice, finding);
         if (needs_suppression || hazard_finding_is_open(finding) ||
             (!context->job.is_known && finding->accepted == NULL)) {
-            append(advice, &advice->risks, finding);
+            hazard_report_add(&advice->risks, finding);
         }
     }
     hazard_report_release(&left);
@@ -69,7 +63,7 @@ static void add_residual_risks(struct advice *advice, const struct hazard_contex
         if (hazard->residual != NULL && !is_exempt &&
             hazard_report_find(&advice->risks, hazard) == NULL) {
             (void)snprintf(finding.message, sizeof(finding.message), "%s", hazard->residual);
-            append(advice, &advice->risks, &finding);
+            hazard_report_add(&advice->risks, &finding);
         }
     }
 }
@@ -84,7 +78,7 @@ static void add_silent_host(struct advice *advice)
         (void)snprintf(finding.message, sizeof(finding.message),
                        "The results leave out a TaskManager's node that vanishes, which can stall "
                        "the job. --rate taskmanager-node-loss=RATE includes it.");
-        append(advice, &advice->risks, &finding);
+        hazard_report_add(&advice->risks, &finding);
     }
 }
 
@@ -92,16 +86,16 @@ void advice_review_plan(struct advice *advice)
 {
     const struct hazard_context context = advice_context_with_plan(advice);
     for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
-        append(advice, &advice->changes, &advice->plan.findings[i]);
+        hazard_report_add(&advice->changes, &advice->plan.findings[i]);
     }
-    (void)advise_job_check(&advice->job, hazard_plan_add_exempt(&context, &advice->changes));
+    hazard_plan_add_exempt(&context, &advice->changes);
     add_findings(advice, &context);
     // STOP remains if -Xrs cannot be recommended. lint does not report it.
     struct hazard_finding stop;
     hazard_remedy(&context, hazard_find("STOP"), &stop);
     if (stop.message[0] != '\0' && hazard_finding_is_open(&stop)) {
         explain_omission(advice, &stop);
-        append(advice, &advice->risks, &stop);
+        hazard_report_add(&advice->risks, &stop);
     }
     add_residual_risks(advice, &context);
     add_silent_host(advice);
@@ -132,12 +126,11 @@ static void add_observed_risk(struct advice *advice, const struct hazard *hazard
                             finding.accepted->line);
     }
     (void)snprintf(finding.message, sizeof(finding.message), "%s", results_text_string(&text));
-    (void)advise_job_check(&advice->job, !text.failed);
     results_text_release(&text);
     if (is_listed) {
         advice->risks.findings[index] = finding;
     } else {
-        append(advice, &advice->risks, &finding);
+        hazard_report_add(&advice->risks, &finding);
     }
 }
 

@@ -46,13 +46,10 @@ static void write_map(const char *key, const struct hazard_overrides *list,
             util_yaml_scalar(text, results_text_string(&path));
             results_text_clear(&path);
             scenario_set_redact(&path, set);
-            results_text_format(text, ": %s\n",
-                                path.failed ? "" : results_text_string(&path) + length + 1);
+            results_text_format(text, ": %s\n", results_text_string(&path) + length + 1);
         }
-        text->failed = text->failed || path.failed;
         results_text_release(&path);
     }
-    text->failed = text->failed || list->failed;
 }
 
 static void write_settings(struct advise_job *job, struct results_text *text)
@@ -68,7 +65,6 @@ static void write_settings(struct advise_job *job, struct results_text *text)
     }
     scenario_failure_faults(&job->scenario, &job->input.failure, &faults);
     hazard_overrides_add(&settings, "faults=%s", results_text_string(&faults));
-    settings.failed = settings.failed || faults.failed;
     write_map("set", &settings, text);
     results_text_release(&faults);
     hazard_overrides_release(&settings);
@@ -165,11 +161,10 @@ static bool is_rejected(struct advice *advice, const char *key, const char *valu
     struct hazard_report after = {0};
     bool is_new = false;
     hazard_fix_set(&context, &change.fix, HAZARD_JOBMANAGER, key, value);
-    if (advise_job_check(&advice->job, hazard_lint(&context, &before) &&
-                                           hazard_report_add(&advice->plan, &change))) {
-        (void)advise_job_check(&advice->job, hazard_lint(&context, &after));
-        advice->plan.n_findings--;
-    }
+    hazard_lint(&context, &before);
+    hazard_report_add(&advice->plan, &change);
+    hazard_lint(&context, &after);
+    advice->plan.n_findings--;
     for (uint32_t i = 0; i < after.n_findings; i++) {
         is_new = is_new || results_rule_is_new(&after.findings[i], &before);
     }
@@ -320,7 +315,6 @@ static void write_given_axis(const char *vary, struct results_text *text)
     results_text_add(text, "path: ");
     util_yaml_scalar(text, results_text_string(&path));
     results_text_format(text, "\n    values: [%s]\n", vary + length + 1);
-    text->failed = text->failed || path.failed;
     results_text_release(&path);
 }
 
@@ -357,7 +351,6 @@ void advice_write_sweep(struct advice *advice, const char *path, bool has_timeou
     if (has_timeouts && n_vary == 0) {
         advice_write_timeout_sweeps(advice, text);
     }
-    (void)advise_job_check(job, !text->failed && !axes.failed && !about.failed);
     results_text_release(&about);
     results_text_release(&axes);
 }

@@ -198,7 +198,6 @@ static void write_ladder(const struct cluster *c, const struct ladder *ladder,
         scenario_failure_faults(&job->scenario, &failure, text);
         results_text_add(text, "}\n");
     }
-    text->failed = text->failed || about.failed;
     results_text_release(&about);
 }
 

@@ -28,7 +28,7 @@ int advice_adopt_tuning(struct advice *advice, struct survey *survey)
     int code = tradeoff_find(&tradeoff, survey);
     advice->is_tuned = code == SQLITE_OK && tradeoff_is_conclusive(&tradeoff);
     for (uint32_t i = 0; code == SQLITE_OK && i < advice->plan.n_findings; i++) {
-        code = hazard_report_add(&tuned, &advice->plan.findings[i]) ? code : SQLITE_NOMEM;
+        hazard_report_add(&tuned, &advice->plan.findings[i]);
     }
     code = code == SQLITE_OK ? tradeoff_add_options(&tradeoff, &advice->job.context, &tuned) : code;
     const struct hazard_finding *tuning = hazard_report_find(&tuned, hazard_find("TUNING"));
@@ -63,10 +63,9 @@ void advice_tune(struct advice *advice)
         return;
     }
     advice_write_sweep(advice, job->input.path, false, &text);
-    if (job->status == ADVISE_OK &&
-        advise_job_check(
-            job, scenario_sweep_import(&sweep, ADVICE_SWEEP_NAME, &text, results_import_scenario,
-                                       job->input.overrides->held) != SCENARIO_ENOMEM)) {
+    if (job->status == ADVISE_OK) {
+        (void)scenario_or_exit(scenario_sweep_import(
+            &sweep, ADVICE_SWEEP_NAME, &text, results_import_scenario, job->input.overrides->held));
         enum advise_status status =
             job->input.sweep(job->input.execute_context, &sweep, adopt, advice);
         // The test for harm can have failed in the meantime.

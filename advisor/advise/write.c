@@ -13,6 +13,7 @@
 #include "flink/hazards/print.h"
 #include "flink/hazards/superseded.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/input/codec.h"
 #include "util/shown.h"
@@ -46,11 +47,6 @@ __attribute__((format(printf, 5, 6))) static bool fail(struct advice_write *writ
     return false;
 }
 
-static bool fail_without_memory(struct advice_write *write)
-{
-    return fail(write, ADVICE_WRITE_FAILED, NULL, 0, "out of memory");
-}
-
 // --- the files -----------------------------------------------------------------------------------
 
 // Returns 0 or an errno value.
@@ -65,10 +61,7 @@ static int read_bytes(const char *path, struct stat *status, struct results_text
     for (ssize_t got = 1; error == 0 && got != 0;) {
         got = read(fd, chunk, sizeof(chunk));
         results_text_bytes(bytes, chunk, got > 0 ? (size_t)got : 0);
-        error = got < 0 && errno != EINTR             ? errno
-                : bytes->failed                       ? ENOMEM
-                : bytes->size > CONFIG_FILE_BYTES_MAX ? EFBIG
-                                                      : 0;
+        error = got < 0 && errno != EINTR ? errno : bytes->size > CONFIG_FILE_BYTES_MAX ? EFBIG : 0;
     }
     (void)close(fd);
     return error;
@@ -91,18 +84,15 @@ static bool check_is_file(struct advice_write *write, const char *path)
 
 static bool read_files(struct advice_write *write, const struct config *config)
 {
-    write->files = calloc((size_t)config->n_overlays + 1, sizeof(*write->files));
-    if (write->files == NULL) {
-        return fail_without_memory(write);
-    }
+    write->files = util_calloc((size_t)config->n_overlays + 1, sizeof(*write->files));
     for (uint32_t i = 0; i <= config->n_overlays; i++) {
         const char *path = i == 0 ? config->path : config->overlays[i - 1];
         if (!check_is_file(write, path)) {
             return false;
         }
         struct advice_file *file = &write->files[write->n_files++];
-        file->path = strdup(path);
-        int error = file->path != NULL ? read_bytes(path, &file->status, &file->before) : ENOMEM;
+        file->path = util_strdup(path);
+        int error = read_bytes(path, &file->status, &file->before);
         if (error != 0) {
             return fail(write, ADVICE_WRITE_FAILED, path, 0, "cannot read it: %s", strerror(error));
         }
@@ -168,9 +158,7 @@ static bool add_edit(struct advice_write *write, const struct hazard_context *co
         if (!is_same_file(&status, &file->status)) {
             continue;
         }
-        if (!UTIL_ARRAY_RESERVE(file->edits, file->edits_capacity, file->n_edits + 1)) {
-            return fail_without_memory(write);
-        }
+        UTIL_ARRAY_RESERVE(file->edits, file->edits_capacity, file->n_edits + 1);
         file->name = name;
         file->edits[file->n_edits++] = edit;
         return true;
@@ -249,7 +237,7 @@ static bool collect_edits(struct advice_write *write, const struct advice *advic
         }
         ok = !advice_is_for_file(option) || add_option(write, context, option);
     }
-    if (unknown.size > 0 || unknown.failed) {
+    if (unknown.size > 0) {
         ok = fail(write, ADVICE_WRITE_REFUSED, context->config_path, 0,
                   "the changes have a YOUR-... placeholder; set %s yourself, then repeat the "
                   "command",
@@ -275,10 +263,12 @@ static bool edit_files(struct advice_write *write)
                         "the file is compressed; decompress it first");
         }
         int code = config_edit(&file->before, file->edits, file->n_edits, &file->after, &refusal);
+        if (code == CONFIG_ENOMEM) {
+            util_out_of_memory();
+        }
         if (code != CONFIG_OK) {
-            return code == CONFIG_ENOMEM ? fail_without_memory(write)
-                                         : fail(write, ADVICE_WRITE_REFUSED, file->name,
-                                                refusal.line, "%s; " BY_HAND, refusal.reason);
+            return fail(write, ADVICE_WRITE_REFUSED, file->name, refusal.line, "%s; " BY_HAND,
+                        refusal.reason);
         }
         if (!check_writable(write, file)) {
             return false;
@@ -347,7 +337,7 @@ bool advice_write_prepare(struct advice_write *write, const struct advise_input 
     enum advise_status status = advise_job_open(&job, input);
     const struct config *config = status == ADVISE_OK ? hazard_file(&job.context) : NULL;
     if (status == ADVISE_NO_MEMORY) {
-        (void)fail_without_memory(write);
+        util_out_of_memory();
     } else if (status == ADVISE_OK && config == NULL) {
         (void)fail(write, ADVICE_WRITE_REFUSED, NULL, 0, "%s; " NAME_THE_FILE,
                    input->overrides->text != NULL ? "a recorded job's options cannot be changed"
@@ -365,8 +355,8 @@ static bool verify(struct advice_write *write, const struct advice *advice)
 {
     struct results_text difference = {0};
     int code = advice_write_verify(write, advice, &difference);
-    if (code == CONFIG_ENOMEM || difference.failed) {
-        (void)fail_without_memory(write);
+    if (code == CONFIG_ENOMEM) {
+        util_out_of_memory();
     } else if (code != CONFIG_OK && check_unchanged(write)) {
         (void)fail(write, ADVICE_WRITE_REFUSED, advice->job.context.config_path, 0,
                    "after the edit, %s; make the changes by hand",

@@ -14,7 +14,7 @@
 enum advice_write_status {
     ADVICE_WRITE_OK,      // also if there was nothing to change
     ADVICE_WRITE_REFUSED, // the input cannot be edited
-    ADVICE_WRITE_FAILED,  // a file cannot be written or has changed, or memory ran out
+    ADVICE_WRITE_FAILED,  // a file cannot be written or has changed
     ADVICE_WRITE_INTERRUPTED
 };
 

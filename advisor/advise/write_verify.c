@@ -6,6 +6,7 @@
 
 #include "advisor/advise/write.h"
 #include "flink/hazards/check.h"
+#include "util/allocate.h"
 
 const struct hazard_option *advice_next_option(const struct advice *advice,
                                                struct advice_cursor *cursor)
@@ -57,8 +58,8 @@ struct layers {
 
 static int read_layers(struct layers *layers, const struct advice_write *write, bool is_edited)
 {
-    layers->files = calloc(write->n_files, sizeof(*layers->files));
-    int code = layers->files != NULL ? CONFIG_OK : CONFIG_ENOMEM;
+    layers->files = util_calloc(write->n_files, sizeof(*layers->files));
+    int code = CONFIG_OK;
     for (uint32_t i = 0; code == CONFIG_OK && i < write->n_files; i++) {
         const struct advice_file *file = &write->files[i];
         struct config_file *layer = &layers->files[layers->n++];
@@ -225,15 +226,14 @@ static int load_edited(const struct advice_write *write, const struct advice *ad
     const struct util_held *fetched = overrides.held;
     struct hazard_overrides rest = {0};
     struct util_held held = {0};
-    bool ok = true;
-    for (uint32_t i = 0; ok && i < layers->n + (fetched != NULL ? fetched->n : 0); i++) {
+    for (uint32_t i = 0; i < layers->n + (fetched != NULL ? fetched->n : 0); i++) {
         const struct util_held_input *input =
             i >= layers->n ? &fetched->inputs[i - layers->n] : NULL;
         struct results_text text = {0};
         results_text_bytes(&text, input != NULL ? input->text.data : layers->files[i].text,
                            input != NULL ? input->text.size : layers->files[i].size);
-        ok = util_held_add(&held, input != NULL ? input->name : write->files[i].path, &text,
-                           input != NULL && input->is_imported) != NULL;
+        (void)util_held_add(&held, input != NULL ? input->name : write->files[i].path, &text,
+                            input != NULL && input->is_imported);
     }
     for (uint32_t i = 0; i < plan->n_sets; i++) {
         if (!is_in_files(write, advice, plan->sets[i])) {
@@ -241,9 +241,8 @@ static int load_edited(const struct advice_write *write, const struct advice *ad
         }
     }
     overrides.held = &held;
-    int code = ok && !rest.failed ? scenario_load_with(scenario, advice->job.input.path, &overrides,
-                                                       rest.sets, rest.n_sets)
-                                  : SCENARIO_ENOMEM;
+    int code =
+        scenario_load_with(scenario, advice->job.input.path, &overrides, rest.sets, rest.n_sets);
     hazard_overrides_release(&rest);
     util_held_release(&held);
     return code;
@@ -280,9 +279,8 @@ static int compare_scenarios(const struct advice_write *write, const struct advi
     struct scenario simulated = {0};
     struct scenario edited = {0};
     advise_variant_overrides(job, &(struct advise_variant){.plan = &advice->plan}, &plan);
-    int code = plan.failed ? SCENARIO_ENOMEM
-                           : scenario_load_with(&simulated, job->input.path, job->input.overrides,
-                                                plan.sets, plan.n_sets);
+    int code = scenario_load_with(&simulated, job->input.path, job->input.overrides, plan.sets,
+                                  plan.n_sets);
     code = code == SCENARIO_OK ? load_edited(write, advice, layers, &plan, &edited) : code;
     const char *path = code == SCENARIO_OK ? missing_value(write, &simulated, &edited) : NULL;
     path = code == SCENARIO_OK && path == NULL ? missing_value(write, &edited, &simulated) : path;
@@ -294,9 +292,7 @@ static int compare_scenarios(const struct advice_write *write, const struct advi
     scenario_release(&simulated);
     scenario_release(&edited);
     hazard_overrides_release(&plan);
-    return code == SCENARIO_ENOMEM               ? CONFIG_ENOMEM
-           : code == SCENARIO_OK && path == NULL ? CONFIG_OK
-                                                 : CONFIG_INVALID;
+    return scenario_or_exit(code) == SCENARIO_OK && path == NULL ? CONFIG_OK : CONFIG_INVALID;
 }
 
 int advice_write_verify(const struct advice_write *write, const struct advice *advice,

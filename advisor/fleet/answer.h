@@ -89,8 +89,8 @@ struct fleet_answer {
 
 // The period of the recordings: from the first start to the last end, in whole days.
 int64_t fleet_recorded_period_ns(const struct fleet_job *jobs, uint32_t n_jobs);
-// Adds up and ranks the jobs. Returns false when out of memory. Release it in both cases.
-bool fleet_answer_find(struct fleet_answer *answer);
+// Adds up and ranks the jobs. The answer must be released.
+void fleet_answer_find(struct fleet_answer *answer);
 // Frees what fleet_answer_find allocated.
 void fleet_answer_release(struct fleet_answer *answer);
 

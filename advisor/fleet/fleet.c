@@ -8,6 +8,7 @@
 #include "advisor/advise/plan.h"
 #include "advisor/advise/experiments/sequence.h"
 #include "advisor/fleet/parts.h"
+#include "util/allocate.h"
 
 #define SEEDS_OF_SEVERAL_JOBS 20u
 
@@ -113,8 +114,7 @@ static void measure_crashes(struct campaign_fleet *fleet, uint32_t n_cases)
         for (uint32_t i = 0; i < fleet->n_jobs; i++) {
             struct fleet_job *job = &fleet->jobs[i];
             if (c == 0 && job->facts.state == FLEET_JOB) {
-                job->cases = calloc(n_cases, sizeof(*job->cases));
-                (void)advise_job_check(&advice->job, job->cases != NULL);
+                job->cases = util_calloc(n_cases, sizeof(*job->cases));
             }
             if (job->cases == NULL) {
                 continue;
@@ -145,20 +145,18 @@ static void measure_months(struct campaign_fleet *fleet, uint32_t n_cases, int64
 {
     struct advise_job *job = &fleet->advice.job;
     size_t n = (size_t)fleet->n_jobs + 1;
-    int64_t *durations_ns = calloc(n, sizeof(*durations_ns));
-    uint32_t *workers = calloc(n, sizeof(*workers));
-    uint64_t *slots = calloc(n, sizeof(*slots));
-    struct advise_monthly *months = calloc(n, sizeof(*months));
-    bool ok = durations_ns != NULL && workers != NULL && slots != NULL && months != NULL;
-    (void)advise_job_check(job, ok);
-    for (uint32_t i = 0; ok && i < fleet->n_jobs; i++) {
+    int64_t *durations_ns = util_calloc(n, sizeof(*durations_ns));
+    uint32_t *workers = util_calloc(n, sizeof(*workers));
+    uint64_t *slots = util_calloc(n, sizeof(*slots));
+    struct advise_monthly *months = util_calloc(n, sizeof(*months));
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
         const struct fleet_facts *facts = &fleet->jobs[i].facts;
         skip_if_too_exposed(&fleet->jobs[i], &job->input.rates);
         durations_ns[i] = facts->state == FLEET_JOB ? facts->makespan_ns : 0;
         workers[i] = facts->workers;
         slots[i] = facts->slots;
     }
-    for (uint32_t c = 0; ok && c < n_cases; c++) {
+    for (uint32_t c = 0; c < n_cases; c++) {
         const struct advise_variant variant = variant_of(&fleet->advice, c);
         advise_monthly_estimate(job, &variant,
                                 &(struct advise_schedule){period_ns, durations_ns, workers, slots},
@@ -209,8 +207,7 @@ static bool check_configuration(struct campaign_fleet *fleet)
         (struct scenario_overrides){.text = &fleet->probe_text, .held = input.overrides->held};
     input.overrides = &fleet->probe;
     input.path = "probe";
-    return advise_job_check(&fleet->advice.job, !fleet->probe_text.failed) &&
-           advise_job_open(&fleet->advice.job, &input) == ADVISE_OK;
+    return advise_job_open(&fleet->advice.job, &input) == ADVISE_OK;
 }
 
 // Returns whether there is an answer, and sets the message otherwise.

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "advisor/fleet/parts.h"
+#include "util/allocate.h"
 
 #define ITEM_WALL_NS INT64_C(900000000000) // 15 min
 
@@ -41,24 +42,23 @@ static void skip(struct fleet_job *job, const char *reason)
                    (int)FLEET_MESSAGE_SIZE - 1, reason);
 }
 
-// Returns false when out of memory. A malformed reply is ignored, so its item stays missing.
-static bool take_facts(struct fleet_job *job, const char *bytes, size_t size)
+// A malformed reply is ignored, so its item stays missing.
+static void take_facts(struct fleet_job *job, const char *bytes, size_t size)
 {
     struct fleet_facts facts;
     if (size <= sizeof(facts) || bytes[size - 1] != '\0') {
-        return true;
+        return;
     }
     memcpy(&facts, bytes, sizeof(facts));
     if (facts.state == FLEET_NEW || facts.state > FLEET_OUT) {
-        return true;
+        return;
     }
     facts.message[sizeof(facts.message) - 1] = '\0';
     job->facts = facts;
     if (bytes[sizeof(facts)] == '\0') {
-        return true;
+        return;
     }
-    job->scenario = strdup(bytes + sizeof(facts));
-    return job->scenario != NULL;
+    job->scenario = util_strdup(bytes + sizeof(facts));
 }
 
 // Returns the size of the runs at the start of `bytes`, or 0 if they are malformed.
@@ -71,39 +71,38 @@ static size_t size_of_runs(const char *bytes, size_t size)
     return n <= size && advise_runs_size(n) <= size ? advise_runs_size(n) : 0;
 }
 
-// The result is as that of take_facts.
-static bool take_runs(struct pass *pass, uint64_t item, const char *bytes, size_t size)
+// Also ignores a malformed reply.
+static void take_runs(struct pass *pass, uint64_t item, const char *bytes, size_t size)
 {
     const struct fleet_request *request = pass->request;
     size_t at = FLEET_MESSAGE_SIZE;
     if (size >= at && bytes[0] != '\0') {
         skip(job_of(pass, item), bytes);
-        return true;
+        return;
     }
     for (uint32_t i = 0; i < request->n_trials; i++) {
         size_t part = size > at ? size_of_runs(bytes + at, size - at) : 0;
         if (part == 0) {
-            return true;
+            return;
         }
         at += part;
     }
     at = FLEET_MESSAGE_SIZE;
     for (uint32_t i = 0; i < request->n_trials; i++) {
         size_t part = size_of_runs(bytes + at, size - at);
-        struct advise_runs *runs = malloc(part > 0 ? part : 1);
-        if (runs == NULL) {
-            return false;
-        }
+        struct advise_runs *runs = util_malloc(part);
         request->trials[i]->jobs[item] = memcpy(runs, bytes + at, part);
         at += part;
     }
-    return true;
 }
 
-static bool take_reply(struct pass *pass, uint64_t item, const void *bytes, size_t size)
+static void take_reply(struct pass *pass, uint64_t item, const void *bytes, size_t size)
 {
-    return pass->request == NULL ? take_facts(job_of(pass, item), bytes, size)
-                                 : take_runs(pass, item, bytes, size);
+    if (pass->request == NULL) {
+        take_facts(job_of(pass, item), bytes, size);
+    } else {
+        take_runs(pass, item, bytes, size);
+    }
 }
 
 // --- callbacks of the pool -----------------------------------------------------------------------
@@ -138,11 +137,11 @@ static bool end_item(void *context, uint64_t item, const struct campaign_outcome
     struct fleet_job *job = job_of(pass, item);
     pass->n_ended++;
     if (outcome->end == CAMPAIGN_ANSWERED) {
-        bool ok = take_reply(pass, item, outcome->bytes, outcome->size);
-        if (ok && pass->request != NULL && job->facts.state == FLEET_JOB) {
+        take_reply(pass, item, outcome->bytes, outcome->size);
+        if (pass->request != NULL && job->facts.state == FLEET_JOB) {
             fleet_store_put(pass->store, pass->key, job, outcome->bytes, outcome->size);
         }
-        return advise_job_check(&pass->fleet->advice.job, ok);
+        return true;
     }
     if (outcome->end == CAMPAIGN_LIMITED) {
         skip(job, outcome->out_of_memory ? "out of memory; try fewer processes (-j 1)"
@@ -193,8 +192,7 @@ static void run_pass(struct pass *pass)
         struct results_text reply = {0};
         if (pass->request != NULL && is_missing(pass, item) &&
             fleet_store_get(pass->store, pass->key, job_of(pass, item), &reply)) {
-            (void)advise_job_check(job,
-                                   !reply.failed && take_reply(pass, item, reply.data, reply.size));
+            take_reply(pass, item, reply.data, reply.size);
         }
         results_text_release(&reply);
     }

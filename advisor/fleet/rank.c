@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "advisor/fleet/answer.h"
+#include "util/allocate.h"
 #include "util/sort.h"
 
 #define HARM_MIN_NS 1e9
@@ -102,15 +103,12 @@ static void find_harms(struct fleet_answer *a)
     util_sort(a->harms, a->n_harms, sizeof(*a->harms), is_more_harmful, NULL);
 }
 
-bool fleet_answer_find(struct fleet_answer *a)
+void fleet_answer_find(struct fleet_answer *a)
 {
     size_t n_fixes = a->advice->plan.n_findings;
-    a->order = calloc((size_t)a->n_jobs + 1, sizeof(*a->order));
-    a->harms = calloc(a->n_jobs * n_fixes + 1, sizeof(*a->harms));
-    a->total = calloc(FLEET_WITHOUT + n_fixes, sizeof(*a->total));
-    if (a->order == NULL || a->harms == NULL || a->total == NULL) {
-        return false;
-    }
+    a->order = util_calloc((size_t)a->n_jobs + 1, sizeof(*a->order));
+    a->harms = util_calloc(a->n_jobs * n_fixes + 1, sizeof(*a->harms));
+    a->total = util_calloc(FLEET_WITHOUT + n_fixes, sizeof(*a->total));
     for (uint32_t i = 0; i < a->n_jobs; i++) {
         if (a->jobs[i].cases != NULL) {
             a->order[a->n_order++] = i;
@@ -119,7 +117,6 @@ bool fleet_answer_find(struct fleet_answer *a)
     }
     util_sort(a->order, a->n_order, sizeof(*a->order), is_more_affected, a);
     find_harms(a);
-    return true;
 }
 
 void fleet_answer_release(struct fleet_answer *a)

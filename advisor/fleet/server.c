@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "advisor/fleet/parts.h"
+#include "util/allocate.h"
 
 static bool is_failure(enum rest_status status)
 {
@@ -92,11 +93,8 @@ enum rest_status fleet_server_fetch(struct fleet_server *server, const struct re
                                "archives",
                                CAMPAIGN_FLEET_FILES_MAX);
     }
-    server->jobs = status == REST_OK ? calloc(listed.n + 1, sizeof(*server->jobs)) : NULL;
-    if (status == REST_OK && server->jobs == NULL) {
-        status = rest_complain(client, REST_FAILED, address->base, "", "out of memory");
-    }
-    if (server->jobs != NULL) {
+    if (status == REST_OK) {
+        server->jobs = util_calloc(listed.n + 1, sizeof(*server->jobs));
         status = fetch_all(server, client, address, &listed, events);
     }
     free(listed.ids);

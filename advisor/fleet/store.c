@@ -94,12 +94,10 @@ void fleet_store_commit_if_due(struct fleet_store *store, int64_t now_ns)
 // --- the cache -----------------------------------------------------------------------------------
 
 // Hashes and releases a text.
-static void make_key(struct fleet_store *store, struct results_text *text,
-                     char key[RESULTS_KEY_SIZE])
+static void make_key(struct results_text *text, char key[RESULTS_KEY_SIZE])
 {
     const char *part = results_text_string(text);
     results_key(&part, 1, key);
-    check(store, text->failed ? SQLITE_NOMEM : SQLITE_OK);
     results_text_release(text);
 }
 
@@ -128,7 +126,7 @@ bool fleet_store_open(struct fleet_store *store, const char *path, const struct 
     for (uint32_t i = 0; i < input->overrides->n_sets; i++) {
         results_text_format(&text, "%s\n", input->overrides->sets[i]);
     }
-    make_key(store, &text, store->key);
+    make_key(&text, store->key);
     return !store->failed;
 }
 
@@ -139,7 +137,7 @@ void fleet_store_key(struct fleet_store *store, const struct advise_job *job,
     struct results_text text = {0};
     results_text_format(&text, "%s %u %zu ", store->key, types, sizeof(struct results_observation));
     advise_variant_key(job, variant, &text);
-    make_key(store, &text, key);
+    make_key(&text, key);
 }
 
 static void put_cache_keys(struct results_statement *s, const char *key,

@@ -94,7 +94,6 @@ static void add_name(struct util_table *table, const struct fleet_job *job)
     struct results_text name = {0};
     results_shown(&name, job->name);
     util_table_add(table, results_text_string(&name));
-    table->cells.failed = table->cells.failed || name.failed;
     results_text_release(&name);
 }
 

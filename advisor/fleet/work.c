@@ -48,9 +48,7 @@ enum advise_status fleet_job_open(const struct campaign_fleet *fleet, const stru
     input.overrides = &source->overrides;
     input.execute = execute_here;
     input.execute_context = source;
-    *opened = (struct advise_job){.status = ADVISE_NO_MEMORY};
-    return source->path.failed || source->text.failed ? opened->status
-                                                      : advise_job_open(opened, &input);
+    return advise_job_open(opened, &input);
 }
 
 void fleet_source_release(struct fleet_source *source)
@@ -99,7 +97,7 @@ static bool is_table_of_scenario(const char *path)
 void fleet_take_message(char message[FLEET_MESSAGE_SIZE], const char *path,
                         struct results_text *errors)
 {
-    const char *text = errors->failed ? "out of memory" : results_text_string(errors);
+    const char *text = results_text_string(errors);
     size_t size = strlen(path);
     // The message is printed on one line after the name of the file.
     text += strncmp(text, path, size) == 0 ? size + strspn(text + size, ": ") : 0;
@@ -197,7 +195,6 @@ void fleet_work_read(const struct campaign_fleet *fleet, const struct fleet_job 
     }
     campaign_reply_add(reply, &found.facts, sizeof(found.facts));
     campaign_reply_add(reply, scenario, strlen(scenario) + 1);
-    reply->failed = reply->failed || path.failed || recorded.scenario.failed;
     results_import_job_release(&recorded);
     results_text_release(&path);
 }

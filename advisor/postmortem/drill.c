@@ -235,7 +235,6 @@ void drill_text(const struct drill *drill, const struct results_style *style,
     results_page_line(&page);
     for (size_t i = 0; i < STEP_COUNT; i++) {
         print_step(&page, i, results_text_string(&texts[i]), results_text_string(&commands[i]));
-        text->failed = text->failed || texts[i].failed || commands[i].failed;
         results_text_release(&texts[i]);
         results_text_release(&commands[i]);
     }

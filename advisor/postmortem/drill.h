@@ -18,7 +18,7 @@ struct drill {                  // everything here is borrowed
     struct results_summary summary; // of runs with that crash; has no runs without a job
 };
 
-// Appends the instructions. Sets `text->failed` when out of memory.
+// Appends the instructions.
 void drill_text(const struct drill *drill, const struct results_style *style,
                 struct results_text *text);
 

@@ -5,18 +5,11 @@
 #define RECOUP_ADVISOR_POSTMORTEM_LOG_FILES_H
 
 #include "flink/logs/story.h"
-
-// The paths found in folders, which the story borrows. Starts zeroed.
-struct log_files {
-    char **paths;
-    uint32_t n_paths, capacity;
-};
+#include "util/walk.h"
 
 // Reads a file, or the files below a folder except hidden ones and links to folders. Returns false
-// after a message. Sets `story->failed` when out of memory.
-bool log_files_read(struct log_files *files, struct story *story, const char *path,
+// after a message. The story borrows the paths of `walk`.
+bool log_files_read(struct util_walk *walk, struct story *story, const char *path,
                     struct results_text *errors);
-// Frees the paths.
-void log_files_release(struct log_files *files);
 
 #endif

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "flink/hazards/check.h"
+#include "util/allocate.h"
 #include "util/json.h"
 
 static void put_option(struct results_json *json, const char *key, const char *value)
@@ -85,15 +86,13 @@ void logged_config_read(struct logged_config *logged, const struct story_process
     results_text_char(&lines, '\0');
     results_json_init(&json, &answer);
     results_json_array(&json);
-    if (!lines.failed) {
-        put_settings(&json, lines.data);
-    }
+    put_settings(&json, lines.data);
     put_strategy(&json, strategy != NULL ? strategy : "");
     results_json_end_array(&json);
-    int status = lines.failed || answer.failed
-                     ? CONFIG_ENOMEM
-                     : config_parse(&logged->file, process->file, answer.data, answer.size);
-    logged->failed = status == CONFIG_ENOMEM;
+    int status = config_parse(&logged->file, process->file, answer.data, answer.size);
+    if (status == CONFIG_ENOMEM) {
+        util_out_of_memory();
+    }
     logged->is_known = status == CONFIG_OK && process->settings.size > 0;
     logged->config =
         status == CONFIG_OK ? logged->file.configs[0] : *hazard_context_of_config(NULL).config;

@@ -10,7 +10,6 @@
 // It points into itself, so it must not be copied.
 struct logged_config {
     bool is_known; // otherwise `context` has Flink's defaults
-    bool failed;   // out of memory
     struct hazard_context context;
     struct config_file file;
     struct config config;

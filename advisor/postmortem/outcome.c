@@ -79,7 +79,6 @@ static bool overrides_strategy(struct inquiry *q)
     bool overrides = hazard_lookup(&cluster.context, CONFIG_MASTER, KEY_RESTART).is_set &&
                      !hazard_applies(&cluster.context, rule) &&
                      hazard_applies(&q->outcome->logged.context, rule);
-    q->outcome->failed = q->outcome->failed || cluster.failed;
     logged_config_release(&cluster);
     return overrides;
 }
@@ -111,10 +110,10 @@ static void add_remedy(struct inquiry *q, const struct hazard *hazard, int64_t j
     }
     context.applied = &outcome->plan;
     judge_remedy(&context, hazard, job_ns, &finding);
-    outcome->failed = !hazard_report_add(&q->remedied, &finding) || outcome->failed;
+    hazard_report_add(&q->remedied, &finding);
     const char *special = special_remedy(q, hazard);
     if (special == NULL && finding.fix.n_options > 0) {
-        outcome->failed = !hazard_report_add(&outcome->plan, &finding) || outcome->failed;
+        hazard_report_add(&outcome->plan, &finding);
     } else {
         results_text_format(&outcome->advice, "%s: %s", hazard->name,
                             special != NULL ? special : "");
@@ -153,7 +152,6 @@ static void take_failovers(struct inquiry *q)
         }
         q->outcome->hangs = verdict.hangs;
         q->outcome->is_at_least = q->outcome->is_at_least || f->how == STORY_DEATH_SILENT;
-        q->outcome->failed = q->outcome->failed || verdict.logged.failed;
         judge_release(&verdict);
     }
 }
@@ -529,14 +527,6 @@ static void sum_lost_work(struct inquiry *q)
     }
 }
 
-static void finish(struct inquiry *q)
-{
-    struct outcome *outcome = q->outcome;
-
-    outcome->failed = outcome->failed || outcome->logged.failed || outcome->advice.failed;
-    hazard_report_release(&q->remedied);
-}
-
 void outcome_of_run(struct outcome *outcome, const struct story *story, const struct story_run *run)
 {
     struct inquiry q = {.outcome = outcome, .story = story, .run = run};
@@ -569,7 +559,7 @@ void outcome_of_run(struct outcome *outcome, const struct story *story, const st
         judge_repetition(&q);
     }
     sum_lost_work(&q);
-    finish(&q);
+    hazard_report_release(&q.remedied);
 }
 
 bool outcome_of_startup(struct outcome *outcome, const struct story *story)
@@ -585,7 +575,7 @@ bool outcome_of_startup(struct outcome *outcome, const struct story *story)
             add_failure(&q, i, true);
         }
     }
-    finish(&q);
+    hazard_report_release(&q.remedied);
     return outcome->n_causes > 0;
 }
 
@@ -610,7 +600,7 @@ void outcome_of_trace(struct outcome *outcome, const struct bare_trace *bare)
         outcome->causes[0].quotes[0].text = strategy;
         outcome->reason = outcome->causes[0].title;
     }
-    finish(&q);
+    hazard_report_release(&q.remedied);
 }
 
 void outcome_release(struct outcome *outcome)

@@ -46,7 +46,6 @@ struct outcome {
     struct results_text advice;  // one paragraph per line
     struct hazard_report plan;   // the known issues that options fix, with those of the failovers
     struct logged_config logged; // of the last JobManager
-    bool failed;                 // out of memory
 };
 
 // Judges a run. To be released in any case.

@@ -341,7 +341,6 @@ static void put_run(struct results_text *page, const struct story *story,
     }
     results_text_add(page, run->n_failovers > 0 && outcome.advice.size > 0 ? "\n" : "");
     outcome_print_remedies(&outcome, page);
-    page->failed = page->failed || outcome.failed;
     outcome_release(&outcome);
 }
 
@@ -363,7 +362,6 @@ static void put_trace(struct results_text *page, const struct bare_trace *bare)
                         outcome.state != NULL ? "" : "the job's final state, ");
     outcome_print_causes(&outcome, page);
     outcome_print_remedies(&outcome, page);
-    page->failed = page->failed || outcome.failed;
     outcome_release(&outcome);
 }
 
@@ -378,7 +376,6 @@ static void put_startup(struct results_text *page, const struct story *story)
     } else if (story->bare.count == 0) {
         results_text_add(page, "No job starts in these logs. Add the JobManager logs.\n");
     }
-    page->failed = page->failed || outcome.failed;
     outcome_release(&outcome);
 }
 
@@ -411,8 +408,7 @@ static void put_story(struct results_text *page, const struct story *story,
     }
 }
 
-static void json_traces(struct results_text *page, struct results_json *json,
-                        const struct story *story)
+static void json_traces(struct results_json *json, const struct story *story)
 {
     results_json_key(json, "traces");
     results_json_array(json);
@@ -426,7 +422,6 @@ static void json_traces(struct results_text *page, struct results_json *json,
         outcome_causes_json(&outcome, json);
         outcome_remedies_json(&outcome, json);
         results_json_end_object(json);
-        page->failed = page->failed || outcome.failed;
         outcome_release(&outcome);
     }
     results_json_end_array(json);
@@ -445,7 +440,6 @@ static void json_story(struct results_text *page, const struct story *story,
     for (uint32_t i = 0; i < story->n_runs; i++) {
         outcome_of_run(&outcome, story, &story->runs[i]);
         outcome_json(&outcome, story, &story->runs[i], &json);
-        page->failed = page->failed || outcome.failed;
         outcome_release(&outcome);
     }
     results_json_end_array(&json);
@@ -455,7 +449,7 @@ static void json_story(struct results_text *page, const struct story *story,
         outcome_release(&outcome);
     }
     if (count_used_traces(story) > 0) {
-        json_traces(page, &json, story);
+        json_traces(&json, story);
     }
     results_json_key(&json, "failovers");
     results_json_array(&json);
@@ -510,7 +504,7 @@ enum results_postmortem results_postmortem_held(const char *const *files, uint32
                                                 struct results_text *errors)
 {
     struct model_result predicted = {.n_failovers = 0};
-    struct log_files found = {0};
+    struct util_walk found = {0};
     struct story story;
     enum results_postmortem outcome = RESULTS_POSTMORTEM_TOLD;
 
@@ -521,10 +515,11 @@ enum results_postmortem results_postmortem_held(const char *const *files, uint32
         }
     }
     outcome = story.n_logs == 0 ? RESULTS_POSTMORTEM_INVALID : outcome;
-    if (story.failed || (outcome == RESULTS_POSTMORTEM_TOLD && !story_tell(&story))) {
-        outcome = RESULTS_POSTMORTEM_NO_MEMORY;
-    } else if (outcome == RESULTS_POSTMORTEM_TOLD && scenario != NULL &&
-               !predict(&predicted, scenario, held, &story, errors)) {
+    if (outcome == RESULTS_POSTMORTEM_TOLD) {
+        story_tell(&story);
+    }
+    if (outcome == RESULTS_POSTMORTEM_TOLD && scenario != NULL &&
+        !predict(&predicted, scenario, held, &story, errors)) {
         outcome = RESULTS_POSTMORTEM_INVALID;
     } else if (outcome == RESULTS_POSTMORTEM_TOLD) {
         if (story.orphan != STORY_NONE) {
@@ -540,6 +535,6 @@ enum results_postmortem results_postmortem_held(const char *const *files, uint32
     }
     model_result_release(&predicted);
     story_release(&story);
-    log_files_release(&found);
+    util_walk_release(&found);
     return outcome;
 }

@@ -11,7 +11,6 @@ enum results_postmortem {
     RESULTS_POSTMORTEM_TOLD,
     RESULTS_POSTMORTEM_QUIET,   // reported as well, but the logs show no failover
     RESULTS_POSTMORTEM_INVALID, // a file is no log, or cannot be read; `errors` says which
-    RESULTS_POSTMORTEM_NO_MEMORY
 };
 
 // Reads logs and folders of logs, in any order. Appends each job's final state, lost work, causes,

@@ -12,6 +12,7 @@
 #include "scenarios/loader/scenario.h"
 #include "scenarios/loader/storage_profiles.h"
 #include "scenarios/loader/trial.h"
+#include "util/allocate.h"
 #include "util/memory_limit.h"
 #include "util/shown.h"
 
@@ -196,7 +197,7 @@ static bool open_job(const char *path, struct results_text *imported, struct res
     if (campaign_kind_of(path) == CAMPAIGN_KIND_OTHER) {
         bool is_exact = results_import_scenario(path, imported, errors);
 
-        if (errors->size > size || errors->failed) {
+        if (errors->size > size) {
             return false;
         }
         results_text_add(errors, is_exact ? ""
@@ -212,12 +213,11 @@ static bool is_valid(const char *path, const struct scenario_overrides *override
                      struct results_text *errors)
 {
     struct scenario scenario;
-    int status = scenario_load(&scenario, path, overrides);
+    int status = scenario_or_exit(scenario_load(&scenario, path, overrides));
 
     for (uint32_t i = 0; i < scenario.n_errors; i++) {
         results_message(errors, &scenario.errors[i], NULL);
     }
-    results_text_add(errors, status == SCENARIO_ENOMEM ? "out of memory\n" : "");
     scenario_release(&scenario);
     return status == SCENARIO_OK;
 }
@@ -237,17 +237,16 @@ bool predict(struct model_result *result, const char *scenario, const struct uti
     }
     t.overrides.held = held;
     t.overrides.text = imported.size > 0 ? &imported : NULL;
-    t.texts = calloc((size_t)story->n_failovers + 1, FAULT_SIZE);
-    t.faults = calloc((size_t)story->n_failovers + 1, sizeof *t.faults);
-    good = t.texts != NULL && t.faults != NULL;
-    if (good && story->n_failovers > 0) {
+    t.texts = util_calloc((size_t)story->n_failovers + 1, FAULT_SIZE);
+    t.faults = util_calloc((size_t)story->n_failovers + 1, sizeof *t.faults);
+    if (story->n_failovers > 0) {
         write_sets(story, scenario, &t.overrides, &sets);
         t.overrides.faults = t.faults;
         t.overrides.n_faults = story->n_failovers;
         t.overrides.sets = sets.list;
         t.overrides.n_sets = sets.n;
         good = strike(&t, result);
-    } else if (good) {
+    } else {
         good = is_valid(scenario, &t.overrides, errors);
     }
     results_text_release(&sets.texts);

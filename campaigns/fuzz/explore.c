@@ -23,10 +23,7 @@ static enum explore_status fail(struct explore *e, const char *message)
 
 static void add_point(struct explore *e, struct explore_point point)
 {
-    if (!UTIL_ARRAY_RESERVE(e->points, e->points_capacity, (uint64_t)e->n_points + 1)) {
-        e->is_out_of_memory = true;
-        return;
-    }
+    UTIL_ARRAY_RESERVE(e->points, e->points_capacity, (uint64_t)e->n_points + 1);
     memset(point.outcomes, EXPLORE_NO_RESULT, sizeof(point.outcomes));
     e->points[e->n_points++] = point;
 }
@@ -101,7 +98,7 @@ enum explore_status explore_plan(struct explore *e)
     }
     number_operations(e);
     e->runs_planned = e->n_points;
-    return e->is_out_of_memory ? fail(e, "out of memory") : EXPLORE_OK;
+    return EXPLORE_OK;
 }
 
 static void add_time(struct results_text *text, int64_t ns)
@@ -200,16 +197,14 @@ static bool next(void *context, uint64_t *run)
     return false;
 }
 
-static bool add_finding(struct explore *e, const struct fuzz_failure *failure, uint64_t run)
+static void add_finding(struct explore *e, const struct fuzz_failure *failure, uint64_t run)
 {
     uint32_t i = 0;
     while (i < e->n_findings && fuzz_failure_compare(&e->findings[i].failure, failure) < 0) {
         i++;
     }
     if (i == e->n_findings || fuzz_failure_compare(&e->findings[i].failure, failure) != 0) {
-        if (!UTIL_ARRAY_RESERVE(e->findings, e->findings_capacity, (uint64_t)e->n_findings + 1)) {
-            return false;
-        }
+        UTIL_ARRAY_RESERVE(e->findings, e->findings_capacity, (uint64_t)e->n_findings + 1);
         memmove(&e->findings[i + 1], &e->findings[i], (e->n_findings++ - i) * sizeof(*e->findings));
         e->findings[i] = (struct explore_finding){.failure = *failure, .example = run};
     }
@@ -219,7 +214,6 @@ static bool add_finding(struct explore *e, const struct fuzz_failure *failure, u
         finding->failure = *failure;
         finding->example = run;
     }
-    return true;
 }
 
 static void plan_second_crashes(struct explore *e, struct explore_point *point)
@@ -251,9 +245,7 @@ static bool done(void *context, uint64_t run, const struct campaign_outcome *out
         plan_second_crashes(e, point);
     }
     for (uint32_t i = 0; i < e->verdict.n_failures; i++) {
-        if (!add_finding(e, &e->verdict.failures[i], run)) {
-            return false;
-        }
+        add_finding(e, &e->verdict.failures[i], run);
     }
     return true;
 }
@@ -287,9 +279,7 @@ enum explore_status explore_run(struct explore *e)
         e->next = 0;
         result = campaign_pool_run(&options, &tasks, e->message, sizeof(e->message));
     }
-    return result == CAMPAIGN_STOPPED   ? fail(e, "out of memory")
-           : result == CAMPAIGN_OUTSIDE ? EXPLORE_SYSTEM_ERROR
-                                        : EXPLORE_OK;
+    return result == CAMPAIGN_OUTSIDE ? EXPLORE_SYSTEM_ERROR : EXPLORE_OK;
 }
 
 void explore_release(struct explore *e)

@@ -57,7 +57,6 @@ struct explore {
     // Private.
     size_t points_capacity;
     uint32_t findings_capacity;
-    bool is_out_of_memory;
     uint32_t crashes; // in each run of the current round
     uint64_t next;
     struct sim_arena arena;

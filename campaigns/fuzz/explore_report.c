@@ -8,6 +8,7 @@
 #include "campaigns/fuzz/explore.h"
 #include "campaigns/fuzz/fuzz.h"
 #include "flink/hazards/catalogue.h"
+#include "util/allocate.h"
 #include "util/shell.h"
 #include "util/sort.h"
 #include "util/units.h"
@@ -61,7 +62,6 @@ static void add_command(const struct explore *e, uint64_t run, struct results_te
                         e->scenario->config.seed, fuzz_stop_at_hours(e->duration_ns));
     results_shell_word(text, results_text_string(&faults));
     results_text_char(text, '\n');
-    text->failed = text->failed || faults.failed;
     results_text_release(&faults);
 }
 
@@ -101,7 +101,6 @@ static void add_windows(const struct timeline *t, uint32_t crashes, uint8_t outc
         results_text_format(text, "    and %" PRIu64 " more\n", n_windows - WINDOWS_SHOWN);
     }
     add_command(e, example, text);
-    text->failed = text->failed || lines.failed;
     results_text_release(&lines);
 }
 
@@ -135,15 +134,11 @@ static void add_findings(const struct explore *e, struct results_page *page)
 void explore_report(const struct explore *e, const struct results_style *style,
                     struct results_text *text)
 {
-    struct timeline t = {e, calloc(e->n_points, sizeof(*t.order))};
+    struct timeline t = {e, util_calloc(e->n_points, sizeof(*t.order))};
     struct results_page page;
     struct results_text words = {0};
     char duration[RESULTS_UNITS_SIZE];
     uint32_t n_unexplained = 0;
-    if (t.order == NULL) {
-        text->failed = true;
-        return;
-    }
     for (size_t i = 0; i < e->n_points; i++) {
         t.order[i] = i;
     }

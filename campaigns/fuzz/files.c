@@ -90,9 +90,7 @@ static int write_copy(const char *folder, struct fuzz_group *group, uint32_t cop
     results_text_clear(&group->path);
     results_text_format(&group->path, "%s%s%s.yaml", folder,
                         folder[strlen(folder) - 1] == '/' ? "" : "/", name);
-    int error = about.failed || text.failed || group->path.failed
-                    ? ENOMEM
-                    : create_file(results_text_string(&group->path), &text);
+    int error = create_file(results_text_string(&group->path), &text);
     results_text_release(&about);
     results_text_release(&text);
     return error;

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "util/allocate.h"
 #include "util/memory_limit.h"
 
 #define SMALL_STAGES_MAX 3u
@@ -27,7 +28,6 @@ void fuzz_overrides(const struct fuzz *fuzz, uint64_t run, struct fuzz_draw *dra
     if (fuzz->profile != NULL) {
         hazard_overrides_add(sets, "profile=%s", fuzz->profile);
     }
-    sets->failed = sets->failed || faults.failed;
     results_text_release(&faults);
 }
 
@@ -42,7 +42,7 @@ static int draw_run(const struct fuzz *fuzz, uint64_t run, struct fuzz_draw *dra
         struct scenario_overrides overrides = fuzz->overrides;
         overrides.seed_given = true;
         overrides.seed = draw->seed;
-        if (scenario != NULL && !sets.failed) {
+        if (scenario != NULL) {
             status =
                 scenario_load_with(scenario, fuzz->given->path, &overrides, sets.sets, sets.n_sets);
         }
@@ -52,7 +52,7 @@ static int draw_run(const struct fuzz *fuzz, uint64_t run, struct fuzz_draw *dra
     struct results_text text = {0};
     fuzz_draw_scenario(fuzz->seed, run, fuzz->profile != NULL ? fuzz->profile : "flink-1.20", draw,
                        &text);
-    if (scenario != NULL && !text.failed) {
+    if (scenario != NULL) {
         status = scenario_parse(scenario, "fuzz.yaml", text.data, text.size, NULL);
     }
     results_text_release(&text);
@@ -101,7 +101,7 @@ static bool search_next(void *context, uint64_t *run)
     return true;
 }
 
-// Returns the group of a failure, which is inserted if it is new; NULL when out of memory.
+// Returns the group of a failure, which is inserted if it is new.
 static struct fuzz_group *group_of(struct fuzz *fuzz, const struct fuzz_failure *failure)
 {
     uint32_t i = 0;
@@ -111,10 +111,7 @@ static struct fuzz_group *group_of(struct fuzz *fuzz, const struct fuzz_failure 
     if (i < fuzz->n_groups && fuzz_failure_compare(&fuzz->groups[i].failure, failure) == 0) {
         return &fuzz->groups[i];
     }
-    struct fuzz_group *groups = realloc(fuzz->groups, (fuzz->n_groups + 1u) * sizeof(*groups));
-    if (groups == NULL) {
-        return NULL;
-    }
+    struct fuzz_group *groups = util_realloc(fuzz->groups, (fuzz->n_groups + 1u) * sizeof(*groups));
     memmove(&groups[i + 1], &groups[i], (fuzz->n_groups - i) * sizeof(*groups));
     groups[i] = (struct fuzz_group){.failure = *failure,
                                     .first_run = UINT64_MAX,
@@ -172,9 +169,6 @@ static bool search_done(void *context, uint64_t run, const struct campaign_outco
     uint32_t size = verdict->n_stages + draw.n_faults;
     for (uint32_t i = 0; i < verdict->n_failures; i++) {
         struct fuzz_group *group = group_of(fuzz, &verdict->failures[i]);
-        if (group == NULL) {
-            return fail(fuzz, "out of memory");
-        }
         group->runs++;
         group->first_run = run < group->first_run ? run : group->first_run;
         if (add_example(group, (struct fuzz_example){run, size})) {
@@ -267,7 +261,6 @@ static void shrink_work(void *context, void *worker, uint64_t item, struct campa
             results_text_add(&best_body, results_text_string(&body));
             has_best = true;
         }
-        reply->failed = reply->failed || body.failed || best_body.failed;
         results_text_release(&body);
         scenario_release(&scenario);
     }
@@ -304,7 +297,7 @@ static bool shrink_done(void *context, uint64_t item, const struct campaign_outc
     memcpy(&group->shrunk, outcome->bytes, sizeof(group->shrunk));
     group->failure = group->shrunk.failure;
     group->body = campaign_reader_text(&reader);
-    return group->body != NULL || fail(fuzz, "out of memory");
+    return group->body != NULL || fail(fuzz, "a child process sent an incomplete result");
 }
 
 bool fuzz_shrink_all(struct fuzz *fuzz)

@@ -42,7 +42,6 @@ static void add_original(const struct fuzz *fuzz, uint64_t run, struct results_t
         results_shell_word(text, sets.sets[i]);
     }
     results_text_char(text, '\n');
-    text->failed = text->failed || sets.failed;
     hazard_overrides_release(&sets);
 }
 
@@ -102,7 +101,6 @@ static void add_next_steps(const struct fuzz_group *group, struct results_text *
         results_text_add(text, "\nTo see what happens in a run: recoup explain ");
         results_shell_file(text, results_text_string(&path));
         results_text_char(text, '\n');
-        text->failed = text->failed || path.failed;
         results_text_release(&path);
     }
     if (group->failure.root != MODEL_ROOT_UNKNOWN) {

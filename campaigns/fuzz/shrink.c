@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "scenarios/loader/simplify.h"
+#include "util/allocate.h"
 #include "util/json.h"
 
 // The limits count work, not time, so that the result is reproducible.
@@ -57,8 +58,7 @@ static enum attempt try_edit(struct shrinker *s, const struct scenario *from,
     }
     s->candidates++;
     scenario_release(next);
-    if (s->text.failed ||
-        scenario_parse(next, "shrunk.yaml", s->text.data, s->text.size, NULL) != SCENARIO_OK ||
+    if (scenario_parse(next, "shrunk.yaml", s->text.data, s->text.size, NULL) != SCENARIO_OK ||
         !still_fails(s, next)) {
         return REJECTED;
     }
@@ -115,18 +115,13 @@ static void write_body(struct shrinker *s, struct results_text *body)
     if (s->failure->hazard[0] != '\0') {
         add_expectation(&s->verdict, body);
     }
-    body->failed = body->failed || s->text.failed;
 }
 
 bool fuzz_shrink(const struct scenario *scenario, const struct fuzz_failure *failure,
                  bool is_isolated, struct sim_arena *arena, struct fuzz_shrunk *shrunk,
                  struct results_text *body)
 {
-    struct shrinker *s = calloc(1, sizeof(*s));
-    if (s == NULL) {
-        body->failed = true;
-        return false;
-    }
+    struct shrinker *s = util_calloc(1, sizeof(*s));
     s->name = scenario->name;
     s->failure = failure;
     s->is_isolated = is_isolated;

@@ -359,19 +359,11 @@ static void deliver_frames(struct pool *pool, struct pool_worker *worker)
     }
 }
 
-static bool make_room(struct pool *pool, struct pool_worker *worker)
-{
-    if (!UTIL_ARRAY_RESERVE(worker->bytes, worker->capacity, worker->size + POOL_READ_BYTES)) {
-        break_off(pool, "out of memory for the result of a child process", "");
-        return false;
-    }
-    return true;
-}
-
 // Reads what there is. Returns false at the end of the pipe.
 static bool read_answers(struct pool *pool, struct pool_worker *worker)
 {
-    while (!pool->stopped && !pool->broken && make_room(pool, worker)) {
+    while (!pool->stopped && !pool->broken) {
+        UTIL_ARRAY_RESERVE(worker->bytes, worker->capacity, worker->size + POOL_READ_BYTES);
         ssize_t n =
             read(worker->answers, worker->bytes + worker->size, worker->capacity - worker->size);
 
@@ -458,7 +450,7 @@ static void report_crash(struct pool *pool, struct pool_worker *worker, int stat
     outcome.signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
     outcome.exit_code = WIFEXITED(status) ? WEXITSTATUS(status) : 0;
     // Running out of time or memory is a limit of the machine, and no evidence of a bug.
-    outcome.out_of_memory = outcome.exit_code == UTIL_EXIT_MEMORY;
+    outcome.out_of_memory = outcome.exit_code == UTIL_EXIT_FATAL;
     outcome.end = worker->timed_out || outcome.out_of_memory ? CAMPAIGN_LIMITED : CAMPAIGN_CRASHED;
     outcome.wall_ns = campaign_clock_ns() - atomic_load(&worker->progress->begun_at_ns);
     pool->deaths = 0;
@@ -673,34 +665,26 @@ static void dismiss_all(struct pool *pool)
 
 // --- set-up --------------------------------------------------------------------------------------
 
-static bool set_up(struct pool *pool)
+static void set_up(struct pool *pool)
 {
     size_t n = pool->options->workers;
     void *shared = mmap(NULL, n * sizeof(*pool->progress), PROT_READ | PROT_WRITE,
                         MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 
-    pool->progress = shared == MAP_FAILED ? NULL : shared;
-    pool->workers = calloc(n, sizeof(*pool->workers));
-    pool->polled = calloc(2 * n, sizeof(*pool->polled));
+    pool->progress = util_allocated(shared == MAP_FAILED ? NULL : shared);
+    pool->workers = util_calloc(n, sizeof(*pool->workers));
+    pool->polled = util_calloc(2 * n, sizeof(*pool->polled));
     // A worker returns at most its hands, and one more item when its start fails.
-    pool->returned = calloc(n * (CAMPAIGN_AHEAD_MAX + 1), sizeof(*pool->returned));
-    if (pool->progress == NULL || pool->workers == NULL || pool->polled == NULL ||
-        pool->returned == NULL) {
-        break_off(pool, "out of memory for the child processes", "");
-        return false;
-    }
+    pool->returned = util_calloc(n * (CAMPAIGN_AHEAD_MAX + 1), sizeof(*pool->returned));
     for (size_t i = 0; i < n; i++) {
         pool->workers[i].items = pool->workers[i].answers = pool->workers[i].errors = -1;
         pool->workers[i].progress = &pool->progress[i];
     }
-    return true;
 }
 
 static void tear_down(struct pool *pool)
 {
-    if (pool->progress != NULL) {
-        (void)munmap(pool->progress, pool->options->workers * sizeof(*pool->progress));
-    }
+    (void)munmap(pool->progress, pool->options->workers * sizeof(*pool->progress));
     free(pool->workers);
     free(pool->polled);
     free(pool->returned);
@@ -725,10 +709,9 @@ enum campaign_result campaign_pool_run(const struct campaign_pool_options *optio
     }
     (void)sigaction(SIGPIPE, &ignored, &pipe_before);
     (void)sigaction(SIGCHLD, &usual, &child_before);
-    if (set_up(&pool)) {
-        loop(&pool);
-        dismiss_all(&pool);
-    }
+    set_up(&pool);
+    loop(&pool);
+    dismiss_all(&pool);
     tear_down(&pool);
     (void)sigaction(SIGPIPE, &pipe_before, NULL);
     (void)sigaction(SIGCHLD, &child_before, NULL);

@@ -19,9 +19,9 @@
 #define CAMPAIGN_REPLY_MAX ((size_t)256 << 20) // bytes of one answer
 #define CAMPAIGN_ERRORS_MAX 2048u              // bytes kept of a worker's standard error
 
-// What a worker answers: bytes, appended. The first failure sticks (out of memory, or more than
-// CAMPAIGN_REPLY_MAX); an item whose reply has failed ends as CAMPAIGN_LIMITED. A worker that runs
-// out of memory elsewhere may set `failed` itself.
+// What a worker answers: bytes, appended. An item ends as CAMPAIGN_LIMITED if its worker exits for
+// lack of memory (util/allocate.h) or its reply has `failed`. That is set beyond
+// CAMPAIGN_REPLY_MAX, or by a worker whose run has reached the memory limit.
 struct campaign_reply {
     unsigned char *bytes;
     size_t size;

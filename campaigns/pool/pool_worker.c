@@ -87,12 +87,6 @@ static void answer(struct worker *worker, const struct pool_frame *frame, const 
     if (!large) {
         campaign_reply_add(&worker->out, bytes, (size_t)frame->size);
     }
-    if (worker->out.failed) {
-        static const char words[] = "out of memory for a result\n";
-
-        (void)!write(STDERR_FILENO, words, sizeof(words) - 1);
-        _exit(POOL_EXIT_PIPE);
-    }
     if (large) { // without a copy
         write_out(worker);
         write_bytes(worker, bytes, (size_t)frame->size);

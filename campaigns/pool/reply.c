@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "campaigns/pool/pool.h"
+#include "util/allocate.h"
 #include "util/array.h"
 
 void campaign_reply_add(struct campaign_reply *reply, const void *bytes, size_t size)
@@ -13,10 +14,7 @@ void campaign_reply_add(struct campaign_reply *reply, const void *bytes, size_t 
         reply->failed = true;
         return;
     }
-    if (!UTIL_ARRAY_RESERVE(reply->bytes, reply->capacity, reply->size + size)) {
-        reply->failed = true;
-        return;
-    }
+    UTIL_ARRAY_RESERVE(reply->bytes, reply->capacity, reply->size + size);
     if (size > 0) {
         memcpy(reply->bytes + reply->size, bytes, size);
         reply->size += size;
@@ -37,10 +35,6 @@ void campaign_reply_text(struct campaign_reply *reply, const char *text)
 {
     size_t size = strlen(text);
 
-    if (size > CAMPAIGN_REPLY_MAX) {
-        reply->failed = true;
-        return;
-    }
     campaign_reply_u32(reply, (uint32_t)size);
     campaign_reply_add(reply, text, size);
 }
@@ -78,13 +72,5 @@ char *campaign_reader_text(struct campaign_reader *reader)
 {
     uint32_t size = campaign_reader_u32(reader);
     const unsigned char *bytes = campaign_reader_bytes(reader, size);
-    char *text = bytes == NULL ? NULL : malloc((size_t)size + 1);
-
-    if (text == NULL) {
-        reader->failed = true;
-        return NULL;
-    }
-    memcpy(text, bytes, size);
-    text[size] = '\0';
-    return text;
+    return bytes != NULL ? util_strndup((const char *)bytes, size) : NULL;
 }

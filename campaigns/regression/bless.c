@@ -14,6 +14,7 @@
 #include "campaigns/regression/paired.h"
 #include "campaigns/regression/unsimulated.h"
 #include "scenarios/loader/loader.h"
+#include "util/allocate.h"
 #include "util/input/input.h"
 #include "util/replace_file.h"
 #include "util/shown.h"
@@ -163,9 +164,9 @@ static void read_head(const char *path, struct results_text *head)
 // The folder of the baselines is made where there is none; the one above it must be there.
 static int make_folder(const char *path)
 {
-    char *folder = strdup(path);
-    char *slash = folder != NULL ? strrchr(folder, '/') : NULL;
-    int error = folder == NULL ? ENOMEM : 0;
+    char *folder = util_strdup(path);
+    char *slash = strrchr(folder, '/');
+    int error = 0;
 
     if (slash != NULL && slash != folder) {
         *slash = '\0';
@@ -314,8 +315,7 @@ static enum campaign_bless_status accept_sample(struct blessing *b, struct campa
                             "warning: %" PRIu32 " runs can miss rare failures; use --runs %u\n",
                             sample->request.runs, CAMPAIGN_SAMPLE_RUNS_ADVISED);
     }
-    tell_lines(b, ok && !lines.failed ? results_text_string(&lines) : "out of memory");
-    ok = ok && !lines.failed;
+    tell_lines(b, ok ? results_text_string(&lines) : "out of memory");
     results_text_release(&lines);
     compare_unsimulated(b);
     if (!ok || !b->changed) {
@@ -362,21 +362,15 @@ enum campaign_bless_status campaign_bless_one(const struct campaign_bless *bless
                                               struct campaign_check_item *item,
                                               struct results_text *text)
 {
-    struct blessing *b = calloc(1, sizeof(*b));
+    struct blessing *b = util_calloc(1, sizeof(*b));
     enum campaign_bless_status status;
 
-    if (b == NULL) {
-        results_text_add(text, "      out of memory\n");
-        return CAMPAIGN_BLESS_FAILED;
-    }
     b->bless = bless;
     b->item = item;
     b->text = text;
-    if (!campaign_unsimulated_compare(&b->unsimulated, &item->scenario,
-                                      item->has_baseline ? item->baseline_path : NULL)) {
-        results_text_add(text, "      out of memory\n");
-        status = CAMPAIGN_BLESS_FAILED;
-    } else if (bless->runs > 0 || item->baseline.n_crashes > 0) {
+    campaign_unsimulated_compare(&b->unsimulated, &item->scenario,
+                                 item->has_baseline ? item->baseline_path : NULL);
+    if (bless->runs > 0 || item->baseline.n_crashes > 0) {
         status = bless_statistical(b);
     } else {
         status = bless_runs(b);

@@ -26,7 +26,7 @@ static void step(void *context, const struct model_step *observed)
         return;
     }
     results_journal_step(watch->journal, observed);
-    if (watch->also != NULL && !watch->journal->failed) {
+    if (watch->also != NULL) {
         watch->also->see(watch->also->context, observed->number,
                          results_journal_at(watch->journal, observed->number));
     }
@@ -65,9 +65,6 @@ static int run_journal(const struct model_config *config, const struct model_run
     model_result_release(&result);
     if (error == SIM_EINTERRUPTED && journal->ended) {
         error = 0;
-    }
-    if (error == 0 && journal->failed) {
-        error = SIM_ENOMEM;
     }
     return error;
 }

@@ -14,6 +14,7 @@
 
 #include "campaigns/pool/pool.h"
 #include "results/database/identity.h"
+#include "util/allocate.h"
 #include "util/memory_limit.h"
 #include "util/sort.h"
 
@@ -31,13 +32,7 @@ static bool has_tag(const struct scenario *scenario, const char *tag)
 
 static char *baseline_file(const char *folder, const char *name)
 {
-    size_t size = strlen(folder) + strlen(name) + sizeof("/.yaml");
-    char *path = malloc(size);
-
-    if (path != NULL) {
-        (void)snprintf(path, size, "%s/%s.yaml", folder, name);
-    }
-    return path;
+    return util_format("%s/%s.yaml", folder, name);
 }
 
 // True when the scenario means what the baseline in `folder` was accepted for.
@@ -45,14 +40,12 @@ static bool is_unchanged(const struct campaign_check_item *item, const char *fol
 {
     struct scenario_baseline baseline;
     char *path = baseline_file(folder, item->scenario.name);
-    bool same = path != NULL && scenario_baseline_load(&baseline, path) == SCENARIO_OK &&
+    bool same = scenario_baseline_load(&baseline, path) == SCENARIO_OK &&
                 strcmp(baseline.scenario, item->key) == 0 &&
                 (baseline.n_crashes > 0 ||
                  scenario_baseline_run(&baseline, item->scenario.config.seed) < baseline.n_runs);
 
-    if (path != NULL) {
-        scenario_baseline_release(&baseline);
-    }
+    scenario_baseline_release(&baseline);
     free(path);
     return same;
 }
@@ -75,39 +68,36 @@ static bool is_selected(const struct campaign_check *check, const struct campaig
     return options->changed_since == NULL || !is_unchanged(item, options->changed_since);
 }
 
-static bool load_baseline(const struct campaign_check *check, struct campaign_check_item *item)
+static void load_baseline(const struct campaign_check *check, struct campaign_check_item *item)
 {
     bool exists = true;
     char *found = NULL;
     const char *folder = check->options.baselines;
     struct stat status;
-    int error;
 
     if (folder == NULL && item->baseline_path == NULL) {
         found = campaign_baselines_folder(item->file->path, &exists);
         folder = found;
     }
-    if (item->baseline_path == NULL && folder != NULL) {
+    if (item->baseline_path == NULL) {
         item->baseline_path = baseline_file(folder, item->scenario.name);
     }
     free(found);
-    if (item->baseline_path == NULL) {
-        return false;
-    }
     if (stat(item->baseline_path, &status) != 0 && errno == ENOENT) {
-        return true;
+        return;
     }
-    error = scenario_baseline_load(&item->baseline, item->baseline_path);
-    item->has_baseline = error == SCENARIO_OK;
-    return error != SCENARIO_ENOMEM;
+    item->has_baseline =
+        scenario_or_exit(scenario_baseline_load(&item->baseline, item->baseline_path)) ==
+        SCENARIO_OK;
 }
 
-bool campaign_check_load(const struct campaign_check *check, struct campaign_check_item *item)
+void campaign_check_load(const struct campaign_check *check, struct campaign_check_item *item)
 {
-    int error = scenario_load(&item->scenario, item->file->path, &check->options.overrides);
-
-    item->loaded = error == SCENARIO_OK;
-    return error != SCENARIO_ENOMEM && (!item->loaded || load_baseline(check, item));
+    item->loaded = scenario_or_exit(scenario_load(&item->scenario, item->file->path,
+                                                  &check->options.overrides)) == SCENARIO_OK;
+    if (item->loaded) {
+        load_baseline(check, item);
+    }
 }
 
 void campaign_check_unload(struct campaign_check_item *item)
@@ -119,15 +109,16 @@ void campaign_check_unload(struct campaign_check_item *item)
 }
 
 // Looks at one file: what it is called, and whether it is selected.
-static bool look_at_item(struct campaign_check *check, struct campaign_check_item *item)
+static void look_at_item(struct campaign_check *check, struct campaign_check_item *item)
 {
-    bool done = campaign_check_load(check, item);
-
+    campaign_check_load(check, item);
     results_text_init(&item->report.details);
     results_text_init(&item->report.json);
-    done = done && (!item->loaded || results_scenario_key(item->scenario.canonical, item->key));
-    item->name = done ? strdup(item->loaded ? item->scenario.name : item->file->path) : NULL;
-    if (item->name != NULL && !is_selected(check, item)) {
+    if (item->loaded) {
+        results_scenario_key(item->scenario.canonical, item->key);
+    }
+    item->name = util_strdup(item->loaded ? item->scenario.name : item->file->path);
+    if (!is_selected(check, item)) {
         item->report.status = CAMPAIGN_CHECK_SKIPPED;
     }
     item->lacks_baseline =
@@ -135,7 +126,6 @@ static bool look_at_item(struct campaign_check *check, struct campaign_check_ite
     item->is_statistical = item->has_baseline && item->baseline.n_crashes > 0 &&
                            item->baseline.n_crashes >= check->options.runs;
     campaign_check_unload(item);
-    return item->name != NULL;
 }
 
 static bool by_baseline(const void *left, const void *right, const void *context)
@@ -151,14 +141,11 @@ static bool by_baseline(const void *left, const void *right, const void *context
 // of them is selected.
 static bool names_differ(struct campaign_check *check)
 {
-    const struct campaign_check_item **sorted = calloc((size_t)check->count + 1, sizeof(*sorted));
+    const struct campaign_check_item **sorted =
+        util_calloc((size_t)check->count + 1, sizeof(*sorted));
     uint32_t n = 0;
     bool differ = true;
 
-    if (sorted == NULL) {
-        (void)snprintf(check->message, sizeof(check->message), "out of memory");
-        return false;
-    }
     for (uint32_t i = 0; i < check->count; i++) {
         if (check->items[i].baseline_path != NULL) {
             sorted[n++] = &check->items[i];
@@ -183,17 +170,10 @@ static bool names_differ(struct campaign_check *check)
 }
 
 // A recorded job can be a folder, which must not be searched for scenarios.
-static bool list_recorded_job(struct campaign_files *files, const char *path)
+static void list_recorded_job(struct campaign_files *files, const char *path)
 {
-    files->list = calloc(1, sizeof(*files->list));
-    if (files->list != NULL) {
-        files->list[files->count++] = (struct campaign_file){.path = strdup(path), .named = true};
-    }
-    if (files->list == NULL || files->list[0].path == NULL) {
-        (void)snprintf(files->message, sizeof(files->message), "out of memory");
-        return false;
-    }
-    return true;
+    files->list = util_calloc(1, sizeof(*files->list));
+    files->list[files->count++] = (struct campaign_file){.path = util_strdup(path), .named = true};
 }
 
 bool campaign_check_prepare(struct campaign_check *check,
@@ -201,26 +181,19 @@ bool campaign_check_prepare(struct campaign_check *check,
 {
     memset(check, 0, sizeof(*check));
     check->options = *options;
-    if (options->overrides.text != NULL
-            ? !list_recorded_job(&check->files, options->paths[0])
-            : !campaign_files_find_all(&check->files, options->paths, options->n_paths)) {
+    if (options->overrides.text != NULL) {
+        list_recorded_job(&check->files, options->paths[0]);
+    } else if (!campaign_files_find_all(&check->files, options->paths, options->n_paths)) {
         (void)snprintf(check->message, sizeof(check->message), "%s", check->files.message);
         return false;
     }
-    check->items = calloc((size_t)check->files.count + 1, sizeof(*check->items));
-    if (check->items == NULL) {
-        (void)snprintf(check->message, sizeof(check->message), "out of memory");
-        return false;
-    }
+    check->items = util_calloc((size_t)check->files.count + 1, sizeof(*check->items));
     for (uint32_t i = 0; i < check->files.count; i++) {
         if (check->files.list[i].serves) {
             continue;
         }
         check->items[check->count].file = &check->files.list[i];
-        if (!look_at_item(check, &check->items[check->count++])) {
-            (void)snprintf(check->message, sizeof(check->message), "out of memory");
-            return false;
-        }
+        look_at_item(check, &check->items[check->count++]);
     }
     return names_differ(check);
 }
@@ -256,13 +229,11 @@ struct execution {
 static bool worker_start(void *context, void **worker)
 {
     const struct execution *e = context;
-    struct sim_arena *arena = malloc(sizeof(*arena));
+    struct sim_arena *arena = util_malloc(sizeof(*arena));
 
-    if (arena != NULL) {
-        sim_arena_init(arena, e->memory_bytes);
-    }
+    sim_arena_init(arena, e->memory_bytes);
     *worker = arena;
-    return arena != NULL;
+    return true;
 }
 
 static void worker_end(void *context, void *worker)
@@ -282,7 +253,6 @@ static void worker_work(void *context, void *worker, uint64_t number, struct cam
     campaign_reply_u32(reply, item->report.code);
     campaign_reply_text(reply, results_text_string(&item->report.details));
     campaign_reply_text(reply, results_text_string(&item->report.json));
-    reply->failed = reply->failed || item->report.details.failed || item->report.json.failed;
 }
 
 static bool parent_next(void *context, uint64_t *number)
@@ -321,7 +291,7 @@ static void tell_crash(struct campaign_check_item *item, const struct campaign_o
     report->code = CAMPAIGN_CODE_OUTSIDE;
     results_text_clear(&report->details);
     results_text_clear(&report->json);
-    if (outcome->end == CAMPAIGN_ANSWERED) {
+    if (outcome->end != CAMPAIGN_CRASHED) {
         results_text_add(&report->details, "the process ran out of memory\n");
     } else if (outcome->signal != 0) {
         results_text_format(&report->details,

@@ -90,8 +90,8 @@ void campaign_check_release(struct campaign_check *check);
 void campaign_check_command(const struct campaign_check_options *options, const char *command,
                             const char *path, struct results_text *text);
 
-// Loads the item's scenario and baseline. False: out of memory. To be unloaded in both cases.
-bool campaign_check_load(const struct campaign_check *check, struct campaign_check_item *item);
+// Loads the item's scenario and baseline, which must be unloaded.
+void campaign_check_load(const struct campaign_check *check, struct campaign_check_item *item);
 void campaign_check_unload(struct campaign_check_item *item);
 
 // Loads one selected scenario, runs it with all its seeds and fills in its report.

@@ -156,7 +156,6 @@ static void put_code_block(struct results_text *text, const char *lines, size_t 
 
     results_shown_lines(&shown, lines, size);
     put_lines(text, "    ", results_text_string(&shown));
-    text->failed = text->failed || shown.failed;
     results_text_release(&shown);
 }
 

@@ -74,10 +74,7 @@ static uint32_t judge(const struct campaign_check_item *item, const struct model
     struct scenario_verdict verdict;
     uint32_t code = CAMPAIGN_CODE_DONE;
 
-    if (scenario_evaluate(&item->scenario, result, faultless_ns, &verdict) != SCENARIO_OK) {
-        results_text_add(details, "out of memory\n");
-        return CAMPAIGN_CODE_OUTSIDE;
-    }
+    (void)scenario_or_exit(scenario_evaluate(&item->scenario, result, faultless_ns, &verdict));
     for (uint32_t i = 0; i < verdict.n_outcomes; i++) {
         if (!verdict.outcomes[i].ok) {
             results_text_format(details, "%s\n", verdict.outcomes[i].text);
@@ -289,7 +286,6 @@ static uint32_t check_runs(const struct campaign_check *check, struct campaign_c
     }
     // Behind what fails: a CI system shows the first line of a failure as its reason.
     results_text_add(&item->report.details, results_text_string(&warnings));
-    item->report.details.failed = item->report.details.failed || warnings.failed;
     results_text_release(&warnings);
     return code;
 }
@@ -318,7 +314,7 @@ static uint32_t tell_too_few(const struct campaign_check *check, struct campaign
 static void begin_report(const struct campaign_check *check, struct campaign_check_item *item,
                          struct results_json *json)
 {
-    item->report.details.failed = !campaign_check_load(check, item); // the caller tells
+    campaign_check_load(check, item);
     results_json_init(json, &item->report.json);
     results_json_object(json);
     results_json_put_string(json, "path", item->file->path);
@@ -336,11 +332,7 @@ static uint32_t check_unsimulated(const struct campaign_check *check,
     struct campaign_unsimulated options;
     uint32_t code = CAMPAIGN_CODE_DONE;
 
-    if (!campaign_unsimulated_compare(&options, &item->scenario, item->baseline_path)) {
-        results_text_add(details, "out of memory\n");
-        campaign_unsimulated_release(&options);
-        return CAMPAIGN_CODE_OUTSIDE;
-    }
+    campaign_unsimulated_compare(&options, &item->scenario, item->baseline_path);
     if (options.n_changes > 0 && check->options.strict && item->report.code == CAMPAIGN_CODE_DONE) {
         code = CAMPAIGN_CODE_FAILED;
         results_text_add(details, "the configuration changed, which fails with --strict\n");
@@ -399,7 +391,6 @@ static void put_tables(struct campaign_check_report *report, const struct campai
     campaign_paired_tables(paired, false, &report->details);
     report->tables_to = report->details.size;
     campaign_paired_tables(paired, true, &report->tables);
-    report->details.failed = report->details.failed || report->tables.failed;
 }
 
 static uint32_t judge_sample(const struct campaign_check *check, struct campaign_check_item *item,

@@ -7,6 +7,7 @@
 
 #include "campaigns/regression/event_words.h"
 #include "sim/error.h"
+#include "util/allocate.h"
 #include "util/array.h"
 
 // --- the run: what happened, what was lost, and what struck --------------------------------------
@@ -39,13 +40,9 @@ static void run_step(void *context, const struct model_step *step)
     }
 }
 
-// NULL: out of memory.
 static struct campaign_attempt *attempt_at(struct campaign_explain *e, uint32_t index)
 {
-    if (!UTIL_ARRAY_RESERVE(e->attempts, e->attempts_capacity, (uint64_t)index + 1)) {
-        e->out_of_memory = true;
-        return NULL;
-    }
+    UTIL_ARRAY_RESERVE(e->attempts, e->attempts_capacity, (uint64_t)index + 1);
     while (e->n_attempts <= index) {
         e->attempts[e->n_attempts++] = (struct campaign_attempt){.is_lost = false};
     }
@@ -56,30 +53,23 @@ static void run_lost(void *context, const struct model_loss *loss)
 {
     struct campaign_attempt *attempt = attempt_at(context, loss->attempt);
 
-    if (attempt != NULL) {
-        attempt->loss = *loss;
-        attempt->is_lost = !loss->regained;
-    }
+    attempt->loss = *loss;
+    attempt->is_lost = !loss->regained;
 }
 
 static void run_dropped(void *context, const struct model_drop *drop)
 {
     struct campaign_attempt *attempt = attempt_at(context, drop->attempt);
 
-    if (attempt != NULL) {
-        attempt->drop = *drop;
-        attempt->is_dropped = true;
-    }
+    attempt->drop = *drop;
+    attempt->is_dropped = true;
 }
 
 static void run_struck(void *context, const struct model_strike *strike)
 {
     struct campaign_explain *e = context;
 
-    if (!UTIL_ARRAY_RESERVE(e->strikes, e->strikes_capacity, (uint64_t)e->n_strikes + 1)) {
-        e->out_of_memory = true;
-        return;
-    }
+    UTIL_ARRAY_RESERVE(e->strikes, e->strikes_capacity, (uint64_t)e->n_strikes + 1);
     e->strikes[e->n_strikes++] = *strike;
 }
 
@@ -115,11 +105,8 @@ static int watch_run(struct campaign_explain *e)
                                       .begin = run_begin};
     struct model_run_options options = options_of(e);
 
-    e->links = calloc(CAMPAIGN_EXPLAIN_CHAIN_MAX, sizeof(*e->links));
-    e->life = calloc(CAMPAIGN_EXPLAIN_LIFE_MAX, sizeof(*e->life));
-    if (e->links == NULL || e->life == NULL) {
-        return SIM_ENOMEM;
-    }
+    e->links = util_calloc(CAMPAIGN_EXPLAIN_CHAIN_MAX, sizeof(*e->links));
+    e->life = util_calloc(CAMPAIGN_EXPLAIN_LIFE_MAX, sizeof(*e->life));
     e->faultless_ns = -1;
     options.observer = &observer;
     results_journal_init(&e->journal, RESULTS_JOURNAL_EVENTS);
@@ -255,9 +242,6 @@ enum campaign_explain_status campaign_explain_run(struct campaign_explain *expla
     uint64_t number = 0;
 
     *error = watch_run(explain);
-    if (*error == 0 && (explain->journal.failed || explain->out_of_memory)) {
-        *error = SIM_ENOMEM;
-    }
     if (*error != 0) {
         return CAMPAIGN_EXPLAIN_RUN;
     }

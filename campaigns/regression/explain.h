@@ -45,7 +45,6 @@ struct campaign_explain {
     uint32_t n_attempts, attempts_capacity;
     struct model_strike *strikes;
     uint32_t n_strikes, strikes_capacity;
-    bool out_of_memory;
     const struct model_finding *finding; // FINDING
     const struct campaign_attempt *lost; // LOST
     struct results_trail_event *links;   // the chain

@@ -356,5 +356,4 @@ void campaign_timeline_print(const struct campaign_timeline *timeline, struct re
     print_outcome(timeline->explain, page);
     print_entries(timeline, page);
     print_fixes(timeline, page);
-    page->text->failed = page->text->failed || timeline->failed;
 }

@@ -7,6 +7,7 @@
 #include "results/run/loss_causes.h"
 #include "results/run/rules.h"
 #include "results/run/run.h"
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/sort.h"
 
@@ -26,10 +27,7 @@ struct period {
 
 static void add(struct campaign_timeline *t, struct campaign_entry entry)
 {
-    if (!UTIL_ARRAY_RESERVE(t->entries, t->capacity, (uint64_t)t->count + 1)) {
-        t->failed = true;
-        return;
-    }
+    UTIL_ARRAY_RESERVE(t->entries, t->capacity, (uint64_t)t->count + 1);
     t->entries[t->count++] = entry;
 }
 
@@ -139,12 +137,8 @@ static bool repeats_chosen(const struct campaign_explain *e, uint32_t reason, ui
 static void add_lost_work(struct campaign_timeline *t)
 {
     const struct campaign_explain *e = t->explain;
-    struct period *periods = calloc((size_t)e->n_strikes + 1, sizeof(*periods));
+    struct period *periods = util_calloc((size_t)e->n_strikes + 1, sizeof(*periods));
 
-    if (periods == NULL) {
-        t->failed = true;
-        return;
-    }
     group_attempts(e, periods);
     for (uint32_t p = 0; p <= e->n_strikes; p++) {
         for (uint32_t reason = 0; reason < MODEL_DROP_REASONS; reason++) {
@@ -314,7 +308,7 @@ void campaign_timeline_build(struct campaign_timeline *timeline,
         (struct campaign_timeline){.explain = explain,
                                    .context = results_run_context(&(struct results_run){
                                        .scenario = explain->scenario, .result = &explain->result})};
-    timeline->failed = !hazard_lint(&timeline->context, &timeline->lint);
+    hazard_lint(&timeline->context, &timeline->lint);
     if (explain->finding != NULL && explain->finding->without_faults) {
         add_findings(timeline); // all other records belong to the run with faults
         return;

@@ -37,7 +37,6 @@ struct campaign_timeline {
     struct hazard_report lint;
     struct campaign_entry *entries;
     uint32_t count, capacity;
-    bool failed; // out of memory
 };
 
 // Builds the timeline of a successful campaign_explain_run. It must be released in any case.

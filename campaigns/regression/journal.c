@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/assert.h"
+#include "util/allocate.h"
 
 #define JOURNAL_EVENTS_MIN UINT64_C(4096)
 
@@ -24,20 +25,15 @@ void results_journal_release(struct results_journal *journal)
 }
 
 // Before the ring has its full size nothing is overwritten, so that growing keeps every place.
-static bool journal_grow(struct results_journal *journal)
+static void journal_grow(struct results_journal *journal)
 {
     uint64_t capacity = journal->capacity == 0 ? JOURNAL_EVENTS_MIN : journal->capacity * 2;
     struct results_journal_event *events;
 
     capacity = capacity < journal->capacity_max ? capacity : journal->capacity_max;
-    events = realloc(journal->events, (size_t)capacity * sizeof(*events));
-    if (events == NULL) {
-        journal->failed = true;
-        return false;
-    }
+    events = util_realloc(journal->events, (size_t)capacity * sizeof(*events));
     journal->events = events;
     journal->capacity = capacity;
-    return true;
 }
 
 void results_journal_begin(struct results_journal *journal, uint64_t events)
@@ -61,13 +57,13 @@ void results_journal_step(struct results_journal *journal, const struct model_st
         journal->ended = journal->ended || (journal->end_sequence != RESULTS_JOURNAL_NO_END &&
                                             journal->end_sequence < step->scheduled_before);
     }
-    if (journal->ended || journal->failed) {
+    if (journal->ended) {
         return;
     }
     SIM_ASSERT(step->number == journal->seen + 1);
     if (journal->seen - journal->before == journal->capacity &&
-        journal->capacity < journal->capacity_max && !journal_grow(journal)) {
-        return;
+        journal->capacity < journal->capacity_max) {
+        journal_grow(journal);
     }
     event = &journal->events[(journal->seen - journal->before) % journal->capacity];
     event->event = step->event;

@@ -33,7 +33,6 @@ struct results_journal {
     uint64_t end_number;   // the last event that is kept; RESULTS_JOURNAL_NO_END: none
     uint64_t end_sequence; // the event that scheduled this one is the last; ..._NO_END: none
     bool ended;
-    bool failed; // out of memory
 };
 
 // An empty journal of at most `events_max` events, a power of two (RESULTS_JOURNAL_EVENTS, or less

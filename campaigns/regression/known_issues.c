@@ -8,7 +8,7 @@
 #include "util/array.h"
 
 // `key` may be NULL.
-static bool add(struct campaign_known_issues *issues, const struct hazard *hazard, const char *key)
+static void add(struct campaign_known_issues *issues, const struct hazard *hazard, const char *key)
 {
     struct campaign_known_issue issue = {.hazard = hazard};
 
@@ -16,37 +16,31 @@ static bool add(struct campaign_known_issues *issues, const struct hazard *hazar
                    key != NULL ? key : "");
     for (uint32_t i = 0; i < issues->count; i++) {
         if (strcmp(issues->list[i].id, issue.id) == 0) {
-            return true;
+            return;
         }
     }
-    if (!UTIL_ARRAY_RESERVE(issues->list, issues->capacity, issues->count + 1)) {
-        return false;
-    }
+    UTIL_ARRAY_RESERVE(issues->list, issues->capacity, issues->count + 1);
     issues->list[issues->count++] = issue;
-    return true;
 }
 
-static bool add_report(struct campaign_known_issues *issues, const struct hazard_report *report)
+static void add_report(struct campaign_known_issues *issues, const struct hazard_report *report)
 {
-    bool ok = true;
-
-    for (uint32_t i = 0; ok && i < report->n_findings; i++) {
+    for (uint32_t i = 0; i < report->n_findings; i++) {
         const struct hazard_finding *finding = &report->findings[i];
 
         if (!hazard_finding_is_open(finding)) {
             continue;
         }
-        ok = add(issues, finding->hazard, NULL);
+        add(issues, finding->hazard, NULL);
         // A rule that tests each setting may repeat a key that the user wrote.
-        for (uint32_t k = 0;
-             ok && finding->hazard->applies_to == NULL && k < finding->fix.n_options; k++) {
-            ok = add(issues, finding->hazard, finding->fix.options[k].key);
+        for (uint32_t k = 0; finding->hazard->applies_to == NULL && k < finding->fix.n_options;
+             k++) {
+            add(issues, finding->hazard, finding->fix.options[k].key);
         }
     }
-    return ok;
 }
 
-bool campaign_known_issues_collect(struct campaign_known_issues *issues,
+void campaign_known_issues_collect(struct campaign_known_issues *issues,
                                    const struct scenario *scenario)
 {
     const struct hazard_context context = hazard_context_of_scenario(scenario);
@@ -54,11 +48,12 @@ bool campaign_known_issues_collect(struct campaign_known_issues *issues,
     struct hazard_report plan = {0};
 
     *issues = (struct campaign_known_issues){0};
-    bool ok = hazard_lint(&context, &lint) && hazard_plan(&context, NULL, &plan) &&
-              add_report(issues, &lint) && add_report(issues, &plan);
+    hazard_lint(&context, &lint);
+    hazard_plan(&context, NULL, &plan);
+    add_report(issues, &lint);
+    add_report(issues, &plan);
     hazard_report_release(&lint);
     hazard_report_release(&plan);
-    return ok;
 }
 
 void campaign_known_issues_release(struct campaign_known_issues *issues)

@@ -22,9 +22,9 @@ struct campaign_known_issues {
     uint32_t count, capacity;
 };
 
-// Collects the errors and warnings of `recoup lint` and the fixes of `recoup advise`. Returns false
-// when out of memory. The list must be released in both cases.
-bool campaign_known_issues_collect(struct campaign_known_issues *issues,
+// Collects the errors and warnings of `recoup lint` and the fixes of `recoup advise`. The list must
+// be released.
+void campaign_known_issues_collect(struct campaign_known_issues *issues,
                                    const struct scenario *scenario);
 // Frees the list. Accepts a zeroed one.
 void campaign_known_issues_release(struct campaign_known_issues *issues);

@@ -2,7 +2,6 @@
 #define _XOPEN_SOURCE 700
 #include "campaigns/regression/orphans.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fnmatch.h>
 #include <stdio.h>
@@ -12,8 +11,10 @@
 
 #include "importers/import.h"
 #include "importers/write.h"
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/input/input.h"
+#include "util/walk.h"
 #include "util/shown.h"
 #include "util/sort.h"
 
@@ -77,44 +78,33 @@ static bool is_baseline(const char *path)
     return found;
 }
 
-static bool add_baseline(struct campaign_orphans *orphans, const char *path)
+static void add_baseline(struct campaign_orphans *orphans, const char *path)
 {
     const char *name = file_name(path);
     struct stat status;
 
     if (name[0] == '.' || !ends_with(name, ENDING) || stat(path, &status) != 0 ||
         !S_ISREG(status.st_mode) || find(orphans, path) != NULL || !is_baseline(path)) {
-        return true;
+        return;
     }
-    if (!UTIL_ARRAY_RESERVE(orphans->list, orphans->capacity, orphans->count + 1)) {
-        return fail(orphans, path, "out of memory");
-    }
+    UTIL_ARRAY_RESERVE(orphans->list, orphans->capacity, orphans->count + 1);
     struct campaign_orphan *added = &orphans->list[orphans->count++];
 
-    *added = (struct campaign_orphan){.path = strdup(path),
-                                      .name = strndup(name, strlen(name) - strlen(ENDING)),
+    *added = (struct campaign_orphan){.path = util_strdup(path),
+                                      .name = util_strndup(name, strlen(name) - strlen(ENDING)),
                                       .device = status.st_dev,
                                       .inode = status.st_ino};
-    return (added->path != NULL && added->name != NULL) || fail(orphans, path, "out of memory");
 }
 
 static bool add_folder(struct campaign_orphans *orphans, const char *folder)
 {
-    DIR *entries = opendir(folder);
-    struct results_text path = {0};
-    bool ok = entries != NULL || fail(orphans, folder, strerror(errno));
+    struct util_walk walk = {0};
+    bool ok = util_walk_enter(&walk, folder) || fail(orphans, folder, strerror(errno));
 
-    for (const struct dirent *entry; ok && entries != NULL && (entry = readdir(entries)) != NULL;) {
-        results_text_clear(&path);
-        results_text_format(&path, "%s%s%s", folder, ends_with(folder, "/") ? "" : "/",
-                            entry->d_name);
-        ok = path.failed ? fail(orphans, folder, "out of memory")
-                         : add_baseline(orphans, results_text_string(&path));
+    while (ok && util_walk_next(&walk)) {
+        add_baseline(orphans, walk.path);
     }
-    if (entries != NULL) {
-        (void)closedir(entries);
-    }
-    results_text_release(&path);
+    util_walk_release(&walk);
     return ok;
 }
 
@@ -125,12 +115,11 @@ static bool add_below(struct campaign_orphans *orphans, const struct campaign_fi
 
     for (uint32_t i = 0; ok && i < files->n_others; i++) {
         const char *path = files->others[i];
-        char *folder = strndup(path, (size_t)(file_name(path) - path));
+        char *folder = util_strndup(path, (size_t)(file_name(path) - path));
 
-        if (folder == NULL) {
-            ok = fail(orphans, path, "out of memory");
-        } else if (ends_with(folder, "/baselines/") || strcmp(folder, "baselines/") == 0) {
-            ok = add_baseline(orphans, path);
+        if (ends_with(folder, "/baselines/") || strcmp(folder, "baselines/") == 0) {
+            add_baseline(orphans, path);
+            ok = true;
         } else if (ends_with(path, "/baselines") && is_folder(path)) {
             ok = add_folder(orphans, path);
         }
@@ -270,13 +259,11 @@ static bool add_nearest(struct campaign_orphans *orphans, const struct campaign_
     bool exists = false;
 
     results_text_format(&inside, "%s%s", folder, ends_with(folder, "/") ? "" : "/");
-    char *tree =
-        inside.failed ? NULL : campaign_baselines_folder(results_text_string(&inside), &exists);
-    bool ok = tree != NULL ? !exists || add_folder(orphans, tree)
-                           : fail(orphans, folder, "out of memory");
+    char *tree = campaign_baselines_folder(results_text_string(&inside), &exists);
+    bool ok = !exists || add_folder(orphans, tree);
 
     visit_items(orphans, check);
-    if (ok && tree != NULL && exists && has_orphan(orphans)) {
+    if (ok && exists && has_orphan(orphans)) {
         const char *ending =
             ends_with(tree, "/results/baselines") ? "results/baselines" : "baselines";
 

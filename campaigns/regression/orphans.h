@@ -24,8 +24,8 @@ struct campaign_orphans {
     char message[512]; // after a failure
 };
 
-// Finds those of a prepared check. Returns false with a `message` if a folder cannot be searched or
-// memory runs out; the list is then empty. It must be released in both cases.
+// Finds those of a prepared check. Returns false with a `message` if a folder cannot be searched;
+// the list is then empty. It must be released in both cases.
 bool campaign_orphans_find(struct campaign_orphans *orphans, const struct campaign_check *check);
 // Frees the list. Accepts a zeroed one.
 void campaign_orphans_release(struct campaign_orphans *orphans);

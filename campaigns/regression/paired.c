@@ -6,6 +6,7 @@
 
 #include "models/strata.h"
 #include "models/version.h"
+#include "util/allocate.h"
 
 const struct results_difference *campaign_paired_cost(const struct campaign_paired_type *type,
                                                       enum scenario_measure measure)
@@ -64,9 +65,9 @@ static int64_t value_of(const struct results_observation *run, enum scenario_mea
 
 static bool compare_type(const struct campaign_paired *paired, struct campaign_paired_type *type)
 {
-    struct results_observation *before = calloc((size_t)paired->n_pairs + 1, sizeof(*before));
+    struct results_observation *before = util_calloc((size_t)paired->n_pairs + 1, sizeof(*before));
 
-    for (uint32_t i = 0; before != NULL && i < paired->n_pairs; i++) {
+    for (uint32_t i = 0; i < paired->n_pairs; i++) {
         const struct scenario_baseline_crash *row = &type->before[i];
         struct results_observation *run = &before[i];
 
@@ -83,8 +84,8 @@ static bool compare_type(const struct campaign_paired *paired, struct campaign_p
         }
         type->n_changed += has_changed;
     }
-    bool ok = before != NULL && results_compare_runs(before, paired->n_pairs, type->after,
-                                                     paired->n_pairs, &type->comparison);
+    bool ok = results_compare_runs(before, paired->n_pairs, type->after, paired->n_pairs,
+                                   &type->comparison);
     free(before);
     return ok;
 }

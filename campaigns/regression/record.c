@@ -33,9 +33,7 @@ int campaign_record_finish(struct results_trail_recorder *recorder, const struct
 {
     struct model_run_options again = model_run_again(&scenario->config, options);
 
-    if (!results_trail_recorder_finish(recorder, scenario, result, faultless_ns, command)) {
-        return SIM_ENOMEM;
-    }
+    results_trail_recorder_finish(recorder, scenario, result, faultless_ns, command);
     return find_chain(recorder, scenario, &again, arena);
 }
 
@@ -64,9 +62,7 @@ int campaign_record(const struct scenario *scenario, const struct campaign_recor
     if (recorded != &once) {
         recorded->recorder.journal.end_number = RESULTS_JOURNAL_NO_END;
     }
-    error = recorded->recorder.failed
-                ? SIM_ENOMEM
-                : model_run_pair(&scenario->config, &options, arena, result, faultless_ns);
+    error = model_run_pair(&scenario->config, &options, arena, result, faultless_ns);
     if (error == 0) {
         error = campaign_record_finish(&recorded->recorder, scenario, &options, arena, result,
                                        *faultless_ns, recording->command);
@@ -79,7 +75,7 @@ int campaign_record(const struct scenario *scenario, const struct campaign_recor
 
 static bool is_complete(const struct results_trail_recorder *recorder)
 {
-    return recorder->failed || recorder->trail->n_events == recorder->window;
+    return recorder->trail->n_events == recorder->window;
 }
 
 static bool stop(void *context)
@@ -112,7 +108,7 @@ int campaign_record_window(const struct scenario *scenario,
     if (error == SIM_EINTERRUPTED && is_complete(&recorded->recorder)) {
         error = 0;
     }
-    return error == 0 && recorded->recorder.failed ? SIM_ENOMEM : error;
+    return error;
 }
 
 int campaign_record_chain(const struct scenario *scenario,

@@ -7,6 +7,7 @@
 
 #include "campaigns/regression/check.h"
 #include "scenarios/loader/loader.h"
+#include "util/allocate.h"
 #include "util/shell.h"
 #include "util/table.h"
 
@@ -29,12 +30,6 @@ const struct results_record *campaign_sample_record(const struct campaign_sample
     return &sample->many.runs[(uint64_t)type * sample->many.n_seeds + run].record;
 }
 
-static uint32_t out_of_memory(struct results_text *problems)
-{
-    results_text_add(problems, "out of memory\n");
-    return CAMPAIGN_CODE_OUTSIDE;
-}
-
 static uint32_t load(struct campaign_sample *sample, const struct campaign_check_item *item,
                      struct results_text *problems)
 {
@@ -53,7 +48,7 @@ static uint32_t load(struct campaign_sample *sample, const struct campaign_check
         trials[type] = (struct campaign_trial){
             .failure = {.type = (enum scenario_failure_type)type, .pause_ns = request->pause_ns}};
     }
-    int status = campaign_experiment_load(&sample->many, &experiment, &invalid);
+    int status = scenario_or_exit(campaign_experiment_load(&sample->many, &experiment, &invalid));
     if (status == SCENARIO_INVALID) {
         results_text_add(problems, "a failure cannot be added to this scenario:\n");
         for (uint32_t i = 0; i < invalid->n_errors; i++) {
@@ -61,18 +56,14 @@ static uint32_t load(struct campaign_sample *sample, const struct campaign_check
         }
         return CAMPAIGN_CODE_FAILED;
     }
-    if (status != SCENARIO_OK) {
-        return out_of_memory(problems);
-    }
     for (uint32_t i = 0; request->repeated != NULL && i < request->runs; i++) {
         sample->many.seeds[i] = request->repeated[i].seed;
     }
     sample->scenario = &sample->many.cases[SCENARIO_FAILURE_KILLED].scenario;
     memcpy(sample->digest, item->key, sizeof(sample->digest));
-    return campaign_settings_collect(&sample->settings, sample->scenario) &&
-                   campaign_known_issues_collect(&sample->issues, sample->scenario)
-               ? CAMPAIGN_CODE_DONE
-               : out_of_memory(problems);
+    campaign_settings_collect(&sample->settings, sample->scenario);
+    campaign_known_issues_collect(&sample->issues, sample->scenario);
+    return CAMPAIGN_CODE_DONE;
 }
 
 static uint32_t check_run(const struct campaign_many_run *run, struct results_text *problems)
@@ -108,10 +99,7 @@ static uint32_t observe(struct campaign_sample *sample, enum scenario_failure_ty
             return code;
         }
     }
-    sample->runs[type] = calloc(many->n_seeds, sizeof(*sample->runs[type]));
-    if (sample->runs[type] == NULL) {
-        return out_of_memory(problems);
-    }
+    sample->runs[type] = util_calloc(many->n_seeds, sizeof(*sample->runs[type]));
     (void)campaign_experiment_observe(many, type, sample->runs[type]); // all have a result
     return CAMPAIGN_CODE_DONE;
 }
@@ -163,7 +151,6 @@ static void add_summary(struct util_table *table, enum scenario_failure_type typ
     util_table_add(table,
                    results_cost_format(value, RESULTS_COST_EFFECTIVE_DELAY, llround(delay_ns)));
     util_table_add(table, results_text_string(&outcomes));
-    table->cells.failed = table->cells.failed || outcomes.failed;
     results_text_release(&outcomes);
 }
 

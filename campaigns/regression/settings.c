@@ -8,6 +8,7 @@
 
 #include "results/database/identity.h"
 #include "scenarios/loader/loader.h"
+#include "util/allocate.h"
 #include "util/shown.h"
 
 #define CONFIG_PREFIX "config."
@@ -94,7 +95,7 @@ static bool is_environment(const struct scenario_value *value)
     return value->origin != SCENARIO_CONFIG || is_implied(value->path);
 }
 
-static bool add_section(struct campaign_settings *settings, const char *section)
+static void add_section(struct campaign_settings *settings, const char *section)
 {
     struct campaign_setting *setting = &settings->list[settings->count++];
     struct results_text text = {0};
@@ -106,21 +107,16 @@ static bool add_section(struct campaign_settings *settings, const char *section)
             results_text_format(&text, "%s = %s\n", value->path, value->value);
         }
     }
-    bool ok = !text.failed;
     setting->path = section;
     put_digest(setting->value, results_text_string(&text));
     results_text_release(&text);
-    return ok;
 }
 
-bool campaign_settings_collect(struct campaign_settings *settings, const struct scenario *scenario)
+void campaign_settings_collect(struct campaign_settings *settings, const struct scenario *scenario)
 {
     *settings = (struct campaign_settings){
         .scenario = scenario,
-        .list = calloc((size_t)scenario->n_values + 2, sizeof(*settings->list))};
-    if (settings->list == NULL) {
-        return false;
-    }
+        .list = util_calloc((size_t)scenario->n_values + 2, sizeof(*settings->list))};
     for (uint32_t i = 0; i < scenario->n_values; i++) {
         if (starts_with(scenario->values[i].path, CONFIG_PREFIX)) {
             add_value(settings, &scenario->values[i]);
@@ -131,7 +127,8 @@ bool campaign_settings_collect(struct campaign_settings *settings, const struct 
             add_value(settings, &scenario->values[i]);
         }
     }
-    return add_section(settings, "job") && add_section(settings, "faults");
+    add_section(settings, "job");
+    add_section(settings, "faults");
 }
 
 void campaign_settings_release(struct campaign_settings *settings)

@@ -22,9 +22,9 @@ struct campaign_settings {
 };
 
 // Collects the simulated values that the user has set. Secrets are omitted, and a URL is reduced to
-// its scheme. The job, the faults and long values are reduced to digests. Returns false when out of
-// memory. The settings must be released in both cases.
-bool campaign_settings_collect(struct campaign_settings *settings, const struct scenario *scenario);
+// its scheme. The job, the faults and long values are reduced to digests. The settings must be
+// released.
+void campaign_settings_collect(struct campaign_settings *settings, const struct scenario *scenario);
 // Frees the list. Accepts zeroed settings.
 void campaign_settings_release(struct campaign_settings *settings);
 

@@ -14,8 +14,10 @@
 
 #include "scenarios/loader/redact.h"
 #include "sim/error.h"
+#include "util/allocate.h"
 #include "util/input/input.h"
 #include "util/memory_limit.h"
+#include "util/replace_file.h"
 #include "util/shell.h"
 
 // --- files ---------------------------------------------------------------------------------------
@@ -69,12 +71,9 @@ static const char **program_words(const struct campaign_side *side, const char *
                                   const char *at, const char *seed)
 {
     const struct scenario_overrides *o = &side->overrides;
-    const char **words = calloc(16 + 2 * ((size_t)o->n_sets + o->n_faults), sizeof(*words));
+    const char **words = util_calloc(16 + 2 * ((size_t)o->n_sets + o->n_faults), sizeof(*words));
     size_t n = 0;
 
-    if (words == NULL) {
-        return NULL;
-    }
     words[n++] = side->program;
     words[n++] = "run";
     for (uint32_t i = 0; i < o->n_sets; i++) {
@@ -141,28 +140,26 @@ static bool call(struct campaign_side *side, const char **words)
 
 static enum campaign_side_status record_program(struct campaign_side *side, uint64_t at)
 {
-    const char *folder = getenv("TMPDIR");
-    char file[4096];
+    char *file;
     char event[24];
     char seed[24];
     const char **words;
     enum campaign_side_status status = CAMPAIGN_SIDE_OUTSIDE;
-    int fd;
 
     (void)snprintf(event, sizeof(event), "%" PRIu64, at);
     (void)snprintf(seed, sizeof(seed), "%" PRIu64, side->overrides.seed);
-    if ((size_t)snprintf(file, sizeof(file), "%s/recoup-trail-XXXXXX",
-                         folder != NULL && folder[0] != '\0' ? folder : "/tmp") >= sizeof(file) ||
-        (fd = mkstemp(file)) < 0) {
+    int fd = util_temporary_open(getenv("TMPDIR"), "recoup-trail", &file);
+    if (fd < 0) {
         results_text_format(&side->message, "cannot create a temporary file for a trail: %s",
                             strerror(errno));
+        free(file);
         return CAMPAIGN_SIDE_OUTSIDE;
     }
-    (void)close(fd);
     words = program_words(side, file, event, seed);
-    if (words == NULL) {
-        results_text_add(&side->message, "out of memory");
-    } else if (call(side, words)) {
+    if (call(side, words)) {
+        // The program has replaced the file, and only an open one is deleted if memory runs out.
+        (void)close(fd);
+        fd = open(file, O_WRONLY | O_CLOEXEC);
         status = load_trail(side, file);
         if (status != CAMPAIGN_SIDE_OK) {
             results_text_clear(&side->message);
@@ -174,6 +171,8 @@ static enum campaign_side_status record_program(struct campaign_side *side, uint
     }
     free(words);
     (void)unlink(file);
+    (void)close(fd);
+    free(file);
     return status;
 }
 
@@ -250,15 +249,10 @@ enum campaign_side_status campaign_side_open(struct campaign_side *side)
         side->kind = CAMPAIGN_SIDE_TRAIL;
         return load_trail(side, side->path);
     }
-    switch (scenario_load(&side->scenario, side->path, &side->overrides)) {
-    case SCENARIO_OK:
-        return CAMPAIGN_SIDE_OK;
-    case SCENARIO_ENOMEM:
-        results_text_add(&side->message, "out of memory");
-        return CAMPAIGN_SIDE_OUTSIDE;
-    default:
-        return CAMPAIGN_SIDE_INVALID;
-    }
+    return scenario_or_exit(scenario_load(&side->scenario, side->path, &side->overrides)) ==
+                   SCENARIO_OK
+               ? CAMPAIGN_SIDE_OK
+               : CAMPAIGN_SIDE_INVALID;
 }
 
 enum campaign_side_status campaign_side_record(struct campaign_side *side, uint64_t at)

@@ -9,6 +9,7 @@
 #include "results/database/identity.h"
 #include "scenarios/loader/metrics.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 #include "util/array.h"
 
 void results_trail_release(struct results_trail *trail)
@@ -106,7 +107,7 @@ static struct results_trail_event link_of(const struct results_journal *journal,
 }
 
 // Of most events few streams draw: these alone are kept.
-static bool record_draws(struct results_trail_recorder *recorder, const struct model_step *step)
+static void record_draws(struct results_trail_recorder *recorder, const struct model_step *step)
 {
     for (uint32_t i = 0; i < MODEL_STREAMS; i++) {
         if (step->draws[i].count == recorder->counts[i]) {
@@ -116,13 +117,10 @@ static bool record_draws(struct results_trail_recorder *recorder, const struct m
         if (step->number == recorder->trail->at) {
             continue;
         }
-        if (!UTIL_ARRAY_RESERVE(recorder->draws, recorder->draws_capacity, recorder->n_draws + 1)) {
-            return false;
-        }
+        UTIL_ARRAY_RESERVE(recorder->draws, recorder->draws_capacity, recorder->n_draws + 1);
         recorder->draws[recorder->n_draws++] =
             (struct results_trail_draw){step->number, i, step->draws[i]};
     }
-    return true;
 }
 
 static void record_event(struct results_trail_recorder *recorder, const struct model_step *step)
@@ -133,19 +131,12 @@ static void record_event(struct results_trail_recorder *recorder, const struct m
     if (step->number == trail->at) {
         memcpy(trail->draws, step->draws, sizeof(trail->draws));
     }
-    if (!record_draws(recorder, step)) {
-        recorder->failed = true;
-        return;
-    }
+    record_draws(recorder, step);
     if (trail->n_events % RESULTS_TRAIL_WINDOW == 0) {
         struct results_trail_event *grown =
-            realloc(trail->events,
-                    ((size_t)trail->n_events + RESULTS_TRAIL_WINDOW) * sizeof(*trail->events));
+            util_realloc(trail->events,
+                         ((size_t)trail->n_events + RESULTS_TRAIL_WINDOW) * sizeof(*trail->events));
 
-        if (grown == NULL) {
-            recorder->failed = true;
-            return;
-        }
         trail->events = grown;
     }
     event = &trail->events[trail->n_events++];
@@ -181,9 +172,6 @@ static void recorder_step(void *context, const struct model_step *step)
     struct results_trail_recorder *recorder = context;
     struct results_trail *trail = recorder->trail;
 
-    if (recorder->failed) {
-        return;
-    }
     if (!recorder->again && step->number % trail->spacing == 0) {
         record_point(recorder, step);
     }
@@ -191,9 +179,7 @@ static void recorder_step(void *context, const struct model_step *step)
         return;
     }
     results_journal_step(&recorder->journal, step);
-    recorder->failed = recorder->journal.failed;
-    if (!recorder->failed && step->number >= trail->at &&
-        step->number - trail->at < recorder->window) {
+    if (step->number >= trail->at && step->number - trail->at < recorder->window) {
         record_event(recorder, step);
     }
 }
@@ -212,8 +198,7 @@ void results_trail_recorder_init(struct results_trail_recorder *recorder,
     recorder->window = window;
     trail->at = at;
     trail->spacing = RESULTS_TRAIL_SPACING;
-    trail->points = calloc(points_max, sizeof(*trail->points));
-    recorder->failed = trail->points == NULL;
+    trail->points = util_calloc(points_max, sizeof(*trail->points));
     results_journal_init(&recorder->journal, RESULTS_JOURNAL_EVENTS);
     if (window > 0) {
         // Nothing behind the window is asked for.
@@ -225,7 +210,7 @@ void results_trail_recorder_again(struct results_trail_recorder *recorder, uint6
 {
     struct results_trail *trail = recorder->trail;
 
-    SIM_ASSERT(recorder->window > 0 && !recorder->failed);
+    SIM_ASSERT(recorder->window > 0);
     recorder->again = true;
     recorder->journal.end_number = RESULTS_JOURNAL_NO_END;
     recorder->journal.end_sequence = RESULTS_JOURNAL_NO_END;
@@ -251,40 +236,19 @@ void results_trail_recorder_move(struct results_trail_recorder *recorder, uint64
     trail->at = at;
 }
 
-static char *copy_text(const char *text)
+static void copy_stages(struct results_trail *trail, const struct scenario *scenario)
 {
-    size_t size = strlen(text) + 1;
-    char *copy = malloc(size);
-
-    if (copy != NULL) {
-        memcpy(copy, text, size);
-    }
-    return copy;
-}
-
-static bool copy_stages(struct results_trail *trail, const struct scenario *scenario)
-{
-    trail->stages = calloc((size_t)scenario->config.n_stages + 1, sizeof(*trail->stages));
-    if (trail->stages == NULL) {
-        return false;
-    }
+    trail->stages = util_calloc((size_t)scenario->config.n_stages + 1, sizeof(*trail->stages));
     for (uint32_t i = 0; i < scenario->config.n_stages; i++) {
-        trail->stages[i] = copy_text(scenario->config.stages[i].name);
-        if (trail->stages[i] == NULL) {
-            return false;
-        }
+        trail->stages[i] = util_strdup(scenario->config.stages[i].name);
         trail->n_stages++;
     }
-    return true;
 }
 
-static bool copy_metrics(struct results_trail *trail, const struct model_result *result,
+static void copy_metrics(struct results_trail *trail, const struct model_result *result,
                          int64_t faultless_ns)
 {
-    trail->metrics = calloc(scenario_metric_count(), sizeof(*trail->metrics));
-    if (trail->metrics == NULL) {
-        return false;
-    }
+    trail->metrics = util_calloc(scenario_metric_count(), sizeof(*trail->metrics));
     for (uint32_t i = 0; i < scenario_metric_count(); i++) {
         int64_t value = 0;
 
@@ -292,21 +256,20 @@ static bool copy_metrics(struct results_trail *trail, const struct model_result 
             trail->metrics[i] = value;
         }
     }
-    return true;
 }
 
-bool results_trail_recorder_finish(struct results_trail_recorder *recorder,
+void results_trail_recorder_finish(struct results_trail_recorder *recorder,
                                    const struct scenario *scenario,
                                    const struct model_result *result, int64_t faultless_ns,
                                    const char *command)
 {
     struct results_trail *trail = recorder->trail;
 
-    trail->version = copy_text(RECOUP_VERSION);
-    trail->name = copy_text(scenario->name);
-    trail->command = copy_text(command != NULL ? command : "");
+    trail->version = util_strdup(RECOUP_VERSION);
+    trail->name = util_strdup(scenario->name);
+    trail->command = util_strdup(command != NULL ? command : "");
     // A trail is made of lines, and so is this: a file's name may hold anything.
-    for (char *c = trail->command; c != NULL && *c != '\0'; c++) {
+    for (char *c = trail->command; *c != '\0'; c++) {
         *c = (unsigned char)*c < 0x20 ? '?' : *c;
     }
     trail->seed = scenario->config.seed;
@@ -316,9 +279,9 @@ bool results_trail_recorder_finish(struct results_trail_recorder *recorder,
     _Static_assert(RESULTS_KEY_SIZE == RESULTS_TRAIL_DIGEST_SIZE, "a digest is a key");
     memcpy(trail->layers, result->layers, sizeof(trail->layers));
     memcpy(trail->fingerprint, result->fingerprint, sizeof(trail->fingerprint));
-    return !recorder->failed && trail->version != NULL && trail->name != NULL &&
-           trail->command != NULL && results_scenario_key(scenario->canonical, trail->digest) &&
-           copy_stages(trail, scenario) && copy_metrics(trail, result, faultless_ns);
+    results_scenario_key(scenario->canonical, trail->digest);
+    copy_stages(trail, scenario);
+    copy_metrics(trail, result, faultless_ns);
 }
 
 void results_trail_recorder_release(struct results_trail_recorder *recorder)

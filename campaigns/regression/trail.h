@@ -92,7 +92,6 @@ struct results_trail_recorder {
     uint32_t points_max;
     uint32_t window; // 0: points alone, and no journal
     bool again;      // the window alone
-    bool failed;     // out of memory
 };
 
 // Prepares `trail` (zeroed) for a run. `points_max` is even. `at` from 1; `window` 0: points alone.
@@ -105,8 +104,8 @@ void results_trail_recorder_again(struct results_trail_recorder *recorder, uint6
 // The window begins with event `at` now, one that it holds; it has no chain.
 void results_trail_recorder_move(struct results_trail_recorder *recorder, uint64_t at);
 // Fills in what is known when the run has ended, but for the chain (campaigns/regression/record.h).
-// `command` may be NULL. False: out of memory.
-bool results_trail_recorder_finish(struct results_trail_recorder *recorder,
+// `command` may be NULL.
+void results_trail_recorder_finish(struct results_trail_recorder *recorder,
                                    const struct scenario *scenario,
                                    const struct model_result *result, int64_t faultless_ns,
                                    const char *command);

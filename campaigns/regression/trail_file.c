@@ -9,6 +9,8 @@
 #include "campaigns/regression/trail.h"
 #include "models/outcome.h"
 #include "scenarios/loader/metrics.h"
+#include "util/allocate.h"
+#include "util/array.h"
 
 #define WORDS_MAX 20u
 #define STAGES_MAX 65536u
@@ -125,20 +127,6 @@ static void fail_at(struct parser *p, const char *expected, const char *found)
     p->failed = true;
 }
 
-static bool buffer_fits(struct parser *p, size_t size)
-{
-    if (size <= p->buffer_size) {
-        return true;
-    }
-    free(p->buffer);
-    p->buffer = malloc(size);
-    p->buffer_size = p->buffer != NULL ? size : 0;
-    if (p->buffer == NULL) {
-        fail_at(p, "memory", "none left");
-    }
-    return p->buffer != NULL;
-}
-
 // Splits the line that follows into words. False at the end of the file or after an error.
 static bool line_next(struct parser *p)
 {
@@ -153,10 +141,11 @@ static bool line_next(struct parser *p)
         return false;
     }
     size = (size_t)(stop - p->next);
-    if (memchr(p->next, '\0', size) != NULL || !buffer_fits(p, 2 * size + 2)) {
+    if (memchr(p->next, '\0', size) != NULL) {
         fail_at(p, "text", "a zero byte");
         return false;
     }
+    UTIL_ARRAY_RESERVE(p->buffer, p->buffer_size, 2 * size + 2);
     memcpy(p->buffer, p->next, size);
     p->buffer[size] = '\0';
     memcpy(p->buffer + size + 1, p->buffer, size + 1);
@@ -254,17 +243,7 @@ static void digest_at(struct parser *p, uint32_t word, uint8_t digest[SIM_FINGER
 
 static char *text_line(struct parser *p, const char *keyword)
 {
-    char *copy = NULL;
-
-    if (line_expect(p, keyword, 0)) {
-        copy = malloc(strlen(p->rest) + 1);
-        if (copy == NULL) {
-            fail_at(p, "memory", "none left");
-        } else {
-            memcpy(copy, p->rest, strlen(p->rest) + 1);
-        }
-    }
-    return copy;
+    return line_expect(p, keyword, 0) ? util_strdup(p->rest) : NULL;
 }
 
 static void layers_at(struct parser *p, uint32_t word, uint64_t layers[RESULTS_TRAIL_LAYERS])
@@ -305,10 +284,7 @@ static void *grow(struct parser *p, void *list, uint32_t count, size_t size, uin
         return NULL;
     }
     if ((count & (count - 1)) == 0) {
-        grown = realloc(list, (count == 0 ? 1 : (size_t)count * 2) * size);
-        if (grown == NULL) {
-            fail_at(p, "memory", "none left");
-        }
+        grown = util_realloc(list, (count == 0 ? 1 : (size_t)count * 2) * size);
     }
     return grown;
 }
@@ -351,12 +327,7 @@ static void parse_stages(struct parser *p)
             return;
         }
         trail->stages = grown;
-        trail->stages[trail->n_stages] = malloc(strlen(p->rest) + 1);
-        if (trail->stages[trail->n_stages] == NULL) {
-            fail_at(p, "memory", "none left");
-            return;
-        }
-        memcpy(trail->stages[trail->n_stages++], p->rest, strlen(p->rest) + 1);
+        trail->stages[trail->n_stages++] = util_strdup(p->rest);
     }
 }
 
@@ -480,10 +451,7 @@ static void derive_effective_delay(struct results_trail *trail)
 
 static void parse_metrics(struct parser *p)
 {
-    p->trail->metrics = calloc(scenario_metric_count(), sizeof(*p->trail->metrics));
-    if (p->trail->metrics == NULL) {
-        fail_at(p, "memory", "none left");
-    }
+    p->trail->metrics = util_calloc(scenario_metric_count(), sizeof(*p->trail->metrics));
     while (!p->failed && line_next(p) && is_line(p, "metric")) {
         int64_t value = p->n_words == 3 ? signed_at(p, 2) : 0;
 

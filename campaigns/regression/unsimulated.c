@@ -154,19 +154,16 @@ static const struct campaign_option *find(const struct campaign_options *options
     return NULL;
 }
 
-static bool add(struct campaign_options *options, const struct campaign_option *option)
+static void add(struct campaign_options *options, const struct campaign_option *option)
 {
     if (find(options, option->key) != NULL) {
-        return true;
+        return;
     }
-    if (!UTIL_ARRAY_RESERVE(options->list, options->capacity, options->count + 1)) {
-        return false;
-    }
+    UTIL_ARRAY_RESERVE(options->list, options->capacity, options->count + 1);
     options->list[options->count++] = *option;
-    return true;
 }
 
-static bool add_option(struct campaign_options *options, const struct config *config,
+static void add_option(struct campaign_options *options, const struct config *config,
                        const char *key)
 {
     struct campaign_option option = {.value = NOT_RECORDED};
@@ -187,23 +184,23 @@ static bool add_option(struct campaign_options *options, const struct config *co
         }
     }
     bool is_empty = option.key[0] == '\0' || option.value[0] == '\0';
-    bool ok = !values.failed && (is_empty || !is_listed(option.key) || add(options, &option));
+    if (!is_empty && is_listed(option.key)) {
+        add(options, &option);
+    }
 
     results_text_release(&values);
-    return ok;
 }
 
 // --- the list in a baseline ----------------------------------------------------------------------
 
-static bool read_list(struct campaign_unsimulated *options, const char *path)
+static void read_list(struct campaign_unsimulated *options, const char *path)
 {
     struct util_input input;
     char *line;
     size_t size;
     bool is_open = util_input_open(&input, path);
-    bool ok = true;
 
-    while (ok && is_open && options->before.count <= LIMIT_CONFIG_SETTINGS &&
+    while (is_open && options->before.count <= LIMIT_CONFIG_SETTINGS &&
            util_input_line(&input, &line, &size)) {
         const char *equals = strstr(line, EQUALS);
         struct campaign_option option;
@@ -220,11 +217,11 @@ static bool read_list(struct campaign_unsimulated *options, const char *path)
         (void)snprintf(option.value, sizeof(option.value), "%.*s", (int)strcspn(value, "\r"),
                        value);
         // A later release may simulate the option.
-        ok = !is_listed(option.key) || add(&options->before, &option);
+        if (is_listed(option.key)) {
+            add(&options->before, &option);
+        }
     }
-    ok = ok && input.error != UTIL_INPUT_NO_MEMORY;
     util_input_close(&input);
-    return ok;
 }
 
 void campaign_unsimulated_write(const struct campaign_unsimulated *options,
@@ -273,24 +270,24 @@ static bool next_change(const struct campaign_unsimulated *options, uint32_t *cu
     return false;
 }
 
-bool campaign_unsimulated_compare(struct campaign_unsimulated *options,
+void campaign_unsimulated_compare(struct campaign_unsimulated *options,
                                   const struct scenario *scenario, const char *baseline_path)
 {
     const struct config *config = scenario->flink;
     struct change change;
 
     *options = (struct campaign_unsimulated){0};
-    bool ok = baseline_path == NULL || read_list(options, baseline_path);
-
-    for (uint32_t i = 0; ok && config != NULL && i < config->n_settings; i++) {
-        const char *key = config->settings[i].key;
-
-        ok = !is_listed(key) || add_option(&options->after, config, key);
+    if (baseline_path != NULL) {
+        read_list(options, baseline_path);
+    }
+    for (uint32_t i = 0; config != NULL && i < config->n_settings; i++) {
+        if (is_listed(config->settings[i].key)) {
+            add_option(&options->after, config, config->settings[i].key);
+        }
     }
     for (uint32_t cursor = 0; next_change(options, &cursor, &change);) {
         options->n_changes++;
     }
-    return ok;
 }
 
 void campaign_unsimulated_release(struct campaign_unsimulated *options)

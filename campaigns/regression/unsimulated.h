@@ -36,9 +36,9 @@ struct campaign_unsimulated {
     uint32_t n_changes;
 };
 
-// Compares the options of a valid scenario with the list in a baseline, whose path may be NULL.
-// Returns false when out of memory. The result must be released in both cases.
-bool campaign_unsimulated_compare(struct campaign_unsimulated *options,
+// Compares the options of a valid scenario with the list in a baseline, whose path may be NULL. The
+// result must be released.
+void campaign_unsimulated_compare(struct campaign_unsimulated *options,
                                   const struct scenario *scenario, const char *baseline_path);
 // Frees the lists. Accepts zeroed options.
 void campaign_unsimulated_release(struct campaign_unsimulated *options);

@@ -201,25 +201,6 @@ static bool estimate_runs(struct sweep_campaign *campaign, struct estimate *esti
 
 // --- the text ------------------------------------------------------------------------------------
 
-static bool say_axes(struct sweep_campaign *campaign, struct results_text *text)
-{
-    char *memory = NULL;
-    size_t size = 0;
-    FILE *out = open_memstream(&memory, &size);
-    bool ok;
-
-    if (out == NULL) {
-        return sweep_failed_with(campaign, "out of memory");
-    }
-    ok = scenario_sweep_print_axes(campaign->sweep, out) == 0;
-    ok = fclose(out) == 0 && ok;
-    if (ok) {
-        results_text_bytes(text, memory, size);
-    }
-    free(memory);
-    return ok ? true : sweep_failed_with(campaign, "out of memory");
-}
-
 static void say_points(const struct sweep_campaign *campaign, struct results_text *text)
 {
     const struct scenario_sweep *sweep = campaign->sweep;
@@ -370,9 +351,7 @@ static bool imagine_plan(struct sweep_campaign *campaign)
 
     int code = SQLITE_OK;
 
-    if (!results_plan_keys(&campaign->plan, sweep, &options)) {
-        return sweep_failed_with(campaign, "out of memory");
-    }
+    results_plan_keys(&campaign->plan, sweep, &options);
     if (campaign->database.connection != NULL &&
         !results_plan_match(&campaign->plan, &campaign->database, &code)) {
         campaign->outcome->refused = true;
@@ -444,8 +423,11 @@ bool campaign_sweep_look(const struct campaign_sweep_options *options,
 
     memset(outcome, 0, sizeof(*outcome));
     results_text_format(text, "%s: %s\n", options->sweep->name, options->sweep->about);
-    ok = open_if_there(&campaign) && imagine_plan(&campaign) && say_axes(&campaign, text) &&
-         estimate_runs(&campaign, &estimate);
+    ok = open_if_there(&campaign) && imagine_plan(&campaign);
+    if (ok) {
+        scenario_sweep_print_axes(campaign.sweep, text);
+    }
+    ok = ok && estimate_runs(&campaign, &estimate);
     if (ok) {
         say_points(&campaign, text);
         say_excluded(options->sweep, text);

@@ -90,19 +90,19 @@ bool sweep_lock(struct sweep_campaign *campaign);
 void sweep_unlock(struct sweep_campaign *campaign);
 bool sweep_is_network(uint64_t file_system_type); // by Linux's magic number
 
-// sweep_queue.c: the runs in memory. False when out of memory or after a database error.
+// sweep_queue.c: the runs in memory. False after a database error.
 bool sweep_queue_load(struct sweep_campaign *campaign);
 // The same without rows for what is not planned yet; without a database, too.
 bool sweep_queue_imagine(struct sweep_campaign *campaign);
-bool sweep_queue_add(struct sweep_campaign *campaign, uint32_t point, uint32_t replication);
-bool sweep_queue_repeat(struct sweep_campaign *campaign, uint64_t item);
+void sweep_queue_add(struct sweep_campaign *campaign, uint32_t point, uint32_t replication);
+void sweep_queue_repeat(struct sweep_campaign *campaign, uint64_t item);
 bool sweep_queue_next(struct sweep_campaign *campaign, uint64_t *item);
 // Frees the runs in memory, after which the campaign can load another sweep.
 void sweep_queue_release(struct sweep_campaign *campaign);
 // Reads the rows of one point from replication `from` on.
 bool sweep_queue_read_point(struct sweep_campaign *campaign, uint32_t point, uint32_t from);
 // The samples of what is done and was not repeated, and at least one run.
-bool sweep_queue_samples(struct sweep_campaign *campaign);
+void sweep_queue_samples(struct sweep_campaign *campaign);
 
 // sweep_stop.c: after a point's runs have all ended, whether it needs more. False after an error.
 bool sweep_stop_decide(struct sweep_campaign *campaign, uint32_t point);

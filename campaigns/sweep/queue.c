@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "campaigns/sweep/parts.h"
+#include "util/allocate.h"
 #include "util/array.h"
 
 #define QUEUE_BLOCK 8u
@@ -20,9 +21,7 @@ struct ordered {
 
 static struct sweep_run *make_run(struct sweep_point_runs *point, uint32_t replication)
 {
-    if (!UTIL_ARRAY_RESERVE(point->runs, point->capacity, (size_t)replication + 1)) {
-        return NULL;
-    }
+    UTIL_ARRAY_RESERVE(point->runs, point->capacity, (size_t)replication + 1);
     while (point->n <= replication) {
         memset(&point->runs[point->n++], 0, sizeof(*point->runs));
     }
@@ -33,7 +32,6 @@ bool sweep_queue_read_point(struct sweep_campaign *campaign, uint32_t index, uin
 {
     struct sweep_point_runs *point = &campaign->points[index];
     struct results_statement s;
-    bool enough = true;
     int code;
 
     // By the key: --dry-run knows no row numbers.
@@ -43,7 +41,7 @@ bool sweep_queue_read_point(struct sweep_campaign *campaign, uint32_t index, uin
                            " replication >= ? ORDER BY replication");
     results_statement_text(&s, campaign->plan.point_keys[index]);
     results_statement_i64(&s, from);
-    while (enough && results_statement_row(&s)) {
+    while (results_statement_row(&s)) {
         uint32_t replication = (uint32_t)sqlite3_column_int64(s.statement, 1);
         struct sweep_run *run = make_run(point, replication);
         enum results_plan_state state =
@@ -51,8 +49,6 @@ bool sweep_queue_read_point(struct sweep_campaign *campaign, uint32_t index, uin
         bool retry = state == campaign->options->retry && state != RESULTS_PLAN_NOT_MINE;
         bool exhausted = retry && sqlite3_column_int64(s.statement, 4) >= CAMPAIGN_ATTEMPTS_MAX;
 
-        enough = run != NULL;
-        if (run != NULL) {
             run->row = sqlite3_column_int64(s.statement, 0);
             run->state = (uint8_t)state;
             run->repeated = sqlite3_column_int64(s.statement, 3) != 0;
@@ -61,13 +57,9 @@ bool sweep_queue_read_point(struct sweep_campaign *campaign, uint32_t index, uin
             campaign->exhausted += point->selected && exhausted ? 1 : 0;
             point->wanted += run->wanted ? 1 : 0;
             campaign->outcome->states[state] += point->selected ? 1 : 0;
-        }
     }
     code = results_statement_release(&s);
-    if (code == SQLITE_OK && enough) {
-        return true;
-    }
-    return sweep_failed(campaign, code == SQLITE_OK ? SQLITE_NOMEM : code);
+    return code == SQLITE_OK || sweep_failed(campaign, code);
 }
 
 // --- the order -----------------------------------------------------------------------------------
@@ -109,7 +101,7 @@ static size_t collect(const struct sweep_campaign *campaign, struct ordered *out
     return n;
 }
 
-static bool put_in_order(struct sweep_campaign *campaign)
+static void put_in_order(struct sweep_campaign *campaign)
 {
     struct ordered *all;
     uint64_t wanted = 0;
@@ -117,12 +109,8 @@ static bool put_in_order(struct sweep_campaign *campaign)
     for (uint32_t p = 0; p < campaign->sweep->n_points; p++) {
         wanted += campaign->points[p].wanted;
     }
-    all = malloc((size_t)wanted * sizeof(*all) + 1);
-    if (all == NULL ||
-        !UTIL_ARRAY_RESERVE(campaign->order, campaign->capacity, (size_t)wanted + 1)) {
-        free(all);
-        return sweep_failed(campaign, SQLITE_NOMEM);
-    }
+    all = util_malloc((size_t)wanted * sizeof(*all) + 1);
+    UTIL_ARRAY_RESERVE(campaign->order, campaign->capacity, (size_t)wanted + 1);
     campaign->n_order = collect(campaign, all);
     qsort(all, campaign->n_order, sizeof(*all), compare);
     for (size_t i = 0; i < campaign->n_order; i++) {
@@ -130,11 +118,10 @@ static bool put_in_order(struct sweep_campaign *campaign)
     }
     campaign->total = campaign->n_order;
     free(all);
-    return true;
 }
 
 // The rows that would be written for a point that has none.
-static bool imagine_point(struct sweep_campaign *campaign, uint32_t index)
+static void imagine_point(struct sweep_campaign *campaign, uint32_t index)
 {
     struct sweep_point_runs *point = &campaign->points[index];
     const struct scenario_replications *runs = &campaign->sweep->replications;
@@ -151,34 +138,30 @@ static bool imagine_point(struct sweep_campaign *campaign, uint32_t index)
             continue;
         }
         run = make_run(point, r);
-        if (run == NULL) {
-            return sweep_failed_with(campaign, "out of memory");
-        }
         run->state = RESULTS_PLAN_PLANNED;
         run->wanted = point->selected;
         point->wanted += run->wanted ? 1 : 0;
     }
-    return true;
 }
 
 static bool load_points(struct sweep_campaign *campaign, bool imagine)
 {
     const struct scenario_sweep *sweep = campaign->sweep;
 
-    campaign->points = calloc((size_t)sweep->n_points + 1, sizeof(*campaign->points));
-    if (campaign->points == NULL) {
-        return sweep_failed_with(campaign, "out of memory");
-    }
+    campaign->points = util_calloc((size_t)sweep->n_points + 1, sizeof(*campaign->points));
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         campaign->points[p].selected =
             campaign->options->where == NULL ||
             scenario_where_holds(campaign->options->where, &sweep->points[p]);
-        if ((campaign->database.connection != NULL && !sweep_queue_read_point(campaign, p, 0)) ||
-            (imagine && !imagine_point(campaign, p))) {
+        if (campaign->database.connection != NULL && !sweep_queue_read_point(campaign, p, 0)) {
             return false;
         }
+        if (imagine) {
+            imagine_point(campaign, p);
+        }
     }
-    return put_in_order(campaign);
+    put_in_order(campaign);
+    return true;
 }
 
 bool sweep_queue_load(struct sweep_campaign *campaign)
@@ -208,24 +191,17 @@ void sweep_queue_release(struct sweep_campaign *campaign)
 
 // --- while it runs -------------------------------------------------------------------------------
 
-bool sweep_queue_add(struct sweep_campaign *campaign, uint32_t point, uint32_t replication)
+void sweep_queue_add(struct sweep_campaign *campaign, uint32_t point, uint32_t replication)
 {
-    if (!UTIL_ARRAY_RESERVE(campaign->order, campaign->capacity, campaign->n_order + 1)) {
-        return sweep_failed(campaign, SQLITE_NOMEM);
-    }
+    UTIL_ARRAY_RESERVE(campaign->order, campaign->capacity, campaign->n_order + 1);
     campaign->order[campaign->n_order++] = sweep_item(point, replication);
     campaign->total++;
-    return true;
 }
 
-bool sweep_queue_repeat(struct sweep_campaign *campaign, uint64_t item)
+void sweep_queue_repeat(struct sweep_campaign *campaign, uint64_t item)
 {
-    if (!UTIL_ARRAY_RESERVE(campaign->repeats, campaign->repeats_capacity,
-                            campaign->n_repeats + 1)) {
-        return sweep_failed(campaign, SQLITE_NOMEM);
-    }
+    UTIL_ARRAY_RESERVE(campaign->repeats, campaign->repeats_capacity, campaign->n_repeats + 1);
     campaign->repeats[campaign->n_repeats++] = item | SWEEP_REPEAT;
-    return true;
 }
 
 bool sweep_queue_next(struct sweep_campaign *campaign, uint64_t *item)
@@ -251,7 +227,7 @@ static bool is_sample(const struct sweep_campaign *campaign, uint32_t point, uin
     return scramble(key ^ scramble(replication)) % SWEEP_SAMPLE_ONE_IN == 0;
 }
 
-bool sweep_queue_samples(struct sweep_campaign *campaign)
+void sweep_queue_samples(struct sweep_campaign *campaign)
 {
     struct sweep_run *least = NULL;
     uint64_t least_item = 0;
@@ -266,9 +242,8 @@ bool sweep_queue_samples(struct sweep_campaign *campaign)
 
             run->sample = (run->wanted || done) && is_sample(campaign, p, r);
             any = any || run->sample || run->repeated;
-            if (run->sample && done && !run->repeated &&
-                !sweep_queue_repeat(campaign, sweep_item(p, r))) {
-                return false;
+            if (run->sample && done && !run->repeated) {
+                sweep_queue_repeat(campaign, sweep_item(p, r));
             }
             if (least == NULL && (run->wanted || done)) {
                 least = run;
@@ -278,7 +253,8 @@ bool sweep_queue_samples(struct sweep_campaign *campaign)
     }
     if (!any && least != NULL) {
         least->sample = true;
-        return least->wanted || sweep_queue_repeat(campaign, least_item);
+        if (!least->wanted) {
+            sweep_queue_repeat(campaign, least_item);
+        }
     }
-    return true;
 }

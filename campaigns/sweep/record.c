@@ -347,7 +347,7 @@ static bool end_answered(struct sweep_campaign *campaign, uint64_t item,
         return ok;
     }
     if (!results_record_read(&record, outcome->bytes + reader.next, outcome->size - reader.next)) {
-        return sweep_failed(campaign, SQLITE_NOMEM);
+        return sweep_failed_with(campaign, "a child process sent an incomplete result");
     }
     ok = end_with_record(campaign, item, &record, outcome);
     results_record_release(&record);
@@ -376,7 +376,7 @@ static bool count_ended(struct sweep_campaign *campaign, uint64_t item, int64_t 
     point->wanted--;
     if (run->sample && !run->repeated &&
         (run->state == RESULTS_PLAN_DONE || run->state == RESULTS_PLAN_FINDING)) {
-        ok = sweep_queue_repeat(campaign, item);
+        sweep_queue_repeat(campaign, item);
     }
     ok = ok && (point->wanted > 0 || sweep_stop_decide(campaign, sweep_item_point(item)));
     return ok && (point->wanted > 0 || summarize(campaign, sweep_item_point(item)));

@@ -8,6 +8,7 @@
 #include "results/database/parts.h"
 #include "results/database/shard.h"
 #include "results/recommend/tradeoff.h"
+#include "util/allocate.h"
 
 // `judged` is scratch memory, with a flag for each point of the survey.
 static int screen_group(const struct sweep_campaign *campaign, const struct survey *survey,
@@ -34,8 +35,7 @@ static int screen(struct sweep_campaign *campaign, uint32_t runs, bool *continue
 {
     struct survey survey;
     int code = survey_read_open(&survey, &campaign->database, campaign->plan.sweep_id);
-    bool *judged = calloc((size_t)survey.n_points + 1, sizeof(*judged));
-    code = judged == NULL ? SQLITE_NOMEM : code;
+    bool *judged = util_calloc((size_t)survey.n_points + 1, sizeof(*judged));
     for (uint32_t g = 0; code == SQLITE_OK && g < results_shard_groups(campaign->sweep); g++) {
         code = screen_group(campaign, &survey, g, runs, continues, judged);
     }

@@ -8,6 +8,7 @@
 
 #include "campaigns/sweep/parts.h"
 #include "results/statistics/stopping.h"
+#include "util/allocate.h"
 
 static void query(const struct scenario_metric *metric, struct results_text *sql)
 {
@@ -70,8 +71,8 @@ bool sweep_stop_extend(struct sweep_campaign *campaign, uint32_t index, uint32_t
         return false;
     }
     for (uint32_t r = from; r < point->n; r++) {
-        if (point->runs[r].wanted && !sweep_queue_add(campaign, index, r)) {
-            return false;
+        if (point->runs[r].wanted) {
+            sweep_queue_add(campaign, index, r);
         }
     }
     return true;
@@ -89,10 +90,7 @@ bool sweep_stop_decide(struct sweep_campaign *campaign, uint32_t index)
     if (!r->until || planned == 0 || planned >= r->at_most) {
         return true;
     }
-    values = malloc((size_t)planned * sizeof(*values));
-    if (values == NULL) {
-        return sweep_failed(campaign, SQLITE_NOMEM);
-    }
+    values = util_malloc((size_t)planned * sizeof(*values));
     code = read_values(campaign, index, values, planned, &n);
     if (code == SQLITE_OK) {
         wanted = wanted_runs(r, values, n, planned);

@@ -11,6 +11,7 @@
 #include "models/version.h"
 #include "results/database/parts.h"
 #include "results/recommend/tradeoff.h"
+#include "util/allocate.h"
 
 // --- what the pool asks for ----------------------------------------------------------------------
 
@@ -84,11 +85,8 @@ static bool work_off_rounds(struct sweep_campaign *campaign)
 {
     const struct scenario_replications *r = &campaign->sweep->replications;
     const uint32_t rounds[] = {r->at_least, r->screening, r->at_most};
-    bool *continues = malloc(((size_t)campaign->sweep->n_points + 1) * sizeof(*continues));
+    bool *continues = util_malloc(((size_t)campaign->sweep->n_points + 1) * sizeof(*continues));
 
-    if (continues == NULL) {
-        return sweep_failed(campaign, SQLITE_NOMEM);
-    }
     memset(continues, true, campaign->sweep->n_points * sizeof(*continues));
     if (campaign->exhausted > 0) {
         sweep_remark(campaign,
@@ -266,8 +264,11 @@ static bool run_one(struct sweep_campaign *campaign, const struct scenario_sweep
     sweep_queue_release(campaign);
     results_plan_release(&campaign->plan);
     campaign->sweep = sweep;
-    return write_plan(campaign) && sweep_queue_load(campaign) && sweep_queue_samples(campaign) &&
-           (campaign->prepared || sweep_record_prepare(campaign)) && decide_all(campaign) &&
+    if (!write_plan(campaign) || !sweep_queue_load(campaign)) {
+        return false;
+    }
+    sweep_queue_samples(campaign);
+    return (campaign->prepared || sweep_record_prepare(campaign)) && decide_all(campaign) &&
            (sweep->parent == NULL || sweep_record_known(campaign)) && work_off_rounds(campaign) &&
            finish(campaign);
 }

@@ -321,7 +321,6 @@ static void answer_run(struct sweep_worker *worker, const struct sweep_campaign 
     scenario_verdict_release(&verdict);
     campaign_reply_u32(reply, SWEEP_ANSWER_RECORD);
     campaign_reply_add(reply, worker->bytes.data, worker->bytes.size);
-    reply->failed = reply->failed || worker->bytes.failed;
 }
 
 static void answer_memory(const struct sweep_campaign *campaign, struct campaign_reply *reply)

@@ -14,6 +14,7 @@
 #include "importers/import.h"
 #include "scenarios/loader/loader.h"
 #include "sim/time_units.h"
+#include "util/allocate.h"
 
 // What a command expects of a word.
 enum role { ROLE_NONE, ROLE_JOB, ROLE_ARCHIVE, ROLE_CONFIG };
@@ -75,7 +76,7 @@ int cli_urls_prepare(const char *url, struct rest_address *address, struct rest_
 
 int cli_urls_conclude(const struct rest_client *client, enum rest_status status)
 {
-    bool is_outside = status == REST_FAILED || client->errors->failed;
+    bool is_outside = status == REST_FAILED;
     cli_complain_lines(client->errors);
     results_text_release(client->errors);
     return is_outside ? CLI_OUTSIDE : status == REST_OK ? CLI_DONE : CLI_USAGE;
@@ -117,8 +118,8 @@ static enum rest_status hold(struct util_held *held, const struct rest_client *c
         strstr(results_text_string(&text), "[{\"" CONFIG_VERSION_ENTRY "\"") != text.data) {
         cli_complain("warning: %s: the server does not report the cluster's Flink version", name);
     }
-    if (status == REST_OK && util_held_add(held, name, &text, role == ROLE_JOB) == NULL) {
-        status = rest_complain(client, REST_FAILED, name, "", "out of memory");
+    if (status == REST_OK) {
+        (void)util_held_add(held, name, &text, role == ROLE_JOB);
     }
     results_text_release(&text);
     return status;
@@ -141,9 +142,7 @@ static int fetch(struct util_held *held, const char **word, enum role role, bool
         results_text_add(&name, *word);
     }
     const char *text = results_text_string(&name);
-    code = cli_urls_conclude(&client, name.failed ? rest_complain(&client, REST_FAILED,
-                                                                  address.base, "", "out of memory")
-                                                  : hold(held, &client, &address, role, text));
+    code = cli_urls_conclude(&client, hold(held, &client, &address, role, text));
     if (code == CLI_DONE) {
         *word = util_held_find(held, text)->name;
     }
@@ -178,8 +177,8 @@ static bool has_scheme_or_port(const char *word)
 // Also accepts FILE#NAME.
 static bool is_file(const char *word)
 {
-    char *path = strndup(word, cli_lint_path_size(word));
-    bool exists = path != NULL && access(path, F_OK) == 0;
+    char *path = util_strndup(word, cli_lint_path_size(word));
+    bool exists = access(path, F_OK) == 0;
     free(path);
     return exists;
 }
@@ -235,12 +234,8 @@ static int fetch_config_files(struct cli_arguments *arguments, const char *value
     value += strspn(value, " [");
     while (code == CLI_DONE && *(value += strspn(value, delimiters)) != '\0') {
         size_t size = strcspn(value, delimiters);
-        char *name = strndup(value, size - (value[size - 1] == ']' ? 1 : 0));
+        char *name = util_strndup(value, size - (value[size - 1] == ']' ? 1 : 0));
         const char *word = name;
-        if (name == NULL) {
-            cli_complain("out of memory");
-            return CLI_OUTSIDE;
-        }
         code = util_is_url(name) ? fetch(&arguments->held, &word, ROLE_CONFIG, false)
                : has_credentials(name) && is_other_address(name) ? CLI_USAGE
                                                                  : CLI_DONE;

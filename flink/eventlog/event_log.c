@@ -38,7 +38,6 @@ struct log {
     uint32_t stages_capacity;
     int fd;      // that a dump goes to
     int error;   // errno of writing there; 0
-    bool failed; // out of memory
 };
 
 static const char *const type_names[] = {"", "FINISHED", "RESET", "INITIALIZED"};
@@ -67,10 +66,7 @@ static struct results_flink_stage *stage_at(struct log *log, uint32_t stage)
 {
     uint32_t old = log->stages_capacity;
 
-    if (!UTIL_ARRAY_RESERVE(log->stages, log->stages_capacity, (uint64_t)stage + 1)) {
-        log->failed = true;
-        return NULL;
-    }
+    UTIL_ARRAY_RESERVE(log->stages, log->stages_capacity, (uint64_t)stage + 1);
     memset(log->stages + old, 0, (log->stages_capacity - old) * sizeof *log->stages);
     return &log->stages[stage];
 }
@@ -90,13 +86,9 @@ static void finish(struct log *log, const struct event_record *record)
         log->finishes[json_integer_value(place)].recovery_point = record->recovery_point;
         return;
     }
-    if (!UTIL_ARRAY_RESERVE(log->finishes, log->finishes_capacity, log->n_finishes + 1)) {
-        log->failed = true;
-        return;
-    }
+    UTIL_ARRAY_RESERVE(log->finishes, log->finishes_capacity, log->n_finishes + 1);
     log->finishes[log->n_finishes] = (struct finish){record->stage, true, record->recovery_point};
-    log->failed =
-        json_object_set_new(log->places, key, json_integer(log->n_finishes++)) != 0 || log->failed;
+    (void)json_object_set_new(log->places, key, json_integer(log->n_finishes++));
 }
 
 static void apply(struct log *log, const struct event_record *record)
@@ -105,9 +97,9 @@ static void apply(struct log *log, const struct event_record *record)
         record->type == EVENT_RESET ? NULL : stage_at(log, record->stage);
     char key[32];
 
-    if (record->type == EVENT_FINISHED && stage != NULL) {
+    if (record->type == EVENT_FINISHED) {
         finish(log, record);
-    } else if (record->type == EVENT_INITIALIZED && stage != NULL) {
+    } else if (record->type == EVENT_INITIALIZED) {
         stage->parallelism = record->parallelism;
         memcpy(stage->vertex, record->vertex, sizeof stage->vertex);
     }
@@ -435,18 +427,12 @@ static void verdict_json(struct log *log, uint64_t finished, uint64_t counted)
 }
 
 // Reads the whole log. False after a message.
-static bool weigh(struct log *log, const char *folder, uint64_t *finished, uint64_t *counted,
-                  struct results_text *message)
+static bool weigh(struct log *log, uint64_t *finished, uint64_t *counted)
 {
     bool good = verify_files(log);
 
     // A stage may be known by a reset alone.
-    log->failed =
-        stage_at(log, (uint32_t)json_object_size(log->scan.stages)) == NULL || log->failed;
-    if (good && log->failed) {
-        results_text_format(message, "%s: out of memory", folder);
-        return false;
-    }
+    (void)stage_at(log, (uint32_t)json_object_size(log->scan.stages));
     if (good) {
         count(log, finished, counted);
     }
@@ -468,7 +454,7 @@ enum results_flink_log results_flink_log_verify(const char *folder, bool json,
         results_json_key(&log.json, "findings");
         results_json_array(&log.json);
     }
-    good = good && weigh(&log, folder, &finished, &counted, message);
+    good = good && weigh(&log, &finished, &counted);
     if (good) {
         (json ? verdict_json : verdict_text)(&log, finished, counted);
     }
@@ -488,7 +474,7 @@ bool results_flink_log_count(const char *folder, struct results_flink_counts *co
     memset(counts, 0, sizeof *counts);
     results_text_init(&page);
     good = event_scan_open(&log.scan, folder, message) &&
-           weigh(&log, folder, &counts->finished, &counts->counted, message);
+           weigh(&log, &counts->finished, &counts->counted);
     if (good) {
         counts->stages = log.stages;
         counts->n_stages = (uint32_t)json_object_size(log.scan.stages);

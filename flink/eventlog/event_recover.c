@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "flink/eventlog/event_log.h"
+#include "util/allocate.h"
 #include "util/json.h"
 
 #define NO_STAGE UINT32_MAX
@@ -173,14 +174,11 @@ enum results_flink_recovery results_flink_log_recover(const char *folder,
     enum results_flink_recovery outcome = RESULTS_FLINK_UNREAD;
 
     if (results_flink_log_count(folder, &r.counts, message)) {
-        r.stages = calloc((size_t)r.counts.n_stages + 1, sizeof *r.stages);
+        r.stages = util_calloc((size_t)r.counts.n_stages + 1, sizeof *r.stages);
         outcome = r.counts.wiped || r.counts.hangs ? RESULTS_FLINK_NOT_RECOVERED
                   : r.counts.damages > 0           ? RESULTS_FLINK_DAMAGED
                                                    : RESULTS_FLINK_RECOVERED;
-        if (r.stages == NULL) {
-            results_text_format(message, "%s: out of memory", folder);
-            outcome = RESULTS_FLINK_UNREAD;
-        } else if (!match_all(&r, folder, message)) {
+        if (!match_all(&r, folder, message)) {
             outcome = RESULTS_FLINK_OTHER_JOB;
         }
     }

@@ -54,9 +54,7 @@ static bool add_file(struct event_scan *scan, const char *name, uint64_t number)
     if (!S_ISREG(status.st_mode)) {
         return true; // no file of a log, whatever its name
     }
-    if (!UTIL_ARRAY_RESERVE(scan->files, scan->capacity, scan->n_files + 1)) {
-        return complain(scan, name, "out of memory");
-    }
+    UTIL_ARRAY_RESERVE(scan->files, scan->capacity, scan->n_files + 1);
     file = &scan->files[scan->n_files++];
     memset(file, 0, sizeof *file);
     memcpy(file->name, name, strlen(name) + 1);
@@ -95,7 +93,7 @@ bool event_scan_open(struct event_scan *scan, const char *folder, struct results
     scan->stages = json_object();
     scan->folder = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     entries = scan->folder < 0 ? NULL : fdopendir(dup(scan->folder));
-    if (entries == NULL || scan->stages == NULL) {
+    if (entries == NULL) {
         good = complain(scan, folder, strerror(errno));
     }
     while (good && (entry = readdir(entries)) != NULL) {
@@ -218,9 +216,7 @@ static bool read_resets(struct event_scan *scan, const struct java_stream *java,
         return false;
     }
     while (java_next(java, "ExecutionVertexID", &at, &id)) {
-        if (!UTIL_ARRAY_RESERVE(scan->resets, scan->resets_capacity, record->n_resets + 1)) {
-            return false;
-        }
+        UTIL_ARRAY_RESERVE(scan->resets, scan->resets_capacity, record->n_resets + 1);
         if (!read_subtask(scan, java, id, &scan->resets[record->n_resets++])) {
             return false;
         }
@@ -300,12 +296,6 @@ static bool read_bytes(struct event_scan *scan, int fd, const char *name, uint64
     return true;
 }
 
-static bool make_room(struct event_scan *scan, const char *name, uint64_t size)
-{
-    return UTIL_ARRAY_RESERVE(scan->body, scan->body_capacity, size + 1) ||
-           complain(scan, name, "out of memory");
-}
-
 // The record at its offset. False after a message.
 static bool read_record(struct event_scan *scan, int fd, const struct event_file *file,
                         struct event_record *record)
@@ -332,8 +322,8 @@ static bool read_record(struct event_scan *scan, int fd, const struct event_file
         return true;
     }
     record->length = HEAD_BYTES + (uint64_t)size;
-    if (!make_room(scan, file->name, size) ||
-        !read_bytes(scan, fd, file->name, record->offset + HEAD_BYTES, scan->body, size)) {
+    UTIL_ARRAY_RESERVE(scan->body, scan->body_capacity, (uint64_t)size + 1);
+    if (!read_bytes(scan, fd, file->name, record->offset + HEAD_BYTES, scan->body, size)) {
         return false;
     }
     record->damage = read_body(scan, scan->body, size, record);

@@ -92,19 +92,9 @@ static struct java_text text(struct java_stream *s, uint64_t size)
     return found;
 }
 
-// Makes room for one more thing of `size` bytes in a list.
-static void *grown(struct java_stream *s, void *list, uint32_t *capacity, uint32_t count,
-                   size_t size)
-{
-    if (count >= UINT32_MAX / 8 || !util_array_reserve_u32(&list, capacity, count + 1, size)) {
-        (void)stop(s, JAVA_NO_MEMORY);
-    }
-    return list;
-}
-
 static uint32_t add_thing(struct java_stream *s, enum kind kind, uint32_t class_)
 {
-    s->things = grown(s, s->things, &s->things_capacity, s->n_things, sizeof *s->things);
+    UTIL_ARRAY_RESERVE(s->things, s->things_capacity, s->n_things + 1);
     if (s->problem != JAVA_OK) {
         return JAVA_NONE;
     }
@@ -118,7 +108,7 @@ static void add_value(struct java_stream *s, uint32_t owner, struct java_text na
 {
     struct java_thing *thing;
 
-    s->values = grown(s, s->values, &s->values_capacity, s->n_values, sizeof *s->values);
+    UTIL_ARRAY_RESERVE(s->values, s->values_capacity, s->n_values + 1);
     if (s->problem != JAVA_OK) {
         return;
     }
@@ -135,7 +125,7 @@ static void add_value(struct java_stream *s, uint32_t owner, struct java_text na
 
 static void push(struct java_stream *s, struct java_frame frame)
 {
-    s->frames = grown(s, s->frames, &s->frames_capacity, s->n_frames, sizeof *s->frames);
+    UTIL_ARRAY_RESERVE(s->frames, s->frames_capacity, s->n_frames + 1);
     if (s->n_frames >= FRAMES_MAX) {
         (void)stop(s, JAVA_INVALID);
     }

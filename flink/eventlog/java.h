@@ -21,7 +21,6 @@ enum java_problem {
     JAVA_OK,
     JAVA_ENDED,   // the stream ends inside an object
     JAVA_INVALID, // it is none, or holds what is refused
-    JAVA_NO_MEMORY
 };
 
 struct java_stream {

@@ -226,11 +226,9 @@ bool hazard_finding_is_open(const struct hazard_finding *finding)
 
 // --- all entries ---------------------------------------------------------------------------------
 
-bool hazard_report_add(struct hazard_report *report, const struct hazard_finding *finding)
+void hazard_report_add(struct hazard_report *report, const struct hazard_finding *finding)
 {
-    if (!UTIL_ARRAY_RESERVE(report->findings, report->capacity, report->n_findings + 1)) {
-        return false;
-    }
+    UTIL_ARRAY_RESERVE(report->findings, report->capacity, report->n_findings + 1);
     report->findings[report->n_findings++] = *finding;
     if (finding->accepted != NULL) {
         report->n_accepted++;
@@ -239,7 +237,6 @@ bool hazard_report_add(struct hazard_report *report, const struct hazard_finding
         report->n_warnings += finding->severity == HAZARD_WARNING;
         report->n_notes += finding->severity == HAZARD_NOTE;
     }
-    return true;
 }
 
 const struct hazard_finding *hazard_report_find(const struct hazard_report *report,
@@ -259,7 +256,7 @@ void hazard_report_release(struct hazard_report *report)
     memset(report, 0, sizeof(*report));
 }
 
-static bool lint_rule(const struct hazard_context *context, const struct hazard *hazard,
+static void lint_rule(const struct hazard_context *context, const struct hazard *hazard,
                       struct hazard_report *report)
 {
     // The loader has checked the settings that are in the scenario itself.
@@ -274,18 +271,15 @@ static bool lint_rule(const struct hazard_context *context, const struct hazard 
         finding.line = file->settings[i].line;
         finding.path = hazard_path(context, &file->blocks[file->settings[i].block]);
         complete(&check);
-        if (!hazard_report_add(report, &finding)) {
-            return false;
-        }
+        hazard_report_add(report, &finding);
     }
     struct hazard_check check = begin(context, hazard, &finding);
-    if (evaluate(&check) && !hazard_report_add(report, &finding)) {
-        return false;
+    if (evaluate(&check)) {
+        hazard_report_add(report, &finding);
     }
     report->n_rules++;
     report->n_unknown += check.is_unknown;
     report->n_passed += report->n_findings == before && !check.is_unknown;
-    return true;
 }
 
 static int rank_of(const struct hazard_finding *finding)
@@ -299,19 +293,18 @@ static bool is_more_severe(const void *a, const void *b, const void *context)
     return rank_of(a) < rank_of(b);
 }
 
-bool hazard_lint(const struct hazard_context *context, struct hazard_report *report)
+void hazard_lint(const struct hazard_context *context, struct hazard_report *report)
 {
     memset(report, 0, sizeof(*report));
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct hazard *hazard = hazard_at(i);
         bool is_rule = hazard->applies != NULL || hazard->applies_to != NULL;
-        if (is_rule && !hazard->is_advice_only && !lint_rule(context, hazard, report)) {
-            return false;
+        if (is_rule && !hazard->is_advice_only) {
+            lint_rule(context, hazard, report);
         }
     }
     util_sort(report->findings, report->n_findings, sizeof(*report->findings), is_more_severe,
               NULL);
-    return true;
 }
 
 static bool is_listed(const struct hazard *const *list, const struct hazard *hazard)
@@ -340,44 +333,40 @@ static bool find_next_fix(const struct hazard_context *context, const struct haz
     return false;
 }
 
-bool hazard_plan_extend(const struct hazard_context *context, const struct hazard *const *skipped,
+void hazard_plan_extend(const struct hazard_context *context, const struct hazard *const *skipped,
                         struct hazard_report *plan)
 {
     struct hazard_context fixed = *context;
     struct hazard_finding finding;
     fixed.applied = plan;
     while (find_next_fix(&fixed, skipped, &finding)) {
-        if (!hazard_report_add(plan, &finding)) {
-            return false;
-        }
+        hazard_report_add(plan, &finding);
     }
-    return true;
 }
 
-bool hazard_plan(const struct hazard_context *context, const struct hazard *skipped,
+void hazard_plan(const struct hazard_context *context, const struct hazard *skipped,
                  struct hazard_report *plan)
 {
     const struct hazard *const list[] = {skipped, NULL};
     memset(plan, 0, sizeof(*plan));
-    return hazard_plan_extend(context, list, plan);
+    hazard_plan_extend(context, list, plan);
 }
 
-bool hazard_plan_add_exempt(const struct hazard_context *context, struct hazard_report *plan)
+void hazard_plan_add_exempt(const struct hazard_context *context, struct hazard_report *plan)
 {
     struct hazard_context fixed = *context;
     struct hazard_report left;
     fixed.applied = plan;
-    bool ok = hazard_lint(&fixed, &left);
-    for (uint32_t i = 0; ok && i < left.n_findings; i++) {
+    hazard_lint(&fixed, &left);
+    for (uint32_t i = 0; i < left.n_findings; i++) {
         struct hazard_finding *finding = &left.findings[i];
         if (finding->exemption != NULL && finding->accepted == NULL &&
             finding->severity == HAZARD_ERROR) {
             finding->fix.n_options = 0;
-            ok = hazard_report_add(plan, finding);
+            hazard_report_add(plan, finding);
         }
     }
     hazard_report_release(&left);
-    return ok;
 }
 
 const struct hazard_option *hazard_plan_option(const struct hazard_report *plan, const char *key)

@@ -157,20 +157,21 @@ bool hazard_applies(const struct hazard_context *context, const struct hazard *h
 void hazard_remedy(const struct hazard_context *context, const struct hazard *hazard,
                    struct hazard_finding *finding);
 
-// Tests every condition. Findings are ordered by severity, with accepted ones last. Returns false
-// when out of memory. The report must be released in both cases.
-bool hazard_lint(const struct hazard_context *context, struct hazard_report *report);
+// Tests every condition. Findings are ordered by severity, with accepted ones last. The report must
+// be released.
+void hazard_lint(const struct hazard_context *context, struct hazard_report *report);
 // Applies fixes until no condition asks for another one, and returns them in that order. Accepted
-// and exempt findings, notes, manual fixes and `skipped` (may be NULL) are omitted. Errors are as
-// for hazard_lint.
-bool hazard_plan(const struct hazard_context *context, const struct hazard *skipped,
+// and exempt findings, notes, manual fixes and `skipped` (may be NULL) are omitted. The plan must
+// be
+
+void hazard_plan(const struct hazard_context *context, const struct hazard *skipped,
                  struct hazard_report *plan);
 // The same for a plan that may have findings already. `skipped` ends with NULL.
-bool hazard_plan_extend(const struct hazard_context *context, const struct hazard *const *skipped,
+void hazard_plan_extend(const struct hazard_context *context, const struct hazard *const *skipped,
                         struct hazard_report *plan);
 // Appends the errors that remain with a plan but cannot affect the job, so that printing the plan
-// suppresses them. Returns false when out of memory.
-bool hazard_plan_add_exempt(const struct hazard_context *context, struct hazard_report *plan);
+// suppresses them.
+void hazard_plan_add_exempt(const struct hazard_context *context, struct hazard_report *plan);
 // Whether an option has this key, or an older name of it.
 bool hazard_option_is(const struct hazard_option *option, const char *key);
 // The first option of a plan with this key, or NULL.
@@ -179,8 +180,8 @@ const struct hazard_option *hazard_plan_option(const struct hazard_report *plan,
 bool hazard_plan_sets_again(const struct hazard_report *plan, const struct hazard_option *option);
 // Whether a fix of the plan has an option that no later fix sets again.
 bool hazard_plan_keeps(const struct hazard_report *plan, const struct hazard_fix *fix);
-// Appends a copy of a finding. Returns false when out of memory.
-bool hazard_report_add(struct hazard_report *report, const struct hazard_finding *finding);
+// Appends a copy of a finding.
+void hazard_report_add(struct hazard_report *report, const struct hazard_finding *finding);
 // The first finding of a hazard, or NULL.
 const struct hazard_finding *hazard_report_find(const struct hazard_report *report,
                                                 const struct hazard *hazard);
@@ -201,7 +202,6 @@ void hazard_fix_set(const struct hazard_context *context, struct hazard_fix *fix
 struct hazard_overrides {
     const char **sets;
     uint32_t n_sets, capacity;
-    bool failed; // out of memory
 };
 // Appends one override.
 void hazard_overrides_add(struct hazard_overrides *overrides, const char *format, ...)

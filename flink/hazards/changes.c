@@ -20,14 +20,12 @@ struct printer {
     struct results_text *instruction, *code; // of the snippet that is being written
     hazard_part_sink *sink;
     void *sink_context;
-    bool *failed;
 };
 
 // Passes on the snippet if it has any code, and starts the next one.
 static void end_snippet(const struct printer *p)
 {
     results_text_char(p->instruction, ':');
-    *p->failed = *p->failed || p->instruction->failed || p->code->failed;
     if (p->code->size > 0) {
         p->sink(p->sink_context, HAZARD_PART_INSTRUCTION, NULL,
                 results_text_string(p->instruction));
@@ -252,7 +250,6 @@ static void print_cost_comment(const struct printer *p, uint32_t indent,
         word += size + strspn(word + size, " ");
     }
     results_text_char(p->code, '\n');
-    *p->failed = *p->failed || cost.failed;
     results_text_release(&cost);
 }
 
@@ -464,7 +461,6 @@ static void print_other_costs(const struct printer *p)
             hazard_print_cost(finding, &cost);
             p->sink(p->sink_context, HAZARD_PART_COST, NULL, results_text_string(&cost));
         }
-        *p->failed = *p->failed || cost.failed;
         results_text_release(&cost);
     }
 }
@@ -515,18 +511,16 @@ static void print_reasons(const struct printer *p)
         results_text_add(&sentence, is_for_job(finding) ? "batch job." : ".");
         p->sink(p->sink_context, HAZARD_PART_REASON, finding->hazard->name,
                 results_text_string(&sentence));
-        *p->failed = *p->failed || sentence.failed;
         results_text_release(&sentence);
     }
 }
 
-bool hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
+void hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
                              hazard_part_sink *sink, void *sink_context)
 {
     struct results_text instruction = {0};
     struct results_text code = {0};
-    bool failed = false;
-    const struct printer p = {context, plan, &instruction, &code, sink, sink_context, &failed};
+    const struct printer p = {context, plan, &instruction, &code, sink, sink_context};
     bool has_placeholder = false;
     // Replacements come first, because additions would shift their line numbers.
     for (struct cursor at = {0}; next_option(plan, &at);) {
@@ -556,7 +550,6 @@ bool hazard_describe_changes(const struct hazard_context *context, const struct 
     print_reasons(&p);
     results_text_release(&instruction);
     results_text_release(&code);
-    return !failed;
 }
 
 // --- for a terminal ------------------------------------------------------------------------------
@@ -594,6 +587,5 @@ void hazard_print_changes(const struct hazard_context *context, const struct haz
                           struct results_page *page)
 {
     struct terminal terminal = {.page = page};
-    page->text->failed =
-        !hazard_describe_changes(context, plan, print_part, &terminal) || page->text->failed;
+    hazard_describe_changes(context, plan, print_part, &terminal);
 }

@@ -221,12 +221,7 @@ void hazard_overrides_add(struct hazard_overrides *overrides, const char *format
     results_text_arguments(&text, format, arguments);
     va_end(arguments);
     results_text_char(&text, '\0');
-    if (text.failed ||
-        !UTIL_ARRAY_RESERVE(overrides->sets, overrides->capacity, overrides->n_sets + 1)) {
-        results_text_release(&text);
-        overrides->failed = true;
-        return;
-    }
+    UTIL_ARRAY_RESERVE(overrides->sets, overrides->capacity, overrides->n_sets + 1);
     overrides->sets[overrides->n_sets++] = text.data;
 }
 

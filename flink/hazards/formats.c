@@ -146,14 +146,12 @@ void hazard_finding_json(const struct hazard_context *context, const struct haza
                             finding->accepted != NULL ? finding->accepted->until : NULL);
 }
 
-// The whole finding as one text, which the caller releases. A failure is passed on to `output`.
-static struct results_text message_of(const struct hazard_finding *finding,
-                                      struct results_text *output)
+// The whole finding as one text, which the caller releases.
+static struct results_text message_of(const struct hazard_finding *finding)
 {
     struct results_text message = {0};
     results_text_format(&message, "%s: %s ", finding->hazard->title, finding->message);
     hazard_print_remedy(finding, &message);
-    output->failed = output->failed || message.failed;
     return message;
 }
 
@@ -231,7 +229,6 @@ static void put_uri(struct results_json *json, const char *path)
         results_text_format(&uri, is_plain ? "%c" : "%%%02X", *at);
     }
     results_json_put_string(json, "uri", results_text_string(&uri));
-    json->text->failed = json->text->failed || uri.failed;
     results_text_release(&uri);
 }
 
@@ -257,7 +254,7 @@ static void put_location(struct results_json *json, const char *path, uint32_t l
 
 static void put_result(struct results_json *json, const struct hazard_finding *finding)
 {
-    struct results_text message = message_of(finding, json->text);
+    struct results_text message = message_of(finding);
     results_json_object(json);
     results_json_put_string(json, "ruleId", finding->hazard->name);
     results_json_put_string(json, "level", hazard_severity_name(finding->severity));
@@ -326,7 +323,7 @@ void hazard_cases_github(const struct hazard_case *cases, uint32_t n, struct res
             if (finding->accepted != NULL) {
                 continue;
             }
-            struct results_text message = message_of(finding, text);
+            struct results_text message = message_of(finding);
             results_text_format(text, "::%s file=", commands[finding->severity]);
             put_escaped(text, cases[i].context.config_path, true);
             results_text_format(text, ",line=%u,title=%s::", (unsigned)finding->line,

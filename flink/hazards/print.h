@@ -50,8 +50,8 @@ enum hazard_part {
 // Receives the parts of a plan's text in order. `label` is NULL except for a reason.
 typedef void hazard_part_sink(void *context, enum hazard_part part, const char *label,
                               const char *text);
-// Passes on what hazard_print_changes prints. Returns false when out of memory.
-bool hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
+// Passes on what hazard_print_changes prints.
+void hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
                              hazard_part_sink *sink, void *sink_context);
 // Prints the options of a plan by place, ready to paste, with a line of cost for each rule. A
 // verbose page also gets the reasons. A finding with an exemption, or with a fix for the job alone,

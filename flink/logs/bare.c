@@ -11,11 +11,11 @@ static bool is_time_only(const char *line)
     return line[strspn(line, "0123456789-/:.,+TZ \t\r")] == '\0';
 }
 
-bool bare_add(struct bare_reader *reader, struct bare_traces *traces, const char *line,
+void bare_add(struct bare_reader *reader, struct bare_traces *traces, const char *line,
               uint64_t number, bool is_timed)
 {
     if (reader->is_log) {
-        return true;
+        return;
     }
     struct log_trace *trace =
         traces->count > reader->first ? &traces->items[traces->count - 1].trace : NULL;
@@ -26,9 +26,7 @@ bool bare_add(struct bare_reader *reader, struct bare_traces *traces, const char
                      (trace == NULL || !log_trace_continues(trace, line));
     // A message may quote another exception, and a copy may begin at a cause.
     if (is_header && (trace == NULL || (!trace->in_message && text[0] != 'C'))) {
-        if (!UTIL_ARRAY_RESERVE(traces->items, traces->capacity, traces->count + 1)) {
-            return false;
-        }
+        UTIL_ARRAY_RESERVE(traces->items, traces->capacity, traces->count + 1);
         traces->items[traces->count] = (struct bare_trace){.file = reader->file, .line = number};
         trace = &traces->items[traces->count++].trace;
     }
@@ -36,7 +34,6 @@ bool bare_add(struct bare_reader *reader, struct bare_traces *traces, const char
         reader->names_flink = reader->names_flink || strstr(line, "org.apache.flink.") != NULL;
         log_trace_add(trace, line, number);
     }
-    return true;
 }
 
 bool bare_finish(const struct bare_reader *reader, struct bare_traces *traces)

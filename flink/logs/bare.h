@@ -26,8 +26,8 @@ struct bare_reader {
     bool names_flink; // a trace has one of its classes
 };
 
-// Takes the next line. `is_timed`: it contains a time. False: out of memory.
-bool bare_add(struct bare_reader *reader, struct bare_traces *traces, const char *line,
+// Takes the next line. `is_timed`: it contains a time.
+void bare_add(struct bare_reader *reader, struct bare_traces *traces, const char *line,
               uint64_t number, bool is_timed);
 // Returns whether the file consisted of Flink's stack traces. Otherwise it drops them.
 bool bare_finish(const struct bare_reader *reader, struct bare_traces *traces);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "flink/logs/copies.h"
+#include "util/allocate.h"
 #include "util/sort.h"
 
 #include <stdlib.h>
@@ -173,22 +174,18 @@ static void drop_processes(struct story *story, const uint32_t *holders, uint32_
     story->n_processes = n;
 }
 
-bool story_drop_copies(struct story *story)
+void story_drop_copies(struct story *story)
 {
-    struct first *firsts = calloc((size_t)story->n_processes + 1, sizeof *firsts);
-    uint32_t *holders = calloc((size_t)story->n_processes + 1, sizeof *holders);
-    uint32_t *numbers = calloc((size_t)story->n_processes + 1, sizeof *numbers);
-    bool *found = calloc((size_t)story->n_processes + 1, sizeof *found);
-    bool good = firsts != NULL && holders != NULL && numbers != NULL && found != NULL;
+    struct first *firsts = util_calloc((size_t)story->n_processes + 1, sizeof *firsts);
+    uint32_t *holders = util_calloc((size_t)story->n_processes + 1, sizeof *holders);
+    uint32_t *numbers = util_calloc((size_t)story->n_processes + 1, sizeof *numbers);
+    bool *found = util_calloc((size_t)story->n_processes + 1, sizeof *found);
 
-    if (good) {
-        find_holders(story, firsts, find_firsts(story, firsts, found), holders);
-        drop_told(story, holders);
-        drop_processes(story, holders, numbers);
-    }
+    find_holders(story, firsts, find_firsts(story, firsts, found), holders);
+    drop_told(story, holders);
+    drop_processes(story, holders, numbers);
     free(firsts);
     free(holders);
     free(numbers);
     free(found);
-    return good;
 }

@@ -8,7 +8,7 @@
 
 // Keeps of each process that several files tell of what one of them tells, so that it is not taken
 // for several. Where a file only begins in the midst of another, its process goes on from that one.
-// Before rolled logs are joined. False: out of memory.
-bool story_drop_copies(struct story *story);
+// Before rolled logs are joined.
+void story_drop_copies(struct story *story);
 
 #endif

@@ -14,13 +14,12 @@ static void observe_sink(struct duplicates *state, const struct story_event *eve
     // A committer that is chained to its writer commits only at the end.
     if ((event->roles & SIGN_ROLE_COMMITTER) != 0 &&
         (has_finished || (!is_writer && event->sign == SIGN_DEPLOYS))) {
-        (void)subtasks_set(&state->committed, any_vertex, event->subtask, true, &state->failed);
+        (void)subtasks_set(&state->committed, any_vertex, event->subtask, true);
     }
     if (!is_writer || (!has_finished && !story_is_scheduled(event))) {
         return;
     }
-    bool had_finished =
-        subtasks_set(&state->written, event->vertex, event->subtask, has_finished, &state->failed);
+    bool had_finished = subtasks_set(&state->written, event->vertex, event->subtask, has_finished);
     if (had_finished && !has_finished &&
         subtasks_contains(&state->committed, any_vertex, event->subtask)) {
         failover->written_twice++;
@@ -30,12 +29,11 @@ static void observe_sink(struct duplicates *state, const struct story_event *eve
 static void observe_input(struct duplicates *state, const struct story_event *event)
 {
     if (story_is_scheduled(event)) {
-        (void)subtasks_set(&state->reread, event->vertex, 0, true, &state->failed);
-        (void)subtasks_set(&state->kept_input, event->vertex, event->subtask, false,
-                           &state->failed);
+        (void)subtasks_set(&state->reread, event->vertex, 0, true);
+        (void)subtasks_set(&state->kept_input, event->vertex, event->subtask, false);
     } else if (strcmp(event->state, "FINISHED") == 0 &&
                !subtasks_contains(&state->reread, event->vertex, 0)) {
-        (void)subtasks_set(&state->kept_input, event->vertex, event->subtask, true, &state->failed);
+        (void)subtasks_set(&state->kept_input, event->vertex, event->subtask, true);
     }
 }
 

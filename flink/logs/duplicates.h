@@ -13,7 +13,6 @@ struct duplicates {
     struct subtasks kept_input; // InputFormat subtasks that the current JobManager has recovered
     struct subtasks reread;     // InputFormat vertices of which it has scheduled a subtask
     struct subtasks written;    // writers that have finished
-    bool failed;                // out of memory
 };
 
 // Takes the next subtask event of a JobManager. Counts writers that run again in `failover`.

@@ -190,7 +190,6 @@ bool log_entry_read(struct results_text *text, char source[LOG_SOURCE_SIZE], con
     json_t *object = import_json_parse(&json, line, size, JSON_DISABLE_EOF_CHECK);
     bool good = json_is_object(object) && put_entry(text, object);
 
-    text->failed = text->failed || json.is_out_of_memory;
     if (good) {
         find_source(source, object);
     }

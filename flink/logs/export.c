@@ -90,7 +90,7 @@ static bool take_byte(struct log_export *e, char c)
 
 bool log_export_next(struct log_export *export, struct util_input *input)
 {
-    while (!export->entry.failed && export->entry.size <= LIMIT_MIB(LIMIT_LINE_MIB)) {
+    while (export->entry.size <= LIMIT_MIB(LIMIT_LINE_MIB)) {
         if (export->at == export->size) {
             export->at = 0;
             export->size = util_input_read(input, export->block, sizeof export->block);
@@ -101,13 +101,10 @@ bool log_export_next(struct log_export *export, struct util_input *input)
                                                      : NULL;
             return false;
         }
-        if (take_byte(export, export->block[export->at++]) && !export->entry.failed) {
+        if (take_byte(export, export->block[export->at++])) {
             return true;
         }
     }
-    export->problem =
-        export->entry.failed
-            ? "out of memory"
-            : "an entry is longer than the limit of " LIMIT_TEXT(LIMIT_LINE_MIB) " MiB";
+    export->problem = "an entry is longer than the limit of " LIMIT_TEXT(LIMIT_LINE_MIB) " MiB";
     return false;
 }

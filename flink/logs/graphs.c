@@ -10,7 +10,7 @@
 
 #include <jansson.h>
 
-// The number of a graph from 1; 0: out of memory. Subtasks of one follow each other, so that the
+// The number of a graph from 1. Subtasks of one follow each other, so that the
 // search mostly ends with the number before.
 static uint32_t number_of(struct story *story, json_t *numbers, uint64_t id, uint32_t before)
 {
@@ -23,10 +23,8 @@ static uint32_t number_of(struct story *story, json_t *numbers, uint64_t id, uin
     if (json_object_get(numbers, key) != NULL) {
         return (uint32_t)json_integer_value(json_object_get(numbers, key));
     }
-    if (!UTIL_ARRAY_RESERVE(story->graphs, story->graphs_capacity, story->n_graphs + 1) ||
-        json_object_set_new(numbers, key, json_integer(story->n_graphs + 1)) != 0) {
-        return 0;
-    }
+    UTIL_ARRAY_RESERVE(story->graphs, story->graphs_capacity, story->n_graphs + 1);
+    (void)json_object_set_new(numbers, key, json_integer(story->n_graphs + 1));
     story->graphs[story->n_graphs++] = (struct story_graph){.id = id, .at_ms = INT64_MAX};
     return story->n_graphs;
 }
@@ -38,7 +36,7 @@ static bool begins_graph(const struct story_event *event)
                                              strcmp(event->state, "RECONCILING") == 0);
 }
 
-bool story_find_graphs(struct story *story)
+void story_find_graphs(struct story *story)
 {
     json_t *numbers = json_object(); // of the graphs, by id
     const char *job = NULL;
@@ -62,10 +60,6 @@ bool story_find_graphs(struct story *story)
             continue;
         }
         number = number_of(story, numbers, event->graph, number);
-        if (number == 0) {
-            json_decref(numbers);
-            return false;
-        }
         event->graph = number;
         graph = &story->graphs[number - 1];
         // The next JobManager tells of it, too, among those of other jobs that it recovers.
@@ -80,7 +74,6 @@ bool story_find_graphs(struct story *story)
         graph->process = event->process + 1;
     }
     json_decref(numbers);
-    return true;
 }
 
 static const char *owner_of(const struct story *story, const struct story_event *event)
@@ -90,13 +83,12 @@ static const char *owner_of(const struct story *story, const struct story_event 
                                : NULL;
 }
 
-bool story_find_last_events(struct story *story)
+void story_find_last_events(struct story *story)
 {
     json_t *last_by_job = NULL; // within one process
     uint32_t last_unowned = 0;
-    bool failed = false;
 
-    for (uint32_t i = story->n_events; !failed && i-- > 0;) {
+    for (uint32_t i = story->n_events; i-- > 0;) {
         struct story_event *event = &story->events[i];
         const char *owner = owner_of(story, event);
 
@@ -111,8 +103,9 @@ bool story_find_last_events(struct story *story)
             last_unowned = counts && last_unowned == 0 ? i : last_unowned;
             continue;
         }
-        failed = json_object_get(last_by_job, owner) == NULL &&
-                 json_object_set_new_nocheck(last_by_job, owner, json_integer(i)) != 0;
+        if (json_object_get(last_by_job, owner) == NULL) {
+            (void)json_object_set_new_nocheck(last_by_job, owner, json_integer(i));
+        }
         if (event->sign == SIGN_JOB_STARTS) {
             uint32_t last = (uint32_t)json_integer_value(json_object_get(last_by_job, owner));
 
@@ -120,7 +113,6 @@ bool story_find_last_events(struct story *story)
         }
     }
     json_decref(last_by_job);
-    return !failed;
 }
 
 bool story_is_foreign(const struct story *story, const struct story_event *event, const char *job)

@@ -6,11 +6,11 @@
 
 #include "flink/logs/story.h"
 
-// Finds the job of each graph, once the events lie by process. False: out of memory.
-bool story_find_graphs(struct story *story);
+// Finds the job of each graph, once the events lie by process.
+void story_find_graphs(struct story *story);
 // Then sets `end` of each start, so that a job without a final state is not followed through all
-// later jobs. False: out of memory.
-bool story_find_last_events(struct story *story);
+// later jobs.
+void story_find_last_events(struct story *story);
 // Whether an event is known to be of another job than `job`, which may be NULL.
 bool story_is_foreign(const struct story *story, const struct story_event *event, const char *job);
 

@@ -168,7 +168,7 @@ bool log_lines_next(struct log_lines *lines, struct log_line *line)
     if (lines->at < lines->unwrapped.size) {
         line->text = lines->unwrapped.data + lines->at;
     } else {
-        if (lines->unwrapped.failed || !read_next(lines, line)) {
+        if (!read_next(lines, line)) {
             return false;
         }
         prefix = take_source(lines, line->text);
@@ -177,9 +177,6 @@ bool log_lines_next(struct log_lines *lines, struct log_line *line)
         line->number = lines->number;
         if (!unwrap(lines, line->text, line->size)) {
             return true;
-        }
-        if (lines->unwrapped.failed) {
-            return false;
         }
         (void)results_text_string(&lines->unwrapped); // ends it with a zero
         line->text = lines->unwrapped.data;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "flink/logs/rolled.h"
+#include "util/allocate.h"
 #include "util/sort.h"
 
 #include <ctype.h>
@@ -160,30 +161,24 @@ static void place(struct story *story, const struct part *parts, uint32_t *begin
     }
 }
 
-bool story_join_rolled(struct story *story)
+void story_join_rolled(struct story *story)
 {
-    struct part *parts = calloc((size_t)story->n_processes + 1, sizeof *parts);
-    uint32_t *begins = calloc((size_t)story->n_processes + 1, sizeof *begins);
-    struct story_event *events = calloc((size_t)story->n_events + 1, sizeof *events);
-    bool good = parts != NULL && begins != NULL && events != NULL;
+    struct part *parts = util_calloc((size_t)story->n_processes + 1, sizeof *parts);
+    uint32_t *begins = util_calloc((size_t)story->n_processes + 1, sizeof *begins);
+    struct story_event *events = util_calloc((size_t)story->n_events + 1, sizeof *events);
 
-    if (good) {
-        find_parts(story, parts);
-        for (uint32_t i = 0; i < story->n_events; i++) {
-            story->events[i].process = parts[story->events[i].file].whole;
-        }
-        for (uint32_t i = 0; i < story->n_silences; i++) {
-            story->silences[i].process = parts[story->silences[i].process].whole;
-        }
-        util_sort(parts, story->n_processes, sizeof *parts, is_before, NULL);
-        place(story, parts, begins, events);
-        free(story->events);
-        story->events = events;
-        story->events_capacity = story->n_events + 1;
-    } else {
-        free(events);
+    find_parts(story, parts);
+    for (uint32_t i = 0; i < story->n_events; i++) {
+        story->events[i].process = parts[story->events[i].file].whole;
     }
+    for (uint32_t i = 0; i < story->n_silences; i++) {
+        story->silences[i].process = parts[story->silences[i].process].whole;
+    }
+    util_sort(parts, story->n_processes, sizeof *parts, is_before, NULL);
+    place(story, parts, begins, events);
+    free(story->events);
+    story->events = events;
+    story->events_capacity = story->n_events + 1;
     free(parts);
     free(begins);
-    return good;
 }

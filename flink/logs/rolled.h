@@ -7,9 +7,8 @@
 
 #include "flink/logs/story.h"
 
-// Makes one process of the parts of its log, and orders all events by process and part. False: out
-// of memory.
-bool story_join_rolled(struct story *story);
+// Makes one process of the parts of its log, and orders all events by process and part.
+void story_join_rolled(struct story *story);
 // The size of a path without what rolling has added to it.
 size_t story_rolled_stem(const char *path);
 

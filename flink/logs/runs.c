@@ -9,6 +9,7 @@
 
 #include "flink/logs/graphs.h"
 #include "flink/logs/slot_time.h"
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/sort.h"
 
@@ -46,11 +47,11 @@ static bool has_event(const struct story *story, uint32_t index, uint32_t proces
 }
 
 // Adds a job's ID to a set. Returns whether it was new.
-static bool add_id(struct story *story, json_t *ids, const char *job)
+static bool add_id(json_t *ids, const char *job)
 {
     bool is_new = json_object_get(ids, job) == NULL;
 
-    story->failed = story->failed || (is_new && json_object_set_new(ids, job, json_true()) != 0);
+    (void)json_object_set_new(ids, job, json_true());
     return is_new;
 }
 
@@ -69,28 +70,26 @@ static void name_cut_start(struct story *story, uint32_t index)
     struct story_event *start = &story->events[index];
     json_t *ids = json_object();
 
-    for (uint32_t i = index + 1; !story->failed && has_event(story, i, start->process); i++) {
+    for (uint32_t i = index + 1; has_event(story, i, start->process); i++) {
         const struct story_event *e = &story->events[i];
         bool begins = e->sign == SIGN_JOB_STARTS || e->sign == SIGN_JOB_CREATED;
 
-        if (e->job == NULL || !(begins || e->sign == SIGN_JOB_STATE) ||
-            !add_id(story, ids, e->job) || begins || start->count++ > 0) {
+        if (e->job == NULL || !(begins || e->sign == SIGN_JOB_STATE) || !add_id(ids, e->job) ||
+            begins || start->count++ > 0) {
             continue;
         }
-        start->job = strdup(e->job);
-        story->failed = story->failed || start->job == NULL;
+        start->job = util_strdup(e->job);
     }
     json_decref(ids);
 }
 
-bool story_name_cut_starts(struct story *story)
+void story_name_cut_starts(struct story *story)
 {
     for (uint32_t i = 0; i < story->n_events; i++) {
         if (story_is_cut_start(&story->events[i])) {
             name_cut_start(story, i);
         }
     }
-    return !story->failed;
 }
 
 static bool is_interrupted(const struct story *story, uint32_t start)
@@ -122,7 +121,7 @@ void story_link_restarts(struct story *story, const uint32_t *starts, uint32_t n
 {
     json_t *last_by_name = json_object();
 
-    for (uint32_t i = 0; i < n && !story->failed; i++) {
+    for (uint32_t i = 0; i < n; i++) {
         struct story_event *next = &story->events[starts[i]];
 
         if (next->job == NULL || next->name == NULL) {
@@ -136,8 +135,7 @@ void story_link_restarts(struct story *story, const uint32_t *starts, uint32_t n
                               (follows(story, start, next) && is_interrupted(story, index)))) {
             next->first_job = start->first_job != NULL ? start->first_job : start->job;
         }
-        story->failed =
-            json_object_set_new_nocheck(last_by_name, next->name, json_integer(starts[i])) != 0;
+        (void)json_object_set_new_nocheck(last_by_name, next->name, json_integer(starts[i]));
     }
     json_decref(last_by_name);
 }
@@ -265,7 +263,7 @@ static void follow(struct story *story, struct story_run *run, struct slot_time 
 void story_add_run(struct story *story, uint32_t start, uint32_t first_failover, int64_t until_ms)
 {
     const struct story_event *begin = &story->events[start];
-    struct slot_time time = {.failed = false};
+    struct slot_time time = {0};
     struct story_run run = {.name = begin->name,
                             .first = start,
                             .first_failover = first_failover,
@@ -285,11 +283,8 @@ void story_add_run(struct story *story, uint32_t start, uint32_t first_failover,
     }
     follow(story, &run, &time, start, until_ms);
     slot_time_finish(&time, run.end_ms, &run);
-    story->failed = story->failed || time.failed ||
-                    !UTIL_ARRAY_RESERVE(story->runs, story->runs_capacity, story->n_runs + 1);
-    if (!story->failed) {
-        story->runs[story->n_runs++] = run;
-    }
+    UTIL_ARRAY_RESERVE(story->runs, story->runs_capacity, story->n_runs + 1);
+    story->runs[story->n_runs++] = run;
     slot_time_release(&time);
 }
 
@@ -302,10 +297,8 @@ static void add_run_without_start(struct story *story, uint32_t index, const jso
     uint32_t created = submitted != NULL ? (uint32_t)json_integer_value(submitted) : STORY_NONE;
 
     story_add_run(story, created != STORY_NONE ? created : index, story->n_failovers, INT64_MAX);
-    if (!story->failed) {
-        story->runs[story->n_runs - 1].begins_late = created == STORY_NONE;
-        story->runs[story->n_runs - 1].shares_subtasks = created == STORY_NONE;
-    }
+    story->runs[story->n_runs - 1].begins_late = created == STORY_NONE;
+    story->runs[story->n_runs - 1].shares_subtasks = created == STORY_NONE;
 }
 
 static bool run_before(const void *left, const void *right, const void *context)
@@ -319,7 +312,7 @@ static bool run_before(const void *left, const void *right, const void *context)
 // Each run looks for its cause among these events, which are few even in a log of many jobs.
 static void index_incidents(struct story *story)
 {
-    for (uint32_t i = 0; i < story->n_events && !story->failed; i++) {
+    for (uint32_t i = 0; i < story->n_events; i++) {
         enum sign sign = story->events[i].sign;
 
         if (sign != SIGN_FATAL && sign != SIGN_SIGTERM && sign != SIGN_WORKER_ENDED &&
@@ -327,11 +320,8 @@ static void index_incidents(struct story *story)
             sign != SIGN_CONNECTION_LOST) {
             continue;
         }
-        story->failed = !UTIL_ARRAY_RESERVE(story->incidents, story->incidents_capacity,
-                                            story->n_incidents + 1);
-        if (!story->failed) {
-            story->incidents[story->n_incidents++] = i;
-        }
+        UTIL_ARRAY_RESERVE(story->incidents, story->incidents_capacity, story->n_incidents + 1);
+        story->incidents[story->n_incidents++] = i;
     }
 }
 
@@ -356,7 +346,7 @@ static void link_repetitions(struct story *story)
 {
     json_t *last_by_name = json_object();
 
-    for (uint32_t i = 0; i < story->n_runs && !story->failed; i++) {
+    for (uint32_t i = 0; i < story->n_runs; i++) {
         struct story_run *run = &story->runs[i];
 
         if (run->name == NULL) {
@@ -368,7 +358,7 @@ static void link_repetitions(struct story *story)
         if (found != NULL && is_repetition(story, &story->runs[index], run)) {
             run->repeats = index;
         }
-        story->failed = json_object_set_new_nocheck(last_by_name, run->name, json_integer(i)) != 0;
+        (void)json_object_set_new_nocheck(last_by_name, run->name, json_integer(i));
     }
     json_decref(last_by_name);
 }
@@ -380,16 +370,16 @@ void story_complete_runs(struct story *story)
     index_incidents(story);
     for (uint32_t i = 0; i < story->n_events; i++) {
         if (story->events[i].sign == SIGN_JOB_STARTS && story->events[i].job != NULL) {
-            (void)add_id(story, ids, story->events[i].job);
+            (void)add_id(ids, story->events[i].job);
         }
     }
     json_t *submissions = json_object();
-    for (uint32_t i = 0; i < story->n_events && !story->failed; i++) {
+    for (uint32_t i = 0; i < story->n_events; i++) {
         const struct story_event *e = &story->events[i];
 
         if (e->sign == SIGN_JOB_CREATED && e->job != NULL) {
-            story->failed = json_object_set_new(submissions, e->job, json_integer(i)) != 0;
-        } else if (is_job_state(e) && add_id(story, ids, e->job)) {
+            (void)json_object_set_new(submissions, e->job, json_integer(i));
+        } else if (is_job_state(e) && add_id(ids, e->job)) {
             add_run_without_start(story, i, json_object_get(submissions, e->job));
         }
     }

@@ -52,10 +52,6 @@ void slot_time_observe(struct slot_time *time, const struct story_event *event,
     struct subtask_slot *attempt = subtasks_slot(&time->running, key, event->subtask);
     struct subtask_slot *result = subtasks_slot(&time->finished, event->vertex, event->subtask);
 
-    if (attempt == NULL || result == NULL) {
-        time->failed = true;
-        return;
-    }
     run->has_attempts = true;
     if (result->in && !attempt->in && (occupies_slot(event) || is_state(event, "SCHEDULED"))) {
         add(&run->discarded_ms, result->value);

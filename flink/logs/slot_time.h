@@ -12,7 +12,6 @@
 struct slot_time {
     struct subtasks running;  // attempts, with their start
     struct subtasks finished; // subtasks, with the duration of the attempt that finished
-    bool failed;              // out of memory
 };
 
 // Takes the next event of a JobManager, and adds to the sums of `run`.

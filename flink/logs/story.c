@@ -15,6 +15,7 @@
 #include "flink/logs/subtasks.h"
 #include "importers/import.h"
 #include "scenarios/loader/scenario.h"
+#include "util/allocate.h"
 #include "util/array.h"
 #include "util/shown.h"
 #include "util/sort.h"
@@ -25,24 +26,12 @@
 
 // --- reading -------------------------------------------------------------------------------------
 
-static void *grown(struct story *story, void *list, uint32_t *capacity, uint32_t count, size_t size)
-{
-    if (!util_array_reserve_u32(&list, capacity, count + 1, size)) {
-        story->failed = true;
-    }
-    return list;
-}
-
 static struct story_process *add_process(struct story *story, const char *file,
                                          const char *source)
 {
     struct story_process *process;
 
-    story->processes = grown(story, story->processes, &story->processes_capacity,
-                             story->n_processes, sizeof *story->processes);
-    if (story->failed) {
-        return NULL;
-    }
+    UTIL_ARRAY_RESERVE(story->processes, story->processes_capacity, story->n_processes + 1);
     process = &story->processes[story->n_processes++];
     memset(process, 0, sizeof *process);
     process->file = file;
@@ -52,7 +41,7 @@ static struct story_process *add_process(struct story *story, const char *file,
 }
 
 // The process that a line belongs to: the last of its container in this file, whose processes begin
-// with `first`. NULL: out of memory.
+// with `first`.
 static struct story_process *process_of(struct story *story, uint32_t first, const char *file,
                                         const char *source, const struct sign_line *line)
 {
@@ -67,25 +56,13 @@ static struct story_process *process_of(struct story *story, uint32_t first, con
     return &story->processes[i - 1];
 }
 
-static char *copy(struct story *story, const char *text)
-{
-    char *copied = strdup(text);
-
-    story->failed = story->failed || copied == NULL;
-    return copied;
-}
-
 static void add_event(struct story *story, uint32_t process, const struct sign_line *line,
                       uint64_t number)
 {
     struct story_event *event;
     bool of_subtask = line->sign == SIGN_SUBTASK_STATE || line->sign == SIGN_DEPLOYS;
 
-    story->events = grown(story, story->events, &story->events_capacity, story->n_events,
-                          sizeof *story->events);
-    if (story->failed) {
-        return;
-    }
+    UTIL_ARRAY_RESERVE(story->events, story->events_capacity, story->n_events + 1);
     event = &story->events[story->n_events++];
     *event = (struct story_event){.sign = line->sign,
                                   .at_ms = story->processes[process].last_ms,
@@ -101,9 +78,9 @@ static void add_event(struct story *story, uint32_t process, const struct sign_l
                                   .has_subtask = line->has_subtask,
                                   .of_worker = line->of_worker};
     memcpy(event->state, line->state, sizeof event->state);
-    event->text = of_subtask && line->text[0] == '\0' ? NULL : copy(story, line->text);
-    event->job = line->job[0] == '\0' ? NULL : copy(story, line->job);
-    event->name = line->name[0] == '\0' ? NULL : copy(story, line->name);
+    event->text = of_subtask && line->text[0] == '\0' ? NULL : util_strdup(line->text);
+    event->job = line->job[0] == '\0' ? NULL : util_strdup(line->job);
+    event->name = line->name[0] == '\0' ? NULL : util_strdup(line->name);
 }
 
 void story_event_release(struct story_event *event)
@@ -143,12 +120,9 @@ static void note_setting(struct story_process *process, const char *text)
 
 static void add_silence(struct story *story, const struct story_process *process, int64_t to_ms)
 {
-    story->silences = grown(story, story->silences, &story->silences_capacity, story->n_silences,
-                            sizeof *story->silences);
-    if (!story->failed) {
-        story->silences[story->n_silences++] = (struct story_silence){
-            (uint32_t)(process - story->processes), process->last_ms, to_ms};
-    }
+    UTIL_ARRAY_RESERVE(story->silences, story->silences_capacity, story->n_silences + 1);
+    story->silences[story->n_silences++] =
+        (struct story_silence){(uint32_t)(process - story->processes), process->last_ms, to_ms};
 }
 
 // Times that name their zone are told in the first such zone, and others taken to be of that.
@@ -217,18 +191,17 @@ static void take_line(struct story *story, struct story_process *process,
         note_leader(story, process, line, number);
         add_event(story, (uint32_t)(process - story->processes), line, number);
     }
-    if (may_have_trace(line) && !story->failed) {
+    if (may_have_trace(line)) {
         process->traced = story->n_events;
     }
 }
 
-// The trace of the process's last failure. NULL: out of memory.
+// The trace of the process's last failure.
 static struct log_trace *open_trace(struct story *story, const struct story_process *process)
 {
     struct story_event *event = &story->events[process->traced - 1];
 
-    event->trace = event->trace != NULL ? event->trace : calloc(1, sizeof *event->trace);
-    story->failed = story->failed || event->trace == NULL;
+    event->trace = event->trace != NULL ? event->trace : util_calloc(1, sizeof *event->trace);
     return event->trace;
 }
 
@@ -245,9 +218,8 @@ static void take_trace(struct story *story, struct story_process *process,
         !log_trace_is_stamped(line->text)) {
         process->traced = 0;
     }
-    struct log_trace *trace = process->traced != 0 ? open_trace(story, process) : NULL;
-    if (trace != NULL) {
-        log_trace_add(trace, line->text, line->number);
+    if (process->traced != 0) {
+        log_trace_add(open_trace(story, process), line->text, line->number);
     }
 }
 
@@ -266,27 +238,20 @@ static bool read_lines(struct story *story, const char *path, struct log_lines *
     struct log_line line;
     bool timed = false;
 
-    while (!story->failed && log_lines_next(lines, &line)) {
+    while (log_lines_next(lines, &line)) {
         struct sign_line found;
         bool tells = sign_read(&found, line.text, line.size);
         struct story_process *process = process_of(story, first, path, lines->source, &found);
 
-        if (!bare_add(bare, &story->bare, line.text, line.number, found.timed)) {
-            story->failed = true;
-        }
-        if (process != NULL) {
-            take_trace(story, process, &line, &found);
-        }
-        if (process != NULL && tells) {
+        bare_add(bare, &story->bare, line.text, line.number, found.timed);
+        take_trace(story, process, &line, &found);
+        if (tells) {
             timed = timed || found.timed;
             take_line(story, process, &found, line.number);
         }
-        if (process != NULL && found.sign == SIGN_WORKER_ENDED && !story->failed) {
-            struct log_trace *trace = open_trace(story, process);
-
-            if (trace != NULL) {
-                log_trace_add_report(trace, strstr(line.text, "Worker "), line.number);
-            }
+        if (found.sign == SIGN_WORKER_ENDED) {
+            log_trace_add_report(open_trace(story, process), strstr(line.text, "Worker "),
+                                 line.number);
         }
     }
     return timed;
@@ -342,8 +307,6 @@ bool story_read(struct story *story, const char *path, struct results_text *erro
     const char *other = told || lines.problem != NULL ? NULL : results_import_what(path);
     char text[512];
 
-    story->failed = story->failed || lines.input.error == UTIL_INPUT_NO_MEMORY ||
-                    lines.unwrapped.failed || lines.export.entry.failed;
     if (told && (lines.problem != NULL || lines.input.torn)) {
         (void)snprintf(text, sizeof text, "%s; only the part before that is used",
                        lines.problem != NULL ? lines.problem : "the compressed data ends early");
@@ -351,14 +314,14 @@ bool story_read(struct story *story, const char *path, struct results_text *erro
     } else if (other != NULL) {
         (void)snprintf(text, sizeof text, "skipped: it is %s; read it with recoup import", other);
         (void)complain(errors, path, text);
-    } else if (!told && !story->failed) {
+    } else if (!told) {
         (void)snprintf(text, sizeof text, "%s%s", opened || lines.foreign ? "skipped: " : "",
                        problem);
         (void)complain(errors, path, text);
     }
     log_lines_close(&lines);
     story->n_logs += told ? 1 : 0;
-    return (opened || lines.foreign) && !story->failed;
+    return opened || lines.foreign;
 }
 
 void story_release(struct story *story)
@@ -392,7 +355,7 @@ static void name_starts(struct story *story, const uint32_t *starts, uint32_t n)
 
         if (event->job == NULL && i < n && story->events[starts[i]].job != NULL &&
             story->events[starts[i]].process != event->process) {
-            event->job = copy(story, story->events[starts[i]].job);
+            event->job = util_strdup(story->events[starts[i]].job);
         }
     }
 }
@@ -424,16 +387,12 @@ static bool job_before(const void *left, const void *right, const void *context)
     return order != 0 ? order < 0 : starts_before(left, right, context);
 }
 
-// The starts of jobs, by their time. Returns their number; 0 also when memory is out.
+// The starts of jobs, by their time. Returns their number.
 static uint32_t find_starts(struct story *story, uint32_t **starts)
 {
     uint32_t n = 0;
 
-    *starts = calloc((size_t)story->n_events + 1, sizeof **starts);
-    if (*starts == NULL) {
-        story->failed = true;
-        return 0;
-    }
+    *starts = util_calloc((size_t)story->n_events + 1, sizeof **starts);
     for (uint32_t i = 0; i < story->n_events; i++) {
         if (story->events[i].sign == SIGN_JOB_STARTS && !is_continued(&story->events[i])) {
             (*starts)[n++] = i;
@@ -615,17 +574,17 @@ static void follow(struct story *story, struct subtasks *finished, struct duplic
         }
         duplicates_observe(duplicates, e, f);
         if (story_is_scheduled(e)) {
-            bool again = subtasks_set(finished, e->vertex, e->subtask, false, &story->failed);
+            bool again = subtasks_set(finished, e->vertex, e->subtask, false);
 
             has_scheduled = true;
             f->rerun += again ? 1 : 0;
             f->taken_back += again && f->troubled_ms == 0 ? 1 : 0;
         } else if (strcmp(e->state, "FINISHED") == 0) {
-            bool was_known = subtasks_set(finished, e->vertex, e->subtask, true, &story->failed);
+            bool was_known = subtasks_set(finished, e->vertex, e->subtask, true);
 
             // A recovered subtask had finished, even if the old log has lost that line.
             f->finished += !was_known && !has_scheduled ? 1 : 0;
-            (void)subtasks_set(&confirmed, e->vertex, e->subtask, true, &story->failed);
+            (void)subtasks_set(&confirmed, e->vertex, e->subtask, true);
             shows_recovered = shows_recovered || e->at_ms <= f->works_ms;
         }
         if (strcmp(e->state, "FAILED") == 0) {
@@ -647,7 +606,6 @@ static void follow(struct story *story, struct subtasks *finished, struct duplic
         subtasks_release(&duplicates->kept_input);
     }
     duplicates_conclude(duplicates, f);
-    story->failed = story->failed || duplicates->failed;
     subtasks_release(&confirmed);
 }
 
@@ -688,14 +646,14 @@ static bool is_recovered(const struct story *story, uint32_t start)
 static void tell_run(struct story *story, const uint32_t *starts, uint32_t n, int64_t end_ms)
 {
     struct subtasks finished = {.slots = NULL};
-    struct duplicates duplicates = {.failed = false};
+    struct duplicates duplicates = {0};
     struct story_failover first = {.evidence[SIGN_RECOVERY_FAILED] = STORY_NONE}; // not reported
     uint32_t first_failover = story->n_failovers;
 
     if (story->orphan == STORY_NONE && is_recovered(story, starts[0])) {
         story->orphan = starts[0]; // the log of the JobManager before is missing
     }
-    for (uint32_t i = 0; n > 1 && i < n && !story->failed; i++) {
+    for (uint32_t i = 0; n > 1 && i < n; i++) {
         int64_t until_ms = i + 1 < n ? story->events[starts[i + 1]].at_ms : end_ms;
         struct story_failover *f = &story->failovers[story->n_failovers];
 
@@ -716,9 +674,7 @@ static void tell_run(struct story *story, const uint32_t *starts, uint32_t n, in
         }
         follow(story, &finished, &duplicates, starts[i], until_ms, i > 0 ? f : &first);
     }
-    if (!story->failed) {
-        story_add_run(story, starts[0], first_failover, end_ms);
-    }
+    story_add_run(story, starts[0], first_failover, end_ms);
     duplicates_release(&duplicates);
     subtasks_release(&finished);
 }
@@ -779,7 +735,7 @@ static void tell_jobs(struct story *story, const uint32_t *starts, uint32_t *by_
     const struct story_event *events = story->events;
 
     util_sort(by_job, n, sizeof *by_job, job_before, events);
-    for (uint32_t i = 0; i < n && !story->failed; i++) {
+    for (uint32_t i = 0; i < n; i++) {
         const struct story_event *start = &events[starts[i]];
         uint32_t first = 0;
 
@@ -806,29 +762,27 @@ static void tell_jobs(struct story *story, const uint32_t *starts, uint32_t *by_
     }
 }
 
-bool story_tell(struct story *story)
+void story_tell(struct story *story)
 {
     uint32_t *starts;
-    bool joined = story_drop_copies(story) && story_join_rolled(story) &&
-                  story_name_cut_starts(story) && story_find_graphs(story) &&
-                  story_find_last_events(story);
+    story_drop_copies(story);
+    story_join_rolled(story);
+    story_name_cut_starts(story);
+    story_find_graphs(story);
+    story_find_last_events(story);
     uint32_t n = find_starts(story, &starts);
-    uint32_t *own = calloc((size_t)n + 1, sizeof *own);
+    uint32_t *own = util_calloc((size_t)n + 1, sizeof *own);
 
     story->orphan = STORY_NONE;
-    story->failovers = calloc((size_t)n + 1, sizeof *story->failovers);
-    story->failed = story->failed || !joined || own == NULL || story->failovers == NULL;
-    if (!story->failed) {
-        memcpy(own, starts, n * sizeof *own);
-        tell_jobs(story, starts, own, n);
-        story_complete_runs(story);
-    }
-    for (uint32_t i = 0; i < story->n_failovers && !story->failed; i++) {
+    story->failovers = util_calloc((size_t)n + 1, sizeof *story->failovers);
+    memcpy(own, starts, n * sizeof *own);
+    tell_jobs(story, starts, own, n);
+    story_complete_runs(story);
+    for (uint32_t i = 0; i < story->n_failovers; i++) {
         uint32_t n_together = count_together(story, &story->failovers[i]);
 
         story->n_together = n_together > story->n_together ? n_together : story->n_together;
     }
     free(starts);
     free(own);
-    return !story->failed;
 }

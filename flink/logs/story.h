@@ -163,14 +163,13 @@ struct story {
     uint32_t orphan; // event: a job's first start, though a JobManager had it before; STORY_NONE
     bool zoned;      // a time named its zone
     int32_t zone_ms; // the first such zone: all times are told in it
-    bool failed;     // out of memory
 };
 
 // Reads one more log. False after a message; a file without times is left out with one, too, and is
 // no failure.
 bool story_read(struct story *story, const char *path, struct results_text *errors);
-// Finds the runs and failovers once all logs are read. False: out of memory.
-bool story_tell(struct story *story);
+// Finds the runs and failovers once all logs are read.
+void story_tell(struct story *story);
 void story_release(struct story *story); // accepts a zeroed one
 
 // Frees the texts and the trace of an event.

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "util/allocate.h"
+
 // The slot of a subtask, or the free one where it belongs.
 static struct subtask_slot *find(struct subtask_slot *slots, uint32_t capacity,
                                  const uint64_t vertex[2], uint32_t subtask)
@@ -21,14 +23,11 @@ static struct subtask_slot *find(struct subtask_slot *slots, uint32_t capacity,
     return &slots[at];
 }
 
-static bool grow(struct subtasks *set)
+static void grow(struct subtasks *set)
 {
     uint32_t capacity = set->capacity == 0 ? 256 : 2 * set->capacity;
-    struct subtask_slot *slots = calloc(capacity, sizeof *slots);
+    struct subtask_slot *slots = util_calloc(capacity, sizeof *slots);
 
-    if (slots == NULL) {
-        return false;
-    }
     for (uint32_t i = 0; i < set->capacity; i++) {
         if (set->slots[i].used) {
             *find(slots, capacity, set->slots[i].vertex, set->slots[i].subtask) = set->slots[i];
@@ -37,13 +36,12 @@ static bool grow(struct subtasks *set)
     free(set->slots);
     set->slots = slots;
     set->capacity = capacity;
-    return true;
 }
 
 struct subtask_slot *subtasks_slot(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask)
 {
-    if (2 * set->used >= set->capacity && !grow(set)) {
-        return NULL;
+    if (2 * set->used >= set->capacity) {
+        grow(set);
     }
     struct subtask_slot *slot = find(set->slots, set->capacity, vertex, subtask);
     if (!slot->used) {
@@ -53,15 +51,10 @@ struct subtask_slot *subtasks_slot(struct subtasks *set, const uint64_t vertex[2
     return slot;
 }
 
-bool subtasks_set(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask, bool in,
-                  bool *failed)
+bool subtasks_set(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask, bool in)
 {
     struct subtask_slot *slot = subtasks_slot(set, vertex, subtask);
 
-    if (slot == NULL) {
-        *failed = true;
-        return false;
-    }
     bool was = slot->in;
     set->count += (in ? 1U : 0U) - (was ? 1U : 0U);
     slot->in = in;

@@ -20,10 +20,9 @@ struct subtasks {
     uint32_t count; // that are in the set
 };
 
-// Puts a subtask in or takes it out; returns whether it was in. Sets `*failed` when memory is out.
-bool subtasks_set(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask, bool in,
-                  bool *failed);
-// The slot of a subtask, valid until the next call; NULL when memory is out.
+// Puts a subtask in or takes it out; returns whether it was in.
+bool subtasks_set(struct subtasks *set, const uint64_t vertex[2], uint32_t subtask, bool in);
+// The slot of a subtask, valid until the next call.
 struct subtask_slot *subtasks_slot(struct subtasks *set, const uint64_t vertex[2],
                                    uint32_t subtask);
 // Whether a subtask is in the set.

@@ -8,6 +8,7 @@
 #include "importers/read.h"
 #include "importers/rest/response.h"
 #include "scenarios/config/config.h"
+#include "util/allocate.h"
 #include "util/json.h"
 #include "util/secrets.h"
 #include "util/sort.h"
@@ -81,16 +82,15 @@ static void put_string(struct results_text *config, const char *before, const ch
 static bool put_options(const json_t *entries, const char *version, struct results_text *config)
 {
     size_t n = json_array_size(entries);
-    struct option *options = calloc(n + 1, sizeof(*options));
+    struct option *options = util_calloc(n + 1, sizeof(*options));
     bool is_valid = n > 0;
-    config->failed = config->failed || options == NULL;
-    for (size_t i = 0; options != NULL && is_valid && i < n; i++) {
+    for (size_t i = 0; is_valid && i < n; i++) {
         const json_t *entry = json_array_get(entries, i);
         options[i] = (struct option){json_string_value(json_object_get(entry, "key")),
                                      json_string_value(json_object_get(entry, "value"))};
         is_valid = options[i].key != NULL && options[i].value != NULL;
     }
-    if (options != NULL && is_valid) {
+    if (is_valid) {
         util_sort(options, n, sizeof(*options), is_key_before, NULL);
         results_text_char(config, '[');
         if (version[0] != '\0') {
@@ -134,8 +134,6 @@ enum rest_status rest_fetch_config(const struct rest_client *client,
                          : rest_complain_foreign(client, address->base, path);
     } else if (status == REST_OK && !put_options(entries, server.flink.version, config)) {
         status = rest_complain_foreign(client, address->base, path);
-    } else if (status == REST_OK && config->failed) {
-        status = rest_complain(client, REST_FAILED, address->base, path, "out of memory");
     }
     json_decref(entries);
     return status;

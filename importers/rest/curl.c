@@ -54,7 +54,7 @@ enum rest_status rest_complain(const struct rest_client *client, enum rest_statu
     va_start(arguments, format);
     results_text_arguments(&text, format, arguments);
     va_end(arguments);
-    results_shown(client->errors, text.failed ? "out of memory" : results_text_string(&text));
+    results_shown(client->errors, results_text_string(&text));
     results_text_char(client->errors, '\n');
     results_text_release(&text);
     return status;
@@ -104,8 +104,8 @@ static int read_all(int fd, size_t limit_bytes, struct results_text *text)
             return errno;
         }
         results_text_bytes(text, chunk, got > 0 ? (size_t)got : 0);
-        if (text->failed || text->size > limit_bytes) {
-            return text->failed ? ENOMEM : EFBIG;
+        if (text->size > limit_bytes) {
+            return EFBIG;
         }
     }
     return 0;
@@ -299,7 +299,7 @@ enum rest_status rest_get(const struct rest_client *client, const char *base,
         return REST_OK;
     }
     put_config(&t, answers, n, &config);
-    int error = config.failed ? ENOMEM : run(&t, &config);
+    int error = run(&t, &config);
     results_text_release(&config);
     if (error != 0) {
         return rest_complain(client, REST_FAILED, base, "",

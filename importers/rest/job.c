@@ -8,6 +8,7 @@
 #include "importers/read.h"
 #include "importers/rest/response.h"
 #include "models/config.h"
+#include "util/allocate.h"
 #include "util/sort.h"
 
 #define VERTEX_REQUESTS 2u // its subtasks, and their times
@@ -96,15 +97,11 @@ static enum rest_status fetch_vertices(const struct rest_client *client,
                                        struct results_text *archive)
 {
     uint32_t n = VERTEX_REQUESTS * (uint32_t)json_array_size(vertices);
-    struct rest_answer *answers = calloc(n + 1, sizeof(*answers));
-    char(*paths)[REST_PATH_SIZE] = calloc(n + 1, sizeof(*paths));
+    struct rest_answer *answers = util_calloc(n + 1, sizeof(*answers));
+    char(*paths)[REST_PATH_SIZE] = util_calloc(n + 1, sizeof(*paths));
     struct results_text buffer = {0};
     char path[REST_PATH_SIZE];
     enum rest_status status = REST_OK;
-    if (answers == NULL || paths == NULL) {
-        archive->failed = true;
-        n = 0;
-    }
     for (uint32_t i = 0; i < n; i++) {
         (void)snprintf(paths[i], sizeof(paths[i]), "/jobs/%s/vertices/%s%s", address->job,
                        import_string(json_array_get(vertices, i / VERTEX_REQUESTS), "id"),
@@ -152,9 +149,7 @@ enum rest_status rest_fetch_job(const struct rest_client *client,
     }
     json_decref(job);
     results_text_add(archive, "]}");
-    return status == REST_OK && archive->failed
-               ? rest_complain(client, REST_FAILED, address->base, path, "out of memory")
-               : status;
+    return status;
 }
 
 static bool is_id_before(const void *left, const void *right, const void *context)
@@ -166,10 +161,7 @@ static bool is_id_before(const void *left, const void *right, const void *contex
 static enum rest_status select_jobs(const struct rest_client *client, const char *base,
                                     const char *path, const json_t *list, struct rest_jobs *jobs)
 {
-    jobs->ids = calloc(json_array_size(list) + 1, sizeof(*jobs->ids));
-    if (jobs->ids == NULL) {
-        return rest_complain(client, REST_FAILED, base, path, "out of memory");
-    }
+    jobs->ids = util_calloc(json_array_size(list) + 1, sizeof(*jobs->ids));
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *job = json_array_get(list, i);
         if (!rest_is_id(import_string(job, "jid"))) {

@@ -49,9 +49,8 @@ enum rest_status rest_parse(const struct rest_client *client, const char *base,
     }
     *document = import_json_parse(&json, answer->body, answer->size, 0);
     if (*document == NULL) {
-        return rest_complain(
-            client, REST_FAILED, base, answer->path, "%s%s",
-            json.is_out_of_memory ? "" : "the response is incomplete or damaged: ", json.problem);
+        return rest_complain(client, REST_FAILED, base, answer->path, "%s%s",
+                             "the response is incomplete or damaged: ", json.problem);
     }
     return REST_OK;
 }

@@ -29,7 +29,7 @@ static int folder_error(const char *path)
     } else {
         results_text_bytes(&folder, path, (size_t)(slash - path) + 1);
     }
-    error = !folder.failed && access(results_text_string(&folder), W_OK) != 0 ? errno : 0;
+    error = access(results_text_string(&folder), W_OK) != 0 ? errno : 0;
     results_text_release(&folder);
     return error;
 }
@@ -108,8 +108,7 @@ int results_database_execute(struct results_database *database, const char *sql)
 
 int results_database_execute_text(struct results_database *database, struct results_text *sql)
 {
-    int code =
-        sql->failed ? SQLITE_NOMEM : results_database_execute(database, results_text_string(sql));
+    int code = results_database_execute(database, results_text_string(sql));
 
     results_text_release(sql);
     return code;

@@ -67,8 +67,7 @@ static bool is_empty(struct results_database *database, const char *column, int 
 
     results_text_init(&sql);
     results_text_format(&sql, "SELECT EXISTS (SELECT 1 FROM run WHERE \"%s\" IS NOT NULL)", column);
-    *code = sql.failed ? SQLITE_NOMEM
-                       : results_database_number(database, results_text_string(&sql), &values);
+    *code = results_database_number(database, results_text_string(&sql), &values);
     results_text_release(&sql);
     return values == 0;
 }
@@ -106,7 +105,7 @@ static int feed_runs(struct results_database *database, XXH3_state_t *state)
     code = code != SQLITE_OK ? code : released;
     results_text_add(&sql, " FROM run JOIN point ON point.id = run.point_id ORDER BY run_key");
     if (code == SQLITE_OK) {
-        code = sql.failed ? SQLITE_NOMEM : feed_rows(database, state, results_text_string(&sql));
+        code = feed_rows(database, state, results_text_string(&sql));
     }
     results_text_release(&sql);
     return code;

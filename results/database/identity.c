@@ -12,6 +12,7 @@
 #include "models/version.h"
 #include "sim/assert.h"
 #include "sim/fingerprint.h"
+#include "util/allocate.h"
 
 const char *results_model_name(uint32_t model, char name[RESULTS_MODEL_NAME_SIZE])
 {
@@ -54,12 +55,9 @@ void results_single_runs_key(const char *scenario, char key[RESULTS_KEY_SIZE])
 char *results_without_seed(const char *canonical)
 {
     static const char seed[] = "seed = ";
-    char *text = malloc(strlen(canonical) + 1);
+    char *text = util_malloc(strlen(canonical) + 1);
     char *out = text;
 
-    if (text == NULL) {
-        return NULL;
-    }
     // The canonical text is one "path = value" line per value.
     while (*canonical != '\0') {
         size_t size = strcspn(canonical, "\n");
@@ -75,17 +73,13 @@ char *results_without_seed(const char *canonical)
     return text;
 }
 
-bool results_point_key(const struct results_run *run, char key[RESULTS_KEY_SIZE])
+void results_point_key(const struct results_run *run, char key[RESULTS_KEY_SIZE])
 {
     char *rest = results_without_seed(run->scenario->canonical);
     const char *const parts[] = {"point", rest};
 
-    if (rest == NULL) {
-        return false;
-    }
     results_key(parts, 2, key);
     free(rest);
-    return true;
 }
 
 void results_run_key(const struct results_run *run, char key[RESULTS_KEY_SIZE])
@@ -100,15 +94,11 @@ void results_run_key(const struct results_run *run, char key[RESULTS_KEY_SIZE])
     results_key(parts, sizeof(parts) / sizeof(parts[0]), key);
 }
 
-bool results_scenario_key(const char *canonical, char key[RESULTS_KEY_SIZE])
+void results_scenario_key(const char *canonical, char key[RESULTS_KEY_SIZE])
 {
     char *rest = results_without_seed(canonical);
     const char *const parts[] = {"scenario", rest};
 
-    if (rest == NULL) {
-        return false;
-    }
     results_key(parts, 2, key);
     free(rest);
-    return true;
 }

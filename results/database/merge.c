@@ -97,7 +97,6 @@ static int copy_runs(struct results_database *database, struct results_merge_cou
                         "UPDATE run_map SET here = (SELECT id FROM main.run"
                         " WHERE main.run.run_key = run_map.run_key);",
                         results_text_string(&columns), results_text_string(&columns));
-    sql.failed = sql.failed || columns.failed;
     results_text_release(&columns);
     if (code == SQLITE_OK) {
         code = results_database_number(database, "SELECT count(*) FROM source.run", &present);

@@ -29,7 +29,7 @@ int results_database_migrate(struct results_database *database, int64_t version)
 // Begins a transaction that adds something, with a file of an earlier version brought up to date in
 // it. Returns a SQLite code; the transaction may then be open.
 int results_database_begin(struct results_database *database);
-// Executes what was built; SQLITE_NOMEM where building it failed. Releases it.
+// Executes what was built. Releases it.
 int results_database_execute_text(struct results_database *database, struct results_text *sql);
 // The same for all points.
 int results_database_summarize_all(struct results_database *database);

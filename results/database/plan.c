@@ -11,6 +11,7 @@
 #include "results/database/parts.h"
 #include "results/database/shard.h"
 #include "results/database/statement.h"
+#include "util/allocate.h"
 
 static const char *const state_names[RESULTS_PLAN_STATES] = {
     "", "planned", "running", "done", "finding", "crashed", "timeout", "skipped", "differs"};
@@ -65,7 +66,7 @@ bool results_plan_is_mine(const struct results_plan *plan, uint32_t point, uint3
     return results_key_bits(key) % plan->options.shards == plan->options.shard - 1;
 }
 
-bool results_plan_keys(struct results_plan *plan, const struct scenario_sweep *sweep,
+void results_plan_keys(struct results_plan *plan, const struct scenario_sweep *sweep,
                        const struct results_plan_options *options)
 {
     char seed[48];
@@ -74,11 +75,8 @@ bool results_plan_keys(struct results_plan *plan, const struct scenario_sweep *s
     memset(plan, 0, sizeof(*plan));
     plan->sweep = sweep;
     plan->options = *options;
-    plan->point_ids = calloc((size_t)sweep->n_points + 1, sizeof(*plan->point_ids));
-    plan->point_keys = calloc((size_t)sweep->n_points + 1, sizeof(*plan->point_keys));
-    if (plan->point_ids == NULL || plan->point_keys == NULL) {
-        return false;
-    }
+    plan->point_ids = util_calloc((size_t)sweep->n_points + 1, sizeof(*plan->point_ids));
+    plan->point_keys = util_calloc((size_t)sweep->n_points + 1, sizeof(*plan->point_keys));
     (void)snprintf(seed, sizeof(seed), "%s %" PRIu64, scenario_sweep_random_numbers(sweep),
                    sweep->seed);
     for (uint32_t i = 0; i < sweep->n_points; i++) {
@@ -88,7 +86,6 @@ bool results_plan_keys(struct results_plan *plan, const struct scenario_sweep *s
 
         results_key(parts, sizeof(parts) / sizeof(parts[0]), plan->point_keys[i]);
     }
-    return true;
 }
 
 void results_plan_release(struct results_plan *plan)
@@ -124,9 +121,6 @@ static int write_sweep(struct results_plan *plan, struct results_database *datab
     results_key(parts, 2, key);
     results_text_init(&definition);
     results_sweep_definition(sweep, &definition);
-    if (definition.failed) {
-        return SQLITE_NOMEM;
-    }
     results_statement_init(
         &s, database->connection,
         "INSERT INTO sweep(sweep_key, kind, name, about, definition,"
@@ -228,7 +222,6 @@ static int insert_point(struct results_plan *plan, struct results_database *data
 
     if (error == SCENARIO_OK) {
         text = results_without_seed(scenario.canonical);
-        error = text != NULL ? SCENARIO_OK : SCENARIO_ENOMEM;
     }
     if (error == SCENARIO_OK &&
         scenario_point_command(point, UINT64_MAX, command, sizeof(command)) < sizeof(command)) {
@@ -394,13 +387,11 @@ bool results_plan_write(struct results_plan *plan, struct results_database *data
                         const struct scenario_sweep *sweep,
                         const struct results_plan_options *options)
 {
-    int code = SQLITE_NOMEM;
     bool possible = true;
 
     results_text_clear(&database->message);
-    if (results_plan_keys(plan, sweep, options)) {
-        code = results_database_begin(database);
-    }
+    results_plan_keys(plan, sweep, options);
+    int code = results_database_begin(database);
     if (code == SQLITE_OK) {
         possible = write_all(plan, database, &code);
         if (possible && code == SQLITE_OK) {

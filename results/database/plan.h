@@ -53,8 +53,8 @@ struct results_plan {
 bool results_plan_write(struct results_plan *plan, struct results_database *database,
                         const struct scenario_sweep *sweep,
                         const struct results_plan_options *options);
-// The keys alone, without a database (--dry-run). False when out of memory.
-bool results_plan_keys(struct results_plan *plan, const struct scenario_sweep *sweep,
+// The keys alone, without a database (--dry-run).
+void results_plan_keys(struct results_plan *plan, const struct scenario_sweep *sweep,
                        const struct results_plan_options *options);
 // Finds the points of `plan`, whose keys are known, in a database. False where the database holds
 // another sweep of this name: `message` says what differs and what to do. `*code`: a SQLite code.

@@ -38,7 +38,7 @@ static int64_t size_beside(const struct results_database *database, const char *
 
     results_text_init(&name);
     results_text_format(&name, "%s%s", database->path, suffix);
-    if (!name.failed && stat(results_text_string(&name), &facts) == 0) {
+    if (stat(results_text_string(&name), &facts) == 0) {
         size = facts.st_size;
     }
     results_text_release(&name);
@@ -103,7 +103,6 @@ static int open_with(struct results_database *database, const char *name, int fl
 static int open_immutable(struct results_database *database, struct facts *facts)
 {
     struct results_text name;
-    int code = SQLITE_NOMEM;
 
     results_text_init(&name);
     results_text_add(&name, "file:");
@@ -111,10 +110,8 @@ static int open_immutable(struct results_database *database, struct facts *facts
         results_text_format(&name, "%%%02x", (unsigned char)*c);
     }
     results_text_add(&name, "?immutable=1");
-    if (!name.failed) {
-        code = open_with(database, results_text_string(&name),
+    int code = open_with(database, results_text_string(&name),
                          SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, NULL, "", facts);
-    }
     results_text_release(&name);
     return code;
 }

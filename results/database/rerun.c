@@ -173,7 +173,7 @@ bool results_rerun_scenario(const char *canonical, struct results_text *yaml)
         results_text_char(yaml, '\n');
     }
     sim_arena_release(&arena);
-    return read && !yaml->failed;
+    return read;
 }
 
 static bool run(const struct scenario *scenario, const char *fingerprint,

@@ -70,10 +70,7 @@ static int upsert_point(struct results_database *database, const struct results_
     char *text = results_without_seed(run->scenario->canonical);
     int code;
 
-    if (text == NULL || !results_point_key(run, key)) {
-        free(text);
-        return SQLITE_NOMEM;
-    }
+    results_point_key(run, key);
     results_text_init(&label);
     point_label(run->scenario, &label);
     results_statement_init(&s, database->connection,
@@ -204,8 +201,7 @@ enum results_database_status results_database_append(struct results_database *da
     results_text_clear(&database->message);
     results_text_init(&bytes);
     results_record_write(run, &bytes);
-    code = bytes.failed || !results_record_read(&record, bytes.data, bytes.size) ? SQLITE_NOMEM
-                                                                                 : SQLITE_OK;
+    code = results_record_read(&record, bytes.data, bytes.size) ? SQLITE_OK : SQLITE_INTERNAL;
     results_text_release(&bytes);
     if (code != SQLITE_OK) {
         results_database_fail(database, code);

@@ -34,14 +34,14 @@ struct matrix {
     size_t runs_capacity, cells_capacity, picked_capacity, positions_capacity;
 };
 
-static bool matrix_grow(struct matrix *m)
+static void matrix_grow(struct matrix *m)
 {
     uint64_t n = (uint64_t)m->n_runs + 1;
 
-    return UTIL_ARRAY_RESERVE(m->runs, m->runs_capacity, n) &&
-           UTIL_ARRAY_RESERVE(m->cells, m->cells_capacity, n * m->n_metrics) &&
-           UTIL_ARRAY_RESERVE(m->picked, m->picked_capacity, n) &&
-           UTIL_ARRAY_RESERVE(m->positions, m->positions_capacity, n);
+    UTIL_ARRAY_RESERVE(m->runs, m->runs_capacity, n);
+    UTIL_ARRAY_RESERVE(m->cells, m->cells_capacity, n * m->n_metrics);
+    UTIL_ARRAY_RESERVE(m->picked, m->picked_capacity, n);
+    UTIL_ARRAY_RESERVE(m->positions, m->positions_capacity, n);
 }
 
 static void matrix_release(struct matrix *m)
@@ -74,13 +74,11 @@ static void runs_query(struct results_text *sql)
     results_text_add(sql, " FROM run WHERE point_id = ?1 ORDER BY id");
 }
 
-static bool add_run(struct matrix *m, sqlite3_stmt *row)
+static void add_run(struct matrix *m, sqlite3_stmt *row)
 {
     struct results_value *cells;
 
-    if (!matrix_grow(m)) {
-        return false;
-    }
+    matrix_grow(m);
     cells = &m->cells[m->n_runs * m->n_metrics];
     m->runs[m->n_runs].id = sqlite3_column_int64(row, 0);
     m->runs[m->n_runs].position = sqlite3_column_type(row, 3) != SQLITE_NULL
@@ -97,28 +95,21 @@ static bool add_run(struct matrix *m, sqlite3_stmt *row)
         cells[i].value = sqlite3_column_int64(row, column);
     }
     m->n_runs++;
-    return true;
 }
 
 static int read_runs(struct results_database *database, int64_t point, struct matrix *m)
 {
     struct results_statement s;
     struct results_text sql;
-    int code = SQLITE_OK;
 
     results_text_init(&sql);
     runs_query(&sql);
-    if (sql.failed) {
-        results_text_release(&sql);
-        return SQLITE_NOMEM;
-    }
     results_statement_init(&s, database->connection, results_text_string(&sql));
     results_text_release(&sql);
     results_statement_i64(&s, point);
-    while (code == SQLITE_OK && results_statement_row(&s)) {
-        code = add_run(m, s.statement) ? SQLITE_OK : SQLITE_NOMEM;
+    while (results_statement_row(&s)) {
+        add_run(m, s.statement);
     }
-    s.code = s.code == SQLITE_OK ? code : s.code;
     return results_statement_release(&s);
 }
 

@@ -93,11 +93,7 @@ static void name_setting(sqlite3_context *context, int n_arguments, sqlite3_valu
                             : strcmp(texts[3], "%") == 0        ? "_percent"
                             : strcmp(texts[3], "nano-usd") == 0 ? "_nanousd"
                                                                 : "");
-    if (name.failed) {
-        sqlite3_result_error_nomem(context);
-    } else {
-        sqlite3_result_text(context, results_text_string(&name), -1, SQLITE_TRANSIENT);
-    }
+    sqlite3_result_text(context, results_text_string(&name), -1, SQLITE_TRANSIENT);
     results_text_release(&name);
 }
 
@@ -167,7 +163,6 @@ int results_database_views(struct results_database *database)
     results_text_clear(&columns);
     code = code == SQLITE_OK ? add_settings(database, &columns) : code;
     results_schema_settings(&sql, results_text_string(&columns));
-    sql.failed = sql.failed || columns.failed || names.failed;
     results_text_release(&columns);
     results_text_release(&names);
     if (code != SQLITE_OK) {

@@ -37,7 +37,7 @@ int results_writer_init(struct results_writer *writer, struct results_database *
     results_text_init(&sql);
     run_insert_sql(&sql);
     results_statement_init(&writer->run, connection, results_text_string(&sql));
-    code = sql.failed ? SQLITE_NOMEM : writer->run.code;
+    code = writer->run.code;
     results_text_release(&sql);
     _Static_assert(MODEL_PHASE_COUNT == 7, "the statement has a parameter for every phase");
     results_statement_init(&writer->lost, connection,

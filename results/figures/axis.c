@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "results/figures/figures.h"
+#include "util/allocate.h"
 
 #define SERIES_MAX 4u // more lines are hard to tell apart
 
@@ -40,11 +41,11 @@ enum survey_metric figure_time_metric(const struct survey *survey)
 double figure_axis_range(const struct figure_focus *focus, uint32_t axis, enum survey_metric metric,
                          double *low, double *high)
 {
-    uint32_t *points = malloc(((size_t)focus->survey->n_points + 1) * sizeof(*points));
+    uint32_t *points = util_malloc(((size_t)focus->survey->n_points + 1) * sizeof(*points));
 
     *low = (double)INFINITY;
     *high = -(double)INFINITY;
-    for (uint32_t v = 0; points != NULL && v < focus->survey->axes[axis].n_groups; v++) {
+    for (uint32_t v = 0; v < focus->survey->axes[axis].n_groups; v++) {
         struct survey_estimate e;
 
         figure_average(focus, &(struct figure_cell){axis, v, SURVEY_NONE, 0}, metric, points, &e);
@@ -114,11 +115,8 @@ static bool estimate_all(struct curve *c)
     double low = 0;
 
     c->n_series = c->series == SURVEY_NONE ? 1 : c->survey->axes[c->series].n_groups;
-    c->estimates = calloc((size_t)c->n_series * axis->n_groups + 1, sizeof(*c->estimates));
-    c->selected = malloc(((size_t)c->survey->n_points + 1) * sizeof(*c->selected));
-    if (c->estimates == NULL || c->selected == NULL) {
-        return false;
-    }
+    c->estimates = util_calloc((size_t)c->n_series * axis->n_groups + 1, sizeof(*c->estimates));
+    c->selected = util_malloc(((size_t)c->survey->n_points + 1) * sizeof(*c->selected));
     for (uint32_t i = 0; i < c->n_series * axis->n_groups; i++) {
         struct survey_estimate *e = &c->estimates[i];
         struct figure_cell cell = {c->axis, i % axis->n_groups, c->series, i / axis->n_groups};
@@ -229,12 +227,12 @@ static double shift(const struct curve *c, uint32_t series)
 static void draw_series(struct curve *c, uint32_t series)
 {
     const struct survey_axis *axis = &c->survey->axes[c->axis];
-    double *x = malloc(((size_t)axis->n_groups + 1) * sizeof(*x));
-    double *y = malloc(((size_t)axis->n_groups + 1) * sizeof(*y));
+    double *x = util_malloc(((size_t)axis->n_groups + 1) * sizeof(*x));
+    double *y = util_malloc(((size_t)axis->n_groups + 1) * sizeof(*y));
     char class[DRAWING_CLASS_SIZE];
     uint32_t n = 0;
 
-    for (uint32_t v = 0; x != NULL && y != NULL && v < axis->n_groups; v++) {
+    for (uint32_t v = 0; v < axis->n_groups; v++) {
         const struct survey_estimate *e = &c->estimates[series * axis->n_groups + v];
 
         if (e->n > 0) {
@@ -242,7 +240,7 @@ static void draw_series(struct curve *c, uint32_t series)
             y[n++] = results_scale_place(&c->y, e->mean);
         }
     }
-    if (axis->numeric && !by_number(c) && x != NULL && y != NULL) {
+    if (axis->numeric && !by_number(c)) {
         drawing_path(c->drawing, drawing_class(class, series, "line"), x, y, n);
     }
     for (uint32_t v = 0; v < axis->n_groups; v++) {

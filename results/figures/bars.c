@@ -11,6 +11,7 @@
 #include "results/figures/figures.h"
 #include "results/run/report_parts.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 
 #define PARTS_MAX 16u
 #define PARTS_SHOWN 7u // of their own; more are drawn together as "other"
@@ -57,12 +58,12 @@ static double total(const struct bars *b, const struct survey_point *point)
 static bool choose(struct bars *b)
 {
     uint32_t n = b->survey->n_points;
-    double *totals = malloc(((size_t)n + 1) * sizeof(*totals));
-    size_t *order = malloc(((size_t)n + 1) * sizeof(*order));
-    uint32_t *with_runs = malloc(((size_t)n + 1) * sizeof(*with_runs));
+    double *totals = util_malloc(((size_t)n + 1) * sizeof(*totals));
+    size_t *order = util_malloc(((size_t)n + 1) * sizeof(*order));
+    uint32_t *with_runs = util_malloc(((size_t)n + 1) * sizeof(*with_runs));
 
     b->shown = with_runs;
-    for (uint32_t i = 0; totals != NULL && order != NULL && with_runs != NULL && i < n; i++) {
+    for (uint32_t i = 0; i < n; i++) {
         if (b->survey->points[i].all[SURVEY_LOST_WORK].n > 0 && !b->survey->points[i].is_stopped) {
             totals[b->n_all] = total(b, &b->survey->points[i]);
             with_runs[b->n_all++] = i;

@@ -156,7 +156,6 @@ void figure_callouts(struct drawing *drawing, const struct figure_focus *focus,
             drawing_text_cut(drawing, i == 0 ? "callout strong" : "callout", box.x,
                              box.y + 11 + i * LINE_HEIGHT, DRAWING_START, results_text_string(line),
                              COLUMNS_MAX);
-            drawing->text->failed = drawing->text->failed || line->failed;
             results_text_release(line);
         }
     }

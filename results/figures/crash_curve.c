@@ -228,6 +228,5 @@ void results_crash_curve_svg(const struct results_crash_curve *curve,
     p.drawing.width = DRAWING_NARROW;
     draw_variant(&p);
     drawing_end(&p.drawing);
-    text->failed = text->failed || label.failed;
     results_text_release(&label);
 }

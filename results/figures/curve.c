@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "results/figures/figures.h"
+#include "util/allocate.h"
 
 #define BINS_MAX 24u
 #define DOTS_MAX 600u      // crashes that are drawn one by one
@@ -199,8 +200,8 @@ bool figure_curve(struct drawing *drawing, const struct figure_focus *focus,
 
     choose(&c);
     n = measure(&c);
-    c.values = malloc(((size_t)survey->n_crashes + 1) * sizeof(*c.values));
-    if (n < 2 || at_one_moment(survey) || c.values == NULL) {
+    c.values = util_malloc(((size_t)survey->n_crashes + 1) * sizeof(*c.values));
+    if (n < 2 || at_one_moment(survey)) {
         free(c.values);
         return false;
     }

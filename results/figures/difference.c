@@ -6,6 +6,7 @@
 #include <gsl/gsl_sort.h>
 
 #include "results/figures/figures.h"
+#include "util/allocate.h"
 
 struct differences {
     struct drawing *drawing;
@@ -24,16 +25,14 @@ struct differences {
 static bool collect(struct differences *d)
 {
     uint32_t n = d->survey->n_points;
-    struct survey_estimate *found = malloc(((size_t)n + 1) * sizeof(*found));
-    uint32_t *points = malloc(((size_t)n + 1) * sizeof(*points));
-    double *means = malloc(((size_t)n + 1) * sizeof(*means));
-    size_t *order = malloc(((size_t)n + 1) * sizeof(*order));
-    bool known = found != NULL && points != NULL && means != NULL && order != NULL;
+    struct survey_estimate *found = util_malloc(((size_t)n + 1) * sizeof(*found));
+    uint32_t *points = util_malloc(((size_t)n + 1) * sizeof(*points));
+    double *means = util_malloc(((size_t)n + 1) * sizeof(*means));
+    size_t *order = util_malloc(((size_t)n + 1) * sizeof(*order));
 
-    d->points = malloc(((size_t)n + 1) * sizeof(*d->points));
-    d->estimates = malloc(((size_t)n + 1) * sizeof(*d->estimates));
-    known = known && d->points != NULL && d->estimates != NULL;
-    for (uint32_t i = 0; known && i < n; i++) {
+    d->points = util_malloc(((size_t)n + 1) * sizeof(*d->points));
+    d->estimates = util_malloc(((size_t)n + 1) * sizeof(*d->estimates));
+    for (uint32_t i = 0; i < n; i++) {
         struct survey_estimate e;
 
         survey_difference(d->survey, i, d->least, SURVEY_LOST_WORK, &e);
@@ -43,7 +42,7 @@ static bool collect(struct differences *d)
             found[d->n_all++] = e;
         }
     }
-    if (known && d->n_all > 0) {
+    if (d->n_all > 0) {
         gsl_sort_index(order, means, 1, d->n_all);
         d->n = d->n_all < FIGURE_BARS_MAX ? d->n_all : FIGURE_BARS_MAX;
         for (uint32_t i = 0; i < d->n; i++) {

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "results/figures/figures.h"
+#include "util/allocate.h"
 
 #define SHADES 7u
 
@@ -25,13 +26,13 @@ struct heat {
 
 static bool fill(struct heat *h, uint32_t across, uint32_t down)
 {
-    uint32_t *points = malloc(((size_t)h->focus->survey->n_points + 1) * sizeof(*points));
+    uint32_t *points = util_malloc(((size_t)h->focus->survey->n_points + 1) * sizeof(*points));
     uint32_t n_cells = h->across->n_groups * h->down->n_groups;
 
-    h->cells = calloc((size_t)n_cells + 1, sizeof(*h->cells));
+    h->cells = util_calloc((size_t)n_cells + 1, sizeof(*h->cells));
     h->low = (double)INFINITY;
     h->high = -(double)INFINITY;
-    for (uint32_t i = 0; points != NULL && h->cells != NULL && i < n_cells; i++) {
+    for (uint32_t i = 0; i < n_cells; i++) {
         struct figure_cell cell = {across, i % h->across->n_groups, down, i / h->across->n_groups};
 
         figure_average(h->focus, &cell, h->metric, points, &h->cells[i]);
@@ -42,7 +43,7 @@ static bool fill(struct heat *h, uint32_t across, uint32_t down)
         }
     }
     free(points);
-    return h->cells != NULL && isfinite(h->low);
+    return isfinite(h->low);
 }
 
 static uint32_t shade_of(const struct heat *h, double value)

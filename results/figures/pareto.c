@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "results/figures/figures.h"
+#include "util/allocate.h"
 
 #define MARKERS_MAX 300u    // with more points, only the front and the marks have tooltips
 #define LOG_RATIO_MIN 2.0   // of the largest to the smallest value, for a logarithmic axis
@@ -232,11 +233,7 @@ static void draw(struct pareto *p)
 bool figure_pareto(struct drawing *drawing, const struct figure_focus *focus, enum survey_metric io)
 {
     size_t n = (size_t)focus->survey->n_points + 1;
-    double *memory = calloc(8 * n, sizeof(*memory));
-    if (memory == NULL) {
-        drawing->text->failed = true;
-        return false;
-    }
+    double *memory = util_calloc(8 * n, sizeof(*memory));
     struct pareto p = {.drawing = drawing,
                        .focus = focus,
                        .survey = focus->survey,

@@ -10,6 +10,7 @@
 #include <gsl/gsl_statistics.h>
 
 #include "results/figures/figures.h"
+#include "util/allocate.h"
 
 #define ROW 24.0
 #define WARNED (RESULTS_WARNING_SKEWED | RESULTS_WARNING_HEAVY_TAIL)
@@ -152,8 +153,8 @@ bool figure_spread(struct drawing *drawing, const struct survey *survey, enum su
             high = fmax(high, point->all[metric].max);
         }
     }
-    s.values = malloc(((size_t)largest + 1) * sizeof(*s.values));
-    if (n == 0 || s.values == NULL) {
+    s.values = util_malloc(((size_t)largest + 1) * sizeof(*s.values));
+    if (n == 0) {
         free(s.values);
         return false;
     }

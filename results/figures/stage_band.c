@@ -9,6 +9,7 @@
 #include "models/run.h"
 #include "sim/arena.h"
 #include "sim/error.h"
+#include "util/allocate.h"
 #include "util/memory_limit.h"
 #include "util/sort.h"
 
@@ -79,10 +80,8 @@ int stage_band_make(struct stage_band *band, const struct model_config *config)
     struct model_result result = {.n_stages = 0};
     struct sim_arena arena;
 
-    *band = (struct stage_band){.bars = calloc((size_t)config->n_stages + 1, sizeof(*band->bars))};
-    if (band->bars == NULL) {
-        return SIM_ENOMEM;
-    }
+    *band =
+        (struct stage_band){.bars = util_calloc((size_t)config->n_stages + 1, sizeof(*band->bars))};
     for (; band->n_bars < config->n_stages; band->n_bars++) {
         band->bars[band->n_bars] =
             (struct stage_bar){.name = config->stages[band->n_bars].name, .from_ns = INT64_MAX};

@@ -12,6 +12,7 @@
 #include "results/run/result_json.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "sim/arena.h"
+#include "util/allocate.h"
 #include "util/json.h"
 
 #define ARENA_BYTES (UINT64_C(1) << 30) // a browser gives a page at most 4 GiB
@@ -93,7 +94,6 @@ static void put_raw(struct results_text *out, const char *key, struct results_te
     results_text_format(out, ",\"%s\":[", key);
     results_text_bytes(out, inside->data, inside->size);
     results_text_char(out, ']');
-    out->failed = out->failed || inside->failed;
 }
 
 static void put_lanes(struct results_text *out, struct gathering *g)
@@ -147,7 +147,7 @@ static void put_findings(struct results_text *out, const struct scenario *scenar
     struct hazard_report report;
     struct results_json json;
 
-    out->failed = !hazard_lint(&context, &report) || out->failed;
+    hazard_lint(&context, &report);
     results_text_add(out, ",\"findings\":");
     results_json_init(&json, out);
     results_json_array(&json);
@@ -178,7 +178,6 @@ static void put_diagnosis(struct results_text *out, const struct scenario *scena
     results_text_add(out, ",\"diagnosis\":");
     results_json_init(&json, out);
     results_json_string(&json, results_text_string(&sentences));
-    out->failed = out->failed || sentences.failed;
     results_text_release(&sentences);
 }
 
@@ -222,8 +221,9 @@ static void run(const struct scenario *scenario, bool lanes, struct results_text
                                   .invariants_on = true,
                                   .version = RECOUP_VERSION};
 
-        out->failed =
-            out->failed || scenario_evaluate(scenario, &result, faultless_ns, &verdict) != 0;
+        if (scenario_evaluate(scenario, &result, faultless_ns, &verdict) != SCENARIO_OK) {
+            util_out_of_memory();
+        }
         results_text_add(out, "{\"result\":");
         results_run_json(&run, out);
         if (lanes) {
@@ -264,7 +264,7 @@ static uint32_t split(char *lines, const char *list[SETS_MAX])
 char *recoup_play(const char *path, const char *sets, int lanes)
 {
     const char *list[SETS_MAX];
-    char *copy = strdup(sets);
+    char *copy = util_strdup(sets);
     struct scenario_overrides overrides = {.sets = list, .n_sets = split(copy, list)};
     struct scenario scenario;
     struct results_text out;
@@ -272,14 +272,12 @@ char *recoup_play(const char *path, const char *sets, int lanes)
 
     memset(&scenario, 0, sizeof(scenario));
     results_text_init(&out);
-    if (copy != NULL && scenario_load(&scenario, path, &overrides) == SCENARIO_OK) {
+    if (scenario_load(&scenario, path, &overrides) == SCENARIO_OK) {
         run(&scenario, lanes != 0, &out);
     } else {
         put_errors(&out, &scenario);
     }
-    if (copy != NULL && !out.failed) {
-        text = strdup(results_text_string(&out));
-    }
+    text = util_strdup(results_text_string(&out));
     results_text_release(&out);
     scenario_release(&scenario);
     free(copy);

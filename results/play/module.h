@@ -17,7 +17,7 @@
 //    "diagnosis": the cause of a bad outcome in sentences, or ""}
 //
 // where `lost` is 0 for work that counts and else 1 plus the index of the cause. Without `lanes`
-// only the first is there. To be given to recoup_play_free; NULL when out of memory.
+// only the first is there. To be given to recoup_play_free.
 char *recoup_play(const char *path, const char *sets, int lanes);
 void recoup_play_free(char *text);
 

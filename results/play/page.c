@@ -35,12 +35,11 @@ static void put_settings(struct results_json *json, const struct results_play_pa
 }
 
 // The recommended options as overrides, and a sentence for each fix.
-static bool put_advice(struct results_json *json, const struct results_play_page *page)
+static void put_advice(struct results_json *json, const struct results_play_page *page)
 {
     const struct hazard_context context = hazard_context_of_scenario(page->scenario);
     struct hazard_overrides overrides = {0};
     struct results_text reason = {0};
-    bool failed = false;
 
     results_json_key(json, "reasons");
     results_json_array(json);
@@ -51,7 +50,6 @@ static bool put_advice(struct results_json *json, const struct results_play_page
         results_text_format(&reason, "%s: %s. ", finding->hazard->name, finding->hazard->title);
         hazard_print_remedy(finding, &reason);
         results_json_string(json, results_text_string(&reason));
-        failed = failed || reason.failed || overrides.failed;
         results_text_clear(&reason);
     }
     results_json_end_array(json);
@@ -63,15 +61,13 @@ static bool put_advice(struct results_json *json, const struct results_play_page
     results_json_end_array(json);
     hazard_overrides_release(&overrides);
     results_text_release(&reason);
-    return !failed;
 }
 
 // Each failure type as an override, in which the page replaces TIME.
-static bool put_failures(struct results_json *json, const struct scenario *scenario)
+static void put_failures(struct results_json *json, const struct scenario *scenario)
 {
     struct scenario_failure failure = scenario_failure_of(scenario);
     struct results_text set = {0};
-    bool failed = false;
 
     results_json_put_string(json, "failure", scenario_failure_info(failure.type)->name);
     results_json_key(json, "failures");
@@ -88,31 +84,27 @@ static bool put_failures(struct results_json *json, const struct scenario *scena
         results_json_put_string(json, "label", scenario_failure_info(failure.type)->label);
         results_json_put_string(json, "set", results_text_string(&set));
         results_json_end_object(json);
-        failed = failed || set.failed;
         results_text_clear(&set);
     }
     results_json_end_array(json);
     results_text_release(&set);
-    return !failed;
 }
 
-static bool put_data(const struct results_play_page *page, struct results_text *text)
+static void put_data(const struct results_play_page *page, struct results_text *text)
 {
     struct results_json json;
-    bool done;
 
     results_json_init(&json, text);
     results_json_object(&json);
     results_json_put_string(&json, "command", page->command);
     results_json_put_u64(&json, "seed", page->scenario->config.seed);
     results_json_put_bool(&json, "calm", page->scenario->config.n_faults == 0);
-    done = put_failures(&json, page->scenario);
+    put_failures(&json, page->scenario);
     put_settings(&json, page);
     scenario_export(page->scenario, &json);
-    done = put_advice(&json, page) && done;
-    done = results_play_snippets(page, &json) && done;
+    put_advice(&json, page);
+    results_play_snippets(page, &json);
     results_json_end_object(&json);
-    return done && !text->failed;
 }
 
 // Text within a script element: nothing in it may end that element or begin a comment. What stands
@@ -154,17 +146,15 @@ static void put_mark(const struct results_play_page *page, const char *mark, siz
     }
 }
 
-bool results_play_write(const struct results_play_page *page, struct results_text *html,
-                        struct results_text *why)
+void results_play_write(const struct results_play_page *page, struct results_text *html)
 {
     const char *at = results_play_html.bytes;
     const char *end = at + results_play_html.size;
     struct results_text data;
-    bool done;
 
     results_text_init(&data);
-    done = put_data(page, &data);
-    while (done && at < end) {
+    put_data(page, &data);
+    while (at < end) {
         const char *mark = at;
 
         while (mark + 1 < end && (mark[0] != '@' || mark[1] != '@')) {
@@ -181,10 +171,5 @@ bool results_play_write(const struct results_play_page *page, struct results_tex
         put_mark(page, at, (size_t)(mark - at), &data, html);
         at = mark + 2;
     }
-    if (!done || html->failed) {
-        results_text_add(why, "out of memory");
-        done = false;
-    }
     results_text_release(&data);
-    return done;
 }

@@ -20,9 +20,7 @@ struct results_play_page { // everything here is borrowed
     const char *command; // that runs the scenario: "recoup run nightly.yaml"
 };
 
-// Appends the page. False, with one line in `why`, when a file that the scenario takes values from
-// cannot be read, or memory is out.
-bool results_play_write(const struct results_play_page *page, struct results_text *html,
-                        struct results_text *why);
+// Appends the page.
+void results_play_write(const struct results_play_page *page, struct results_text *html);
 
 #endif

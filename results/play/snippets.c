@@ -53,7 +53,6 @@ static void write_part(void *context, enum hazard_part part, const char *label, 
     results_json_string(writer->json, results_text_string(&shown));
     results_json_bool(writer->json, part == HAZARD_PART_COST);
     results_json_end_array(writer->json);
-    writer->json->text->failed = writer->json->text->failed || shown.failed;
     results_text_release(&shown);
 }
 
@@ -84,16 +83,14 @@ static bool replace_value(struct hazard_report *plan, const char *key, const cha
     return is_found;
 }
 
-static bool make_plan(const struct results_play_page *page, const struct hazard_context *context,
+static void make_plan(const struct results_play_page *page, const struct hazard_context *context,
                       uint32_t selection, struct hazard_report *plan)
 {
-    bool is_made = true;
-
     for (uint32_t i = 0; (selection & 1) != 0 && page->plan != NULL && i < page->plan->n_findings;
          i++) {
-        is_made = is_made && hazard_report_add(plan, &page->plan->findings[i]);
+        hazard_report_add(plan, &page->plan->findings[i]);
     }
-    for (uint32_t i = 0; is_made && i < page->n_settings; i++) {
+    for (uint32_t i = 0; i < page->n_settings; i++) {
         const char *key = page->settings[i].path + strlen("config.");
         bool is_changed = (selection >> (i + 1) & 1) != 0;
         char value[24];
@@ -104,31 +101,30 @@ static bool make_plan(const struct results_play_page *page, const struct hazard_
 
             hazard_fix_set(context, &finding.fix, HAZARD_JOBMANAGER | HAZARD_TASKMANAGER, key,
                            value);
-            is_made = hazard_report_add(plan, &finding);
+            hazard_report_add(plan, &finding);
         }
     }
     // As in the advice, a comment suppresses the errors that cannot affect this job.
-    return is_made &&
-           ((selection & 1) == 0 || page->context == NULL || hazard_plan_add_exempt(context, plan));
+    if ((selection & 1) != 0 && page->context != NULL) {
+        hazard_plan_add_exempt(context, plan);
+    }
 }
 
-bool results_play_snippets(const struct results_play_page *page, struct results_json *json)
+void results_play_snippets(const struct results_play_page *page, struct results_json *json)
 {
     const struct hazard_context own = hazard_context_of_scenario(page->scenario);
     struct writer writer = {page->context != NULL ? page->context : &own, json};
-    bool is_written = true;
 
     results_json_key(json, "snippets");
     results_json_array(json);
-    for (uint32_t selection = 0; is_written && selection < 2U << page->n_settings; selection++) {
+    for (uint32_t selection = 0; selection < 2U << page->n_settings; selection++) {
         struct hazard_report plan = {0};
 
         results_json_array(json);
-        is_written = make_plan(page, writer.context, selection, &plan) &&
-                     hazard_describe_changes(writer.context, &plan, write_part, &writer);
+        make_plan(page, writer.context, selection, &plan);
+        hazard_describe_changes(writer.context, &plan, write_part, &writer);
         results_json_end_array(json);
         hazard_report_release(&plan);
     }
     results_json_end_array(json);
-    return is_written;
 }

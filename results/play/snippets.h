@@ -11,7 +11,7 @@
 
 // Writes the array "snippets". Its index has bit 0 set if the fixes are applied, and bit i + 1 if
 // setting i differs from the scenario. Each item is a list of [is code, text], in which "987654I
-// ms" stands for the value of setting I. Returns false when out of memory.
-bool results_play_snippets(const struct results_play_page *page, struct results_json *json);
+// ms" stands for the value of setting I.
+void results_play_snippets(const struct results_play_page *page, struct results_json *json);
 
 #endif

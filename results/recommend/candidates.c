@@ -55,7 +55,7 @@ static bool has_profile(const struct survey *survey, const struct survey_point *
 
     results_text_char(&lines, '\n');
     results_text_format(&wanted, "\nprofile = %s\n", profile);
-    *failed = survey_read_scenario(survey, point, &lines) != 0 || lines.failed || wanted.failed;
+    *failed = survey_read_scenario(survey, point, &lines) != 0;
     bool matches = strstr(results_text_string(&lines), "\nprofile = ") != NULL
                        ? strstr(results_text_string(&lines), results_text_string(&wanted)) != NULL
                        : strcmp(point->profile, profile) == 0;

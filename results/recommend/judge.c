@@ -314,8 +314,8 @@ static bool compare_paired(const int64_t *left, const int64_t *right, const uint
         d->t = difference.interval;
         d->clear = difference.clear;
         d->runs_independent = pairs.runs_independent;
-        ok = results_bootstrap_mean(&pairs.differences, RESULTS_CONFIDENCE, &d->bootstrap) &&
-             results_pairs_test(&pairs, &tests);
+        ok = results_bootstrap_mean(&pairs.differences, RESULTS_CONFIDENCE, &d->bootstrap);
+        results_pairs_test(&pairs, &tests);
         d->wilcoxon = tests.wilcoxon;
     }
     results_pairs_release(&pairs);
@@ -484,7 +484,9 @@ static bool sort_runs(struct recommendation *r, uint32_t bound, const uint32_t *
         struct results_sample sample;
         bool ok = sample_point(point, bound, &sample);
 
-        ok = ok && results_sample_order(&sample, runs);
+        if (ok) {
+            results_sample_order(&sample, runs);
+        }
         results_sample_release(&sample);
         if (!ok) {
             return false;

@@ -43,7 +43,6 @@ int recommend_read_origin(const struct survey *survey, const char *path,
     while (results_statement_row(&s)) {
         hazard_overrides_add(list, "%s", results_column_text(s.statement, 0));
     }
-    s.code = list->failed ? SQLITE_NOMEM : s.code;
     return results_statement_release(&s);
 }
 
@@ -87,9 +86,7 @@ static bool add_option(struct reader *r, int64_t fix, const struct hazard_findin
     }
     if (plan->n_findings == 0 || fix != r->fix ||
         plan->findings[plan->n_findings - 1].fix.n_options + PLACES_MAX > HAZARD_OPTIONS_MAX) {
-        if (!hazard_report_add(plan, empty)) {
-            return false;
-        }
+        hazard_report_add(plan, empty);
         r->fix = fix;
     }
     struct hazard_fix *last = &plan->findings[plan->n_findings - 1].fix;

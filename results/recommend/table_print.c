@@ -53,7 +53,6 @@ static void print_cells(struct util_table *cells, struct results_page *page)
         *rows = '\n';
         results_text_bytes(page->text, rows, lines.size - (size_t)(rows - lines.data));
     }
-    page->text->failed = page->text->failed || lines.failed;
     results_text_release(&lines);
 }
 

@@ -102,7 +102,6 @@ static void add_label(struct util_table *cells, const char *value, struct result
     results_shown(&label, value);
     results_text_add(&label, rest != NULL ? results_text_string(rest) : "");
     util_table_add(cells, results_text_string(&label));
-    cells->cells.failed = cells->cells.failed || label.failed || (rest != NULL && rest->failed);
     results_text_release(&label);
     results_text_release(rest);
 }
@@ -347,7 +346,6 @@ static void add_axis(const struct table_builder *b, uint32_t a, bool is_grid,
         results_text_format(&table->notes, "%s%s%s", is_grid ? survey_axis_title(axis) : "",
                             is_grid ? ": " : "", results_text_string(&notes));
     }
-    table->notes.failed = table->notes.failed || notes.failed;
     results_text_release(&notes);
 }
 
@@ -611,12 +609,7 @@ bool sweep_tables_init(struct sweep_tables *tables, const struct tradeoff *trade
     if (ok) {
         add_grid(&b);
         // They answer no objective of the user.
-        ok = (tradeoff->verdict == TRADEOFF_CHOSEN || add_sensitivities(&b)) &&
-             !tables->warnings.failed;
-    }
-    for (uint32_t i = 0; ok && i < tables->n; i++) {
-        const struct sweep_table *table = &tables->tables[i];
-        ok = !table->caption.failed && !table->cells.cells.failed && !table->notes.failed;
+        ok = tradeoff->verdict == TRADEOFF_CHOSEN || add_sensitivities(&b);
     }
     free(b.selected);
     free(b.is_accounted);

@@ -17,6 +17,7 @@
 #include "results/statistics/warnings.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/sweep/sweep.h"
+#include "util/allocate.h"
 #include "util/label.h"
 #include "util/units.h"
 
@@ -159,7 +160,6 @@ static void tell_point(struct teller *t, uint32_t index)
     survey_describe(point->source, &t->page.style, &summary);
     say(t, "", point->n_unfinished > 0 ? RESULTS_RED : RESULTS_PLAIN, "%s",
         results_text_string(&summary));
-    t->page.text->failed = t->page.text->failed || summary.failed;
     results_text_release(&summary);
     say(t, "", RESULTS_PLAIN, "%s: %s (%s), %" PRIu32 " %s", t->q->goal.text,
         amount(value, goal_unit(t), point->goal.value, false),
@@ -624,7 +624,7 @@ static void tell_tables(struct teller *t)
     if (sweep_tables_init(&tables, &chosen, &t->page.style)) {
         sweep_tables_print(&tables, &t->page);
     } else {
-        t->page.text->failed = true;
+        util_out_of_memory();
     }
     sweep_tables_release(&tables);
 }
@@ -634,7 +634,7 @@ static void tell_failures(struct teller *t, const struct tradeoff *tradeoff)
     struct results_text text = {0};
 
     tradeoff_describe_failures(tradeoff, &text);
-    if (text.size > 0 || text.failed) {
+    if (text.size > 0) {
         results_page_paragraph(&t->page, "", 0, RESULTS_BOLD, &text);
     }
 }

@@ -46,7 +46,10 @@ static bool add_option(const struct hazard_context *context, struct hazard_repor
     struct hazard_fix *fix = extends ? &last->fix : &added.fix;
     hazard_fix_set(context, fix, option->processes, option->key, option->value);
     (void)snprintf(fix->cost, sizeof(fix->cost), "%s", cost);
-    return extends || fix->n_options == 0 || hazard_report_add(plan, &added);
+    if (!extends && fix->n_options > 0) {
+        hazard_report_add(plan, &added);
+    }
+    return true;
 }
 
 // Adds the options without which the changed values would cause a known issue.
@@ -105,7 +108,6 @@ int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_co
                             results_text_string(&cost));
         }
     }
-    ok = ok && !cost.failed;
     results_text_release(&cost);
     return ok ? add_companions(tradeoff, context, plan) : SQLITE_NOMEM;
 }
@@ -189,9 +191,8 @@ int tradeoff_changes_init(struct tradeoff_changes *changes, const struct tradeof
     if (code == SQLITE_OK) {
         code = tradeoff_add_options(tradeoff, &changes->context, &changes->plan);
     }
-    if (code == SQLITE_OK && has_files && survey->tuning > 0 && tradeoff_is_conclusive(tradeoff) &&
-        !hazard_plan_add_exempt(&changes->context, &changes->plan)) {
-        code = SQLITE_NOMEM;
+    if (code == SQLITE_OK && has_files && survey->tuning > 0 && tradeoff_is_conclusive(tradeoff)) {
+        hazard_plan_add_exempt(&changes->context, &changes->plan);
     }
     if (!has_files) {
         forget_places(&changes->plan);

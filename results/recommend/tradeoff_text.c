@@ -8,6 +8,7 @@
 #include "flink/hazards/print.h"
 #include "results/recommend/tables.h"
 #include "scenarios/loader/sweep/sweep.h"
+#include "util/allocate.h"
 #include "util/shown.h"
 
 static void begin_sentence(struct results_text *text)
@@ -306,7 +307,6 @@ void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_tex
         results_text_bytes(text, line, length);
         line += length + (line[length] == '\n' ? 1 : 0);
     }
-    text->failed = text->failed || flags.failed;
     results_text_release(&flags);
 }
 
@@ -334,7 +334,9 @@ void tradeoff_print(const struct tradeoff *tradeoff, const struct tradeoff_chang
     const struct survey *survey = tradeoff->survey;
     struct results_text text = {0};
     struct sweep_tables tables;
-    page->text->failed = !sweep_tables_init(&tables, tradeoff, &page->style) || page->text->failed;
+    if (!sweep_tables_init(&tables, tradeoff, &page->style)) {
+        util_out_of_memory();
+    }
     tradeoff_describe_failures(tradeoff, &text);
     tradeoff_describe_headline(tradeoff, &text);
     results_text_format(&text, "%s%s", tables.warnings.size > 0 ? " " : "",
@@ -343,7 +345,7 @@ void tradeoff_print(const struct tradeoff *tradeoff, const struct tradeoff_chang
     sweep_tables_print(&tables, page);
     sweep_tables_release(&tables);
     tradeoff_describe_notes(tradeoff, &text);
-    if (text.size > 0 || text.failed) {
+    if (text.size > 0) {
         results_page_line(page);
         results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
     }

@@ -147,8 +147,7 @@ static void print_rows(struct results_page *page, struct rows *rows)
     struct results_text numbers = {0};
 
     util_table_finish(&rows->numbers, 0, &numbers);
-    page->text->failed = page->text->failed || numbers.failed || rows->notes.failed;
-    for (size_t left = 0, right = 0; !page->text->failed && left < numbers.size;) {
+    for (size_t left = 0, right = 0; left < numbers.size;) {
         char *label = numbers.data + left;
         char *note = rows->notes.data + right;
 
@@ -414,7 +413,6 @@ void results_what_if_report(const struct results_what_if *w, const struct result
         print_plan(&page, w);
         print_command(&page, w);
     }
-    text->failed = text->failed || words.failed;
     results_text_release(&words);
 }
 

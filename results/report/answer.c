@@ -63,7 +63,6 @@ static void add_escaped(enum overview_markup markup, const char *from, size_t si
     results_text_bytes(&copy, from, size);
     (markup == OVERVIEW_HTML ? results_markup
                              : results_markup_markdown)(text, results_text_string(&copy));
-    text->failed = text->failed || copy.failed;
     results_text_release(&copy);
 }
 
@@ -95,7 +94,6 @@ void overview_lines(enum overview_markup markup, const char *before, const char 
         results_text_add(text, after);
         line += size + (line[size] == '\n' ? 1 : 0);
     }
-    text->failed = text->failed || lines->failed;
     results_text_release(lines);
     results_text_init(lines);
 }
@@ -183,8 +181,7 @@ void overview_changes(const struct overview *overview, enum overview_markup mark
                       struct results_text *text)
 {
     struct changes_writer writer = {.markup = markup, .text = text};
-    text->failed = !hazard_describe_changes(&overview->changes.context, &overview->changes.plan,
-                                            write_part, &writer) ||
-                   text->failed;
+    hazard_describe_changes(&overview->changes.context, &overview->changes.plan, write_part,
+                            &writer);
     results_text_add(text, writer.has_reasons ? "</details>\n\n" : "");
 }

@@ -11,6 +11,7 @@
 #include "results/report/parts.h"
 #include "results/run/columns.h"
 #include "results/survey/parts.h"
+#include "util/allocate.h"
 #include "util/json.h"
 
 #define FIXED_COLUMNS 9
@@ -142,7 +143,7 @@ int overview_csv(struct survey *survey, struct results_text *text)
 
     csv_head(survey, text);
     prepare(survey, &s);
-    while (!text->failed && results_statement_row(&s)) {
+    while (results_statement_row(&s)) {
         csv_row(survey, s.statement, text);
     }
     return results_statement_release(&s);
@@ -204,8 +205,7 @@ static void json_estimates(const struct survey_point *point, unsigned filter,
         struct survey_estimate ended;
 
         if (!survey_estimate_runs(point, m, filter | SURVEY_NOT_HUNG, &ended)) {
-            json->text->failed = true;
-            return;
+            util_out_of_memory();
         }
         json_estimate(json, names[m], &ended);
     }
@@ -305,7 +305,7 @@ int overview_json(struct survey *survey, struct results_text *text)
     results_json_key(&json, "runs");
     results_json_array(&json);
     prepare(survey, &s);
-    while (!text->failed && results_statement_row(&s)) {
+    while (results_statement_row(&s)) {
         json_run(survey, s.statement, &json);
     }
     results_json_end_array(&json);

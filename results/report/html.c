@@ -10,6 +10,7 @@
 #include "results/report/parts.h"
 #include "results/report/timeline.h"
 #include "results/web/web.h"
+#include "util/allocate.h"
 
 #define CHART_WIDTH 600.0 // next to the answer
 
@@ -225,7 +226,6 @@ static bool figure(struct html *page, const struct request *request, const char 
         }
         add(page, "</figure>\n");
     }
-    page->text->failed = page->text->failed || svg.failed;
     results_text_release(&svg);
     return drawn;
 }
@@ -345,14 +345,12 @@ static void effects(struct html *page)
 
 static void timeline(struct html *page)
 {
-    struct timeline *lanes = calloc(1, sizeof(*lanes));
+    struct timeline *lanes = util_calloc(1, sizeof(*lanes));
     struct request request = {.figure = OVERVIEW_TIMELINE, .timeline = lanes};
     struct results_text why = {0};
     char caption[128];
 
-    if (lanes == NULL) {
-        page->text->failed = true;
-    } else if (timeline_make(lanes, &page->overview->focus, &why)) {
+    if (timeline_make(lanes, &page->overview->focus, &why)) {
         (void)snprintf(caption, sizeof(caption),
                        "One run, simulated again with seed %" PRIu64
                        ". The dashed line marks the end of the job.",
@@ -410,7 +408,7 @@ static void diagnostics(struct html *page)
     char caption[128];
 
     overview_diagnostics(page->overview, &lines);
-    if (lines.size > 0 || lines.failed) {
+    if (lines.size > 0) {
         fold(page, "diagnostics", "Known issues and diagnostics",
              survey->n_points == 1 && survey->outcomes.bad > 0);
         add(page, "<ul>\n");

@@ -9,6 +9,7 @@
 
 #include "results/report/parts.h"
 #include "results/report/timeline.h"
+#include "util/allocate.h"
 
 #define ROWS_MAX 20u // of the table; the report says how many are left out
 
@@ -138,12 +139,12 @@ static bool svg_of_axes(const struct figure_focus *focus, const struct overview_
 
 static bool svg_of_timeline(const struct figure_focus *focus, struct drawing *drawing)
 {
-    struct timeline *timeline = calloc(1, sizeof(*timeline));
+    struct timeline *timeline = util_calloc(1, sizeof(*timeline));
     struct results_text reason;
     bool made;
 
     results_text_init(&reason);
-    made = timeline != NULL && timeline_make(timeline, focus, &reason);
+    made = timeline_make(timeline, focus, &reason);
     if (made) {
         timeline_draw(timeline, focus, drawing);
     }

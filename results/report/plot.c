@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "results/report/parts.h"
+#include "util/allocate.h"
 #include "util/json.h"
 
 #define CRASHES_MAX 3000u // dots of a plot of crashes
@@ -173,13 +174,12 @@ void overview_plot_axis(const struct figure_focus *focus, uint32_t axis, uint32_
 {
     const struct survey *survey = focus->survey;
     const struct survey_metric_fact *fact = survey_metric_fact(metric);
-    uint32_t *points = malloc(((size_t)survey->n_points + 1) * sizeof(*points));
+    uint32_t *points = util_malloc(((size_t)survey->n_points + 1) * sizeof(*points));
     uint32_t n = series == SURVEY_NONE ? 1 : survey->axes[series].n_groups;
     struct results_text data;
     struct results_json json;
 
     results_text_init(&data);
-    data.failed = points == NULL;
     results_json_init(&json, &data);
     begin(&json, "axis", survey->axes[axis].numeric);
     put_scale(&json, "x", survey_axis_title(&survey->axes[axis]), RESULTS_QUANTITY_PLAIN, false);
@@ -187,12 +187,11 @@ void overview_plot_axis(const struct figure_focus *focus, uint32_t axis, uint32_
     put_axis_values(&json, &survey->axes[axis]);
     results_json_key(&json, "series");
     results_json_array(&json);
-    for (uint32_t s = 0; points != NULL && s < n; s++) {
+    for (uint32_t s = 0; s < n; s++) {
         put_axis_series(&json, focus, axis, series, s, metric, points);
     }
     results_json_end_array(&json);
     results_json_end_object(&json);
-    text->failed = text->failed || data.failed;
     embed(&data, text);
     results_text_release(&data);
     free(points);

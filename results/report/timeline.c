@@ -12,6 +12,7 @@
 #include "models/run.h"
 #include "results/database/rerun.h"
 #include "results/database/statement.h"
+#include "util/allocate.h"
 
 #define EVENTS_MAX INT64_C(20000000) // of a run that is made again for a drawing: some seconds
 
@@ -40,14 +41,13 @@ static const struct survey_run *typical(const struct survey_point *worst,
                                         const struct survey_point *best)
 {
     size_t room = (size_t)worst->n_runs + 1;
-    double *lost = calloc(2 * room, sizeof(*lost)); // those that differ, then the others
-    size_t *order = calloc(room, sizeof(*order));
-    uint32_t *which = calloc(2 * room, sizeof(*which));
+    double *lost = util_calloc(2 * room, sizeof(*lost)); // those that differ, then the others
+    size_t *order = util_calloc(room, sizeof(*order));
+    uint32_t *which = util_calloc(2 * room, sizeof(*which));
     const struct survey_run *found = NULL;
     uint32_t n[2] = {0, 0};
 
-    for (uint32_t i = 0, j = 0; lost != NULL && order != NULL && which != NULL && i < worst->n_runs;
-         i++) {
+    for (uint32_t i = 0, j = 0; i < worst->n_runs; i++) {
         const struct survey_run *run = &worst->runs[i];
         double here = run->values[SURVEY_LOST_WORK];
 

@@ -43,7 +43,7 @@ static void warn_violations(const struct survey *survey, const struct survey_poi
     struct results_text lines = {0};
 
     survey_describe_violations(survey, point, &lines);
-    for (const char *line = results_text_string(&lines); !lines.failed && *line != '\0';) {
+    for (const char *line = results_text_string(&lines); *line != '\0';) {
         size_t size = strcspn(line, "\n") + 1;
 
         if (survey->n_points > 1) {
@@ -52,7 +52,6 @@ static void warn_violations(const struct survey *survey, const struct survey_poi
         results_text_bytes(text, line, size);
         line += size;
     }
-    text->failed = text->failed || lines.failed;
     results_text_release(&lines);
 }
 

@@ -238,7 +238,6 @@ void results_crash_curve_report(const struct results_crash_curve *curve,
         results_shell_word(text, results_text_string(&words));
         results_text_char(text, '\n');
     }
-    text->failed = text->failed || words.failed;
     results_text_release(&words);
 }
 

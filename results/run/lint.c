@@ -163,7 +163,6 @@ void results_lint_text(const struct scenario *scenario, const struct results_lin
             add_value(&line, &scenario->values[i], &scratch);
         }
     }
-    text->failed = text->failed || scratch.failed;
     results_text_release(&scratch);
 }
 
@@ -206,16 +205,15 @@ static void write_values(struct results_json *json, const struct scenario *scena
     results_json_end_array(json);
 }
 
-// The caller releases the report. A lack of memory is passed on to `output`.
-static struct hazard_case find_hazards(const struct scenario *scenario, const char *today,
-                                       struct results_text *output)
+// The caller releases the report.
+static struct hazard_case find_hazards(const struct scenario *scenario, const char *today)
 {
     struct hazard_case found = {0};
 
     if (scenario->n_errors == 0 && scenario->name != NULL) {
         found.context = hazard_context_of_scenario(scenario);
         found.context.today = today;
-        output->failed = !hazard_lint(&found.context, &found.report) || output->failed;
+        hazard_lint(&found.context, &found.report);
     }
     return found;
 }
@@ -223,7 +221,7 @@ static struct hazard_case find_hazards(const struct scenario *scenario, const ch
 uint32_t results_lint_hazards(const struct scenario *scenario, const char *today,
                               struct results_page *page)
 {
-    struct hazard_case found = find_hazards(scenario, today, page->text);
+    struct hazard_case found = find_hazards(scenario, today);
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < found.report.n_findings; i++) {
@@ -239,7 +237,7 @@ uint32_t results_lint_hazards(const struct scenario *scenario, const char *today
 static void write_advice(struct results_json *json, const struct scenario *scenario,
                          const char *today)
 {
-    struct hazard_case found = find_hazards(scenario, today, json->text);
+    struct hazard_case found = find_hazards(scenario, today);
 
     results_json_key(json, "advice");
     results_json_array(json);

@@ -11,8 +11,7 @@
 
 static int print_text(FILE *out, struct results_text *text)
 {
-    bool ok =
-        !text->failed && (text->size == 0 || fwrite(text->data, 1, text->size, out) == text->size);
+    bool ok = text->size == 0 || fwrite(text->data, 1, text->size, out) == text->size;
 
     results_text_release(text);
     return ok ? 0 : -1;

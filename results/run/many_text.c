@@ -305,6 +305,5 @@ void results_many_report(const struct results_many *many,
                               ? "--verbose shows all metrics, and the fix for each known issue."
                               : "--verbose shows all metrics and causes.");
     }
-    text->failed = text->failed || words.failed;
     results_text_release(&words);
 }

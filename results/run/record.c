@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "util/allocate.h"
+
 static void add(struct results_text *bytes, const void *data, size_t size)
 {
     results_text_bytes(bytes, data, size);
@@ -103,10 +105,7 @@ bool results_record_read(struct results_record *record, const void *bytes, size_
     if (size - sizeof(*facts) != lost + failovers + findings) {
         return false;
     }
-    memory = malloc(lost + failovers + findings + 1);
-    if (memory == NULL) {
-        return false;
-    }
+    memory = util_malloc(lost + failovers + findings + 1);
     memcpy(memory, (const unsigned char *)bytes + sizeof(*facts), lost + failovers + findings);
     record->memory = memory;
     record->lost = (const void *)memory;

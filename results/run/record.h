@@ -60,7 +60,7 @@ struct results_record {
 
 // Appends the record of a run to `bytes`.
 void results_record_write(const struct results_run *run, struct results_text *bytes);
-// Reads one. False when out of memory or when the bytes are no record. To be released in both
+// Reads one. False when the bytes are no record. To be released in both
 // cases.
 bool results_record_read(struct results_record *record, const void *bytes, size_t size);
 void results_record_release(struct results_record *record); // accepts a zeroed one

@@ -628,7 +628,6 @@ static void report_page(const struct results_run *run, const struct results_styl
         results_text_format(text, "%s\n", run->command);
     }
     report_next_steps(&page, run, &words);
-    text->failed = text->failed || words.failed;
     results_text_release(&words);
 }
 

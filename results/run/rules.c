@@ -74,7 +74,7 @@ void results_violations_list(const struct hazard_context *context,
 void results_violations_print(struct results_page *page, const char *label, uint32_t indent,
                               struct results_text *lines)
 {
-    for (size_t at = 0; !lines->failed && at < lines->size;) {
+    for (size_t at = 0; at < lines->size;) {
         char *line = lines->data + at;
         size_t size = strcspn(line, "\n");
 
@@ -82,7 +82,6 @@ void results_violations_print(struct results_page *page, const char *label, uint
         results_page_wrap(page, at == 0 ? label : "", indent, RESULTS_YELLOW, line);
         at += size + 1;
     }
-    page->text->failed = page->text->failed || lines->failed;
     results_text_release(lines);
 }
 

@@ -13,6 +13,7 @@
 
 #include "models/result.h"
 #include "results/run/trace_names.h"
+#include "util/allocate.h"
 #include "util/json.h"
 
 #define TRACE_FLUSH_BYTES ((size_t)1 << 16)
@@ -21,7 +22,7 @@
 static void trace_flush(struct results_trace_file *file)
 {
     if (file->error == 0) {
-        file->error = results_text_write(&file->text, file->fd);
+        file->error = results_text_write(&file->text, file->staged.fd);
     }
     results_text_clear(&file->text);
 }
@@ -80,15 +81,11 @@ static uint32_t seen_slot(const uint64_t *seen, uint32_t capacity, uint64_t key)
     return slot;
 }
 
-static bool seen_grow(struct results_trace_file *file)
+static void seen_grow(struct results_trace_file *file)
 {
     uint32_t capacity = file->seen_capacity == 0 ? TRACE_SEEN_MIN : file->seen_capacity * 2;
-    uint64_t *seen = calloc(capacity, sizeof(*seen));
+    uint64_t *seen = util_calloc(capacity, sizeof(*seen));
 
-    if (seen == NULL) {
-        file->error = file->error != 0 ? file->error : ENOMEM;
-        return false;
-    }
     for (uint32_t i = 0; i < file->seen_capacity; i++) {
         if (file->seen[i] != 0) {
             seen[seen_slot(seen, capacity, file->seen[i])] = file->seen[i];
@@ -97,7 +94,6 @@ static bool seen_grow(struct results_trace_file *file)
     free(file->seen);
     file->seen = seen;
     file->seen_capacity = capacity;
-    return true;
 }
 
 // True when the key is new; it is known from then on.
@@ -105,9 +101,11 @@ static bool seen_add(struct results_trace_file *file, uint64_t key)
 {
     uint32_t slot;
 
-    if (file->seen_count >= RESULTS_TRACE_LANES_MAX ||
-        (file->seen_count >= file->seen_capacity / 2 && !seen_grow(file))) {
+    if (file->seen_count >= RESULTS_TRACE_LANES_MAX) {
         return false;
+    }
+    if (file->seen_count >= file->seen_capacity / 2) {
+        seen_grow(file);
     }
     slot = seen_slot(file->seen, file->seen_capacity, key);
     if (file->seen[slot] == key) {
@@ -164,7 +162,6 @@ static void trace_name(struct results_text *text, const struct sim_trace_record 
     results_text_format(&name, "LOST %s: %s", record->name, cause);
     trace_string(text, results_text_string(&name));
     results_text_add(text, ",\"cname\":\"terrible\"");
-    text->failed = text->failed || name.failed;
     results_text_release(&name);
 }
 
@@ -213,67 +210,28 @@ static void trace_emit(void *context, const struct sim_trace_record *record)
         trace_args(&file->text, record);
     }
     results_text_char(&file->text, '}');
-    if (file->text.size >= TRACE_FLUSH_BYTES || file->text.failed) {
+    if (file->text.size >= TRACE_FLUSH_BYTES) {
         trace_flush(file);
     }
 }
 
-static void trace_release(struct results_trace_file *file)
+void results_trace_file_abandon(struct results_trace_file *file)
 {
     results_text_release(&file->text);
-    free(file->target);
-    free(file->written);
+    util_staged_release(&file->staged);
     free(file->seen);
     memset(file, 0, sizeof(*file));
-    file->fd = -1;
-}
-
-// Where the path leads, and whether the file there is to be replaced by renaming.
-static int trace_choose_names(struct results_trace_file *file, const char *path, uint64_t unique)
-{
-    struct stat status;
-    bool exists = stat(path, &status) == 0;
-    size_t size;
-
-    file->temporary = !exists || S_ISREG(status.st_mode);
-    // A symbolic link keeps pointing to the file, which is replaced where it really is.
-    file->target = exists && file->temporary ? realpath(path, NULL) : NULL;
-    if (file->target == NULL) {
-        file->target = malloc(strlen(path) + 1);
-        if (file->target == NULL) {
-            return ENOMEM;
-        }
-        memcpy(file->target, path, strlen(path) + 1);
-    }
-    size = strlen(file->target) + sizeof(".18446744073709551615.tmp");
-    file->written = malloc(size);
-    if (file->written == NULL) {
-        return ENOMEM;
-    }
-    if (file->temporary) {
-        (void)snprintf(file->written, size, "%s.%" PRIu64 ".tmp", file->target, unique);
-    } else {
-        (void)snprintf(file->written, size, "%s", file->target);
-    }
-    return 0;
 }
 
 int results_trace_file_open(struct results_trace_file *file, const char *path,
                             const struct model_config *config, uint64_t unique)
 {
-    int error;
-
     memset(file, 0, sizeof(*file));
     file->config = config;
     file->first = true;
-    error = trace_choose_names(file, path, unique);
-    if (error == 0) {
-        file->fd = open(file->written,
-                        O_WRONLY | (file->temporary ? O_CREAT | O_TRUNC : 0) | O_CLOEXEC, 0666);
-        error = file->fd < 0 ? errno : 0;
-    }
+    int error = util_staged_open(&file->staged, path, unique);
     if (error != 0) {
-        trace_release(file);
+        results_trace_file_abandon(file);
         return error;
     }
     file->observer.emit = trace_emit;
@@ -289,27 +247,7 @@ int results_trace_file_finish(struct results_trace_file *file)
     results_text_add(&file->text, "\n]}\n");
     trace_flush(file);
     error = file->error;
-    if (close(file->fd) != 0 && error == 0) {
-        error = errno;
-    }
-    if (file->temporary && error == 0 && rename(file->written, file->target) != 0) {
-        error = errno;
-    }
-    if (file->temporary && error != 0) {
-        (void)unlink(file->written);
-    }
-    trace_release(file);
+    error = error == 0 ? util_staged_commit(&file->staged) : error;
+    results_trace_file_abandon(file);
     return error;
-}
-
-void results_trace_file_abandon(struct results_trace_file *file)
-{
-    if (file->written == NULL) {
-        return;
-    }
-    (void)close(file->fd);
-    if (file->temporary) {
-        (void)unlink(file->written);
-    }
-    trace_release(file);
 }

@@ -20,7 +20,7 @@
 
 #include "models/config.h"
 #include "sim/trace.h"
-#include "util/text.h"
+#include "util/replace_file.h"
 
 // (track, lane) pairs that are named; later ones show under their numbers.
 #define RESULTS_TRACE_LANES_MAX (UINT32_C(1) << 22)
@@ -29,12 +29,9 @@ struct results_trace_file {
     struct sim_trace observer; // to be given to the run; lives as long as this
     const struct model_config *config;
     struct results_text text; // not yet written
-    int fd;                   // -1: closed
-    int error;                // the first errno value that went wrong; 0: none
-    bool temporary;           // `written` is to be renamed to `target`
-    bool first;               // no event yet
-    char *target;
-    char *written;
+    struct util_staged_file staged;
+    int error;              // the first errno value that went wrong; 0: none
+    bool first;             // no event yet
     uint64_t *seen;         // open addressing; a key is track * 2^32 + lane + 1, 0 is free
     uint32_t seen_capacity; // a power of two
     uint32_t seen_count;

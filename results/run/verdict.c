@@ -124,7 +124,7 @@ static void describe_start(const struct scenario *scenario, struct results_text 
 {
     const struct hazard_context context = hazard_context_of_scenario(scenario);
     struct hazard_report report;
-    text->failed = !hazard_lint(&context, &report) || text->failed;
+    hazard_lint(&context, &report);
     for (uint32_t i = 0; i < report.n_findings; i++) {
         const struct hazard_finding *finding = &report.findings[i];
         if (finding->hazard->prevents_start && hazard_finding_is_open(finding)) {

@@ -8,6 +8,8 @@
 #include <gsl/gsl_sort.h>
 #include <gsl/gsl_statistics.h>
 
+#include "util/allocate.h"
+
 bool results_resampler_init(struct results_resampler *resampler)
 {
     sim_arena_init(&resampler->arena, 0);
@@ -80,8 +82,8 @@ bool results_bootstrap_mean(const struct results_sample *sample, double confiden
                             struct results_interval *interval)
 {
     struct results_resampler resampler;
-    double *means = malloc(RESULTS_BOOTSTRAP_RESAMPLES * sizeof(*means));
-    bool ok = results_resampler_init(&resampler) && means != NULL;
+    double *means = util_malloc(RESULTS_BOOTSTRAP_RESAMPLES * sizeof(*means));
+    bool ok = results_resampler_init(&resampler);
     double base = (double)sample->base;
 
     SIM_ASSERT(confidence > 0.0 && confidence < 1.0);

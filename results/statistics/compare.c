@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "results/run/many.h"
+#include "util/allocate.h"
 #include "util/sort.h"
 
 void results_sample_spread(const struct results_sample *sample, struct results_spread *spread)
@@ -68,9 +69,9 @@ static const uint32_t *if_stratified(const uint32_t *positions)
 bool results_summarize_runs(const struct results_observation *runs, size_t n, int64_t deadline_ns,
                             struct results_summary *summary)
 {
-    int64_t *values = calloc(n + 1, sizeof(*values));
-    uint32_t *positions = calloc(n + 1, sizeof(*positions));
-    bool ok = values != NULL && positions != NULL;
+    int64_t *values = util_calloc(n + 1, sizeof(*values));
+    uint32_t *positions = util_calloc(n + 1, sizeof(*positions));
+    bool ok = true;
 
     memset(summary, 0, sizeof(*summary));
     summary->deadline_ns = deadline_ns;
@@ -99,16 +100,16 @@ bool results_summarize_runs(const struct results_observation *runs, size_t n, in
 static bool summarize_records(const struct results_record *const *records, size_t n,
                               int64_t deadline_ns, struct results_summary *summary)
 {
-    struct results_observation *runs = calloc(n + 1, sizeof(*runs));
+    struct results_observation *runs = util_calloc(n + 1, sizeof(*runs));
     size_t known = 0;
 
     memset(summary, 0, sizeof(*summary));
-    for (size_t i = 0; runs != NULL && i < n; i++) {
+    for (size_t i = 0; i < n; i++) {
         if (records[i] != NULL) {
             runs[known++] = results_observe(records[i], i);
         }
     }
-    bool ok = runs != NULL && results_summarize_runs(runs, known, deadline_ns, summary);
+    bool ok = results_summarize_runs(runs, known, deadline_ns, summary);
 
     free(runs);
     return ok;
@@ -313,14 +314,13 @@ bool results_compare_runs(const struct results_observation *baseline, size_t n_b
     const struct results_observation *const sets[SIDES] = {baseline, candidate};
     size_t room = (n_baseline > n_candidate ? n_baseline : n_candidate) + 1;
     struct pairing p = {.n = {n_baseline, n_candidate},
-                        .positions = calloc(room, sizeof(*p.positions))};
+                        .positions = util_calloc(room, sizeof(*p.positions))};
     bool ok = p.positions != NULL;
 
     memset(comparison, 0, sizeof(*comparison));
     for (int side = 0; side < SIDES; side++) {
-        p.runs[side] = calloc(room, sizeof(const struct results_observation *));
-        p.values[side] = calloc(room, sizeof(*p.values[side]));
-        ok = ok && p.runs[side] != NULL && p.values[side] != NULL;
+        p.runs[side] = util_calloc(room, sizeof(const struct results_observation *));
+        p.values[side] = util_calloc(room, sizeof(*p.values[side]));
         for (size_t i = 0; ok && i < p.n[side]; i++) {
             p.runs[side][i] = &sets[side][i];
         }
@@ -338,17 +338,17 @@ bool results_compare(const struct results_record *const *baseline,
                      const struct results_record *const *candidate, size_t n,
                      struct results_comparison *comparison)
 {
-    struct results_observation *runs = calloc(2 * n + 1, sizeof(*runs));
+    struct results_observation *runs = util_calloc(2 * n + 1, sizeof(*runs));
     size_t pairs = 0;
 
     memset(comparison, 0, sizeof(*comparison));
-    for (size_t i = 0; runs != NULL && i < n; i++) {
+    for (size_t i = 0; i < n; i++) {
         if (baseline[i] != NULL && candidate[i] != NULL) {
             runs[pairs] = results_observe(baseline[i], i);
             runs[n + pairs++] = results_observe(candidate[i], i);
         }
     }
-    bool ok = runs != NULL && results_compare_runs(runs, pairs, runs + n, pairs, comparison);
+    bool ok = results_compare_runs(runs, pairs, runs + n, pairs, comparison);
 
     free(runs);
     return ok;

@@ -11,6 +11,7 @@
 
 #include "results/statistics/statistics.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 
 // A difference of sums of squares below this part of the larger one is rounding.
 #define ROUNDING 1e-10
@@ -278,13 +279,10 @@ enum results_factorial_status results_factorial_analyse(const struct results_fac
     for (size_t i = 0; i < n_cells * n_runs; i++) {
         base = values[i] < base ? values[i] : base;
     }
-    d.means = calloc(n_cells, sizeof(*d.means));
-    runs = calloc(n_runs, sizeof(*runs));
-    status = RESULTS_FACTORIAL_NO_MEMORY;
-    if (d.means != NULL && runs != NULL) {
-        split(&d, values, base, runs, blocks, result);
-        status = add_effects(&d, result) ? RESULTS_FACTORIAL_OK : RESULTS_FACTORIAL_NO_MEMORY;
-    }
+    d.means = util_calloc(n_cells, sizeof(*d.means));
+    runs = util_calloc(n_runs, sizeof(*runs));
+    split(&d, values, base, runs, blocks, result);
+    status = add_effects(&d, result) ? RESULTS_FACTORIAL_OK : RESULTS_FACTORIAL_NO_MEMORY;
     free(d.means);
     free(runs);
     return status;

@@ -10,6 +10,7 @@
 #include <gsl/gsl_statistics.h>
 
 #include "results/statistics/statistics.h"
+#include "util/allocate.h"
 
 static int64_t difference(int64_t a, int64_t b)
 {
@@ -59,7 +60,7 @@ bool results_pairs_init(struct results_pairs *pairs, const int64_t *a, const int
 
     memset(pairs, 0, sizeof(*pairs));
     if (n <= SIZE_MAX / sizeof(*differences)) {
-        differences = malloc((n > 0 ? n : 1) * sizeof(*differences));
+        differences = util_malloc((n > 0 ? n : 1) * sizeof(*differences));
     }
     ok = differences != NULL;
     for (size_t i = 0; ok && i < n; i++) {
@@ -167,38 +168,34 @@ static double wilcoxon_probability(const struct ranks *ranks, size_t n)
     return 2.0 * gsl_cdf_ugaussian_Q(distance / sqrt(variance));
 }
 
-bool results_pairs_test(const struct results_pairs *pairs, struct results_pairs_tests *tests)
+void results_pairs_test(const struct results_pairs *pairs, struct results_pairs_tests *tests)
 {
     const struct results_sample *d = &pairs->differences;
-    double *sizes = calloc(d->n + 1, sizeof(*sizes));
-    size_t *order = calloc(d->n + 1, sizeof(*order));
-    bool *positive = calloc(d->n + 1, sizeof(*positive));
-    bool ok = sizes != NULL && order != NULL && positive != NULL;
+    double *sizes = util_calloc(d->n + 1, sizeof(*sizes));
+    size_t *order = util_calloc(d->n + 1, sizeof(*order));
+    bool *positive = util_calloc(d->n + 1, sizeof(*positive));
 
     *tests = (struct results_pairs_tests){0, RESULTS_UNKNOWN, RESULTS_UNKNOWN};
-    if (ok) {
-        struct ranks ranks;
-        uint64_t n_positive = 0;
-        size_t n = 0;
+    struct ranks ranks;
+    uint64_t n_positive = 0;
+    size_t n = 0;
 
-        for (size_t i = 0; i < d->n; i++) {
-            double value = (double)d->base + d->above[i];
+    for (size_t i = 0; i < d->n; i++) {
+        double value = (double)d->base + d->above[i];
 
-            if (value > 0.0 || value < 0.0) {
-                sizes[n] = fabs(value);
-                positive[n] = value > 0.0;
-                n_positive += positive[n] ? 1 : 0;
-                n++;
-            }
+        if (value > 0.0 || value < 0.0) {
+            sizes[n] = fabs(value);
+            positive[n] = value > 0.0;
+            n_positive += positive[n] ? 1 : 0;
+            n++;
         }
-        gsl_sort_index(order, sizes, 1, n);
-        rank(sizes, order, positive, n, &ranks);
-        tests->n_unequal = n;
-        tests->sign = sign_probability(n_positive, n);
-        tests->wilcoxon = wilcoxon_probability(&ranks, n);
     }
+    gsl_sort_index(order, sizes, 1, n);
+    rank(sizes, order, positive, n, &ranks);
+    tests->n_unequal = n;
+    tests->sign = sign_probability(n_positive, n);
+    tests->wilcoxon = wilcoxon_probability(&ranks, n);
     free(sizes);
     free(order);
     free(positive);
-    return ok;
 }

@@ -9,6 +9,7 @@
 
 #include "results/statistics/statistics.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 
 // Points of a group, itself included. Two would do for random points; neighbours of a Sobol sample
 // in some inputs are far apart in the others on purpose, and only a group of them is spread evenly.
@@ -141,23 +142,19 @@ bool results_sensitivity(const int64_t *const *inputs, uint32_t n_inputs, const 
                          size_t n_points, double noise, struct results_sensitivity *indices)
 {
     struct points p = {n_inputs, n_points, NULL, NULL, output};
-    double *scratch = calloc(n_points, sizeof(*scratch));
-    bool ok;
+    double *scratch = util_calloc(n_points, sizeof(*scratch));
 
     SIM_ASSERT(n_inputs >= 1);
     SIM_ASSERT(n_points >= RESULTS_SENSITIVITY_POINTS_MIN &&
                n_points <= RESULTS_SENSITIVITY_POINTS_MAX);
-    p.ranks = calloc(n_inputs * n_points, sizeof(*p.ranks));
-    p.order = calloc(n_inputs * n_points, sizeof(*p.order));
-    ok = scratch != NULL && p.ranks != NULL && p.order != NULL;
-    if (ok) {
-        for (uint32_t i = 0; i < n_inputs; i++) {
-            rank_input(&p, i, inputs[i], scratch);
-        }
-        estimate(&p, noise, indices);
+    p.ranks = util_calloc(n_inputs * n_points, sizeof(*p.ranks));
+    p.order = util_calloc(n_inputs * n_points, sizeof(*p.order));
+    for (uint32_t i = 0; i < n_inputs; i++) {
+        rank_input(&p, i, inputs[i], scratch);
     }
+    estimate(&p, noise, indices);
     free(scratch);
     free(p.ranks);
     free(p.order);
-    return ok;
+    return true;
 }

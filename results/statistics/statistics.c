@@ -10,15 +10,16 @@
 #include <gsl/gsl_statistics.h>
 
 #include "sim/assert.h"
+#include "util/allocate.h"
 
 static bool allocate(struct results_sample *sample, size_t n)
 {
     if (n > SIZE_MAX / sizeof(double)) {
         return false;
     }
-    sample->above = malloc((n > 0 ? n : 1) * sizeof(double));
-    sample->sorted = malloc((n > 0 ? n : 1) * sizeof(double));
-    return sample->above != NULL && sample->sorted != NULL;
+    sample->above = util_malloc((n > 0 ? n : 1) * sizeof(double));
+    sample->sorted = util_malloc((n > 0 ? n : 1) * sizeof(double));
+    return true;
 }
 
 bool results_sample_init(struct results_sample *sample, const int64_t *values, size_t n)
@@ -49,20 +50,16 @@ void results_sample_release(struct results_sample *sample)
     memset(sample, 0, sizeof(*sample));
 }
 
-bool results_sample_order(const struct results_sample *sample, uint32_t *order)
+void results_sample_order(const struct results_sample *sample, uint32_t *order)
 {
-    size_t *sorted = calloc(sample->n + 1, sizeof(*sorted));
+    size_t *sorted = util_calloc(sample->n + 1, sizeof(*sorted));
 
-    if (sorted == NULL) {
-        return false;
-    }
     SIM_ASSERT(sample->n <= UINT32_MAX);
     gsl_sort_index(sorted, sample->above, 1, sample->n);
     for (size_t i = 0; i < sample->n; i++) {
         order[i] = (uint32_t)sorted[i];
     }
     free(sorted);
-    return true;
 }
 
 void results_sample_moments(const struct results_sample *sample, struct results_moments *moments)
@@ -97,18 +94,14 @@ double results_t_half_width(double sd, size_t n, double confidence)
 
 // The successive difference estimator (Wolter, Introduction to Variance Estimation, section 8.2).
 // The degrees of freedom follow Satterthwaite, so the interval widens if a few runs dominate.
-// Returns false when out of memory; the ordinary interval is then wider than necessary, but valid.
-static bool stratified_half_width(const struct results_sample *sample, double confidence,
+static void stratified_half_width(const struct results_sample *sample, double confidence,
                                   double *half)
 {
     size_t n = sample->n;
-    double *positions = calloc(2 * n, sizeof(*positions));
+    double *positions = util_calloc(2 * n, sizeof(*positions));
     double sum = 0;
     double sum_of_squares = 0;
 
-    if (positions == NULL) {
-        return false;
-    }
     double *values = positions + n;
     for (size_t i = 0; i < n; i++) {
         positions[i] = sample->positions[i];
@@ -130,7 +123,6 @@ static bool stratified_half_width(const struct results_sample *sample, double co
 
         *half = gsl_cdf_tdist_Qinv((1.0 - confidence) / 2.0, freedom) * sqrt(sum / 2) / (double)n;
     }
-    return true;
 }
 
 void results_sample_mean_interval(const struct results_sample *sample, double confidence,
@@ -143,7 +135,9 @@ void results_sample_mean_interval(const struct results_sample *sample, double co
     if (sample->n >= 2) {
         double half = 0;
 
-        if (sample->positions == NULL || !stratified_half_width(sample, confidence, &half)) {
+        if (sample->positions != NULL) {
+            stratified_half_width(sample, confidence, &half);
+        } else {
             half = results_t_half_width(moments.sd, sample->n, confidence);
         }
         interval->low = moments.mean - half;

@@ -41,8 +41,7 @@ struct results_interval {
 };
 
 // The indices of the observations, ascending by value. Room for n.
-// False when out of memory.
-bool results_sample_order(const struct results_sample *sample, uint32_t *order);
+void results_sample_order(const struct results_sample *sample, uint32_t *order);
 
 struct results_moments {
     double mean;     // NAN when n is 0
@@ -101,7 +100,6 @@ struct results_pairs_tests {
     double wilcoxon; // signed ranks, normal approximation with ties and continuity
 };
 
-// False when out of memory.
-bool results_pairs_test(const struct results_pairs *pairs, struct results_pairs_tests *tests);
+void results_pairs_test(const struct results_pairs *pairs, struct results_pairs_tests *tests);
 
 #endif

@@ -325,10 +325,6 @@ int survey_read_metric(const struct survey *survey, const struct survey_point *p
     results_text_add(&sql, "SELECT ");
     add_metric_sql(survey, metric, &sql);
     results_text_add(&sql, " FROM run WHERE point_id = ? ORDER BY seed, id");
-    if (sql.failed) {
-        results_text_release(&sql);
-        return SQLITE_NOMEM;
-    }
     results_statement_init(&s, survey->database.connection, results_text_string(&sql));
     results_text_release(&sql);
     results_statement_i64(&s, point->id);
@@ -350,7 +346,6 @@ int survey_read_scenario(const struct survey *survey, const struct survey_point 
     if (results_statement_row(&s)) {
         results_text_add(canonical, results_column_text(s.statement, 0));
     }
-    s.code = canonical->failed ? SQLITE_NOMEM : s.code;
     return results_statement_release(&s);
 }
 

@@ -9,6 +9,7 @@
 #include "results/database/rerun.h"
 #include "results/database/statement.h"
 #include "scenarios/loader/flink_keys.h"
+#include "util/allocate.h"
 
 #define EAGER_POINTS_MAX 256u
 
@@ -33,8 +34,9 @@ int survey_review_init(struct survey_review *review, const struct survey *survey
         hazard_job_observe_heap(&review->context.job,
                                 review->scenario.config.options.snapshot_min_pause_ns,
                                 point->heap_needed_bytes);
-        code = hazard_lint(&review->context, &review->report) ? SQLITE_OK : SQLITE_NOMEM;
-    } else if (status == SCENARIO_ENOMEM || yaml.failed) {
+        hazard_lint(&review->context, &review->report);
+        code = SQLITE_OK;
+    } else if (status == SCENARIO_ENOMEM) {
         code = SQLITE_NOMEM;
     }
     results_text_release(&canonical);
@@ -65,7 +67,8 @@ static bool lint_with_default(const struct survey_review *review,
 
     (void)snprintf(reset.fix.options[0].value, HAZARD_VALUE_SIZE, "%s", option->fallback);
     context.applied = &applied;
-    return hazard_lint(&context, report);
+    hazard_lint(&context, report);
+    return true;
 }
 
 int survey_review_value(const struct survey_review *review, const char *path,
@@ -98,7 +101,7 @@ int survey_review_value(const struct survey_review *review, const char *path,
         if (!is_fix) {
             *flagged = finding->hazard;
         } else if (companions != NULL && !finding->hazard->is_manual) {
-            ok = hazard_report_add(companions, finding);
+            hazard_report_add(companions, finding);
         }
     }
     hazard_report_release(&with_default);
@@ -168,7 +171,7 @@ static void describe_flag(const struct survey *survey, const struct survey_point
         }
         results_text_char(lines, '\n');
     } else {
-        lines->failed = true;
+        util_fatal("cannot read a point of the database");
     }
     survey_review_release(&review);
 }
@@ -226,7 +229,7 @@ void survey_describe_violations(const struct survey *survey, const struct survey
         results_violations_describe(review.restored ? &review.context : NULL, point->violations,
                                     point->n_violations, point->n_runs, lines);
     } else {
-        lines->failed = true;
+        util_fatal("cannot read a point of the database");
     }
     survey_review_release(&review);
 }

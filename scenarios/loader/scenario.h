@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "models/result.h"
+#include "util/allocate.h"
 #include "util/input/held.h"
 #include "util/secrets.h"
 #include "util/text.h"
@@ -126,6 +127,15 @@ int scenario_load(struct scenario *scenario, const char *path,
 // The same from text in memory (tests, fuzzing); `file` is the name used in messages.
 int scenario_parse(struct scenario *scenario, const char *file, const char *text, size_t size,
                    const struct scenario_overrides *overrides);
+
+// For the tools, which exit when memory runs out. Returns any other status of the loader unchanged.
+static inline int scenario_or_exit(int status)
+{
+    if (status == SCENARIO_ENOMEM) {
+        util_out_of_memory();
+    }
+    return status;
+}
 
 // Gives a loaded scenario another seed (0 to 2^63 - 1), as if it had been loaded with it: in the
 // config, in the resolved values and in the canonical text. Returns SCENARIO_OK or SCENARIO_ENOMEM.

@@ -96,7 +96,7 @@ static void find_ends(struct store *store, const struct results_store_files *fil
     struct results_store_scan scan;
     enum results_store_step step = RESULTS_STORE_FILE;
 
-    require(results_store_scan_init(&scan, files, NULL), "out of memory");
+    results_store_scan_init(&scan, files, NULL);
     while (step < RESULTS_STORE_DONE) {
         step = results_store_scan_next(&scan);
         if (step == RESULTS_STORE_RECORD &&

@@ -22,7 +22,6 @@ enum util_input_error {
     UTIL_INPUT_FOLDER,
     UTIL_INPUT_DAMAGED,
     UTIL_INPUT_TOO_LARGE,
-    UTIL_INPUT_NO_MEMORY
 };
 
 struct util_input {

@@ -37,7 +37,6 @@ void advise_config_overrides(const struct config *config, const char *path,
         results_json_end_array(&json);
     }
     hazard_overrides_add(overrides, "config-file=%s", results_text_string(&quoted));
-    overrides->failed = overrides->failed || quoted.failed;
     results_text_release(&quoted);
 }
 
@@ -91,9 +90,8 @@ static bool check_loaded(struct advise_job *job, int status, struct scenario *sc
 
 static int load(const struct advise_job *job, struct scenario *scenario)
 {
-    return job->base.failed ? SCENARIO_ENOMEM
-                            : scenario_load_with(scenario, job->input.path, job->input.overrides,
-                                                 job->base.sets, job->base.n_sets);
+    return scenario_load_with(scenario, job->input.path, job->input.overrides, job->base.sets,
+                              job->base.n_sets);
 }
 
 enum advise_status advise_job_open(struct advise_job *job, const struct advise_input *input)
@@ -185,7 +183,7 @@ bool advise_job_run(struct advise_job *job, const struct advise_variant *variant
     struct scenario *invalid = NULL;
     memset(campaign, 0, sizeof(*campaign));
     advise_variant_overrides(job, variant, &sets);
-    bool ok = advise_job_check(job, trials != NULL && !sets.failed) && job->status == ADVISE_OK;
+    bool ok = advise_job_check(job, trials != NULL) && job->status == ADVISE_OK;
     for (uint32_t i = 0; ok && i < request->n_failures; i++) {
         trials[i] = (struct campaign_trial){sets.sets, sets.n_sets, request->failures[i]};
     }

@@ -141,7 +141,7 @@ struct advise_trials advise_simulate(struct advise_job *job, const struct advise
     uint32_t n = 0;
     advise_variant_key(job, variant, &key);
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        if ((types & ADVISE_ONLY(type)) == 0 || !advise_job_check(job, !key.failed)) {
+        if ((types & ADVISE_ONLY(type)) == 0) {
             continue;
         }
         trials.of[type] = find_trial(job, results_text_string(&key), type);

@@ -16,7 +16,7 @@
 static void print_line(struct results_page *page, const char *label, enum results_color color,
                        struct results_text *text)
 {
-    if (text->size > 0 || text->failed) {
+    if (text->size > 0) {
         results_page_paragraph(page, label, HAZARD_COSTS_COLUMNS, color, text);
     }
 }

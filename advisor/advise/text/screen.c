@@ -39,7 +39,7 @@ void advice_print_warnings(const struct advice *advice, struct results_page *pag
         if (finding->warning != NULL) {
             results_text_format(&text, "%s%s", text.size > 0 ? " " : "", finding->warning);
         }
-        if (text.size > 0 || text.failed) {
+        if (text.size > 0) {
             results_page_paragraph(page, "", 0, RESULTS_YELLOW, &text);
             results_page_line(page);
         }

@@ -145,7 +145,7 @@ static void print_only_simulated(const struct advice *advice, struct results_pag
             results_shown(&text, config->settings[i].key);
         }
     }
-    if (text.size > 0 || text.failed) {
+    if (text.size > 0) {
         results_text_char(&text, '.');
         results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
     }

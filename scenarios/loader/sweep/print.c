@@ -20,11 +20,10 @@ static void print_values(const struct scenario_axis *axis, struct results_text *
     }
 }
 
-int scenario_sweep_print_axes(const struct scenario_sweep *sweep, FILE *out)
+void scenario_sweep_print_axes(const struct scenario_sweep *sweep, struct results_text *out)
 {
     struct results_text text = {0};
     struct util_table table;
-    bool failed;
 
     util_table_init(&table, "ll");
     for (uint32_t a = 0; a < sweep->n_axes; a++) {
@@ -37,10 +36,8 @@ int scenario_sweep_print_axes(const struct scenario_sweep *sweep, FILE *out)
                           axis->sampled ? "samples" : noun, results_text_string(&text));
         results_text_clear(&text);
     }
-    util_table_finish(&table, 0, &text);
-    failed = fputs(results_text_string(&text), out) < 0;
+    util_table_finish(&table, 0, out);
     results_text_release(&text);
-    return failed ? -1 : 0;
 }
 
 // --- the command ---------------------------------------------------------------------------------

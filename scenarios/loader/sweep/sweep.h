@@ -207,8 +207,8 @@ size_t scenario_point_excluded_text(const struct scenario_sweep *sweep,
 
 // --- looking before running ----------------------------------------------------------------------
 
-// One line per axis: name, path, number of values, the values. 0, or -1 when writing failed.
-int scenario_sweep_print_axes(const struct scenario_sweep *sweep, FILE *out);
+// One line per axis: name, path, number of values, the values.
+void scenario_sweep_print_axes(const struct scenario_sweep *sweep, struct results_text *out);
 // The command that runs one point with one seed, without "recoup": "run a.yaml --set 'x=1 s'
 // --seed 7". Quoted for a shell. Terminated; returns the length that was wanted.
 size_t scenario_point_command(const struct scenario_point *point, uint64_t seed, char *text,

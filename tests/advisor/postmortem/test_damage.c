@@ -61,7 +61,6 @@ static enum results_postmortem tell(const char *const files[2], bool json)
     results_text_init(&page);
     results_text_init(&errors);
     found = results_postmortem(files, 2, NULL, json, &page, &errors);
-    assert_int_not_equal(found, RESULTS_POSTMORTEM_NO_MEMORY);
     assert_true(found != RESULTS_POSTMORTEM_INVALID || errors.size > 0);
     assert_true(found != RESULTS_POSTMORTEM_TOLD || page.size > 0);
     assert_harmless(&page);

@@ -183,7 +183,7 @@ static struct tally simulate(const struct simulated *row, struct scenario *scena
 static bool is_reported(const struct hazard_context *context, const char *name)
 {
     struct hazard_report report;
-    assert_true(hazard_lint(context, &report));
+    hazard_lint(context, &report);
     bool found = hazard_report_find(&report, hazard_find(name)) != NULL;
     hazard_report_release(&report);
     return found;

@@ -315,7 +315,7 @@ static void points_of_sweeps_and_runs_have_one_key(void **state)
 
     (void)state;
     support_run_init(&s);
-    assert_true(results_point_key(&s.run, of_run));
+    results_point_key(&s.run, of_run);
     scenario_point_key(s.scenario.canonical, of_sweep);
     assert_text(of_run, of_sweep);
 }

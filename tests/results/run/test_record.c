@@ -15,7 +15,6 @@ static void write(struct support_run *s, struct results_text *bytes)
     support_find(s, "T10", NULL, SUPPORT_S, "read twice");
     results_text_init(bytes);
     results_record_write(&s->run, bytes);
-    assert_false(bytes->failed);
 }
 
 static void a_record_is_read_as_it_was_written(void **state)

@@ -351,22 +351,18 @@ static void InsertingAValueChangesNoOtherRun(void **state)
 static void WhatWillRunCanBePrinted(void **state)
 {
     struct scenario_sweep s;
-    char *text = NULL;
-    size_t size = 0;
+    struct results_text text = {0};
     (void)state;
     load(&s, "all.yaml");
-    FILE *out = open_memstream(&text, &size);
-    assert_non_null(out);
-    assert_i64(scenario_sweep_print_axes(&s, out), 0);
-    (void)fclose(out);
-    assert_text(text, "job       2 values: job, six\n"
-                      "crash     2 values: none, two\n"
-                      "profile   2 values: flink-1.20, hardened\n"
-                      "workers   3 values: 2, 3, 4\n"
-                      "duration  2 values: 10s, {exponential:{mean:10s}}\n");
+    scenario_sweep_print_axes(&s, &text);
+    assert_text(results_text_string(&text), "job       2 values: job, six\n"
+                                            "crash     2 values: none, two\n"
+                                            "profile   2 values: flink-1.20, hardened\n"
+                                            "workers   3 values: 2, 3, 4\n"
+                                            "duration  2 values: 10s, {exponential:{mean:10s}}\n");
     assert_text(s.points[s.n_points - 1].label, "job=six, crash=two, profile=hardened, workers=4, "
                                                 "duration={exponential:{mean:10s}}");
-    free(text);
+    results_text_release(&text);
     scenario_sweep_release(&s);
 }
 
