@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "campaigns/pool/pool.h"
 #include "results/run/record.h"
 #include "scenarios/loader/failure.h"
 
@@ -48,12 +49,6 @@ struct campaign_many {
     struct campaign_many_run *runs; // case * n_seeds + seed
     uint64_t ended;                 // runs that have ended, well or not
     char message[256];              // after OUTSIDE: what to do
-};
-
-struct campaign_many_events {
-    void *context;
-    bool (*drain)(void *context);                                 // end soon; may be NULL
-    void (*tick)(void *context, uint64_t ended, uint64_t wanted); // several times a second
 };
 
 enum campaign_many_result {

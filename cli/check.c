@@ -70,7 +70,7 @@ static void erase_progress(struct check_command *c)
     }
 }
 
-static void tick(void *context, uint32_t ended, uint32_t selected)
+static void tick(void *context, uint64_t ended, uint64_t selected)
 {
     struct check_command *c = context;
     struct results_text line;
@@ -83,11 +83,6 @@ static void tick(void *context, uint32_t ended, uint32_t selected)
     (void)results_text_write(&line, STDERR_FILENO);
     results_text_release(&line);
     c->drawn = true;
-}
-
-static void tick_runs(void *context, uint64_t ended, uint64_t wanted)
-{
-    tick(context, (uint32_t)ended, (uint32_t)wanted);
 }
 
 static void fill_case(struct check_command *c, uint32_t index)
@@ -373,7 +368,7 @@ static int report(struct check_command *c)
 
 static int run(struct check_command *c)
 {
-    struct campaign_check_events events = {c, ended, tick, drain, tick_runs};
+    struct campaign_check_events events = {{c, drain, tick}, ended};
     uint32_t result;
 
     print_lines(c); // what is skipped at the front

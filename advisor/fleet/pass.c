@@ -18,7 +18,6 @@ struct pass {
     struct fleet_store *store;
     const struct fleet_request *request; // NULL: the pass reads the files
     char key[RESULTS_KEY_SIZE];          // of the request in the cache
-    uint64_t n_items, next;
     uint64_t n_missing, n_ended; // items for the workers
 };
 
@@ -27,8 +26,9 @@ static struct fleet_job *job_of(const struct pass *pass, uint64_t item)
     return &pass->fleet->jobs[item];
 }
 
-static bool is_missing(const struct pass *pass, uint64_t item)
+static bool is_missing(void *context, uint64_t item)
 {
+    const struct pass *pass = context;
     uint32_t state = job_of(pass, item)->facts.state;
     return pass->request == NULL
                ? state == FLEET_NEW
@@ -118,18 +118,6 @@ static void work(void *context, void *worker, uint64_t item, struct campaign_rep
     }
 }
 
-static bool next_item(void *context, uint64_t *item)
-{
-    struct pass *pass = context;
-    while (pass->next < pass->n_items) {
-        *item = pass->next++;
-        if (is_missing(pass, *item)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 // The failure of a worker is not cached, because the next command may have more memory.
 static bool end_item(void *context, uint64_t item, const struct campaign_outcome *outcome)
 {
@@ -141,7 +129,7 @@ static bool end_item(void *context, uint64_t item, const struct campaign_outcome
         if (pass->request != NULL && job->facts.state == FLEET_JOB) {
             fleet_store_put(pass->store, pass->key, job, outcome->bytes, outcome->size);
         }
-        return true;
+        return !pass->store->failed;
     }
     if (outcome->end == CAMPAIGN_LIMITED) {
         skip(job, outcome->out_of_memory ? "out of memory; try fewer processes (-j 1)"
@@ -155,29 +143,18 @@ static bool end_item(void *context, uint64_t item, const struct campaign_outcome
     return true;
 }
 
-static void tick(void *context, int64_t now_ns)
+// A long simulation must not keep the results of other jobs from the database.
+static void commit(void *context, int64_t now_ns)
 {
-    struct pass *pass = context;
-    const struct campaign_many_events *events = &pass->fleet->options.events;
-    fleet_store_commit_if_due(pass->store, now_ns);
-    if (events->tick != NULL) {
-        events->tick(events->context, pass->n_ended, pass->n_missing);
-    }
-}
-
-static bool drain(void *context)
-{
-    const struct pass *pass = context;
-    const struct campaign_many_events *events = &pass->fleet->options.events;
-    return pass->store->failed || (events->drain != NULL && events->drain(events->context));
+    fleet_store_commit_if_due(((struct pass *)context)->store, now_ns);
 }
 
 // --- passes --------------------------------------------------------------------------------------
 
-static uint64_t count_missing(const struct pass *pass)
+static uint64_t count_missing(struct pass *pass)
 {
     uint64_t n = 0;
-    for (uint64_t item = 0; item < pass->n_items; item++) {
+    for (uint64_t item = 0; item < pass->fleet->n_jobs; item++) {
         n += is_missing(pass, item);
     }
     return n;
@@ -187,8 +164,7 @@ static void run_pass(struct pass *pass)
 {
     struct campaign_fleet *fleet = pass->fleet;
     struct advise_job *job = &fleet->advice.job;
-    pass->n_items = fleet->n_jobs;
-    for (uint64_t item = 0; job->status == ADVISE_OK && item < pass->n_items; item++) {
+    for (uint64_t item = 0; job->status == ADVISE_OK && item < pass->fleet->n_jobs; item++) {
         struct results_text reply = {0};
         if (pass->request != NULL && is_missing(pass, item) &&
             fleet_store_get(pass->store, pass->key, job_of(pass, item), &reply)) {
@@ -204,10 +180,11 @@ static void run_pass(struct pass *pass)
                                                   .item_wall_ns = ITEM_WALL_NS};
     const struct campaign_tasks tasks = {.context = pass,
                                          .work = work,
-                                         .next = next_item,
                                          .done = end_item,
-                                         .tick = tick,
-                                         .drain = drain};
+                                         .tick = commit,
+                                         .range = {fleet->n_jobs, is_missing, 0,
+                                                   fleet->options.events, &pass->n_ended,
+                                                   &pass->n_missing}};
     enum campaign_result result =
         campaign_pool_run(&options, &tasks, fleet->message, sizeof(fleet->message));
     fleet_store_commit(pass->store);

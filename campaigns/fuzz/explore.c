@@ -178,23 +178,11 @@ static void work(void *context, void *worker, uint64_t run, struct campaign_repl
     model_result_release(&result);
 }
 
-static void end(void *context, void *worker)
+static bool is_in_round(void *context, uint64_t run)
 {
-    (void)worker;
-    sim_arena_release(&((struct explore *)context)->arena);
-}
-
-static bool next(void *context, uint64_t *run)
-{
-    struct explore *e = context;
-    while (e->next < e->n_points * FUZZ_PHASES) {
-        *run = e->next++;
-        uint64_t variant = *run % FUZZ_PHASES;
-        if (e->crashes == 1 ? variant == 0 : e->points[*run / FUZZ_PHASES].second_ns[variant] > 0) {
-            return true;
-        }
-    }
-    return false;
+    const struct explore *e = context;
+    uint64_t variant = run % FUZZ_PHASES;
+    return e->crashes == 1 ? variant == 0 : e->points[run / FUZZ_PHASES].second_ns[variant] > 0;
 }
 
 static void add_finding(struct explore *e, const struct fuzz_failure *failure, uint64_t run)
@@ -250,33 +238,17 @@ static bool done(void *context, uint64_t run, const struct campaign_outcome *out
     return true;
 }
 
-static void tick(void *context, int64_t now_ns)
-{
-    const struct explore *e = context;
-    (void)now_ns;
-    e->events.tick(e->events.context, e->runs, e->runs_planned);
-}
-
-static bool drain(void *context)
-{
-    const struct explore *e = context;
-    return e->events.drain(e->events.context);
-}
-
 enum explore_status explore_run(struct explore *e)
 {
     struct campaign_pool_options options = {.workers = e->workers};
     struct campaign_tasks tasks = {.context = e,
                                    .work = work,
-                                   .end = end,
-                                   .next = next,
                                    .done = done,
-                                   .tick = tick,
-                                   .drain = drain};
+                                   .range = {e->n_points * FUZZ_PHASES, is_in_round, 0, e->events,
+                                             &e->runs, &e->runs_planned}};
     enum campaign_result result = CAMPAIGN_COMPLETE;
     sim_arena_init(&e->arena, results_memory_share(e->workers));
     for (e->crashes = 1; e->crashes <= e->depth && result == CAMPAIGN_COMPLETE; e->crashes++) {
-        e->next = 0;
         result = campaign_pool_run(&options, &tasks, e->message, sizeof(e->message));
     }
     return result == CAMPAIGN_OUTSIDE ? EXPLORE_SYSTEM_ERROR : EXPLORE_OK;

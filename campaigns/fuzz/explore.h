@@ -58,7 +58,6 @@ struct explore {
     size_t points_capacity;
     uint32_t findings_capacity;
     uint32_t crashes; // in each run of the current round
-    uint64_t next;
     struct sim_arena arena;
     struct model_prefix trunk;
     struct model_config config;

@@ -83,24 +83,6 @@ static void search_work(void *context, void *worker, uint64_t run, struct campai
     scenario_release(&scenario);
 }
 
-static void worker_end(void *context, void *worker)
-{
-    (void)worker;
-    sim_arena_release(&((struct fuzz *)context)->arena);
-}
-
-static bool search_next(void *context, uint64_t *run)
-{
-    struct fuzz *fuzz = context;
-    if (fuzz->next == fuzz->runs_max ||
-        (fuzz->next > 0 && fuzz->time_max_ns > 0 &&
-         campaign_clock_ns() - fuzz->started_ns >= fuzz->time_max_ns)) {
-        return false;
-    }
-    *run = fuzz->next++;
-    return true;
-}
-
 // Returns the group of a failure, which is inserted if it is new.
 static struct fuzz_group *group_of(struct fuzz *fuzz, const struct fuzz_failure *failure)
 {
@@ -178,49 +160,36 @@ static bool search_done(void *context, uint64_t run, const struct campaign_outco
     return true;
 }
 
-static void search_tick(void *context, int64_t now_ns)
+static bool run_pool(struct fuzz *fuzz, const struct campaign_tasks *tasks, uint32_t ahead)
 {
-    const struct fuzz *fuzz = context;
-    (void)now_ns;
-    fuzz->events.tick(fuzz->events.context, fuzz->runs, fuzz->runs_max);
-}
-
-static bool search_drain(void *context)
-{
-    const struct fuzz *fuzz = context;
-    return fuzz->events.drain(fuzz->events.context);
-}
-
-static bool run_pool(struct fuzz *fuzz, const struct campaign_tasks *tasks, uint64_t items,
-                     uint32_t ahead)
-{
+    uint64_t items = tasks->range.n;
     struct campaign_pool_options options = {
         .workers = items < fuzz->workers ? (uint32_t)items : fuzz->workers, .ahead = ahead};
     char message[sizeof(fuzz->message)];
-    fuzz->next = 0;
     enum campaign_result result = campaign_pool_run(&options, tasks, message, sizeof(message));
     return result == CAMPAIGN_OUTSIDE ? fail(fuzz, message) : result != CAMPAIGN_STOPPED;
 }
 
 bool fuzz_search(struct fuzz *fuzz)
 {
-    struct campaign_tasks tasks = {.context = fuzz,
-                                   .work = search_work,
-                                   .end = worker_end,
-                                   .next = search_next,
-                                   .done = search_done,
-                                   .tick = search_tick,
-                                   .drain = search_drain};
     sim_arena_init(&fuzz->arena, results_memory_share(fuzz->workers));
-    fuzz->started_ns = campaign_clock_ns();
+    int64_t started_ns = campaign_clock_ns();
+    int64_t until_ns = fuzz->time_max_ns > 0 && fuzz->time_max_ns < INT64_MAX - started_ns
+                           ? started_ns + fuzz->time_max_ns
+                           : 0;
+    struct campaign_tasks tasks = {
+        .context = fuzz,
+        .work = search_work,
+        .done = search_done,
+        .range = {fuzz->runs_max, NULL, until_ns, fuzz->events, &fuzz->runs, &fuzz->runs_max}};
     if (fuzz->given != NULL) {
         if (!fuzz_judge_isolated(fuzz->given, &fuzz->arena, &fuzz->verdict)) {
             return fail(fuzz, "cannot start a process");
         }
         fuzz->duration_ns = fuzz->verdict.duration_ns;
     }
-    bool is_done = run_pool(fuzz, &tasks, fuzz->runs_max, 0);
-    fuzz->search_ns = campaign_clock_ns() - fuzz->started_ns;
+    bool is_done = run_pool(fuzz, &tasks, 0);
+    fuzz->search_ns = campaign_clock_ns() - started_ns;
     return is_done;
 }
 
@@ -271,17 +240,9 @@ static void shrink_work(void *context, void *worker, uint64_t item, struct campa
     results_text_release(&best_body);
 }
 
-static bool shrink_next(void *context, uint64_t *item)
+static bool is_pending(void *context, uint64_t item)
 {
-    struct fuzz *fuzz = context;
-    while (fuzz->next < fuzz->n_groups && !fuzz->groups[fuzz->next].is_pending) {
-        fuzz->next++;
-    }
-    if (fuzz->next == fuzz->n_groups) {
-        return false;
-    }
-    *item = fuzz->next++;
-    return true;
+    return ((const struct fuzz *)context)->groups[item].is_pending;
 }
 
 static bool shrink_done(void *context, uint64_t item, const struct campaign_outcome *outcome)
@@ -304,12 +265,11 @@ bool fuzz_shrink_all(struct fuzz *fuzz)
 {
     struct campaign_tasks tasks = {.context = fuzz,
                                    .work = shrink_work,
-                                   .end = worker_end,
-                                   .next = shrink_next,
-                                   .done = shrink_done};
+                                   .done = shrink_done,
+                                   .range = {.n = fuzz->n_groups, .is_wanted = is_pending}};
     // The second round repeats, with isolated candidates, what an abort cut short in the first.
     for (int round = 0; round < 2 && fuzz->n_groups > 0; round++) {
-        if (!run_pool(fuzz, &tasks, fuzz->n_groups, 1)) {
+        if (!run_pool(fuzz, &tasks, 1)) {
             return false;
         }
     }

@@ -54,8 +54,6 @@ struct fuzz {
 
     // Private.
     int64_t duration_ns; // of `given` without faults
-    int64_t started_ns;
-    uint64_t next;
     bool has_created_folder;
     struct sim_arena arena;
     struct fuzz_verdict verdict;

@@ -186,7 +186,6 @@ struct isolated {
     const struct scenario *scenario;
     struct sim_arena *arena;
     struct fuzz_verdict *verdict;
-    bool is_started;
 };
 
 static void isolated_work(void *context, void *worker, uint64_t item, struct campaign_reply *reply)
@@ -199,15 +198,6 @@ static void isolated_work(void *context, void *worker, uint64_t item, struct cam
     sim_arena_release(run->arena);
 }
 
-static bool isolated_next(void *context, uint64_t *item)
-{
-    struct isolated *run = context;
-    bool is_first = !run->is_started;
-    run->is_started = true;
-    *item = 0;
-    return is_first;
-}
-
 static bool isolated_done(void *context, uint64_t item, const struct campaign_outcome *outcome)
 {
     (void)item;
@@ -218,10 +208,10 @@ static bool isolated_done(void *context, uint64_t item, const struct campaign_ou
 bool fuzz_judge_isolated(const struct scenario *scenario, struct sim_arena *arena,
                          struct fuzz_verdict *verdict)
 {
-    struct isolated run = {scenario, arena, verdict, false};
+    struct isolated run = {scenario, arena, verdict};
     struct campaign_pool_options options = {.workers = 1};
     struct campaign_tasks tasks = {
-        .context = &run, .work = isolated_work, .next = isolated_next, .done = isolated_done};
+        .context = &run, .work = isolated_work, .done = isolated_done, .range.n = 1};
     char message[256];
     return campaign_pool_run(&options, &tasks, message, sizeof(message)) == CAMPAIGN_COMPLETE;
 }

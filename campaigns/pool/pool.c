@@ -50,6 +50,7 @@ struct pool {
     struct pollfd *polled;
     uint64_t *returned; // items that a dead worker had not begun; room for all hands
     size_t n_returned;
+    uint64_t next; // of the range
     bool draining;
     bool broken; // CAMPAIGN_OUTSIDE; `message` says why
     bool stopped;
@@ -194,6 +195,23 @@ static int wait_for(int process)
 
 // --- handing out ---------------------------------------------------------------------------------
 
+static bool next_of_range(struct pool *pool, uint64_t *item)
+{
+    const struct campaign_range *range = &pool->tasks->range;
+
+    // The first item is exempt, so that even the shortest time limit gives a result.
+    if (pool->next > 0 && range->until_ns != 0 && campaign_clock_ns() >= range->until_ns) {
+        return false;
+    }
+    while (pool->next < range->n) {
+        *item = pool->next++;
+        if (range->is_wanted == NULL || range->is_wanted(pool->tasks->context, *item)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool take_item(struct pool *pool, uint64_t *item)
 {
     if (pool->draining) {
@@ -203,7 +221,8 @@ static bool take_item(struct pool *pool, uint64_t *item)
         *item = pool->returned[--pool->n_returned];
         return true;
     }
-    return pool->tasks->next(pool->tasks->context, item);
+    return pool->tasks->next != NULL ? pool->tasks->next(pool->tasks->context, item)
+                                     : next_of_range(pool, item);
 }
 
 static uint32_t ahead(const struct pool *pool)
@@ -591,18 +610,28 @@ static void wait_and_serve(struct pool *pool)
 
 static void tick(struct pool *pool)
 {
+    const struct campaign_range *range = &pool->tasks->range;
     int64_t now_ns = campaign_clock_ns();
 
-    if (pool->tasks->tick != NULL && now_ns - pool->ticked_at_ns >= POOL_TICK_NS) {
-        pool->ticked_at_ns = now_ns;
+    if (now_ns - pool->ticked_at_ns < POOL_TICK_NS) {
+        return;
+    }
+    pool->ticked_at_ns = now_ns;
+    if (pool->tasks->tick != NULL) {
         pool->tasks->tick(pool->tasks->context, now_ns);
+    }
+    if (range->events.tick != NULL) {
+        range->events.tick(range->events.context, *range->ended, *range->wanted);
     }
 }
 
 static void loop(struct pool *pool)
 {
+    const struct campaign_many_events *events = &pool->tasks->range.events;
+
     while (!pool->stopped && !pool->broken) {
         pool->draining = pool->draining ||
+                         (events->drain != NULL && events->drain(events->context)) ||
                          (pool->tasks->drain != NULL && pool->tasks->drain(pool->tasks->context));
         if (hand_out_all(pool) == 0) {
             return;

@@ -75,6 +75,22 @@ struct campaign_pool_options {
     int (*fork_process)(void); // tests: instead of fork(); NULL: fork()
 };
 
+// How a command follows a campaign. Both functions may be NULL.
+struct campaign_many_events {
+    void *context;
+    bool (*drain)(void *context);                                 // end soon
+    void (*tick)(void *context, uint64_t ended, uint64_t wanted); // several times a second
+};
+
+// The items 0 to n - 1, in this order, for a campaign that needs no order of its own.
+struct campaign_range {
+    uint64_t n;
+    bool (*is_wanted)(void *context, uint64_t item); // NULL: all are
+    int64_t until_ns; // on campaign_clock_ns, after which only item 0 begins; 0: no limit
+    struct campaign_many_events events;
+    const uint64_t *ended, *wanted; // the caller's counts, for `events.tick`
+};
+
 // What the caller does for the pool. All but `start`, `work` and `end` are called in the parent.
 struct campaign_tasks {
     void *context;
@@ -88,6 +104,7 @@ struct campaign_tasks {
     void (*end)(void *context, void *worker);
     // The next item to hand out; false: none at present (asked again after each result).
     bool (*next)(void *context, uint64_t *item);
+    struct campaign_range range; // is handed out if `next` is NULL
     // An item has ended, once each; what `outcome` points to lives until the return. False stops
     // the campaign (the disk is full, say).
     bool (*done)(void *context, uint64_t item, const struct campaign_outcome *outcome);

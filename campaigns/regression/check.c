@@ -220,55 +220,28 @@ void campaign_check_release(struct campaign_check *check)
 struct execution {
     struct campaign_check *check;
     const struct campaign_check_events *events;
-    uint64_t memory_bytes; // that a run may take; 0: no limit
-    uint32_t next;
-    uint32_t ended;
-    uint32_t selected;
+    struct sim_arena arena; // of each worker
+    uint64_t ended, selected;
 };
-
-static bool worker_start(void *context, void **worker)
-{
-    const struct execution *e = context;
-    struct sim_arena *arena = util_malloc(sizeof(*arena));
-
-    sim_arena_init(arena, e->memory_bytes);
-    *worker = arena;
-    return true;
-}
-
-static void worker_end(void *context, void *worker)
-{
-    (void)context;
-    sim_arena_release(worker);
-    free(worker);
-}
 
 static void worker_work(void *context, void *worker, uint64_t number, struct campaign_reply *reply)
 {
     struct execution *e = context;
     struct campaign_check_item *item = &e->check->items[number];
 
-    campaign_check_one(e->check, item, worker);
+    (void)worker;
+    campaign_check_one(e->check, item, &e->arena);
     campaign_reply_u32(reply, item->report.status);
     campaign_reply_u32(reply, item->report.code);
     campaign_reply_text(reply, results_text_string(&item->report.details));
     campaign_reply_text(reply, results_text_string(&item->report.json));
 }
 
-static bool parent_next(void *context, uint64_t *number)
+static bool is_single(void *context, uint64_t number)
 {
-    struct execution *e = context;
+    const struct campaign_check_item *item = &((struct execution *)context)->check->items[number];
 
-    while (e->next < e->check->count) {
-        const struct campaign_check_item *item = &e->check->items[e->next];
-
-        if (item->report.status == CAMPAIGN_CHECK_OPEN && !item->is_statistical) {
-            *number = e->next++;
-            return true;
-        }
-        e->next++;
-    }
-    return false;
+    return item->report.status == CAMPAIGN_CHECK_OPEN && !item->is_statistical;
 }
 
 static void take_text(struct campaign_reader *reader, struct results_text *text)
@@ -334,49 +307,34 @@ static bool parent_done(void *context, uint64_t number, const struct campaign_ou
     }
     e->ended++;
     if (e->events->ended != NULL) {
-        e->events->ended(e->events->context, item);
+        e->events->ended(e->events->progress.context, item);
     }
     return true;
-}
-
-static void parent_tick(void *context, int64_t now_ns)
-{
-    struct execution *e = context;
-
-    (void)now_ns;
-    if (e->events->tick != NULL) {
-        e->events->tick(e->events->context, e->ended, e->selected);
-    }
-}
-
-static bool parent_drain(void *context)
-{
-    struct execution *e = context;
-
-    return e->events->drain != NULL && e->events->drain(e->events->context);
 }
 
 // One item at a time, because each has enough runs for all workers.
 static void execute_statistical(struct execution *e, uint32_t workers)
 {
-    const struct campaign_many_events events = {e->events->context, e->events->drain,
-                                                e->events->tick_runs};
+    const struct campaign_many_events *events = &e->events->progress;
 
-    for (uint32_t i = 0; i < e->check->count && !parent_drain(e); i++) {
+    for (uint32_t i = 0; i < e->check->count; i++) {
         struct campaign_check_item *item = &e->check->items[i];
         int64_t start_ns = campaign_clock_ns();
 
         if (item->report.status != CAMPAIGN_CHECK_OPEN || !item->is_statistical) {
             continue;
         }
-        campaign_check_statistical(e->check, item, workers, &events);
+        if (events->drain != NULL && events->drain(events->context)) {
+            return;
+        }
+        campaign_check_statistical(e->check, item, workers, events);
         item->wall_ns = campaign_clock_ns() - start_ns;
         if (item->report.status == CAMPAIGN_CHECK_OPEN) {
             return;
         }
         e->ended++;
         if (e->events->ended != NULL) {
-            e->events->ended(e->events->context, item);
+            e->events->ended(e->events->progress.context, item);
         }
     }
 }
@@ -386,20 +344,17 @@ uint32_t campaign_check_execute(struct campaign_check *check, uint32_t workers,
 {
     struct execution e = {.check = check, .events = events};
     struct campaign_pool_options options = {.workers = workers};
-    struct campaign_tasks tasks = {.context = &e,
-                                   .start = worker_start,
-                                   .work = worker_work,
-                                   .end = worker_end,
-                                   .next = parent_next,
-                                   .done = parent_done,
-                                   .tick = parent_tick,
-                                   .drain = parent_drain};
+    struct campaign_tasks tasks = {
+        .context = &e,
+        .work = worker_work,
+        .done = parent_done,
+        .range = {check->count, is_single, 0, events->progress, &e.ended, &e.selected}};
 
     for (uint32_t i = 0; i < check->count; i++) {
         e.selected += check->items[i].report.status == CAMPAIGN_CHECK_OPEN ? 1 : 0;
     }
-    options.workers = workers < e.selected || e.selected == 0 ? workers : e.selected;
-    e.memory_bytes = results_memory_share(options.workers);
+    options.workers = workers < e.selected || e.selected == 0 ? workers : (uint32_t)e.selected;
+    sim_arena_init(&e.arena, results_memory_share(options.workers));
     switch (campaign_pool_run(&options, &tasks, check->message, sizeof(check->message))) {
     case CAMPAIGN_COMPLETE:
     case CAMPAIGN_DRAINED:

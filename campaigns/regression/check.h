@@ -106,11 +106,10 @@ void campaign_check_statistical(const struct campaign_check *check,
 
 // What the caller is told while the campaign runs.
 struct campaign_check_events {
-    void *context;
-    void (*ended)(void *context, struct campaign_check_item *item); // in the order of ending
-    void (*tick)(void *context, uint32_t ended, uint32_t selected);
-    bool (*drain)(void *context);
-    void (*tick_runs)(void *context, uint64_t ended, uint64_t wanted); // of a statistical item
+    struct campaign_many_events progress; // of the items, then of each statistical item's runs
+    void (*ended)(
+        void *context,
+        struct campaign_check_item *item); // in the order of ending; gets `progress.context`
 };
 
 // Runs all that is selected in `workers` processes. Returns CAMPAIGN_CODE_DONE, _INCOMPLETE after a

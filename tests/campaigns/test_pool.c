@@ -362,6 +362,64 @@ static void fail_sometimes(uint64_t item, struct campaign_reply *reply)
     reply->failed = item == 5;
 }
 
+struct range_counts {
+    uint64_t ended, sum;
+    uint64_t drain_at;
+};
+
+static void answer_nothing(void *context, void *worker, uint64_t item, struct campaign_reply *reply)
+{
+    (void)context;
+    (void)worker;
+    (void)item;
+    (void)reply;
+}
+
+static bool is_odd(void *context, uint64_t item)
+{
+    (void)context;
+    return item % 2 == 1;
+}
+
+static bool add_item(void *context, uint64_t item, const struct campaign_outcome *outcome)
+{
+    struct range_counts *counts = context;
+
+    counts->ended++;
+    counts->sum += item;
+    return outcome->end == CAMPAIGN_ANSWERED;
+}
+
+static bool has_enough(void *context)
+{
+    const struct range_counts *counts = context;
+
+    return counts->ended >= counts->drain_at;
+}
+
+static void a_range_is_filtered_limited_and_drained(void **state)
+{
+    const struct campaign_pool_options options = {.workers = 1, .ahead = 1};
+    struct range_counts counts = {0};
+    struct campaign_tasks tasks = {.context = &counts, .work = answer_nothing, .done = add_item};
+    char message[256];
+
+    (void)state;
+    tasks.range = (struct campaign_range){.n = 11, .is_wanted = is_odd};
+    assert_u64(campaign_pool_run(&options, &tasks, message, sizeof(message)), CAMPAIGN_COMPLETE);
+    assert_u64(counts.sum, 1 + 3 + 5 + 7 + 9);
+
+    counts = (struct range_counts){0};
+    tasks.range = (struct campaign_range){.n = UINT64_MAX, .until_ns = 1};
+    assert_u64(campaign_pool_run(&options, &tasks, message, sizeof(message)), CAMPAIGN_COMPLETE);
+    assert_u64(counts.ended, 1);
+
+    counts = (struct range_counts){.drain_at = 4};
+    tasks.range = (struct campaign_range){.n = UINT64_MAX, .events = {&counts, has_enough, NULL}};
+    assert_u64(campaign_pool_run(&options, &tasks, message, sizeof(message)), CAMPAIGN_DRAINED);
+    assert_u64(counts.sum, 0 + 1 + 2 + 3);
+}
+
 static void a_failed_reply_is_a_limit(void **state)
 {
     struct campaign c = {.items = 20, .work = fail_sometimes};
@@ -652,6 +710,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(a_hanging_item_is_ended),
     cmocka_unit_test(only_what_is_late_is_ended),
     cmocka_unit_test(huge_answers_arrive_whole),
+    cmocka_unit_test(a_range_is_filtered_limited_and_drained),
     cmocka_unit_test(a_failed_reply_is_a_limit),
     cmocka_unit_test(remarks_of_healthy_workers_are_told),
     cmocka_unit_test(a_worker_that_cannot_start_ends_it),
