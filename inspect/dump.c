@@ -103,8 +103,7 @@ static void text_damage(struct dump *d)
 
 static void json_begin(struct dump *d, const char *kind)
 {
-    results_json_init(&d->json, d->text);
-    results_json_object(&d->json);
+    results_json_begin(&d->json, d->text);
     results_json_put_string(&d->json, "kind", kind);
     results_json_put_string(&d->json, "file", d->scan.file->name);
 }
@@ -126,8 +125,7 @@ static void json_file(struct dump *d)
     if (file->has_header) {
         results_store_put_u64(&d->json, "epoch", file->header.epoch);
         results_json_put_u64(&d->json, "index", file->header.index);
-        results_json_key(&d->json, "job");
-        results_json_hex(&d->json, file->header.digest, sizeof file->header.digest);
+        results_json_put_hex(&d->json, "job", file->header.digest, sizeof file->header.digest);
     }
     json_end(d);
 }

@@ -210,8 +210,7 @@ bool results_store_recover_text(struct results_store_recovery *recovery, bool al
 static void json_subtasks(struct results_store_recovery *r, uint32_t stage,
                           struct results_json *json, struct results_store_output *output)
 {
-    results_json_key(json, "subtasks");
-    results_json_array(json);
+    results_json_put_array(json, "subtasks");
     for (uint32_t i = 0; i < parallelism(r, stage) && results_store_output_drain(output, false);
          i++) {
         const struct results_store_subtask *s = results_store_track_find(&r->tracks, stage, i);
@@ -243,8 +242,7 @@ static void json_stage(struct results_store_recovery *r, uint32_t stage, bool al
     results_json_put_u64(json, "parallelism", parallelism(r, stage));
     results_json_put_u64(json, "in_files", counts.in_files);
     results_json_put_u64(json, "kept", counts.fates[RESULTS_STORE_KEPT]);
-    results_json_key(json, "forgotten");
-    results_json_object(json);
+    results_json_put_object(json, "forgotten");
     for (uint32_t i = RESULTS_STORE_KEPT + 1; i < RESULTS_STORE_FATES; i++) {
         if (counts.fates[i] > 0) {
             results_json_put_u64(json, results_store_fate_name((enum results_store_fate)i),
@@ -265,8 +263,7 @@ bool results_store_recover_json(struct results_store_recovery *recovery, bool al
     struct counts counts;
 
     count_all(recovery, &counts);
-    results_json_init(&json, &output->text);
-    results_json_object(&json);
+    results_json_begin(&json, &output->text);
     results_json_put_string(&json, "profile", profile_name(recovery));
     results_json_put_string(&json, "graph", recovery->graph.inferred ? "inferred" : "scenario");
     results_json_put_string(&json, "workers", recovery->workers_report ? "all" : "none");
@@ -283,8 +280,7 @@ bool results_store_recover_json(struct results_store_recovery *recovery, bool al
     results_json_put_i64(&json, "waited_ns", recovery->waited_ns);
     results_json_put_u64(&json, "in_files", counts.in_files);
     results_json_put_u64(&json, "kept", counts.fates[RESULTS_STORE_KEPT]);
-    results_json_key(&json, "stages");
-    results_json_array(&json);
+    results_json_put_array(&json, "stages");
     for (uint32_t i = 0; i < n_stages(recovery); i++) {
         json_stage(recovery, i, all, &json, output);
     }

@@ -14,8 +14,7 @@ static const char *const verdict_names[] = {
 
 static void begin(struct results_json *json, struct results_text *text, const char *kind)
 {
-    results_json_init(json, text);
-    results_json_object(json);
+    results_json_begin(json, text);
     results_json_put_string(json, "kind", kind);
 }
 
@@ -34,12 +33,7 @@ static void put_error(struct results_json *json, const char *key, int error)
 // An index, null for "none" (of a coordinator: the shuffle master).
 static void put_index(struct results_json *json, const char *key, uint32_t index)
 {
-    results_json_key(json, key);
-    if (index == RECOUP_NONE) {
-        results_json_null(json);
-    } else {
-        results_json_u64(json, index);
-    }
+    results_json_put_optional(json, key, index != RECOUP_NONE, index);
 }
 
 static void put_range(struct results_json *json, struct recoup_range range)
@@ -51,8 +45,7 @@ static void put_range(struct results_json *json, struct recoup_range range)
 
 static void put_ranges(struct results_json *json, const struct recoup_range *ranges, uint32_t n)
 {
-    results_json_key(json, "ranges");
-    results_json_array(json);
+    results_json_put_array(json, "ranges");
     for (uint32_t i = 0; i < n; i++) {
         results_json_object(json);
         put_range(json, ranges[i]);
@@ -73,8 +66,7 @@ static void put_partition(struct results_json *json, const struct recoup_partiti
 static void put_partitions(struct results_json *json, const struct recoup_partition *partitions,
                            uint32_t n)
 {
-    results_json_key(json, "partitions");
-    results_json_array(json);
+    results_json_put_array(json, "partitions");
     for (uint32_t i = 0; i < n; i++) {
         results_json_object(json);
         put_partition(json, &partitions[i]);
@@ -90,12 +82,7 @@ static void put_io(struct results_json *json, const struct recoup_event *event)
     results_json_put_u64(json, "operation", event->io.operation);
     put_error(json, "error", event->io.error);
     results_json_put_u64(json, "bytes", event->io.size);
-    results_json_key(json, "names");
-    results_json_array(json);
-    for (uint32_t i = 0; i < event->io.n_names; i++) {
-        results_json_string(json, event->io.names[i]);
-    }
-    results_json_end_array(json);
+    results_json_put_strings(json, "names", event->io.names, event->io.n_names);
 }
 
 static void put_finished(struct results_json *json, const struct recoup_event *event)
@@ -194,8 +181,7 @@ static void put_resets(struct results_json *json, const struct recoup_action *ac
 
     results_json_put_u64(json, "reset", action->reset_subtasks.reset);
     results_json_put_bool(json, "confirm", action->reset_subtasks.confirm);
-    results_json_key(json, "ranges");
-    results_json_array(json);
+    results_json_put_array(json, "ranges");
     for (uint32_t i = 0; i < action->reset_subtasks.n_ranges; i++) {
         const struct recoup_reset_range *range = &action->reset_subtasks.ranges[i];
 
@@ -332,10 +318,8 @@ void results_store_replay_json_state(const struct recoup_job *job, uint64_t step
     results_json_put_bool(&json, "protected", stats.protected_now);
     results_json_put_u64(&json, "accepted", stats.events_accepted);
     results_json_put_u64(&json, "durable", stats.events_durable);
-    results_json_key(&json, "hash");
-    results_json_hex(&json, hash, sizeof hash);
-    results_json_key(&json, "stages");
-    results_json_array(&json);
+    results_json_put_hex(&json, "hash", hash, sizeof hash);
+    results_json_put_array(&json, "stages");
     for (uint32_t s = 0; s < RECOUP_STAGES_MAX; s++) {
         struct recoup_stage stage;
 

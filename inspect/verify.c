@@ -577,16 +577,14 @@ static void opened_json(const struct recoup__opened *opened, struct results_json
 
     assert((size_t)opened->result < sizeof names / sizeof names[0]);
 
-    results_json_key(json, "new_master");
-    results_json_object(json);
+    results_json_put_object(json, "new_master");
     results_json_put_string(json, "result", names[opened->result]);
     results_json_put_string(json, "error", recoup_error_name(opened->error));
     results_json_put_u64(json, "records", opened->records);
     results_json_put_bool(json, "lost", opened->lost);
     results_json_put_bool(json, "torn", opened->torn);
     if (opened->lost || opened->torn) {
-        results_json_key(json, "kept");
-        results_json_object(json);
+        results_json_put_object(json, "kept");
         results_store_put_u64(json, "epoch", opened->kept_epoch);
         results_store_put_u64(json, "event", opened->kept_sequence);
         results_json_end_object(json);
@@ -599,8 +597,7 @@ void results_store_verify_json(const struct results_store_verification *verifica
 {
     struct results_json json;
 
-    results_json_init(&json, text);
-    results_json_object(&json);
+    results_json_begin(&json, text);
     results_json_put_u64(&json, "files", files->n_files);
     results_store_put_u64(&json, "bytes", files->bytes);
     results_json_put_u64(&json, "records", verification->records);
@@ -609,14 +606,12 @@ void results_store_verify_json(const struct results_store_verification *verifica
                             verification->profile == RECOUP_PROFILE_HARDENED ? "hardened"
                                                                              : "flink-1.20");
     results_json_put_u64(&json, "damages", verification->damages + verification->more);
-    results_json_key(&json, "findings");
-    results_json_array(&json);
+    results_json_put_array(&json, "findings");
     for (uint32_t i = 0; i < verification->n_findings; i++) {
         finding_json(&verification->findings[i], &json);
     }
     results_json_end_array(&json);
-    results_json_key(&json, "other_entries");
-    results_json_array(&json);
+    results_json_put_array(&json, "other_entries");
     for (uint32_t i = 0; i < files->n_strangers && i < RESULTS_STORE_STRANGERS_MAX; i++) {
         results_json_string(&json, files->strangers[i]);
     }

@@ -259,8 +259,7 @@ static void put_blob(struct results_json *json, const void *data, uint32_t size)
 
 static void put_snapshots(struct results_json *json, const struct recoup__record *record)
 {
-    results_json_key(json, "snapshots");
-    results_json_array(json);
+    results_json_put_array(json, "snapshots");
     for (uint32_t i = 0; i < record->finished.n_snapshots; i++) {
         const struct recoup__snapshot *snapshot = &record->finished.snapshots[i];
 
@@ -282,12 +281,7 @@ static void put_subtask(struct results_json *json, const struct recoup__record *
 {
     bool boundary = record->finished.stage == RECOUP_NONE;
 
-    results_json_key(json, "stage");
-    if (boundary) {
-        results_json_null(json);
-    } else {
-        results_json_u64(json, record->finished.stage);
-    }
+    results_json_put_optional(json, "stage", !boundary, record->finished.stage);
     results_json_put_u64(json, "subtask", record->finished.subtask);
     results_store_put_u64(json, "attempt", record->finished.attempt);
 }
@@ -311,8 +305,7 @@ static void put_finished(struct results_json *json, const struct recoup__record 
 
 static void put_ranges(struct results_json *json, const struct recoup__record *record)
 {
-    results_json_key(json, "ranges");
-    results_json_array(json);
+    results_json_put_array(json, "ranges");
     for (uint32_t i = 0; i < record->reset.n_ranges; i++) {
         results_json_object(json);
         results_json_put_u64(json, "stage", record->reset.ranges[i].stage);
@@ -328,8 +321,7 @@ static void put_incarnation(struct results_json *json, const struct recoup__reco
     results_store_put_u64(json, "epoch", record->incarnation.epoch);
     results_store_put_u64(json, "point_epoch", record->incarnation.point_epoch);
     results_store_put_u64(json, "point_sequence", record->incarnation.point_sequence);
-    results_json_key(json, "files");
-    results_json_array(json);
+    results_json_put_array(json, "files");
     for (uint32_t i = 0; i < record->incarnation.n_files; i++) {
         results_json_object(json);
         results_store_put_u64(json, "epoch", record->incarnation.files[i].epoch);

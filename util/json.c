@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "util/json.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "sim/assert.h"
@@ -64,6 +65,18 @@ void results_json_end_array(struct results_json *json)
     json_close(json, ']');
 }
 
+void results_json_begin(struct results_json *json, struct results_text *text)
+{
+    results_json_init(json, text);
+    results_json_object(json);
+}
+
+void results_json_end(struct results_json *json)
+{
+    results_json_end_object(json);
+    results_text_char(json->text, '\n');
+}
+
 static void json_escape(struct results_text *text, unsigned char c)
 {
     switch (c) {
@@ -95,7 +108,7 @@ static bool is_runner_command(const unsigned char *s)
            (s[2] == '[' || (s[2] >= 'a' && s[2] <= 'z') || (s[2] >= 'A' && s[2] <= 'Z'));
 }
 
-static void json_quote(struct results_text *text, const char *value)
+void util_json_quote(struct results_text *text, const char *value)
 {
     const unsigned char *s = (const unsigned char *)value;
 
@@ -130,7 +143,7 @@ void results_json_key(struct results_json *json, const char *key)
 {
     SIM_ASSERT(!json->after_key);
     json_separate(json);
-    json_quote(json->text, key);
+    util_json_quote(json->text, key);
     results_text_char(json->text, ':');
     json->after_key = true;
 }
@@ -142,7 +155,7 @@ void results_json_string(struct results_json *json, const char *value)
         return;
     }
     json_separate(json);
-    json_quote(json->text, value);
+    util_json_quote(json->text, value);
 }
 
 void results_json_i64(struct results_json *json, int64_t value)
@@ -168,8 +181,10 @@ void results_json_null(struct results_json *json)
     results_text_add(json->text, "null");
 }
 
-void results_json_hex(struct results_json *json, const uint8_t *bytes, size_t size)
+void results_json_put_hex(struct results_json *json, const char *key, const uint8_t *bytes,
+                          size_t size)
 {
+    results_json_key(json, key);
     json_separate(json);
     results_text_char(json->text, '"');
     results_text_hex(json->text, bytes, size);
@@ -200,15 +215,53 @@ void results_json_put_bool(struct results_json *json, const char *key, bool valu
     results_json_bool(json, value);
 }
 
+void results_json_put_optional(struct results_json *json, const char *key, bool is_known,
+                               int64_t value)
+{
+    results_json_key(json, key);
+    if (is_known) {
+        results_json_i64(json, value);
+    } else {
+        results_json_null(json);
+    }
+}
+
+void results_json_put_rounded(struct results_json *json, const char *key, double value)
+{
+    bool fits = value > -9.2e18 && value < 9.2e18; // false for NaN
+
+    results_json_put_optional(json, key, fits, fits ? llround(value) : 0);
+}
+
+void results_json_put_object(struct results_json *json, const char *key)
+{
+    results_json_key(json, key);
+    results_json_object(json);
+}
+
+void results_json_put_array(struct results_json *json, const char *key)
+{
+    results_json_key(json, key);
+    results_json_array(json);
+}
+
+void results_json_put_strings(struct results_json *json, const char *key,
+                              const char *const *strings, size_t n)
+{
+    results_json_put_array(json, key);
+    for (size_t i = 0; i < n; i++) {
+        results_json_string(json, strings[i]);
+    }
+    results_json_end_array(json);
+}
+
 void util_yaml_scalar(struct results_text *text, const char *value)
 {
     static const char safe[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./-";
-    struct results_json json;
 
     if (value[0] != '\0' && value[0] != '-' && value[strspn(value, safe)] == '\0') {
         results_text_add(text, value);
         return;
     }
-    results_json_init(&json, text);
-    results_json_string(&json, value);
+    util_json_quote(text, value);
 }

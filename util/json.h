@@ -17,6 +17,10 @@ struct results_json {
 };
 
 void results_json_init(struct results_json *json, struct results_text *text);
+// Initializes the writer and opens the object of a whole document.
+void results_json_begin(struct results_json *json, struct results_text *text);
+// Closes that object and ends the line.
+void results_json_end(struct results_json *json);
 
 void results_json_object(struct results_json *json); // {
 void results_json_array(struct results_json *json);  // [
@@ -29,14 +33,28 @@ void results_json_i64(struct results_json *json, int64_t value);
 void results_json_u64(struct results_json *json, uint64_t value); // clamped to INT64_MAX
 void results_json_bool(struct results_json *json, bool value);
 void results_json_null(struct results_json *json);
-void results_json_hex(struct results_json *json, const uint8_t *bytes, size_t size);
 
 // A key with its value.
 void results_json_put_string(struct results_json *json, const char *key, const char *value);
 void results_json_put_i64(struct results_json *json, const char *key, int64_t value);
 void results_json_put_u64(struct results_json *json, const char *key, uint64_t value);
 void results_json_put_bool(struct results_json *json, const char *key, bool value);
+void results_json_put_hex(struct results_json *json, const char *key, const uint8_t *bytes,
+                          size_t size);
+// The value, or null unless `is_known`.
+void results_json_put_optional(struct results_json *json, const char *key, bool is_known,
+                               int64_t value);
+// The nearest integer, or null if the value is not finite or does not fit.
+void results_json_put_rounded(struct results_json *json, const char *key, double value);
+// An array of `n` strings.
+void results_json_put_strings(struct results_json *json, const char *key,
+                              const char *const *strings, size_t n);
+// A key with an object or array, which the caller fills and ends.
+void results_json_put_object(struct results_json *json, const char *key);
+void results_json_put_array(struct results_json *json, const char *key);
 
+// Appends a text as a JSON string, outside a document.
+void util_json_quote(struct results_text *text, const char *value);
 // Appends a text as a YAML scalar: as it is if that is safe, and otherwise as a JSON string.
 void util_yaml_scalar(struct results_text *text, const char *value);
 

@@ -6,29 +6,104 @@
 #include <string.h>
 
 #include "sim/time_units.h"
-#include "util/amount.h"
 
-// Every quantity is written as durations and sizes are, which messages of scenarios know, too.
-static void units_with(char *buffer, uint64_t value, uint64_t divisor, const char *unit)
+#define DECIMALS_MAX 9
+
+// value / divisor with three significant digits, half up, without trailing zeros. divisor <= 2^42.
+static void three_digits(char *out, size_t size, uint64_t value, uint64_t divisor)
 {
-    char text[SCENARIO_AMOUNT_TEXT];
+    uint64_t whole = value / divisor;
+    uint64_t rest = value % divisor;
+    uint64_t scale = 1;
+    uint64_t scaled;
+    int decimals = 0;
+    int length;
 
-    scenario_amount_text(value, divisor, unit, text);
-    (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%.31s", text);
+    if (whole >= 100) {
+        whole += rest >= divisor - rest ? 1 : 0;
+        (void)(whole < 1000 || whole >= 1000000
+                   ? snprintf(out, size, "%" PRIu64, whole)
+                   : snprintf(out, size, "%" PRIu64 ",%03" PRIu64, whole / 1000, whole % 1000));
+        return;
+    }
+    // A scale of at most 1e3 keeps rest * scale below 2^53; smaller numbers are divided first.
+    while ((whole * scale + rest * scale / divisor) < 100 && decimals < DECIMALS_MAX &&
+           rest < UINT64_MAX / 20 / scale) {
+        scale *= 10;
+        decimals++;
+    }
+    scaled = whole * scale + (rest * scale + divisor / 2) / divisor;
+    while (decimals > 0 && scaled % 10 == 0) {
+        scaled /= 10;
+        scale /= 10;
+        decimals--;
+    }
+    length = snprintf(out, size, "%" PRIu64, scaled / scale);
+    if (decimals > 0 && length > 0 && (size_t)length < size) {
+        (void)snprintf(out + length, size - (size_t)length, ".%0*" PRIu64, decimals,
+                       scaled % scale);
+    }
+}
+
+static void units_with(char *text, uint64_t value, uint64_t divisor, const char *unit)
+{
+    char digits[32];
+
+    three_digits(digits, sizeof(digits), value, divisor);
+    (void)snprintf(text, RESULTS_UNITS_SIZE, "%.18s %.12s", digits, unit);
+}
+
+// Two units, the smaller left out when it is 0: "3 min", "1 min 35 s". The value is in the smaller
+// one.
+static void two_units(char *buffer, uint64_t value, uint64_t per, const char *large,
+                      const char *small)
+{
+    if (value % per == 0) {
+        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%u %s", (unsigned)(value / per), large);
+    } else {
+        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%u %s %u %s", (unsigned)(value / per), large,
+                       (unsigned)(value % per), small);
+    }
+}
+
+static void duration(char *buffer, uint64_t ns)
+{
+    uint64_t seconds = ns / NS_PER_S + (ns % NS_PER_S >= NS_PER_S / 2 ? 1 : 0);
+    uint64_t minutes = seconds / 60 + (seconds % 60 >= 30 ? 1 : 0);
+    uint64_t hours = minutes / 60 + (minutes % 60 >= 30 ? 1 : 0);
+
+    if (ns == 0) {
+        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "0 s");
+    } else if (ns < NS_PER_US) {
+        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "<1 us");
+    } else if (ns < NS_PER_MS - NS_PER_US / 2) {
+        units_with(buffer, ns, NS_PER_US, "us");
+    } else if (ns < NS_PER_S - NS_PER_MS / 2) {
+        units_with(buffer, ns, NS_PER_MS, "ms");
+    } else if (ns < 60 * NS_PER_S - NS_PER_S / 20) {
+        units_with(buffer, ns, NS_PER_S, "s");
+    } else if (seconds < 3600) {
+        two_units(buffer, seconds, 60, "min", "s");
+    } else if (minutes < 24 * 60) {
+        two_units(buffer, minutes, 60, "h", "min");
+    } else if (hours < 1000) { // slot time, mostly, which is counted in slot-hours
+        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%" PRIu64 " h", hours);
+    } else {
+        two_units(buffer, hours, 24, "d", "h");
+    }
 }
 
 const char *results_duration(char buffer[RESULTS_UNITS_SIZE], int64_t ns)
 {
-    char text[SCENARIO_AMOUNT_TEXT];
+    char positive[RESULTS_UNITS_SIZE];
 
-    scenario_amount_duration(ns, text);
-    (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%.31s", text);
+    duration(positive, ns < 0 ? 0 - (uint64_t)ns : (uint64_t)ns);
+    (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%s%.30s", ns < 0 ? "-" : "", positive);
     return buffer;
 }
 
-const char *results_size(char buffer[RESULTS_UNITS_SIZE], uint64_t bytes)
+static const char *size_in(char *buffer, uint64_t bytes, const char *const units[5])
 {
-    static const char *const units[] = {"B", "KiB", "MiB", "GiB", "TiB"};
     uint32_t unit = 0;
 
     while (unit < 4 && bytes >> (10 * (unit + 1)) > 0) {
@@ -36,6 +111,16 @@ const char *results_size(char buffer[RESULTS_UNITS_SIZE], uint64_t bytes)
     }
     units_with(buffer, bytes, UINT64_C(1) << (10 * unit), units[unit]);
     return buffer;
+}
+
+const char *results_size(char buffer[RESULTS_UNITS_SIZE], uint64_t bytes)
+{
+    return size_in(buffer, bytes, (const char *const[]){"B", "KiB", "MiB", "GiB", "TiB"});
+}
+
+const char *results_size_as_input(char buffer[RESULTS_UNITS_SIZE], uint64_t bytes)
+{
+    return size_in(buffer, bytes, (const char *const[]){"b", "kb", "mb", "gb", "tb"});
 }
 
 const char *results_slot_time(char buffer[RESULTS_UNITS_SIZE], int64_t ns)

@@ -17,6 +17,8 @@ const char *results_duration(char buffer[RESULTS_UNITS_SIZE], int64_t ns);
 const char *results_slot_time(char buffer[RESULTS_UNITS_SIZE], int64_t ns);
 // "0 B", "1.23 MiB".
 const char *results_size(char buffer[RESULTS_UNITS_SIZE], uint64_t bytes);
+// "0 b", "1.23 mb", as in scenario files.
+const char *results_size_as_input(char buffer[RESULTS_UNITS_SIZE], uint64_t bytes);
 // "312", "12,345", "123 k", "1.23 million".
 const char *results_count(char buffer[RESULTS_UNITS_SIZE], uint64_t count);
 // "0 USD", "0.00231 USD".

@@ -7,8 +7,7 @@
 
 static void put_lines(struct results_json *json, const struct fleet_answer *a)
 {
-    results_json_key(json, "lines");
-    results_json_array(json);
+    results_json_put_array(json, "lines");
     for (uint32_t i = 0; i < a->advice->plan.n_findings; i++) {
         const struct hazard_finding *finding = &a->advice->plan.findings[i];
         for (uint32_t k = 0; k < finding->fix.n_options; k++) {
@@ -27,8 +26,7 @@ static void put_lines(struct results_json *json, const struct fleet_answer *a)
 
 static void put_case(struct results_json *json, const char *key, const struct fleet_case *one)
 {
-    results_json_key(json, key);
-    results_json_object(json);
+    results_json_put_object(json, key);
     results_json_put_u64(json, "unfinished", one->unfinished);
     results_json_put_u64(json, "wrong_output", one->wrong_output);
     results_json_put_i64(json, results_cost_name(RESULTS_COST_EFFECTIVE_DELAY), one->delay_ns);
@@ -57,8 +55,7 @@ static void put_job(struct results_json *json, const struct fleet_answer *a,
 
 static void put_harms(struct results_json *json, const struct fleet_answer *a)
 {
-    results_json_key(json, "harmful");
-    results_json_array(json);
+    results_json_put_array(json, "harmful");
     for (uint32_t i = 0; i < a->n_harms; i++) {
         const struct fleet_harm *harm = &a->harms[i];
 
@@ -75,8 +72,7 @@ static void put_left_out(struct results_json *json, const struct fleet_answer *a
 {
     uint32_t others = 0;
 
-    results_json_key(json, "left_out");
-    results_json_array(json);
+    results_json_put_array(json, "left_out");
     for (uint32_t i = 0; i < a->n_jobs; i++) {
         others += a->jobs[i].facts.state == FLEET_OTHER ? 1 : 0;
         if (a->jobs[i].facts.state == FLEET_OUT) {
@@ -94,8 +90,7 @@ void fleet_json(const struct fleet_answer *a, struct results_text *text)
 {
     struct results_json json;
 
-    results_json_init(&json, text);
-    results_json_object(&json);
+    results_json_begin(&json, text);
     results_json_put_u64(&json, "schema", 1);
     results_json_put_string(&json, "recoup", a->advice->job.input.version);
     results_json_put_string(&json, "folder", a->folder);
@@ -110,14 +105,12 @@ void fleet_json(const struct fleet_answer *a, struct results_text *text)
     advice_effects_json(a->advice, &json);
     put_lines(&json, a);
     advice_caveats_json(a->advice, &json);
-    results_json_key(&json, "jobs");
-    results_json_array(&json);
+    results_json_put_array(&json, "jobs");
     for (uint32_t i = 0; i < a->n_order; i++) {
         put_job(&json, a, &a->jobs[a->order[i]]);
     }
     results_json_end_array(&json);
     put_harms(&json, a);
     put_left_out(&json, a);
-    results_json_end_object(&json);
-    results_text_char(text, '\n');
+    results_json_end(&json);
 }

@@ -217,8 +217,7 @@ void outcome_print_remedies(struct outcome *outcome, struct results_text *text)
 
 void outcome_causes_json(const struct outcome *outcome, struct results_json *json)
 {
-    results_json_key(json, "causes");
-    results_json_array(json);
+    results_json_put_array(json, "causes");
     for (uint32_t i = 0; i < outcome->n_causes; i++) {
         const struct outcome_cause *cause = &outcome->causes[i];
 
@@ -240,21 +239,10 @@ void outcome_causes_json(const struct outcome *outcome, struct results_json *jso
     results_json_end_array(json);
 }
 
-static void put_known(struct results_json *json, const char *key, bool is_known, int64_t value)
-{
-    results_json_key(json, key);
-    if (is_known) {
-        results_json_i64(json, value);
-    } else {
-        results_json_null(json);
-    }
-}
-
 void outcome_remedies_json(struct outcome *outcome, struct results_json *json)
 {
     results_json_put_string(json, "remedy", results_text_string(&outcome->advice));
-    results_json_key(json, "settings");
-    results_json_object(json);
+    results_json_put_object(json, "settings");
     for (uint32_t i = 0; i < outcome->plan.n_findings; i++) {
         const struct hazard_fix *fix = &outcome->plan.findings[i].fix;
 
@@ -277,16 +265,16 @@ void outcome_json(struct outcome *outcome, const struct story *story, const stru
     results_json_put_bool(json, "end_is_known", !outcome->is_open);
     results_json_put_bool(json, "hangs", outcome->hangs);
     results_json_put_string(json, "reason", outcome->reason);
-    put_known(json, "started_at_ms", !run->begins_late, story->events[run->first].at_ms);
+    results_json_put_optional(json, "started_at_ms", !run->begins_late,
+                              story->events[run->first].at_ms);
     results_json_put_i64(json, "last_seen_at_ms", run->end_ms);
-    put_known(json, "slot_time_ms", outcome->knows_lost_work, run->slot_ms);
-    put_known(json, "lost_work_ms", outcome->knows_lost_work, outcome->lost_ms);
+    results_json_put_optional(json, "slot_time_ms", outcome->knows_lost_work, run->slot_ms);
+    results_json_put_optional(json, "lost_work_ms", outcome->knows_lost_work, outcome->lost_ms);
     results_json_put_bool(json, "lost_work_is_lower_bound", outcome->is_at_least);
     results_json_put_bool(json, "lost_work_is_upper_bound",
                           outcome->silence != NULL && !outcome->is_at_least);
     results_json_put_i64(json, "stalled_ms", run->stalls.total_ms);
-    results_json_key(json, "failovers");
-    results_json_array(json);
+    results_json_put_array(json, "failovers");
     for (uint32_t i = 0; i < run->n_failovers; i++) {
         results_json_u64(json, run->first_failover + i);
     }

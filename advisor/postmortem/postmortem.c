@@ -234,8 +234,7 @@ static void put_failover(struct results_text *page, const struct story *story,
 static void json_causes(struct results_json *json, const struct story *story,
                         const struct judge_verdict *v)
 {
-    results_json_key(json, "causes");
-    results_json_array(json);
+    results_json_put_array(json, "causes");
     for (uint32_t i = 0; i < v->n_causes; i++) {
         const struct judge_cause *cause = &v->causes[i];
         const struct story_event *e =
@@ -248,8 +247,7 @@ static void json_causes(struct results_json *json, const struct story *story,
         results_json_put_string(json, "file",
                                 e == NULL ? NULL : story->processes[e->file].file);
         results_json_put_u64(json, "line", e == NULL ? 0 : e->line);
-        results_json_key(json, "settings");
-        results_json_object(json);
+        results_json_put_object(json, "settings");
         for (uint32_t k = 0; k < cause->finding.fix.n_options; k++) {
             results_json_put_string(json, cause->finding.fix.options[k].key,
                                     cause->finding.fix.options[k].value);
@@ -410,8 +408,7 @@ static void put_story(struct results_text *page, const struct story *story,
 
 static void json_traces(struct results_json *json, const struct story *story)
 {
-    results_json_key(json, "traces");
-    results_json_array(json);
+    results_json_put_array(json, "traces");
     for (uint32_t i = 0; i < count_used_traces(story); i++) {
         struct outcome outcome;
 
@@ -433,10 +430,8 @@ static void json_story(struct results_text *page, const struct story *story,
     struct results_json json;
     struct outcome outcome;
 
-    results_json_init(&json, page);
-    results_json_object(&json);
-    results_json_key(&json, "jobs");
-    results_json_array(&json);
+    results_json_begin(&json, page);
+    results_json_put_array(&json, "jobs");
     for (uint32_t i = 0; i < story->n_runs; i++) {
         outcome_of_run(&outcome, story, &story->runs[i]);
         outcome_json(&outcome, story, &story->runs[i], &json);
@@ -451,14 +446,12 @@ static void json_story(struct results_text *page, const struct story *story,
     if (count_used_traces(story) > 0) {
         json_traces(&json, story);
     }
-    results_json_key(&json, "failovers");
-    results_json_array(&json);
+    results_json_put_array(&json, "failovers");
     for (uint32_t i = 0; i < story->n_failovers; i++) {
         json_failover(&json, story, &story->failovers[i], prediction(predicted, i));
     }
     results_json_end_array(&json);
-    results_json_end_object(&json);
-    results_text_char(page, '\n');
+    results_json_end(&json);
 }
 
 // A crash of which nothing is told, as the log of the JobManager that died is missing.

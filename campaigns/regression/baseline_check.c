@@ -291,8 +291,7 @@ void results_baseline_check_json(const struct results_baseline_check *check,
     results_json_put_bool(json, "equal", check->equal);
     results_json_put_bool(json, "fails", check->fails);
     results_json_put_string(json, "change", change_word(check));
-    results_json_key(json, "layers");
-    results_json_array(json);
+    results_json_put_array(json, "layers");
     for (uint32_t i = 0; i < SIM_LAYER_COUNT; i++) {
         if ((check->layers >> i & 1) != 0) {
             char name[8];
@@ -310,8 +309,7 @@ void results_baseline_check_json(const struct results_baseline_check *check,
         results_json_put_i64(json, "from_ns", check->window_from_ns);
         results_json_put_i64(json, "to_ns", check->window_to_ns);
     }
-    results_json_key(json, "metrics");
-    results_json_array(json);
+    results_json_put_array(json, "metrics");
     for (uint32_t i = 0; i < check->n_changes; i++) {
         change_json(&check->changes[i], json);
     }

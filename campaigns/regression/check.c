@@ -279,8 +279,7 @@ static void tell_crash(struct campaign_check_item *item, const struct campaign_o
                             outcome->exit_code, outcome->errors,
                             outcome->errors[0] != '\0' ? "\n" : "");
     }
-    results_json_init(&json, &report->json);
-    results_json_object(&json);
+    results_json_begin(&json, &report->json);
     results_json_put_string(&json, "path", item->file->path);
     results_json_put_string(&json, "name", item->name);
     results_json_put_string(&json, "status", "failed");

@@ -127,12 +127,10 @@ void results_check_json(const struct results_check_case *cases, uint32_t count, 
                         struct results_text *text)
 {
     struct counts n = count_all(cases, count);
-    struct results_json json;
     bool first = true;
 
     results_text_add(text, "{\"schema\":1,\"recoup\":");
-    results_json_init(&json, text);
-    results_json_string(&json, version);
+    util_json_quote(text, version);
     results_text_format(text,
                         ",\"passed\":%" PRIu32 ",\"failed\":%" PRIu32 ",\"skipped\":%" PRIu32
                         ",\"not_run\":%" PRIu32 ",\"no_baseline\":%" PRIu32 ",\"scenarios\":[",

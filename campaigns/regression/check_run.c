@@ -189,8 +189,7 @@ static void run_json(const struct results_trail *trail, uint32_t code,
     if (trail->metrics != NULL) {
         results_json_put_string(json, "state", model_job_state_name(trail->state));
         results_json_put_u64(json, "events", trail->total);
-        results_json_key(json, "fingerprint");
-        results_json_hex(json, trail->fingerprint, sizeof(trail->fingerprint));
+        results_json_put_hex(json, "fingerprint", trail->fingerprint, sizeof(trail->fingerprint));
     }
     results_json_key(json, "baseline");
     if (compared == NULL) {
@@ -315,13 +314,11 @@ static void begin_report(const struct campaign_check *check, struct campaign_che
                          struct results_json *json)
 {
     campaign_check_load(check, item);
-    results_json_init(json, &item->report.json);
-    results_json_object(json);
+    results_json_begin(json, &item->report.json);
     results_json_put_string(json, "path", item->file->path);
     results_json_put_string(json, "name", item->scenario.name);
     results_json_put_string(json, "baseline", item->has_baseline ? item->baseline_path : NULL);
-    results_json_key(json, "runs");
-    results_json_array(json);
+    results_json_put_array(json, "runs");
 }
 
 // No run shows the effect of these options, so a change is a warning, or fails with --strict.

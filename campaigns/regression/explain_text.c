@@ -210,21 +210,16 @@ static void trace_time(struct results_text *text, const char *key, int64_t ns)
 
 static void trace_string(struct results_text *text, const char *key, const char *value)
 {
-    struct results_json json;
-
     results_text_format(text, ",\"%s\":", key);
-    results_json_init(&json, text);
-    results_json_string(&json, value);
+    util_json_quote(text, value);
 }
 
 static void trace_process(struct results_text *text, bool *first, int process, const char *name)
 {
     trace_begin(text, first, "M", process);
     results_text_add(text, ",\"name\":\"process_name\",\"args\":{\"name\":");
-    struct results_json json;
 
-    results_json_init(&json, text);
-    results_json_string(&json, name);
+    util_json_quote(text, name);
     results_text_add(text, "}}");
 }
 

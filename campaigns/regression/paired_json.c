@@ -13,17 +13,14 @@ static void put_shift(const struct results_shift *shift, struct results_json *js
 
 static void put_outcomes(const struct campaign_paired_type *type, struct results_json *json)
 {
-    results_json_key(json, "failed_runs");
-    results_json_object(json);
+    results_json_put_object(json, "failed_runs");
     put_shift(&type->comparison.bad, json);
     results_json_put_string(json, "rating",
                             campaign_rating_name(type->ratings[SCENARIO_MEASURE_OUTCOME]));
     results_json_end_object(json);
-    results_json_key(json, "outcomes");
-    results_json_object(json);
+    results_json_put_object(json, "outcomes");
     for (enum model_outcome k = MODEL_OUTCOME_FAILED; k < MODEL_OUTCOME_COUNT; k++) {
-        results_json_key(json, model_outcome_name(k));
-        results_json_object(json);
+        results_json_put_object(json, model_outcome_name(k));
         results_json_put_u64(json, "before", campaign_paired_count(type, k, false));
         results_json_put_u64(json, "after", campaign_paired_count(type, k, true));
         results_json_end_object(json);
@@ -36,8 +33,7 @@ static void put_cost(const struct campaign_paired_type *type, enum scenario_meas
 {
     const struct results_difference *cost = campaign_paired_cost(type, measure);
 
-    results_json_key(json, results_cost_name(campaign_sample_cost(measure)));
-    results_json_object(json);
+    results_json_put_object(json, results_cost_name(campaign_sample_cost(measure)));
     results_json_put_i64(json, "before", campaign_paired_round(cost->baseline_mean));
     results_json_put_i64(json, "after", campaign_paired_round(cost->baseline_mean + cost->mean));
     results_json_put_i64(json, "change_low_95", campaign_paired_round(cost->interval.low));
@@ -62,8 +58,7 @@ static void put_type(const struct campaign_paired *paired, const struct campaign
     if (type->type == SCENARIO_FAILURE_NONE) {
         put_cost(type, SCENARIO_MEASURE_DURATION, type->ratings[SCENARIO_MEASURE_DURATION], json);
     }
-    results_json_key(json, "causes");
-    results_json_array(json);
+    results_json_put_array(json, "causes");
     enum model_root_cause roots[MODEL_ROOT_COUNT];
     uint32_t n = results_causes_sort(&type->causes, roots);
     for (uint32_t i = 0; i < n && roots[i] != MODEL_ROOT_UNKNOWN; i++) {
@@ -77,13 +72,11 @@ static void put_type(const struct campaign_paired *paired, const struct campaign
 
 static void put_types(const struct campaign_paired *paired, struct results_json *json)
 {
-    results_json_key(json, "failures");
-    results_json_object(json);
+    results_json_put_object(json, "failures");
     for (uint32_t i = 0; i < paired->n_types; i++) {
         const struct campaign_paired_type *type = &paired->types[i];
 
-        results_json_key(json, scenario_failure_info(type->type)->name);
-        results_json_object(json);
+        results_json_put_object(json, scenario_failure_info(type->type)->name);
         results_json_put_string(json, "rating", campaign_rating_name(campaign_paired_rating(type)));
         put_type(paired, type, type->type == paired->io_type, json);
         if (type->type == SCENARIO_FAILURE_PAUSED) {
@@ -107,8 +100,7 @@ void campaign_paired_json(const struct campaign_paired *paired, struct results_j
     results_json_put_bool(json, "disables_recovery", paired->disables_recovery);
     put_type(paired, &paired->types[SCENARIO_FAILURE_KILLED], true, json);
     put_types(paired, json);
-    results_json_key(json, "new_known_issues");
-    results_json_array(json);
+    results_json_put_array(json, "new_known_issues");
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         if (campaign_paired_brings_in(paired, hazard_at(i))) {
             results_json_string(json, hazard_at(i)->name);

@@ -201,8 +201,7 @@ static void dump_json(struct log *log, const struct event_record *r)
 {
     struct results_json *json = &log->json;
 
-    results_json_init(json, log->text);
-    results_json_object(json);
+    results_json_begin(json, log->text);
     results_json_put_string(json, "kind", r->damage == EVENT_SOUND ? "record" : "damage");
     results_json_put_string(json, "file", r->file);
     results_json_put_u64(json, "offset", r->offset);
@@ -226,8 +225,7 @@ static void dump_json(struct log *log, const struct event_record *r)
         results_json_put_u64(json, "snapshot_bytes", r->snapshot_bytes);
         results_json_put_bool(json, "recovery_point", r->recovery_point);
     } else if (r->damage == EVENT_SOUND) {
-        results_json_key(json, "subtasks");
-        results_json_array(json);
+        results_json_put_array(json, "subtasks");
         for (uint32_t i = 0; i < r->n_resets; i++) {
             results_json_object(json);
             results_json_put_u64(json, "stage", r->resets[i].stage);
@@ -236,8 +234,7 @@ static void dump_json(struct log *log, const struct event_record *r)
         }
         results_json_end_array(json);
     }
-    results_json_end_object(json);
-    results_text_char(log->text, '\n');
+    results_json_end(json);
 }
 
 static void drain(struct log *log)
@@ -268,14 +265,12 @@ static void put_file(struct log *log, const struct event_file *file)
                             file->size);
         return;
     }
-    results_json_init(&log->json, log->text);
-    results_json_object(&log->json);
+    results_json_begin(&log->json, log->text);
     results_json_put_string(&log->json, "kind", "file");
     results_json_put_string(&log->json, "file", file->name);
     results_json_put_u64(&log->json, "bytes", file->size);
     results_json_put_string(&log->json, "framing", "java");
-    results_json_end_object(&log->json);
-    results_text_char(log->text, '\n');
+    results_json_end(&log->json);
 }
 
 static void log_release(struct log *log)
@@ -411,8 +406,7 @@ static void verdict_json(struct log *log, uint64_t finished, uint64_t counted)
     results_json_put_u64(json, "counted", counted);
     results_json_put_bool(json, "wiped", log->wiped);
     results_json_put_bool(json, "hangs", hangs(log, counted));
-    results_json_key(json, "stages");
-    results_json_array(json);
+    results_json_put_array(json, "stages");
     for (uint32_t i = 0; i < json_object_size(log->scan.stages); i++) {
         results_json_object(json);
         results_json_put_string(json, "vertex", log->stages[i].vertex);
@@ -449,10 +443,8 @@ enum results_flink_log results_flink_log_verify(const char *folder, bool json,
     uint64_t counted = 0;
 
     if (json) {
-        results_json_init(&log.json, page);
-        results_json_object(&log.json);
-        results_json_key(&log.json, "findings");
-        results_json_array(&log.json);
+        results_json_begin(&log.json, page);
+        results_json_put_array(&log.json, "findings");
     }
     good = good && weigh(&log, &finished, &counted);
     if (good) {

@@ -139,8 +139,7 @@ static void put_json(const struct recovery *r, struct results_text *page)
 {
     struct results_json json;
 
-    results_json_init(&json, page);
-    results_json_object(&json);
+    results_json_begin(&json, page);
     results_json_put_string(&json, "result", r->counts.wiped   ? "failed"
                                             : r->counts.hangs ? "hangs"
                                                               : "recovered");
@@ -148,8 +147,7 @@ static void put_json(const struct recovery *r, struct results_text *page)
     results_json_put_u64(&json, "damages", r->counts.damages);
     results_json_put_u64(&json, "finished", r->counts.finished);
     results_json_put_u64(&json, "kept", r->kept);
-    results_json_key(&json, "stages");
-    results_json_array(&json);
+    results_json_put_array(&json, "stages");
     for (uint32_t i = 0; i < r->counts.n_stages; i++) {
         results_json_object(&json);
         results_json_put_string(&json, "vertex", r->counts.stages[i].vertex);
@@ -161,8 +159,7 @@ static void put_json(const struct recovery *r, struct results_text *page)
         results_json_end_object(&json);
     }
     results_json_end_array(&json);
-    results_json_end_object(&json);
-    results_text_char(page, '\n');
+    results_json_end(&json);
 }
 
 enum results_flink_recovery results_flink_log_recover(const char *folder,

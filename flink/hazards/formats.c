@@ -8,21 +8,10 @@
 #include "flink/hazards/check.h"
 #include "flink/hazards/print.h"
 
-static void put_line_number(struct results_json *json, const char *key, uint32_t line)
-{
-    results_json_key(json, key);
-    if (line != 0) {
-        results_json_u64(json, line);
-    } else {
-        results_json_null(json);
-    }
-}
-
 static void put_processes(struct results_json *json, const char *key, unsigned processes)
 {
     static const char *const names[] = {"jobmanager", "taskmanager", "client"};
-    results_json_key(json, key);
-    results_json_array(json);
+    results_json_put_array(json, key);
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
         if ((processes >> i & 1) != 0) {
             results_json_string(json, names[i]);
@@ -48,17 +37,17 @@ void hazard_option_json(const struct hazard_context *context, const struct hazar
     put_option(json, option);
     put_processes(json, "elsewhere", option->elsewhere);
     results_json_put_string(json, "text", text);
-    put_line_number(json, "replaces", replaces);
+    results_json_put_optional(json, "replaces", replaces != 0, replaces);
     results_json_put_string(json, "file", has_place ? hazard_path(context, block) : NULL);
     results_json_put_string(json, "place", has_place ? block->path : NULL);
-    put_line_number(json, "place_line", has_place ? block->line : 0);
+    uint32_t line = has_place ? block->line : 0;
+    results_json_put_optional(json, "place_line", line != 0, line);
     results_json_put_bool(json, "for_job", option->is_for_job);
 }
 
 void hazard_incomplete_json(const char *missing, struct results_json *json)
 {
-    results_json_key(json, "incomplete");
-    results_json_array(json);
+    results_json_put_array(json, "incomplete");
     if (missing != NULL) {
         results_json_string(json, missing);
     }
@@ -68,8 +57,7 @@ void hazard_incomplete_json(const char *missing, struct results_json *json)
 void hazard_fix_json(const struct hazard_context *context, const struct hazard_fix *fix,
                      const char *key, struct results_json *json)
 {
-    results_json_key(json, key);
-    results_json_array(json);
+    results_json_put_array(json, key);
     for (uint32_t i = 0; i < fix->n_options; i++) {
         results_json_object(json);
         if (context != NULL) {
@@ -85,8 +73,7 @@ void hazard_fix_json(const struct hazard_context *context, const struct hazard_f
 void hazard_suppressions_json(const struct hazard_context *context,
                               const struct hazard_report *plan, struct results_json *json)
 {
-    results_json_key(json, "suppressions");
-    results_json_array(json);
+    results_json_put_array(json, "suppressions");
     for (uint32_t i = 0; i < plan->n_findings; i++) {
         char comment[HAZARD_TEXT_SIZE];
         if (hazard_suppression_text(context, &plan->findings[i], comment)) {
@@ -158,12 +145,10 @@ static struct results_text message_of(const struct hazard_finding *finding)
 void hazard_cases_json(const struct hazard_case *cases, uint32_t n, struct results_text *text)
 {
     struct results_json json;
-    results_json_init(&json, text);
-    results_json_object(&json);
+    results_json_begin(&json, text);
     results_json_put_i64(&json, "schema", 1);
     results_json_put_string(&json, "recoup", RECOUP_VERSION);
-    results_json_key(&json, "configurations");
-    results_json_array(&json);
+    results_json_put_array(&json, "configurations");
     for (uint32_t i = 0; i < n; i++) {
         const struct hazard_report *report = &cases[i].report;
         results_json_object(&json);
@@ -173,8 +158,7 @@ void hazard_cases_json(const struct hazard_case *cases, uint32_t n, struct resul
         results_json_put_i64(&json, "errors", report->n_errors);
         results_json_put_i64(&json, "warnings", report->n_warnings);
         results_json_put_i64(&json, "rules_passed", report->n_passed);
-        results_json_key(&json, "findings");
-        results_json_array(&json);
+        results_json_put_array(&json, "findings");
         for (uint32_t k = 0; k < report->n_findings; k++) {
             results_json_object(&json);
             hazard_finding_json(&cases[i].context, &report->findings[k], &json);
@@ -184,30 +168,25 @@ void hazard_cases_json(const struct hazard_case *cases, uint32_t n, struct resul
         results_json_end_object(&json);
     }
     results_json_end_array(&json);
-    results_json_end_object(&json);
-    results_text_char(text, '\n');
+    results_json_end(&json);
 }
 
 // --- SARIF 2.1.0 ---------------------------------------------------------------------------------
 
 static void put_text(struct results_json *json, const char *key, const char *value)
 {
-    results_json_key(json, key);
-    results_json_object(json);
+    results_json_put_object(json, key);
     results_json_put_string(json, "text", value);
     results_json_end_object(json);
 }
 
 static void put_driver(struct results_json *json)
 {
-    results_json_key(json, "tool");
-    results_json_object(json);
-    results_json_key(json, "driver");
-    results_json_object(json);
+    results_json_put_object(json, "tool");
+    results_json_put_object(json, "driver");
     results_json_put_string(json, "name", "recoup");
     results_json_put_string(json, "version", RECOUP_VERSION);
-    results_json_key(json, "rules");
-    results_json_array(json);
+    results_json_put_array(json, "rules");
     for (uint32_t i = 0; i < hazard_count(); i++) {
         const struct hazard *rule = hazard_at(i);
         results_json_object(json);
@@ -234,17 +213,13 @@ static void put_uri(struct results_json *json, const char *path)
 
 static void put_location(struct results_json *json, const char *path, uint32_t line)
 {
-    results_json_key(json, "locations");
-    results_json_array(json);
+    results_json_put_array(json, "locations");
     results_json_object(json);
-    results_json_key(json, "physicalLocation");
-    results_json_object(json);
-    results_json_key(json, "artifactLocation");
-    results_json_object(json);
+    results_json_put_object(json, "physicalLocation");
+    results_json_put_object(json, "artifactLocation");
     put_uri(json, path);
     results_json_end_object(json);
-    results_json_key(json, "region");
-    results_json_object(json);
+    results_json_put_object(json, "region");
     results_json_put_i64(json, "startLine", line != 0 ? line : 1);
     results_json_end_object(json);
     results_json_end_object(json);
@@ -262,8 +237,7 @@ static void put_result(struct results_json *json, const struct hazard_finding *f
     results_text_release(&message);
     put_location(json, finding->path, finding->line);
     if (finding->accepted != NULL) {
-        results_json_key(json, "suppressions");
-        results_json_array(json);
+        results_json_put_array(json, "suppressions");
         results_json_object(json);
         results_json_put_string(json, "kind", "inSource");
         results_json_put_string(json, "justification", finding->accepted->reason);
@@ -276,16 +250,13 @@ static void put_result(struct results_json *json, const struct hazard_finding *f
 void hazard_cases_sarif(const struct hazard_case *cases, uint32_t n, struct results_text *text)
 {
     struct results_json json;
-    results_json_init(&json, text);
-    results_json_object(&json);
+    results_json_begin(&json, text);
     results_json_put_string(&json, "$schema", "https://json.schemastore.org/sarif-2.1.0.json");
     results_json_put_string(&json, "version", "2.1.0");
-    results_json_key(&json, "runs");
-    results_json_array(&json);
+    results_json_put_array(&json, "runs");
     results_json_object(&json);
     put_driver(&json);
-    results_json_key(&json, "results");
-    results_json_array(&json);
+    results_json_put_array(&json, "results");
     for (uint32_t i = 0; i < n; i++) {
         for (uint32_t k = 0; k < cases[i].report.n_findings; k++) {
             put_result(&json, &cases[i].report.findings[k]);
@@ -294,8 +265,7 @@ void hazard_cases_sarif(const struct hazard_case *cases, uint32_t n, struct resu
     results_json_end_array(&json);
     results_json_end_object(&json);
     results_json_end_array(&json);
-    results_json_end_object(&json);
-    results_text_char(text, '\n');
+    results_json_end(&json);
 }
 
 // --- GitHub --------------------------------------------------------------------------------------

@@ -72,10 +72,8 @@ static bool is_key_before(const void *left, const void *right, const void *conte
 
 static void put_string(struct results_text *config, const char *before, const char *string)
 {
-    struct results_json json;
     results_text_add(config, before);
-    results_json_init(&json, config);
-    results_json_string(&json, string);
+    util_json_quote(config, string);
 }
 
 // Returns false unless `entries` is a list of options.

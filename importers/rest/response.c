@@ -57,12 +57,10 @@ enum rest_status rest_parse(const struct rest_client *client, const char *base,
 
 void rest_archive_add(struct results_text *archive, const struct rest_answer *answer)
 {
-    struct results_json json;
     results_text_add(archive,
                      archive->size > 0 && archive->data[archive->size - 1] == '}' ? "," : "");
     results_text_format(archive, "{\"path\":\"%s\",\"json\":", answer->path);
-    results_json_init(&json, archive);
-    results_json_string(&json, answer->body);
+    util_json_quote(archive, answer->body);
     results_text_char(archive, '}');
 }
 

@@ -21,8 +21,7 @@ static void define_axis(const struct scenario_axis *axis, struct results_json *j
     results_json_put_string(json, "kind", results_axis_kind_name(axis->kind));
     results_json_put_string(json, "unit", axis->unit);
     results_json_put_bool(json, "sampled", axis->sampled);
-    results_json_key(json, "values");
-    results_json_array(json);
+    results_json_put_array(json, "values");
     for (uint32_t i = 0; i < axis->n_values; i++) {
         results_json_string(json, axis->values[i].text);
     }
@@ -52,17 +51,6 @@ static void define_replications(const struct scenario_replications *replications
     results_json_end_object(json);
 }
 
-static void define_strings(const char *key, const char *const *strings, uint32_t n,
-                           struct results_json *json)
-{
-    results_json_key(json, key);
-    results_json_array(json);
-    for (uint32_t i = 0; i < n; i++) {
-        results_json_string(json, strings[i]);
-    }
-    results_json_end_array(json);
-}
-
 static const char *label_of(const struct scenario_sweep *sweep, uint32_t point)
 {
     return point != SCENARIO_SWEEP_NO_POINT ? sweep->points[point].label : NULL;
@@ -70,8 +58,7 @@ static const char *label_of(const struct scenario_sweep *sweep, uint32_t point)
 
 static void define_reasons(const struct scenario_sweep *sweep, struct results_json *json)
 {
-    results_json_key(json, "reasons");
-    results_json_array(json);
+    results_json_put_array(json, "reasons");
     for (uint32_t i = 0; i < sweep->n_reasons; i++) {
         const struct scenario_reason *reason = &sweep->reasons[i];
 
@@ -92,8 +79,8 @@ static void define_origin(const struct scenario_sweep *sweep, struct results_jso
 {
     results_json_object(json);
     results_json_put_string(json, "scenario", sweep->scenario);
-    define_strings("set", sweep->sets, sweep->n_sets, json);
-    define_strings("fixes", sweep->fixes, sweep->n_fixes, json);
+    results_json_put_strings(json, "set", sweep->sets, sweep->n_sets);
+    results_json_put_strings(json, "fixes", sweep->fixes, sweep->n_fixes);
     results_json_put_string(json, "key", sweep->current_key);
     results_json_put_string(json, "current", label_of(sweep, sweep->current_point));
     results_json_put_string(json, "fixed", label_of(sweep, sweep->fixed_point));
@@ -114,12 +101,10 @@ void results_sweep_definition(const struct scenario_sweep *sweep, struct results
 {
     struct results_json json;
 
-    results_json_init(&json, text);
-    results_json_object(&json);
+    results_json_begin(&json, text);
     results_json_put_string(&json, "name", sweep->name);
     results_json_put_u64(&json, "points", sweep->n_points);
-    results_json_key(&json, "axes");
-    results_json_array(&json);
+    results_json_put_array(&json, "axes");
     for (uint32_t i = 0; i < sweep->n_axes; i++) {
         define_axis(&sweep->axes[i], &json);
     }

@@ -172,12 +172,10 @@ static void put_diagnosis(struct results_text *out, const struct scenario *scena
                           const struct model_result *result)
 {
     struct results_text sentences = {0};
-    struct results_json json;
 
     results_diagnosis_describe(&scenario->config, &result->diagnosis, &sentences);
     results_text_add(out, ",\"diagnosis\":");
-    results_json_init(&json, out);
-    results_json_string(&json, results_text_string(&sentences));
+    util_json_quote(out, results_text_string(&sentences));
     results_text_release(&sentences);
 }
 
@@ -185,10 +183,8 @@ static void put_errors(struct results_text *out, const struct scenario *scenario
 {
     struct results_json json;
 
-    results_json_init(&json, out);
-    results_json_object(&json);
-    results_json_key(&json, "errors");
-    results_json_array(&json);
+    results_json_begin(&json, out);
+    results_json_put_array(&json, "errors");
     for (uint32_t i = 0; i < scenario->n_errors; i++) {
         results_json_string(&json, scenario->errors[i].text);
     }

@@ -15,18 +15,16 @@
 
 static void put_settings(struct results_json *json, const struct results_play_page *page)
 {
-    results_json_key(json, "settings");
-    results_json_array(json);
+    results_json_put_array(json, "settings");
     for (uint32_t i = 0; i < page->n_settings; i++) {
         const struct results_play_setting *setting = &page->settings[i];
 
         results_json_object(json);
         results_json_put_string(json, "path", setting->path);
         results_json_put_u64(json, "now", setting->now);
-        results_json_key(json, "steps");
-        results_json_array(json);
-        for (uint32_t s = 0; s < RESULTS_PLAY_STEPS; s++) {
-            results_json_string(json, setting->steps[s]);
+        results_json_put_array(json, "steps");
+        for (uint32_t k = 0; k < RESULTS_PLAY_STEPS; k++) {
+            results_json_string(json, setting->steps[k]);
         }
         results_json_end_array(json);
         results_json_end_object(json);
@@ -41,8 +39,7 @@ static void put_advice(struct results_json *json, const struct results_play_page
     struct hazard_overrides overrides = {0};
     struct results_text reason = {0};
 
-    results_json_key(json, "reasons");
-    results_json_array(json);
+    results_json_put_array(json, "reasons");
     for (uint32_t i = 0; page->plan != NULL && i < page->plan->n_findings; i++) {
         const struct hazard_finding *finding = &page->plan->findings[i];
 
@@ -53,12 +50,7 @@ static void put_advice(struct results_json *json, const struct results_play_page
         results_text_clear(&reason);
     }
     results_json_end_array(json);
-    results_json_key(json, "advice");
-    results_json_array(json);
-    for (uint32_t i = 0; i < overrides.n_sets; i++) {
-        results_json_string(json, overrides.sets[i]);
-    }
-    results_json_end_array(json);
+    results_json_put_strings(json, "advice", overrides.sets, overrides.n_sets);
     hazard_overrides_release(&overrides);
     results_text_release(&reason);
 }
@@ -70,8 +62,7 @@ static void put_failures(struct results_json *json, const struct scenario *scena
     struct results_text set = {0};
 
     results_json_put_string(json, "failure", scenario_failure_info(failure.type)->name);
-    results_json_key(json, "failures");
-    results_json_array(json);
+    results_json_put_array(json, "failures");
     failure.at = "TIME";
     for (failure.type = 0; failure.type < SCENARIO_FAILURE_COUNT; failure.type++) {
         if (failure.type == SCENARIO_FAILURE_NONE) {
@@ -94,8 +85,7 @@ static void put_data(const struct results_play_page *page, struct results_text *
 {
     struct results_json json;
 
-    results_json_init(&json, text);
-    results_json_object(&json);
+    results_json_begin(&json, text);
     results_json_put_string(&json, "command", page->command);
     results_json_put_u64(&json, "seed", page->scenario->config.seed);
     results_json_put_bool(&json, "calm", page->scenario->config.n_faults == 0);

@@ -115,8 +115,7 @@ void results_play_snippets(const struct results_play_page *page, struct results_
     const struct hazard_context own = hazard_context_of_scenario(page->scenario);
     struct writer writer = {page->context != NULL ? page->context : &own, json};
 
-    results_json_key(json, "snippets");
-    results_json_array(json);
+    results_json_put_array(json, "snippets");
     for (uint32_t selection = 0; selection < 2U << page->n_settings; selection++) {
         struct hazard_report plan = {0};
 

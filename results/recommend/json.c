@@ -22,19 +22,9 @@ static bool is_count(const char *unit)
     return strcmp(unit, "count") == 0;
 }
 
-static void put_number(struct writer *w, const char *key, double value)
-{
-    results_json_key(&w->json, key);
-    if (isnan(value) || isinf(value) || value >= 9.2e18 || value <= -9.2e18) {
-        results_json_null(&w->json);
-    } else {
-        results_json_i64(&w->json, (int64_t)(value + (value < 0.0 ? -0.5 : 0.5)));
-    }
-}
-
 static void put_value(struct writer *w, const char *key, const char *unit, double value)
 {
-    put_number(w, key, is_count(unit) ? 1e3 * value : value);
+    results_json_put_rounded(&w->json, key, is_count(unit) ? 1e3 * value : value);
 }
 
 static void put_interval(struct writer *w, const char *prefix, const char *unit,
@@ -139,8 +129,8 @@ static void put_difference(struct writer *w, const struct recommend_difference *
     put_value(w, "mean", unit, d->mean);
     put_interval(w, "", unit, &d->t);
     put_interval(w, "bootstrap_", unit, &d->bootstrap);
-    put_number(w, "wilcoxon_ppm", 1e6 * d->wilcoxon);
-    put_number(w, "runs_independent", d->runs_independent);
+    results_json_put_rounded(&w->json, "wilcoxon_ppm", 1e6 * d->wilcoxon);
+    results_json_put_rounded(&w->json, "runs_independent", d->runs_independent);
     results_json_put_bool(&w->json, "excludes_zero", d->certain);
     results_json_put_bool(&w->json, "clear", d->clear);
     results_json_end_object(&w->json);
@@ -191,16 +181,16 @@ static void put_effects(struct writer *w)
         results_json_put_string(&w->json, "with",
                                 e->b == RESULTS_NO_FACTOR ? NULL : r->axes[e->b].name);
         results_json_put_u64(&w->json, "df", e->df);
-        put_number(w, "share_ppm", 1e6 * e->share);
-        put_number(w, "f_milli", 1e3 * e->f);
-        put_number(w, "p_ppm", 1e6 * e->p);
+        results_json_put_rounded(&w->json, "share_ppm", 1e6 * e->share);
+        results_json_put_rounded(&w->json, "f_milli", 1e3 * e->f);
+        results_json_put_rounded(&w->json, "p_ppm", 1e6 * e->p);
         results_json_end_object(&w->json);
     }
     for (uint32_t axis = 0; r->indices != NULL && axis < r->n_axes; axis++) {
         results_json_object(&w->json);
         results_json_put_string(&w->json, "axis", r->axes[axis].name);
-        put_number(w, "first_ppm", 1e6 * r->indices[axis].first);
-        put_number(w, "total_ppm", 1e6 * r->indices[axis].total);
+        results_json_put_rounded(&w->json, "first_ppm", 1e6 * r->indices[axis].first);
+        results_json_put_rounded(&w->json, "total_ppm", 1e6 * r->indices[axis].total);
         results_json_end_object(&w->json);
     }
     results_json_end_array(&w->json);
@@ -215,17 +205,17 @@ static void put_causes(struct writer *w)
     for (uint32_t i = 0; i < w->r->n_causes; i++) {
         results_json_object(&w->json);
         results_json_put_string(&w->json, "cause", model_cause_name(w->r->causes[i].cause));
-        put_number(w, "mean_ns", w->r->causes[i].ns);
+        results_json_put_rounded(&w->json, "mean_ns", w->r->causes[i].ns);
         results_json_put_string(&w->json, "remedy",
                                 recommend_remedy(remedy, w->r->causes[i].cause));
         results_json_end_object(&w->json);
     }
     results_json_end_array(&w->json);
-    put_number(w, "outage_mean_ns", w->r->outage);
+    results_json_put_rounded(&w->json, "outage_mean_ns", w->r->outage);
     results_json_key(&w->json, "outage_phases_mean_ns");
     results_json_object(&w->json);
     for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
-        put_number(w, model_phase_name((enum model_phase)p), w->r->phases[p]);
+        results_json_put_rounded(&w->json, model_phase_name((enum model_phase)p), w->r->phases[p]);
     }
     results_json_end_object(&w->json);
 }

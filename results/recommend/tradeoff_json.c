@@ -4,16 +4,6 @@
 #include "flink/hazards/print.h"
 #include "results/recommend/tradeoff.h"
 
-static void put_number(struct results_json *json, const char *key, double value)
-{
-    results_json_key(json, key);
-    if (isfinite(value)) {
-        results_json_i64(json, llround(value));
-    } else {
-        results_json_null(json);
-    }
-}
-
 static void put_setting(struct results_json *json, const struct survey *survey,
                         const struct tradeoff_column *column)
 {
@@ -35,11 +25,13 @@ static void put_setting(struct results_json *json, const struct survey *survey,
     results_outcomes_json(&point->outcomes, json);
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
         if (names[m] != NULL) {
-            put_number(json, names[m], point->all[m].n > 0 ? point->all[m].mean : RESULTS_UNKNOWN);
+            results_json_put_rounded(json, names[m],
+                                     point->all[m].n > 0 ? point->all[m].mean : RESULTS_UNKNOWN);
         }
     }
-    put_number(json, "heap_needed_bytes",
-               point->heap_needed_bytes > 0 ? (double)point->heap_needed_bytes : RESULTS_UNKNOWN);
+    results_json_put_rounded(json, "heap_needed_bytes",
+                             point->heap_needed_bytes > 0 ? (double)point->heap_needed_bytes
+                                                          : RESULTS_UNKNOWN);
     results_json_end_object(json);
 }
 

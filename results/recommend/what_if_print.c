@@ -418,16 +418,6 @@ void results_what_if_report(const struct results_what_if *w, const struct result
 
 // --- JSON ----------------------------------------------------------------------------------------
 
-static void put_rounded(struct results_json *json, const char *key, double value)
-{
-    results_json_key(json, key);
-    if (isfinite(value) && fabs(value) < 9.2e18) {
-        results_json_i64(json, llround(value));
-    } else {
-        results_json_null(json);
-    }
-}
-
 // In JSON, "unfinished" means that the change breaks any run, however many it rescues.
 static const char *effect_name(const struct results_outcome *outcome)
 {
@@ -453,11 +443,11 @@ static void put_difference(struct results_json *json, const struct results_what_
     double half = d->n > 1 ? results_t_half_width(d->sd, d->n, w->confidence_one) : RESULTS_UNKNOWN;
 
     results_json_object(json);
-    put_rounded(json, "mean", d->mean);
-    put_rounded(json, "low", d->mean - half);
-    put_rounded(json, "high", d->mean + half);
-    put_rounded(json, "low_95", d->interval.low);
-    put_rounded(json, "high_95", d->interval.high);
+    results_json_put_rounded(json, "mean", d->mean);
+    results_json_put_rounded(json, "low", d->mean - half);
+    results_json_put_rounded(json, "high", d->mean + half);
+    results_json_put_rounded(json, "low_95", d->interval.low);
+    results_json_put_rounded(json, "high_95", d->interval.high);
     results_json_put_bool(json, "clear", d->clear);
     results_json_end_object(json);
 }
@@ -520,8 +510,8 @@ void results_what_if_json(const struct results_what_if *w, struct results_text *
     results_json_end_array(&json);
     results_json_put_u64(&json, "asked", w->asked);
     results_json_put_u64(&json, "made", w->made);
-    put_rounded(&json, "confidence_ppb", 1e9 * w->confidence);
-    put_rounded(&json, "confidence_each_ppb", 1e9 * w->confidence_one);
+    results_json_put_rounded(&json, "confidence_ppb", 1e9 * w->confidence);
+    results_json_put_rounded(&json, "confidence_each_ppb", 1e9 * w->confidence_one);
     results_outcomes_json(&w->summary.outcomes, &json);
     results_json_key(&json, "changes");
     results_json_array(&json);

@@ -180,8 +180,7 @@ static void json_estimate(struct results_json *json, const char *key,
 static void json_axes(const struct survey *survey, const struct survey_point *point,
                       struct results_json *json)
 {
-    results_json_key(json, "axes");
-    results_json_object(json);
+    results_json_put_object(json, "axes");
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         uint32_t value = point->values[a];
 
@@ -209,8 +208,7 @@ static void json_estimates(const struct survey_point *point, unsigned filter,
         }
         json_estimate(json, names[m], &ended);
     }
-    results_json_key(json, "all_runs");
-    results_json_object(json);
+    results_json_put_object(json, "all_runs");
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
         if (m != SURVEY_DELAY && m != SURVEY_MAKESPAN) {
             json_estimate(json, names[m], &all[m]);
@@ -244,8 +242,7 @@ static void json_point(const struct survey *survey, uint32_t index, struct resul
                                SURVEY_NOT_HUNG, &difference);
         json_estimate(json, "lost_work_less_best_ns", &difference);
     }
-    results_json_key(json, "given_failover");
-    results_json_object(json);
+    results_json_put_object(json, "given_failover");
     json_estimates(point, SURVEY_WITH_FAILOVER, json);
     results_json_end_object(json);
     results_json_end_object(json);
@@ -269,12 +266,9 @@ static void json_run(const struct survey *survey, sqlite3_stmt *row, struct resu
     for (uint32_t i = 0; i < VALUE_COLUMNS; i++) {
         int column = FIXED_COLUMNS + (int)i;
 
-        results_json_key(json, column_name(i));
-        if (sqlite3_column_type(row, column) == SQLITE_NULL) {
-            results_json_null(json);
-        } else {
-            results_json_i64(json, sqlite3_column_int64(row, column));
-        }
+        bool is_known = sqlite3_column_type(row, column) != SQLITE_NULL;
+        results_json_put_optional(json, column_name(i), is_known,
+                                  sqlite3_column_int64(row, column));
     }
     results_json_end_object(json);
 }
@@ -286,8 +280,7 @@ static void json_head(const struct survey *survey, struct results_json *json)
     results_json_put_string(json, "about", survey->about);
     results_json_put_string(json, "recoup", survey->versions);
     results_json_put_u64(json, "best", survey->best + UINT64_C(1));
-    results_json_key(json, "points");
-    results_json_array(json);
+    results_json_put_array(json, "points");
     for (uint32_t i = 0; i < survey->n_points; i++) {
         json_point(survey, i, json);
     }
@@ -299,17 +292,14 @@ int overview_json(struct survey *survey, struct results_text *text)
     struct results_statement s;
     struct results_json json;
 
-    results_json_init(&json, text);
-    results_json_object(&json);
+    results_json_begin(&json, text);
     json_head(survey, &json);
-    results_json_key(&json, "runs");
-    results_json_array(&json);
+    results_json_put_array(&json, "runs");
     prepare(survey, &s);
     while (results_statement_row(&s)) {
         json_run(survey, s.statement, &json);
     }
     results_json_end_array(&json);
-    results_json_end_object(&json);
-    results_text_char(text, '\n');
+    results_json_end(&json);
     return results_statement_release(&s);
 }

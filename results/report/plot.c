@@ -22,8 +22,7 @@ static const char *unit_of(enum results_quantity quantity)
 static void put_scale(struct results_json *json, const char *key, const char *title,
                       enum results_quantity quantity, bool logarithmic)
 {
-    results_json_key(json, key);
-    results_json_object(json);
+    results_json_put_object(json, key);
     results_json_put_string(json, "title", title);
     results_json_put_string(json, "unit", unit_of(quantity));
     results_json_put_bool(json, "log", logarithmic);
@@ -77,8 +76,7 @@ static void begin_series(struct results_json *json, const char *label)
 {
     results_json_object(json);
     results_json_put_string(json, "label", label);
-    results_json_key(json, "points");
-    results_json_array(json);
+    results_json_put_array(json, "points");
 }
 
 static void end_series(struct results_json *json)
@@ -102,8 +100,7 @@ void overview_plot_pareto(const struct survey *survey, enum survey_metric io,
     put_scale(&json, "x", fact->axis, fact->quantity, true);
     put_scale(&json, "y", survey_metric_fact(SURVEY_LOST_WORK)->axis, RESULTS_QUANTITY_SLOT_TIME,
               false);
-    results_json_key(&json, "series");
-    results_json_array(&json);
+    results_json_put_array(&json, "series");
     for (uint32_t kind = 0; kind < 4; kind++) {
         begin_series(&json, labels[kind]);
         for (uint32_t i = 0; i < survey->n_points; i++) {
@@ -130,16 +127,6 @@ void overview_plot_pareto(const struct survey *survey, enum survey_metric io,
     results_json_end_object(&json);
     embed(&data, text);
     results_text_release(&data);
-}
-
-static void put_axis_values(struct results_json *json, const struct survey_axis *axis)
-{
-    results_json_key(json, "values");
-    results_json_array(json);
-    for (uint32_t v = 0; v < axis->n_groups; v++) {
-        results_json_string(json, axis->group_texts[v]);
-    }
-    results_json_end_array(json);
 }
 
 static void put_axis_series(struct results_json *json, const struct figure_focus *focus,
@@ -184,9 +171,9 @@ void overview_plot_axis(const struct figure_focus *focus, uint32_t axis, uint32_
     begin(&json, "axis", survey->axes[axis].numeric);
     put_scale(&json, "x", survey_axis_title(&survey->axes[axis]), RESULTS_QUANTITY_PLAIN, false);
     put_scale(&json, "y", fact->axis, fact->quantity, false);
-    put_axis_values(&json, &survey->axes[axis]);
-    results_json_key(&json, "series");
-    results_json_array(&json);
+    results_json_put_strings(&json, "values", survey->axes[axis].group_texts,
+                             survey->axes[axis].n_groups);
+    results_json_put_array(&json, "series");
     for (uint32_t s = 0; s < n; s++) {
         put_axis_series(&json, focus, axis, series, s, metric, points);
     }
@@ -212,8 +199,7 @@ void overview_plot_curve(const struct survey *survey, enum survey_metric metric,
     put_scale(&json, "x", "time of the JobManager failure", RESULTS_QUANTITY_DURATION, false);
     put_scale(&json, "y", survey_metric_fact(metric)->axis, survey_metric_fact(metric)->quantity,
               false);
-    results_json_key(&json, "series");
-    results_json_array(&json);
+    results_json_put_array(&json, "series");
     if (every > 1) {
         results_text_format(&label, "1 of %u runs", every);
     } else {

@@ -206,8 +206,7 @@ void results_outcomes_explain(const struct results_outcomes *outcomes, struct re
 
 void results_outcomes_json(const struct results_outcomes *outcomes, struct results_json *json)
 {
-    results_json_key(json, "outcomes");
-    results_json_object(json);
+    results_json_put_object(json, "outcomes");
     for (uint32_t i = 0; i < MODEL_OUTCOME_COUNT; i++) {
         results_json_put_u64(json, model_outcome_name((enum model_outcome)i), outcomes->counts[i]);
     }
@@ -217,12 +216,8 @@ void results_outcomes_json(const struct results_outcomes *outcomes, struct resul
 
 void results_deadline_json(const struct results_summary *summary, struct results_json *json)
 {
-    results_json_key(json, "deadline_missed");
-    if (summary->deadline_ns > 0) {
-        results_json_u64(json, summary->deadline_missed);
-    } else {
-        results_json_null(json);
-    }
+    results_json_put_optional(json, "deadline_missed", summary->deadline_ns > 0,
+                              summary->deadline_missed);
 }
 
 static int order(double a, double b)

@@ -265,8 +265,8 @@ static void put_point(struct results_json *json, const struct results_crash_curv
                             model_job_state_name((enum model_job_state)record->facts.state));
     results_json_put_string(json, "outcome", model_outcome_name(results_record_outcome(record)));
     results_diagnosis_json(&record->facts.diagnosis, json);
-    results_json_key(json, "fingerprint");
-    results_json_hex(json, record->facts.fingerprint, sizeof(record->facts.fingerprint));
+    results_json_put_hex(json, "fingerprint", record->facts.fingerprint,
+                         sizeof(record->facts.fingerprint));
     for (size_t m = 0; m < DATA_METRICS; m++) {
         results_json_put_i64(json, results_cost_name(data_metrics[m]),
                              value_of(record, data_metrics[m]));
@@ -281,8 +281,7 @@ void results_crash_curve_json(const struct results_crash_curve *curve, struct re
 {
     struct results_json json;
 
-    results_json_init(&json, text);
-    results_json_object(&json);
+    results_json_begin(&json, text);
     results_json_put_u64(&json, "schema", 1);
     results_json_put_string(&json, "recoup", curve->version);
     results_json_put_string(&json, "scenario", curve->scenario->name);
@@ -293,14 +292,12 @@ void results_crash_curve_json(const struct results_crash_curve *curve, struct re
     results_json_put_u64(&json, "asked", curve->asked);
     results_json_put_u64(&json, "made", curve->n);
     results_outcomes_json(&curve->summary.outcomes, &json);
-    results_json_key(&json, "points");
-    results_json_array(&json);
+    results_json_put_array(&json, "points");
     for (uint32_t i = 0; i < curve->n; i++) {
         put_point(&json, curve, i);
     }
     results_json_end_array(&json);
-    results_json_end_object(&json);
-    results_text_char(text, '\n');
+    results_json_end(&json);
 }
 
 void results_crash_curve_csv(const struct results_crash_curve *curve, struct results_text *text)

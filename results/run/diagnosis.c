@@ -200,8 +200,7 @@ void results_causes_json(const struct results_causes *causes, struct results_jso
 {
     enum model_root_cause sorted[MODEL_ROOT_COUNT];
 
-    results_json_key(json, "causes");
-    results_json_array(json);
+    results_json_put_array(json, "causes");
     for (uint32_t i = 0, n = results_causes_sort(causes, sorted); i < n; i++) {
         results_json_object(json);
         results_json_put_string(json, "name", model_root_cause_name(sorted[i]));

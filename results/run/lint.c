@@ -169,8 +169,7 @@ void results_lint_text(const struct scenario *scenario, const struct results_lin
 static void write_messages(struct results_json *json, const char *key,
                            const struct scenario_message *messages, uint32_t n_messages)
 {
-    results_json_key(json, key);
-    results_json_array(json);
+    results_json_put_array(json, key);
     for (uint32_t i = 0; i < n_messages; i++) {
         results_json_object(json);
         results_json_put_string(json, "file", messages[i].file);
@@ -185,8 +184,7 @@ static void write_messages(struct results_json *json, const char *key,
 static void write_values(struct results_json *json, const struct scenario *scenario,
                          const struct results_lint_choice *choice)
 {
-    results_json_key(json, "values");
-    results_json_array(json);
+    results_json_put_array(json, "values");
     for (uint32_t i = 0; i < scenario->n_values; i++) {
         const struct scenario_value *value = &scenario->values[i];
 
@@ -239,8 +237,7 @@ static void write_advice(struct results_json *json, const struct scenario *scena
 {
     struct hazard_case found = find_hazards(scenario, today);
 
-    results_json_key(json, "advice");
-    results_json_array(json);
+    results_json_put_array(json, "advice");
     for (uint32_t i = 0; i < found.report.n_findings; i++) {
         const struct hazard_finding *finding = &found.report.findings[i];
         char number[HAZARD_NUMBER_SIZE];
@@ -263,8 +260,7 @@ void results_lint_json(const struct scenario *scenario, const struct results_lin
     bool valid = scenario->n_errors == 0;
     struct results_json json;
 
-    results_json_init(&json, text);
-    results_json_object(&json);
+    results_json_begin(&json, text);
     results_json_put_i64(&json, "schema", 1);
     results_json_put_bool(&json, "valid", valid);
     results_json_put_string(&json, "scenario", scenario->name);
@@ -273,12 +269,7 @@ void results_lint_json(const struct scenario *scenario, const struct results_lin
     write_messages(&json, "warnings", scenario->warnings, scenario->n_warnings);
     write_advice(&json, scenario, today);
     write_values(&json, scenario, choice);
-    results_json_key(&json, "not_modelled");
-    results_json_array(&json);
-    for (uint32_t i = 0; i < scenario->n_not_modelled; i++) {
-        results_json_string(&json, scenario->not_modelled[i]);
-    }
-    results_json_end_array(&json);
-    results_json_end_object(&json);
-    results_text_char(text, '\n');
+    results_json_put_strings(&json, "not_modelled", scenario->not_modelled,
+                             scenario->n_not_modelled);
+    results_json_end(&json);
 }

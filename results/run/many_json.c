@@ -8,27 +8,15 @@
 #include "results/run/many.h"
 #include "util/json.h"
 
-static void put_rounded(struct results_json *json, const char *key, double value)
-{
-    results_json_key(json, key);
-    if (isfinite(value) && fabs(value) < 9.2e18) {
-        results_json_i64(json, llround(value));
-    } else {
-        results_json_null(json);
-    }
-}
-
 void results_many_put_lost(struct results_json *json, const struct results_record *record)
 {
-    results_json_key(json, "lost_work_by_cause");
-    results_json_object(json);
+    results_json_put_object(json, "lost_work_by_cause");
     for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
         uint64_t attempts;
         int64_t ns = results_record_lost_ns(record, c, &attempts);
 
         if (ns > 0 || attempts > 0) {
-            results_json_key(json, model_cause_name((enum model_cause)c));
-            results_json_object(json);
+            results_json_put_object(json, model_cause_name((enum model_cause)c));
             results_json_put_i64(json, "ns", ns);
             results_json_put_u64(json, "attempts", attempts);
             results_json_end_object(json);
@@ -41,14 +29,10 @@ void results_many_put_lost(struct results_json *json, const struct results_recor
 static void put_effective_delay(struct results_json *json, const char *key,
                                 const struct results_record *record)
 {
-    int64_t delay_ns;
+    int64_t delay_ns = 0;
+    bool is_known = results_record_cost(record, RESULTS_COST_EFFECTIVE_DELAY, &delay_ns);
 
-    results_json_key(json, key);
-    if (results_record_cost(record, RESULTS_COST_EFFECTIVE_DELAY, &delay_ns)) {
-        results_json_i64(json, delay_ns);
-    } else {
-        results_json_null(json);
-    }
+    results_json_put_optional(json, key, is_known, delay_ns);
 }
 
 static void put_run(struct results_json *json, const struct results_record *record, uint64_t seed,
@@ -67,20 +51,15 @@ static void put_run(struct results_json *json, const struct results_record *reco
                             model_job_state_name((enum model_job_state)record->facts.state));
     results_json_put_string(json, "outcome", model_outcome_name(results_record_outcome(record)));
     results_diagnosis_json(&record->facts.diagnosis, json);
-    results_json_key(json, "fingerprint");
-    results_json_hex(json, record->facts.fingerprint, sizeof(record->facts.fingerprint));
+    results_json_put_hex(json, "fingerprint", record->facts.fingerprint,
+                         sizeof(record->facts.fingerprint));
     results_json_put_bool(json, "expectations_met", record->facts.expectations_met);
     (void)results_record_cost(record, RESULTS_COST_KEPT, &kept);
     results_json_put_i64(json, "finished_kept", kept);
-    results_json_key(json, "metrics");
-    results_json_object(json);
+    results_json_put_object(json, "metrics");
     for (uint32_t c = 0; c < RESULTS_COLUMN_COUNT; c++) {
-        results_json_key(json, results_column(c)->name);
-        if (record->facts.values[c].null) {
-            results_json_null(json);
-        } else {
-            results_json_i64(json, record->facts.values[c].value);
-        }
+        results_json_put_optional(json, results_column(c)->name, !record->facts.values[c].null,
+                                  record->facts.values[c].value);
     }
     put_effective_delay(json, "effective_delay_ns", record);
     put_effective_delay(json, "job_effective_delay_ns", record);
@@ -92,27 +71,24 @@ static void put_run(struct results_json *json, const struct results_record *reco
 static void put_metric(struct results_json *json, const struct results_spread *spread,
                        enum results_cost metric)
 {
-    results_json_key(json, results_cost_name(metric));
-    results_json_object(json);
+    results_json_put_object(json, results_cost_name(metric));
     results_json_put_u64(json, "n", spread->n);
-    put_rounded(json, "mean", spread->mean);
-    put_rounded(json, "sd", spread->sd);
-    put_rounded(json, "min", spread->n > 0 ? (double)spread->min : (double)NAN);
-    put_rounded(json, "p5", spread->p5);
-    put_rounded(json, "p50", spread->p50);
-    put_rounded(json, "p95", spread->p95);
-    put_rounded(json, "max", spread->n > 0 ? (double)spread->max : (double)NAN);
+    results_json_put_rounded(json, "mean", spread->mean);
+    results_json_put_rounded(json, "sd", spread->sd);
+    results_json_put_rounded(json, "min", spread->n > 0 ? (double)spread->min : (double)NAN);
+    results_json_put_rounded(json, "p5", spread->p5);
+    results_json_put_rounded(json, "p50", spread->p50);
+    results_json_put_rounded(json, "p95", spread->p95);
+    results_json_put_rounded(json, "max", spread->n > 0 ? (double)spread->max : (double)NAN);
     results_json_end_object(json);
 }
 
 static void put_causes(struct results_json *json, const struct results_many_summary *s)
 {
-    results_json_key(json, "lost_work_by_cause");
-    results_json_object(json);
+    results_json_put_object(json, "lost_work_by_cause");
     for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
         if (s->causes[c].runs > 0) {
-            results_json_key(json, model_cause_name((enum model_cause)c));
-            results_json_object(json);
+            results_json_put_object(json, model_cause_name((enum model_cause)c));
             results_json_put_u64(json, "runs", s->causes[c].runs);
             results_json_put_i64(json, "ns_total", s->causes[c].total_ns);
             results_json_put_u64(json, "attempts_total", s->causes[c].attempts);
@@ -125,8 +101,7 @@ static void put_causes(struct results_json *json, const struct results_many_summ
 static void put_findings(struct results_json *json, const struct results_many *many,
                          const struct results_many_summary *s)
 {
-    results_json_key(json, "findings");
-    results_json_array(json);
+    results_json_put_array(json, "findings");
     for (uint32_t i = 0; i < s->n_findings; i++) {
         const struct results_many_finding *f = &s->findings[i];
 
@@ -145,13 +120,11 @@ static void put_findings(struct results_json *json, const struct results_many *m
 static void put_summary(struct results_json *json, const struct results_many *many,
                         const struct results_many_summary *s)
 {
-    results_json_key(json, "summary");
-    results_json_object(json);
+    results_json_put_object(json, "summary");
     results_json_put_u64(json, "runs", s->n);
     results_outcomes_json(&s->overall.outcomes, json);
     results_deadline_json(&s->overall, json);
-    results_json_key(json, "states");
-    results_json_object(json);
+    results_json_put_object(json, "states");
     for (uint32_t i = MODEL_JOB_RUNNING; i <= MODEL_JOB_TIMEOUT; i++) {
         if (s->states[i] > 0) {
             results_json_put_u64(json, model_job_state_name((enum model_job_state)i), s->states[i]);
@@ -163,8 +136,7 @@ static void put_summary(struct results_json *json, const struct results_many *ma
     results_json_put_u64(json, "expectations_unmet", s->unmet);
     results_json_put_u64(json, "failures", s->failed);
     results_json_put_u64(json, "worst_seed", s->worst_seed);
-    results_json_key(json, "metrics");
-    results_json_object(json);
+    results_json_put_object(json, "metrics");
     for (uint32_t m = 0; m < RESULTS_COST_COUNT; m++) {
         put_metric(json, &s->overall.costs[m], (enum results_cost)m);
     }
@@ -179,8 +151,7 @@ void results_many_json(const struct results_many *many, const struct results_man
 {
     struct results_json json;
 
-    results_json_init(&json, text);
-    results_json_object(&json);
+    results_json_begin(&json, text);
     results_json_put_u64(&json, "schema", 1);
     results_json_put_string(&json, "recoup", many->version);
     results_json_put_string(&json, "scenario", many->scenario->name);
@@ -189,12 +160,10 @@ void results_many_json(const struct results_many *many, const struct results_man
     results_json_put_u64(&json, "asked", many->asked);
     results_json_put_u64(&json, "made", many->n);
     put_summary(&json, many, summary);
-    results_json_key(&json, "runs");
-    results_json_array(&json);
+    results_json_put_array(&json, "runs");
     for (uint32_t i = 0; i < many->n; i++) {
         put_run(&json, many->records[i], many->seeds[i], many->failures[i]);
     }
     results_json_end_array(&json);
-    results_json_end_object(&json);
-    results_text_char(text, '\n');
+    results_json_end(&json);
 }

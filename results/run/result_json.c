@@ -9,16 +9,6 @@
 
 #define RESULT_SCHEMA 1
 
-static void put_i64_or_null(struct results_json *json, const char *key, bool known, int64_t value)
-{
-    results_json_key(json, key);
-    if (known) {
-        results_json_i64(json, value);
-    } else {
-        results_json_null(json);
-    }
-}
-
 static void write_identity(const struct results_run *run, struct results_json *json)
 {
     static const char *const layers[] = {"F1", "F2", "F3", "F4", "F5", "F6"};
@@ -30,13 +20,10 @@ static void write_identity(const struct results_run *run, struct results_json *j
     results_json_put_string(json, "profile", results_scenario_profile(run->scenario));
     results_json_put_u64(json, "seed", run->scenario->config.seed);
     results_json_put_u64(json, "events", r->events);
-    results_json_key(json, "fingerprint");
-    results_json_hex(json, r->fingerprint, sizeof(r->fingerprint));
-    results_json_key(json, "fingerprint_layers");
-    results_json_object(json);
+    results_json_put_hex(json, "fingerprint", r->fingerprint, sizeof(r->fingerprint));
+    results_json_put_object(json, "fingerprint_layers");
     for (size_t i = 0; i < sizeof(r->layers) / sizeof(r->layers[0]); i++) {
-        results_json_key(json, layers[i]);
-        results_json_hex(json, r->layers[i], sizeof(r->layers[i]));
+        results_json_put_hex(json, layers[i], r->layers[i], sizeof(r->layers[i]));
     }
     results_json_end_object(json);
 }
@@ -47,17 +34,16 @@ static void write_job(const struct results_run *run, struct results_json *json)
     int64_t effective_ns;
     bool effective_known = results_run_effective_delay(run, &effective_ns);
 
-    results_json_key(json, "job");
-    results_json_object(json);
+    results_json_put_object(json, "job");
     results_json_put_string(json, "state", model_job_state_name(r->state));
     results_json_put_string(json, "outcome", model_outcome_name(model_result_outcome(r)));
     results_diagnosis_json(&r->diagnosis, json);
     results_json_put_i64(json, "makespan_ns", r->makespan_ns);
-    put_i64_or_null(json, "faultless_makespan_ns", run->faultless_known,
-                    run->faultless_makespan_ns);
-    put_i64_or_null(json, "delay_ns", run->faultless_known,
-                    r->makespan_ns - run->faultless_makespan_ns);
-    put_i64_or_null(json, "effective_delay_ns", effective_known, effective_ns);
+    results_json_put_optional(json, "faultless_makespan_ns", run->faultless_known,
+                              run->faultless_makespan_ns);
+    results_json_put_optional(json, "delay_ns", run->faultless_known,
+                              r->makespan_ns - run->faultless_makespan_ns);
+    results_json_put_optional(json, "effective_delay_ns", effective_known, effective_ns);
     results_json_put_u64(json, "tasks", r->tasks);
     results_json_put_u64(json, "attempts", r->attempts);
     results_json_put_u64(json, "tasks_rerun", r->tasks_rerun);
@@ -76,8 +62,7 @@ static void write_job(const struct results_run *run, struct results_json *json)
 // Over all stages; only causes that occurred.
 static void write_lost_work(const struct model_result *r, struct results_json *json)
 {
-    results_json_key(json, "lost_work_by_cause");
-    results_json_object(json);
+    results_json_put_object(json, "lost_work_by_cause");
     for (uint32_t cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
         struct model_lost sum = {0, 0};
 
@@ -90,8 +75,7 @@ static void write_lost_work(const struct model_result *r, struct results_json *j
         if (sum.attempts == 0 && sum.ns == 0) {
             continue;
         }
-        results_json_key(json, model_cause_name((enum model_cause)cause));
-        results_json_object(json);
+        results_json_put_object(json, model_cause_name((enum model_cause)cause));
         results_json_put_i64(json, "ns", sum.ns);
         results_json_put_u64(json, "attempts", sum.attempts);
         results_json_end_object(json);
@@ -101,16 +85,14 @@ static void write_lost_work(const struct model_result *r, struct results_json *j
 
 static void write_failovers(const struct model_result *r, struct results_json *json)
 {
-    results_json_key(json, "failovers");
-    results_json_array(json);
+    results_json_put_array(json, "failovers");
     for (uint32_t i = 0; i < r->n_failovers; i++) {
         const struct model_failover *f = &r->failovers[i];
 
         results_json_object(json);
         results_json_put_i64(json, "at_ns", f->at_ns);
         results_json_put_i64(json, "outage_ns", f->outage_ns);
-        results_json_key(json, "phases");
-        results_json_object(json);
+        results_json_put_object(json, "phases");
         for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
             results_json_put_i64(json, model_phase_name((enum model_phase)p), f->phase_ns[p]);
         }
@@ -126,8 +108,7 @@ static void write_failovers(const struct model_result *r, struct results_json *j
 
 static void write_event_store(const struct model_result *r, struct results_json *json)
 {
-    results_json_key(json, "event_store");
-    results_json_object(json);
+    results_json_put_object(json, "event_store");
     results_json_put_u64(json, "events", r->io.events);
     results_json_put_u64(json, "bytes", r->io.bytes);
     results_json_put_u64(json, "appends", r->io.appends);
@@ -146,16 +127,13 @@ static void write_io(const struct model_result *r, struct results_json *json)
         MODEL_STORAGE_SYNC,   MODEL_STORAGE_CLOSE,  MODEL_STORAGE_READ,
         MODEL_STORAGE_LIST,   MODEL_STORAGE_REMOVE, MODEL_STORAGE_MKDIR};
 
-    results_json_key(json, "io");
-    results_json_object(json);
+    results_json_put_object(json, "io");
     write_event_store(r, json);
-    results_json_key(json, "replay");
-    results_json_object(json);
+    results_json_put_object(json, "replay");
     results_json_put_u64(json, "bytes", r->io.replay_bytes);
     results_json_put_u64(json, "reads", r->io.replay_reads);
     results_json_end_object(json);
-    results_json_key(json, "requests");
-    results_json_object(json);
+    results_json_put_object(json, "requests");
     for (size_t i = 0; i < sizeof(ops) / sizeof(ops[0]); i++) {
         results_json_put_u64(json, model_storage_op_name(ops[i]), r->io.requests[ops[i]]);
     }
@@ -168,8 +146,7 @@ static void write_io(const struct model_result *r, struct results_json *json)
 
 static void write_protection(const struct model_result *r, struct results_json *json)
 {
-    results_json_key(json, "protection");
-    results_json_object(json);
+    results_json_put_object(json, "protection");
     results_json_put_i64(json, "recording_ns", r->recording_ns);
     results_json_put_i64(json, "unprotected_ns", r->unprotected_ns);
     results_json_end_object(json);
@@ -185,23 +162,20 @@ static void write_jobmanager(const struct model_result *r, struct results_json *
                  {"heap_replayed_bytes", r->jobmanager.heap_replayed_bytes},
                  {"heap_limit_bytes", r->jobmanager.heap_limit_bytes}};
 
-    results_json_key(json, "jobmanager");
-    results_json_object(json);
+    results_json_put_object(json, "jobmanager");
     for (size_t i = 0; i < sizeof(sizes) / sizeof(sizes[0]); i++) {
-        put_i64_or_null(json, sizes[i].key, sizes[i].bytes != 0, (int64_t)sizes[i].bytes);
+        results_json_put_optional(json, sizes[i].key, sizes[i].bytes != 0, (int64_t)sizes[i].bytes);
     }
     results_json_put_u64(json, "partition_report_bytes", r->jobmanager.partition_report_bytes);
     results_json_end_object(json);
-    results_json_key(json, "taskmanager");
-    results_json_object(json);
+    results_json_put_object(json, "taskmanager");
     results_json_put_u64(json, "shuffle_peak_bytes", r->shuffle_peak_bytes);
     results_json_end_object(json);
 }
 
 static void write_faults(const struct results_run *run, struct results_json *json)
 {
-    results_json_key(json, "faults");
-    results_json_array(json);
+    results_json_put_array(json, "faults");
     for (uint32_t i = 0; i < run->result->n_fired; i++) {
         const struct model_fired *fired = &run->result->fired[i];
         const struct model_fault *fault = &run->scenario->config.faults[fired->fault];
@@ -211,7 +185,7 @@ static void write_faults(const struct results_run *run, struct results_json *jso
         results_json_put_string(json, "name", fault->name);
         results_json_put_string(json, "kind", results_fault_kind_name(fault));
         results_json_put_string(json, "target", results_fault_target(target, fault, fired));
-        put_i64_or_null(json, "at_ns", fired->fired, fired->at_ns);
+        results_json_put_optional(json, "at_ns", fired->fired, fired->at_ns);
         results_json_put_bool(json, "fired", fired->fired);
         results_json_put_u64(json, "times", fired->times);
         results_json_end_object(json);
@@ -225,8 +199,7 @@ static void write_findings(const struct results_run *run, struct results_json *j
 
     struct hazard_context context;
 
-    results_json_key(json, "findings");
-    results_json_array(json);
+    results_json_put_array(json, "findings");
     for (uint32_t i = 0; i < r->n_findings; i++) {
         const struct model_finding *f = &r->findings[i];
 
@@ -267,21 +240,19 @@ static void write_bound(const struct scenario_outcome *outcome, struct results_j
 
     results_json_put_string(json, "bound", bound_name(expectation->bound));
     if (expectation->bound == SCENARIO_BETWEEN) {
-        results_json_key(json, "limit");
-        results_json_array(json);
+        results_json_put_array(json, "limit");
         results_json_i64(json, expectation->a);
         results_json_i64(json, expectation->b);
         results_json_end_array(json);
     } else {
         results_json_put_i64(json, "limit", expectation->a);
     }
-    put_i64_or_null(json, "value", outcome->computed, outcome->value);
+    results_json_put_optional(json, "value", outcome->computed, outcome->value);
 }
 
 static void write_expectations(const struct scenario_verdict *verdict, struct results_json *json)
 {
-    results_json_key(json, "expectations");
-    results_json_array(json);
+    results_json_put_array(json, "expectations");
     for (uint32_t i = 0; i < verdict->n_outcomes; i++) {
         const struct scenario_outcome *outcome = &verdict->outcomes[i];
 
@@ -302,8 +273,7 @@ static void write_expectations(const struct scenario_verdict *verdict, struct re
 
 static void write_basis(const struct scenario *scenario, struct results_json *json)
 {
-    results_json_key(json, "assumed");
-    results_json_array(json);
+    results_json_put_array(json, "assumed");
     for (uint32_t i = 0; i < scenario->n_values; i++) {
         const struct scenario_value *value = &scenario->values[i];
 
@@ -317,20 +287,15 @@ static void write_basis(const struct scenario *scenario, struct results_json *js
     }
     results_json_end_array(json);
     hazard_incomplete_json(scenario->missing, json);
-    results_json_key(json, "not_modelled");
-    results_json_array(json);
-    for (uint32_t i = 0; i < scenario->n_not_modelled; i++) {
-        results_json_string(json, scenario->not_modelled[i]);
-    }
-    results_json_end_array(json);
+    results_json_put_strings(json, "not_modelled", scenario->not_modelled,
+                             scenario->n_not_modelled);
 }
 
 void results_run_json(const struct results_run *run, struct results_text *text)
 {
     struct results_json json;
 
-    results_json_init(&json, text);
-    results_json_object(&json);
+    results_json_begin(&json, text);
     write_identity(run, &json);
     write_job(run, &json);
     write_lost_work(run->result, &json);
@@ -342,6 +307,5 @@ void results_run_json(const struct results_run *run, struct results_text *text)
     write_findings(run, &json);
     write_expectations(run->verdict, &json);
     write_basis(run->scenario, &json);
-    results_json_end_object(&json);
-    results_text_char(text, '\n');
+    results_json_end(&json);
 }

@@ -45,20 +45,12 @@ static void trace_begin(struct results_trace_file *file, const char *phase, uint
                         track, lane);
 }
 
-static void trace_string(struct results_text *text, const char *value)
-{
-    struct results_json json;
-
-    results_json_init(&json, text);
-    results_json_string(&json, value);
-}
-
 static void trace_metadata(struct results_trace_file *file, uint32_t track, uint32_t lane,
                            const char *what, const char *name)
 {
     trace_begin(file, "M", track, lane);
     results_text_format(&file->text, ",\"name\":\"%s\",\"args\":{\"name\":", what);
-    trace_string(&file->text, name);
+    util_json_quote(&file->text, name);
     results_text_add(&file->text, "}}");
 }
 
@@ -155,12 +147,12 @@ static void trace_name(struct results_text *text, const struct sim_trace_record 
     struct results_text name;
 
     if (cause == NULL) {
-        trace_string(text, record->name);
+        util_json_quote(text, record->name);
         return;
     }
     results_text_init(&name);
     results_text_format(&name, "LOST %s: %s", record->name, cause);
-    trace_string(text, results_text_string(&name));
+    util_json_quote(text, results_text_string(&name));
     results_text_add(text, ",\"cname\":\"terrible\"");
     results_text_release(&name);
 }
@@ -174,14 +166,14 @@ static void trace_args(struct results_text *text, const struct sim_trace_record 
         if (i > 0) {
             results_text_char(text, ',');
         }
-        trace_string(text, record->arg_names[i]);
+        util_json_quote(text, record->arg_names[i]);
         results_text_char(text, ':');
         results_text_i64(text, record->arg_values[i]);
     }
     if (cause != NULL) {
         // The name tells more than the stage.
         results_text_add(text, ",\"stage\":");
-        trace_string(text, record->name);
+        util_json_quote(text, record->name);
         results_text_format(text, ",\"cause\":\"%s\"", cause);
     }
     results_text_char(text, '}');

@@ -9,7 +9,7 @@
 
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/metrics.h"
-#include "util/amount.h"
+#include "util/units.h"
 
 static bool is_unit(const struct scenario_metric *metric, const char *unit)
 {
@@ -21,9 +21,9 @@ static void amount_text(const struct scenario_metric *metric, int64_t value,
                         char text[SCENARIO_UNITS_TEXT])
 {
     if (is_unit(metric, "ns")) {
-        scenario_amount_duration(value, text);
+        (void)results_duration(text, value);
     } else if (is_unit(metric, "bytes") && value >= 0) {
-        scenario_amount_size((uint64_t)value, text);
+        (void)results_size_as_input(text, (uint64_t)value);
     } else {
         (void)snprintf(text, SCENARIO_UNITS_TEXT, "%" PRId64 "%s", value,
                        is_unit(metric, "bytes")      ? " b"

@@ -19,13 +19,6 @@ static void put_file(struct results_json *json, const char *name, struct results
     results_text_release(content);
 }
 
-static void add_quoted(struct results_text *text, const char *string)
-{
-    struct results_json json;
-    results_json_init(&json, text); // a JSON string is a YAML scalar
-    results_json_string(&json, string);
-}
-
 // --- traces --------------------------------------------------------------------------------------
 
 static const char *trace_name(const struct scenario_trace_column *trace, char name[TRACE_NAME_SIZE])
@@ -88,9 +81,9 @@ static void add_options(const struct scenario *scenario, enum scenario_origin or
         const struct scenario_value *value = &scenario->values[i];
         if (option_of(value) != NULL && (value->origin == origin || value->origin == other)) {
             results_text_add(text, n++ > 0 ? ",\n    " : "");
-            add_quoted(text, option_of(value));
+            util_json_quote(text, option_of(value));
             results_text_add(text, ": ");
-            add_quoted(text, value->value);
+            util_json_quote(text, value->value);
         }
     }
     results_text_add(text, "}\n");
@@ -120,8 +113,7 @@ static void put_config(const struct scenario *scenario, struct results_json *jso
 // A configuration from an override replaces the scenario's options, so it stays an override.
 static void put_overrides(const struct scenario *scenario, struct results_json *json)
 {
-    results_json_key(json, "sets");
-    results_json_array(json);
+    results_json_put_array(json, "sets");
     if (scenario->cluster_set) {
         char preset[64];
         (void)snprintf(preset, sizeof(preset), "preset=%s", scenario->preset);
@@ -137,7 +129,7 @@ static void put_overrides(const struct scenario *scenario, struct results_json *
         struct results_text set = {0};
         if (option_of(value) != NULL && value->origin == SCENARIO_OVERRIDE) {
             results_text_format(&set, "%s=", value->path);
-            add_quoted(&set, value->value);
+            util_json_quote(&set, value->value);
             results_json_string(json, results_text_string(&set));
         }
         results_text_release(&set);
@@ -153,7 +145,7 @@ static void add_node(const struct scenario_loader *loader, const struct scenario
                      struct results_text *text)
 {
     if (node->kind == SCENARIO_NODE_SCALAR) {
-        add_quoted(text, node->text);
+        util_json_quote(text, node->text);
         return;
     }
     if (add_trace(loader, node, text)) {
@@ -163,7 +155,7 @@ static void add_node(const struct scenario_loader *loader, const struct scenario
     for (const struct scenario_node *child = node->first; child != NULL; child = child->next) {
         results_text_add(text, child != node->first ? "," : "");
         if (node->kind == SCENARIO_NODE_MAP) {
-            add_quoted(text, child->key);
+            util_json_quote(text, child->key);
             results_text_add(text, ": ");
         }
         add_node(loader, child, text);
@@ -200,8 +192,7 @@ void scenario_export(const struct scenario *scenario, struct results_json *json)
 {
     results_json_put_string(json, "scenario", SCENARIO_NAME);
     put_overrides(scenario, json);
-    results_json_key(json, "files");
-    results_json_object(json);
+    results_json_put_object(json, "files");
     put_scenario(scenario, json);
     if (scenario->cluster != NULL) {
         put_config(scenario, json);

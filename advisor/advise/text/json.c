@@ -7,12 +7,7 @@
 
 static void put_optional(struct results_json *json, const char *key, bool is_known, double value)
 {
-    results_json_key(json, key);
-    if (is_known) {
-        results_json_i64(json, (int64_t)value);
-    } else {
-        results_json_null(json);
-    }
+    results_json_put_optional(json, key, is_known, is_known ? (int64_t)value : 0);
 }
 
 // For fields that have always been 0 when they are unknown.
@@ -25,8 +20,7 @@ static void put_summary(struct results_json *json, const char *key,
                         const struct results_summary *summary)
 {
     const struct results_spread *delay = &summary->costs[RESULTS_COST_DELAY];
-    results_json_key(json, key);
-    results_json_object(json);
+    results_json_put_object(json, key);
     results_json_put_u64(json, "runs", summary->outcomes.runs);
     results_json_put_u64(json, "unfinished",
                          summary->outcomes.counts[MODEL_OUTCOME_FAILED] +
@@ -39,8 +33,7 @@ static void put_summary(struct results_json *json, const char *key,
     put_optional(json, "delay_median_ns", delay->n > 0, delay->p50);
     put_optional(json, "delay_worst_ns", delay->n > 0, (double)delay->max);
     put_or_zero(json, "outage_median_ns", summary->costs[RESULTS_COST_OUTAGE].p50);
-    results_json_key(json, "means");
-    results_json_object(json);
+    results_json_put_object(json, "means");
     for (int cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         put_optional(json, results_cost_name((enum results_cost)cost), summary->costs[cost].n > 0,
                      summary->costs[cost].mean);
@@ -78,8 +71,7 @@ void advice_effects_json(const struct advice *advice, struct results_json *json)
 {
     const struct advise_input *input = &advice->job.input;
     bool has_runs = advice->effects[SCENARIO_FAILURE_KILLED].current.outcomes.runs > 0;
-    results_json_key(json, "deaths");
-    results_json_array(json);
+    results_json_put_array(json, "deaths");
     for (enum scenario_failure_type type = 0; has_runs && type < SCENARIO_FAILURE_COUNT; type++) {
         if (advice_has_type(advice, type)) {
             put_effect(json, advice, type);
@@ -102,8 +94,7 @@ void advice_effects_json(const struct advice *advice, struct results_json *json)
 
 static void put_timeouts(struct results_json *json, const struct advice *advice)
 {
-    results_json_key(json, "timeouts");
-    results_json_array(json);
+    results_json_put_array(json, "timeouts");
     for (uint32_t i = 0; i < advice->n_timeouts; i++) {
         const struct advice_timeouts *setting = &advice->timeouts[i];
         results_json_object(json);
@@ -122,8 +113,7 @@ static void put_withheld(struct results_json *json, const struct advice *advice)
                                         [ADVISE_HARM_WRONG_OUTPUT] = "wrong-output",
                                         [ADVISE_HARM_FAILURES] = "failures",
                                         [ADVISE_HARM_DELAY] = "delay"};
-    results_json_key(json, "withheld");
-    results_json_array(json);
+    results_json_put_array(json, "withheld");
     for (uint32_t i = 0; i < advice->n_withheld; i++) {
         const struct advice_withheld *withheld = &advice->withheld[i];
         results_json_object(json);
@@ -148,8 +138,7 @@ static const char *evidence_level(const struct advice *advice, const struct haza
 
 static void put_lines(struct results_json *json, const struct advice *advice)
 {
-    results_json_key(json, "lines");
-    results_json_array(json);
+    results_json_put_array(json, "lines");
     for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
         const struct hazard_finding *finding = &advice->plan.findings[i];
         const struct hazard *hazard = finding->hazard;
@@ -173,8 +162,7 @@ static void put_lines(struct results_json *json, const struct advice *advice)
 
 static void put_alternatives(struct results_json *json, const struct advice *advice)
 {
-    results_json_key(json, "alternatives");
-    results_json_array(json);
+    results_json_put_array(json, "alternatives");
     for (uint32_t i = 0; i < advice->n_alternatives; i++) {
         const struct advice_alternative *alternative = &advice->alternatives[i];
         results_json_object(json);
@@ -195,8 +183,7 @@ static void put_alternatives(struct results_json *json, const struct advice *adv
 static void put_loss(struct results_json *json, const struct advice_loss *loss)
 {
     const struct model_stage *stage = loss->stage;
-    results_json_key(json, "left");
-    results_json_object(json);
+    results_json_put_object(json, "left");
     results_json_put_string(json, "stage", stage != NULL ? stage->name : NULL);
     put_optional(json, "subtask_ns", stage != NULL,
                  stage != NULL ? (double)sim_law_mean_approximate(&stage->duration) : 0);
@@ -207,8 +194,7 @@ static void put_loss(struct results_json *json, const struct advice_loss *loss)
 static void put_findings(struct results_json *json, const char *key,
                          const struct hazard_report *report)
 {
-    results_json_key(json, key);
-    results_json_array(json);
+    results_json_put_array(json, key);
     for (uint32_t i = 0; i < report->n_findings; i++) {
         const struct hazard_finding *finding = &report->findings[i];
         results_json_object(json);
@@ -228,12 +214,8 @@ void advice_caveats_json(const struct advice *advice, struct results_json *json)
     put_withheld(json, advice);
     put_findings(json, "risks", &advice->risks);
     hazard_incomplete_json(config_missing(advice->job.context.config), json);
-    results_json_key(json, "not_modelled");
-    results_json_array(json);
-    for (uint32_t i = 0; i < advice->job.scenario.n_not_modelled; i++) {
-        results_json_string(json, advice->job.scenario.not_modelled[i]);
-    }
-    results_json_end_array(json);
+    results_json_put_strings(json, "not_modelled", advice->job.scenario.not_modelled,
+                             advice->job.scenario.n_not_modelled);
 }
 
 void advice_json(const struct advice *advice, const struct advice_write *write,
@@ -241,8 +223,7 @@ void advice_json(const struct advice *advice, const struct advice_write *write,
 {
     const struct advise_job *job = &advice->job;
     struct results_json json;
-    results_json_init(&json, text);
-    results_json_object(&json);
+    results_json_begin(&json, text);
     results_json_put_u64(&json, "schema", 1);
     results_json_put_string(&json, "recoup", job->input.version);
     results_json_put_string(&json, "job", job->scenario.name);
@@ -272,6 +253,5 @@ void advice_json(const struct advice *advice, const struct advice_write *write,
     if (write != NULL) {
         advice_written_json(advice, write, &json);
     }
-    results_json_end_object(&json);
-    results_text_char(text, '\n');
+    results_json_end(&json);
 }

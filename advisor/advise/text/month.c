@@ -109,12 +109,7 @@ void advise_monthly_describe_limits(const struct advise_input *input,
 // JSON has only integers here, so expected numbers are in thousandths.
 static void put_scaled(struct results_json *json, const char *key, bool is_known, double value)
 {
-    results_json_key(json, key);
-    if (is_known) {
-        results_json_i64(json, advise_whole(value + 0.5));
-    } else {
-        results_json_null(json);
-    }
+    results_json_put_optional(json, key, is_known, is_known ? advise_whole(value + 0.5) : 0);
 }
 
 void advise_monthly_json(const struct advise_input *input, const char *key,
@@ -143,8 +138,7 @@ void advise_monthly_json(const struct advise_input *input, const char *key,
                1e9 * advise_monthly_usd(month, &input->rates));
     for (int pass = 0; pass < 2; pass++) {
         if (pass == 1) {
-            results_json_key(json, "margins");
-            results_json_object(json);
+            results_json_put_object(json, "margins");
         }
         for (enum advise_total i = 0; i < ADVISE_TOTALS; i++) {
             put_scaled(

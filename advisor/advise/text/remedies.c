@@ -80,8 +80,7 @@ void advice_print_remedies(const struct advice *advice, uint32_t rows_max,
 
 void advice_remedies_json(const struct advice *advice, struct results_json *json)
 {
-    results_json_key(json, "remedies");
-    results_json_array(json);
+    results_json_put_array(json, "remedies");
     for (uint32_t i = 0; i < advice->n_remedies; i++) {
         const struct advice_remedy *remedy = &advice->remedies[i];
         results_json_object(json);

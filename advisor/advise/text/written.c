@@ -187,8 +187,7 @@ void advice_print_written(const struct advice *advice, const struct advice_write
 static void put_keys(struct results_json *json, const char *name, const struct advice_file *file,
                      enum config_edit_kind kind)
 {
-    results_json_key(json, name);
-    results_json_array(json);
+    results_json_put_array(json, name);
     for (uint32_t i = 0; i < file->n_edits; i++) {
         const struct config_edit *edit = &file->edits[i];
         if (edit->kind == kind) {
@@ -203,8 +202,7 @@ static void put_keys(struct results_json *json, const char *name, const struct a
 static void put_by_hand(struct results_json *json, const struct advice *advice)
 {
     const struct config *config = advice->job.context.config;
-    results_json_key(json, "by_hand");
-    results_json_array(json);
+    results_json_put_array(json, "by_hand");
     for (enum place place = 0; place < PLACE_COUNT; place++) {
         struct advice_cursor at = {0};
         for (const struct hazard_option *option = next_in(advice, place, &at, NULL); option != NULL;
@@ -217,8 +215,7 @@ static void put_by_hand(struct results_json *json, const struct advice *advice)
         }
     }
     results_json_end_array(json);
-    results_json_key(json, "only_simulated");
-    results_json_array(json);
+    results_json_put_array(json, "only_simulated");
     for (uint32_t i = 0; hazard_file(&advice->job.context) != NULL && i < config->n_settings; i++) {
         if (is_only_simulated(advice, &config->settings[i])) {
             results_json_string(json, config->settings[i].key);
@@ -230,11 +227,9 @@ static void put_by_hand(struct results_json *json, const struct advice *advice)
 void advice_written_json(const struct advice *advice, const struct advice_write *write,
                          struct results_json *json)
 {
-    results_json_key(json, "written");
-    results_json_object(json);
+    results_json_put_object(json, "written");
     results_json_put_bool(json, "ok", write->status == ADVICE_WRITE_OK);
-    results_json_key(json, "files");
-    results_json_array(json);
+    results_json_put_array(json, "files");
     for (uint32_t i = 0; i < write->n_files; i++) {
         const struct advice_file *file = &write->files[i];
         if (file->is_written) {
