@@ -61,3 +61,5 @@ set_tests_properties(cli.fuzz_patches_apply PROPERTIES SKIP_RETURN_CODE 77)
 add_test(NAME cli.fuzz COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_fuzz.py $<TARGET_FILE:recoup>
     $<TARGET_FILE:recoup_finding> $<TARGET_FILE:recoup_crashing>)
+add_test(NAME cli.out_of_memory COMMAND Python3::Interpreter
+    ${CMAKE_CURRENT_SOURCE_DIR}/cli/test_out_of_memory.py $<TARGET_FILE:recoup>)

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <math.h>
 #include <unistd.h>
 
 #include <jansson.h>
@@ -79,6 +80,25 @@ static void strings_survive(void **state)
     }
 }
 
+static void writes_optional_and_rounded_numbers(void **state)
+{
+    static const double values[] = {2.5, -2.5, 9.3e18, -INFINITY, NAN};
+    struct results_text text = {0};
+    struct results_json json;
+
+    (void)state;
+    results_json_begin(&json, &text);
+    for (size_t i = 0; i < sizeof(values) / sizeof(values[0]); i++) {
+        results_json_put_rounded(&json, "r", values[i]);
+    }
+    results_json_put_optional(&json, "known", true, 0);
+    results_json_put_optional(&json, "unknown", false, 1);
+    results_json_end(&json);
+    assert_text(results_text_string(&text), "{\"r\":3,\"r\":-3,\"r\":null,\"r\":null,\"r\":null,"
+                                            "\"known\":0,\"unknown\":null}\n");
+    results_text_release(&text);
+}
+
 // A full disk is an error, not a short result.
 static void a_full_disk_is_reported(void **state)
 {
@@ -99,6 +119,7 @@ static void a_full_disk_is_reported(void **state)
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(nesting_commas_and_keys),
     cmocka_unit_test(strings_survive),
+    cmocka_unit_test(writes_optional_and_rounded_numbers),
     cmocka_unit_test(a_full_disk_is_reported),
 };
 
