@@ -7,6 +7,7 @@
 #include "util/array.h"
 #include "util/input/held.h"
 #include "util/input/input.h"
+#include "util/names.h"
 #include "util/shell.h"
 #include "util/shown.h"
 #include "util/walk.h"
@@ -193,19 +194,11 @@ static bool walk(struct campaign_files *files, const char *folder)
 
 // --- all -----------------------------------------------------------------------------------------
 
-static bool same_file(const char *a, const char *b)
-{
-    struct stat x;
-    struct stat y;
-
-    return stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
-}
-
 static bool is_base_of_another(const struct campaign_files *files, uint32_t index)
 {
     for (uint32_t i = 0; i < files->count; i++) {
         if (i != index && files->list[i].base != NULL &&
-            same_file(files->list[i].base, files->list[index].path)) {
+            util_is_same_file(files->list[i].base, files->list[index].path)) {
             return true;
         }
     }
@@ -215,7 +208,7 @@ static bool is_base_of_another(const struct campaign_files *files, uint32_t inde
 static bool is_job(const struct campaign_files *files, uint32_t index)
 {
     for (uint32_t i = 0; i < files->n_jobs; i++) {
-        if (same_file(files->jobs[i], files->list[index].path)) {
+        if (util_is_same_file(files->jobs[i], files->list[index].path)) {
             return true;
         }
     }
@@ -309,13 +302,6 @@ void campaign_files_release(struct campaign_files *files)
 
 // --- baselines -----------------------------------------------------------------------------------
 
-static bool is_folder(const char *path)
-{
-    struct stat status;
-
-    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
-}
-
 // Looks in one folder for `baselines` and `results/baselines`. NULL: none.
 static char *baselines_in(const char *folder)
 {
@@ -324,7 +310,7 @@ static char *baselines_in(const char *folder)
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
         char *path = util_format("%s%s", folder, names[i]);
 
-        if (is_folder(path)) {
+        if (util_is_folder(path)) {
             return path;
         }
         free(path);
@@ -339,7 +325,7 @@ static bool is_top(const char *folder)
     bool top = stat(git, &status) == 0;
 
     free(git);
-    return top || same_file(folder, "/");
+    return top || util_is_same_file(folder, "/");
 }
 
 // The folder that holds this one, by its text: "a/b" is in "a", "a" in ".", "." in "..".

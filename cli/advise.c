@@ -18,6 +18,7 @@
 #include "cli/output.h"
 #include "flink/hazards/print.h"
 #include "util/allocate.h"
+#include "util/names.h"
 
 static const struct cli_option advise_options[] = {
     {"config", "FILE", CLI_TEXT, false, "Flink configuration file, or the URL of a JobManager"},
@@ -61,23 +62,17 @@ struct advise_command {
 static int print(const struct cli_arguments *arguments, const struct advice *advice,
                  const struct advice_write *write)
 {
-    bool is_json = advice != NULL && cli_many_is_json(arguments);
-    struct results_text text = {0};
-    struct results_style style;
-    struct results_page page;
+    struct cli_screen screen;
 
-    cli_style(&style, arguments);
-    results_page_init(&page, &text, &style);
-    if (is_json) {
-        advice_json(advice, write, &text);
-    } else if (advice != NULL) {
-        advice_print(advice, write, &page);
+    cli_screen_open(&screen, arguments);
+    if (advice == NULL) {
+        hazard_print_help(hazard_find("STOP"), &screen.page);
+    } else if (screen.is_json) {
+        advice_json(advice, write, &screen.text);
     } else {
-        hazard_print_help(hazard_find("STOP"), &page);
+        advice_print(advice, write, &screen.page);
     }
-    int code = is_json ? cli_output_result(&text) : cli_output_page(&text);
-    results_text_release(&text);
-    return code;
+    return cli_screen_print(&screen);
 }
 
 // --- input ---------------------------------------------------------------------------------------
@@ -124,7 +119,6 @@ static int check_job(const struct cli_arguments *arguments, const char *job)
 {
     const char *option = cli_arguments_value(arguments, "job");
     const char *word = arguments->n_words > 0 ? arguments->words[0] : NULL;
-    struct stat status;
 
     if (option != NULL && word != NULL) {
         cli_complain("both --job and %s name a job; specify only one", word);
@@ -134,7 +128,7 @@ static int check_job(const struct cli_arguments *arguments, const char *job)
         cli_complain("specify a job, a configuration or both: recoup advise JOB --config FILE");
         return CLI_USAGE;
     }
-    if (job != NULL && stat(job, &status) == 0 && S_ISDIR(status.st_mode)) {
+    if (job != NULL && util_is_folder(job)) {
         cli_complain("%s is a folder; to rank the jobs in it, use --jobs %s", job, job);
         return CLI_USAGE;
     }

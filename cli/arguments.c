@@ -285,6 +285,13 @@ const char *cli_arguments_value(const struct cli_arguments *arguments, const cha
     return given != NULL ? given->value : NULL;
 }
 
+bool cli_arguments_is(const struct cli_arguments *arguments, const char *name, const char *value)
+{
+    const char *given = cli_arguments_value(arguments, name);
+
+    return given != NULL && strcmp(given, value) == 0;
+}
+
 uint64_t cli_arguments_number(const struct cli_arguments *arguments, const char *name,
                               uint64_t fallback)
 {

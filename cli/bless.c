@@ -42,7 +42,7 @@ struct bless_command {
     struct campaign_bless bless;
     uint64_t seeds[SCENARIO_BASELINE_RUNS_MAX];
     struct sim_arena arena;
-    uint32_t written, unchanged, refused, failed;
+    uint32_t counts[CAMPAIGN_BLESS_INTERRUPTED + 1]; // by status
 };
 
 static int read_seeds(struct bless_command *c)
@@ -130,14 +130,6 @@ static int prepare(struct bless_command *c, const struct cli_program *program)
     return CLI_DONE;
 }
 
-static void count(struct bless_command *c, enum campaign_bless_status status)
-{
-    c->written += status == CAMPAIGN_BLESS_WRITTEN ? 1 : 0;
-    c->unchanged += status == CAMPAIGN_BLESS_UNCHANGED ? 1 : 0;
-    c->refused += status == CAMPAIGN_BLESS_REFUSED ? 1 : 0;
-    c->failed += status == CAMPAIGN_BLESS_FAILED ? 1 : 0;
-}
-
 static int bless_item(struct bless_command *c, struct campaign_check_item *item)
 {
     static const char *const words[] = {"unchanged", "accepted", "REFUSED", "FAILED", "stopped"};
@@ -166,7 +158,7 @@ static int bless_item(struct bless_command *c, struct campaign_check_item *item)
         cli_many_close_line(&c->progress);
     }
     campaign_check_unload(item);
-    count(c, status);
+    c->counts[status]++;
     results_text_format(&line, "%-9s  ",
                         c->bless.dry_run && status == CAMPAIGN_BLESS_WRITTEN ? "differs"
                                                                              : words[status]);
@@ -181,7 +173,6 @@ static int bless_item(struct bless_command *c, struct campaign_check_item *item)
 
 static int bless_all(struct bless_command *c)
 {
-    struct results_text total;
     int code = CLI_DONE;
 
     for (uint32_t i = 0; i < c->check.count && code == CLI_DONE; i++) {
@@ -191,20 +182,24 @@ static int bless_all(struct bless_command *c)
         // Each baseline is whole, so that ending between two of them leaves nothing half done.
         code = cli_worse(code, cli_signals_exit(&c->progress.signals));
     }
-    results_text_init(&total);
-    results_text_format(&total, "%" PRIu32 " %s, %" PRIu32 " unchanged, %" PRIu32 " rejected",
-                        c->written, c->bless.dry_run ? "would be accepted" : "accepted",
-                        c->unchanged, c->refused);
-    if (c->failed > 0) {
-        results_text_format(&total, ", %" PRIu32 " failed", c->failed);
+    struct cli_screen total;
+    uint32_t refused = c->counts[CAMPAIGN_BLESS_REFUSED];
+    uint32_t failed = c->counts[CAMPAIGN_BLESS_FAILED];
+
+    cli_screen_open(&total, NULL);
+    results_text_format(&total.text, "%" PRIu32 " %s, %" PRIu32 " unchanged, %" PRIu32 " rejected",
+                        c->counts[CAMPAIGN_BLESS_WRITTEN],
+                        c->bless.dry_run ? "would be accepted" : "accepted",
+                        c->counts[CAMPAIGN_BLESS_UNCHANGED], refused);
+    if (failed > 0) {
+        results_text_format(&total.text, ", %" PRIu32 " failed", failed);
     }
-    results_text_char(&total, '\n');
-    code = cli_worse(code, cli_output_page(&total));
-    results_text_release(&total);
-    if (c->refused > 0) {
+    results_text_char(&total.text, '\n');
+    code = cli_worse(code, cli_screen_print(&total));
+    if (refused > 0) {
         code = cli_worse(code, CLI_FAILED);
     }
-    return c->failed > 0 ? cli_worse(code, CLI_OUTSIDE) : code;
+    return failed > 0 ? cli_worse(code, CLI_OUTSIDE) : code;
 }
 
 static int bless_execute(const struct cli_program *program, const struct cli_arguments *arguments)

@@ -16,7 +16,7 @@
 #include "cli/program.h"
 #include "cli/signals.h"
 #include "util/allocate.h"
-#include "util/replace_file.h"
+#include "util/names.h"
 
 #define WORKERS_MAX 4096u
 
@@ -73,15 +73,13 @@ static void erase_progress(struct check_command *c)
 static void tick(void *context, uint64_t ended, uint64_t selected)
 {
     struct check_command *c = context;
-    struct results_text line;
+    char line[64];
 
     if (!c->terminal) {
         return;
     }
-    results_text_init(&line);
-    results_text_format(&line, "\r\033[K[%u/%u]", (unsigned)ended, (unsigned)selected);
-    (void)results_text_write(&line, STDERR_FILENO);
-    results_text_release(&line);
+    int size = snprintf(line, sizeof(line), "\r\033[K[%u/%u]", (unsigned)ended, (unsigned)selected);
+    (void)results_write_bytes(STDERR_FILENO, line, (size_t)size);
     c->drawn = true;
 }
 
@@ -171,9 +169,7 @@ static int read_options(struct check_command *c)
 
 static bool is_folder(const char *path, const char *option)
 {
-    struct stat status;
-
-    if (path == NULL || (stat(path, &status) == 0 && S_ISDIR(status.st_mode))) {
+    if (path == NULL || util_is_folder(path)) {
         return true;
     }
     cli_complain("--%s: %s is not a folder", option, path);
@@ -313,57 +309,50 @@ static void annotate(struct check_command *c)
     results_text_release(&text);
 }
 
-static int write_file(struct check_command *c, const char *option, const char *format,
+static int write_file(struct check_command *c, const char *option, const char *what,
                       void (*render)(const struct results_check_case *, uint32_t,
                                      struct results_text *))
 {
     const char *path = cli_arguments_value(c->arguments, option);
-    struct results_text text;
-    int error;
+    struct results_text text = {0};
 
     if (path == NULL) {
         return CLI_DONE;
     }
-    results_text_init(&text);
     render(c->cases, c->n_cases, &text);
-    error = results_replace_file(path, &text, (uint64_t)getpid());
+    int code = cli_output_replace(path, what, &text);
     results_text_release(&text);
-    if (error != 0) {
-        cli_complain("%s: the %s file could not be written: %s", path, format, strerror(error));
-        return CLI_OUTSIDE;
-    }
-    return CLI_DONE;
+    return code;
 }
 
 static int report(struct check_command *c)
 {
-    struct results_text text;
-    int code;
+    struct cli_screen screen;
 
-    results_text_init(&text);
+    cli_screen_open(&screen, c->arguments);
     switch (c->format) {
     case FORMAT_JSON:
-        results_check_json(c->cases, c->n_cases, RECOUP_VERSION, &text);
+        results_check_json(c->cases, c->n_cases, RECOUP_VERSION, &screen.text);
         break;
     case FORMAT_MARKDOWN:
-        results_check_markdown(c->cases, c->n_cases, &text);
+        results_check_markdown(c->cases, c->n_cases, &screen.text);
         break;
     case FORMAT_TAP:
-        results_check_tap(c->cases, c->n_cases, &text);
+        results_check_tap(c->cases, c->n_cases, &screen.text);
         break;
     case FORMAT_TEXT:
         for (uint32_t i = c->check.count; i < c->n_cases; i++) {
-            results_check_line(&c->cases[i], &c->style, &text);
+            results_check_line(&c->cases[i], &c->style, &screen.text);
         }
-        results_check_total(c->cases, c->n_cases, &c->style, &text);
+        results_check_total(c->cases, c->n_cases, &c->style, &screen.text);
         break;
     }
     // What could not be written before is not tried, and not complained of, again.
-    code = c->written != CLI_DONE ? c->written : cli_output_page(&text);
-    results_text_release(&text);
+    int code = c->written != CLI_DONE ? c->written : cli_screen_print(&screen);
+    results_text_release(&screen.text);
     annotate(c);
-    code = cli_worse(code, write_file(c, "junit", "JUnit", results_check_junit));
-    return cli_worse(code, write_file(c, "summary", "Markdown", results_check_markdown));
+    code = cli_worse(code, write_file(c, "junit", "JUnit file", results_check_junit));
+    return cli_worse(code, write_file(c, "summary", "Markdown file", results_check_markdown));
 }
 
 static int run(struct check_command *c)

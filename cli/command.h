@@ -123,6 +123,8 @@ bool cli_arguments_parse(struct cli_arguments *arguments, const struct cli_comma
 void cli_arguments_release(struct cli_arguments *arguments); // accepts a zeroed one
 // The value of an option that is given at most once; NULL when it is not given.
 const char *cli_arguments_value(const struct cli_arguments *arguments, const char *name);
+// Whether the option is given with this value.
+bool cli_arguments_is(const struct cli_arguments *arguments, const char *name, const char *value);
 // The value of a CLI_NUMBER or CLI_DURATION option, or `fallback` when it is not given.
 uint64_t cli_arguments_number(const struct cli_arguments *arguments, const char *name,
                               uint64_t fallback);

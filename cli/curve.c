@@ -66,8 +66,9 @@ static int run_alone(struct curve_command *c)
     if (code != CLI_DONE) {
         return code;
     }
-    if (scenario_load_with(&scenario, c->shared.arguments->words[0], &c->shared.overrides.scenario,
-                           sets, 1) != SCENARIO_OK) {
+    if (scenario_or_exit(scenario_load_with(&scenario, c->shared.arguments->words[0],
+                                            &c->shared.overrides.scenario, sets, 1)) !=
+        SCENARIO_OK) {
         cli_complain_input(scenario.errors, scenario.n_errors, NULL);
         code = CLI_USAGE;
     }
@@ -123,10 +124,8 @@ static int run_crashes(struct curve_command *c)
 
 static int print(struct curve_command *c)
 {
-    const char *format = cli_arguments_value(c->shared.arguments, "format");
     struct results_crash_curve curve = c->curve.result;
-    struct results_text text;
-    int code;
+    struct cli_screen screen;
 
     if (!results_summarize(curve.records, curve.n, &curve.summary)) {
         cli_complain("out of memory");
@@ -134,29 +133,24 @@ static int print(struct curve_command *c)
     }
     cli_command_run(&c->command, c->shared.program, c->shared.arguments);
     curve.command = results_text_string(&c->command);
-    results_text_init(&text);
-    if (format != NULL && strcmp(format, "json") == 0) {
-        results_crash_curve_json(&curve, &text);
-    } else if (format != NULL && strcmp(format, "csv") == 0) {
-        results_crash_curve_csv(&curve, &text);
-    } else if (format != NULL && strcmp(format, "svg") == 0) {
+    cli_screen_open(&screen, c->shared.arguments);
+    if (screen.is_json) {
+        results_crash_curve_json(&curve, &screen.text);
+    } else if (cli_arguments_is(c->shared.arguments, "format", "csv")) {
+        results_crash_curve_csv(&curve, &screen.text);
+    } else if (cli_arguments_is(c->shared.arguments, "format", "svg")) {
         struct stage_band stages;
 
         // The same run has succeeded before, so only memory can be lacking.
         if (stage_band_make(&stages, &c->alone.cases[0].scenario.config) != 0) {
             util_out_of_memory();
         }
-        results_crash_curve_svg(&curve, &stages, &text);
+        results_crash_curve_svg(&curve, &stages, &screen.text);
         stage_band_release(&stages);
     } else {
-        struct results_style style;
-
-        cli_style(&style, c->shared.arguments);
-        results_crash_curve_report(&curve, &style, &text);
+        results_crash_curve_report(&curve, &screen.page.style, &screen.text);
     }
-    code = cli_output_page(&text);
-    results_text_release(&text);
-    return code;
+    return cli_screen_print(&screen);
 }
 
 static int curve_all(struct curve_command *c)
@@ -186,7 +180,6 @@ static int curve_execute(const struct cli_program *program, const struct cli_arg
 
     memset(&c, 0, sizeof(c));
     c.curve.result.asked = (uint32_t)cli_arguments_number(arguments, "points", POINTS_DEFAULT);
-    results_text_init(&c.command);
     code = cli_many_init(&c.shared, program, arguments, 1);
     if (code == CLI_DONE) {
         code = curve_all(&c);

@@ -33,12 +33,10 @@ int cli_drill(struct cli_advisor *advisor, const struct config_file *file,
     }
     int code = input->path != NULL ? predict(advisor, input, &drill.summary) : CLI_DONE;
     if (code == CLI_DONE) {
-        struct results_text text = {0};
-        struct results_style style;
-        cli_style(&style, advisor->shared.arguments);
-        drill_text(&drill, &style, &text);
-        code = cli_output_page(&text);
-        results_text_release(&text);
+        struct cli_screen screen;
+        cli_screen_open(&screen, advisor->shared.arguments);
+        drill_text(&drill, &screen.page.style, &screen.text);
+        code = cli_screen_print(&screen);
     }
     return cli_worse(code, cli_signals_exit(&advisor->shared.signals));
 }

@@ -13,7 +13,6 @@
 #include "sim/error.h"
 #include "util/memory_limit.h"
 #include "util/nearest.h"
-#include "util/replace_file.h"
 
 static const struct cli_option explain_options[] = {
     CLI_CONFIG_OPTION,
@@ -143,21 +142,15 @@ static int read_options(struct explain_command *c)
 static int write_trace(struct explain_command *c)
 {
     const char *path = cli_arguments_value(c->arguments, "trace");
-    struct results_text text;
-    int error;
+    struct results_text text = {0};
 
     if (path == NULL) {
         return CLI_DONE;
     }
-    results_text_init(&text);
     campaign_explain_trace(&c->explain, &text);
-    error = results_replace_file(path, &text, (uint64_t)getpid());
+    int code = cli_output_replace(path, "trace", &text);
     results_text_release(&text);
-    if (error != 0) {
-        cli_complain("%s: the trace could not be written: %s", path, strerror(error));
-        return CLI_OUTSIDE;
-    }
-    return CLI_DONE;
+    return code;
 }
 
 static int print(struct explain_command *c)

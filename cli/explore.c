@@ -32,8 +32,7 @@ static int exit_code(const struct explore *explore)
 
 static int run_campaign(struct cli_many *many, struct explore *explore)
 {
-    struct results_text text = {0};
-    struct results_style style;
+    struct cli_screen screen;
     enum explore_status status = explore_plan(explore);
     if (status == EXPLORE_OK) {
         uint64_t n = explore->n_points;
@@ -50,11 +49,9 @@ static int run_campaign(struct cli_many *many, struct explore *explore)
         cli_complain("%s", explore->message);
         return status == EXPLORE_NOT_FINISHED ? CLI_USAGE : CLI_OUTSIDE;
     }
-    cli_style(&style, many->arguments);
-    explore_report(explore, &style, &text);
-    int code = cli_output_page(&text);
-    results_text_release(&text);
-    return cli_worse(code, exit_code(explore));
+    cli_screen_open(&screen, many->arguments);
+    explore_report(explore, &screen.page.style, &screen.text);
+    return cli_worse(cli_screen_print(&screen), exit_code(explore));
 }
 
 static int explore_execute(const struct cli_program *program, const struct cli_arguments *arguments)

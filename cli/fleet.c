@@ -95,21 +95,15 @@ static int find_folder(struct fleet_command *c)
 
 static int print(struct fleet_command *c)
 {
-    struct results_text text;
-    struct results_style style;
-    int code;
+    struct cli_screen screen;
 
-    results_text_init(&text);
-    cli_style(&style, c->shared->arguments);
-    if (cli_many_is_json(c->shared->arguments)) {
-        fleet_json(&c->answer, &text);
-        code = cli_output_result(&text);
+    cli_screen_open(&screen, c->shared->arguments);
+    if (screen.is_json) {
+        fleet_json(&c->answer, &screen.text);
     } else {
-        fleet_text(&c->answer, &style, &text);
-        code = cli_output_page(&text);
+        fleet_text(&c->answer, &screen.page.style, &screen.text);
     }
-    results_text_release(&text);
-    return code;
+    return cli_screen_print(&screen);
 }
 
 static int run(struct fleet_command *c)

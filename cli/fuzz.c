@@ -71,7 +71,7 @@ static void show_progress(void *context, uint64_t ended, uint64_t wanted)
     char line[64];
     (void)wanted;
     (void)snprintf(line, sizeof(line), "%" PRIu64 " runs", ended);
-    cli_many_progress(context, line, cli_clock_ns());
+    cli_many_progress(context, line, campaign_clock_ns());
 }
 
 static int exit_code(const struct fuzz *fuzz, bool is_interrupted)
@@ -84,8 +84,7 @@ static int exit_code(const struct fuzz *fuzz, bool is_interrupted)
 
 static int run_campaign(struct cli_many *many, struct fuzz *fuzz)
 {
-    struct results_text text = {0};
-    struct results_style style;
+    struct cli_screen screen;
     if (!fuzz_open(fuzz)) {
         cli_complain("%s", fuzz->message);
         return CLI_OUTSIDE;
@@ -107,10 +106,9 @@ static int run_campaign(struct cli_many *many, struct fuzz *fuzz)
         return CLI_OUTSIDE;
     }
     is_ok = fuzz_write(fuzz);
-    cli_style(&style, many->arguments);
-    fuzz_report(fuzz, &style, &text);
-    int code = cli_output_page(&text);
-    results_text_release(&text);
+    cli_screen_open(&screen, many->arguments);
+    fuzz_report(fuzz, &screen.page.style, &screen.text);
+    int code = cli_screen_print(&screen);
     if (!is_ok) {
         cli_complain("%s", fuzz->message);
         code = CLI_OUTSIDE;

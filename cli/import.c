@@ -14,6 +14,7 @@
 #include "cli/program.h"
 #include "importers/import.h"
 #include "util/allocate.h"
+#include "util/names.h"
 
 #define SPLITS_MAX 100000000
 
@@ -57,14 +58,12 @@ static uint32_t list_layers(const struct cli_arguments *arguments, const char **
 // Returns the name of the file if the value of -o is one, and NULL for a folder.
 static const char *output_file(const char *path)
 {
-    const char *slash = strrchr(path, '/');
-    const char *name = slash != NULL ? slash + 1 : path;
+    const char *name = util_base_name(path);
     const char *dot = strrchr(name, '.');
-    struct stat status;
     bool is_yaml = dot != NULL && dot != name &&
                    (strcasecmp(dot, ".yaml") == 0 || strcasecmp(dot, ".yml") == 0);
 
-    return is_yaml && !(stat(path, &status) == 0 && S_ISDIR(status.st_mode)) ? name : NULL;
+    return is_yaml && !util_is_folder(path) ? name : NULL;
 }
 
 // The folder that -o names or implies, from malloc.

@@ -43,29 +43,17 @@ static int print(const struct scenario *scenario, const struct cli_arguments *ar
 {
     struct results_lint_choice choice = {cli_arguments_value(arguments, "given") != NULL,
                                          cli_arguments_value(arguments, "assumed") != NULL};
-    struct results_text text;
-    int code;
+    struct cli_screen screen;
 
-    results_text_init(&text);
+    cli_screen_open(&screen, arguments);
     if (json) {
         char today[CLI_DATE_SIZE];
 
-        results_lint_json(scenario, &choice, cli_today(today), &text);
+        results_lint_json(scenario, &choice, cli_today(today), &screen.text);
     } else {
-        results_lint_text(scenario, &choice, cli_width(RESULTS_PAGE_WIDTH_MAX), &text);
+        results_lint_text(scenario, &choice, cli_width(RESULTS_PAGE_WIDTH_MAX), &screen.text);
     }
-    code = json ? cli_output_result(&text) : cli_output_page(&text);
-    results_text_release(&text);
-    return code;
-}
-
-static void complain(const struct scenario *scenario)
-{
-    cli_complain_input(scenario->errors, scenario->n_errors, NULL);
-    if (scenario->errors_cut) {
-        cli_complain("there are more errors; fix these first");
-    }
-    cli_complain_input(scenario->warnings, scenario->n_warnings, "warning");
+    return cli_screen_print(&screen);
 }
 
 // Known issues are messages about the input, like its warnings.
@@ -107,15 +95,13 @@ static int print_summary(const char *path, uint32_t n_issues)
 static int lint_file(const struct cli_arguments *arguments,
                      const struct scenario_overrides *overrides, const char *path, bool is_alone)
 {
-    const char *format = cli_arguments_value(arguments, "format");
-    bool json = format != NULL && strcmp(format, "json") == 0;
+    bool json = cli_arguments_is(arguments, "format", "json");
     bool values = is_alone && (json || asks_for_values(arguments));
     struct scenario scenario;
-    int error = scenario_or_exit(scenario_load(&scenario, path, overrides));
-    int code = error == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
+    int error = scenario_load(&scenario, path, overrides);
+    int code = cli_complain_scenario(&scenario, error);
     uint32_t n_issues = 0;
 
-    complain(&scenario);
     if (values && (code == CLI_DONE || json)) {
         code = cli_worse(print(&scenario, arguments, json), code);
     }
@@ -207,25 +193,17 @@ static void print_counts(const struct cli_lint_files *files, bool quiet)
     }
 }
 
-static bool is_given(const struct cli_arguments *arguments, const char *name)
-{
-    for (uint32_t i = 0; i < arguments->n_given; i++) {
-        if (strcmp(arguments->command->options[arguments->given[i].option].name, name) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 // Complains about options that do not fit the files.
 static bool options_fit(const struct cli_arguments *arguments, const struct cli_lint_files *files)
 {
     const char *format = cli_arguments_value(arguments, "format");
     bool only_configs = !files->has_folder && files->counts[CLI_LINT_CONFIG] == files->count;
-    bool one_scenario = files->count == 1 && !files->has_folder && !is_given(arguments, "quiet") &&
-                        !only_configs && files->counts[CLI_LINT_SWEEP] == 0;
+    bool one_scenario = files->count == 1 && !files->has_folder &&
+                        cli_arguments_value(arguments, "quiet") == NULL && !only_configs &&
+                        files->counts[CLI_LINT_SWEEP] == 0;
 
-    if (only_configs && (is_given(arguments, "set") || is_given(arguments, "fault"))) {
+    if (only_configs && (cli_arguments_value(arguments, "set") != NULL ||
+                         cli_arguments_value(arguments, "fault") != NULL)) {
         cli_complain("--set and --fault apply to scenarios, not to Flink configurations");
     } else if (!one_scenario && asks_for_values(arguments)) {
         cli_complain("--verbose, --given and --assumed require exactly one scenario, without "
@@ -262,7 +240,8 @@ static int find_files(const struct cli_arguments *arguments, bool are_configs,
 
 static int lint_execute(const struct cli_program *program, const struct cli_arguments *arguments)
 {
-    bool are_configs = is_given(arguments, "config") || is_given(arguments, "overlay");
+    bool are_configs = cli_arguments_value(arguments, "config") != NULL ||
+                       cli_arguments_value(arguments, "overlay") != NULL;
     struct cli_lint_files files = {0};
 
     (void)program;
@@ -280,10 +259,10 @@ static int lint_execute(const struct cli_program *program, const struct cli_argu
         code = cli_worse(code, lint_others(arguments, &files));
     }
     if (are_configs || files.counts[CLI_LINT_CONFIG] > 0 ||
-        (files.has_folder && is_given(arguments, "format"))) {
+        (files.has_folder && cli_arguments_value(arguments, "format") != NULL)) {
         code = cli_worse(code, cli_lint_config(arguments, &files));
     }
-    print_counts(&files, is_given(arguments, "quiet"));
+    print_counts(&files, cli_arguments_value(arguments, "quiet") != NULL);
     cli_lint_files_release(&files);
     return code;
 }

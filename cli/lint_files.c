@@ -16,6 +16,7 @@
 #include "util/allocate.h"
 #include "util/array.h"
 #include "util/input/held.h"
+#include "util/names.h"
 
 #define KEY_SIZE 160u // longer than any option of Flink
 
@@ -161,9 +162,7 @@ static int add_folder(struct cli_lint_files *files, const char *path, bool is_co
 
 int cli_lint_files_add(struct cli_lint_files *files, const char *path, bool is_config)
 {
-    struct stat status;
-
-    if (stat(path, &status) == 0 && S_ISDIR(status.st_mode)) {
+    if (util_is_folder(path)) {
         return add_folder(files, path, is_config);
     }
     add(files, path, is_config ? CLI_LINT_CONFIG : type_of(path), true);

@@ -17,13 +17,6 @@
 #define PLAIN_NS INT64_C(10000000000) // between lines where there is no terminal
 #define FAILURES_SHOWN 3u
 
-bool cli_many_is_json(const struct cli_arguments *arguments)
-{
-    const char *format = cli_arguments_value(arguments, "format");
-
-    return format != NULL && strcmp(format, "json") == 0;
-}
-
 int cli_many_init(struct cli_many *many, const struct cli_program *program,
                   const struct cli_arguments *arguments, uint32_t runs)
 {
@@ -106,7 +99,7 @@ static void tick(void *context, uint64_t ended, uint64_t wanted)
     } else {
         (void)snprintf(line, sizeof(line), "%" PRIu64 " of %" PRIu64 " %s", ended, wanted,
                        many->counted);
-        cli_many_progress(many, line, cli_clock_ns());
+        cli_many_progress(many, line, campaign_clock_ns());
     }
 }
 
@@ -120,7 +113,7 @@ static bool drain(void *context)
 struct campaign_many_events cli_many_events(struct cli_many *many, const char *counted)
 {
     many->counted = counted;
-    many->said_ns = cli_clock_ns();
+    many->said_ns = campaign_clock_ns();
     return (struct campaign_many_events){many, drain, tick};
 }
 

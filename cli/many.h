@@ -52,7 +52,6 @@ void cli_many_close_line(struct cli_many *many);
 int cli_many_execute(struct cli_many *many, struct campaign_many *campaign, uint32_t first);
 // The worst code of a case's runs, after a message where a run has no result.
 int cli_many_judge(const struct campaign_many *campaign, uint32_t one, bool expectations);
-bool cli_many_is_json(const struct cli_arguments *arguments);
 
 // `recoup run` with --runs, or with --what-if.
 int cli_run_many(const struct cli_program *program, const struct cli_arguments *arguments);

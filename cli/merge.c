@@ -13,16 +13,8 @@
 #include "results/database/merge.h"
 #include "results/database/parts.h"
 #include "results/recommend/tradeoff.h"
+#include "util/names.h"
 #include "util/output_file.h"
-
-static bool is_same_file(const char *path, const char *other)
-{
-    struct stat a;
-    struct stat b;
-
-    return stat(path, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev &&
-           a.st_ino == b.st_ino;
-}
 
 static int merge_one(struct results_database *database, const char *path)
 {
@@ -96,21 +88,12 @@ static int check_input(const char *path)
 
 static int merge_execute(const struct cli_program *program, const struct cli_arguments *arguments)
 {
-    struct results_text message;
-    bool allowed;
-
     (void)program;
-    results_text_init(&message);
-    allowed = results_output_allowed(arguments->words[0], RESULTS_OUTPUT_DATABASE, &message);
-    if (!allowed) {
-        cli_complain("%s", results_text_string(&message));
-    }
-    results_text_release(&message);
-    if (!allowed) {
+    if (!cli_output_allowed(arguments->words[0], RESULTS_OUTPUT_DATABASE, "", "")) {
         return CLI_USAGE;
     }
     for (uint32_t i = 1; i < arguments->n_words; i++) {
-        if (is_same_file(arguments->words[0], arguments->words[i])) {
+        if (util_is_same_file(arguments->words[0], arguments->words[i])) {
             cli_complain("%s is both the output and an input; choose another output file",
                          arguments->words[i]);
             return CLI_USAGE;

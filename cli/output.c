@@ -13,6 +13,7 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include "util/replace_file.h"
 #include "util/shown.h"
 
 #define WIDTH_DEFAULT 80u
@@ -58,23 +59,61 @@ int cli_output_page(const struct results_text *text)
     return code;
 }
 
-int cli_output_lines(struct results_text *text)
+void cli_screen_open(struct cli_screen *screen, const struct cli_arguments *arguments)
 {
     struct results_style style;
-    struct results_page page;
-    struct results_text wrapped;
-    int code;
+
+    *screen = (struct cli_screen){.is_json = arguments != NULL &&
+                                             cli_arguments_is(arguments, "format", "json")};
+    cli_style(&style, arguments);
+    results_page_init(&screen->page, &screen->text, &style);
+}
+
+int cli_screen_print(struct cli_screen *screen)
+{
+    struct results_text shown = {0};
+
+    (screen->is_json ? results_shown_json : results_shown_lines)(
+        &shown, results_text_string(&screen->text), screen->text.size);
+    int code = cli_output_result(&shown);
+    results_text_release(&shown);
+    results_text_release(&screen->text);
+    return code;
+}
+
+int cli_output_lines(struct results_text *text)
+{
+    struct cli_screen wrapped;
 
     if (isatty(STDOUT_FILENO) != 1) {
         return cli_output_page(text);
     }
-    results_text_init(&wrapped);
-    cli_style(&style, NULL);
-    results_page_init(&page, &wrapped, &style);
-    results_page_lines(&page, results_text_string(text));
-    code = cli_output_page(&wrapped);
-    results_text_release(&wrapped);
-    return code;
+    cli_screen_open(&wrapped, NULL);
+    results_page_lines(&wrapped.page, results_text_string(text));
+    return cli_screen_print(&wrapped);
+}
+
+int cli_output_replace(const char *path, const char *what, const struct results_text *text)
+{
+    int error = results_replace_file(path, text, (uint64_t)getpid());
+
+    if (error != 0) {
+        cli_complain("%s: the %s cannot be written: %s", path, what, strerror(error));
+    }
+    return error == 0 ? CLI_DONE : CLI_OUTSIDE;
+}
+
+bool cli_output_allowed(const char *path, enum results_output kind, const char *before,
+                        const char *after)
+{
+    struct results_text why = {0};
+    bool allowed = results_output_allowed(path, kind, &why);
+
+    if (!allowed) {
+        cli_complain("%s%s%s", before, results_text_string(&why), after);
+    }
+    results_text_release(&why);
+    return allowed;
 }
 
 int cli_output_finish_stdio(bool failed)
@@ -109,18 +148,13 @@ int cli_output_files(const struct cli_arguments *arguments, const struct cli_out
         const char *option = files[i].option;
         const char *path = cli_arguments_value(arguments, option);
         const char *dashes = option[1] == '\0' ? "-" : "--";
-        struct results_text why;
-        bool allowed;
+        char label[64];
 
         if (path == NULL) {
             continue;
         }
-        results_text_init(&why);
-        allowed = results_output_allowed(path, files[i].kind, &why);
-        if (!allowed) {
-            cli_complain("%s%s: %s", dashes, option, results_text_string(&why));
-        }
-        results_text_release(&why);
+        (void)snprintf(label, sizeof(label), "%s%s: ", dashes, option);
+        bool allowed = cli_output_allowed(path, files[i].kind, label, "");
         for (uint32_t k = 0; allowed && k < i; k++) {
             const char *before = cli_arguments_value(arguments, files[k].option);
 

@@ -21,6 +21,23 @@ void cli_output_prepare(void);
 int cli_output_result(const struct results_text *text);
 // The same for people and logs: nothing in it can be a command to a terminal or a CI runner.
 int cli_output_page(const struct results_text *text);
+
+// The result of a command while it is built. It must not be moved.
+struct cli_screen {
+    struct results_text text;
+    struct results_page page; // on `text`, in the style that the options and the terminal ask for
+    bool is_json;             // --format json
+};
+// Starts an empty screen. `arguments` may be NULL.
+void cli_screen_open(struct cli_screen *screen, const struct cli_arguments *arguments);
+// Prints and releases it, as cli_output_page does, but with escapes that are valid in JSON.
+int cli_screen_print(struct cli_screen *screen);
+
+// Replaces a file. Returns CLI_DONE, or CLI_OUTSIDE after a message that calls it `what`.
+int cli_output_replace(const char *path, const char *what, const struct results_text *text);
+// Whether a file may be written. If not, it prints the reason between `before` and `after`.
+bool cli_output_allowed(const char *path, enum results_output kind, const char *before,
+                        const char *after);
 // Checks that all that was written through stdio has arrived; `failed` is what the caller knows.
 int cli_output_finish_stdio(bool failed);
 // An option that names a file to write, and what will stand in it.

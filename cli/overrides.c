@@ -118,11 +118,6 @@ int cli_load_scenario(struct scenario *scenario, const struct cli_arguments *arg
     return code;
 }
 
-void cli_shell_word(struct results_text *text, const char *word)
-{
-    results_shell_word(text, word);
-}
-
 // Options that change what is computed; the others change where it goes.
 static bool changes_result(const char *name)
 {
@@ -166,7 +161,7 @@ static void repeat_words(struct results_text *text, const struct cli_arguments *
 static void repeat(struct results_text *text, const struct cli_program *program,
                    const struct cli_arguments *arguments, const char *command, bool with_seed)
 {
-    cli_shell_word(text, program->name);
+    results_shell_word(text, program->name);
     results_text_char(text, ' ');
     repeat_words(text, arguments, command, with_seed);
 }

@@ -53,7 +53,5 @@ void cli_command_run(struct results_text *text, const struct cli_program *progra
 // `recoup explain` for the same run. It has no --tie-seed, so the caller must rule that out.
 void cli_command_explain(struct results_text *text, const struct cli_program *program,
                          const struct cli_arguments *arguments);
-// One word, quoted where a shell would not take it as it stands.
-void cli_shell_word(struct results_text *text, const char *word);
 
 #endif

@@ -13,8 +13,8 @@
 #include "cli/program.h"
 #include "results/play/page.h"
 #include "util/input/input.h"
+#include "util/names.h"
 #include "util/output_file.h"
-#include "util/replace_file.h"
 
 static const struct cli_option play_options[] = {
     CLI_CONFIG_OPTION,
@@ -38,8 +38,7 @@ static void choose_path(const struct cli_arguments *arguments, struct results_te
 {
     const char *given = cli_arguments_value(arguments, "o");
     const char *word = strcmp(arguments->words[0], "-") != 0 ? arguments->words[0] : "job";
-    const char *slash = strrchr(word, '/');
-    const char *name = slash != NULL ? slash + 1 : word;
+    const char *name = util_base_name(word);
     const char *dot = strrchr(name, '.');
 
     if (given != NULL) {
@@ -112,29 +111,12 @@ static int make_page(struct cli_advisor *advisor, const struct results_text *mod
 
 static int deliver(const char *path, const struct results_text *html)
 {
-    int error = results_replace_file(path, html, (uint64_t)getpid());
-
-    if (error != 0) {
-        cli_complain("%s: the page cannot be written: %s", path, strerror(error));
+    if (cli_output_replace(path, "page", html) != CLI_DONE) {
         return CLI_OUTSIDE;
     }
     (void)fprintf(stderr, "Wrote %s (%.1f MB). Open it in a browser; it works offline.\n", path,
                   (double)html->size / 1e6);
     return CLI_DONE;
-}
-
-static int allowed(const char *path)
-{
-    struct results_text message;
-    int code = CLI_DONE;
-
-    results_text_init(&message);
-    if (!results_output_allowed(path, RESULTS_OUTPUT_PLAY, &message)) {
-        cli_complain("-o: %s (-o FILE sets the name)", results_text_string(&message));
-        code = CLI_USAGE;
-    }
-    results_text_release(&message);
-    return code;
 }
 
 static int play_execute(const struct cli_program *program, const struct cli_arguments *arguments)
@@ -148,8 +130,9 @@ static int play_execute(const struct cli_program *program, const struct cli_argu
     results_text_init(&html);
     choose_path(arguments, &path);
     code = cli_many_init(&advisor.shared, program, arguments, CLI_ADVISOR_RUNS);
-    if (code == CLI_DONE) {
-        code = allowed(results_text_string(&path));
+    if (code == CLI_DONE && !cli_output_allowed(results_text_string(&path), RESULTS_OUTPUT_PLAY,
+                                                "-o: ", " (-o FILE sets the name)")) {
+        code = CLI_USAGE;
     }
     if (code == CLI_DONE && !read_module(&module)) {
         cli_complain("this build has no browser simulator. In the source folder, run one of:\n"

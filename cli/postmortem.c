@@ -16,28 +16,18 @@ static const struct cli_option postmortem_options[] = {
 static int postmortem_execute(const struct cli_program *program,
                               const struct cli_arguments *arguments)
 {
-    const char *format = cli_arguments_value(arguments, "format");
-    bool json = format != NULL && strcmp(format, "json") == 0;
-    struct results_text errors;
-    struct results_text page;
-    enum results_postmortem outcome;
-    int code = CLI_DONE;
+    struct results_text errors = {0};
+    struct cli_screen screen;
 
     (void)program;
-    results_text_init(&errors);
-    results_text_init(&page);
-    outcome = results_postmortem_held(arguments->words, arguments->n_words,
-                                      cli_arguments_value(arguments, "scenario"), &arguments->held,
-                                      json, &page, &errors);
+    cli_screen_open(&screen, arguments);
+    // It leaves the screen empty if the input is invalid.
+    enum results_postmortem outcome = results_postmortem_held(
+        arguments->words, arguments->n_words, cli_arguments_value(arguments, "scenario"),
+        &arguments->held, screen.is_json, &screen.text, &errors);
     cli_complain_lines(&errors);
-    if (outcome == RESULTS_POSTMORTEM_INVALID) {
-        code = CLI_USAGE;
-    } else {
-        code = json ? cli_output_result(&page) : cli_output_page(&page);
-    }
     results_text_release(&errors);
-    results_text_release(&page);
-    return code;
+    return outcome == RESULTS_POSTMORTEM_INVALID ? CLI_USAGE : cli_screen_print(&screen);
 }
 
 const struct cli_command cli_postmortem = {

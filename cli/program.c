@@ -24,16 +24,6 @@
 #error "RECOUP_VERSION is defined by the build"
 #endif
 
-int64_t cli_clock_ns(void)
-{
-    struct timespec now;
-
-    if (clock_gettime(CLOCK_MONOTONIC, &now) != 0) {
-        return 0;
-    }
-    return (int64_t)now.tv_sec * 1000000000 + now.tv_nsec;
-}
-
 const struct cli_command *const *cli_commands(void)
 {
     static const struct cli_command *const commands[] = {
@@ -91,14 +81,11 @@ int cli_worse(int a, int b)
 
 static int print_text(void (*print)(struct results_text *text))
 {
-    struct results_text text;
-    int code;
+    struct cli_screen screen;
 
-    results_text_init(&text);
-    print(&text);
-    code = cli_output_page(&text);
-    results_text_release(&text);
-    return code;
+    cli_screen_open(&screen, NULL);
+    print(&screen.text);
+    return cli_screen_print(&screen);
 }
 
 static void print_version(struct results_text *text)
@@ -217,14 +204,11 @@ static void hint_shipped(const struct cli_arguments *arguments, int code)
 
 static int command_help(const struct cli_command *command)
 {
-    struct results_text text;
-    int code;
+    struct cli_screen screen;
 
-    results_text_init(&text);
-    cli_help_command(command, &text);
-    code = cli_output_page(&text);
-    results_text_release(&text);
-    return code;
+    cli_screen_open(&screen, NULL);
+    cli_help_command(command, &screen.text);
+    return cli_screen_print(&screen);
 }
 
 // The parser quotes the words that it rejects.
@@ -303,7 +287,7 @@ static int dispatch(const struct cli_program *program, int argc, char **argv)
 
 int cli_main(int argc, char **argv)
 {
-    struct cli_program program = {argc > 0 ? argv[0] : "recoup", cli_clock_ns()};
+    struct cli_program program = {argc > 0 ? argv[0] : "recoup", campaign_clock_ns()};
     int code;
 
     // Jansson would report a failed allocation as a syntax error, or as a missing member.

@@ -6,14 +6,12 @@
 
 #include <stdint.h>
 
+#include "campaigns/pool/pool.h"
 #include "cli/command.h"
 
 #define CLI_DESCRIPTION "Recoup simulates JobManager failures in Apache Flink batch jobs."
 
 int cli_main(int argc, char **argv);
-
-// The monotonic clock, in ns.
-int64_t cli_clock_ns(void);
 
 // The texts of --help.
 void cli_help_program(struct results_text *text);

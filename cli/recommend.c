@@ -61,22 +61,15 @@ static bool parse(const struct cli_arguments *arguments, struct recommend_questi
 
 static int print(const struct recommendation *r, const struct cli_arguments *arguments)
 {
-    const char *format = cli_arguments_value(arguments, "format");
-    struct results_text text;
-    int code;
+    struct cli_screen screen;
 
-    results_text_init(&text);
-    if (format != NULL && strcmp(format, "json") == 0) {
-        recommend_json(r, &text);
+    cli_screen_open(&screen, arguments);
+    if (screen.is_json) {
+        recommend_json(r, &screen.text);
     } else {
-        struct results_style style;
-
-        cli_style(&style, arguments);
-        recommend_text(r, &style, &text);
+        recommend_text(r, &screen.page.style, &screen.text);
     }
-    code = cli_output_page(&text);
-    results_text_release(&text);
-    return code;
+    return cli_screen_print(&screen);
 }
 
 static int answer(const struct cli_arguments *arguments, const struct recommend_question *question)
@@ -107,27 +100,21 @@ static int print_tradeoff(const struct cli_arguments *arguments, struct survey *
 {
     struct tradeoff tradeoff;
     struct tradeoff_changes changes = {0};
-    struct results_text text = {0};
-    struct results_style style;
-    struct results_page page;
+    struct cli_screen screen;
     char today[CLI_DATE_SIZE];
     int error = tradeoff_find(&tradeoff, survey);
-    int code = CLI_OUTSIDE;
 
     error = error == 0 ? tradeoff_changes_init(&changes, &tradeoff, NULL, cli_today(today)) : error;
-    cli_style(&style, arguments);
-    results_page_init(&page, &text, &style);
+    cli_screen_open(&screen, arguments);
     if (error != 0) {
         results_database_fail(&survey->database, error);
         cli_complain("%s", results_text_string(&survey->database.message));
-    } else if (cli_many_is_json(arguments)) {
-        tradeoff_json(&tradeoff, &changes, &text);
-        code = cli_output_result(&text);
+    } else if (screen.is_json) {
+        tradeoff_json(&tradeoff, &changes, &screen.text);
     } else {
-        tradeoff_print(&tradeoff, &changes, &page);
-        code = cli_output_page(&text);
+        tradeoff_print(&tradeoff, &changes, &screen.page);
     }
-    results_text_release(&text);
+    int code = error == 0 ? cli_screen_print(&screen) : CLI_OUTSIDE;
     tradeoff_changes_release(&changes);
     return error == 0 && tradeoff.verdict == TRADEOFF_INCOMPLETE ? cli_worse(code, CLI_INCOMPLETE)
                                                                  : code;

@@ -12,9 +12,10 @@
 #include "cli/signals.h"
 #include "results/database/parts.h"
 #include "results/report/overview.h"
+#include "scenarios/loader/loader.h"
+#include "util/names.h"
 #include "util/nearest.h"
 #include "util/output_file.h"
-#include "util/replace_file.h"
 
 static const struct cli_option report_options[] = {
     {"o", "FILE", CLI_TEXT, false, "output file, or - for standard output (DB with .html)"},
@@ -72,24 +73,6 @@ static enum results_output output_kind(const char *format)
     return RESULTS_OUTPUT_HTML;
 }
 
-static int check_target(struct report_command *c)
-{
-    const char *path = results_text_string(&c->path);
-    struct results_text message;
-    bool allowed;
-
-    if (strcmp(path, "-") == 0) {
-        return CLI_DONE;
-    }
-    results_text_init(&message);
-    allowed = results_output_allowed(path, output_kind(c->format), &message);
-    if (!allowed) {
-        cli_complain("-o: %s (-o FILE sets the name)", results_text_string(&message));
-    }
-    results_text_release(&message);
-    return allowed ? CLI_DONE : CLI_USAGE;
-}
-
 static int check(struct report_command *c)
 {
     static const char *const of_svg[] = {"figure", "axis", "metric"};
@@ -111,7 +94,12 @@ static int check(struct report_command *c)
     } else {
         results_text_add(&c->path, "-");
     }
-    return check_target(c);
+    const char *path = results_text_string(&c->path);
+
+    return strcmp(path, "-") == 0 || cli_output_allowed(path, output_kind(c->format),
+                                                        "-o: ", " (-o FILE sets the name)")
+               ? CLI_DONE
+               : CLI_USAGE;
 }
 
 static int read_database(struct report_command *c)
@@ -127,22 +115,6 @@ static int read_database(struct report_command *c)
                      c->arguments->words[0], c->arguments->words[0]);
     }
     return status == SURVEY_OK ? CLI_DONE : status == SURVEY_USAGE ? CLI_USAGE : CLI_OUTSIDE;
-}
-
-// Where `name` stands in "a|b|c"; 0 for NULL.
-static uint32_t choice_index(const char *choices, const char *name)
-{
-    uint32_t index = 0;
-
-    for (const char *p = choices; name != NULL && *p != '\0'; index++) {
-        size_t size = strcspn(p, "|");
-
-        if (strlen(name) == size && memcmp(name, p, size) == 0) {
-            return index;
-        }
-        p += size + (p[size] == '|' ? 1 : 0);
-    }
-    return 0;
 }
 
 static int choose_axis(struct report_command *c, struct overview_choice *choice)
@@ -180,8 +152,9 @@ static int make_figure(struct report_command *c)
         figure++;
     }
     choice.figure = (enum overview_figure)figure;
-    choice.metric = (enum survey_metric)choice_index(OVERVIEW_METRIC_CHOICES,
-                                                     cli_arguments_value(c->arguments, "metric"));
+    const char *metric = cli_arguments_value(c->arguments, "metric");
+    choice.metric = (enum survey_metric)(
+        metric != NULL ? scenario_choice_index(OVERVIEW_METRIC_CHOICES, metric, false) : 0);
     if (choose_axis(c, &choice) != CLI_DONE) {
         return CLI_USAGE;
     }
@@ -193,14 +166,6 @@ static int make_figure(struct report_command *c)
     return CLI_DONE;
 }
 
-// A report is given away: it tells of no folder of whoever made it.
-static const char *base_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-
-    return slash != NULL ? slash + 1 : path;
-}
-
 static int make(struct report_command *c)
 {
     int code = 0;
@@ -210,7 +175,8 @@ static int make(struct report_command *c)
     } else if (strcmp(c->format, "json") == 0) {
         code = overview_json(&c->survey, &c->report);
     } else {
-        code = overview_init(&c->overview, &c->survey, base_name(c->program->name),
+        // A report is given away: it tells of no folder of whoever made it.
+        code = overview_init(&c->overview, &c->survey, util_base_name(c->program->name),
                              cli_today(c->today));
     }
     if (code != 0) {
@@ -230,7 +196,6 @@ static int deliver(struct report_command *c)
 {
     const char *path = results_text_string(&c->path);
     struct cli_signals signals;
-    int error;
 
     if (strcmp(path, "-") == 0) {
         return cli_output_result(&c->report);
@@ -240,9 +205,7 @@ static int deliver(struct report_command *c)
     if (cli_signals_came(&signals)) {
         return cli_signals_exit(&signals);
     }
-    error = results_replace_file(path, &c->report, (uint64_t)getpid());
-    if (error != 0) {
-        cli_complain("%s: the report cannot be written: %s", path, strerror(error));
+    if (cli_output_replace(path, "report", &c->report) != CLI_DONE) {
         return CLI_OUTSIDE;
     }
     (void)fprintf(stderr, "Wrote %s: %llu runs of %u settings.%s\n", path,
@@ -259,8 +222,6 @@ static int report_execute(const struct cli_program *program, const struct cli_ar
     memset(&c, 0, sizeof(c));
     c.program = program;
     c.arguments = arguments;
-    results_text_init(&c.path);
-    results_text_init(&c.report);
     code = check(&c);
     if (code == CLI_DONE) {
         code = read_database(&c);

@@ -125,29 +125,21 @@ static void warn_not_fired(const struct run_command *c)
 
 static int print(struct run_command *c)
 {
-    const char *format = cli_arguments_value(c->arguments, "format");
-    struct results_text text;
-    int code;
+    struct cli_screen screen;
 
-    results_text_init(&text);
-    if (format != NULL && strcmp(format, "json") == 0) {
-        results_run_json(&c->single.run, &text);
+    cli_screen_open(&screen, c->arguments);
+    if (screen.is_json) {
+        results_run_json(&c->single.run, &screen.text);
         warn_not_fired(c);
     } else {
-        struct results_style style;
-
-        cli_style(&style, c->arguments);
-        results_run_report(&c->single.run, &style, &text);
+        results_run_report(&c->single.run, &screen.page.style, &screen.text);
     }
-    code = cli_output_page(&text);
-    results_text_release(&text);
-    return code;
+    return cli_screen_print(&screen);
 }
 
 static void read_options(struct run_command *c)
 {
-    const char *invariants = cli_arguments_value(c->arguments, "invariants");
-    bool unchecked = invariants != NULL && strcmp(invariants, "off") == 0;
+    bool unchecked = cli_arguments_is(c->arguments, "invariants", "off");
     struct campaign_single *single = &c->single;
 
     single->trace_path = cli_arguments_value(c->arguments, "trace");
@@ -192,7 +184,7 @@ static int run_all(struct run_command *c)
     }
     code = judge(c);
     code = cli_worse(code, print(c));
-    wall_ns = cli_clock_ns() - c->program->started_ns;
+    wall_ns = campaign_clock_ns() - c->program->started_ns;
     code = cli_worse(code, codes[campaign_single_write(&c->single, wall_ns)]);
     // A signal that came too late to stop the run still ends the loop that runs this program.
     return cli_worse(code, cli_signals_exit(&c->signals));

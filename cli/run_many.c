@@ -54,7 +54,6 @@ static int open_database(struct many_command *c)
 
 static int prepare(struct many_command *c)
 {
-    const char *invariants = cli_arguments_value(c->shared.arguments, "invariants");
     struct scenario scenario;
     int code;
 
@@ -73,7 +72,7 @@ static int prepare(struct many_command *c)
     if (c->shared.overrides.scenario.failure != NULL) { // the runs that `advise` makes of this type
         campaign_many_stratify(&c->campaign, scenario.config.seed);
     }
-    c->campaign.invariants_on = invariants == NULL || strcmp(invariants, "off") != 0;
+    c->campaign.invariants_on = !cli_arguments_is(c->shared.arguments, "invariants", "off");
     c->campaign.version = RECOUP_VERSION;
     c->seeds = util_calloc(c->shared.runs, sizeof(*c->seeds));
     c->records = util_calloc(c->shared.runs, sizeof(*c->records));
@@ -112,26 +111,20 @@ static int print(struct many_command *c)
         .version = RECOUP_VERSION,
         .deadline_ns = (int64_t)cli_arguments_number(c->shared.arguments, "deadline", 0)};
     struct results_many_summary summary;
-    struct results_text text;
-    int code = CLI_OUTSIDE;
+    struct cli_screen screen;
 
     cli_command_but_seed(&c->command, c->shared.program, c->shared.arguments);
     many.command = results_text_string(&c->command);
-    results_text_init(&text);
     if (!results_many_summarize(&many, &summary)) {
-        cli_complain("out of memory");
-    } else if (cli_many_is_json(c->shared.arguments)) {
-        results_many_json(&many, &summary, &text);
-        code = cli_output_page(&text);
-    } else {
-        struct results_style style;
-
-        cli_style(&style, c->shared.arguments);
-        results_many_report(&many, &summary, &style, &text);
-        code = cli_output_page(&text);
+        util_out_of_memory();
     }
-    results_text_release(&text);
-    return code;
+    cli_screen_open(&screen, c->shared.arguments);
+    if (screen.is_json) {
+        results_many_json(&many, &summary, &screen.text);
+    } else {
+        results_many_report(&many, &summary, &screen.page.style, &screen.text);
+    }
+    return cli_screen_print(&screen);
 }
 
 static int store(struct many_command *c)
@@ -189,8 +182,6 @@ int cli_run_many(const struct cli_program *program, const struct cli_arguments *
     int code;
 
     memset(&c, 0, sizeof(c));
-    results_text_init(&c.command);
-    results_text_init(&c.words);
     code = cli_many_init(&c.shared, program, arguments, 1);
     if (code == CLI_DONE) {
         code = run_all(&c);

@@ -46,7 +46,7 @@ struct store_command {
 static bool go_on(void *context, uint64_t done, uint64_t total)
 {
     struct store_command *c = context;
-    int64_t now_ns = cli_clock_ns();
+    int64_t now_ns = campaign_clock_ns();
     int64_t pause_ns = c->terminal ? PROGRESS_TERMINAL_NS : PROGRESS_LINE_NS;
 
     if (now_ns - c->shown_ns >= pause_ns) {
@@ -124,16 +124,12 @@ static int verify(struct store_command *c)
     int code = code_of(c, outcome);
 
     if (outcome == RESULTS_STORE_INTACT || outcome == RESULTS_STORE_DAMAGED) {
-        struct results_text text;
+        struct cli_screen screen;
 
-        results_text_init(&text);
-        if (c->json) {
-            results_store_verify_json(&verification, &c->files, &text);
-        } else {
-            results_store_verify_text(&verification, &c->files, &text);
-        }
-        code = cli_worse(code, c->json ? cli_output_result(&text) : cli_output_page(&text));
-        results_text_release(&text);
+        cli_screen_open(&screen, c->arguments);
+        (c->json ? results_store_verify_json : results_store_verify_text)(&verification, &c->files,
+                                                                          &screen.text);
+        code = cli_worse(code, cli_screen_print(&screen));
     }
     results_store_verification_release(&verification);
     return code;
@@ -214,18 +210,17 @@ static int flink_dump(struct store_command *c)
 
 static int flink_verify(struct store_command *c)
 {
-    struct results_text text;
-    enum results_flink_log outcome;
-    int code = CLI_OUTSIDE;
+    struct cli_screen screen;
 
-    results_text_init(&text);
-    outcome = results_flink_log_verify(c->arguments->words[1], c->json, &text, &c->message);
-    if (outcome != RESULTS_FLINK_LOG_UNREAD) {
-        code = cli_worse(outcome == RESULTS_FLINK_LOG_INTACT ? CLI_DONE : CLI_FAILED,
-                         c->json ? cli_output_result(&text) : cli_output_page(&text));
+    cli_screen_open(&screen, c->arguments);
+    enum results_flink_log outcome =
+        results_flink_log_verify(c->arguments->words[1], c->json, &screen.text, &c->message);
+    if (outcome == RESULTS_FLINK_LOG_UNREAD) {
+        results_text_release(&screen.text);
+        return CLI_OUTSIDE;
     }
-    results_text_release(&text);
-    return code;
+    return cli_worse(outcome == RESULTS_FLINK_LOG_INTACT ? CLI_DONE : CLI_FAILED,
+                     cli_screen_print(&screen));
 }
 
 // The log that Flink writes tells neither who reads which output nor on which worker it is.
@@ -259,11 +254,11 @@ static int flink_recover(struct store_command *c)
                                 [RESULTS_FLINK_OTHER_JOB] = CLI_USAGE};
     const char *path = cli_arguments_value(c->arguments, "scenario");
     struct scenario scenario;
-    struct results_text text;
+    struct cli_screen screen;
     int code = CLI_DONE;
 
     memset(&scenario, 0, sizeof scenario);
-    results_text_init(&text);
+    cli_screen_open(&screen, c->arguments);
     warn_of_unheeded(c->arguments);
     if (path != NULL) {
         code = load(c, path, &scenario);
@@ -271,14 +266,10 @@ static int flink_recover(struct store_command *c)
     if (code == CLI_DONE) {
         code = codes[results_flink_log_recover(c->arguments->words[1],
                                                path == NULL ? NULL : &scenario.config, c->json,
-                                               &text, &c->message)];
+                                               &screen.text, &c->message)];
     }
-    if (text.size > 0) {
-        code = cli_worse(code, c->json ? cli_output_result(&text) : cli_output_page(&text));
-    }
-    results_text_release(&text);
     scenario_release(&scenario);
-    return code;
+    return cli_worse(code, cli_screen_print(&screen));
 }
 
 // A recording is a file, not a directory.
@@ -385,7 +376,6 @@ static int complain_of_no_log(struct store_command *c)
 static int store_execute(const struct cli_program *program, const struct cli_arguments *arguments)
 {
     const struct store_action *action = action_find(arguments->words[0]);
-    const char *format = cli_arguments_value(arguments, "format");
     struct store_command c;
     int code = CLI_USAGE;
 
@@ -395,11 +385,10 @@ static int store_execute(const struct cli_program *program, const struct cli_arg
     }
     memset(&c, 0, sizeof c);
     c.arguments = arguments;
-    c.json = format != NULL && strcmp(format, "json") == 0;
+    c.json = cli_arguments_is(arguments, "format", "json");
     c.terminal = isatty(STDERR_FILENO) == 1;
-    c.shown_ns = cli_clock_ns();
+    c.shown_ns = campaign_clock_ns();
     c.watch = (struct results_store_watch){go_on, &c};
-    results_text_init(&c.message);
     cli_signals_watch(&c.signals);
     if (action->execute == replay) {
         code = replay(&c);

@@ -14,6 +14,7 @@
 #include "cli/sweeper.h"
 #include "results/database/hash.h"
 #include "results/recommend/tradeoff.h"
+#include "util/names.h"
 #include "util/shell.h"
 
 #define DEFAULT_DATABASES_MAX 1000u
@@ -237,7 +238,7 @@ static void describe_next_steps(struct sweep_command *c, int code)
 static void name_database(struct sweep_command *c, uint32_t attempt)
 {
     const char *path = c->arguments->words[0];
-    const char *name = strrchr(path, '/') != NULL ? strrchr(path, '/') + 1 : path;
+    const char *name = util_base_name(path);
     size_t length = strcmp(path, "-") != 0 ? strcspn(name, ".") : 0;
     struct campaign_sweep_options *options = &c->sweeper.options;
     struct results_text *text = &c->default_database;

@@ -59,7 +59,7 @@ void cli_sweeper_init(struct cli_sweeper *sweeper, struct cli_many *shared,
 
 bool cli_sweeper_run(struct cli_sweeper *sweeper)
 {
-    sweeper->shared->said_ns = cli_clock_ns();
+    sweeper->shared->said_ns = campaign_clock_ns();
     campaign_sweep_outcome_release(&sweeper->outcome);
     bool succeeded = campaign_sweep_run(&sweeper->options, &sweeper->outcome);
     cli_many_close_line(sweeper->shared);

@@ -44,7 +44,6 @@ static int find_plan(struct what_if_command *c)
 static int prepare(struct what_if_command *c)
 {
     struct cli_many *shared = &c->advisor.shared;
-    const char *invariants = cli_arguments_value(shared->arguments, "invariants");
     struct campaign_what_if_input input = {.path = shared->arguments->words[0],
                                            .overrides = &shared->overrides.scenario,
                                            .runs = shared->runs};
@@ -65,7 +64,7 @@ static int prepare(struct what_if_command *c)
         cli_complain("out of memory");
         return CLI_OUTSIDE;
     }
-    c->campaign.many.invariants_on = invariants == NULL || strcmp(invariants, "off") != 0;
+    c->campaign.many.invariants_on = !cli_arguments_is(shared->arguments, "invariants", "off");
     c->campaign.many.version = RECOUP_VERSION;
     return CLI_DONE;
 }
@@ -115,20 +114,15 @@ static bool collect(struct what_if_command *c)
 
 static int print(struct what_if_command *c)
 {
-    struct results_text text;
-    struct results_style style;
-    int code;
+    struct cli_screen screen;
 
-    results_text_init(&text);
-    if (cli_many_is_json(c->advisor.shared.arguments)) {
-        results_what_if_json(&c->result, &text);
+    cli_screen_open(&screen, c->advisor.shared.arguments);
+    if (screen.is_json) {
+        results_what_if_json(&c->result, &screen.text);
     } else {
-        cli_style(&style, c->advisor.shared.arguments);
-        results_what_if_report(&c->result, &style, &text);
+        results_what_if_report(&c->result, &screen.page.style, &screen.text);
     }
-    code = cli_output_page(&text);
-    results_text_release(&text);
-    return code;
+    return cli_screen_print(&screen);
 }
 
 static int run_all(struct what_if_command *c)
@@ -161,7 +155,6 @@ int cli_run_what_if(const struct cli_program *program, const struct cli_argument
     struct what_if_command *c = util_calloc(1, sizeof(*c));
     int code;
 
-    results_text_init(&c->command);
     code = cli_many_init(&c->advisor.shared, program, arguments, RUNS_DEFAULT);
     if (code == CLI_DONE) {
         code = run_all(c);

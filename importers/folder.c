@@ -9,27 +9,14 @@
 
 #include "importers/import.h"
 #include "util/allocate.h"
+#include "util/names.h"
 #include "util/sort.h"
 
 #define ARCHIVE_DEPTH 5u // CLUSTER/applications/ID/jobs/ID
 
-static const char *base_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-
-    return slash != NULL ? slash + 1 : path;
-}
-
 static bool matches(const char *path, const char *pattern)
 {
-    return fnmatch(pattern, base_name(path), 0) == 0;
-}
-
-static bool is_folder(const char *path)
-{
-    struct stat status;
-
-    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+    return fnmatch(pattern, util_base_name(path), 0) == 0;
 }
 
 bool import_glob(const char *folder, const char *pattern, glob_t *found)
@@ -71,7 +58,7 @@ static bool is_marker(const char *path)
 
 static uint64_t number_of(const char *path)
 {
-    return is_numbered(path) ? strtoull(base_name(path) + strlen("events_"), NULL, 10)
+    return is_numbered(path) ? strtoull(util_base_name(path) + strlen("events_"), NULL, 10)
            : is_dated(path)  ? 0
                              : UINT64_MAX;
 }
@@ -90,8 +77,8 @@ static bool is_same_application(const char *a, const char *b)
     if (!is_numbered(a) || !is_numbered(b)) {
         return is_numbered(a) == is_numbered(b);
     }
-    a = strchr(base_name(a) + strlen("events_"), '_');
-    b = strchr(base_name(b) + strlen("events_"), '_');
+    a = strchr(util_base_name(a) + strlen("events_"), '_');
+    b = strchr(util_base_name(b) + strlen("events_"), '_');
     return strcspn(a, ".") == strcspn(b, ".") && strncmp(a, b, strcspn(a, ".")) == 0;
 }
 
@@ -134,7 +121,7 @@ bool import_parts_find(struct import_parts *parts, const char *folder)
         if (is_marker(path)) {
             continue;
         }
-        if (!is_part(path) || is_folder(path)) {
+        if (!is_part(path) || util_is_folder(path)) {
             // An earlier import may have written its results here.
             has_others = has_others || !(matches(path, "*.yaml") || matches(path, "event*.csv"));
         } else if (parts->count > 0 && !is_same_application(parts->paths[0], path)) {
@@ -163,7 +150,7 @@ static bool find_only_archive(const char *folder, struct results_text *path)
     bool is_only = true;
 
     results_text_add(path, folder);
-    for (uint32_t i = 0; is_only && i < ARCHIVE_DEPTH && is_folder(results_text_string(path));
+    for (uint32_t i = 0; is_only && i < ARCHIVE_DEPTH && util_is_folder(results_text_string(path));
          i++) {
         glob_t found;
         size_t n = 0;
@@ -179,8 +166,8 @@ static bool find_only_archive(const char *folder, struct results_text *path)
         globfree(&found);
     }
     const char *file = results_text_string(path);
-    return is_only && fnmatch("*/jobs/*", file, 0) == 0 && !is_folder(file) &&
-           strspn(base_name(file), "0123456789abcdef") == 32;
+    return is_only && fnmatch("*/jobs/*", file, 0) == 0 && !util_is_folder(file) &&
+           strspn(util_base_name(file), "0123456789abcdef") == 32;
 }
 
 // Whether the file is one of several that make up the event log in its folder.
@@ -188,7 +175,7 @@ static bool find_log_folder(const char *file, struct results_text *folder)
 {
     struct import_parts parts;
 
-    results_text_bytes(folder, file, (size_t)(base_name(file) - file));
+    results_text_bytes(folder, file, (size_t)(util_base_name(file) - file));
     results_text_add(folder, ".");
     char *real = realpath(results_text_string(folder), NULL);
     bool found = import_parts_find(&parts, real != NULL ? real : "") &&
@@ -217,7 +204,7 @@ bool results_import_is_job_folder(const char *path)
     struct results_text room = {0};
     struct import_parts parts;
     bool is_job =
-        import_parts_find(&parts, path) || (is_folder(path) && find_only_archive(path, &room));
+        import_parts_find(&parts, path) || (util_is_folder(path) && find_only_archive(path, &room));
 
     import_parts_release(&parts);
     results_text_release(&room);

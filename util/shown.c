@@ -19,7 +19,7 @@ static bool is_hidden(uint32_t code)
            (code >= 0x2060 && code <= 0x206f) || code == 0xfeff;
 }
 
-static void put_escape(struct results_text *text, uint32_t code)
+static void put_escape(struct results_text *text, uint32_t code, bool is_json)
 {
     if (code == '\n') {
         results_text_add(text, "\\n");
@@ -28,7 +28,7 @@ static void put_escape(struct results_text *text, uint32_t code)
     } else if (code == '\t') {
         results_text_add(text, "\\t");
     } else {
-        results_text_format(text, code < 0x100 ? "\\x%02x" : "\\u%04x", (unsigned)code);
+        results_text_format(text, code < 0x100 && !is_json ? "\\x%02x" : "\\u%04x", (unsigned)code);
     }
 }
 
@@ -56,7 +56,8 @@ static bool is_command(const char *p, size_t size, bool begins)
     return colons || hashes;
 }
 
-static void show(struct results_text *text, const char *bytes, size_t size, bool lines)
+static void show(struct results_text *text, const char *bytes, size_t size, bool lines,
+                 bool is_json)
 {
     bool begins = true; // only blanks stand before on this line
 
@@ -66,15 +67,15 @@ static void show(struct results_text *text, const char *bytes, size_t size, bool
         size_t color = lines ? color_size(bytes + i, size - i) : 0;
 
         if (n == 0) {
-            put_escape(text, (unsigned char)bytes[i]);
+            put_escape(text, (unsigned char)bytes[i], is_json);
             n = 1;
         } else if (color > 0) {
             results_text_bytes(text, bytes + i, color);
             n = color;
         } else if (is_hidden(code) && !(lines && (code == '\n' || code == '\t'))) {
-            put_escape(text, code);
+            put_escape(text, code, is_json);
         } else if (is_command(bytes + i, size - i, begins)) {
-            put_escape(text, code);
+            put_escape(text, code, is_json);
         } else {
             results_text_bytes(text, bytes + i, n);
         }
@@ -86,10 +87,15 @@ static void show(struct results_text *text, const char *bytes, size_t size, bool
 
 void results_shown(struct results_text *text, const char *string)
 {
-    show(text, string, strlen(string), false);
+    show(text, string, strlen(string), false, false);
 }
 
 void results_shown_lines(struct results_text *text, const char *bytes, size_t size)
 {
-    show(text, bytes, size, true);
+    show(text, bytes, size, true, false);
+}
+
+void results_shown_json(struct results_text *text, const char *bytes, size_t size)
+{
+    show(text, bytes, size, true, true);
 }

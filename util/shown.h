@@ -12,5 +12,7 @@
 void results_shown(struct results_text *text, const char *string);
 // Appends a whole output as it leaves: its lines and the colours of util/page.h stay.
 void results_shown_lines(struct results_text *text, const char *bytes, size_t size);
+// The same for a JSON document, whose values stay the same.
+void results_shown_json(struct results_text *text, const char *bytes, size_t size);
 
 #endif

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "scenarios/loader/scenario.h"
+#include "util/names.h"
 
 static bool complain(struct results_text *errors, const char *path, const char *text)
 {
@@ -40,9 +41,7 @@ static bool read_found(struct story *story, const char *path, struct results_tex
 bool log_files_read(struct util_walk *walk, struct story *story, const char *path,
                     struct results_text *errors)
 {
-    struct stat status;
-
-    if (stat(path, &status) != 0 || !S_ISDIR(status.st_mode)) {
+    if (!util_is_folder(path)) {
         return story_read(story, path, errors);
     }
     uint32_t n_logs = story->n_logs;

@@ -14,6 +14,7 @@
 #include "util/allocate.h"
 #include "util/array.h"
 #include "util/input/input.h"
+#include "util/names.h"
 #include "util/walk.h"
 #include "util/shown.h"
 #include "util/sort.h"
@@ -25,26 +26,6 @@ static bool fail(struct campaign_orphans *orphans, const char *path, const char 
 {
     (void)snprintf(orphans->message, sizeof(orphans->message), "%s: %s", path, why);
     return false;
-}
-
-static bool ends_with(const char *text, const char *ending)
-{
-    return strlen(text) >= strlen(ending) &&
-           strcmp(text + strlen(text) - strlen(ending), ending) == 0;
-}
-
-static const char *file_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-
-    return slash != NULL ? slash + 1 : path;
-}
-
-static bool is_folder(const char *path)
-{
-    struct stat status;
-
-    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
 }
 
 static struct campaign_orphan *find(struct campaign_orphans *orphans, const char *path)
@@ -80,10 +61,10 @@ static bool is_baseline(const char *path)
 
 static void add_baseline(struct campaign_orphans *orphans, const char *path)
 {
-    const char *name = file_name(path);
+    const char *name = util_base_name(path);
     struct stat status;
 
-    if (name[0] == '.' || !ends_with(name, ENDING) || stat(path, &status) != 0 ||
+    if (name[0] == '.' || !util_ends_with(name, ENDING) || stat(path, &status) != 0 ||
         !S_ISREG(status.st_mode) || find(orphans, path) != NULL || !is_baseline(path)) {
         return;
     }
@@ -115,12 +96,12 @@ static bool add_below(struct campaign_orphans *orphans, const struct campaign_fi
 
     for (uint32_t i = 0; ok && i < files->n_others; i++) {
         const char *path = files->others[i];
-        char *folder = util_strndup(path, (size_t)(file_name(path) - path));
+        char *folder = util_strndup(path, (size_t)(util_base_name(path) - path));
 
-        if (ends_with(folder, "/baselines/") || strcmp(folder, "baselines/") == 0) {
+        if (util_ends_with(folder, "/baselines/") || strcmp(folder, "baselines/") == 0) {
             add_baseline(orphans, path);
             ok = true;
-        } else if (ends_with(path, "/baselines") && is_folder(path)) {
+        } else if (util_ends_with(path, "/baselines") && util_is_folder(path)) {
             ok = add_folder(orphans, path);
         }
         free(folder);
@@ -159,7 +140,7 @@ static struct campaign_orphan *namesake_of(struct campaign_orphans *orphans,
                                            const struct campaign_check *check, const char *path)
 {
     char name[MODEL_NAME_MAX + 1];
-    const char *file = file_name(path);
+    const char *file = util_base_name(path);
     const char *dot = strrchr(file, '.');
 
     (void)snprintf(name, sizeof(name), "%.*s", dot != NULL ? (int)(dot - file) : -1, file);
@@ -211,7 +192,8 @@ static void visit_other(struct campaign_orphans *orphans, const struct campaign_
 
     if (own != NULL && !own->is_owned && results_import_what(path) != NULL) {
         own->is_owned = true;
-    } else if (ends_with(path, ENDING) || ends_with(path, ".yml") || ends_with(path, ".json")) {
+    } else if (util_ends_with(path, ENDING) || util_ends_with(path, ".yml") ||
+               util_ends_with(path, ".json")) {
         explain(namesake_of(orphans, check, path), path, "is empty, incomplete or not a scenario");
     }
     results_text_release(&name);
@@ -258,14 +240,14 @@ static bool add_nearest(struct campaign_orphans *orphans, const struct campaign_
     struct campaign_files files = {0};
     bool exists = false;
 
-    results_text_format(&inside, "%s%s", folder, ends_with(folder, "/") ? "" : "/");
+    results_text_format(&inside, "%s%s", folder, util_ends_with(folder, "/") ? "" : "/");
     char *tree = campaign_baselines_folder(results_text_string(&inside), &exists);
     bool ok = !exists || add_folder(orphans, tree);
 
     visit_items(orphans, check);
     if (ok && exists && has_orphan(orphans)) {
         const char *ending =
-            ends_with(tree, "/results/baselines") ? "results/baselines" : "baselines";
+            util_ends_with(tree, "/results/baselines") ? "results/baselines" : "baselines";
 
         tree[strlen(tree) - strlen(ending)] = '\0';
         ok = campaign_files_find_all(&files, (const char *const[]){tree}, 1);
@@ -335,7 +317,7 @@ bool campaign_orphans_find(struct campaign_orphans *orphans, const struct campai
     }
     ok = options->baselines != NULL || add_below(orphans, &check->files);
     for (uint32_t i = 0; ok && i < options->n_paths; i++) {
-        if (is_folder(options->paths[i])) {
+        if (util_is_folder(options->paths[i])) {
             ok = options->baselines != NULL ? add_folder(orphans, options->baselines)
                                             : add_nearest(orphans, check, options->paths[i]);
         }

@@ -9,16 +9,12 @@
 #include "results/database/identity.h"
 #include "scenarios/loader/loader.h"
 #include "util/allocate.h"
+#include "util/names.h"
 #include "util/shown.h"
 
 #define CONFIG_PREFIX "config."
 #define DIGEST_PREFIX "digest "
 #define CHANGES_SHOWN 10u
-
-static bool starts_with(const char *text, const char *prefix)
-{
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
 
 static bool is_set(const struct scenario_value *value)
 {
@@ -88,7 +84,7 @@ static bool is_environment(const struct scenario_value *value)
                                          "name",        "version", "about",   "seed"};
 
     for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++) {
-        if (starts_with(value->path, others[i])) {
+        if (util_starts_with(value->path, others[i])) {
             return false;
         }
     }
@@ -103,7 +99,7 @@ static void add_section(struct campaign_settings *settings, const char *section)
     for (uint32_t i = 0; i < settings->scenario->n_values; i++) {
         const struct scenario_value *value = &settings->scenario->values[i];
 
-        if (is_set(value) && starts_with(value->path, section)) {
+        if (is_set(value) && util_starts_with(value->path, section)) {
             results_text_format(&text, "%s = %s\n", value->path, value->value);
         }
     }
@@ -118,7 +114,7 @@ void campaign_settings_collect(struct campaign_settings *settings, const struct 
         .scenario = scenario,
         .list = util_calloc((size_t)scenario->n_values + 2, sizeof(*settings->list))};
     for (uint32_t i = 0; i < scenario->n_values; i++) {
-        if (starts_with(scenario->values[i].path, CONFIG_PREFIX)) {
+        if (util_starts_with(scenario->values[i].path, CONFIG_PREFIX)) {
             add_value(settings, &scenario->values[i]);
         }
     }
@@ -149,7 +145,7 @@ struct change {
 
 static const char *key_of(const char *path)
 {
-    return starts_with(path, CONFIG_PREFIX) ? path + strlen(CONFIG_PREFIX) : path;
+    return util_starts_with(path, CONFIG_PREFIX) ? path + strlen(CONFIG_PREFIX) : path;
 }
 
 static bool is_removed(const struct campaign_settings *settings,
@@ -218,11 +214,11 @@ static void put_change(const struct change *change, struct results_text *text)
         return;
     }
     results_shown(text, change->key);
-    if (change->after != NULL && !starts_with(change->after, DIGEST_PREFIX)) {
+    if (change->after != NULL && !util_starts_with(change->after, DIGEST_PREFIX)) {
         results_text_add(text, ": ");
         results_shown(text, change->after);
     }
-    if (change->before != NULL && !starts_with(change->before, DIGEST_PREFIX)) {
+    if (change->before != NULL && !util_starts_with(change->before, DIGEST_PREFIX)) {
         results_text_add(text, " (was ");
         results_shown(text, change->before);
         results_text_add(text, change->fallback[0] != '\0' ? ", default " : "");

@@ -12,6 +12,7 @@
 #include "scenarios/loader/loader.h"
 #include "util/array.h"
 #include "util/input/input.h"
+#include "util/names.h"
 #include "util/shown.h"
 
 #define HEADING "# Options that are not simulated; recoup check reads this list:"
@@ -24,17 +25,13 @@
 
 // --- what is recorded ----------------------------------------------------------------------------
 
-static bool starts_with(const char *text, const char *prefix)
-{
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 static bool is_simulated(const char *key)
 {
     const struct scenario_flink_key *row = scenario_flink_keys_find(key);
 
-    return row != NULL ? (row->option.flags & (SCENARIO_NOT_MODELLED | SCENARIO_NO_EFFECT)) == 0
-                       : starts_with(key, "recoup.") || strcmp(key, SCENARIO_REPLICAS_KEY) == 0;
+    return row != NULL
+               ? (row->option.flags & (SCENARIO_NOT_MODELLED | SCENARIO_NO_EFFECT)) == 0
+               : util_starts_with(key, "recoup.") || strcmp(key, SCENARIO_REPLICAS_KEY) == 0;
 }
 
 // A running cluster reports new values of these after every start.
@@ -51,7 +48,7 @@ static bool is_address(const char *key)
             return true;
         }
     }
-    return starts_with(key, "$internal.");
+    return util_starts_with(key, "$internal.");
 }
 
 static bool is_listed(const char *key)
@@ -68,7 +65,7 @@ static bool is_passed_on(const char *key)
     bool found = !config_key_is_flink(key);
 
     for (size_t i = 0; i < COUNT(prefixes); i++) {
-        found = found || starts_with(key, prefixes[i]);
+        found = found || util_starts_with(key, prefixes[i]);
     }
     for (size_t i = 0; i < COUNT(parts); i++) {
         found = found || strstr(key, parts[i]) != NULL;
@@ -91,7 +88,7 @@ static bool is_quantity(const char *value)
 // JVM itself, except -Xrs, which is simulated.
 static void add_harmless_words(const char *key, const char *value, struct results_text *words)
 {
-    bool is_jvm = starts_with(key, "env.java.") && strstr(key, "opts") != NULL;
+    bool is_jvm = util_starts_with(key, "env.java.") && strstr(key, "opts") != NULL;
 
     if (!is_jvm && scenario_key_is_secret(value)) {
         results_text_add(words, NOT_RECORDED);
@@ -99,10 +96,10 @@ static void add_harmless_words(const char *key, const char *value, struct result
     }
     for (const char *at = value; *(at += strspn(at, " \t\r\n\"'")) != '\0';) {
         size_t size = strcspn(at, " \t\r\n\"'");
-        bool is_xrs = size == strlen("-Xrs") && starts_with(at, "-Xrs");
+        bool is_xrs = size == strlen("-Xrs") && util_starts_with(at, "-Xrs");
 
         if (!is_jvm ||
-            (starts_with(at, "-X") && !is_xrs && scenario_secret_end(at, size) == NULL)) {
+            (util_starts_with(at, "-X") && !is_xrs && scenario_secret_end(at, size) == NULL)) {
             results_text_add(words, words->size > 0 ? " " : "");
             results_text_bytes(words, at, size);
         }
@@ -205,8 +202,8 @@ static void read_list(struct campaign_unsimulated *options, const char *path)
         const char *equals = strstr(line, EQUALS);
         struct campaign_option option;
 
-        options->is_recorded = options->is_recorded || starts_with(line, HEADING);
-        if (!options->is_recorded || !starts_with(line, INDENT) || equals == NULL ||
+        options->is_recorded = options->is_recorded || util_starts_with(line, HEADING);
+        if (!options->is_recorded || !util_starts_with(line, INDENT) || equals == NULL ||
             equals < line + strlen(INDENT)) {
             continue;
         }

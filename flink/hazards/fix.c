@@ -11,11 +11,7 @@
 #include "scenarios/loader/storage_profiles.h"
 #include "sim/assert.h"
 #include "util/array.h"
-
-static bool starts_with(const char *text, const char *prefix)
-{
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
+#include "util/names.h"
 
 // Several processes may read the same included file.
 static bool is_same_place(const struct hazard_option *a, const struct hazard_option *b)
@@ -79,7 +75,7 @@ static void place(const struct config *config, enum config_role role, struct haz
 // Whether an option changes how every job on the cluster runs, although a job can set it itself.
 static bool is_job_option(const char *key)
 {
-    return starts_with(key, "restart-strategy") || strcmp(key, KEY_DEFAULT_PARALLELISM) == 0 ||
+    return util_starts_with(key, "restart-strategy") || strcmp(key, KEY_DEFAULT_PARALLELISM) == 0 ||
            strcmp(key, KEY_AUTO_PARALLELISM) == 0;
 }
 
@@ -104,13 +100,13 @@ static void place_for_job(const struct config *file, struct hazard_option option
 unsigned hazard_processes_of(const char *key)
 {
     if (strcmp(key, KEY_MIN_PAUSE) == 0 || strcmp(key, KEY_WORKER_WAIT) == 0 ||
-        starts_with(key, "jobmanager.memory.") || starts_with(key, "job-event.") ||
-        starts_with(key, "env.java.") || starts_with(key, "restart-strategy") ||
-        starts_with(key, "high-availability.kubernetes.leader-election.")) {
+        util_starts_with(key, "jobmanager.memory.") || util_starts_with(key, "job-event.") ||
+        util_starts_with(key, "env.java.") || util_starts_with(key, "restart-strategy") ||
+        util_starts_with(key, "high-availability.kubernetes.leader-election.")) {
         return HAZARD_JOBMANAGER;
     }
-    bool is_for_planner =
-        strcmp(key, KEY_DEFAULT_PARALLELISM) == 0 || starts_with(key, "execution.batch.adaptive.");
+    bool is_for_planner = strcmp(key, KEY_DEFAULT_PARALLELISM) == 0 ||
+                          util_starts_with(key, "execution.batch.adaptive.");
     return is_for_planner ? HAZARD_CLIENT : HAZARD_CLUSTER;
 }
 
@@ -122,7 +118,7 @@ static bool has_value(const struct hazard_context *context, enum config_role rol
     // A job that sets its own restart strategy inherits none of the cluster's values for it.
     bool is_inherited =
         current.setting != NULL && hazard_is_shared(context) &&
-        starts_with(option->key, "restart-strategy") &&
+        util_starts_with(option->key, "restart-strategy") &&
         !context->config->blocks[current.setting->block].of_job &&
         context->config->blocks[current.setting->block].wrapper != CONFIG_WRAPPER_SCENARIO;
     return current.is_set && !is_inherited && strcmp(current.text, option->value) == 0;

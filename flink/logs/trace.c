@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "util/names.h"
 #include "util/secrets.h"
 
 #define CAUSED_BY "Caused by: "
@@ -232,11 +233,6 @@ static const char *find_exception(const struct log_trace *trace, const char *lin
     return cause != NULL ? cause + strlen(CAUSED_BY) : NULL;
 }
 
-static bool starts_with(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
-}
-
 // The first frame of an exception shows who created it.
 static void note_origin(struct log_trace *trace, const char *frame)
 {
@@ -246,9 +242,9 @@ static void note_origin(struct log_trace *trace, const char *frame)
                        trace->kind == LOG_FAILURE_PARTITION_LOST;
 
     for (size_t i = 0; i < COUNT(jobmanager); i++) {
-        trace->is_of_jobmanager = trace->is_of_jobmanager || starts_with(frame, jobmanager[i]);
+        trace->is_of_jobmanager = trace->is_of_jobmanager || util_starts_with(frame, jobmanager[i]);
     }
-    if (misses_data && starts_with(frame, CELEBORN)) { // it uses Flink's exceptions
+    if (misses_data && util_starts_with(frame, CELEBORN)) { // it uses Flink's exceptions
         trace->kind = LOG_FAILURE_SHUFFLE_SERVICE;
     } else if (trace->kind == LOG_FAILURE_EXCEPTION &&
                strstr(frame, "ActiveResourceManager.onWorkerTerminated(") != NULL) {
@@ -284,7 +280,7 @@ static void add_frame(struct log_trace *trace, const char *line)
     }
     trace->in_message = false;
     for (size_t i = 0; i < COUNT(platform); i++) {
-        if (starts_with(frame, platform[i])) {
+        if (util_starts_with(frame, platform[i])) {
             return;
         }
     }

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "util/names.h"
+
 #define DIGITS "0123456789"
 #define ALPHANUMERIC DIGITS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define PORT_MAX 65535
@@ -12,11 +14,6 @@
 bool rest_is_id(const char *text)
 {
     return strspn(text, DIGITS "abcdef") == REST_ID_DIGITS && text[REST_ID_DIGITS] == '\0';
-}
-
-static bool starts_with(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
 }
 
 // Copies the path segment at `text` if it is an ID.
@@ -38,12 +35,12 @@ static bool read_route(struct rest_address *address, const char *route)
 {
     static const char *const lists[] = {"completed", "running"};
     route += strspn(route, "/");
-    if (!starts_with(route, "job/")) {
+    if (!util_starts_with(route, "job/")) {
         return true;
     }
     route += strlen("job/");
     for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++) {
-        if (starts_with(route, lists[i])) {
+        if (util_starts_with(route, lists[i])) {
             route += strlen(lists[i]);
             route += strspn(route, "/");
         }
@@ -133,7 +130,7 @@ const char *rest_address_parse(struct rest_address *address, const char *url)
     }
     cut_slashes(path);
     // The web UI is served from the base itself, whatever that looks like.
-    if (!cut_ending(path, "/index.html") && !starts_with(url + size, "#/")) {
+    if (!cut_ending(path, "/index.html") && !util_starts_with(url + size, "#/")) {
         read_path(address, path);
     }
     cut_slashes(path);

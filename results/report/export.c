@@ -13,6 +13,7 @@
 #include "results/survey/parts.h"
 #include "util/allocate.h"
 #include "util/json.h"
+#include "util/names.h"
 
 #define FIXED_COLUMNS 9
 
@@ -46,14 +47,6 @@ static void prepare(struct survey *survey, struct results_statement *s)
     results_text_release(&sql);
 }
 
-static bool ends_with(const char *name, const char *end)
-{
-    size_t size = strlen(name);
-    size_t tail = strlen(end);
-
-    return size >= tail && strcmp(name + size - tail, end) == 0;
-}
-
 // --- CSV -----------------------------------------------------------------------------------------
 
 static void csv_text(struct results_text *text, const char *value)
@@ -82,9 +75,9 @@ static void csv_nano(struct results_text *text, int64_t value)
 
 static void csv_column_name(struct results_text *text, const char *name)
 {
-    if (ends_with(name, "_ns")) {
+    if (util_ends_with(name, "_ns")) {
         results_text_format(text, ",%.*s_s", (int)(strlen(name) - 3), name);
-    } else if (ends_with(name, "_nanousd")) {
+    } else if (util_ends_with(name, "_nanousd")) {
         results_text_format(text, ",%.*s_usd", (int)(strlen(name) - 8), name);
     } else {
         results_text_format(text, ",%s", name);
@@ -128,7 +121,7 @@ static void csv_row(const struct survey *survey, sqlite3_stmt *row, struct resul
         if (sqlite3_column_type(row, column) == SQLITE_NULL) {
             continue;
         }
-        if (ends_with(name, "_ns") || ends_with(name, "_nanousd")) {
+        if (util_ends_with(name, "_ns") || util_ends_with(name, "_nanousd")) {
             csv_nano(text, sqlite3_column_int64(row, column));
         } else {
             results_text_i64(text, sqlite3_column_int64(row, column));

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "scenarios/config/parts.h"
+#include "util/names.h"
 #include "util/secrets.h"
 
 #define PROBLEMS_MAX 1000u
@@ -25,18 +26,6 @@ void *config_grow(struct scenario_memory *memory, void *items, uint32_t count, u
     return grown;
 }
 
-bool config_starts_with(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
-}
-
-bool config_ends_with(const char *text, const char *end)
-{
-    size_t n = strlen(text);
-    size_t m = strlen(end);
-    return n >= m && strcmp(text + n - m, end) == 0;
-}
-
 bool config_is_one_of(const char *word, const char *choices)
 {
     size_t size = strlen(word);
@@ -48,12 +37,6 @@ bool config_is_one_of(const char *word, const char *choices)
         at += length;
     }
     return false;
-}
-
-const char *config_base_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    return slash != NULL ? slash + 1 : path;
 }
 
 enum config_style config_manifest_style(const struct config_reader *reader)
@@ -185,7 +168,7 @@ bool config_is_of_processes(const char *key)
         return false; // the client builds the job graph for the scheduler that it is given
     }
     for (size_t i = 0; i < sizeof(starts) / sizeof(starts[0]); i++) {
-        if (config_starts_with(key, starts[i])) {
+        if (util_starts_with(key, starts[i])) {
             return true;
         }
     }
@@ -253,7 +236,7 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
         return;
     }
     struct config_setting bare = *setting;
-    if (config_starts_with(setting->key, CONFIG_DATAPROC_PREFIX)) {
+    if (util_starts_with(setting->key, CONFIG_DATAPROC_PREFIX)) {
         to->blocks[setting->block].is_prefixed = true;
         to->blocks[setting->block].is_unprinted = true;
         bare.key += strlen(CONFIG_DATAPROC_PREFIX);

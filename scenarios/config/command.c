@@ -7,6 +7,8 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "util/names.h"
+
 #define FLAG_SIZE 32u
 #define KEY_SIZE 160u // longer than any option of Flink
 
@@ -67,7 +69,7 @@ static bool contains_folded(const char *text, const char *part)
 // Whether a word is a variable that may stand for options. Only its name can tell a JAR.
 static bool may_be_options(const char *word)
 {
-    return is_unknown(word) && !config_ends_with(word, ".jar") &&
+    return is_unknown(word) && !util_ends_with(word, ".jar") &&
            (!contains_folded(word, "jar") || contains_folded(word, "opt") ||
             contains_folded(word, "arg"));
 }
@@ -82,11 +84,11 @@ static bool stops_at_unknown_argument(const struct config_command *command)
 // The length of the flag at the start of "-Dkey=value", "-p8" or "--target=remote".
 static size_t flag_size(const char *word)
 {
-    if (config_starts_with(word, "-yD")) {
+    if (util_starts_with(word, "-yD")) {
         return strlen("-yD");
     }
-    if (config_starts_with(word, "-D") ||
-        (config_starts_with(word, "-p") && isdigit((unsigned char)word[2]) != 0)) {
+    if (util_starts_with(word, "-D") ||
+        (util_starts_with(word, "-p") && isdigit((unsigned char)word[2]) != 0)) {
         return 2;
     }
     return strcspn(word, "=");
@@ -168,8 +170,8 @@ static bool sets_flink_key(const struct argument *argument)
 
 static enum config_program program_at(const struct config_word *words, uint32_t i)
 {
-    const char *name = config_base_name(words[i].text);
-    const char *before = i > 0 ? config_base_name(words[i - 1].text) : "";
+    const char *name = util_base_name(words[i].text);
+    const char *before = i > 0 ? util_base_name(words[i - 1].text) : "";
     if (strcmp(name, "run-application") == 0) {
         return CONFIG_PROGRAM_RUN_APPLICATION;
     }
@@ -182,7 +184,7 @@ static enum config_program program_at(const struct config_word *words, uint32_t 
     }
     // The image's entrypoint takes these words, but they are also common names of containers.
     bool follows_image =
-        i == 0 || config_ends_with(before, "entrypoint.sh") ||
+        i == 0 || util_ends_with(before, "entrypoint.sh") ||
         ((contains_folded(before, "flink") || contains_folded(before, "image")) &&
          before[0] != '-' && (i < 2 || !config_is_one_of(words[i - 2].text, "--name --network")));
     static const struct {
@@ -203,7 +205,7 @@ static enum config_program program_at(const struct config_word *words, uint32_t 
 
 static void find_program(struct config_command *command)
 {
-    if (config_starts_with(command->words[0].text, "-D") ||
+    if (util_starts_with(command->words[0].text, "-D") ||
         config_is_one_of(command->words[0].text, "-yD -t --target")) {
         command->program = CONFIG_PROGRAM_ARGUMENTS;
         return;
@@ -261,12 +263,12 @@ static void find_name_and_options(struct config_command *command)
         if (at.is_for_program) {
             continue;
         }
-        bool is_file = at.flag[0] == '\0' ? config_ends_with(at.value, ".jar")
+        bool is_file = at.flag[0] == '\0' ? util_ends_with(at.value, ".jar")
                                           : config_is_one_of(at.flag, "-py --python");
         command->has_jar =
             command->has_jar || (at.flag[0] == '\0' && at.value[0] != '-' &&
                                  !may_be_options(at.value) && config_command_submits(command));
-        command->name = is_file && rank == 0 ? config_base_name(at.value) : command->name;
+        command->name = is_file && rank == 0 ? util_base_name(at.value) : command->name;
         // The ID of a running cluster is the same for all of its jobs.
         size_t n_keys = command->joins_cluster ? 1 : sizeof(keys) / sizeof(keys[0]);
         for (size_t i = rank; i < n_keys; i++) {
@@ -290,14 +292,14 @@ struct config_command config_command_at(const struct config_words *words, uint32
     find_program(&command);
     if (command.program == CONFIG_PROGRAM_SESSION) {
         command.target_word = &command.words[command.start - 1];
-        command.target = config_ends_with(command.target_word->text, "yarn-session.sh")
+        command.target = util_ends_with(command.target_word->text, "yarn-session.sh")
                              ? "yarn-session"
                              : "kubernetes-session";
     } else if (command.program != CONFIG_PROGRAM_OTHER &&
                config_command_role(&command) == CONFIG_ALL) {
         find_target(&command, client);
         command.joins_cluster =
-            strcmp(command.target, "remote") == 0 || config_ends_with(command.target, "-session") ||
+            strcmp(command.target, "remote") == 0 || util_ends_with(command.target, "-session") ||
             (command.program == CONFIG_PROGRAM_SQL_CLIENT && command.target[0] == '\0');
     }
     find_name_and_options(&command);
@@ -405,7 +407,7 @@ static void check_host_and_port(struct config_reader *reader, const struct confi
         if (strcmp(word->text, "-D") == 0 || is_unknown(word->text)) {
             return;
         }
-        if (config_starts_with(word->text, "-D")) {
+        if (util_starts_with(word->text, "-D")) {
             config_complain(reader, true, word->line, word->column,
                             "jobmanager.sh takes this argument for the JobManager's %s; write -D "
                             "and key=value as two arguments",
@@ -430,7 +432,7 @@ static void check_spelling(struct config_reader *reader, const struct config_com
         config_complain(reader, true, word->line, word->column,
                         "Flink rejects this option, because it has no value; write key=value");
     } else if (config_command_submits(command) && !argument->is_for_program &&
-               config_starts_with(word->text, "-yD") && word == argument->value_word) {
+               util_starts_with(word->text, "-yD") && word == argument->value_word) {
         config_complain(reader, true, word->line, word->column,
                         "Flink takes this argument for the JAR; write -yD and key=value as two "
                         "arguments");
@@ -453,7 +455,7 @@ static const char *position_of(struct config_reader *reader, const struct config
     return is_before_jar
                ? "before the JAR"
                : scenario_print(reader->memory, "directly after %s",
-                                config_base_name(command->words[after_action(command) - 1].text));
+                                util_base_name(command->words[after_action(command) - 1].text));
 }
 
 static void follow_target(struct config_reader *reader, uint32_t cluster, uint32_t block,
@@ -489,7 +491,7 @@ void config_command_read(struct config_reader *reader, uint32_t cluster,
                                                                   : CONFIG_STYLE_DYNAMIC;
     // The arguments of a container pass through the entrypoint of its image.
     place.is_unprinted |= config_command_role(command) != CONFIG_ALL &&
-                          !config_ends_with(command->words[command->start - 1].text, ".sh");
+                          !util_ends_with(command->words[command->start - 1].text, ".sh");
     place.of_job = command->joins_cluster && place.role != CONFIG_CLIENT;
     place.position = position_of(reader, command);
     if (command->program == CONFIG_PROGRAM_JOBMANAGER) {

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "scenarios/config/command.h"
+#include "util/names.h"
 
 static const char properties_name[] = "FLINK_PROPERTIES=";
 
@@ -25,8 +26,8 @@ static bool is_space(char c)
 // The value if a word sets FLINK_PROPERTIES, as a variable or for a container; otherwise NULL.
 static const char *properties_of(const struct config_word *word)
 {
-    const char *text = word->text + (config_starts_with(word->text, "--env=") ? 6 : 0);
-    return config_starts_with(text, properties_name) ? text + sizeof(properties_name) - 1 : NULL;
+    const char *text = word->text + (util_starts_with(word->text, "--env=") ? 6 : 0);
+    return util_starts_with(text, properties_name) ? text + sizeof(properties_name) - 1 : NULL;
 }
 
 static void read_properties(struct script *script, uint32_t cluster, enum config_role role,
@@ -63,7 +64,7 @@ static void follow_docker(struct config *config, const struct config_command *co
         is_container = is_container || (strcmp(word, "run") == 0 &&
                                         config_is_one_of(command->words[i - 1].text, "docker"));
         has_variable = has_variable || word[0] == '$';
-        if (config_starts_with(word, "--restart=")) {
+        if (util_starts_with(word, "--restart=")) {
             policy = word + strlen("--restart=");
         } else if (strcmp(word, "--restart") == 0 && i + 1 < command->n) {
             policy = command->words[i + 1].text;
@@ -149,9 +150,9 @@ static uint32_t add_cluster(struct script *script, uint32_t index)
         return 0;
     }
     const char *name = script->commands[index].name;
-    size_t size = strlen(name) - (config_ends_with(name, ".jar")  ? strlen(".jar")
-                                  : config_ends_with(name, ".py") ? strlen(".py")
-                                                                  : 0);
+    size_t size = strlen(name) - (util_ends_with(name, ".jar")  ? strlen(".jar")
+                                  : util_ends_with(name, ".py") ? strlen(".py")
+                                                                : 0);
     uint32_t line = index > 0 ? before->words[before->n - 1].end_line + 1 : 1;
     uint32_t cluster = config_cluster_add(
         reader, strchr(name, '$') == NULL ? scenario_copy(reader->memory, name, size) : "",
@@ -213,7 +214,7 @@ static void read_section(struct script *script, uint32_t from, uint32_t to)
 static bool manages_job(const struct config_command *command)
 {
     for (uint32_t i = 1; i < command->n; i++) {
-        if (strcmp(config_base_name(command->words[i - 1].text), "flink") == 0 &&
+        if (strcmp(util_base_name(command->words[i - 1].text), "flink") == 0 &&
             config_is_one_of(command->words[i].text,
                              "list cancel stop savepoint checkpoint info")) {
             return true;
@@ -252,9 +253,9 @@ static void read_other_programs(struct script *script)
 
 static bool selects_configuration(const struct config_word *word)
 {
-    return config_starts_with(word->text, "FLINK_CONF_DIR=") ||
-           config_ends_with(word->text, "flink-conf.yaml") ||
-           (config_ends_with(word->text, "/config.yaml") &&
+    return util_starts_with(word->text, "FLINK_CONF_DIR=") ||
+           util_ends_with(word->text, "flink-conf.yaml") ||
+           (util_ends_with(word->text, "/config.yaml") &&
             (strstr(word->text, "conf/") != NULL || strstr(word->text, "CONF") != NULL));
 }
 
@@ -314,8 +315,8 @@ bool config_dynamic_is_env(const struct config_text *text)
 {
     for (const char *line = text->text; line != NULL; line = strchr(line, '\n')) {
         line += *line == '\n' ? 1 : 0;
-        line += config_starts_with(line, "export ") ? strlen("export ") : 0;
-        if (config_starts_with(line, properties_name)) {
+        line += util_starts_with(line, "export ") ? strlen("export ") : 0;
+        if (util_starts_with(line, properties_name)) {
             return true;
         }
     }
@@ -343,7 +344,7 @@ uint32_t config_dynamic_known(const struct config_text *text)
         memcpy(key, from, size);
         key[size] = '\0';
         const char *bare =
-            config_starts_with(key, CONFIG_DATAPROC_PREFIX) ? strchr(key, ':') + 1 : key;
+            util_starts_with(key, CONFIG_DATAPROC_PREFIX) ? strchr(key, ':') + 1 : key;
         known += bare[strcspn(bare, " \t\r\n\"'{}:,")] == '\0' && config_key_is_flink(bare) ? 1 : 0;
     }
     return known;

@@ -6,6 +6,7 @@
 
 #include "scenarios/config/parts.h"
 #include "util/decode.h"
+#include "util/names.h"
 
 #define BLANKS " \t"
 #define WHITE_SPACE " \t\r\n"
@@ -99,7 +100,7 @@ static const char *find(const struct line *line, const char *part)
         if (*at == '#' && (at == line->start || strchr(BLANKS, at[-1]) != NULL)) {
             break;
         }
-        if (config_starts_with(at, part)) {
+        if (util_starts_with(at, part)) {
             return at;
         }
     }
@@ -161,7 +162,7 @@ static bool find_key(const struct editor *e, const struct config_edit *edit, str
     }
     place->is_key_quoted = edit->block->style != CONFIG_STYLE_LINES && (*at == '"' || *at == '\'');
     place->key = at + (place->is_key_quoted ? 1 : 0);
-    if (!config_starts_with(place->key, name)) {
+    if (!util_starts_with(place->key, name)) {
         return false;
     }
     place->key_end = place->key + strlen(name);
@@ -229,7 +230,7 @@ static bool change(struct editor *e, const struct config_edit *edit)
     if (old->field == NULL && (place.is_quoted || place.is_block_scalar)) {
         value = edit->value;
     }
-    if (old->field == NULL && config_starts_with(value, old->value)) { // keeps folded lines
+    if (old->field == NULL && util_starts_with(value, old->value)) { // keeps folded lines
         splice(e, place.value_end, place.value_end, value + strlen(old->value));
     } else {
         splice(e, place.value, place.value_end, value);
@@ -305,7 +306,7 @@ struct tail {
 
 static bool is_document_mark(const struct line *line)
 {
-    return (config_starts_with(line->start, "---") || config_starts_with(line->start, "...")) &&
+    return (util_starts_with(line->start, "---") || util_starts_with(line->start, "...")) &&
            strchr(WHITE_SPACE, line->start[3]) != NULL;
 }
 
@@ -356,7 +357,7 @@ static bool start_below_key(struct editor *e, const struct config_block *block, 
     const char *key = line->start + strspn(line->start, " -");
     const char *rest = after_key(line, key);
     size_t indent = (size_t)(key - line->start);
-    if (rest != NULL && config_starts_with(rest, "{}") && is_at_end(rest + 2)) {
+    if (rest != NULL && util_starts_with(rest, "{}") && is_at_end(rest + 2)) {
         tail->braces = rest;
     } else if (block->layout == CONFIG_LAYOUT_FLOW || (rest != NULL && *rest == '{')) {
         return refuse(e, tail->line, IN_BRACES);
@@ -549,7 +550,7 @@ static int edit_text(struct editor *e, const struct results_text *bytes,
         return CONFIG_INVALID;
     }
     if (is_open && joined.size > 0) {
-        joined.size -= !ends_in_return && config_ends_with(joined.text, "\r\n") ? 2 : 1;
+        joined.size -= !ends_in_return && util_ends_with(joined.text, "\r\n") ? 2 : 1;
     }
     util_encode(&decoder, joined.text, joined.size, result);
     return CONFIG_OK;

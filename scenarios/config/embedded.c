@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenarios/config/parts.h"
+#include "util/names.h"
 
 struct config_text config_inner_text(const struct config_reader *reader,
                                      const struct config_node *node)
@@ -37,7 +38,7 @@ void config_embedded_read(struct config_reader *reader, uint32_t cluster,
 {
     struct config_text text = config_inner_text(reader, node);
     struct config_block inner = *block;
-    bool yaml = config_ends_with(name, "config.yaml");
+    bool yaml = util_ends_with(name, "config.yaml");
     inner.line = node->literal ? node->line : text.line;
     inner.is_whole = true;
     inner.indent = text.indent;
@@ -48,7 +49,7 @@ void config_embedded_read(struct config_reader *reader, uint32_t cluster,
 void config_text_read(struct config_reader *reader, uint32_t cluster, uint32_t index,
                       const char *name, const struct config_text *text)
 {
-    bool yaml = config_ends_with(name, "config.yaml");
+    bool yaml = util_ends_with(name, "config.yaml");
     const char *fault = NULL;
     uint32_t line = 0;
     uint32_t column = 0;

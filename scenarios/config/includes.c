@@ -6,6 +6,7 @@
 
 #include "scenarios/config/parts.h"
 #include "util/input/input.h"
+#include "util/names.h"
 
 static const char properties_name[] = "FLINK_PROPERTIES=";
 
@@ -15,8 +16,8 @@ static const struct config_include *load(struct config_reader *reader, const cha
     struct config_file *file = reader->file;
     struct util_input_status status;
     struct stat found;
-    written += config_starts_with(written, "./") ? 2 : 0;
-    int folder = written[0] == '/' ? 0 : (int)(config_base_name(file->path) - file->path);
+    written += util_starts_with(written, "./") ? 2 : 0;
+    int folder = written[0] == '/' ? 0 : (int)(util_base_name(file->path) - file->path);
     const char *path = scenario_print(reader->memory, "%.*s%s", folder, file->path, written);
     for (const struct config_include *known = file->includes; known != NULL; known = known->next) {
         reader->visits++;
@@ -46,8 +47,8 @@ static bool find_properties(struct scenario_memory *memory, const char *text,
     const char *found = NULL;
     for (uint32_t line = 1; *text != '\0'; line++) {
         text += strspn(text, " \t");
-        text += config_starts_with(text, "export ") ? strlen("export ") : 0;
-        if (config_starts_with(text, properties_name)) {
+        text += util_starts_with(text, "export ") ? strlen("export ") : 0;
+        if (util_starts_with(text, properties_name)) {
             found = text + sizeof(properties_name) - 1;
             *value = (struct config_text){.line = line, .exact = true};
         }
@@ -145,13 +146,13 @@ static void read_mounted(struct config_reader *reader, uint32_t cluster, enum co
 bool config_mount_read(struct config_reader *reader, uint32_t cluster, enum config_role role,
                        const struct config_node *node, const char *source, const char *target)
 {
-    bool is_yaml = !config_ends_with(target, "flink-conf.yaml");
+    bool is_yaml = !util_ends_with(target, "flink-conf.yaml");
     bool is_named_volume = source[0] != '.' && source[0] != '/';
     const struct config_include *include = NULL;
-    if (!is_named_volume && config_ends_with(target, ".yaml")) {
+    if (!is_named_volume && util_ends_with(target, ".yaml")) {
         include = load(reader, source);
     } else if (!is_named_volume) {
-        const char *slash = config_ends_with(source, "/") ? "" : "/";
+        const char *slash = util_ends_with(source, "/") ? "" : "/";
         // Flink 1.x prefers the old file.
         include =
             load(reader, scenario_print(reader->memory, "%s%sflink-conf.yaml", source, slash));

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "scenarios/config/parts.h"
+#include "util/names.h"
 
 static bool takes_options(const struct config_block *block)
 {
@@ -73,7 +74,7 @@ bool config_ignores_jvm_option(const struct config_block *block, const char *key
 {
     // The script builds the JVM's command line from config.yaml. A client instead puts its
     // arguments into the configuration of the cluster that it deploys.
-    return config_block_is_command(block) && config_starts_with(key, "env.java.") &&
+    return config_block_is_command(block) && util_starts_with(key, "env.java.") &&
            (block->role == CONFIG_MASTER || block->role == CONFIG_WORKERS);
 }
 

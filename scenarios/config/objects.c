@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenarios/config/parts.h"
+#include "util/names.h"
 
 // Flat keys under another name than config.yaml may as well be flink-conf.yaml's, whose rules are
 // milder.
@@ -15,7 +16,7 @@ static bool is_config_yaml(const struct config_reader *reader,
     for (uint32_t i = 0; i + 1 < root->n; i += 2) {
         nested = nested || document->nodes[root->items[i + 1]].kind == CONFIG_NODE_MAP;
     }
-    return nested || config_ends_with(config_base_name(reader->file->path), "config.yaml");
+    return nested || util_ends_with(util_base_name(reader->file->path), "config.yaml");
 }
 
 static void read_map(struct config_reader *reader, const struct config_document *document)
@@ -48,7 +49,7 @@ static bool is_object(const struct config_document *document, uint32_t map)
 // The objects of a document: those of a `kind: List`, or the document's own.
 static uint32_t objects_of(const struct config_document *document, const uint32_t **objects)
 {
-    uint32_t items = config_ends_with(config_node_text(document, document->root, "kind"), "List")
+    uint32_t items = util_ends_with(config_node_text(document, document->root, "kind"), "List")
                          ? config_node_value(document, document->root, "items")
                          : UINT32_MAX;
     if (items != UINT32_MAX && document->nodes[items].kind == CONFIG_NODE_LIST) {
@@ -65,8 +66,7 @@ static bool is_plain(struct config_reader *reader, const struct config_document 
     const struct config_node *root = &document->nodes[document->root];
     return root->kind == CONFIG_NODE_MAP && !is_object(document, document->root) &&
            config_node_value(document, document->root, "services") == UINT32_MAX &&
-           (root->n == 0 ||
-            config_ends_with(config_base_name(reader->file->path), "config.yaml") ||
+           (root->n == 0 || util_ends_with(util_base_name(reader->file->path), "config.yaml") ||
             config_map_known(reader, document, document->root) != 0);
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenarios/config/parts.h"
+#include "util/names.h"
 
 #define BLANKS " \t\r"
 
@@ -95,17 +96,17 @@ static const char *take_expression(struct scenario_memory *memory, const char **
 static bool read_terraform(struct pairs *pairs, const char *at, bool is_in_comment)
 {
     struct scenario_memory *memory = pairs->reader->memory;
-    bool names_resource = !is_in_comment && config_starts_with(at, "resource ");
+    bool names_resource = !is_in_comment && util_starts_with(at, "resource ");
     if (!is_in_comment && *at >= 'a' && *at <= 'z') { // a new top-level block
         pairs->resource = NULL;
         pairs->resource_line = pairs->line;
     }
     while (*at != '\0' && *at != '\n') {
         const char *start = at;
-        if (config_starts_with(at, is_in_comment ? "*/" : "/*")) {
+        if (util_starts_with(at, is_in_comment ? "*/" : "/*")) {
             is_in_comment = !is_in_comment;
             at += 2;
-        } else if (!is_in_comment && (*at == '#' || config_starts_with(at, "//"))) {
+        } else if (!is_in_comment && (*at == '#' || util_starts_with(at, "//"))) {
             break;
         } else if (is_in_comment || *at != '"') {
             names_resource = names_resource && *at != '{';
@@ -146,8 +147,8 @@ static bool has_separate_resources(const struct pairs *pairs)
 bool config_pairs_read(struct config_reader *reader)
 {
     struct pairs pairs = {.reader = reader, .line = 1};
-    bool is_terraform = config_ends_with(reader->file->path, ".tf") ||
-                        config_ends_with(reader->file->path, ".tfvars");
+    bool is_terraform =
+        util_ends_with(reader->file->path, ".tf") || util_ends_with(reader->file->path, ".tfvars");
     bool is_in_comment = false;
     for (const char *at = reader->file->text; *at != '\0'; pairs.line++) {
         pairs.line_start = at;

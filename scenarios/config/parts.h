@@ -146,9 +146,6 @@ void config_complain(struct config_reader *reader, bool is_error, uint32_t line,
 enum config_style config_manifest_style(const struct config_reader *reader);
 // A whole number; `fallback` where the text is none.
 uint32_t config_count(const char *text, uint32_t fallback);
-bool config_starts_with(const char *text, const char *start);
-bool config_ends_with(const char *text, const char *end);
-const char *config_base_name(const char *path); // without its folders
 
 // Resolves "<<" in all maps, as Kubernetes, Helm and compose do, and Flink's config.yaml does not.
 void config_document_merge(struct config_reader *reader, struct config_document *document);

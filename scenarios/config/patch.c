@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenarios/config/parts.h"
+#include "util/names.h"
 
 #define PLACE "/flinkConfiguration"
 
@@ -32,12 +33,12 @@ static void change_read(struct config_reader *reader, const struct config_docume
     if (strcmp(operation, "test") == 0) {
         return;
     }
-    if (config_ends_with(path, "/flinkVersion")) {
+    if (util_ends_with(path, "/flinkVersion")) {
         to->config.version =
             config_version_text(reader, config_node_text(document, change, "value"));
-    } else if (config_ends_with(path, "/jobManager/replicas")) {
+    } else if (util_ends_with(path, "/jobManager/replicas")) {
         to->config.masters = config_count(config_node_text(document, change, "value"), 0);
-    } else if (config_ends_with(path, "/podTemplate/spec/shareProcessNamespace") &&
+    } else if (util_ends_with(path, "/podTemplate/spec/shareProcessNamespace") &&
                strstr(path, "/taskManager/") == NULL) {
         to->config.process_namespace =
             config_namespace_of(config_node_text(document, change, "value"), CONFIG_NAMESPACE_OWN);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "scenarios/config/command.h"
+#include "util/names.h"
 
 struct process {
     enum config_namespace process_namespace; // of its pod
@@ -178,7 +179,7 @@ static void environment_read(struct config_reader *reader, uint32_t cluster,
     }
     for (uint32_t i = 0, n = items_of(document, map, key, &items); i < n; i++) {
         const struct config_node *item = &document->nodes[items[i]];
-        if (config_starts_with(item->text, name) && strchr("=", item->text[sizeof(name) - 1])) {
+        if (util_starts_with(item->text, name) && strchr("=", item->text[sizeof(name) - 1])) {
             properties_read(reader, cluster, process, item, sizeof(name));
         } else if (strcmp(config_node_text(document, items[i], "name"), name) == 0) {
             value = config_node_value(document, items[i], "value");
@@ -211,7 +212,7 @@ static void command_read(struct config_reader *reader, uint32_t cluster,
     const struct config_word *first = NULL;
     for (uint32_t i = command->n; i > command->start; i--) {
         const struct config_word *word = &command->words[i - 1];
-        if (config_starts_with(word->text, "-D") || config_starts_with(word->text, "-yD") ||
+        if (util_starts_with(word->text, "-D") || util_starts_with(word->text, "-yD") ||
             word->text[0] == '$' || deploys_cluster(process)) {
             first = word;
         }
@@ -231,9 +232,9 @@ static void command_read(struct config_reader *reader, uint32_t cluster,
 
 static bool is_config_path(const char *path)
 {
-    return config_ends_with(path, "flink/conf") || config_ends_with(path, "flink/conf/") ||
-           config_ends_with(path, "flink/conf/config.yaml") ||
-           config_ends_with(path, "flink/conf/flink-conf.yaml");
+    return util_ends_with(path, "flink/conf") || util_ends_with(path, "flink/conf/") ||
+           util_ends_with(path, "flink/conf/config.yaml") ||
+           util_ends_with(path, "flink/conf/flink-conf.yaml");
 }
 
 // A volume of a Compose service is "SOURCE:TARGET[:MODE]" or a map.
@@ -253,7 +254,7 @@ static void volumes_read(struct config_reader *reader, uint32_t cluster,
             size_t size = strcspn(colon + 1, ":");
             source = scenario_copy(reader->memory, node->text, (size_t)(colon - node->text));
             target = scenario_copy(reader->memory, colon + 1, size);
-            is_read_only = config_starts_with(colon + 1 + size, ":ro");
+            is_read_only = util_starts_with(colon + 1 + size, ":ro");
         }
         if (is_config_path(target)) {
             process->has_read_only_config = is_read_only;

@@ -9,6 +9,7 @@
 #include "scenarios/config/command.h"
 #include "util/decode.h"
 #include "util/input/input.h"
+#include "util/names.h"
 
 #define WHERE                                                                                      \
     "Expected conf/config.yaml, a FlinkDeployment with spec.flinkConfiguration, a ConfigMap, "     \
@@ -36,11 +37,11 @@ static void read_lines(struct config_reader *reader)
 static void read_dynamic(struct config_reader *reader)
 {
     struct config_text text = whole(reader->file);
-    const char *name = config_base_name(reader->file->path);
-    if (config_ends_with(name, ".env") && reader->n_clusters == 0 && config_env_read(reader)) {
+    const char *name = util_base_name(reader->file->path);
+    if (util_ends_with(name, ".env") && reader->n_clusters == 0 && config_env_read(reader)) {
         return;
     }
-    bool is_terraform = config_ends_with(name, ".tf");
+    bool is_terraform = util_ends_with(name, ".tf");
     bool has_command = config_mentions_command(text.text, text.size);
     bool has_pairs = (is_terraform || !has_command) && config_pairs_read(reader);
     if (!is_terraform || (has_command && !has_pairs)) {
@@ -53,9 +54,9 @@ static void read_dynamic(struct config_reader *reader)
 // "flink-conf.yaml", "flink-conf-production.yaml", but no "flink-configmap.yaml".
 static bool has_lines_name(const char *path)
 {
-    const char *name = config_base_name(path);
+    const char *name = util_base_name(path);
     static const char start[] = "flink-conf";
-    if (!config_starts_with(name, start)) {
+    if (!util_starts_with(name, start)) {
         return false;
     }
     char next = name[sizeof(start) - 1];
@@ -71,7 +72,7 @@ static bool read_script(struct config_reader *reader, const struct config_docume
                       (root->kind == CONFIG_NODE_MAP && root->n > 0 &&
                        strchr(document->nodes[root->items[0]].text, ' ') != NULL);
     if (!is_command || config_manifest_style(reader) == CONFIG_STYLE_JSON ||
-        config_ends_with(file->path, ".yaml") || config_ends_with(file->path, ".yml")) {
+        util_ends_with(file->path, ".yaml") || util_ends_with(file->path, ".yml")) {
         return false;
     }
     if (config_sql_read(reader) || config_dataproc_read(reader)) {
@@ -92,16 +93,16 @@ static bool is_submission_script(const struct config_reader *reader)
     // Without options, these scripts say something only above another layer.
     bool starts_process = reader->is_layer && (strstr(file->text, "manager.sh") != NULL ||
                                                strstr(file->text, "standalone-job.sh") != NULL);
-    return (config_starts_with(file->text, "#!") || config_starts_with(file->text, "flink run") ||
-            config_ends_with(file->path, ".sh")) &&
+    return (util_starts_with(file->text, "#!") || util_starts_with(file->text, "flink run") ||
+            util_ends_with(file->path, ".sh")) &&
            (starts_process || config_mentions_command(file->text, file->size));
 }
 
 static bool is_python(const struct config_file *file)
 {
     const char *interpreter = strstr(file->text, "python");
-    return config_ends_with(file->path, ".py") ||
-           (config_starts_with(file->text, "#!") && interpreter != NULL &&
+    return util_ends_with(file->path, ".py") ||
+           (util_starts_with(file->text, "#!") && interpreter != NULL &&
             interpreter < file->text + strcspn(file->text, "\n"));
 }
 
@@ -116,7 +117,7 @@ static bool mentions_kubernetes(const struct config_file *file)
             return true;
         }
     }
-    return strstr(config_base_name(file->path), "values") != NULL;
+    return strstr(util_base_name(file->path), "values") != NULL;
 }
 
 static void index_lines(struct config_reader *reader)
@@ -162,7 +163,7 @@ static void read_any(struct config_reader *reader)
         ((fault != NULL || words) && config_dynamic_known(&text) > known)) {
         read_dynamic(reader);
     } else if (fault != NULL && known > other &&
-               !config_ends_with(config_base_name(reader->file->path), "config.yaml")) {
+               !util_ends_with(util_base_name(reader->file->path), "config.yaml")) {
         config_complain(reader, false, line, column,
                         "this is not valid YAML (%s), so it is read as flink-conf.yaml", fault);
         read_lines(reader);
@@ -211,18 +212,18 @@ static bool allowance_read(struct config_reader *reader, const char *at, const c
     static const char mark[] = "recoup:";
     static const char verb[] = "allow ";
     at += strspn(at, "# ");
-    if (at >= end || !config_starts_with(at, mark)) {
+    if (at >= end || !util_starts_with(at, mark)) {
         return false;
     }
     at += sizeof(mark) - 1;
     at += strspn(at, " ");
-    if (!config_starts_with(at, verb)) {
+    if (!util_starts_with(at, verb)) {
         return false;
     }
     at += sizeof(verb) - 1;
     *out = (struct config_allowance){.until = "", .reason = "", .line = line};
     out->rule = word_take(reader, &at, end);
-    if (config_starts_with(at, "until ")) {
+    if (util_starts_with(at, "until ")) {
         at += strlen("until ");
         out->until = word_take(reader, &at, end);
         if (!date_is_written(out->until)) {
@@ -285,7 +286,7 @@ static void read_allowances(struct config_reader *reader, struct config *configs
 static bool is_of_cluster(const struct config *config, const struct config_setting *setting)
 {
     return config_key_is_flink(setting->key) &&
-           (!config_starts_with(setting->key, "kubernetes.operator.") ||
+           (!util_starts_with(setting->key, "kubernetes.operator.") ||
             config->blocks[setting->block].wrapper == CONFIG_WRAPPER_DEPLOYMENT);
 }
 
@@ -355,7 +356,7 @@ static void check_jvm_quotes(struct config_reader *reader, const struct config *
         const struct config_block *block = &config->blocks[setting->block];
         bool loses_quote =
             config_is_one_of(setting->key, "env.java.opts.jobmanager env.java.opts.all")
-                ? config_ends_with(setting->value, "\"")
+                ? util_ends_with(setting->value, "\"")
                 : config_is_one_of(setting->key,
                                    "env.java.default-opts.jobmanager env.java.default-opts.all") &&
                       setting->value[0] == '"';

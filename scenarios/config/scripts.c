@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "scenarios/config/parts.h"
+#include "util/names.h"
 
 #define BLANKS " \t\r\n"
 
@@ -46,9 +47,9 @@ static void add(struct config_reader *reader, uint32_t cluster, uint32_t block,
 static const char *skip_comments(const char *at)
 {
     for (at += strspn(at, BLANKS);; at += strspn(at, BLANKS)) {
-        if (config_starts_with(at, "--")) {
+        if (util_starts_with(at, "--")) {
             at += strcspn(at, "\n");
-        } else if (config_starts_with(at, "/*")) {
+        } else if (util_starts_with(at, "/*")) {
             const char *end = strstr(at + 2, "*/");
             at = end != NULL ? end + 2 : at + strlen(at);
         } else {
@@ -243,7 +244,7 @@ bool config_sql_read(struct config_reader *reader)
     const char *target = reader->client.target != NULL ? reader->client.target : "";
     // YAML and shell scripts may contain SQL, but do not begin with it.
     size_t word = strcspn(first, BLANKS);
-    bool is_sql = config_ends_with(reader->file->path, ".sql") ||
+    bool is_sql = util_ends_with(reader->file->path, ".sql") ||
                   (isalpha((unsigned char)*first) != 0 && strcspn(first, ":=") >= word);
     for (const char *at = first; is_sql && *at != '\0'; at = next_statement(at)) {
         if (read_set(reader->memory, at, &key, &value)) {
@@ -282,7 +283,7 @@ static const char *read_properties(struct config_reader *reader, struct position
             at++;
         }
         const char *equals = memchr(item, '=', (size_t)(at - item));
-        if (equals != NULL && config_starts_with(item, CONFIG_DATAPROC_PREFIX)) {
+        if (equals != NULL && util_starts_with(item, CONFIG_DATAPROC_PREFIX)) {
             advance(position, item);
             if (reader->n_clusters == 0) {
                 struct config_block block = {.wrapper = CONFIG_WRAPPER_DYNAMIC,
@@ -308,7 +309,7 @@ bool config_dataproc_read(struct config_reader *reader)
     for (const char *at = reader->file->text; *at != '\0';) {
         if (*at == '#') {
             at += strcspn(at, "\n");
-        } else if (config_starts_with(at, option)) {
+        } else if (util_starts_with(at, option)) {
             at = read_properties(reader, &position, at + strlen(option));
         } else {
             at += strcspn(at, BLANKS);

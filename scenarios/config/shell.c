@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "scenarios/config/command.h"
+#include "util/names.h"
 
 #define NAME_LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 #define UNKNOWN_BYTES_MAX 60u // of an expression that is repeated in messages
@@ -236,11 +237,11 @@ static void index_assignments(struct lexer *lexer)
     for (size_t at = 0; at < lexer->text->size; at++) {
         bool begins = at == 0 || is_blank(text[at - 1]) || strchr(";(&|", text[at - 1]) != NULL;
         size_t size = begins ? strspn(text + at, NAME_LETTERS) : 0;
-        if (size > 0 && (text[at + size] == '=' || config_starts_with(text + at + size, "+="))) {
+        if (size > 0 && (text[at + size] == '=' || util_starts_with(text + at + size, "+="))) {
             lexer->assignments = config_grow(lexer->reader->memory, lexer->assignments,
                                              lexer->n_assignments, &capacity, sizeof(uint32_t));
             lexer->assignments[lexer->n_assignments++] = (uint32_t)at;
-        } else if (size == strlen("done") && config_starts_with(text + at, "done")) {
+        } else if (size == strlen("done") && util_starts_with(text + at, "done")) {
             lexer->last_done = at;
         }
     }
@@ -688,11 +689,11 @@ struct config_words config_shell_unwrap(struct config_reader *reader,
             config_words_add(reader, &all, *word);
         }
         runs_arguments = word->end_line == 0 &&
-                         (runs_arguments || config_is_one_of(config_base_name(word->text),
+                         (runs_arguments || config_is_one_of(util_base_name(word->text),
                                                              "ssh eval su sh bash ash zsh"));
         // A script's own arguments are not commands.
-        runs_arguments = runs_arguments && !config_ends_with(word->text, ".sh");
-        runs_arguments = runs_arguments && strcmp(config_base_name(word->text), "flink") != 0;
+        runs_arguments = runs_arguments && !util_ends_with(word->text, ".sh");
+        runs_arguments = runs_arguments && strcmp(util_base_name(word->text), "flink") != 0;
     }
     return all;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "scenarios/config/parts.h"
+#include "util/names.h"
 
 #define TEXT_BYTES_A_VISIT 64u // as long as reading them takes
 
@@ -218,7 +219,7 @@ void config_values_read(struct config_reader *reader, const struct config_docume
         if (node->kind == CONFIG_NODE_SCALAR) {
             version = strcmp(key, "flinkVersion") == 0 ? node->text : version;
             is_complete = is_complete || strcmp(node->text, "flink-conf") == 0 ||
-                          (depth == 1 && config_starts_with(node->text, "Flink")) ||
+                          (depth == 1 && util_starts_with(node->text, "Flink")) ||
                           (places.is_object && version[0] != '\0');
             text_read(&places, node, path, key);
         } else if (node->kind == CONFIG_NODE_MAP && is_place(reader, document, child) &&

@@ -9,6 +9,7 @@
 
 #include "scenarios/loader/flink_memory.h"
 #include "scenarios/loader/loader.h"
+#include "util/names.h"
 
 #define POLICY_PREFIX "recoup."
 
@@ -67,15 +68,10 @@ struct scenario_worker_policy_text scenario_worker_policy_text(uint32_t index)
     return worker_policies[index].text;
 }
 
-static bool starts_with(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
-}
-
 bool scenario_config_key_is_modelled_prefix(const char *key)
 {
     for (size_t i = 0; i < sizeof(modelled_prefixes) / sizeof(modelled_prefixes[0]); i++) {
-        if (starts_with(key, modelled_prefixes[i])) {
+        if (util_starts_with(key, modelled_prefixes[i])) {
             return true;
         }
     }
@@ -91,7 +87,7 @@ const struct scenario_option *scenario_config_find(const char *key)
 static enum recoup_policy library_policy(const char *key)
 {
     for (int p = 0; p < RECOUP_POLICY_COUNT; p++) {
-        if (starts_with(key, POLICY_PREFIX) &&
+        if (util_starts_with(key, POLICY_PREFIX) &&
             strcmp(key + strlen(POLICY_PREFIX), recoup_policy_info((enum recoup_policy)p)->key) ==
                 0) {
             return (enum recoup_policy)p;
@@ -467,7 +463,7 @@ static void check_profile(struct scenario_loader *loader, const struct scenario_
         return;
     }
     for (const struct scenario_node *node = map->first; node != NULL; node = node->next) {
-        if (!starts_with(node->key, POLICY_PREFIX)) {
+        if (!util_starts_with(node->key, POLICY_PREFIX)) {
             scenario_error(
                 loader, node->key_place,
                 "config has the Flink option '%s', but 'profile' is missing; add 'profile: "

@@ -4,6 +4,7 @@
 #include "cli/command.h"
 #include "util/nearest.h"
 #include "cli/overrides.h"
+#include "util/shell.h"
 
 static const char *best(const char *typed, const char *const *known)
 {
@@ -72,7 +73,7 @@ static void assert_quoted(const char *word, const char *expected)
     struct results_text text;
 
     results_text_init(&text);
-    cli_shell_word(&text, word);
+    results_shell_word(&text, word);
     assert_text(results_text_string(&text), expected);
     results_text_release(&text);
 }

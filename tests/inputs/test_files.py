@@ -119,6 +119,13 @@ class Files(unittest.TestCase):
             done = self.user.run('run', self.user.write('tasks.csv', table + extra))
             self.assertEqual('does not reproduce' in done.stderr, warns)
 
+    def test_json_stays_valid_and_harmless_with_any_file_name(self):
+        for name in ('a ::error b.yaml', 'a\x9b\u202e.yaml'):
+            self.user.write(name, block_yaml(JOB))
+            out = self.user.run('check', name, '--format', 'json').stdout
+            self.assertEqual(json.loads(out)['scenarios'][0]['path'], name)
+            self.assertNotIn(name[1:4], out)
+
     def test_too_many_slots_are_refused_with_their_memory(self):
         self.user.write('job.yaml', block_yaml(JOB))
         done = subprocess.run(

@@ -82,7 +82,7 @@ static void strings_survive(void **state)
 
 static void writes_optional_and_rounded_numbers(void **state)
 {
-    static const double values[] = {2.5, -2.5, 9.3e18, -INFINITY, NAN};
+    static const double values[] = {2.5, -2.5, 9.3e18, -(double)INFINITY, (double)NAN};
     struct results_text text = {0};
     struct results_json json;
 
