@@ -42,7 +42,7 @@ bool campaign_curve_prepare(struct campaign_curve *curve, const char *path,
         failure.at = at;
         timed.failure = &failure;
         crash->faultless_ns = result->faultless_ns;
-        if (scenario_load(&crash->scenario, path, &timed) != SCENARIO_OK) {
+        if (scenario_or_exit(scenario_load(&crash->scenario, path, &timed)) != SCENARIO_OK) {
             curve->invalid = &crash->scenario;
             return false;
         }

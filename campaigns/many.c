@@ -13,6 +13,7 @@
 #include "scenarios/loader/sweep/sweep.h"
 #include "sim/assert.h"
 #include "sim/error.h"
+#include "util/allocate.h"
 #include "util/memory_limit.h"
 
 enum { ANSWER_RECORD, ANSWER_FAILURE };
@@ -94,15 +95,12 @@ static uint32_t group_end(const struct campaign_many *many, uint32_t first)
 static bool worker_start(void *context, void **out)
 {
     const struct execution *e = context;
-    struct worker *worker = calloc(1, sizeof(*worker));
+    struct worker *worker = util_calloc(1, sizeof(*worker));
 
-    if (worker != NULL) {
-        sim_arena_init(&worker->arena, e->memory_bytes);
-        results_text_init(&worker->bytes);
-        worker->prefixes = calloc(e->many->n_cases, sizeof(*worker->prefixes));
-    }
+    sim_arena_init(&worker->arena, e->memory_bytes);
+    worker->prefixes = util_calloc(e->many->n_cases, sizeof(*worker->prefixes));
     *out = worker;
-    return worker != NULL && worker->prefixes != NULL;
+    return true;
 }
 
 static void worker_end(void *context, void *out)

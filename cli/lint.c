@@ -137,7 +137,8 @@ static int lint_scenario_or_base(const struct cli_arguments *arguments,
                                  const struct scenario_overrides *overrides, const char *path)
 {
     struct scenario scenario;
-    bool is_invalid = scenario_load(&scenario, path, overrides) == SCENARIO_INVALID;
+    bool is_invalid =
+        scenario_or_exit(scenario_load(&scenario, path, overrides)) == SCENARIO_INVALID;
 
     scenario_release(&scenario);
     char *user = is_invalid ? cli_lint_find_user(path, arguments->words, arguments->n_words) : NULL;

@@ -17,6 +17,7 @@
 #include "recoup_commit.h"
 #include "scenarios/loader/loader.h"
 #include "util/allocate.h"
+#include "util/memory_limit.h"
 #include "util/nearest.h"
 #include "util/shell.h"
 
@@ -292,6 +293,7 @@ int cli_main(int argc, char **argv)
 
     // Jansson would report a failed allocation as a syntax error, or as a missing member.
     json_set_alloc_funcs(util_malloc, free);
+    util_reserve_stack();
     cli_output_prepare();
     code = dispatch(&program, argc, argv);
     return cli_worse(code, cli_output_close());

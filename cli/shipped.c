@@ -132,7 +132,7 @@ static void put_scenario(const struct campaign_file *file, size_t folder, struct
 
     results_text_init(&name);
     put_name(&name, file->path, folder);
-    (void)scenario_load(&scenario, file->path, &none);
+    (void)scenario_or_exit(scenario_load(&scenario, file->path, &none));
     if (json != NULL) {
         results_json_object(json);
         results_json_put_string(json, "name", results_text_string(&name));

@@ -29,9 +29,13 @@ bool import_glob(const char *folder, const char *pattern, glob_t *found)
     }
     results_text_add(&whole, pattern);
     memset(found, 0, sizeof *found);
-    bool good = folder[0] != '\0' && glob(results_text_string(&whole), 0, NULL, found) == 0;
+    int error =
+        folder[0] != '\0' ? glob(results_text_string(&whole), 0, NULL, found) : GLOB_NOMATCH;
+    if (error == GLOB_NOSPACE) {
+        util_out_of_memory();
+    }
     results_text_release(&whole);
-    return good;
+    return error == 0;
 }
 
 static bool is_numbered(const char *path)

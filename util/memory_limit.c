@@ -4,10 +4,14 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "util/allocate.h"
+
 #define SHARE_MIN (UINT64_C(64) << 20)
+#define STACK_BYTES ((size_t)1 << 20)
 
 static uint64_t machine_bytes(void)
 {
@@ -48,4 +52,26 @@ uint64_t results_memory_share(uint32_t workers)
         share = limit.rlim_cur;
     }
     return share < SHARE_MIN ? SHARE_MIN : share;
+}
+
+__attribute__((noinline)) static void grow_stack(void)
+{
+    char stack[STACK_BYTES];
+    volatile char *volatile deepest = stack; // so that the compiler keeps the whole array
+
+    *deepest = 0;
+}
+
+void util_reserve_stack(void)
+{
+    struct rlimit space;
+    struct rlimit stack;
+
+    if (getrlimit(RLIMIT_AS, &space) != 0 || space.rlim_cur == RLIM_INFINITY ||
+        getrlimit(RLIMIT_STACK, &stack) != 0 || stack.rlim_cur < 2 * STACK_BYTES) {
+        return;
+    }
+    void *probe = mmap(NULL, STACK_BYTES, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    (void)munmap(util_allocated(probe == MAP_FAILED ? NULL : probe), STACK_BYTES);
+    grow_stack();
 }

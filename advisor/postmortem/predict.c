@@ -72,7 +72,8 @@ static void write_defaults(const char *path, const struct scenario_overrides *ov
                            const struct config *logged, struct sets *sets)
 {
     struct scenario scenario;
-    bool good = scenario_load(&scenario, path, overrides) == SCENARIO_OK; // a run reports errors
+    bool good = scenario_or_exit(scenario_load(&scenario, path, overrides)) ==
+                SCENARIO_OK; // a run reports errors
 
     for (uint32_t i = 0; good && i < scenario.n_values; i++) {
         const struct scenario_value *value = &scenario.values[i];

@@ -58,7 +58,8 @@ static enum attempt try_edit(struct shrinker *s, const struct scenario *from,
     }
     s->candidates++;
     scenario_release(next);
-    if (scenario_parse(next, "shrunk.yaml", s->text.data, s->text.size, NULL) != SCENARIO_OK ||
+    if (scenario_or_exit(scenario_parse(next, "shrunk.yaml", s->text.data, s->text.size, NULL)) !=
+            SCENARIO_OK ||
         !still_fails(s, next)) {
         return REJECTED;
     }

@@ -40,7 +40,7 @@ static bool is_unchanged(const struct campaign_check_item *item, const char *fol
 {
     struct scenario_baseline baseline;
     char *path = baseline_file(folder, item->scenario.name);
-    bool same = scenario_baseline_load(&baseline, path) == SCENARIO_OK &&
+    bool same = scenario_or_exit(scenario_baseline_load(&baseline, path)) == SCENARIO_OK &&
                 strcmp(baseline.scenario, item->key) == 0 &&
                 (baseline.n_crashes > 0 ||
                  scenario_baseline_run(&baseline, item->scenario.config.seed) < baseline.n_runs);

@@ -160,7 +160,8 @@ static void visit_scenario(struct campaign_orphans *orphans, const struct campai
                            const struct campaign_file *file)
 {
     struct scenario scenario;
-    bool is_valid = scenario_load(&scenario, file->path, &check->options.overrides) == SCENARIO_OK;
+    bool is_valid = scenario_or_exit(scenario_load(&scenario, file->path,
+                                                   &check->options.overrides)) == SCENARIO_OK;
     bool has_name = scenario.name != NULL && scenario.name[0] != '\0';
     struct campaign_orphan *namesake = namesake_of(orphans, check, file->path);
     struct campaign_orphan *own =

@@ -14,6 +14,7 @@
 #include "results/database/identity.h"
 #include "results/run/record.h"
 #include "sim/error.h"
+#include "util/allocate.h"
 #include "util/memory_limit.h"
 #include "util/units.h"
 
@@ -55,20 +56,17 @@ void sweep_work_workers(struct sweep_campaign *campaign, uint32_t workers)
 bool sweep_work_start(void *context, void **out)
 {
     struct sweep_campaign *campaign = context;
-    struct sweep_worker *worker = calloc(1, sizeof(*worker));
+    struct sweep_worker *worker = util_calloc(1, sizeof(*worker));
 
     // The lock is the parent's: it must end with the parent.
     if (campaign->lock >= 0) {
         (void)close(campaign->lock);
     }
-    if (worker == NULL) {
-        return false;
-    }
-    worker->twins = calloc(WORK_TWINS, sizeof(*worker->twins));
+    worker->twins = util_calloc(WORK_TWINS, sizeof(*worker->twins));
     sim_arena_init(&worker->arena, campaign->memory_bytes);
     results_text_init(&worker->bytes);
     *out = worker;
-    return worker->twins != NULL;
+    return true;
 }
 
 void sweep_work_end(void *context, void *out)

@@ -221,8 +221,8 @@ bool results_rerun(const char *canonical, uint64_t seed, const char *fingerprint
     } else if (strlen(fingerprint) != 2 * sizeof(result->fingerprint) ||
                !results_rerun_scenario(canonical, &yaml)) {
         results_text_add(why, "The database does not contain the run's scenario.");
-    } else if (scenario_parse(&scenario, "the recorded scenario", yaml.data, yaml.size,
-                              &overrides) != SCENARIO_OK) {
+    } else if (scenario_or_exit(scenario_parse(&scenario, "the recorded scenario", yaml.data,
+                                               yaml.size, &overrides)) != SCENARIO_OK) {
         results_text_format(why, "The recorded scenario cannot be read again%s%s.",
                             scenario.n_errors > 0 ? ": " : "",
                             scenario.n_errors > 0 ? scenario.errors[0].text : "");

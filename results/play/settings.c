@@ -48,7 +48,8 @@ static struct outcome simulate_sets(struct trial *trial, const char *const *sets
     struct outcome outcome = {.known = false};
     struct scenario scenario;
 
-    if (scenario_load_with(&scenario, trial->path, trial->overrides, sets, n_sets) == SCENARIO_OK) {
+    if (scenario_or_exit(scenario_load_with(&scenario, trial->path, trial->overrides, sets,
+                                            n_sets)) == SCENARIO_OK) {
         outcome = simulate(trial, &scenario.config);
     }
     scenario_release(&scenario);

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <yaml.h>
 
+#include "util/allocate.h"
 #include "util/input/input.h"
 #include "util/input/limits.h"
 
@@ -54,8 +55,7 @@ static void keep_value(struct reader *r, const char *text, size_t size)
                    : r->key == KEY_SCENARIO ? &r->outline->scenario
                                             : NULL;
     if (value != NULL && *value == NULL) {
-        *value = strndup(text, size);
-        r->outline->is_readable = r->outline->is_readable && *value != NULL;
+        *value = util_strndup(text, size);
     }
 }
 
@@ -112,8 +112,7 @@ static bool parse(struct reader *r)
     yaml_event_t event;
     bool is_done = false;
     if (yaml_parser_initialize(&parser) == 0) {
-        r->outline->is_readable = false;
-        return true;
+        util_out_of_memory();
     }
     yaml_parser_set_input(&parser, give_text, r);
     while (!is_done && r->depth <= LIMIT_SCENARIO_DEPTH &&
@@ -121,6 +120,9 @@ static bool parse(struct reader *r)
         take_event(r, &event);
         is_done = event.type == YAML_STREAM_END_EVENT || is_foreign(r);
         yaml_event_delete(&event);
+    }
+    if (parser.error == YAML_MEMORY_ERROR) {
+        util_out_of_memory();
     }
     yaml_parser_delete(&parser);
     return is_done;

@@ -10,14 +10,15 @@ enum scenario_file_kind { SCENARIO_FILE_OTHER, SCENARIO_FILE_SCENARIO, SCENARIO_
 
 struct scenario_outline {
     enum scenario_file_kind kind;
-    bool is_readable; // false also if memory ran out
+    bool is_readable;
     bool has_about;
     char *base;     // the value of `base`, or NULL
     char *scenario; // the value of `scenario`, or NULL
 };
 
 // Reads the outline of a YAML or JSON file. A scenario with a syntax error or without `version` is
-// still recognised, so that its error is reported.
+// still recognised, so that its error is reported. Exits if memory runs out, because a guess could
+// make a command skip the file.
 void scenario_outline_read(struct scenario_outline *outline, const char *path);
 // Frees the outline's strings.
 void scenario_outline_release(struct scenario_outline *outline);

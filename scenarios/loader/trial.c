@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "scenarios/loader/trial.h"
 
+#include <errno.h>
+
 #include "models/run.h"
 #include "sim/error.h"
+#include "util/allocate.h"
 
 static bool load(const struct scenario_trial *trial, struct scenario *scenario,
                  struct results_text *errors)
@@ -14,10 +17,7 @@ static bool load(const struct scenario_trial *trial, struct scenario *scenario,
     for (uint32_t i = 0; i < scenario->n_errors; i++) {
         results_message(errors, &scenario->errors[i], NULL);
     }
-    if (status == SCENARIO_ENOMEM) {
-        results_text_add(errors, "out of memory\n");
-    }
-    return status == SCENARIO_OK;
+    return scenario_or_exit(status) == SCENARIO_OK;
 }
 
 bool scenario_trial_run(const struct scenario_trial *trial, struct model_result *result,
@@ -36,7 +36,12 @@ bool scenario_trial_run(const struct scenario_trial *trial, struct model_result 
         scenario.config.faults += scenario.config.n_faults - trial->overrides.n_faults;
         scenario.config.n_faults = trial->overrides.n_faults;
     }
+    errno = 0;
     error = model_run_pair(&scenario.config, &options, trial->arena, result, faultless_ns);
+    // Callers blame a failed trial on its input, which is right only for the arena's own limit.
+    if (error == SIM_ENOMEM && errno == ENOMEM) {
+        util_out_of_memory();
+    }
     if (error != 0) {
         struct scenario_message message = {.file = trial->path,
                                            .text = error == SIM_ENOMEM
