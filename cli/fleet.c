@@ -144,7 +144,7 @@ static int answer(struct fleet_command *c)
     code = print(c);
     if (c->answer.n_order == 0 && !c->answer.interrupted) {
         cli_complain("%s contains no job that can be simulated", c->answer.folder);
-        return cli_worse(code, CLI_USAGE);
+        return cli_worse(code, c->campaign.lacks_memory ? CLI_OUTSIDE : CLI_USAGE);
     }
     code = cli_worse(code, c->answer.interrupted ? CLI_INCOMPLETE : CLI_DONE);
     return cli_worse(code, cli_signals_exit(&c->shared->signals));

@@ -37,6 +37,7 @@ struct campaign_fleet {
     struct fleet_source longest;
     struct results_text probe_text; // a trivial job, with which the configuration is checked
     struct scenario_overrides probe;
+    bool lacks_memory; // a job was skipped for that reason
     bool refused;      // after a failure: the input is wrong, not the machine
     char message[512]; // after a failure, or a warning
 };

@@ -132,6 +132,7 @@ static bool end_item(void *context, uint64_t item, const struct campaign_outcome
         return !pass->store->failed;
     }
     if (outcome->end == CAMPAIGN_LIMITED) {
+        pass->fleet->lacks_memory = pass->fleet->lacks_memory || outcome->out_of_memory;
         skip(job, outcome->out_of_memory ? "out of memory; try fewer processes (-j 1)"
                                          : "the simulation took longer than 15 min");
         return true;

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/database/rerun.h"
 
+#include <errno.h>
 #include <string.h>
 
 #include "models/run.h"
 #include "sim/arena.h"
+#include "sim/error.h"
 #include "sim/fingerprint.h"
+#include "util/allocate.h"
 #include "util/memory_limit.h"
 
 #define DEPTH_MAX 12u // of a path
@@ -185,7 +188,12 @@ static bool run(const struct scenario *scenario, const char *fingerprint,
     int error;
 
     sim_arena_init(&arena, results_memory_share(1));
+    errno = 0;
     error = model_run_pair(&scenario->config, &options, &arena, result, NULL);
+    // A report without this run must not replace a complete one just because memory is short now.
+    if (error == SIM_ENOMEM && errno == ENOMEM) {
+        util_out_of_memory();
+    }
     sim_arena_release(&arena);
     if (error != 0) {
         results_text_add(why, "The run could not be simulated again.");

@@ -81,8 +81,9 @@ class OutOfMemory(unittest.TestCase):
                       if path.is_file() and '.db' not in path.name}
 
     def assert_reports_memory(self, done):
+        # A search reports the runs that had enough memory.
         is_search = done.args.startswith(('fuzz', 'explore'))
-        self.assertIn(done.returncode, (4, 7) if is_search else (7,), done.stdout + done.stderr)
+        self.assertIn(done.returncode, (1, 4, 7) if is_search else (7,), done.stdout + done.stderr)
         self.assertIn('memory', done.stdout + done.stderr)
 
     def test_every_command_ends_with_its_result_or_a_message(self):
