@@ -28,7 +28,8 @@ static bool can_be_reopened(const char *path)
 // Each simulation reads the configuration, but a pipe can be read only once.
 static bool keep_copy(struct cli_job *job)
 {
-    job->copy_fd = util_temporary_open(getenv("TMPDIR"), "recoup-config", &job->copy);
+    job->copy_fd =
+        util_temporary_open(getenv("TMPDIR"), "recoup-config", (uint64_t)getpid(), &job->copy);
     int error = job->copy_fd >= 0
                     ? results_write_bytes(job->copy_fd, job->file.text, job->file.size)
                     : errno;

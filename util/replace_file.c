@@ -152,13 +152,12 @@ void util_staged_release(struct util_staged_file *staged)
     *staged = (struct util_staged_file){0};
 }
 
-int util_temporary_open(const char *folder, const char *stem, char **path)
+int util_temporary_open(const char *folder, const char *stem, uint64_t unique, char **path)
 {
-    int length = snprintf(NULL, 0, ".%ld.tmp", (long)getpid());
+    int length = snprintf(NULL, 0, ".%" PRIu64 ".tmp", unique);
 
-    *path =
-        util_format("%s/%s-XXXXXX.%ld.tmp", folder != NULL && folder[0] != '\0' ? folder : "/tmp",
-                    stem, (long)getpid());
+    *path = util_format("%s/%s-XXXXXX.%" PRIu64 ".tmp",
+                        folder != NULL && folder[0] != '\0' ? folder : "/tmp", stem, unique);
     return mkstemps(*path, length);
 }
 

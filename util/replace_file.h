@@ -33,6 +33,6 @@ void util_staged_release(struct util_staged_file *staged);
 
 // Creates and opens a private file in `folder`, or in /tmp if that is NULL or empty. Returns the
 // descriptor, or -1 with errno. The caller deletes the file, and frees `*path` in both cases.
-int util_temporary_open(const char *folder, const char *stem, char **path);
+int util_temporary_open(const char *folder, const char *stem, uint64_t unique, char **path);
 
 #endif

@@ -148,7 +148,7 @@ static enum campaign_side_status record_program(struct campaign_side *side, uint
 
     (void)snprintf(event, sizeof(event), "%" PRIu64, at);
     (void)snprintf(seed, sizeof(seed), "%" PRIu64, side->overrides.seed);
-    int fd = util_temporary_open(getenv("TMPDIR"), "recoup-trail", &file);
+    int fd = util_temporary_open(getenv("TMPDIR"), "recoup-trail", (uint64_t)getpid(), &file);
     if (fd < 0) {
         results_text_format(&side->message, "cannot create a temporary file for a trail: %s",
                             strerror(errno));

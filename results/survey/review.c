@@ -154,8 +154,9 @@ static void describe_flag(const struct survey *survey, const struct survey_point
 {
     struct survey_review review;
     struct hazard_finding finding;
+    int code = survey_review_init(&review, survey, point);
 
-    if (survey_review_init(&review, survey, point) == SQLITE_OK) {
+    if (code == SQLITE_OK) {
         results_text_format(lines, "Do not use the selected point as it is. %s: %s. ",
                             point->flagged->name, point->flagged->title);
         if (survey_exceeds_heap(point)) {
@@ -171,7 +172,7 @@ static void describe_flag(const struct survey *survey, const struct survey_point
         }
         results_text_char(lines, '\n');
     } else {
-        util_fatal("cannot read a point of the database");
+        util_fatal(sqlite3_errstr(code));
     }
     survey_review_release(&review);
 }
@@ -224,12 +225,13 @@ void survey_describe_violations(const struct survey *survey, const struct survey
                                 struct results_text *lines)
 {
     struct survey_review review;
+    int code = survey_review_init(&review, survey, point);
 
-    if (survey_review_init(&review, survey, point) == SQLITE_OK) {
+    if (code == SQLITE_OK) {
         results_violations_describe(review.restored ? &review.context : NULL, point->violations,
                                     point->n_violations, point->n_runs, lines);
     } else {
-        util_fatal("cannot read a point of the database");
+        util_fatal(sqlite3_errstr(code));
     }
     survey_review_release(&review);
 }

@@ -105,6 +105,8 @@ BANNED = {
 SLEEPS = r'sleep|usleep|nanosleep|clock_nanosleep|thrd_sleep'
 LIBM = r'powf?|expf?|logf?|log2|log10|log1p|expm1|tgamma|lgamma|sin|cos|tan|fma'
 BANNED_FREE = ('recovery/host/', 'campaigns/', 'advisor/fleet/', 'cli/', 'tests/', 'bench/')
+# It asks for the process id only while it exits, so no result can depend on the answer.
+BANNED_EXCUSED = {('util/allocate.c', 'getpid')}
 
 # Split, so that this file does not find itself.
 MACHINE_WORDS = [r'/ho' r'me/\w', r'/ro' r'ot/', r'/Use' r'rs/\w', r'/wo' r'rk/',
@@ -234,8 +236,9 @@ def check_banned(tidy, name, text):
         rules[LIBM] = 'the det_ functions of sim/ (libm differs between CPUs)'
     for names, instead in rules.items():
         for match in re.finditer(r'(?<![\w.>])(%s)\s*\(' % names, code):
-            tidy.report(name, source.line_of(code, match.start()), 'calls %s(); use %s'
-                        % (match.group(1), instead))
+            if (name, match.group(1)) not in BANNED_EXCUSED:
+                tidy.report(name, source.line_of(code, match.start()), 'calls %s(); use %s'
+                            % (match.group(1), instead))
 
 
 def check_arrows(tidy, name, text):
