@@ -2,7 +2,6 @@
 #define _POSIX_C_SOURCE 200809L
 #include "campaigns/what_if.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

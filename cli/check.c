@@ -4,7 +4,6 @@
 #define _XOPEN_SOURCE 700
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "campaigns/pool/pool.h"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // `recoup postmortem`: how the jobs in Flink's logs ended, and why.
-#include <string.h>
 
 #include "advisor/postmortem/postmortem.h"
 #include "cli/output.h"

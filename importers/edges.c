@@ -5,7 +5,6 @@
 // Spark's broadcasts, and the next job of an application. Where a recording names no edge at all,
 // each stage is taken to wait for what had ended when it began.
 #include <stdlib.h>
-#include <string.h>
 
 #include "importers/shape.h"
 #include "util/allocate.h"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What a file is, from what stands in it: its name says nothing.
-#include <stdlib.h>
 #include <string.h>
 
 #include "importers/folder.h"

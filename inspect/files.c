@@ -336,7 +336,6 @@ static void vote_digest(struct results_store_files *files)
         }
         if (votes == 0) {
             memcpy(files->digest, file->header.digest, sizeof files->digest);
-            files->has_digest = true;
         }
         if (memcmp(files->digest, file->header.digest, sizeof files->digest) == 0) {
             votes++;

@@ -40,7 +40,6 @@ struct results_store_files {
     char strangers[RESULTS_STORE_STRANGERS_MAX][64]; // sorted; long names are cut
     uint32_t n_strangers;                            // all of them
     uint64_t bytes;                                  // of all files
-    bool has_digest;
     uint8_t digest[16]; // of the job, as most headers have it
 };
 

@@ -24,7 +24,6 @@ struct run {
     bool asking;
     bool ended;
     int64_t now_ns;
-    int64_t waiting_since_ns;
 };
 
 // --- what the job says --------------------------------------------------------------------------
@@ -53,7 +52,6 @@ static void take_reset(struct run *r, const struct recoup_action *action)
     for (uint32_t i = 0; i < action->reset_subtasks.n_ranges; i++) {
         const struct recoup_reset_range *range = &action->reset_subtasks.ranges[i];
 
-        r->recovery->reset_ranges++;
         for (uint32_t k = 0; k < range->range.count; k++) {
             struct results_store_subtask *subtask =
                 results_store_track_find(tracks, range->range.stage, range->range.first + k);

@@ -32,7 +32,6 @@ struct results_store_recovery {
     uint64_t kept_epoch;
     uint64_t kept_event;
     uint64_t records; // applied
-    uint64_t reset_ranges;
     uint32_t coordinators_restored;
     int64_t waited_ns; // in virtual time, for workers
     uint64_t writes_discarded;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "util/array.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "util/allocate.h"

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/advise/timeout_sweeps.h"
 
-#include <string.h>
-
 #include "advisor/advise/timeout_options.h"
 #include "flink/hazards/check.h"
 #include "util/json.h"

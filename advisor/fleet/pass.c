@@ -4,7 +4,6 @@
 // them. Only successful simulations are cached, by the content of the resolved scenario.
 #define _POSIX_C_SOURCE 200809L
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "advisor/fleet/parts.h"

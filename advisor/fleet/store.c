@@ -2,7 +2,6 @@
 #include "advisor/fleet/store.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 #include <xxhash.h>
 

@@ -2,7 +2,6 @@
 //
 // The work of a worker process: reading one file, or simulating one job with one set of options.
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "advisor/fleet/parts.h"

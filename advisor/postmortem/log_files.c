@@ -3,7 +3,6 @@
 #include "advisor/postmortem/log_files.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 

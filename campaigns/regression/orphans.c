@@ -100,7 +100,6 @@ static bool add_below(struct campaign_orphans *orphans, const struct campaign_fi
 
         if (util_ends_with(folder, "/baselines/") || strcmp(folder, "baselines/") == 0) {
             add_baseline(orphans, path);
-            ok = true;
         } else if (util_ends_with(path, "/baselines") && util_is_folder(path)) {
             ok = add_folder(orphans, path);
         }

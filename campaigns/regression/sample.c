@@ -24,12 +24,6 @@ enum results_cost campaign_sample_cost(enum scenario_measure measure)
     return costs[measure];
 }
 
-const struct results_record *campaign_sample_record(const struct campaign_sample *sample,
-                                                    enum scenario_failure_type type, uint32_t run)
-{
-    return &sample->many.runs[(uint64_t)type * sample->many.n_seeds + run].record;
-}
-
 static uint32_t load(struct campaign_sample *sample, const struct campaign_check_item *item,
                      struct results_text *problems)
 {

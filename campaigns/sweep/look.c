@@ -4,7 +4,6 @@
 #define _XOPEN_SOURCE 700
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 

@@ -4,7 +4,6 @@
 // its interval is narrow enough. Only whole batches are looked at, so the answer depends neither on
 // the number of workers nor on interruptions.
 #include <stdlib.h>
-#include <string.h>
 
 #include "campaigns/sweep/parts.h"
 #include "results/statistics/stopping.h"

@@ -3,7 +3,6 @@
 #include "campaigns/sweep/sweep.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

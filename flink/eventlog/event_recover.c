@@ -3,7 +3,6 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "flink/eventlog/event_log.h"
 #include "util/allocate.h"

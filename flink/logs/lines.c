@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "flink/logs/lines.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #define WRAPPERS_MAX 3 // JSON in JSON: a layout, the container's runtime, and a collector

@@ -2,7 +2,6 @@
 #define _XOPEN_SOURCE 700
 #include "flink/logs/runs.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>

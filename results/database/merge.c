@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/database/merge.h"
 
-#include <inttypes.h>
-
 #include "results/database/parts.h"
 #include "results/database/statement.h"
 

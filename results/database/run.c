@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Appending one run to the result database, in one transaction.
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

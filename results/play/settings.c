@@ -2,7 +2,6 @@
 #include "results/play/settings.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "models/run.h"

@@ -5,7 +5,6 @@
 // their units in the names.
 #include <inttypes.h>
 #include <math.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "results/report/parts.h"

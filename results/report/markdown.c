@@ -3,9 +3,7 @@
 // The report for a pull request: Markdown; and single figures.
 #include <inttypes.h>
 #include <math.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "results/report/parts.h"
 #include "results/report/timeline.h"

@@ -3,8 +3,6 @@
 // The report in words: warnings, commands, queries.
 #include <inttypes.h>
 #include <math.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "results/database/definition.h"

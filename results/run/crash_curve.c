@@ -2,7 +2,6 @@
 #include "results/run/crash_curve.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "results/run/loss_causes.h"

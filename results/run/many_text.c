@@ -3,7 +3,6 @@
 // Many runs as a page: what is usual and what is bad luck, and why work was lost.
 #include <inttypes.h>
 #include <math.h>
-#include <string.h>
 
 #include "results/run/loss_causes.h"
 #include "results/run/many.h"

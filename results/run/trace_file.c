@@ -2,13 +2,10 @@
 #define _XOPEN_SOURCE 700
 #include "results/run/trace_file.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "models/result.h"

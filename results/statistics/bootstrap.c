@@ -2,7 +2,6 @@
 #include "results/statistics/bootstrap.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_sort.h>

@@ -3,7 +3,6 @@
 // Pasted Flink configuration. A key is one of five: applied; a policy of Recoup; changing recovery
 // but not modelled (warned about, listed in the result); without any effect here (counted); or
 // unknown below a prefix that Recoup models, which is an error.
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
