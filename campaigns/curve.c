@@ -26,9 +26,7 @@ bool campaign_curve_prepare(struct campaign_curve *curve, const char *path,
 
     curve->at_ns = util_calloc(result->asked, sizeof(*curve->at_ns));
     curve->records = util_calloc(result->asked, sizeof(const struct results_record *));
-    if (!campaign_many_init(&curve->crashes, result->asked, result->scenario->config.seed, 1)) {
-        return false;
-    }
+    campaign_many_init(&curve->crashes, result->asked, result->scenario->config.seed, 1);
     curve->crashes.invariants_on = true;
     curve->crashes.branches = true;
     curve->crashes.version = RECOUP_VERSION;
@@ -41,7 +39,8 @@ bool campaign_curve_prepare(struct campaign_curve *curve, const char *path,
         scenario_units_duration_text(crash_time_ns(result, i), at);
         failure.at = at;
         timed.failure = &failure;
-        crash->faultless_ns = result->faultless_ns;
+        curve->crashes.runs[i].twin = (struct campaign_twin){
+            .is_known = true, .has_finished = true, .makespan_ns = result->faultless_ns};
         if (scenario_or_exit(scenario_load(&crash->scenario, path, &timed)) != SCENARIO_OK) {
             curve->invalid = &crash->scenario;
             return false;

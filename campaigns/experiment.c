@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/assert.h"
+#include "util/allocate.h"
 
 static bool has_same_sets(const struct campaign_trial *a, const struct campaign_trial *b)
 {
@@ -14,41 +15,106 @@ static bool has_same_sets(const struct campaign_trial *a, const struct campaign_
     return i == a->n_sets && i == b->n_sets;
 }
 
+static int load_trial(const struct campaign_experiment *experiment, uint32_t index,
+                      struct scenario *scenario)
+{
+    const struct campaign_trial *trial = &experiment->trials[index];
+    struct scenario_overrides overrides = *experiment->overrides;
+    overrides.failure = &trial->failure;
+    return scenario_load_with(scenario, experiment->path, &overrides, trial->sets, trial->n_sets);
+}
+
+// Loading a scenario takes about as long as simulating it. A sequence therefore copies the faults
+// that the loader made of `failures`, followed by those that a failure does not replace.
+static void lend(const struct scenario *lender, const struct scenario_failure *failures,
+                 const struct campaign_sequence *sequence, struct campaign_many_case *one)
+{
+    const struct model_fault *of_type[SCENARIO_FAILURE_COUNT] = {NULL};
+    const struct model_fault *kept = lender->config.faults;
+    for (; failures != NULL; failures = failures->next) {
+        of_type[failures->type] = kept++;
+    }
+    uint32_t n_kept = lender->config.n_faults - (uint32_t)(kept - lender->config.faults);
+    SIM_ASSERT(sequence->n_strikes + n_kept <= MODEL_FAULTS_MAX);
+    one->faults = util_calloc(sequence->n_strikes + n_kept, sizeof(*one->faults));
+    for (uint32_t i = 0; i < sequence->n_strikes; i++) {
+        const struct model_fault *fault = of_type[sequence->strikes[i].type];
+        SIM_ALWAYS(fault != NULL && fault->trigger == MODEL_TRIGGER_AT_SHARE);
+        one->faults[i] = *fault;
+        sim_law_constant(&one->faults[i].law, sequence->strikes[i].share_nano);
+    }
+    memcpy(one->faults + sequence->n_strikes, kept, n_kept * sizeof(*kept));
+    one->scenario = *lender;
+    one->scenario.memory = NULL;
+    one->scenario.config.seed = sequence->seed;
+    one->scenario.config.faults = one->faults;
+    one->scenario.config.n_faults = sequence->n_strikes + n_kept;
+}
+
+static int load_sequences(struct campaign_many *many, const struct campaign_experiment *experiment,
+                          struct scenario **invalid)
+{
+    SIM_ASSERT(experiment->n_trials == 1);
+    campaign_many_init(many, experiment->n_sequences, 0, 1);
+    *invalid = &many->lender;
+    int status = load_trial(experiment, 0, &many->lender);
+    for (uint32_t i = 0; status == SCENARIO_OK && i < experiment->n_sequences; i++) {
+        lend(&many->lender, &experiment->trials[0].failure, &experiment->sequences[i],
+             &many->cases[i]);
+    }
+    return status;
+}
+
+static int load_trials(struct campaign_many *many, const struct campaign_experiment *experiment,
+                       struct scenario **invalid)
+{
+    campaign_many_init(many, experiment->n_trials, 0, experiment->runs);
+    for (uint32_t i = 0; i < experiment->n_trials; i++) {
+        const struct campaign_trial *trial = &experiment->trials[i];
+        *invalid = &many->cases[i].scenario;
+        int status = load_trial(experiment, i, *invalid);
+        if (status != SCENARIO_OK) {
+            return status;
+        }
+        many->cases[i].is_usual_run = trial->failure.type == SCENARIO_FAILURE_NONE;
+        many->cases[i].differs_only_in_failure = i > 0 && has_same_sets(trial, trial - 1);
+    }
+    campaign_many_stratify(many, many->cases[0].scenario.config.seed);
+    return SCENARIO_OK;
+}
+
 int campaign_experiment_load(struct campaign_many *many,
                              const struct campaign_experiment *experiment,
                              struct scenario **invalid)
 {
     SIM_ASSERT(experiment->n_trials > 0);
-    SIM_ASSERT(experiment->trial_seeds == NULL || experiment->runs == 1);
-    if (!campaign_many_init(many, experiment->n_trials, 0, experiment->runs)) {
-        return SCENARIO_ENOMEM;
-    }
-    for (uint32_t i = 0; i < experiment->n_trials; i++) {
-        const struct campaign_trial *trial = &experiment->trials[i];
-        struct scenario_overrides overrides = *experiment->overrides;
-        overrides.failure = &trial->failure;
-        if (experiment->trial_seeds != NULL) {
-            overrides.seed_given = true;
-            overrides.seed = experiment->trial_seeds[i];
-        }
-        *invalid = &many->cases[i].scenario;
-        int status =
-            scenario_load_with(*invalid, experiment->path, &overrides, trial->sets, trial->n_sets);
-        if (status != SCENARIO_OK) {
-            return status;
-        }
-        many->cases[i].is_usual_run = trial->failure.type == SCENARIO_FAILURE_NONE;
-        many->cases[i].has_own_seed = experiment->trial_seeds != NULL;
-        many->cases[i].differs_only_in_failure =
-            i > 0 && experiment->trial_seeds == NULL && has_same_sets(trial, trial - 1);
-    }
-    *invalid = NULL;
+    int status = experiment->sequences != NULL ? load_sequences(many, experiment, invalid)
+                                               : load_trials(many, experiment, invalid);
+    *invalid = status == SCENARIO_OK ? NULL : *invalid;
     many->invariants_on = experiment->checks_invariants;
     many->version = RECOUP_VERSION;
-    if (experiment->trial_seeds == NULL) {
-        campaign_many_stratify(many, many->cases[0].scenario.config.seed);
+    return status;
+}
+
+void campaign_experiment_reuse(struct campaign_many *many, const struct results_observation *usual,
+                               size_t n)
+{
+    // Faults that no failure replaces were in those runs too, so they are no twins.
+    if (many->cases[0].is_usual_run || many->cases[0].scenario.config.n_faults > 1) {
+        return;
     }
-    return SCENARIO_OK;
+    for (size_t i = 0; i < n && i < many->n_seeds && usual[i].seed == many->seeds[i]; i++) {
+        const int64_t *costs = usual[i].costs;
+        many->runs[i].twin =
+            (struct campaign_twin){.is_known = usual[i].has_cost[RESULTS_COST_FAULTLESS],
+                                   .has_finished = true,
+                                   .makespan_ns = costs[RESULTS_COST_FAULTLESS],
+                                   .io = {.is_known = true,
+                                          .bytes = (uint64_t)costs[RESULTS_COST_BYTES],
+                                          .server_requests = (uint64_t)costs[RESULTS_COST_REQUESTS],
+                                          .cost_nanousd = (uint64_t)costs[RESULTS_COST_PRICE],
+                                          .heap_needed_bytes = (uint64_t)costs[RESULTS_COST_HEAP]}};
+    }
 }
 
 // The scenario's own faults can end or repeat a job, which would distort its usual I/O.

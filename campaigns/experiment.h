@@ -18,13 +18,28 @@ struct campaign_trial {      // everything is borrowed
     struct scenario_failure failure;
 };
 
+struct campaign_strike {
+    enum scenario_failure_type type;
+    int64_t share_nano; // its time, as a share of the fault-free duration
+};
+
+// The failures of one run.
+struct campaign_sequence {
+    uint64_t seed;
+    struct campaign_strike *strikes;
+    uint32_t n_strikes;
+};
+
 struct campaign_experiment { // everything is borrowed
     const char *path;        // of the job's scenario
     const struct scenario_overrides *overrides;
     const struct campaign_trial *trials;
     uint32_t n_trials;
     uint32_t runs; // of each trial
-    const uint64_t *trial_seeds; // NULL, or a seed for each trial, which then has one run
+    // Or NULL. They become the cases instead, with one run each. There must be one trial, whose
+    // list of failures has each of their types.
+    const struct campaign_sequence *sequences;
+    uint32_t n_sequences;
     bool checks_invariants;
 };
 
@@ -34,6 +49,10 @@ struct campaign_experiment { // everything is borrowed
 int campaign_experiment_load(struct campaign_many *many,
                              const struct campaign_experiment *experiment,
                              struct scenario **invalid);
+// Spares the simulation of the twins. `usual` are n earlier runs of the trials' configuration
+// without a failure.
+void campaign_experiment_reuse(struct campaign_many *many, const struct results_observation *usual,
+                               size_t n);
 // Writes the runs of a trial that have a result, at most many->n_seeds, and returns their number.
 // The I/O of a trial without a failure is that of its fault-free runs.
 uint32_t campaign_experiment_observe(const struct campaign_many *many, uint32_t trial,

@@ -7,8 +7,6 @@
 #include <string.h>
 
 #include "campaigns/pool/pool.h"
-#include "campaigns/trunk.h"
-#include "models/run.h"
 #include "models/strata.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "sim/assert.h"
@@ -22,7 +20,6 @@ enum { ANSWER_RECORD, ANSWER_FAILURE };
 // is that of the run of the group's first case.
 struct execution {
     struct campaign_many *many;
-    const struct campaign_many_events *events;
     uint64_t memory_bytes;         // that a run may take; 0: no limit
     uint32_t first;                // case
     uint32_t next_case, next_seed; // to hand out
@@ -35,25 +32,18 @@ struct worker {
     struct results_text bytes;
 };
 
-bool campaign_many_init(struct campaign_many *many, uint32_t n_cases, uint64_t seed,
+void campaign_many_init(struct campaign_many *many, uint32_t n_cases, uint64_t seed,
                         uint32_t n_seeds)
 {
     memset(many, 0, sizeof(*many));
-    many->cases = calloc((size_t)n_cases + 1, sizeof(*many->cases));
-    many->seeds = calloc((size_t)n_seeds + 1, sizeof(*many->seeds));
-    many->runs = calloc((size_t)n_cases * n_seeds + 1, sizeof(*many->runs));
-    if (many->cases == NULL || many->seeds == NULL || many->runs == NULL) {
-        return false;
-    }
+    many->cases = util_calloc(n_cases, sizeof(*many->cases));
+    many->seeds = util_calloc(n_seeds, sizeof(*many->seeds));
+    many->runs = util_calloc((size_t)n_cases * n_seeds, sizeof(*many->runs));
     many->n_cases = n_cases;
     many->n_seeds = n_seeds;
-    for (uint32_t i = 0; i < n_cases; i++) {
-        many->cases[i].faultless_ns = -1;
-    }
     for (uint32_t r = 0; r < n_seeds; r++) {
         many->seeds[r] = r == 0 ? seed : scenario_seed_common(seed, r);
     }
-    return true;
 }
 
 void campaign_many_stratify(struct campaign_many *many, uint64_t seed)
@@ -68,7 +58,9 @@ void campaign_many_release(struct campaign_many *many)
 {
     for (uint32_t i = 0; many->cases != NULL && i < many->n_cases; i++) {
         scenario_release(&many->cases[i].scenario);
+        free(many->cases[i].faults);
     }
+    scenario_release(&many->lender);
     for (uint64_t i = 0; many->runs != NULL && i < (uint64_t)many->n_cases * many->n_seeds; i++) {
         results_record_release(&many->runs[i].record);
         free(many->runs[i].failure);
@@ -114,86 +106,23 @@ static void worker_end(void *context, void *out)
     free(worker);
 }
 
-static int simulate_once(struct worker *worker, const struct campaign_many *many, uint32_t number,
-                         struct campaign_trunk *trunk, struct model_result *result,
-                         int64_t *faultless_ns)
-{
-    const struct campaign_many_case *one = &many->cases[number];
-    struct model_run_options options = {
-        .invariants = many->invariants_on ? MODEL_INVARIANTS_ON : MODEL_INVARIANTS_OFF,
-        .prefix = &worker->prefixes[many->branches ? 0 : number]};
-
-    if (trunk != NULL) {
-        int error = campaign_trunk_run(trunk, &one->scenario.config, result);
-        *faultless_ns = trunk->faultless_ns;
-        return error;
-    }
-    options.prefix->branches = many->branches;
-    if (one->faultless_ns < 0) {
-        return model_run_pair(&one->scenario.config, &options, &worker->arena, result,
-                              faultless_ns);
-    }
-    *faultless_ns = one->faultless_ns;
-    options.faultless_makespan_ns = one->faultless_ns > 0 ? one->faultless_ns : 1;
-    options.prefix = many->branches ? options.prefix : NULL;
-    return model_run(&one->scenario.config, &options, &worker->arena, result);
-}
-
-static int simulate(struct worker *worker, const struct campaign_many *many, uint32_t number,
-                    struct campaign_trunk *trunk, struct model_result *result,
-                    int64_t *faultless_ns)
-{
-    int error = simulate_once(worker, many, number, trunk, result, faultless_ns);
-
-    if (error == SIM_ENOMEM) { // again without what runs of other cases have left
-        model_result_release(result);
-        sim_arena_release(&worker->arena);
-        worker->prefixes[0].world = NULL;
-        if (trunk != NULL) {
-            campaign_trunk_release(trunk);
-        }
-        error = simulate_once(worker, many, number, trunk, result, faultless_ns);
-    }
-    return error;
-}
-
 // Appends the number of the case, the kind of its answer, and its record or error message.
-static void answer_case(struct worker *worker, struct campaign_many *many, uint32_t number,
+static void answer_case(struct worker *worker, const struct campaign_many *many, uint32_t number,
                         struct campaign_trunk *trunk, struct campaign_reply *reply)
 {
-    struct campaign_many_case *one = &many->cases[number];
-    struct model_result result = {0};
-    struct scenario_verdict verdict;
-    int64_t faultless_ns = -1;
-    int error = simulate(worker, many, number, trunk, &result, &faultless_ns);
+    int error = campaign_trunk_record(trunk, &many->cases[number].scenario, &worker->bytes);
 
-    if (error == 0 &&
-        scenario_evaluate(&one->scenario, &result, faultless_ns, &verdict) != SCENARIO_OK) {
-        error = SIM_ENOMEM;
-    }
     campaign_reply_u32(reply, number);
     if (error == 0) {
-        struct results_run run = {.scenario = &one->scenario,
-                                  .result = &result,
-                                  .verdict = &verdict,
-                                  .faultless_known = faultless_ns >= 0,
-                                  .faultless_makespan_ns = faultless_ns,
-                                  .invariants_on = many->invariants_on,
-                                  .version = many->version};
-
-        results_text_clear(&worker->bytes);
-        results_record_write(&run, &worker->bytes);
         campaign_reply_u32(reply, ANSWER_RECORD);
         campaign_reply_u32(reply, (uint32_t)worker->bytes.size);
         campaign_reply_add(reply, worker->bytes.data, worker->bytes.size);
-        scenario_verdict_release(&verdict);
     } else if (error == SIM_ENOMEM) {
         reply->failed = true;
     } else {
         campaign_reply_u32(reply, ANSWER_FAILURE);
         campaign_reply_text(reply, sim_strerror(error));
     }
-    model_result_release(&result);
 }
 
 static void worker_work(void *context, void *out, uint64_t number, struct campaign_reply *reply)
@@ -203,13 +132,24 @@ static void worker_work(void *context, void *out, uint64_t number, struct campai
     struct worker *worker = out;
     uint32_t first = (uint32_t)(number / many->n_seeds);
     uint32_t end = group_end(many, first);
-    struct campaign_trunk trunk = {.invariants = many->invariants_on ? MODEL_INVARIANTS_ON
-                                                                     : MODEL_INVARIANTS_OFF,
-                                   .arena = &worker->arena,
-                                   .prefix = &worker->prefixes[first]};
+    struct campaign_trunk trunk = {
+        .use = many->branches    ? CAMPAIGN_TRUNK_BRANCHES
+               : end - first > 1 ? CAMPAIGN_TRUNK_SHARED
+                                 : CAMPAIGN_TRUNK_ONCE,
+        .invariants = many->invariants_on ? MODEL_INVARIANTS_ON : MODEL_INVARIANTS_OFF,
+        .omits_fingerprints = many->omits_fingerprints,
+        .version = many->version,
+        .arena = &worker->arena,
+        // Cases of one scenario share what is known about its duration.
+        .prefix =
+            &worker->prefixes[many->branches || many->cases[first].faults != NULL ? 0 : first],
+        .twin = many->runs[number].twin};
 
     for (uint32_t i = first; i < end && !reply->failed; i++) {
-        reply->failed = !many->cases[i].has_own_seed &&
+        if (trunk.with_faults == NULL && many->cases[i].scenario.config.n_faults > 0) {
+            trunk.with_faults = &many->cases[i].scenario.config;
+        }
+        reply->failed = many->cases[i].faults == NULL &&
                         scenario_reseed(&many->cases[i].scenario,
                                         many->seeds[number % many->n_seeds]) != SCENARIO_OK;
     }
@@ -217,7 +157,7 @@ static void worker_work(void *context, void *out, uint64_t number, struct campai
     for (int with_faults = 0; with_faults <= 1; with_faults++) {
         for (uint32_t i = first; i < end && !reply->failed; i++) {
             if ((many->cases[i].scenario.config.n_faults > 0) == with_faults) {
-                answer_case(worker, many, i, end - first > 1 ? &trunk : NULL, reply);
+                answer_case(worker, many, i, &trunk, reply);
             }
         }
     }
@@ -258,7 +198,7 @@ static char *failure_text(const struct campaign_outcome *outcome)
         (void)snprintf(text, sizeof(text), "its process exited with code %d%s%.400s",
                        outcome->exit_code, outcome->errors[0] != '\0' ? ": " : "", outcome->errors);
     }
-    return strdup(text);
+    return util_strdup(text);
 }
 
 static void read_answer(struct campaign_many *many, uint32_t seed, struct campaign_reader *reader)
@@ -298,30 +238,10 @@ static bool parent_done(void *context, uint64_t number, const struct campaign_ou
         many->ended++;
         if (!run->ended && run->failure == NULL) {
             run->outside = true;
-            run->failure = answered ? strdup("out of memory") : failure_text(outcome);
-            if (run->failure == NULL) {
-                return false;
-            }
+            run->failure = answered ? util_strdup("out of memory") : failure_text(outcome);
         }
     }
     return true;
-}
-
-static void parent_tick(void *context, int64_t now_ns)
-{
-    const struct execution *e = context;
-
-    (void)now_ns;
-    if (e->events->tick != NULL) {
-        e->events->tick(e->events->context, e->many->ended, e->wanted);
-    }
-}
-
-static bool parent_drain(void *context)
-{
-    const struct execution *e = context;
-
-    return e->events->drain != NULL && e->events->drain(e->events->context);
 }
 
 static struct execution begin_execution(struct campaign_many *many, uint32_t first)
@@ -339,17 +259,16 @@ enum campaign_many_result campaign_many_execute(struct campaign_many *many, uint
 {
     struct execution e = begin_execution(many, first);
     struct campaign_pool_options options = {.workers = workers};
-    struct campaign_tasks tasks = {.context = &e,
-                                   .start = worker_start,
-                                   .work = worker_work,
-                                   .end = worker_end,
-                                   .next = parent_next,
-                                   .done = parent_done,
-                                   .tick = parent_tick,
-                                   .drain = parent_drain};
+    struct campaign_tasks tasks = {
+        .context = &e,
+        .start = worker_start,
+        .work = worker_work,
+        .end = worker_end,
+        .next = parent_next,
+        .range = {.events = *events, .ended = &many->ended, .wanted = &e.wanted},
+        .done = parent_done};
     uint64_t items = 0;
 
-    e.events = events;
     for (uint32_t i = first; i < many->n_cases; i = group_end(many, i)) {
         items += many->n_seeds;
     }
@@ -363,8 +282,6 @@ enum campaign_many_result campaign_many_execute(struct campaign_many *many, uint
     case CAMPAIGN_DRAINED:
         return many->ended == e.wanted ? CAMPAIGN_MANY_COMPLETE : CAMPAIGN_MANY_DRAINED;
     case CAMPAIGN_STOPPED:
-        (void)snprintf(many->message, sizeof(many->message), "out of memory");
-        break;
     case CAMPAIGN_OUTSIDE:
         break;
     }
@@ -388,8 +305,6 @@ bool campaign_many_execute_here(struct campaign_many *many, uint64_t memory_byte
         ok = !reply.failed && parent_done(&e, number, &outcome);
         campaign_reply_release(&reply);
     }
-    if (worker != NULL) {
-        worker_end(&e, worker);
-    }
+    worker_end(&e, worker);
     return ok;
 }

@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "campaigns/pool/pool.h"
-#include "results/run/record.h"
+#include "campaigns/trunk.h"
 #include "scenarios/loader/failure.h"
 
 #define CAMPAIGN_MANY_RUNS_MAX UINT32_C(100000)
@@ -23,27 +23,32 @@ struct campaign_many_run {
     bool outside;                 // the failure is the machine's (memory, a killed process)
     int64_t wall_ns;
     uint64_t process;
+    // The caller may set it for the first of the cases that share it, to spare its simulation.
+    struct campaign_twin twin;
 };
 
 struct campaign_many_case {
     struct scenario scenario; // loaded by the caller; belongs to the campaign
-    int64_t faultless_ns;     // makespan without faults, where it is known; else -1
     // From the previous case, as scenarios/loader/failure.h defines a failure. Such cases share
     // their fault-free run, and all of their runs for a seed are lost if the process dies.
     bool differs_only_in_failure;
-    bool has_own_seed; // it runs with its scenario's seed instead of those of the campaign
+    // Or NULL. With these, `scenario` is a copy of the campaign's lender that has other faults and
+    // a seed of its own. Its texts are still those of the lender.
+    struct model_fault *faults;
     bool is_usual_run; // a trial of an experiment that has no failure
 };
 
 struct campaign_many {
     struct campaign_many_case *cases;
     uint32_t n_cases;
+    struct scenario lender; // see `faults`; may be zeroed
     uint64_t *seeds;
     uint32_t n_seeds;
     bool is_stratified;
     bool invariants_on;
+    bool omits_fingerprints; // they are then 0, and the runs are faster
     // The cases differ in when their faults strike, and in nothing else; there is one seed, and the
-    // makespan without faults is known.
+    // twin is known.
     bool branches;
     const char *version;
     struct campaign_many_run *runs; // case * n_seeds + seed
@@ -58,9 +63,8 @@ enum campaign_many_result {
 };
 
 // Room for `n_cases` (their scenarios zeroed) and the seeds of `n_seeds` runs: the first is `seed`
-// itself, run r's is scenario_seed_common(seed, r). False when out of memory. To be released in
-// both cases.
-bool campaign_many_init(struct campaign_many *many, uint32_t n_cases, uint64_t seed,
+// itself, run r's is scenario_seed_common(seed, r).
+void campaign_many_init(struct campaign_many *many, uint32_t n_cases, uint64_t seed,
                         uint32_t n_seeds);
 // Replaces the seeds by model_stratified_seed(seed, r). The first fault of every case must be at a
 // uniformly distributed time. Summaries and comparisons of the records then use the strata.

@@ -7,7 +7,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "sim/error.h"
+#include "campaigns/trunk.h"
 #include "util/memory_limit.h"
 #include "util/replace_file.h"
 
@@ -86,17 +86,10 @@ int campaign_single_run(struct campaign_single *single)
         error = campaign_record_finish(&single->recorder, run->scenario, &single->options,
                                        &single->arena, &single->result, faultless_ns, run->command);
     }
-    if (error != 0) {
-        return error;
-    }
-    run->faultless_known = faultless_ns >= 0;
-    run->faultless_makespan_ns = faultless_ns;
     run->invariants_on = single->options.invariants == MODEL_INVARIANTS_ON;
-    run->result = &single->result;
-    run->verdict = &single->verdict;
     run->version = RECOUP_VERSION;
-    error = scenario_evaluate(run->scenario, run->result, faultless_ns, &single->verdict);
-    return error == SCENARIO_OK ? 0 : SIM_ENOMEM;
+    return error != 0 ? error
+                      : campaign_evaluate(run, &single->result, faultless_ns, &single->verdict);
 }
 
 static bool write_trace(struct campaign_single *single)

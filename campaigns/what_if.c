@@ -259,7 +259,7 @@ static void load(struct campaign_what_if *w, uint32_t index, const char *path,
     scenario_release(scenario);
 }
 
-bool campaign_what_if_init(struct campaign_what_if *w, struct scenario *base,
+void campaign_what_if_init(struct campaign_what_if *w, struct scenario *base,
                            const struct campaign_what_if_input *input)
 {
     uint32_t n_cases = 1;
@@ -268,10 +268,7 @@ bool campaign_what_if_init(struct campaign_what_if *w, struct scenario *base,
     memset(w, 0, sizeof(*w));
     add_plan(w, base, input);
     think(w, base, input->path, input->overrides);
-    if (!campaign_many_init(&w->many, w->n_changes + 1, base->config.seed, input->runs)) {
-        scenario_release(base);
-        return false;
-    }
+    campaign_many_init(&w->many, w->n_changes + 1, base->config.seed, input->runs);
     if (input->overrides->failure != NULL) {
         campaign_many_stratify(&w->many, base->config.seed);
     }
@@ -284,7 +281,6 @@ bool campaign_what_if_init(struct campaign_what_if *w, struct scenario *base,
         load(w, i, input->path, input->overrides, &n_cases, &dropped);
     }
     w->many.n_cases = n_cases;
-    return true;
 }
 
 void campaign_what_if_release(struct campaign_what_if *w)

@@ -43,9 +43,8 @@ struct campaign_what_if_input { // everything is borrowed
 // switches turned, each modelled number of the configuration halved and doubled, each class of
 // storage, with and without a standby master. Those that make no other scenario are left out;
 // those that a scenario refuses stay, with the reason. `base` is the scenario as it is, loaded from
-// `path` with `overrides`, and becomes part of the campaign. False when out of memory; to be
-// released in both cases.
-bool campaign_what_if_init(struct campaign_what_if *what_if, struct scenario *base,
+// `path` with `overrides`, and becomes part of the campaign.
+void campaign_what_if_init(struct campaign_what_if *what_if, struct scenario *base,
                            const struct campaign_what_if_input *input);
 void campaign_what_if_release(struct campaign_what_if *what_if);
 

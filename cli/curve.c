@@ -72,9 +72,8 @@ static int run_alone(struct curve_command *c)
         cli_complain_input(scenario.errors, scenario.n_errors, NULL);
         code = CLI_USAGE;
     }
-    if (code == CLI_DONE && !campaign_many_init(&c->alone, 1, scenario.config.seed, 1)) {
-        cli_complain("out of memory");
-        code = CLI_OUTSIDE;
+    if (code == CLI_DONE) {
+        campaign_many_init(&c->alone, 1, scenario.config.seed, 1);
     }
     if (code != CLI_DONE) {
         scenario_release(&scenario);

@@ -63,11 +63,7 @@ static int prepare(struct many_command *c)
         scenario_release(&scenario);
         return code;
     }
-    if (!campaign_many_init(&c->campaign, 1, scenario.config.seed, c->shared.runs)) {
-        scenario_release(&scenario);
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
+    campaign_many_init(&c->campaign, 1, scenario.config.seed, c->shared.runs);
     c->campaign.cases[0].scenario = scenario;
     if (c->shared.overrides.scenario.failure != NULL) { // the runs that `advise` makes of this type
         campaign_many_stratify(&c->campaign, scenario.config.seed);

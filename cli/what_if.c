@@ -60,10 +60,7 @@ static int prepare(struct what_if_command *c)
         scenario_release(&base);
         return code;
     }
-    if (!campaign_what_if_init(&c->campaign, &base, &input)) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
+    campaign_what_if_init(&c->campaign, &base, &input);
     c->campaign.many.invariants_on = !cli_arguments_is(shared->arguments, "invariants", "off");
     c->campaign.many.version = RECOUP_VERSION;
     return CLI_DONE;

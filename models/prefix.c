@@ -161,7 +161,8 @@ void prefix_save(struct model_world *w)
         prefix->world = w;
     watch_no_more(w);
     if (!prefix->branches) {
-        sim_fingerprint_stop(&w->fingerprint); // of the run without faults nobody wants one
+        if (!w->options->omits_fingerprint)
+            sim_fingerprint_stop(&w->fingerprint); // of the run without faults nobody wants one
         return;
     }
     int error = faults_wake(w);

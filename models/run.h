@@ -28,6 +28,7 @@ struct model_run_options {
     enum model_invariants invariants;
     const struct sim_trace *trace; // NULL: none. Never changes a fingerprint
     bool without_faults;           // the fault-free twin of the run
+    bool omits_fingerprint;        // it is then 0, which saves the time for hashing
     int64_t faultless_makespan_ns; // of that twin, for faults at a share of it; 0: not known
     uint64_t tie_seed; // 0: ties as the contract says; else a seeded permutation of them
     // Asked every few thousand events; true ends the run early (the command line's SIGINT). May be

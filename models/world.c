@@ -240,6 +240,8 @@ static int init_parts(struct model_world *w)
         (error = output_init(w)) != 0 || (error = invariants_init(w)) != 0 ||
         (error = faults_init(w)) != 0)
         return error;
+    if (w->options->omits_fingerprint)
+        sim_fingerprint_stop(&w->fingerprint);
     return w->error;
 }
 

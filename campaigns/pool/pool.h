@@ -104,7 +104,7 @@ struct campaign_tasks {
     void (*end)(void *context, void *worker);
     // The next item to hand out; false: none at present (asked again after each result).
     bool (*next)(void *context, uint64_t *item);
-    struct campaign_range range; // is handed out if `next` is NULL
+    struct campaign_range range; // is handed out if `next` is NULL; its events apply in any case
     // An item has ended, once each; what `outcome` points to lives until the return. False stops
     // the campaign (the disk is full, say).
     bool (*done)(void *context, uint64_t item, const struct campaign_outcome *outcome);

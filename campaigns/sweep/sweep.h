@@ -15,7 +15,7 @@
 struct campaign_sweep_options {
     const struct scenario_sweep *sweep;
     const struct scenario_where *where; // only the points for which it holds; NULL: all
-    const char *database;               // path; NULL: the results stay in memory
+    const char *database;               // path; NULL: in memory, and without invariant checks
     const char *version;                // of recoup
     uint32_t workers;                   // 0: one per processor
     uint32_t shard, shards;             // 1 of 1: all

@@ -10,9 +10,8 @@
 #include <unistd.h>
 
 #include "campaigns/sweep/parts.h"
-#include "models/run.h"
+#include "campaigns/trunk.h"
 #include "results/database/identity.h"
-#include "results/run/record.h"
 #include "sim/error.h"
 #include "util/allocate.h"
 #include "util/memory_limit.h"
@@ -31,10 +30,8 @@ struct work_scenario {
 };
 
 struct work_twin {
-    uint64_t key[2]; // 0: empty
-    int64_t makespan_ns;
-    struct model_usual_io io;
-    bool cut; // it did not come to its end: how long the job takes is not known
+    uint64_t key[2];
+    struct campaign_twin twin;
 };
 
 struct sweep_worker {
@@ -100,16 +97,13 @@ static bool starts_with(const char *line, const char *word)
 
 // The canonical text has one "path = value" line per value. Faults, expectations, names and the
 // seed do not change what a job without faults takes.
-static bool twin_key(const char *canonical, char key[RESULTS_KEY_SIZE])
+static void twin_key(const char *canonical, char key[RESULTS_KEY_SIZE])
 {
     static const char *const left_out[] = {"faults", "expect", "name ", "about ", "seed "};
-    char *rest = malloc(strlen(canonical) + 1);
+    char *rest = util_malloc(strlen(canonical) + 1);
     const char *const parts[] = {"twin", rest};
     char *to = rest;
 
-    if (rest == NULL) {
-        return false;
-    }
     while (*canonical != '\0') {
         size_t size = strcspn(canonical, "\n");
         bool keep = true;
@@ -127,7 +121,6 @@ static bool twin_key(const char *canonical, char key[RESULTS_KEY_SIZE])
     *to = '\0';
     results_key(parts, 2, key);
     free(rest);
-    return true;
 }
 
 static struct work_scenario *oldest(struct sweep_worker *worker)
@@ -186,14 +179,12 @@ static struct work_scenario *load(struct sweep_worker *worker, const struct scen
         entry->point = point;
         entry->prefix = (struct model_prefix){0};
         error = scenario_point_load(sweep, &sweep->points[point], seed, &entry->scenario);
-        if (error == SCENARIO_OK && !twin_key(entry->scenario.canonical, entry->twin)) {
-            error = SCENARIO_ENOMEM;
-        }
         if (error != SCENARIO_OK) {
             answer_load_error(&entry->scenario, error, reply);
             scenario_release(&entry->scenario);
             return NULL;
         }
+        twin_key(entry->scenario.canonical, entry->twin);
         entry->loaded = true;
     } else if (scenario_reseed(&entry->scenario, seed) != SCENARIO_OK) {
         reply->failed = true;
@@ -205,11 +196,13 @@ static struct work_scenario *load(struct sweep_worker *worker, const struct scen
 
 // --- runs ----------------------------------------------------------------------------------------
 
-// A sensitivity sweep also stores trials of the advisor, which have no checks. Its content must not
-// depend on who made a run.
-static enum model_invariants invariants_of(const struct scenario_sweep *sweep)
+// A sensitivity sweep also stores trials of the advisor, which have no checks, and its content must
+// not depend on who made a run. A sweep in memory serves the advisor, which reads no violation.
+static enum model_invariants invariants_of(const struct sweep_campaign *campaign)
 {
-    return sweep->parent != NULL ? MODEL_INVARIANTS_OFF : MODEL_INVARIANTS_ON;
+    return campaign->sweep->parent != NULL || campaign->options->database == NULL
+               ? MODEL_INVARIANTS_OFF
+               : MODEL_INVARIANTS_ON;
 }
 
 static bool needs_twin(const struct model_config *config)
@@ -223,102 +216,20 @@ static bool needs_twin(const struct model_config *config)
     return config->stop_at_ns == 0;
 }
 
-static struct work_twin *find_twin(struct sweep_worker *worker, const struct work_scenario *entry,
-                                   uint64_t key[2])
+// Points that differ only in their faults have the same twin. A new entry replaces the one in its
+// place.
+static struct campaign_twin *find_twin(struct sweep_worker *worker,
+                                       const struct work_scenario *entry)
 {
     uint64_t seed = entry->scenario.config.seed;
+    const uint64_t key[2] = {results_key_bits(entry->twin) ^ (seed * UINT64_C(0x9e3779b97f4a7c15)),
+                             results_key_bits(entry->twin + 16) ^ seed};
+    struct work_twin *found = &worker->twins[(key[0] ^ key[0] >> 32) % WORK_TWINS];
 
-    key[0] = results_key_bits(entry->twin) ^ (seed * UINT64_C(0x9e3779b97f4a7c15));
-    key[1] = results_key_bits(entry->twin + 16) ^ seed;
-    key[0] += key[0] == 0 ? 1 : 0;
-    return &worker->twins[(key[0] ^ key[0] >> 32) % WORK_TWINS];
-}
-
-// A run and, where it needs one that is not remembered, its twin before it. A twin with findings is
-// not remembered, since they belong to each run that it stands beside: it is made again.
-static int run_pair(struct sweep_worker *worker, const struct scenario_sweep *sweep,
-                    struct work_scenario *entry, struct model_result *result, int64_t *faultless_ns)
-{
-    struct model_run_options options = {
-        .invariants = invariants_of(sweep), .without_faults = true, .prefix = &entry->prefix};
-    const struct model_config *config = &entry->scenario.config;
-    struct work_twin found;
-    uint64_t key[2];
-    struct work_twin *twin = find_twin(worker, entry, key);
-    bool remembered = twin->key[0] == key[0] && twin->key[1] == key[1];
-
-    if (!remembered) {
-        int error = model_run(config, &options, &worker->arena, result);
-
-        if (error != 0) {
-            return error;
-        }
-        found = (struct work_twin){.key = {key[0], key[1]},
-                                   .makespan_ns = result->makespan_ns,
-                                   .io = result->faultless_io,
-                                   .cut = result->state != MODEL_JOB_FINISHED};
-        if (result->findings_total == 0) {
-            *twin = found;
-        }
-    } else {
-        found = *twin;
+    if (found->key[0] != key[0] || found->key[1] != key[1]) {
+        *found = (struct work_twin){.key = {key[0], key[1]}};
     }
-    *faultless_ns = found.cut ? MODEL_MAKESPAN_UNKNOWN : found.makespan_ns;
-    options.without_faults = false;
-    if (!remembered) {
-        return model_run_beside(config, &options, &worker->arena, result);
-    }
-    // A job that takes no time at all is known, too: any share of 1 ns is 0.
-    options.faultless_makespan_ns = found.makespan_ns > 0 ? found.makespan_ns : 1;
-    options.prefix = NULL; // what was saved last belongs to another run
-    int error = model_run(config, &options, &worker->arena, result);
-
-    result->faultless_io = found.io;
-    return error;
-}
-
-static int run_once(struct sweep_worker *worker, const struct scenario_sweep *sweep,
-                    struct work_scenario *entry, struct model_result *result,
-                    int64_t *faultless_ns)
-{
-    const struct model_run_options alone = {.invariants = invariants_of(sweep)};
-    const struct model_config *config = &entry->scenario.config;
-    int error;
-
-    *faultless_ns = MODEL_MAKESPAN_UNKNOWN;
-    if (config->n_faults > 0 && (sweep->measure_delay || needs_twin(config))) {
-        return run_pair(worker, sweep, entry, result, faultless_ns);
-    }
-    error = model_run(config, &alone, &worker->arena, result);
-    if (error == 0 && config->n_faults == 0 && result->state != MODEL_JOB_FAILED) {
-        *faultless_ns = result->makespan_ns;
-    }
-    return error;
-}
-
-static void answer_run(struct sweep_worker *worker, const struct sweep_campaign *campaign,
-                       const struct work_scenario *entry, const struct model_result *result,
-                       int64_t faultless_ns, struct campaign_reply *reply)
-{
-    struct scenario_verdict verdict;
-    struct results_run run = {.scenario = &entry->scenario,
-                              .result = result,
-                              .verdict = &verdict,
-                              .faultless_known = faultless_ns >= 0,
-                              .faultless_makespan_ns = faultless_ns,
-                              .invariants_on =
-                                  invariants_of(campaign->sweep) == MODEL_INVARIANTS_ON,
-                              .version = campaign->options->version};
-
-    if (scenario_evaluate(&entry->scenario, result, faultless_ns, &verdict) != SCENARIO_OK) {
-        reply->failed = true;
-        return;
-    }
-    results_text_clear(&worker->bytes);
-    results_record_write(&run, &worker->bytes);
-    scenario_verdict_release(&verdict);
-    campaign_reply_u32(reply, SWEEP_ANSWER_RECORD);
-    campaign_reply_add(reply, worker->bytes.data, worker->bytes.size);
+    return &found->twin;
 }
 
 static void answer_memory(const struct sweep_campaign *campaign, struct campaign_reply *reply)
@@ -350,26 +261,29 @@ void sweep_work_run(void *context, void *out, uint64_t item, struct campaign_rep
     uint64_t seed =
         scenario_replication_seed(sweep, &sweep->points[point], sweep_item_replication(item));
     struct work_scenario *entry = load(worker, sweep, point, seed, reply);
-    struct model_result result;
-    int64_t faultless_ns;
-    int error;
 
     if (entry == NULL) {
         return;
     }
-    memset(&result, 0, sizeof(result));
-    error = run_once(worker, sweep, entry, &result, &faultless_ns);
-    if (error == SIM_ENOMEM) {
-        // Again without what earlier runs have left: what a run may take does not depend on them.
-        sim_arena_release(&worker->arena);
-        error = run_once(worker, sweep, entry, &result, &faultless_ns);
-    }
+    const struct model_config *config = &entry->scenario.config;
+    bool has_twin = config->n_faults > 0 && (sweep->measure_delay || needs_twin(config));
+    struct campaign_twin *twin = find_twin(worker, entry);
+    struct campaign_trunk trunk = {.use = has_twin ? CAMPAIGN_TRUNK_ONCE : CAMPAIGN_TRUNK_ALONE,
+                                   .invariants = invariants_of(campaign),
+                                   .version = campaign->options->version,
+                                   .arena = &worker->arena,
+                                   .prefix = &entry->prefix,
+                                   .twin = *twin};
+    int error = campaign_trunk_record(&trunk, &entry->scenario, &worker->bytes);
+
+    *twin = campaign_trunk_twin(&trunk);
+    campaign_trunk_release(&trunk);
     if (error == 0) {
-        answer_run(worker, campaign, entry, &result, faultless_ns, reply);
+        campaign_reply_u32(reply, SWEEP_ANSWER_RECORD);
+        campaign_reply_add(reply, worker->bytes.data, worker->bytes.size);
     } else if (error == SIM_ENOMEM) {
         answer_memory(campaign, reply);
     } else {
         answer_error(reply, sim_strerror(error));
     }
-    model_result_release(&result);
 }

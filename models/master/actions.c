@@ -106,6 +106,8 @@ static void feed_state(struct model_world *w)
     uint8_t hash[16];
 
     SIM_ASSERT(w->master.job != NULL);
+    if (w->fingerprint.stopped)
+        return;
     recoup_state_hash(w->master.job, hash);
     sim_fingerprint_bytes(&w->fingerprint, SIM_LAYER_STATE, hash, sizeof(hash));
 }

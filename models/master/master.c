@@ -229,7 +229,7 @@ static void die(struct model_world *w, enum death how)
     SIM_ASSERT(m->alive);
     sim_trace_span(w->options->trace, MODEL_TRACK_MASTER, m->incarnation, "master", m->granted_ns,
                    w->now_ns);
-    if (m->started) {
+    if (m->started && !w->fingerprint.stopped) {
         uint8_t hash[16];
         recoup_state_hash(m->job, hash);
         sim_fingerprint_bytes(&w->fingerprint, SIM_LAYER_STATE, hash, sizeof(hash));

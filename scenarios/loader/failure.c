@@ -97,6 +97,15 @@ struct scenario_failure scenario_failure_of(const struct scenario *scenario)
     return (struct scenario_failure){.type = SCENARIO_FAILURE_KILLED};
 }
 
+uint32_t scenario_count_kept_faults(const struct scenario *scenario)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < scenario->config.n_faults; i++) {
+        n += scenario_failure_replaces(&scenario->config.faults[i]) ? 0 : 1;
+    }
+    return n;
+}
+
 bool scenario_failure_is_of_workers(enum scenario_failure_type type)
 {
     return type == SCENARIO_FAILURE_WORKER_LOST || type == SCENARIO_FAILURE_WORKER_NODE_LOST;

@@ -64,6 +64,8 @@ struct scenario_failure scenario_failure_of(const struct scenario *scenario);
 int64_t scenario_failure_pause_ns(const struct scenario_failure *failure);
 // Whether a failure replaces this fault of a scenario.
 bool scenario_failure_replaces(const struct model_fault *fault);
+// The number of the scenario's faults that a failure does not replace.
+uint32_t scenario_count_kept_faults(const struct scenario *scenario);
 // Whether the type concerns TaskManagers alone.
 bool scenario_failure_is_of_workers(enum scenario_failure_type type);
 // The number of TaskManagers on the JobManager's node; 0 if none would be left for good.

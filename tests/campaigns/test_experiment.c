@@ -48,14 +48,20 @@ static void load(struct campaign_many *many, const struct setup *setup)
     results_text_release(&text);
 }
 
+static void assert_same_values(const struct campaign_many_run *a, const struct campaign_many_run *b)
+{
+    assert_true(a->ended && b->ended);
+    assert_memory_equal(a->record.facts.values, b->record.facts.values,
+                        sizeof(a->record.facts.values));
+}
+
 static void assert_same_records(const struct campaign_many *a, const struct campaign_many *b)
 {
     assert_int_equal(a->ended, a->n_cases * RUNS);
     for (uint32_t i = 0; i < a->n_cases * RUNS; i++) {
         const struct results_record *x = &a->runs[i].record, *y = &b->runs[i].record;
-        assert_true(a->runs[i].ended && b->runs[i].ended);
+        assert_same_values(&a->runs[i], &b->runs[i]);
         assert_memory_equal(x->facts.fingerprint, y->facts.fingerprint, 16);
-        assert_memory_equal(x->facts.values, y->facts.values, sizeof(x->facts.values));
         assert_int_equal(x->facts.findings_total, y->facts.findings_total);
         assert_int_equal(x->facts.n_findings, y->facts.n_findings);
         assert_int_equal(x->position, y->position);
@@ -77,7 +83,9 @@ static void shared_runs_equal_separate_runs(void **state)
     const struct campaign_many_events events = {0};
     (void)state;
     for (size_t s = 0; s < sizeof(setups) / sizeof(setups[0]); s++) {
-        struct campaign_many shared, here, separate;
+        struct campaign_many shared, here, separate, unhashed;
+        load(&unhashed, &setups[s]);
+        unhashed.omits_fingerprints = true;
         load(&shared, &setups[s]);
         load(&here, &setups[s]);
         load(&separate, &setups[s]);
@@ -90,10 +98,84 @@ static void shared_runs_equal_separate_runs(void **state)
         assert_true(campaign_many_execute_here(&here, 0));
         assert_same_records(&shared, &separate);
         assert_same_records(&here, &separate);
+        assert_true(campaign_many_execute_here(&unhashed, 0));
+        for (uint32_t i = 0; i < unhashed.n_cases * RUNS; i++) {
+            assert_same_values(&unhashed.runs[i], &separate.runs[i]);
+        }
+        campaign_many_release(&unhashed);
         campaign_many_release(&shared);
         campaign_many_release(&here);
         campaign_many_release(&separate);
     }
+}
+
+static void earlier_runs_without_a_failure_serve_as_twins(void **state)
+{
+    static const char *const faults[] = {"", "{at: 30%, kill: worker}"};
+    (void)state;
+    for (uint32_t s = 0; s < 2; s++) {
+        struct results_observation usual[RUNS];
+        struct campaign_many all, later;
+        load(&all, &(struct setup){faults[s], NULL, SCENARIO_FAILURE_COUNT});
+        assert_true(campaign_many_execute_here(&all, 0));
+        assert_int_equal(campaign_experiment_observe(&all, SCENARIO_FAILURE_NONE, usual), RUNS);
+        for (uint32_t n_types = 1; n_types <= 3; n_types += 2) {
+            load(&later, &(struct setup){faults[s], NULL, n_types});
+            campaign_experiment_reuse(&later, usual, RUNS - 1);
+            assert_int_equal(later.runs[0].twin.is_known, s == 0);
+            assert_false(later.runs[RUNS - 1].twin.is_known);
+            assert_true(campaign_many_execute_here(&later, 0));
+            for (uint32_t i = 0; i < n_types * RUNS; i++) {
+                assert_same_values(&later.runs[i], &all.runs[i]);
+            }
+            campaign_many_release(&later);
+        }
+        campaign_many_release(&all);
+    }
+}
+
+static void run_once(struct campaign_many *many, const struct campaign_experiment *experiment)
+{
+    struct scenario *invalid;
+    assert_int_equal(campaign_experiment_load(many, experiment, &invalid), SCENARIO_OK);
+    if (experiment->sequences == NULL) {
+        many->seeds[0] = 7;
+    }
+    assert_true(campaign_many_execute_here(many, 0));
+}
+
+static void a_sequence_equals_a_scenario_with_its_failures(void **state)
+{
+    struct campaign_strike strikes[] = {{SCENARIO_FAILURE_PAUSED, 200000000},
+                                        {SCENARIO_FAILURE_DRAINED, 450000000},
+                                        {SCENARIO_FAILURE_PAUSED, 1100000000}};
+    const struct campaign_sequence sequences[] = {{3, strikes + 1, 1}, {7, strikes, 3}};
+    const struct scenario_failure last = {.type = SCENARIO_FAILURE_PAUSED, .at = "110%"};
+    const struct scenario_failure drain = {
+        .type = SCENARIO_FAILURE_DRAINED, .at = "45%", .next = &last};
+    const struct campaign_trial types = {.failure = drain};
+    const struct campaign_trial written = {
+        .failure = {.type = SCENARIO_FAILURE_PAUSED, .at = "20%", .next = &drain}};
+    struct results_text text = {0};
+    struct campaign_many lent, loaded;
+    (void)state;
+    results_text_add(&text, JOB "faults: [{at: 70%, freeze: worker, for: 20 s}]\n");
+    const struct scenario_overrides overrides = {.text = &text};
+    struct campaign_experiment experiment = {
+        .path = "job.yaml", .overrides = &overrides, .trials = &written, .n_trials = 1, .runs = 1};
+    run_once(&loaded, &experiment);
+    experiment.trials = &types;
+    experiment.sequences = sequences;
+    experiment.n_sequences = 2;
+    run_once(&lent, &experiment);
+    assert_same_values(&lent.runs[1], &loaded.runs[0]);
+    assert_memory_equal(lent.runs[1].record.facts.fingerprint,
+                        loaded.runs[0].record.facts.fingerprint, 16);
+    assert_memory_not_equal(lent.runs[0].record.facts.fingerprint,
+                            loaded.runs[0].record.facts.fingerprint, 16);
+    campaign_many_release(&lent);
+    campaign_many_release(&loaded);
+    results_text_release(&text);
 }
 
 static void running_in_process_reports_a_lack_of_memory(void **state)
@@ -110,6 +192,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(shared_runs_equal_separate_runs),
+        cmocka_unit_test(earlier_runs_without_a_failure_serve_as_twins),
+        cmocka_unit_test(a_sequence_equals_a_scenario_with_its_failures),
         cmocka_unit_test(running_in_process_reports_a_lack_of_memory),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

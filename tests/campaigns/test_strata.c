@@ -28,7 +28,7 @@ static void simulate(struct campaign_many *many, uint32_t cases, uint32_t runs)
     static const char *const sets[] = {"execution.batch.job-recovery.snapshot.min-pause=3min",
                                        "execution.batch.job-recovery.snapshot.min-pause=20s"};
     const struct campaign_many_events events = {0};
-    assert_true(campaign_many_init(many, cases, 5, runs));
+    campaign_many_init(many, cases, 5, runs);
     campaign_many_stratify(many, 5);
     many->version = "test";
     for (uint32_t i = 0; i < cases; i++) {

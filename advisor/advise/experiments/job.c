@@ -10,6 +10,7 @@
 #include "flink/hazards/keys.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/storage_profiles.h"
+#include "util/allocate.h"
 #include "util/json.h"
 
 void advise_job_out_of_memory(struct advise_job *job)
@@ -178,28 +179,33 @@ void advise_variant_overrides(const struct advise_job *job, const struct advise_
 bool advise_job_run(struct advise_job *job, const struct advise_variant *variant,
                     const struct advise_request *request, struct campaign_many *campaign)
 {
-    struct campaign_trial *trials = calloc(request->n_failures, sizeof(*trials));
+    struct campaign_trial *trials = util_calloc(request->n_failures, sizeof(*trials));
     struct hazard_overrides sets = {0};
     struct scenario *invalid = NULL;
     memset(campaign, 0, sizeof(*campaign));
     advise_variant_overrides(job, variant, &sets);
-    bool ok = advise_job_check(job, trials != NULL) && job->status == ADVISE_OK;
+    bool ok = job->status == ADVISE_OK;
     for (uint32_t i = 0; ok && i < request->n_failures; i++) {
         trials[i] = (struct campaign_trial){sets.sets, sets.n_sets, request->failures[i]};
     }
     if (ok) {
-        const struct campaign_experiment experiment = {
-            .path = job->input.path,
-            .overrides = job->input.overrides,
-            .trials = trials,
-            .n_trials = request->n_failures,
-            .runs = request->seeds != NULL ? 1 : job->input.seeds,
-            .trial_seeds = request->seeds,
-            .checks_invariants = request->checks_invariants};
+        const struct campaign_experiment experiment = {.path = job->input.path,
+                                                       .overrides = job->input.overrides,
+                                                       .trials = trials,
+                                                       .n_trials = request->n_failures,
+                                                       .runs = job->input.seeds,
+                                                       .sequences = request->sequences,
+                                                       .n_sequences = request->n_sequences,
+                                                       .checks_invariants =
+                                                           request->checks_invariants};
         int status = campaign_experiment_load(campaign, &experiment, &invalid);
         ok = check_loaded(job, status, invalid);
     }
+    if (ok && request->usual != NULL) {
+        campaign_experiment_reuse(campaign, request->usual->runs, request->usual->n);
+    }
     if (ok) {
+        campaign->omits_fingerprints = !job->input.keeps_records;
         job->status = job->input.execute(job->input.execute_context, campaign);
     }
     hazard_overrides_release(&sets);

@@ -44,6 +44,11 @@ struct advise_input { // everything is borrowed
     void *execute_context; // of both
 };
 
+struct advise_runs { // plain data: it is copied between processes
+    uint64_t n;
+    struct results_observation runs[];
+};
+
 // What distinguishes the configuration of a trial. Zeroed, it is the current one.
 struct advise_variant {
     const struct hazard_report *plan; // fixes to apply; may be NULL
@@ -56,6 +61,8 @@ struct advise_variant {
     // By job, or NULL. Further failures then follow the first one, at the rates, for a job of this
     // duration.
     const int64_t *durations_ns;
+    // Its runs without a failure, if another process keeps the trials. May be NULL or empty.
+    const struct advise_runs *usual;
 };
 
 struct advise_trial;
@@ -106,7 +113,9 @@ static inline bool advise_job_check(struct advise_job *job, bool succeeded)
 struct advise_request {
     const struct scenario_failure *failures;
     uint32_t n_failures;
-    const uint64_t *seeds; // NULL: each failure gets the input's runs. Else one run with its seed.
+    const struct campaign_sequence *sequences; // as in struct campaign_experiment
+    uint32_t n_sequences;
+    const struct advise_runs *usual; // the variant's runs without a failure; may be NULL
     bool checks_invariants;
 };
 

@@ -146,13 +146,16 @@ void advise_monthly_estimate(struct advise_job *job, const struct advise_variant
         .job = job, .schedule = schedule, .rates = advise_variant_rates(job, variant)};
     struct advise_variant sequences = *variant;
     bool has_sequences = false;
+    bool has_single_failures = false;
     for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
         struct advise_exposure exposure = exposure_of(&e, i);
         has_sequences = has_sequences || advise_needs_sequences(&exposure);
+        has_single_failures = has_single_failures || !advise_needs_sequences(&exposure);
     }
     sequences.durations_ns = schedule->durations_ns;
     e.current = advise_simulate(job, &(struct advise_variant){0}, none);
-    e.single = advise_simulate(job, variant, job->input.rates.types | none);
+    e.single =
+        advise_simulate(job, variant, (has_single_failures ? job->input.rates.types : 0) | none);
     e.sequences = advise_simulate(job, &sequences, has_sequences ? job->input.rates.types : 0);
     for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
         by_job[i] = estimate_job(&e, i);

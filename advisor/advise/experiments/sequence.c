@@ -1,28 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/advise/experiments/sequence.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-
 #include "sim/det_math.h"
 #include "sim/random.h"
+#include "util/allocate.h"
+#include "util/array.h"
 
 // Of all types together, as a multiple of the runs of a trial. A sequence varies far more than a
 // single failure does.
 #define RUNS_FACTOR 10
-#define BATCH_RUNS 40u // each is a scenario of its own, so they are not all kept in memory
-#define HORIZON 20.0   // fault-free durations, after which no failure is injected
-#define SHARE_TEXT_SIZE 24u
+#define BATCH_RUNS 500u // limits the memory of their faults and records
+#define HORIZON 20.0    // fault-free durations, after which no failure is injected
 
 enum stream { STREAM_GAP, STREAM_TYPE };
 
 struct batch {
-    struct scenario_failure first[BATCH_RUNS];
-    uint64_t seeds[BATCH_RUNS];
+    struct campaign_sequence sequences[BATCH_RUNS];
     double ends[BATCH_RUNS]; // the time of the first failure that is not injected
-    struct scenario_failure later[BATCH_RUNS][MODEL_FAULTS_MAX];
-    char times[BATCH_RUNS][MODEL_FAULTS_MAX][SHARE_TEXT_SIZE];
 };
 
 struct process {
@@ -58,35 +52,42 @@ static enum scenario_failure_type draw_type(const struct advise_exposure *exposu
 }
 
 // Times are shares of the fault-free duration. Each run has its first failure in another stratum.
-static void draw_sequence(const struct process *p, uint32_t run, struct batch *batch,
-                          uint32_t index)
+// Returns the time of the first failure that is left out.
+static double draw_sequence(const struct process *p, uint32_t run,
+                            struct campaign_sequence *sequence)
 {
     const struct model_config *config = &p->job->scenario.config;
     double rate = p->exposure.total;
+    uint32_t capacity = 0;
     uint64_t seed;
     sim_seed_derive(config->seed, (uint64_t)(p->first + 1) << 32 | run, &seed);
     double quantile = (run + draw(seed, STREAM_GAP, 0)) / p->runs;
     double share = -det_log(1 - quantile * (1 - det_exp(-rate))) / rate;
-    struct scenario_failure *failure = &batch->first[index];
-    batch->seeds[index] = seed;
-    *failure = (struct scenario_failure){.type = p->first};
+    enum scenario_failure_type type = p->first;
+    *sequence = (struct campaign_sequence){.seed = seed};
     for (uint32_t i = 0;; i++) {
-        char *time = batch->times[index][i];
-        int64_t micropercent = llround(share * 1e8);
-        (void)snprintf(time, SHARE_TEXT_SIZE, "%" PRId64 ".%06" PRId64 "%%", micropercent / 1000000,
-                       micropercent % 1000000);
-        failure->at = time;
-        failure->pause_ns = p->job->input.failure.pause_ns;
+        UTIL_ARRAY_RESERVE(sequence->strikes, capacity, i + 1);
+        sequence->strikes[sequence->n_strikes++] =
+            (struct campaign_strike){type, 10 * llround(share * 1e8)};
         share -= det_log(1 - draw(seed, STREAM_GAP, i + 1)) / rate;
         if (share > HORIZON || i + 1 + config->n_faults >= MODEL_FAULTS_MAX) {
-            batch->ends[index] = share;
-            return;
+            return share;
         }
-        failure->next = &batch->later[index][i];
-        failure = &batch->later[index][i];
-        *failure =
-            (struct scenario_failure){.type = draw_type(&p->exposure, draw(seed, STREAM_TYPE, i))};
+        type = draw_type(&p->exposure, draw(seed, STREAM_TYPE, i));
     }
+}
+
+// Returns a list with one failure of each type that has a rate. `failures` holds it.
+static const struct scenario_failure *
+list_failures(const struct process *p, struct scenario_failure failures[SCENARIO_FAILURE_COUNT])
+{
+    const struct scenario_failure *list = NULL;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        failures[type] = (struct scenario_failure){
+            .type = type, .pause_ns = p->job->input.failure.pause_ns, .next = list};
+        list = p->exposure.of[type] > 0 ? &failures[type] : list;
+    }
+    return list;
 }
 
 // A run that outlasts its failures got further only because they stopped. It counts as hung, with
@@ -122,21 +123,26 @@ struct advise_runs *advise_simulate_sequences(struct advise_job *job,
     }
     p.runs =
         (uint32_t)fmax(p.runs, RUNS_FACTOR * (p.exposure.of[first] / p.exposure.total) * p.runs);
-    struct advise_runs *runs = calloc(1, advise_runs_size(p.runs));
-    struct batch *batch = malloc(sizeof(*batch));
-    bool ok = advise_job_check(job, runs != NULL && batch != NULL);
+    struct advise_runs *runs = util_calloc(1, advise_runs_size(p.runs));
+    struct batch *batch = util_malloc(sizeof(*batch));
+    struct scenario_failure failures[SCENARIO_FAILURE_COUNT];
+    bool ok = true;
     for (uint32_t done = 0; ok && done < p.runs; done += BATCH_RUNS) {
-        struct advise_request request = {.failures = batch->first, .seeds = batch->seeds};
+        const struct advise_request request = {
+            .failures = list_failures(&p, failures),
+            .n_failures = 1,
+            .sequences = batch->sequences,
+            .n_sequences = p.runs - done < BATCH_RUNS ? p.runs - done : BATCH_RUNS};
         struct campaign_many campaign;
-        for (; request.n_failures < BATCH_RUNS && done + request.n_failures < p.runs;
-             request.n_failures++) {
-            draw_sequence(&p, done + request.n_failures, batch, request.n_failures);
+        for (uint32_t i = 0; i < request.n_sequences; i++) {
+            batch->ends[i] = draw_sequence(&p, done + i, &batch->sequences[i]);
         }
         ok = advise_job_run(job, variant, &request, &campaign) && job->status == ADVISE_OK;
-        for (uint32_t i = 0; ok && i < request.n_failures; i++) {
-            if (campaign_experiment_observe(&campaign, i, &runs->runs[runs->n]) > 0) {
+        for (uint32_t i = 0; i < request.n_sequences; i++) {
+            if (ok && campaign_experiment_observe(&campaign, i, &runs->runs[runs->n]) > 0) {
                 end_with_failures(&campaign.runs[i].record, batch->ends[i], &runs->runs[runs->n++]);
             }
+            free(batch->sequences[i].strikes);
         }
         campaign_many_release(&campaign);
     }

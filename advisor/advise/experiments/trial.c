@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#define _POSIX_C_SOURCE 200809L
 #include "advisor/advise/experiments/trial.h"
 
 #include <inttypes.h>
@@ -7,6 +6,7 @@
 #include <string.h>
 
 #include "advisor/advise/experiments/sequence.h"
+#include "util/allocate.h"
 
 size_t advise_runs_size(uint64_t n)
 {
@@ -49,13 +49,9 @@ void advise_variant_key(const struct advise_job *job, const struct advise_varian
 // --- simulating ----------------------------------------------------------------------------------
 
 // Takes over the records of a case, in the order of the trial's runs.
-static void keep_records(struct advise_job *job, struct campaign_many *campaign, uint32_t index,
-                         struct advise_trial *trial)
+static void keep_records(struct campaign_many *campaign, uint32_t index, struct advise_trial *trial)
 {
-    trial->records = calloc(campaign->n_seeds, sizeof(*trial->records));
-    if (!advise_job_check(job, trial->records != NULL)) {
-        return;
-    }
+    trial->records = util_calloc(campaign->n_seeds, sizeof(*trial->records));
     scenario_point_key(campaign->cases[index].scenario.canonical, trial->scenario_key);
     for (uint32_t i = 0, n = 0; i < campaign->n_seeds; i++) {
         struct campaign_many_run *run = &campaign->runs[(uint64_t)index * campaign->n_seeds + i];
@@ -89,16 +85,16 @@ static void simulate_job(struct advise_job *job, const struct advise_variant *va
         failures[i] = (struct scenario_failure){
             .type = trials[i]->type, .pause_ns = job->input.failure.pause_ns, .at = variant->at};
     }
-    const struct advise_request request = {.failures = failures, .n_failures = n};
+    const struct advise_runs *usual =
+        variant->usual != NULL ? variant->usual : advise_trial_runs(trials[0]->usual, 0);
+    const struct advise_request request = {.failures = failures, .n_failures = n, .usual = usual};
     bool has_runs = advise_job_run(job, variant, &request, &campaign);
     for (uint32_t i = 0; has_runs && i < n; i++) {
-        struct advise_runs *runs = calloc(1, advise_runs_size(campaign.n_seeds));
-        if (advise_job_check(job, runs != NULL)) {
-            runs->n = campaign_experiment_observe(&campaign, i, runs->runs);
-            trials[i]->jobs[0] = runs;
-        }
-        if (runs != NULL && job->input.keeps_records) {
-            keep_records(job, &campaign, i, trials[i]);
+        struct advise_runs *runs = util_calloc(1, advise_runs_size(campaign.n_seeds));
+        runs->n = campaign_experiment_observe(&campaign, i, runs->runs);
+        trials[i]->jobs[0] = runs;
+        if (job->input.keeps_records) {
+            keep_records(&campaign, i, trials[i]);
         }
     }
     campaign_many_release(&campaign);
@@ -117,19 +113,22 @@ static struct advise_trial *find_trial(const struct advise_job *job, const char 
 static struct advise_trial *add_trial(struct advise_job *job, const char *key,
                                       enum scenario_failure_type type)
 {
-    struct advise_trial *trial = malloc(sizeof(*trial));
-    char *copy = strdup(key);
-    struct advise_runs **jobs = calloc((size_t)job->fleet.n_jobs + 1, sizeof(struct advise_runs *));
-    if (trial == NULL || copy == NULL || jobs == NULL) {
-        free(trial);
-        free(copy);
-        free((void *)jobs);
-        (void)advise_job_check(job, false);
-        return NULL;
-    }
-    *trial = (struct advise_trial){.key = copy, .type = type, .jobs = jobs, .next = job->trials};
+    struct advise_trial *trial = util_malloc(sizeof(*trial));
+    *trial =
+        (struct advise_trial){.key = util_strdup(key),
+                              .type = type,
+                              .jobs = util_calloc(job->fleet.n_jobs, sizeof(struct advise_runs *)),
+                              .next = job->trials};
     job->trials = trial;
     return trial;
+}
+
+// The runs without a failure come with the twins of the first trial, and later ones reuse them.
+// That does not work if every run also has faults of the scenario.
+static bool adds_usual_runs(const struct advise_job *job, const struct advise_variant *variant)
+{
+    return variant->durations_ns == NULL && variant->usual == NULL &&
+           scenario_count_kept_faults(&job->scenario) == 0;
 }
 
 struct advise_trials advise_simulate(struct advise_job *job, const struct advise_variant *variant,
@@ -140,15 +139,18 @@ struct advise_trials advise_simulate(struct advise_job *job, const struct advise
     struct results_text key = {0};
     uint32_t n = 0;
     advise_variant_key(job, variant, &key);
+    const struct advise_trial *usual =
+        find_trial(job, results_text_string(&key), SCENARIO_FAILURE_NONE);
+    unsigned needed = types != 0 && adds_usual_runs(job, variant)
+                          ? types | ADVISE_ONLY(SCENARIO_FAILURE_NONE)
+                          : types;
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        if ((types & ADVISE_ONLY(type)) == 0) {
-            continue;
+        struct advise_trial *trial = find_trial(job, results_text_string(&key), type);
+        if (trial == NULL && (needed & ADVISE_ONLY(type)) != 0 && job->status == ADVISE_OK) {
+            trial = missing[n++] = add_trial(job, results_text_string(&key), type);
+            trial->usual = usual;
         }
-        trials.of[type] = find_trial(job, results_text_string(&key), type);
-        if (trials.of[type] == NULL && job->status == ADVISE_OK) {
-            trials.of[type] = missing[n] = add_trial(job, results_text_string(&key), type);
-            n += missing[n] != NULL;
-        }
+        trials.of[type] = (types & ADVISE_ONLY(type)) != 0 ? trial : NULL;
     }
     results_text_release(&key);
     if (n > 0 && job->fleet.simulate != NULL) {

@@ -14,15 +14,11 @@
 // Those that are simulated even without a rate, and the run without a failure.
 #define ADVISE_ALL_TYPES (ADVISE_ONLY(SCENARIO_FAILURE_NONE + 1) - 1)
 
-struct advise_runs { // plain data: it is copied between processes
-    uint64_t n;
-    struct results_observation runs[];
-};
-
 struct advise_trial {
     char *key; // identifies the variant
     enum scenario_failure_type type;
     struct advise_runs **jobs; // NULL entries: not simulated
+    const struct advise_trial *usual; // the variant's earlier trial without a failure, or NULL
     // With the input's keeps_records: the key of its scenario, and the record of each run.
     char scenario_key[SCENARIO_SWEEP_KEY_SIZE];
     struct results_record *records;

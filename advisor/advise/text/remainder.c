@@ -156,7 +156,6 @@ static void print_assumptions(const struct advice *advice, struct results_page *
     const struct model_config *config = &job->scenario.config;
     struct results_text text = {0};
     char time[RESULTS_UNITS_SIZE];
-    uint32_t kept = 0;
     results_text_format(&text, "%s pause of %s%s",
                         job->scenario.is_preset_assumed ? "Kubernetes (--set preset=NAME); a" : "A",
                         results_duration(time, scenario_failure_pause_ns(&job->input.failure)),
@@ -168,9 +167,7 @@ static void print_assumptions(const struct advice *advice, struct results_page *
     }
     results_text_char(&text, '.');
     // The job of a fleet's advice is only one of its jobs, so its faults are not named.
-    for (uint32_t i = 0; job->fleet.simulate == NULL && i < config->n_faults; i++) {
-        kept += !scenario_failure_replaces(&config->faults[i]);
-    }
+    uint32_t kept = job->fleet.simulate == NULL ? scenario_count_kept_faults(&job->scenario) : 0;
     if (kept > 0) {
         results_text_format(
             &text, " Every run also has the scenario's %" PRIu32 " fault%s outside the JobManager.",
