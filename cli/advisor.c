@@ -21,7 +21,8 @@ static enum advise_status execute(void *context, struct campaign_many *campaign)
     return c->shared.drained ? ADVISE_INTERRUPTED : ADVISE_OK;
 }
 
-static enum advise_status run_sweep(void *context, const struct scenario_sweep *sweep,
+static enum advise_status run_sweep(void *context, const struct advise_job *job,
+                                    const struct scenario_sweep *sweep,
                                     int (*finished)(void *context, struct survey *survey),
                                     void *finished_context)
 {
@@ -30,6 +31,7 @@ static enum advise_status run_sweep(void *context, const struct scenario_sweep *
 
     c->code = cli_complain_sweep(sweep, sweep->n_errors > 0 ? SCENARIO_INVALID : SCENARIO_OK);
     cli_sweeper_init(&sweeper, &c->shared, sweep);
+    sweeper.job = job;
     sweeper.finished = finished;
     sweeper.finished_context = finished_context;
     if (c->code == CLI_DONE && !cli_sweeper_run(&sweeper)) {

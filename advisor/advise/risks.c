@@ -149,14 +149,13 @@ static void add_observed_risks(struct advice *advice, const struct campaign_many
     }
 }
 
-// The work that all runs of the first trial lost in a stage (NULL: any) to a cause.
-static double lost_ns(const struct campaign_many *campaign, const char *stage,
-                      enum model_cause cause)
+// The work that all runs of a trial lost in a stage (NULL: any) to a cause.
+static double lost_ns(const struct advise_trial *trial, const char *stage, enum model_cause cause)
 {
     double sum = 0;
-    for (uint32_t i = 0; i < campaign->n_seeds; i++) {
-        const struct results_record *record = &campaign->runs[i].record;
-        for (uint32_t k = 0; campaign->runs[i].ended && k < record->facts.n_lost; k++) {
+    for (uint64_t i = 0; i < trial->jobs[0]->n; i++) {
+        const struct results_record *record = &trial->records[i];
+        for (uint32_t k = 0; k < record->facts.n_lost; k++) {
             const struct results_record_lost *row = &record->lost[k];
             if (row->cause == cause && (stage == NULL || strcmp(row->stage, stage) == 0)) {
                 sum += (double)row->ns;
@@ -166,7 +165,7 @@ static double lost_ns(const struct campaign_many *campaign, const char *stage,
     return sum;
 }
 
-static void find_loss(struct advice *advice, const struct campaign_many *campaign)
+static void find_loss(struct advice *advice, const struct advise_variant *variant)
 {
     const struct model_config *config = &advice->job.scenario.config;
     const struct results_spread *lost =
@@ -174,34 +173,34 @@ static void find_loss(struct advice *advice, const struct campaign_many *campaig
     if (lost->n == 0) {
         return;
     }
+    const struct advise_trial *crashes =
+        advise_simulate(&advice->job, variant, ADVISE_ONLY(SCENARIO_FAILURE_KILLED))
+            .of[SCENARIO_FAILURE_KILLED];
     double half_ns = lost->mean * (double)lost->n / 2;
     for (uint32_t i = 0; i < config->n_stages; i++) {
-        if (lost_ns(campaign, config->stages[i].name, MODEL_CAUSE_RUNNING_AT_CRASH) > half_ns) {
+        if (lost_ns(crashes, config->stages[i].name, MODEL_CAUSE_RUNNING_AT_CRASH) > half_ns) {
             advice->loss.stage = &config->stages[i];
         }
     }
-    advice->loss.is_in_open_file =
-        campaign->cases[0].scenario.config.storage.durable_at == RECOUP_DURABLE_AT_CLOSE &&
-        lost_ns(campaign, NULL, MODEL_CAUSE_NOT_RECORDED) > half_ns;
+    advice->loss.is_in_open_file = crashes->durable_at == RECOUP_DURABLE_AT_CLOSE &&
+                                   lost_ns(crashes, NULL, MODEL_CAUSE_NOT_RECORDED) > half_ns;
 }
 
-// Repeats the crashes, and the types with bad outcomes, whose causes the invariant checks name.
+// Trials check no invariants, so the types with bad outcomes are repeated to name their causes.
 void advice_review_runs(struct advice *advice)
 {
+    const struct advise_variant variant = {.plan = &advice->plan};
     struct scenario_failure failures[SCENARIO_FAILURE_COUNT];
-    struct advise_request request = {.failures = failures};
-    struct campaign_many campaign;
+    struct advise_request request = {.failures = failures, .checks_invariants = true};
+    struct campaign_many campaign = {0};
+    find_loss(advice, &variant);
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        bool has_bad_runs = advice->effects[type].recommended.outcomes.bad > 0;
-        request.checks_invariants = request.checks_invariants || has_bad_runs;
-        if (has_bad_runs || type == SCENARIO_FAILURE_KILLED) {
+        if (advice->effects[type].recommended.outcomes.bad > 0) {
             failures[request.n_failures++] = (struct scenario_failure){
                 .type = type, .pause_ns = advice->job.input.failure.pause_ns};
         }
     }
-    if (advise_job_run(&advice->job, &(struct advise_variant){.plan = &advice->plan}, &request,
-                       &campaign)) {
-        find_loss(advice, &campaign);
+    if (request.n_failures > 0 && advise_job_run(&advice->job, &variant, &request, &campaign)) {
         add_observed_risks(advice, &campaign, request.n_failures);
     }
     campaign_many_release(&campaign);

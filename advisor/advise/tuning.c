@@ -67,7 +67,7 @@ void advice_tune(struct advice *advice)
         (void)scenario_or_exit(scenario_sweep_import(
             &sweep, ADVICE_SWEEP_NAME, &text, results_import_scenario, job->input.overrides->held));
         enum advise_status status =
-            job->input.sweep(job->input.execute_context, &sweep, adopt, advice);
+            job->input.sweep(job->input.execute_context, job, &sweep, adopt, advice);
         // The test for harm can have failed in the meantime.
         job->status = status > job->status ? status : job->status;
     }

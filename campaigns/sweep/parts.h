@@ -132,6 +132,8 @@ bool sweep_failed_with(struct sweep_campaign *campaign, const char *message);
 
 // sweep_work.c: the worker's side; the context of the tasks is the campaign.
 bool sweep_work_start(void *context, void **worker);
+// Whether the runs are made without invariant checks.
+bool sweep_work_is_unchecked(const struct sweep_campaign *campaign);
 void sweep_work_run(void *context, void *worker, uint64_t item, struct campaign_reply *reply);
 void sweep_work_end(void *context, void *worker);
 

@@ -402,7 +402,7 @@ bool sweep_record_known(struct sweep_campaign *campaign)
     const struct campaign_sweep_options *options = campaign->options;
     bool ok = true;
 
-    for (size_t i = 0; ok && options->find_run != NULL && i < campaign->n_order; i++) {
+    for (size_t i = campaign->next; ok && options->find_run != NULL && i < campaign->n_order; i++) {
         uint64_t item = campaign->order[i];
         const struct scenario_point *point = &campaign->sweep->points[sweep_item_point(item)];
         const struct results_record *record = options->find_run(

@@ -67,6 +67,9 @@ static bool work_off(struct sweep_campaign *campaign)
     char message[512];
     enum campaign_result result;
 
+    if (sweep_work_is_unchecked(campaign) && !sweep_record_known(campaign)) {
+        return false;
+    }
     sweep_work_workers(campaign, campaign->options->workers);
     options.workers = campaign->workers;
     result = campaign_pool_run(&options, &tasks, message, sizeof(message));
@@ -266,10 +269,12 @@ static bool run_one(struct sweep_campaign *campaign, const struct scenario_sweep
     if (!write_plan(campaign) || !sweep_queue_load(campaign)) {
         return false;
     }
-    sweep_queue_samples(campaign);
+    // Runs in memory have no fingerprint that a repetition could be compared with.
+    if (campaign->options->database != NULL) {
+        sweep_queue_samples(campaign);
+    }
     return (campaign->prepared || sweep_record_prepare(campaign)) && decide_all(campaign) &&
-           (sweep->parent == NULL || sweep_record_known(campaign)) && work_off_rounds(campaign) &&
-           finish(campaign);
+           work_off_rounds(campaign) && finish(campaign);
 }
 
 bool campaign_sweep_run(const struct campaign_sweep_options *options,

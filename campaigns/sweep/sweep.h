@@ -15,7 +15,7 @@
 struct campaign_sweep_options {
     const struct scenario_sweep *sweep;
     const struct scenario_where *where; // only the points for which it holds; NULL: all
-    const char *database;               // path; NULL: in memory, and without invariant checks
+    const char *database;               // path; NULL: in memory, without checks and fingerprints
     const char *version;                // of recoup
     uint32_t workers;                   // 0: one per processor
     uint32_t shard, shards;             // 1 of 1: all
@@ -30,7 +30,8 @@ struct campaign_sweep_options {
     // code. May be NULL.
     int (*finished)(void *context, struct survey *survey);
     // Returns a run that the caller has already made without invariant checks, or NULL. `key` is
-    // that of the point's scenario. Sensitivity sweeps store such runs as they are. May be NULL.
+    // that of the point's scenario. Sensitivity sweeps and those in memory store such runs as they
+    // are. May be NULL.
     const struct results_record *(*find_run)(void *context, const char *key, uint64_t seed);
     void *context;
 };

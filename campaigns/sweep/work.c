@@ -196,13 +196,11 @@ static struct work_scenario *load(struct sweep_worker *worker, const struct scen
 
 // --- runs ----------------------------------------------------------------------------------------
 
-// A sensitivity sweep also stores trials of the advisor, which have no checks, and its content must
-// not depend on who made a run. A sweep in memory serves the advisor, which reads no violation.
-static enum model_invariants invariants_of(const struct sweep_campaign *campaign)
+bool sweep_work_is_unchecked(const struct sweep_campaign *campaign)
 {
-    return campaign->sweep->parent != NULL || campaign->options->database == NULL
-               ? MODEL_INVARIANTS_OFF
-               : MODEL_INVARIANTS_ON;
+    // A sensitivity sweep also stores trials of the advisor, which have no checks, and its content
+    // must not depend on who made a run. A sweep in memory serves the advisor, which reads none.
+    return campaign->sweep->parent != NULL || campaign->options->database == NULL;
 }
 
 static bool needs_twin(const struct model_config *config)
@@ -269,7 +267,10 @@ void sweep_work_run(void *context, void *out, uint64_t item, struct campaign_rep
     bool has_twin = config->n_faults > 0 && (sweep->measure_delay || needs_twin(config));
     struct campaign_twin *twin = find_twin(worker, entry);
     struct campaign_trunk trunk = {.use = has_twin ? CAMPAIGN_TRUNK_ONCE : CAMPAIGN_TRUNK_ALONE,
-                                   .invariants = invariants_of(campaign),
+                                   .invariants = sweep_work_is_unchecked(campaign)
+                                                     ? MODEL_INVARIANTS_OFF
+                                                     : MODEL_INVARIANTS_ON,
+                                   .omits_fingerprints = campaign->options->database == NULL,
                                    .version = campaign->options->version,
                                    .arena = &worker->arena,
                                    .prefix = &entry->prefix,

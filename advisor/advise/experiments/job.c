@@ -205,7 +205,7 @@ bool advise_job_run(struct advise_job *job, const struct advise_variant *variant
         campaign_experiment_reuse(campaign, request->usual->runs, request->usual->n);
     }
     if (ok) {
-        campaign->omits_fingerprints = !job->input.keeps_records;
+        campaign->omits_fingerprints = !job->input.stores_records;
         job->status = job->input.execute(job->input.execute_context, campaign);
     }
     hazard_overrides_release(&sets);

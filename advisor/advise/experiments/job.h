@@ -18,6 +18,8 @@ enum advise_status {
     ADVISE_ABORTED // `execute` failed and has reported why
 };
 
+struct advise_job;
+
 struct advise_input { // everything is borrowed
     const char *path; // of the job's scenario; NULL: there is no job
     const struct scenario_overrides *overrides;
@@ -31,14 +33,16 @@ struct advise_input { // everything is borrowed
     const char *const *vary; // the axes of the sweep, as KEY=V1,V2; none: the default axes
     uint32_t n_vary;
     bool tunes;
-    bool keeps_records; // of its trials, for advise_find_run
+    bool stores_records; // a database will take them from all trials, so they need fingerprints
     bool keeps_profile; // a hardened scenario is not replaced by Flink
     const char *version;
     // Makes all runs of a campaign.
     enum advise_status (*execute)(void *context, struct campaign_many *campaign);
     // Runs a sweep in memory and passes its results to `finished`, as in campaign_sweep_options.
-    // Reports the sweep's errors if it is invalid. NULL: only the timeouts are tuned.
-    enum advise_status (*sweep)(void *context, const struct scenario_sweep *sweep,
+    // It takes the runs that `job` has kept, and reports the sweep's errors if it is invalid.
+    // NULL: only the timeouts are tuned.
+    enum advise_status (*sweep)(void *context, const struct advise_job *job,
+                                const struct scenario_sweep *sweep,
                                 int (*finished)(void *context, struct survey *survey),
                                 void *finished_context);
     void *execute_context; // of both

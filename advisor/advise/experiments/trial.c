@@ -52,6 +52,7 @@ void advise_variant_key(const struct advise_job *job, const struct advise_varian
 static void keep_records(struct campaign_many *campaign, uint32_t index, struct advise_trial *trial)
 {
     trial->records = util_calloc(campaign->n_seeds, sizeof(*trial->records));
+    trial->durable_at = campaign->cases[index].scenario.config.storage.durable_at;
     scenario_point_key(campaign->cases[index].scenario.canonical, trial->scenario_key);
     for (uint32_t i = 0, n = 0; i < campaign->n_seeds; i++) {
         struct campaign_many_run *run = &campaign->runs[(uint64_t)index * campaign->n_seeds + i];
@@ -93,7 +94,9 @@ static void simulate_job(struct advise_job *job, const struct advise_variant *va
         struct advise_runs *runs = util_calloc(1, advise_runs_size(campaign.n_seeds));
         runs->n = campaign_experiment_observe(&campaign, i, runs->runs);
         trials[i]->jobs[0] = runs;
-        if (job->input.keeps_records) {
+        // The tuning takes the runs of its type, and the advice reads where crashes lose work.
+        if (job->input.stores_records || trials[i]->type == job->input.failure.type ||
+            trials[i]->type == SCENARIO_FAILURE_KILLED) {
             keep_records(&campaign, i, trials[i]);
         }
     }

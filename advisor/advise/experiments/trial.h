@@ -19,9 +19,10 @@ struct advise_trial {
     enum scenario_failure_type type;
     struct advise_runs **jobs; // NULL entries: not simulated
     const struct advise_trial *usual; // the variant's earlier trial without a failure, or NULL
-    // With the input's keeps_records: the key of its scenario, and the record of each run.
-    char scenario_key[SCENARIO_SWEEP_KEY_SIZE];
+    // The record of each run of a single job, or NULL. Crashes always have them.
     struct results_record *records;
+    char scenario_key[SCENARIO_SWEEP_KEY_SIZE]; // with the records
+    enum recoup_durable_at durable_at;          // of its storage; with the records
     struct advise_trial *next;
 };
 
