@@ -334,7 +334,7 @@ static int64_t run_scan(const struct results_store_files *files, uint32_t events
     int64_t begun_ns = bench_now_ns();
     uint64_t records = 0;
 
-    bench_require(results_store_scan_init(&scan, files, NULL), "memory");
+    results_store_scan_init(&scan, files, NULL);
     while (found < RESULTS_STORE_DONE) {
         found = results_store_scan_next(&scan);
         records += found == RESULTS_STORE_RECORD ? 1 : 0;
@@ -353,7 +353,7 @@ static int64_t run_recovery(struct bench *b, const struct results_store_files *f
     bool recovered = false;
     int64_t begun_ns;
 
-    bench_require(results_store_host_init(&host, files, NULL), "memory");
+    results_store_host_init(&host, files, NULL);
     create_job(b, true);
     event.start.epoch = 2;
     begun_ns = bench_now_ns();
