@@ -126,10 +126,7 @@ static int print(struct curve_command *c)
     struct results_crash_curve curve = c->curve.result;
     struct cli_screen screen;
 
-    if (!results_summarize(curve.records, curve.n, &curve.summary)) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
+    results_summarize(curve.records, curve.n, &curve.summary);
     cli_command_run(&c->command, c->shared.program, c->shared.arguments);
     curve.command = results_text_string(&c->command);
     cli_screen_open(&screen, c->shared.arguments);

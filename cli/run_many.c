@@ -111,9 +111,7 @@ static int print(struct many_command *c)
 
     cli_command_but_seed(&c->command, c->shared.program, c->shared.arguments);
     many.command = results_text_string(&c->command);
-    if (!results_many_summarize(&many, &summary)) {
-        util_out_of_memory();
-    }
+    results_many_summarize(&many, &summary);
     cli_screen_open(&screen, c->shared.arguments);
     if (screen.is_json) {
         results_many_json(&many, &summary, &screen.text);

@@ -89,7 +89,7 @@ static struct fleet_case summarize(struct advise_job *job, const struct advise_t
 {
     struct results_summary summary = advise_summarize_job(job, trial, index);
     struct results_difference later =
-        advise_compare_job(job, recommended, trial, index).costs[RESULTS_COST_EFFECTIVE_DELAY];
+        advise_compare_job(recommended, trial, index).costs[RESULTS_COST_EFFECTIVE_DELAY];
     uint32_t wrong = summary.outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT];
     if (later.n == 0) {
         return (struct fleet_case){.runs = 0};

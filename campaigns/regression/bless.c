@@ -259,16 +259,16 @@ static void tell_pause(const struct blessing *b, int64_t pause_ns, struct result
                         b->bless->pause_ns == 0 ? " (assumed; set it with --longest-pause)" : "");
 }
 
-// Describes the sample against the old baseline and sets `changed`. False when out of memory.
-static bool compare_sample(struct blessing *b, const struct campaign_sample *sample,
+// Describes the sample against the old baseline and sets `changed`.
+static void compare_sample(struct blessing *b, const struct campaign_sample *sample,
                            struct results_text *lines)
 {
     const struct scenario_baseline *old = &b->item->baseline;
     const struct campaign_sample_request *request = &sample->request;
     struct campaign_paired paired = {0};
 
-    if (old->n_crashes > 0 && !campaign_paired_compare(&paired, old, sample)) {
-        return false;
+    if (old->n_crashes > 0) {
+        campaign_paired_compare(&paired, old, sample);
     }
     bool has_same_runs = paired.n_pairs == request->runs && paired.n_pairs == old->n_crashes &&
                          paired.n_types == request->n_types;
@@ -288,24 +288,24 @@ static bool compare_sample(struct blessing *b, const struct campaign_sample *sam
     } else if (old->n_crashes > 0 && old->n_failure_types < request->n_types) {
         results_text_add(lines, "adds the failure type taskmanager-node-loss\n");
     }
-    bool ok = has_same_runs || campaign_sample_describe(sample, lines);
+    if (!has_same_runs) {
+        campaign_sample_describe(sample, lines);
+    }
     if (old->pause_ns != request->pause_ns) {
         tell_pause(b, request->pause_ns, lines);
     }
     if (paired.n_pairs > 0) {
         campaign_paired_warnings(&paired, lines);
     }
-    return ok;
 }
 
 static enum campaign_bless_status accept_sample(struct blessing *b, struct campaign_sample *sample)
 {
     struct results_text lines = {0};
-    bool ok;
 
     sample->expectations_met = campaign_check_expectations(b->item, &lines);
     results_text_clear(&lines);
-    ok = compare_sample(b, sample, &lines);
+    compare_sample(b, sample, &lines);
     if (!sample->expectations_met) {
         results_text_add(&lines, CAMPAIGN_SAMPLE_EXPECT_WARNING);
     }
@@ -314,11 +314,11 @@ static enum campaign_bless_status accept_sample(struct blessing *b, struct campa
                             "warning: %" PRIu32 " runs can miss rare failures; use --runs %u\n",
                             sample->request.runs, CAMPAIGN_SAMPLE_RUNS_ADVISED);
     }
-    tell_lines(b, ok ? results_text_string(&lines) : "out of memory");
+    tell_lines(b, results_text_string(&lines));
     results_text_release(&lines);
     compare_unsimulated(b);
-    if (!ok || !b->changed) {
-        return ok ? CAMPAIGN_BLESS_UNCHANGED : CAMPAIGN_BLESS_FAILED;
+    if (!b->changed) {
+        return CAMPAIGN_BLESS_UNCHANGED;
     }
     if (b->bless->order_only && b->runs_changed) {
         (void)refuse(b, "--order-only accepts no change in the results");

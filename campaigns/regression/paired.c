@@ -63,7 +63,7 @@ static int64_t value_of(const struct results_observation *run, enum scenario_mea
                                                : run->costs[campaign_sample_cost(measure)];
 }
 
-static bool compare_type(const struct campaign_paired *paired, struct campaign_paired_type *type)
+static void compare_type(const struct campaign_paired *paired, struct campaign_paired_type *type)
 {
     struct results_observation *before = util_calloc((size_t)paired->n_pairs + 1, sizeof(*before));
 
@@ -84,10 +84,8 @@ static bool compare_type(const struct campaign_paired *paired, struct campaign_p
         }
         type->n_changed += has_changed;
     }
-    bool ok = results_compare_runs(before, paired->n_pairs, type->after, paired->n_pairs,
-                                   &type->comparison);
+    results_compare_runs(before, paired->n_pairs, type->after, paired->n_pairs, &type->comparison);
     free(before);
-    return ok;
 }
 
 static bool is_io(enum scenario_measure measure)
@@ -340,14 +338,13 @@ static void count_causes(const struct campaign_paired *paired, struct campaign_p
     }
 }
 
-bool campaign_paired_compare(struct campaign_paired *paired,
+void campaign_paired_compare(struct campaign_paired *paired,
                              const struct scenario_baseline *baseline,
                              const struct campaign_sample *sample)
 {
     uint32_t n_types = sample->request.n_types < baseline->n_failure_types
                            ? sample->request.n_types
                            : baseline->n_failure_types;
-    bool ok = true;
 
     *paired = (struct campaign_paired){
         .baseline = baseline,
@@ -361,21 +358,20 @@ bool campaign_paired_compare(struct campaign_paired *paired,
            baseline->crashes[0][paired->n_pairs].seed == sample->many.seeds[paired->n_pairs]) {
         paired->n_pairs++;
     }
-    for (uint32_t i = 0; ok && i < n_types; i++) {
+    for (uint32_t i = 0; i < n_types; i++) {
         paired->types[i] = (struct campaign_paired_type){.type = (enum scenario_failure_type)i,
                                                          .before = baseline->crashes[i],
                                                          .after = sample->runs[i],
                                                          .outcome = MODEL_OUTCOME_FAILED};
-        ok = compare_type(paired, &paired->types[i]);
+        compare_type(paired, &paired->types[i]);
         paired->n_changed += paired->types[i].n_changed;
     }
-    if (ok && paired->n_changed > 0) {
+    if (paired->n_changed > 0) {
         judge(paired);
     }
-    for (uint32_t i = 0; ok && i < n_types; i++) {
+    for (uint32_t i = 0; i < n_types; i++) {
         if (paired->types[i].ratings[SCENARIO_MEASURE_OUTCOME] >= CAMPAIGN_RATING_UNCERTAIN) {
             count_causes(paired, &paired->types[i]);
         }
     }
-    return ok;
 }

@@ -53,8 +53,8 @@ struct campaign_paired {
     uint32_t worst_run; // in which that measure rose most
 };
 
-// Compares and judges. Returns false when out of memory. There is nothing to release.
-bool campaign_paired_compare(struct campaign_paired *paired,
+// Compares and judges. There is nothing to release.
+void campaign_paired_compare(struct campaign_paired *paired,
                              const struct scenario_baseline *baseline,
                              const struct campaign_sample *sample);
 // Returns the change in a measure other than the outcome.

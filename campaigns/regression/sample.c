@@ -148,24 +148,20 @@ static void add_summary(struct util_table *table, enum scenario_failure_type typ
     results_text_release(&outcomes);
 }
 
-bool campaign_sample_describe(const struct campaign_sample *sample, struct results_text *text)
+void campaign_sample_describe(const struct campaign_sample *sample, struct results_text *text)
 {
     struct util_table table;
     struct results_summary summary;
-    bool ok = true;
 
     util_table_init(&table, "lrl");
     util_table_add(&table, "Failure");
     util_table_add(&table, "Mean delay");
     util_table_add(&table, "Outcomes");
-    for (uint32_t type = 0; ok && type < sample->request.n_types; type++) {
-        ok = results_summarize_runs(sample->runs[type], sample->request.runs, 0, &summary);
-        if (ok) {
-            add_summary(&table, (enum scenario_failure_type)type, &summary);
-        }
+    for (uint32_t type = 0; type < sample->request.n_types; type++) {
+        results_summarize_runs(sample->runs[type], sample->request.runs, 0, &summary);
+        add_summary(&table, (enum scenario_failure_type)type, &summary);
     }
     util_table_finish(&table, 0, text);
-    return ok;
 }
 
 void campaign_sample_repeat(const struct campaign_sample *sample, enum scenario_failure_type type,

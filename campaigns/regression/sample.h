@@ -49,8 +49,8 @@ void campaign_sample_release(struct campaign_sample *sample);
 
 // Returns the cost that a measure other than the outcome records.
 enum results_cost campaign_sample_cost(enum scenario_measure measure);
-// Appends a summary of each failure type. Returns false when out of memory.
-bool campaign_sample_describe(const struct campaign_sample *sample, struct results_text *text);
+// Appends a summary of each failure type.
+void campaign_sample_describe(const struct campaign_sample *sample, struct results_text *text);
 // Appends a line with the command that repeats one run.
 void campaign_sample_repeat(const struct campaign_sample *sample, enum scenario_failure_type type,
                             uint32_t run, struct results_text *text);

@@ -185,7 +185,7 @@ static void bind_warnings(struct results_statement *s, unsigned warnings)
 }
 
 // One row: a metric over all runs, or over those alone that had a failover.
-static bool insert_row(struct results_statement *s, struct matrix *m, int64_t point,
+static void insert_row(struct results_statement *s, struct matrix *m, int64_t point,
                        uint32_t metric, bool failover)
 {
     struct results_sample sample;
@@ -205,12 +205,9 @@ static bool insert_row(struct results_statement *s, struct matrix *m, int64_t po
         warnings &= m->runs[run].failed_over ? 0 : RESULTS_WARNING_NO_FAILURE;
     }
     if (n == 0) {
-        return true;
+        return;
     }
-    if (!results_sample_init(&sample, m->picked, n)) {
-        results_sample_release(&sample);
-        return false;
-    }
+    results_sample_init(&sample, m->picked, n);
     sample.positions = m->positions[0] != 0 ? m->positions : NULL;
     warnings |= results_sample_warnings(&sample) | (censored ? RESULTS_WARNING_CENSORED : 0);
     results_statement_i64(s, point);
@@ -222,25 +219,20 @@ static bool insert_row(struct results_statement *s, struct matrix *m, int64_t po
     bind_warnings(s, warnings);
     results_statement_execute(s);
     results_sample_release(&sample);
-    return true;
 }
 
 static int insert_rows(struct results_database *database, int64_t point, struct matrix *m)
 {
     struct results_statement s;
-    int code = SQLITE_OK;
-    int released;
 
     results_statement_init(&s, database->connection,
                            "INSERT INTO summary VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"
                            " ?)");
-    for (uint32_t i = 0; code == SQLITE_OK && i < m->n_metrics; i++) {
-        if (!insert_row(&s, m, point, i, false) || !insert_row(&s, m, point, i, true)) {
-            code = SQLITE_NOMEM;
-        }
+    for (uint32_t i = 0; i < m->n_metrics; i++) {
+        insert_row(&s, m, point, i, false);
+        insert_row(&s, m, point, i, true);
     }
-    released = results_statement_release(&s);
-    return code != SQLITE_OK ? code : released;
+    return results_statement_release(&s);
 }
 
 static int remove_rows(struct results_database *database, int64_t point)

@@ -208,10 +208,8 @@ static bool find_indices(struct recommendation *r, const struct table *table)
         }
         inputs[axis] = input;
     }
-    if (!results_sensitivity(inputs, r->n_axes, means, r->n_points, noise_of_means(r, table, means),
-                             r->indices)) {
-        return false;
-    }
+    results_sensitivity(inputs, r->n_axes, means, r->n_points, noise_of_means(r, table, means),
+                        r->indices);
     if (isnan(r->indices[0].first)) {
         r->indices = NULL; // all points are the same, so that no axis matters
     }
@@ -240,7 +238,7 @@ static bool analyse(struct recommendation *r, const struct table *table)
     status = results_factorial_analyse(factors, r->n_axes, table->values, r->n_points,
                                        table->n_runs, table->blocks, &r->effects);
     r->too_large = status == RESULTS_FACTORIAL_TOO_LARGE;
-    return status != RESULTS_FACTORIAL_NO_MEMORY;
+    return true;
 }
 
 bool recommend_find_effects(struct recommendation *r)

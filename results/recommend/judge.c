@@ -29,7 +29,9 @@ static bool sample_point(const struct recommend_point *point, uint32_t bound,
     for (uint32_t i = 0; ok && i < point->n_runs; i++) {
         values[i] = value_of(&point->runs[i], bound);
     }
-    ok = ok && results_sample_init(sample, values, point->n_runs);
+    if (ok) {
+        results_sample_init(sample, values, point->n_runs);
+    }
     sample->positions = point->positions;
     free(values);
     return ok;
@@ -72,8 +74,8 @@ static bool measure_hit(struct recommend_point *point)
             values[n++] = point->runs[i].goal;
         }
     }
-    ok = ok && results_sample_init(&sample, values, n);
     if (ok) {
+        results_sample_init(&sample, values, n);
         measure(&sample, NULL, &point->goal_hit);
     }
     results_sample_release(&sample);
@@ -299,31 +301,28 @@ static size_t pair_up(const struct recommend_point *a, const struct recommend_po
     return n;
 }
 
-static bool compare_paired(const int64_t *left, const int64_t *right, const uint32_t *positions,
+static void compare_paired(const int64_t *left, const int64_t *right, const uint32_t *positions,
                            size_t n, struct recommend_difference *d)
 {
     struct results_pairs pairs;
     struct results_pairs_tests tests = {0};
     struct results_difference difference;
-    bool ok = results_pairs_init(&pairs, left, right, n) &&
-              results_difference_of(right, left, positions, n, &difference);
+    results_pairs_init(&pairs, left, right, n);
+    results_difference_of(right, left, positions, n, &difference);
 
-    if (ok) {
-        d->n = n;
-        d->mean = difference.mean;
-        d->t = difference.interval;
-        d->clear = difference.clear;
-        d->runs_independent = pairs.runs_independent;
-        ok = results_bootstrap_mean(&pairs.differences, RESULTS_CONFIDENCE, &d->bootstrap);
-        results_pairs_test(&pairs, &tests);
-        d->wilcoxon = tests.wilcoxon;
-    }
+    d->n = n;
+    d->mean = difference.mean;
+    d->t = difference.interval;
+    d->clear = difference.clear;
+    d->runs_independent = pairs.runs_independent;
+    results_bootstrap_mean(&pairs.differences, RESULTS_CONFIDENCE, &d->bootstrap);
+    results_pairs_test(&pairs, &tests);
+    d->wilcoxon = tests.wilcoxon;
     results_pairs_release(&pairs);
-    return ok;
 }
 
 // Two samples without common seeds: Welch's interval.
-static bool compare_independent(const struct recommend_point *a, const struct recommend_point *b,
+static void compare_independent(const struct recommend_point *a, const struct recommend_point *b,
                                 uint32_t bound, int64_t *left, int64_t *right,
                                 struct recommend_difference *d)
 {
@@ -335,13 +334,10 @@ static bool compare_independent(const struct recommend_point *a, const struct re
     for (uint32_t i = 0; i < b->n_runs; i++) {
         right[i] = value_of(&b->runs[i], bound);
     }
-    if (!results_difference_of_samples(right, b->n_runs, left, a->n_runs, &difference)) {
-        return false;
-    }
+    results_difference_of_samples(right, b->n_runs, left, a->n_runs, &difference);
     d->mean = difference.mean;
     d->t = difference.interval;
     d->clear = difference.clear;
-    return true;
 }
 
 static bool excludes_zero(const struct results_interval *interval)
@@ -365,8 +361,11 @@ bool recommend_compare(const struct recommendation *r, uint32_t point, uint32_t 
     if (ok) {
         size_t n = r->common ? pair_up(a, b, bound, left, right) : 0;
 
-        ok = n > 0 ? compare_paired(left, right, n == a->n_runs ? a->positions : NULL, n, d)
-                   : compare_independent(a, b, bound, left, right, d);
+        if (n > 0) {
+            compare_paired(left, right, n == a->n_runs ? a->positions : NULL, n, d);
+        } else {
+            compare_independent(a, b, bound, left, right, d);
+        }
     }
     d->certain = excludes_zero(&d->t) && (isnan(d->bootstrap.low) || excludes_zero(&d->bootstrap));
     free(left);
@@ -526,8 +525,9 @@ bool recommend_resample(struct recommendation *r)
 {
     struct results_resampler resampler;
     struct resampling s;
-    bool ok = results_resampler_init(&resampler) && prepare(r, &s);
+    bool ok = prepare(r, &s);
 
+    results_resampler_init(&resampler);
     for (uint32_t b = 0; ok && b < RECOMMEND_RESAMPLES; b++) {
         memset(s.weights, 0, r->n_seeds * sizeof(*s.weights));
         for (uint32_t i = 0; i < r->n_seeds; i++) {

@@ -90,9 +90,7 @@ static bool judge_one(struct results_what_if *w, uint32_t index)
     for (uint32_t i = 0; i < w->n_seeds; i++) {
         w->bug = w->bug || (change->records[i] != NULL && change->records[i]->facts.unexplained);
     }
-    if (!results_compare(w->base, change->records, w->n_seeds, &outcome->comparison)) {
-        return false;
-    }
+    results_compare(w->base, change->records, w->n_seeds, &outcome->comparison);
     outcome->effect = effect_of(w, &outcome->comparison);
     if (!change->is_plan && outcome->comparison.bad.removed > outcome->comparison.bad.added) {
         outcome->remaining = remaining_cause(w, change->scenario);
@@ -168,9 +166,10 @@ bool results_what_if_judge(struct results_what_if *w)
     bool done = true;
 
     w->outcomes = calloc((size_t)w->n_changes + 1, sizeof(*w->outcomes));
-    if (w->outcomes == NULL || !results_summarize(w->base, w->n_seeds, &w->summary)) {
+    if (w->outcomes == NULL) {
         return false;
     }
+    results_summarize(w->base, w->n_seeds, &w->summary);
     for (uint32_t i = 0; i < w->n_changes; i++) {
         compared += w->changes[i].refused == NULL ? 1 : 0;
     }

@@ -9,10 +9,12 @@
 
 #include "util/allocate.h"
 
-bool results_resampler_init(struct results_resampler *resampler)
+void results_resampler_init(struct results_resampler *resampler)
 {
     sim_arena_init(&resampler->arena, 0);
-    return sim_random_init(&resampler->random, &resampler->arena, RESULTS_BOOTSTRAP_SEED) == 0;
+    if (sim_random_init(&resampler->random, &resampler->arena, RESULTS_BOOTSTRAP_SEED) != 0) {
+        util_out_of_memory();
+    }
 }
 
 void results_resampler_release(struct results_resampler *resampler)
@@ -77,19 +79,19 @@ static double adjusted(double z0, double a, double z)
     return gsl_cdf_ugaussian_P(z0 + moved / (1.0 - a * moved));
 }
 
-bool results_bootstrap_mean(const struct results_sample *sample, double confidence,
+void results_bootstrap_mean(const struct results_sample *sample, double confidence,
                             struct results_interval *interval)
 {
     struct results_resampler resampler;
     double *means = util_malloc(RESULTS_BOOTSTRAP_RESAMPLES * sizeof(*means));
-    bool ok = results_resampler_init(&resampler);
     double base = (double)sample->base;
 
     SIM_ASSERT(confidence > 0.0 && confidence < 1.0);
+    results_resampler_init(&resampler);
     *interval = (struct results_interval){RESULTS_UNKNOWN, RESULTS_UNKNOWN};
-    if (ok && sample->n >= 2 && sample->min == sample->max) {
+    if (sample->n >= 2 && sample->min == sample->max) {
         *interval = (struct results_interval){base, base};
-    } else if (ok && sample->n >= 2) {
+    } else if (sample->n >= 2) {
         double mean = gsl_stats_mean(sample->above, 1, sample->n);
         double z = gsl_cdf_ugaussian_Qinv((1.0 - confidence) / 2.0);
         double a = acceleration(sample, mean);
@@ -105,5 +107,4 @@ bool results_bootstrap_mean(const struct results_sample *sample, double confiden
     }
     free(means);
     results_resampler_release(&resampler);
-    return ok;
 }

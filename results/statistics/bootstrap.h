@@ -19,8 +19,8 @@ struct results_resampler {
     struct sim_random random;
 };
 
-// False when out of memory; to be released in both cases.
-bool results_resampler_init(struct results_resampler *resampler);
+// Seeds the generator, always alike. To be released.
+void results_resampler_init(struct results_resampler *resampler);
 void results_resampler_release(struct results_resampler *resampler);
 // Which of n runs stands at `position` of resample `resample`.
 size_t results_resampler_pick(struct results_resampler *resampler, uint64_t resample,
@@ -28,8 +28,8 @@ size_t results_resampler_pick(struct results_resampler *resampler, uint64_t resa
 
 // Interval of the mean by the bootstrap, bias-corrected and accelerated (BCa; Efron 1987): as good
 // as Student's on normal laws; on skewed ones it covers as often, with its misses on both sides.
-// NAN when n < 2, of no width when all values are equal. False when out of memory.
-bool results_bootstrap_mean(const struct results_sample *sample, double confidence,
+// NAN when n < 2, of no width when all values are equal.
+void results_bootstrap_mean(const struct results_sample *sample, double confidence,
                             struct results_interval *interval);
 
 #endif

@@ -28,18 +28,15 @@ void results_sample_spread(const struct results_sample *sample, struct results_s
                                       .p99 = results_sample_quantile(sample, 0.99)};
 }
 
-bool results_spread_of(const int64_t *values, const uint32_t *positions, size_t n,
+void results_spread_of(const int64_t *values, const uint32_t *positions, size_t n,
                        struct results_spread *spread)
 {
     struct results_sample sample;
-    bool ok = results_sample_init(&sample, values, n);
+    results_sample_init(&sample, values, n);
 
-    if (ok) {
-        sample.positions = positions;
-        results_sample_spread(&sample, spread);
-    }
+    sample.positions = positions;
+    results_sample_spread(&sample, spread);
     results_sample_release(&sample);
-    return ok;
 }
 
 struct results_observation results_observe(const struct results_record *record, uint64_t seed)
@@ -66,12 +63,11 @@ static const uint32_t *if_stratified(const uint32_t *positions)
     return positions[0] != 0 ? positions : NULL;
 }
 
-bool results_summarize_runs(const struct results_observation *runs, size_t n, int64_t deadline_ns,
+void results_summarize_runs(const struct results_observation *runs, size_t n, int64_t deadline_ns,
                             struct results_summary *summary)
 {
     int64_t *values = util_calloc(n + 1, sizeof(*values));
     uint32_t *positions = util_calloc(n + 1, sizeof(*positions));
-    bool ok = true;
 
     memset(summary, 0, sizeof(*summary));
     summary->deadline_ns = deadline_ns;
@@ -81,7 +77,7 @@ bool results_summarize_runs(const struct results_observation *runs, size_t n, in
             deadline_ns > 0 && (!runs[i].has_cost[RESULTS_COST_MAKESPAN] ||
                                 runs[i].costs[RESULTS_COST_MAKESPAN] > deadline_ns);
     }
-    for (uint32_t cost = 0; ok && cost < RESULTS_COST_COUNT; cost++) {
+    for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         size_t known = 0;
 
         for (size_t i = 0; i < n; i++) {
@@ -90,14 +86,13 @@ bool results_summarize_runs(const struct results_observation *runs, size_t n, in
                 positions[known++] = runs[i].position;
             }
         }
-        ok = results_spread_of(values, if_stratified(positions), known, &summary->costs[cost]);
+        results_spread_of(values, if_stratified(positions), known, &summary->costs[cost]);
     }
     free(positions);
     free(values);
-    return ok;
 }
 
-static bool summarize_records(const struct results_record *const *records, size_t n,
+static void summarize_records(const struct results_record *const *records, size_t n,
                               int64_t deadline_ns, struct results_summary *summary)
 {
     struct results_observation *runs = util_calloc(n + 1, sizeof(*runs));
@@ -109,22 +104,21 @@ static bool summarize_records(const struct results_record *const *records, size_
             runs[known++] = results_observe(records[i], i);
         }
     }
-    bool ok = results_summarize_runs(runs, known, deadline_ns, summary);
+    results_summarize_runs(runs, known, deadline_ns, summary);
 
     free(runs);
-    return ok;
 }
 
-bool results_summarize(const struct results_record *const *records, size_t n,
+void results_summarize(const struct results_record *const *records, size_t n,
                        struct results_summary *summary)
 {
-    return summarize_records(records, n, 0, summary);
+    summarize_records(records, n, 0, summary);
 }
 
-bool results_many_summarize(const struct results_many *many, struct results_many_summary *summary)
+void results_many_summarize(const struct results_many *many, struct results_many_summary *summary)
 {
     results_many_count(many, summary);
-    return summarize_records(many->records, many->n, many->deadline_ns, &summary->overall);
+    summarize_records(many->records, many->n, many->deadline_ns, &summary->overall);
 }
 
 bool results_is_clear(double difference, struct results_interval interval, double baseline_mean)
@@ -133,30 +127,27 @@ bool results_is_clear(double difference, struct results_interval interval, doubl
            fabs(difference) >= RESULTS_CLEAR_SHARE * fabs(baseline_mean);
 }
 
-bool results_difference_of(const int64_t *baseline, const int64_t *candidate,
+void results_difference_of(const int64_t *baseline, const int64_t *candidate,
                            const uint32_t *positions, size_t n,
                            struct results_difference *difference)
 {
     struct results_pairs pairs;
     struct results_spread base;
     struct results_spread change;
-    bool ok = results_pairs_init(&pairs, candidate, baseline, n) &&
-              results_spread_of(baseline, NULL, n, &base);
+    results_pairs_init(&pairs, candidate, baseline, n);
+    results_spread_of(baseline, NULL, n, &base);
 
-    if (ok) {
-        pairs.differences.positions = positions;
-        results_sample_spread(&pairs.differences, &change);
-        *difference = (struct results_difference){.n = n,
-                                                  .baseline_mean = base.mean,
-                                                  .mean = change.mean,
-                                                  .sd = change.sd,
-                                                  .median = change.p50,
-                                                  .interval = {change.low_95, change.high_95},
-                                                  .any = change.min != 0 || change.max != 0};
-        difference->clear = results_is_clear(change.mean, difference->interval, base.mean);
-    }
+    pairs.differences.positions = positions;
+    results_sample_spread(&pairs.differences, &change);
+    *difference = (struct results_difference){.n = n,
+                                              .baseline_mean = base.mean,
+                                              .mean = change.mean,
+                                              .sd = change.sd,
+                                              .median = change.p50,
+                                              .interval = {change.low_95, change.high_95},
+                                              .any = change.min != 0 || change.max != 0};
+    difference->clear = results_is_clear(change.mean, difference->interval, base.mean);
     results_pairs_release(&pairs);
-    return ok;
 }
 
 // --- two sets of runs ----------------------------------------------------------------------------
@@ -205,45 +196,43 @@ static void pair_by_seed(struct pairing *p)
     }
 }
 
-bool results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
+void results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
                                    const int64_t *candidate, size_t n_candidate,
                                    struct results_difference *difference)
 {
-    struct results_sample before = {0};
-    struct results_sample after = {0};
+    struct results_sample before;
+    struct results_sample after;
     struct results_moments moments;
-    bool ok = results_sample_init(&before, baseline, n_baseline) &&
-              results_sample_init(&after, candidate, n_candidate);
+    results_sample_init(&before, baseline, n_baseline);
+    results_sample_init(&after, candidate, n_candidate);
 
-    if (ok) {
-        results_sample_moments(&before, &moments);
-        *difference =
-            (struct results_difference){.n = n_baseline < n_candidate ? n_baseline : n_candidate,
-                                        .baseline_mean = moments.mean,
-                                        .sd = RESULTS_UNKNOWN};
-        results_difference_interval(&after, &before, RESULTS_CONFIDENCE, &difference->mean,
-                                    &difference->interval);
-        difference->any = fabs(difference->mean) > 0;
-        difference->clear = results_is_clear(difference->mean, difference->interval, moments.mean);
-    }
+    results_sample_moments(&before, &moments);
+    *difference =
+        (struct results_difference){.n = n_baseline < n_candidate ? n_baseline : n_candidate,
+                                    .baseline_mean = moments.mean,
+                                    .sd = RESULTS_UNKNOWN};
+    results_difference_interval(&after, &before, RESULTS_CONFIDENCE, &difference->mean,
+                                &difference->interval);
+    difference->any = fabs(difference->mean) > 0;
+    difference->clear = results_is_clear(difference->mean, difference->interval, moments.mean);
     results_sample_release(&before);
     results_sample_release(&after);
-    return ok;
 }
 
 // Compares the first n[side] values.
-static bool compare_values(const struct pairing *p, const size_t n[SIDES],
+static void compare_values(const struct pairing *p, const size_t n[SIDES],
                            struct results_difference *difference)
 {
     if (!p->is_paired) {
-        return results_difference_of_samples(p->values[BASELINE], n[BASELINE], p->values[CANDIDATE],
-                                             n[CANDIDATE], difference);
+        results_difference_of_samples(p->values[BASELINE], n[BASELINE], p->values[CANDIDATE],
+                                      n[CANDIDATE], difference);
+    } else {
+        results_difference_of(p->values[BASELINE], p->values[CANDIDATE],
+                              if_stratified(p->positions), n[BASELINE], difference);
     }
-    return results_difference_of(p->values[BASELINE], p->values[CANDIDATE],
-                                 if_stratified(p->positions), n[BASELINE], difference);
 }
 
-static bool compare_cost(const struct pairing *p, uint32_t cost,
+static void compare_cost(const struct pairing *p, uint32_t cost,
                          struct results_difference *difference)
 {
     size_t n[SIDES] = {0, 0};
@@ -258,10 +247,10 @@ static bool compare_cost(const struct pairing *p, uint32_t cost,
             }
         }
     }
-    return compare_values(p, n, difference);
+    compare_values(p, n, difference);
 }
 
-static bool compare_outcomes(const struct pairing *p, enum model_outcome least,
+static void compare_outcomes(const struct pairing *p, enum model_outcome least,
                              struct results_shift *shift)
 {
     uint32_t counts[SIDES] = {0, 0};
@@ -274,9 +263,7 @@ static bool compare_outcomes(const struct pairing *p, enum model_outcome least,
         }
     }
     *shift = (struct results_shift){.before = counts[BASELINE], .after = counts[CANDIDATE]};
-    if (!compare_values(p, p->n, &shift->share)) {
-        return false;
-    }
+    compare_values(p, p->n, &shift->share);
     for (size_t i = 0; p->is_paired && i < p->n[BASELINE]; i++) {
         shift->added += p->values[CANDIDATE][i] > p->values[BASELINE][i];
         shift->removed += p->values[CANDIDATE][i] < p->values[BASELINE][i];
@@ -285,10 +272,9 @@ static bool compare_outcomes(const struct pairing *p, enum model_outcome least,
         *(shift->share.mean > 0 ? &shift->added : &shift->removed) =
             (uint32_t)llround(fabs(shift->share.mean) * (double)shift->share.n);
     }
-    return true;
 }
 
-static bool compare_pairing(struct pairing *p, struct results_comparison *comparison)
+static void compare_pairing(struct pairing *p, struct results_comparison *comparison)
 {
     _Static_assert(MODEL_OUTCOME_FINISHED < MODEL_OUTCOME_FAILED &&
                        MODEL_OUTCOME_FAILED < MODEL_OUTCOME_HUNG &&
@@ -297,17 +283,16 @@ static bool compare_pairing(struct pairing *p, struct results_comparison *compar
     pair_by_seed(p);
     comparison->is_paired = p->is_paired;
     comparison->pairs = (uint32_t)p->n[p->n[BASELINE] < p->n[CANDIDATE] ? BASELINE : CANDIDATE];
-    bool ok = compare_outcomes(p, MODEL_OUTCOME_FAILED, &comparison->bad) &&
-              compare_outcomes(p, MODEL_OUTCOME_HUNG, &comparison->hung) &&
-              compare_outcomes(p, MODEL_OUTCOME_WRONG_OUTPUT, &comparison->wrong);
+    compare_outcomes(p, MODEL_OUTCOME_FAILED, &comparison->bad);
+    compare_outcomes(p, MODEL_OUTCOME_HUNG, &comparison->hung);
+    compare_outcomes(p, MODEL_OUTCOME_WRONG_OUTPUT, &comparison->wrong);
 
-    for (uint32_t cost = 0; ok && cost < RESULTS_COST_COUNT; cost++) {
-        ok = compare_cost(p, cost, &comparison->costs[cost]);
+    for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
+        compare_cost(p, cost, &comparison->costs[cost]);
     }
-    return ok;
 }
 
-bool results_compare_runs(const struct results_observation *baseline, size_t n_baseline,
+void results_compare_runs(const struct results_observation *baseline, size_t n_baseline,
                           const struct results_observation *candidate, size_t n_candidate,
                           struct results_comparison *comparison)
 {
@@ -315,26 +300,24 @@ bool results_compare_runs(const struct results_observation *baseline, size_t n_b
     size_t room = (n_baseline > n_candidate ? n_baseline : n_candidate) + 1;
     struct pairing p = {.n = {n_baseline, n_candidate},
                         .positions = util_calloc(room, sizeof(*p.positions))};
-    bool ok = p.positions != NULL;
 
     memset(comparison, 0, sizeof(*comparison));
     for (int side = 0; side < SIDES; side++) {
         p.runs[side] = util_calloc(room, sizeof(const struct results_observation *));
         p.values[side] = util_calloc(room, sizeof(*p.values[side]));
-        for (size_t i = 0; ok && i < p.n[side]; i++) {
+        for (size_t i = 0; i < p.n[side]; i++) {
             p.runs[side][i] = &sets[side][i];
         }
     }
-    ok = ok && compare_pairing(&p, comparison);
+    compare_pairing(&p, comparison);
     for (int side = 0; side < SIDES; side++) {
         free((void *)p.runs[side]);
         free(p.values[side]);
     }
     free(p.positions);
-    return ok;
 }
 
-bool results_compare(const struct results_record *const *baseline,
+void results_compare(const struct results_record *const *baseline,
                      const struct results_record *const *candidate, size_t n,
                      struct results_comparison *comparison)
 {
@@ -348,10 +331,9 @@ bool results_compare(const struct results_record *const *baseline,
             runs[n + pairs++] = results_observe(candidate[i], i);
         }
     }
-    bool ok = results_compare_runs(runs, pairs, runs + n, pairs, comparison);
+    results_compare_runs(runs, pairs, runs + n, pairs, comparison);
 
     free(runs);
-    return ok;
 }
 
 // --- verdicts ------------------------------------------------------------------------------------

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The summary of a set of runs and the comparison of two sets, shared by all commands.
-// Functions that return bool return false when out of memory, unless stated otherwise.
 #ifndef RECOUP_RESULTS_STATISTICS_COMPARE_H
 #define RECOUP_RESULTS_STATISTICS_COMPARE_H
 
@@ -30,19 +29,19 @@ struct results_observation results_observe(const struct results_record *record, 
 // Describes the distribution of a sample.
 void results_sample_spread(const struct results_sample *sample, struct results_spread *spread);
 // Describes the distribution of n values; n may be 0. `positions` is as in struct results_sample.
-bool results_spread_of(const int64_t *values, const uint32_t *positions, size_t n,
+void results_spread_of(const int64_t *values, const uint32_t *positions, size_t n,
                        struct results_spread *spread);
 // Summarizes n runs. `deadline_ns` may be 0.
-bool results_summarize_runs(const struct results_observation *runs, size_t n, int64_t deadline_ns,
+void results_summarize_runs(const struct results_observation *runs, size_t n, int64_t deadline_ns,
                             struct results_summary *summary);
 // The same for records, without a deadline. NULL entries are skipped.
-bool results_summarize(const struct results_record *const *records, size_t n,
+void results_summarize(const struct results_record *const *records, size_t n,
                        struct results_summary *summary);
 
 struct results_many;
 struct results_many_summary;
 // Summarizes the runs of `recoup run --runs`, including their causes of lost work and findings.
-bool results_many_summarize(const struct results_many *many, struct results_many_summary *summary);
+void results_many_summarize(const struct results_many *many, struct results_many_summary *summary);
 
 // Candidate minus baseline: a negative mean is an improvement.
 struct results_difference {
@@ -59,11 +58,11 @@ struct results_difference {
 bool results_is_clear(double difference, struct results_interval interval, double baseline_mean);
 // Compares n pairs of values. baseline[i] and candidate[i] come from runs with the same seed.
 // `positions` is as in struct results_sample.
-bool results_difference_of(const int64_t *baseline, const int64_t *candidate,
+void results_difference_of(const int64_t *baseline, const int64_t *candidate,
                            const uint32_t *positions, size_t n,
                            struct results_difference *difference);
 // Compares two independent samples with Welch's interval. `sd` is NAN.
-bool results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
+void results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
                                    const int64_t *candidate, size_t n_candidate,
                                    struct results_difference *difference);
 
@@ -85,11 +84,11 @@ struct results_comparison {
 
 // Compares two sets of runs. Runs with the same seed form a pair, and the others are skipped. Sets
 // without any common seed are compared as independent samples, with Welch's interval.
-bool results_compare_runs(const struct results_observation *baseline, size_t n_baseline,
+void results_compare_runs(const struct results_observation *baseline, size_t n_baseline,
                           const struct results_observation *candidate, size_t n_candidate,
                           struct results_comparison *comparison);
 // The same for two sets of n records with the same seeds. Pairs with a NULL entry are skipped.
-bool results_compare(const struct results_record *const *baseline,
+void results_compare(const struct results_record *const *baseline,
                      const struct results_record *const *candidate, size_t n,
                      struct results_comparison *comparison);
 

@@ -75,7 +75,6 @@ static void fill_row(const struct design *d, const struct terms *terms, size_t c
 struct fit {
     double residual; // sum of squares over cells that the model leaves
     uint32_t rank;
-    bool ok;
 };
 
 // |y|^2 less that of its projection: Q'y beyond the rank is the residual. A design with more
@@ -84,26 +83,23 @@ static struct fit fit_terms(const struct design *d, const struct terms *terms)
 {
     size_t columns = term_columns(d, terms);
     size_t rows = d->n_cells > columns ? d->n_cells : columns;
-    gsl_matrix *x = gsl_matrix_calloc(rows, columns);
-    gsl_vector *tau = gsl_vector_alloc(columns);
-    gsl_vector *norm = gsl_vector_alloc(columns);
-    gsl_vector *y = gsl_vector_calloc(rows);
-    gsl_permutation *p = gsl_permutation_alloc(columns);
-    struct fit fit = {0.0, 0, x != NULL && tau != NULL && norm != NULL && y != NULL && p != NULL};
+    gsl_matrix *x = util_allocated(gsl_matrix_calloc(rows, columns));
+    gsl_vector *tau = util_allocated(gsl_vector_alloc(columns));
+    gsl_vector *norm = util_allocated(gsl_vector_alloc(columns));
+    gsl_vector *y = util_allocated(gsl_vector_calloc(rows));
+    gsl_permutation *p = util_allocated(gsl_permutation_alloc(columns));
+    struct fit fit = {0};
+    int sign;
 
-    if (fit.ok) {
-        int sign;
-
-        for (size_t cell = 0; cell < d->n_cells; cell++) {
-            fill_row(d, terms, cell, x);
-            gsl_vector_set(y, cell, d->means[cell]);
-        }
-        (void)gsl_linalg_QRPT_decomp(x, tau, p, &sign, norm);
-        fit.rank = (uint32_t)gsl_linalg_QRPT_rank(x, -1.0);
-        (void)gsl_linalg_QR_QTvec(x, tau, y);
-        for (size_t i = fit.rank; i < rows; i++) {
-            fit.residual += gsl_vector_get(y, i) * gsl_vector_get(y, i);
-        }
+    for (size_t cell = 0; cell < d->n_cells; cell++) {
+        fill_row(d, terms, cell, x);
+        gsl_vector_set(y, cell, d->means[cell]);
+    }
+    (void)gsl_linalg_QRPT_decomp(x, tau, p, &sign, norm);
+    fit.rank = (uint32_t)gsl_linalg_QRPT_rank(x, -1.0);
+    (void)gsl_linalg_QR_QTvec(x, tau, y);
+    for (size_t i = fit.rank; i < rows; i++) {
+        fit.residual += gsl_vector_get(y, i) * gsl_vector_get(y, i);
     }
     gsl_matrix_free(x);
     gsl_vector_free(tau);
@@ -136,7 +132,7 @@ static void judge(const struct design *d, struct results_effect *effect,
 }
 
 // `with` is the model that the effect is judged in, `without` the same less the effect.
-static bool add_effect(const struct design *d, struct results_factorial *r, uint32_t a, uint32_t b,
+static void add_effect(const struct design *d, struct results_factorial *r, uint32_t a, uint32_t b,
                        const struct terms *without, const struct fit *with)
 {
     struct results_effect *effect = &r->effects[r->n_effects++];
@@ -144,10 +140,7 @@ static bool add_effect(const struct design *d, struct results_factorial *r, uint
 
     effect->a = a;
     effect->b = b;
-    if (fit.ok) {
-        judge(d, effect, r, &fit, with);
-    }
-    return fit.ok;
+    judge(d, effect, r, &fit, with);
 }
 
 static void all_terms(const struct design *d, bool interactions, struct terms *terms)
@@ -161,40 +154,37 @@ static void all_terms(const struct design *d, bool interactions, struct terms *t
     }
 }
 
-static bool add_effects(const struct design *d, struct results_factorial *r)
+static void add_effects(const struct design *d, struct results_factorial *r)
 {
     struct terms mains;
     struct terms full;
     struct terms without;
     struct fit fit_mains;
     struct fit fit_full;
-    bool ok;
 
     all_terms(d, false, &mains);
     all_terms(d, r->interactions, &full);
     fit_mains = fit_terms(d, &mains);
     fit_full = fit_terms(d, &full);
-    ok = fit_mains.ok && fit_full.ok;
-    for (uint32_t i = 0; ok && i < d->n_factors; i++) {
+    for (uint32_t i = 0; i < d->n_factors; i++) {
         if (mains.mains[i]) {
             without = mains;
             without.mains[i] = false;
-            ok = add_effect(d, r, i, RESULTS_NO_FACTOR, &without, &fit_mains);
+            add_effect(d, r, i, RESULTS_NO_FACTOR, &without, &fit_mains);
         }
     }
-    for (uint32_t i = 0; ok && i < d->n_factors; i++) {
-        for (uint32_t j = i + 1; ok && j < d->n_factors; j++) {
+    for (uint32_t i = 0; i < d->n_factors; i++) {
+        for (uint32_t j = i + 1; j < d->n_factors; j++) {
             if (full.pairs[i][j]) {
                 without = full;
                 without.pairs[i][j] = false;
-                ok = add_effect(d, r, i, j, &without, &fit_full);
+                add_effect(d, r, i, j, &without, &fit_full);
             }
         }
     }
     r->rest = (double)d->n_runs * fit_full.residual;
     r->rest = r->rest < ROUNDING * r->total ? 0.0 : r->rest;
     r->rest_df = (uint32_t)d->n_cells - fit_full.rank;
-    return ok;
 }
 
 // Splits the total into cells, blocks and error; the distances from the smallest value keep small
@@ -282,7 +272,7 @@ enum results_factorial_status results_factorial_analyse(const struct results_fac
     d.means = util_calloc(n_cells, sizeof(*d.means));
     runs = util_calloc(n_runs, sizeof(*runs));
     split(&d, values, base, runs, blocks, result);
-    status = add_effects(&d, result) ? RESULTS_FACTORIAL_OK : RESULTS_FACTORIAL_NO_MEMORY;
+    add_effects(&d, result);
     free(d.means);
     free(runs);
     return status;

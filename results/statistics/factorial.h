@@ -53,7 +53,6 @@ enum results_factorial_status {
     RESULTS_FACTORIAL_OK,
     RESULTS_FACTORIAL_TOO_SMALL, // fewer than two cells, or no factor with two levels
     RESULTS_FACTORIAL_TOO_LARGE, // the main effects alone are more work than that
-    RESULTS_FACTORIAL_NO_MEMORY
 };
 
 // values[cell * n_runs + run], complete; `blocks`: run r has the same random numbers in every cell.

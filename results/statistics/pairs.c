@@ -51,31 +51,23 @@ static void compare_variances(struct results_pairs *pairs, const struct results_
     pairs->runs_independent = (double)n * pairs->variance_ratio;
 }
 
-bool results_pairs_init(struct results_pairs *pairs, const int64_t *a, const int64_t *b, size_t n)
+void results_pairs_init(struct results_pairs *pairs, const int64_t *a, const int64_t *b, size_t n)
 {
     struct results_sample sample_a = {0};
     struct results_sample sample_b = {0};
-    int64_t *differences = NULL;
-    bool ok;
+    int64_t *differences = util_calloc(n, sizeof(*differences));
 
     memset(pairs, 0, sizeof(*pairs));
-    if (n <= SIZE_MAX / sizeof(*differences)) {
-        differences = util_malloc((n > 0 ? n : 1) * sizeof(*differences));
-    }
-    ok = differences != NULL;
-    for (size_t i = 0; ok && i < n; i++) {
+    for (size_t i = 0; i < n; i++) {
         differences[i] = difference(a[i], b[i]);
     }
-    ok = ok && results_sample_init(&pairs->differences, differences, n);
-    ok = ok && results_sample_init(&sample_a, a, n);
-    ok = ok && results_sample_init(&sample_b, b, n);
-    if (ok) {
-        compare_variances(pairs, &sample_a, &sample_b);
-    }
+    results_sample_init(&pairs->differences, differences, n);
+    results_sample_init(&sample_a, a, n);
+    results_sample_init(&sample_b, b, n);
+    compare_variances(pairs, &sample_a, &sample_b);
     results_sample_release(&sample_a);
     results_sample_release(&sample_b);
     free(differences);
-    return ok;
 }
 
 void results_pairs_release(struct results_pairs *pairs)

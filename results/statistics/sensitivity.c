@@ -138,7 +138,7 @@ static void estimate(const struct points *p, double noise, struct results_sensit
     }
 }
 
-bool results_sensitivity(const int64_t *const *inputs, uint32_t n_inputs, const double *output,
+void results_sensitivity(const int64_t *const *inputs, uint32_t n_inputs, const double *output,
                          size_t n_points, double noise, struct results_sensitivity *indices)
 {
     struct points p = {n_inputs, n_points, NULL, NULL, output};
@@ -156,5 +156,4 @@ bool results_sensitivity(const int64_t *const *inputs, uint32_t n_inputs, const 
     free(scratch);
     free(p.ranks);
     free(p.order);
-    return true;
 }

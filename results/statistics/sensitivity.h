@@ -32,8 +32,7 @@ struct results_sensitivity {
 
 // inputs[i][point]: any numbers, only their order counts. output: the mean of each point; noise:
 // the variance of such a mean (0: exact). n_points between the limits above, n_inputs at least 1.
-// False when out of memory.
-bool results_sensitivity(const int64_t *const *inputs, uint32_t n_inputs, const double *output,
+void results_sensitivity(const int64_t *const *inputs, uint32_t n_inputs, const double *output,
                          size_t n_points, double noise, struct results_sensitivity *indices);
 
 #endif

@@ -12,22 +12,11 @@
 #include "sim/assert.h"
 #include "util/allocate.h"
 
-static bool allocate(struct results_sample *sample, size_t n)
-{
-    if (n > SIZE_MAX / sizeof(double)) {
-        return false;
-    }
-    sample->above = util_malloc((n > 0 ? n : 1) * sizeof(double));
-    sample->sorted = util_malloc((n > 0 ? n : 1) * sizeof(double));
-    return true;
-}
-
-bool results_sample_init(struct results_sample *sample, const int64_t *values, size_t n)
+void results_sample_init(struct results_sample *sample, const int64_t *values, size_t n)
 {
     memset(sample, 0, sizeof(*sample));
-    if (!allocate(sample, n)) {
-        return false;
-    }
+    sample->above = util_calloc(n, sizeof(double));
+    sample->sorted = util_calloc(n, sizeof(double));
     sample->n = n;
     for (size_t i = 0; i < n; i++) {
         sample->min = i == 0 || values[i] < sample->min ? values[i] : sample->min;
@@ -40,7 +29,6 @@ bool results_sample_init(struct results_sample *sample, const int64_t *values, s
         sample->sorted[i] = sample->above[i];
     }
     gsl_sort(sample->sorted, 1, n);
-    return true;
 }
 
 void results_sample_release(struct results_sample *sample)

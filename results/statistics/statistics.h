@@ -31,8 +31,8 @@ struct results_sample {
     const uint32_t *positions;
 };
 
-// Copies n observations. False when out of memory. To be released in both cases; n may be 0.
-bool results_sample_init(struct results_sample *sample, const int64_t *values, size_t n);
+// Copies n observations. To be released; n may be 0.
+void results_sample_init(struct results_sample *sample, const int64_t *values, size_t n);
 void results_sample_release(struct results_sample *sample); // accepts a zeroed one
 
 struct results_interval {
@@ -81,9 +81,9 @@ struct results_pairs {
                              // n times the ratio; INFINITY when the difference never varies
 };
 
-// n pairs. False when out of memory; to be released in both cases. A difference that does not fit
+// n pairs. To be released. A difference that does not fit
 // 64 bits is cut to the nearest that does.
-bool results_pairs_init(struct results_pairs *pairs, const int64_t *a, const int64_t *b, size_t n);
+void results_pairs_init(struct results_pairs *pairs, const int64_t *a, const int64_t *b, size_t n);
 void results_pairs_release(struct results_pairs *pairs); // accepts a zeroed one
 
 // Two points without common random numbers: the difference of their means and Welch's t interval of

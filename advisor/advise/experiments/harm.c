@@ -19,7 +19,7 @@ double advise_slowdown(struct advise_job *job, const struct advise_trial *baseli
 {
     double largest = 0;
     for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
-        struct results_comparison change = advise_compare_job(job, baseline, candidate, i);
+        struct results_comparison change = advise_compare_job(baseline, candidate, i);
         largest = fmax(largest, results_slowdown(&change));
         // A run that reaches the time limit has no duration. A skipped job has no runs at all.
         struct results_summary before = advise_summarize_job(job, baseline, i);
@@ -37,7 +37,7 @@ static bool adds_wrong_output(struct advise_job *job, const struct advise_trial 
                               const struct advise_trial *candidate)
 {
     for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
-        struct results_shift wrong = advise_compare_job(job, baseline, candidate, i).wrong;
+        struct results_shift wrong = advise_compare_job(baseline, candidate, i).wrong;
         if (wrong.after > wrong.before && (wrong.before == 0 || wrong.share.clear)) {
             return true;
         }

@@ -95,7 +95,7 @@ struct estimation {
 static void add_slowdown(const struct estimation *e, uint32_t index, struct advise_monthly *month)
 {
     struct results_difference duration =
-        advise_compare_job(e->job, e->current.of[SCENARIO_FAILURE_NONE],
+        advise_compare_job(e->current.of[SCENARIO_FAILURE_NONE],
                            e->single.of[SCENARIO_FAILURE_NONE], index)
             .costs[RESULTS_COST_FAULTLESS];
     double added_ns = duration.n > 0 ? month->runs * fmax(0, duration.mean) : 0;

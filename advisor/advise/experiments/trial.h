@@ -52,8 +52,7 @@ struct results_summary advise_summarize_job(struct advise_job *job,
 // Summarizes the runs of all jobs together.
 struct results_summary advise_summarize(struct advise_job *job, const struct advise_trial *trial);
 // Compares two trials for one job.
-struct results_comparison advise_compare_job(struct advise_job *job,
-                                             const struct advise_trial *baseline,
+struct results_comparison advise_compare_job(const struct advise_trial *baseline,
                                              const struct advise_trial *candidate, uint32_t index);
 // Compares two trials. Each job counts in proportion to its duration, as its chance of a failure
 // does.

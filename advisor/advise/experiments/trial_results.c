@@ -13,7 +13,7 @@ static struct results_summary summarize(struct advise_job *job,
                                         const struct results_observation *runs, size_t n)
 {
     struct results_summary summary;
-    (void)advise_job_check(job, results_summarize_runs(runs, n, job->input.deadline_ns, &summary));
+    results_summarize_runs(runs, n, job->input.deadline_ns, &summary);
     return summary;
 }
 
@@ -43,15 +43,13 @@ struct results_summary advise_summarize(struct advise_job *job, const struct adv
     return summary;
 }
 
-struct results_comparison advise_compare_job(struct advise_job *job,
-                                             const struct advise_trial *baseline,
+struct results_comparison advise_compare_job(const struct advise_trial *baseline,
                                              const struct advise_trial *candidate, uint32_t index)
 {
     const struct advise_runs *before = advise_trial_runs(baseline, index);
     const struct advise_runs *after = advise_trial_runs(candidate, index);
     struct results_comparison comparison;
-    (void)advise_job_check(
-        job, results_compare_runs(before->runs, before->n, after->runs, after->n, &comparison));
+    results_compare_runs(before->runs, before->n, after->runs, after->n, &comparison);
     return comparison;
 }
 
@@ -114,8 +112,7 @@ static struct results_difference weigh(const struct weighting *w, struct measure
     for (uint32_t seed = 0; seed < w->job->input.seeds; seed++) {
         n += weigh_seed(w, measure, seed, n);
     }
-    (void)advise_job_check(
-        w->job, results_difference_of(w->values[0], w->values[1], w->positions, n, &difference));
+    results_difference_of(w->values[0], w->values[1], w->positions, n, &difference);
     return difference;
 }
 
@@ -158,7 +155,7 @@ struct results_comparison advise_compare(struct advise_job *job,
 {
     uint32_t only = 0;
     if (count_jobs(job, baseline, &only) <= 1) {
-        return advise_compare_job(job, baseline, candidate, only);
+        return advise_compare_job(baseline, candidate, only);
     }
     uint32_t n = job->input.seeds;
     int64_t *values = calloc(2 * (size_t)n, sizeof(*values));
@@ -175,7 +172,7 @@ struct results_comparison advise_compare(struct advise_job *job,
     }
     // The counts are not weighted, so that a bad outcome of a short job cannot be rounded away.
     for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
-        struct results_comparison one = advise_compare_job(job, baseline, candidate, i);
+        struct results_comparison one = advise_compare_job(baseline, candidate, i);
         add_counts(&comparison.bad, &one.bad);
         add_counts(&comparison.hung, &one.hung);
         add_counts(&comparison.wrong, &one.wrong);

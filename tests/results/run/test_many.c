@@ -91,7 +91,7 @@ static void a_summary_counts_what_there_is(void **state)
     f.pointers[0][2] = NULL;
     f.failures[2] = "its process died of signal 9";
     struct results_many many = many_of(&f);
-    assert_true(results_many_summarize(&many, &s));
+    results_many_summarize(&many, &s);
     assert_u64(s.n, 4);
     assert_u64(s.failed, 1);
     assert_u64(s.failed_seed, 12);
@@ -129,7 +129,7 @@ static void the_page_tells_who_does_not_finish(void **state)
     results_text_init(&text);
     f.records[0][1].facts.state = MODEL_JOB_FAILED;
     set(&f.records[0][1], RESULTS_COLUMN_job_delay_ns, -50 * SUPPORT_S);
-    assert_true(results_many_summarize(&many, &s));
+    results_many_summarize(&many, &s);
     results_many_report(&many, &s, &style, &text);
     assert_non_null(strstr(results_text_string(&text),
                            "1 of 5 runs failed. Mean per run: effective delay 22 +/- 55 s"));
@@ -137,7 +137,7 @@ static void the_page_tells_who_does_not_finish(void **state)
         f.records[0][i].facts.state = MODEL_JOB_FAILED;
     }
     results_text_clear(&text);
-    assert_true(results_many_summarize(&many, &s));
+    results_many_summarize(&many, &s);
     results_many_report(&many, &s, &style, &text);
     assert_non_null(strstr(results_text_string(&text), "5 of 5 runs failed"));
     results_text_release(&text);
@@ -155,7 +155,7 @@ static void the_json_is_well_formed(void **state)
     f.failures[2] = "died";
     struct results_many many = many_of(&f);
     results_text_init(&text);
-    assert_true(results_many_summarize(&many, &s));
+    results_many_summarize(&many, &s);
     results_many_json(&many, &s, &text);
     json_t *json = json_loads(results_text_string(&text), JSON_REJECT_DUPLICATES, NULL);
     assert_non_null(json);

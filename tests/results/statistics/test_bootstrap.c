@@ -53,12 +53,12 @@ static void few_or_equal_values_have_no_bootstrap(void **state)
     struct results_interval interval;
 
     (void)state;
-    assert_true(results_sample_init(&sample, equal, 1));
-    assert_true(results_bootstrap_mean(&sample, 0.95, &interval));
+    results_sample_init(&sample, equal, 1);
+    results_bootstrap_mean(&sample, 0.95, &interval);
     assert_true(isnan(interval.low) && isnan(interval.high));
     results_sample_release(&sample);
-    assert_true(results_sample_init(&sample, equal, 3));
-    assert_true(results_bootstrap_mean(&sample, 0.95, &interval));
+    results_sample_init(&sample, equal, 3);
+    results_bootstrap_mean(&sample, 0.95, &interval);
     assert_near(interval.low, 5.0, 0.0);
     assert_near(interval.high, 5.0, 0.0);
     results_sample_release(&sample);
@@ -76,10 +76,10 @@ static void agrees_with_students_interval_on_normal_runs(void **state)
 
     (void)state;
     fill(values, RUNS, 1, normal);
-    assert_true(results_sample_init(&sample, values, RUNS));
+    results_sample_init(&sample, values, RUNS);
     results_sample_mean_interval(&sample, 0.95, &t);
-    assert_true(results_bootstrap_mean(&sample, 0.95, &first));
-    assert_true(results_bootstrap_mean(&sample, 0.95, &second));
+    results_bootstrap_mean(&sample, 0.95, &first);
+    results_bootstrap_mean(&sample, 0.95, &second);
     assert_near(first.low, t.low, 0.1 * (t.high - t.low));
     assert_near(first.high, t.high, 0.1 * (t.high - t.low));
     assert_near(first.low, second.low, 0.0);
@@ -102,11 +102,11 @@ static void misses_on_both_sides_of_skewed_runs(void **state)
         struct results_interval interval;
 
         fill(values, 30, world + 100, exponential);
-        assert_true(results_sample_init(&sample, values, 30));
+        results_sample_init(&sample, values, 30);
         results_sample_mean_interval(&sample, 0.95, &interval);
         t_misses[0] += interval.high < 1e9;
         t_misses[1] += interval.low > 1e9;
-        assert_true(results_bootstrap_mean(&sample, 0.95, &interval));
+        results_bootstrap_mean(&sample, 0.95, &interval);
         misses[0] += interval.high < 1e9;
         misses[1] += interval.low > 1e9;
         results_sample_release(&sample);
@@ -124,7 +124,7 @@ static void picks_are_addressed_and_even(void **state)
     uint32_t counts[10] = {0};
 
     (void)state;
-    assert_true(results_resampler_init(&resampler));
+    results_resampler_init(&resampler);
     for (size_t i = 0; i < 10000; i++) {
         size_t pick = results_resampler_pick(&resampler, 3, i, 10);
 
@@ -146,7 +146,7 @@ static unsigned warnings_of(double (*quantile)(double), size_t n, uint64_t world
 
     assert_true(n <= 2000);
     fill(values, n, world, quantile);
-    assert_true(results_sample_init(&sample, values, n));
+    results_sample_init(&sample, values, n);
     warnings = results_sample_warnings(&sample);
     results_sample_release(&sample);
     return warnings;
@@ -191,10 +191,10 @@ static void the_tail_index_is_hills(void **state)
     for (size_t i = 0; i < 100; i++) {
         values[i] = i < 89 ? 0 : i == 89 ? 1000000000 : INT64_C(2718281828);
     }
-    assert_true(results_sample_init(&sample, values, 100));
+    results_sample_init(&sample, values, 100);
     assert_near(results_sample_tail_index(&sample), 1.0, 1e-9);
     results_sample_release(&sample);
-    assert_true(results_sample_init(&sample, values, 89));
+    results_sample_init(&sample, values, 89);
     assert_true(isnan(results_sample_tail_index(&sample)));
     assert_int_equal(results_sample_warnings(&sample), RESULTS_WARNING_FEW_FOR_P99);
     results_sample_release(&sample);

@@ -42,7 +42,7 @@ static void indices_of(const struct sample *s, double noise, struct results_sens
 {
     const int64_t *inputs[3] = {s->x[0], s->x[1], s->x[2]};
 
-    assert_true(results_sensitivity(inputs, 3, s->y, s->n, noise, indices));
+    results_sensitivity(inputs, 3, s->y, s->n, noise, indices);
 }
 
 // Ishigami and Homma 1990 with a = 7, b = 0.1: first 0.3139, 0.4424, 0; total 0.5576, 0.4424,

@@ -20,7 +20,7 @@ static void moments_of(const int64_t *values, size_t n, struct results_moments *
 {
     struct results_sample sample;
 
-    assert_true(results_sample_init(&sample, values, n));
+    results_sample_init(&sample, values, n);
     results_sample_moments(&sample, moments);
     results_sample_release(&sample);
 }
@@ -51,11 +51,11 @@ static void few_or_equal_values_have_no_spread_that_is_made_up(void **state)
     moments_of(one, 1, &moments);
     assert_near(moments.mean, 42.0, 0.0);
     assert_true(isnan(moments.sd) && isnan(moments.skewness));
-    assert_true(results_sample_init(&sample, one, 1));
+    results_sample_init(&sample, one, 1);
     results_sample_mean_interval(&sample, 0.95, &interval);
     assert_true(isnan(interval.low) && isnan(interval.high));
     results_sample_release(&sample);
-    assert_true(results_sample_init(&sample, equal, COUNT(equal)));
+    results_sample_init(&sample, equal, COUNT(equal));
     results_sample_mean_interval(&sample, 0.95, &interval);
     assert_near(interval.low, 7.0, 0.0);
     assert_near(interval.high, 7.0, 0.0);
@@ -87,7 +87,7 @@ static void the_t_interval_is_that_of_students_paper(void **state)
     struct results_interval interval;
 
     (void)state;
-    assert_true(results_pairs_init(&pairs, sleep_2, sleep_1, COUNT(sleep_1)));
+    results_pairs_init(&pairs, sleep_2, sleep_1, COUNT(sleep_1));
     results_sample_mean_interval(&pairs.differences, 0.95, &interval);
     assert_near(interval.low, 7.001142, 1e-6);
     assert_near(interval.high, 24.598858, 1e-6);
@@ -103,16 +103,16 @@ static void pairing_says_what_it_saved(void **state)
 
     (void)state;
     // var a = 500/3, var b = 464/3, the differences -1, 1, -1, 1 have 4/3.
-    assert_true(results_pairs_init(&pairs, a, b, COUNT(a)));
+    results_pairs_init(&pairs, a, b, COUNT(a));
     assert_near(pairs.variance_ratio, 964.0 / 4.0, 1e-9);
     assert_near(pairs.runs_independent, 964.0, 1e-9);
     assert_near(pairs.correlation, 480.0 / sqrt(500.0 * 464.0), 1e-12);
     results_pairs_release(&pairs);
-    assert_true(results_pairs_init(&pairs, a, shifted, COUNT(a)));
+    results_pairs_init(&pairs, a, shifted, COUNT(a));
     assert_true(isinf(pairs.variance_ratio));
     assert_near(pairs.correlation, 1.0, 1e-12);
     results_pairs_release(&pairs);
-    assert_true(results_pairs_init(&pairs, a, a, 1));
+    results_pairs_init(&pairs, a, a, 1);
     assert_true(isnan(pairs.variance_ratio));
     results_pairs_release(&pairs);
 }
@@ -126,14 +126,14 @@ static void without_pairs_it_is_welchs_interval(void **state)
     double difference;
 
     (void)state;
-    assert_true(results_sample_init(&a, sleep_2, COUNT(sleep_2)));
-    assert_true(results_sample_init(&b, sleep_1, COUNT(sleep_1)));
+    results_sample_init(&a, sleep_2, COUNT(sleep_2));
+    results_sample_init(&b, sleep_1, COUNT(sleep_1));
     results_difference_interval(&a, &b, 0.95, &difference, &interval);
     assert_near(difference, 15.8, 1e-9);
     assert_near(interval.low, -2.054832, 1e-5);
     assert_near(interval.high, 33.654832, 1e-5);
     results_sample_release(&b);
-    assert_true(results_sample_init(&b, sleep_1, 1));
+    results_sample_init(&b, sleep_1, 1);
     results_difference_interval(&a, &b, 0.95, &difference, &interval);
     assert_true(isnan(interval.low));
     results_sample_release(&a);
@@ -147,7 +147,7 @@ static void the_order_of_the_runs(void **state)
     uint32_t order[3];
 
     (void)state;
-    assert_true(results_sample_init(&sample, values, 3));
+    results_sample_init(&sample, values, 3);
     results_sample_order(&sample, order);
     assert_u64(order[0], 1);
     assert_u64(order[1], 2);
@@ -162,7 +162,7 @@ static void a_difference_beyond_64_bits_is_cut(void **state)
     struct results_pairs pairs;
 
     (void)state;
-    assert_true(results_pairs_init(&pairs, a, b, COUNT(a)));
+    results_pairs_init(&pairs, a, b, COUNT(a));
     assert_i64(pairs.differences.max, INT64_MAX);
     assert_i64(pairs.differences.min, INT64_MIN);
     results_pairs_release(&pairs);
@@ -178,14 +178,14 @@ static void tests_without_a_normal_law(void **state)
     struct results_pairs_tests tests;
 
     (void)state;
-    assert_true(results_pairs_init(&pairs, before, after, COUNT(before)));
+    results_pairs_init(&pairs, before, after, COUNT(before));
     results_pairs_test(&pairs, &tests);
     assert_u64(tests.n_unequal, 9);
     assert_near(tests.sign, 2.0 * 46.0 / 512.0, 1e-12);
     // (40 - 22.5 - 0.5) / sqrt(71.25) = 2.01398
     assert_near(tests.wilcoxon, 0.0440, 1e-4);
     results_pairs_release(&pairs);
-    assert_true(results_pairs_init(&pairs, before, before, COUNT(before)));
+    results_pairs_init(&pairs, before, before, COUNT(before));
     results_pairs_test(&pairs, &tests);
     assert_u64(tests.n_unequal, 0);
     assert_near(tests.sign, 1.0, 0.0);
@@ -201,7 +201,7 @@ static void equal_ranks_are_shared(void **state)
     struct results_pairs_tests tests;
 
     (void)state;
-    assert_true(results_pairs_init(&pairs, a, b, COUNT(a)));
+    results_pairs_init(&pairs, a, b, COUNT(a));
     results_pairs_test(&pairs, &tests);
     // |d| = 1 1 1 2 2 3: ranks 2 2 2 4.5 4.5 6, of which one 2 is negative: V = 19, mean 10.5,
     // variance 22.75 - (24 + 6) / 48 = 22.125, z = 8 / 4.7037 = 1.70079.
@@ -224,7 +224,7 @@ static void assert_ranks(size_t n, double share, double low, double high)
     struct results_interval interval;
 
     ascending(values, n);
-    assert_true(results_sample_init(&sample, values, n));
+    results_sample_init(&sample, values, n);
     results_sample_quantile_interval(&sample, share, 0.95, &interval);
     if (isinf(low)) {
         assert_true(isinf(interval.low) && interval.low < 0.0);
@@ -263,16 +263,16 @@ static void quantiles_lie_between_order_statistics(void **state)
     struct results_sample sample;
 
     (void)state;
-    assert_true(results_sample_init(&sample, values, COUNT(values)));
+    results_sample_init(&sample, values, COUNT(values));
     assert_near(results_sample_quantile(&sample, 0.0), 10.0, 0.0);
     assert_near(results_sample_quantile(&sample, 0.5), 25.0, 1e-12);
     assert_near(results_sample_quantile(&sample, 0.95), 38.5, 1e-12);
     assert_near(results_sample_quantile(&sample, 1.0), 40.0, 0.0);
     results_sample_release(&sample);
-    assert_true(results_sample_init(&sample, values, 0));
+    results_sample_init(&sample, values, 0);
     assert_true(isnan(results_sample_quantile(&sample, 0.5)));
     results_sample_release(&sample);
-    assert_true(results_sample_init(&sample, values, 1));
+    results_sample_init(&sample, values, 1);
     assert_near(results_sample_quantile(&sample, 0.99), 40.0, 0.0);
     results_sample_release(&sample);
 }
@@ -304,7 +304,7 @@ static void intervals_cover_as_often_as_they_say(void **state)
             sim_random_draw(&random, 0, world, i, &draw);
             values[i] = (int64_t)(-1e12 * log(((double)(draw >> 12) + 0.5) * 0x1p-52));
         }
-        assert_true(results_sample_init(&sample, values, RUNS));
+        results_sample_init(&sample, values, RUNS);
         results_sample_quantile_interval(&sample, 0.5, 0.95, &interval);
         median += interval.low <= 1e12 * log(2.0) && 1e12 * log(2.0) <= interval.high;
         results_sample_mean_interval(&sample, 0.95, &interval);

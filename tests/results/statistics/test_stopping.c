@@ -172,7 +172,7 @@ static double coverage(enum law law, const struct results_stop_rule *rule, uint3
             }
             results_stop_decide(rule, values, n, &stop);
         }
-        assert_true(results_sample_init(&sample, values, stop.runs));
+        results_sample_init(&sample, values, stop.runs);
         results_sample_mean_interval(&sample, rule->confidence, &interval);
         covered += interval.low <= 1e12 && 1e12 <= interval.high;
         runs += (double)stop.runs;
