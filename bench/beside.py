@@ -92,6 +92,9 @@ def cases(quick: bool) -> list[Case]:
                                          '-j', '1']),
         Case('curve of the nightly job', ['curve', 'nightly.yaml', '--points',
                                           '3' if quick else '60', '-j', '1', '--format', 'json']),
+        Case('advice for the nightly job, with rates',
+             ['advise', 'nightly.yaml', '--runs', '2' if quick else '40', '--rate', 'killed=0.5',
+              '--rate', 'drained=1', '--rate', 'worker-lost=3']),
     ]
     for subtasks in (10000,) if quick else (100000, 1000000):
         for kind in ('whole', 'crash'):
