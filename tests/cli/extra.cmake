@@ -14,7 +14,7 @@ foreach(planted reordering behaviour crashing finding small)
 endforeach()
 target_link_options(recoup_reordering PRIVATE LINKER:--wrap=world_push)
 target_link_options(recoup_behaviour PRIVATE LINKER:--wrap=model_run,--wrap=model_run_pair)
-target_link_options(recoup_crashing PRIVATE LINKER:--wrap=model_run_pair)
+target_link_options(recoup_crashing PRIVATE LINKER:--wrap=model_run,--wrap=model_run_pair)
 target_link_options(recoup_finding PRIVATE LINKER:--wrap=ledger_finish)
 target_link_options(recoup_small PRIVATE LINKER:--wrap=results_memory_share)
 
