@@ -75,10 +75,6 @@ int cli_advisor_check(const struct cli_advisor *advisor, const struct advise_job
         cli_complain_input(job->rejected.errors, job->rejected.n_errors, NULL);
         return CLI_USAGE;
     }
-    if (job->status == ADVISE_NO_MEMORY) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
     return job->status == ADVISE_ABORTED ? advisor->code : CLI_DONE;
 }
 

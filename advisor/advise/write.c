@@ -336,9 +336,7 @@ bool advice_write_prepare(struct advice_write *write, const struct advise_input 
     }
     enum advise_status status = advise_job_open(&job, input);
     const struct config *config = status == ADVISE_OK ? hazard_file(&job.context) : NULL;
-    if (status == ADVISE_NO_MEMORY) {
-        util_out_of_memory();
-    } else if (status == ADVISE_OK && config == NULL) {
+    if (status == ADVISE_OK && config == NULL) {
         (void)fail(write, ADVICE_WRITE_REFUSED, NULL, 0, "%s; " NAME_THE_FILE,
                    input->overrides->text != NULL ? "a recorded job's options cannot be changed"
                                                   : "the scenario has no config-file");

@@ -214,7 +214,7 @@ static bool check_configuration(struct campaign_fleet *fleet)
 static bool conclude(struct campaign_fleet *fleet, struct fleet_store *store)
 {
     const struct advise_job *job = &fleet->advice.job;
-    const char *message = "out of memory";
+    const char *message;
     if (store->failed) {
         message = results_text_string(&store->database.message);
         fleet->refused = store->database.refused;
@@ -222,7 +222,7 @@ static bool conclude(struct campaign_fleet *fleet, struct fleet_store *store)
         message =
             job->rejected.n_errors > 0 ? job->rejected.errors[0].text : "invalid configuration";
         fleet->refused = true;
-    } else if (job->status != ADVISE_NO_MEMORY) {
+    } else {
         return job->status != ADVISE_ABORTED;
     }
     (void)snprintf(fleet->message, sizeof(fleet->message), "%s", message);

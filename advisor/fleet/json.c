@@ -11,6 +11,9 @@ static void put_lines(struct results_json *json, const struct fleet_answer *a)
     for (uint32_t i = 0; i < a->advice->plan.n_findings; i++) {
         const struct hazard_finding *finding = &a->advice->plan.findings[i];
         for (uint32_t k = 0; k < finding->fix.n_options; k++) {
+            if (hazard_plan_sets_again(&a->advice->plan, &finding->fix.options[k])) {
+                continue;
+            }
             results_json_object(json);
             results_json_put_string(json, "rule", finding->hazard->name);
             hazard_option_json(&a->advice->job.context, &finding->fix.options[k], json);

@@ -15,7 +15,7 @@ static enum advise_status execute_here(void *context, struct campaign_many *camp
 {
     struct fleet_source *source = context;
     if (!campaign_many_execute_here(campaign, source->memory_bytes)) {
-        return ADVISE_NO_MEMORY;
+        util_out_of_memory(); // the pool reports it for this job alone
     }
     for (uint64_t i = 0; i < (uint64_t)campaign->n_cases * campaign->n_seeds; i++) {
         const struct campaign_many_run *run = &campaign->runs[i];
@@ -70,10 +70,8 @@ static bool has_changed(const struct advise_job *opened, const struct fleet_job 
 }
 
 // Reports a job that could not be loaded.
-static void explain(const struct advise_job *job, char message[FLEET_MESSAGE_SIZE],
-                    struct campaign_reply *reply)
+static void explain(const struct advise_job *job, char message[FLEET_MESSAGE_SIZE])
 {
-    reply->failed = reply->failed || job->status == ADVISE_NO_MEMORY;
     (void)snprintf(message, FLEET_MESSAGE_SIZE, "%s",
                    job->rejected.n_errors > 0 ? job->rejected.errors[0].text : "not a scenario");
 }
@@ -144,15 +142,14 @@ static void read_recording(const char *path, struct results_import_job *recorded
     results_text_release(&errors);
 }
 
-static void describe(const struct campaign_fleet *fleet, struct fleet_job *job,
-                     struct campaign_reply *reply)
+static void describe(const struct campaign_fleet *fleet, struct fleet_job *job)
 {
     struct fleet_facts *facts = &job->facts;
     struct fleet_source source = {0};
     struct advise_job opened;
     if (fleet_job_open(fleet, job, &source, &opened) != ADVISE_OK) {
         facts->state = FLEET_OUT;
-        explain(&opened, facts->message, reply);
+        explain(&opened, facts->message);
     } else if (job->scenario == NULL) {
         const struct model_config *config = &opened.scenario.config;
         facts->stages = config->n_stages;
@@ -190,7 +187,7 @@ void fleet_work_read(const struct campaign_fleet *fleet, const struct fleet_job 
     const char *scenario = results_text_string(&recorded.scenario);
     if (found.facts.state == FLEET_JOB) {
         found.scenario = scenario[0] != '\0' ? recorded.scenario.data : NULL;
-        describe(fleet, &found, reply);
+        describe(fleet, &found);
     }
     campaign_reply_add(reply, &found.facts, sizeof(found.facts));
     campaign_reply_add(reply, scenario, strlen(scenario) + 1);
@@ -220,7 +217,7 @@ void fleet_work_simulate(const struct campaign_fleet *fleet, uint32_t index,
         trials = advise_simulate(&opened, &variant, types);
     }
     if (opened.status != ADVISE_OK && opened.status != ADVISE_ABORTED) {
-        explain(&opened, source.failure, reply);
+        explain(&opened, source.failure);
     }
     campaign_reply_add(reply, source.failure, sizeof(source.failure));
     for (uint32_t i = 0; source.failure[0] == '\0' && i < request->n_trials; i++) {

@@ -13,13 +13,6 @@
 #include "util/allocate.h"
 #include "util/json.h"
 
-void advise_job_out_of_memory(struct advise_job *job)
-{
-    if (job->status <= ADVISE_INTERRUPTED) {
-        job->status = ADVISE_NO_MEMORY;
-    }
-}
-
 // --- loading -------------------------------------------------------------------------------------
 
 void advise_config_overrides(const struct config *config, const char *path,
@@ -86,7 +79,7 @@ static bool check_loaded(struct advise_job *job, int status, struct scenario *sc
         job->rejected = *scenario;
         memset(scenario, 0, sizeof(*scenario));
     }
-    return advise_job_check(job, status != SCENARIO_ENOMEM) && status == SCENARIO_OK;
+    return scenario_or_exit(status) == SCENARIO_OK;
 }
 
 static int load(const struct advise_job *job, struct scenario *scenario)
@@ -101,14 +94,11 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
         .input = *input, .context = hazard_context_of_config(input->config), .fleet.n_jobs = 1};
     if (input->path != NULL) {
         struct scenario original = {0};
-        int error = load(job, &original);
-        (void)advise_job_check(job, error != SCENARIO_ENOMEM);
-        if (error != SCENARIO_OK) {
+        if (scenario_or_exit(load(job, &original)) != SCENARIO_OK) {
             scenario_release(&original); // errors that matter come up again in the next load
         }
         find_base(job, &original);
-        if (job->status == ADVISE_OK &&
-            check_loaded(job, load(job, &job->scenario), &job->scenario)) {
+        if (check_loaded(job, load(job, &job->scenario), &job->scenario)) {
             job->context = hazard_context_of_scenario(&job->scenario);
             job->input.rates.workers_per_node = job->scenario.config.cluster.workers_per_node;
             note_storage(job, &original);

@@ -14,8 +14,7 @@ enum advise_status {
     ADVISE_OK,
     ADVISE_INTERRUPTED, // the runs made so far are valid
     ADVISE_INVALID,     // the scenario `rejected` has the errors
-    ADVISE_NO_MEMORY,
-    ADVISE_ABORTED // `execute` failed and has reported why
+    ADVISE_ABORTED      // `execute` failed and has reported why
 };
 
 struct advise_job;
@@ -103,16 +102,6 @@ void advise_config_overrides(const struct config *config, const char *path,
 enum advise_status advise_job_open(struct advise_job *job, const struct advise_input *input);
 // Frees the job. Accepts a zeroed one.
 void advise_job_release(struct advise_job *job);
-// Records a lack of memory, unless the job has already failed.
-void advise_job_out_of_memory(struct advise_job *job);
-// The same unless `succeeded`, which it returns. Inline, so that the static analyser sees that.
-static inline bool advise_job_check(struct advise_job *job, bool succeeded)
-{
-    if (!succeeded) {
-        advise_job_out_of_memory(job);
-    }
-    return succeeded;
-}
 
 struct advise_request {
     const struct scenario_failure *failures;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "advisor/advise/experiments/trial.h"
+#include "util/allocate.h"
 
 // Comparisons take integers, so a weighted share of outcomes is passed in millionths.
 #define SHARE_SCALE 1e6
@@ -30,9 +31,9 @@ struct results_summary advise_summarize(struct advise_job *job, const struct adv
     for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
         n += advise_trial_runs(trial, i)->n;
     }
-    struct results_observation *all = calloc(n + 1, sizeof(*all));
+    struct results_observation *all = util_calloc(n, sizeof(*all));
     n = 0;
-    for (uint32_t i = 0; advise_job_check(job, all != NULL) && i < job->fleet.n_jobs; i++) {
+    for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
         const struct advise_runs *runs = advise_trial_runs(trial, i);
         for (uint64_t r = 0; r < runs->n; r++) {
             all[n++] = runs->runs[r];
@@ -158,17 +159,15 @@ struct results_comparison advise_compare(struct advise_job *job,
         return advise_compare_job(baseline, candidate, only);
     }
     uint32_t n = job->input.seeds;
-    int64_t *values = calloc(2 * (size_t)n, sizeof(*values));
-    uint32_t *positions = calloc(n, sizeof(*positions));
+    int64_t *values = util_calloc(2 * (size_t)n, sizeof(*values));
+    uint32_t *positions = util_calloc(n, sizeof(*positions));
     struct results_comparison comparison = {.pairs = n, .is_paired = true};
-    if (advise_job_check(job, values != NULL && positions != NULL)) {
-        const struct weighting w = {job, {baseline, candidate}, {values, values + n}, positions};
-        comparison.bad = weigh_outcomes(&w, MODEL_OUTCOME_FAILED);
-        comparison.hung = weigh_outcomes(&w, MODEL_OUTCOME_HUNG);
-        comparison.wrong = weigh_outcomes(&w, MODEL_OUTCOME_WRONG_OUTPUT);
-        for (enum results_cost cost = 0; cost < RESULTS_COST_COUNT; cost++) {
-            comparison.costs[cost] = weigh(&w, (struct measure){.cost = cost});
-        }
+    const struct weighting w = {job, {baseline, candidate}, {values, values + n}, positions};
+    comparison.bad = weigh_outcomes(&w, MODEL_OUTCOME_FAILED);
+    comparison.hung = weigh_outcomes(&w, MODEL_OUTCOME_HUNG);
+    comparison.wrong = weigh_outcomes(&w, MODEL_OUTCOME_WRONG_OUTPUT);
+    for (enum results_cost cost = 0; cost < RESULTS_COST_COUNT; cost++) {
+        comparison.costs[cost] = weigh(&w, (struct measure){.cost = cost});
     }
     // The counts are not weighted, so that a bad outcome of a short job cannot be rounded away.
     for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
