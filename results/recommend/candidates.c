@@ -90,73 +90,10 @@ static bool select_points(struct recommendation *r)
             r->n_without_runs++;
             continue;
         }
-        r->points[r->n_points++] = (struct recommend_point){.source = source,
-                                                            .id = source->id,
-                                                            .label = label_of(source),
-                                                            .profile = source->profile,
-                                                            .command = source->command,
-                                                            .n_runs = source->n_runs,
-                                                            .n_unfinished = source->outcomes.bad,
-                                                            .n_failed_over = source->n_failover};
+        r->points[r->n_points++] =
+            (struct recommend_point){.source = source, .label = label_of(source)};
     }
     return r->points != NULL;
-}
-
-// The levels of an axis are the values that the selected points have, in the survey's order.
-static bool select_levels(struct recommendation *r, uint32_t index, uint32_t *point_levels)
-{
-    const struct survey_axis *source = &r->survey->axes[index];
-    struct recommend_axis *axis = &r->axes[index];
-    uint32_t *level_of = recommend_alloc(r, source->n_values, sizeof(*level_of));
-
-    *axis = (struct recommend_axis){.name = source->name,
-                                    .path = source->path,
-                                    .numeric = source->numeric,
-                                    .unit = source->unit};
-    axis->levels = recommend_alloc(r, source->n_values, sizeof(*axis->levels));
-    if (level_of == NULL || axis->levels == NULL) {
-        return false;
-    }
-    for (uint32_t i = 0; i < r->n_points; i++) {
-        const struct survey_point *point = r->points[i].source;
-
-        if (point->values[index] != SURVEY_NONE) {
-            axis->levels[point->values[index]] = point->settings[index];
-        }
-    }
-    for (uint32_t value = 0; value < source->n_values; value++) {
-        if (axis->levels[value].text != NULL) {
-            level_of[value] = axis->n_levels;
-            axis->levels[axis->n_levels++] = axis->levels[value];
-        }
-    }
-    for (uint32_t i = 0; i < r->n_points; i++) {
-        uint32_t value = r->points[i].source->values[index];
-
-        point_levels[(size_t)i * r->n_axes + index] =
-            value == SURVEY_NONE ? RECOMMEND_NONE : level_of[value];
-    }
-    axis->sampled = axis->numeric && axis->n_levels == r->n_points &&
-                    r->n_points >= RESULTS_SENSITIVITY_POINTS_MIN;
-    return true;
-}
-
-static bool select_axes(struct recommendation *r)
-{
-    uint32_t *levels;
-    bool ok;
-
-    r->n_axes = r->survey->n_axes;
-    r->axes = recommend_alloc(r, r->n_axes, sizeof(*r->axes));
-    levels = recommend_alloc(r, (size_t)r->n_points * r->n_axes, sizeof(*levels));
-    ok = r->axes != NULL && levels != NULL;
-    for (uint32_t axis = 0; ok && axis < r->n_axes; axis++) {
-        ok = select_levels(r, axis, levels);
-    }
-    for (uint32_t i = 0; ok && i < r->n_points; i++) {
-        r->points[i].levels = &levels[(size_t)i * r->n_axes];
-    }
-    return ok;
 }
 
 static bool list_seeds(struct recommendation *r)
@@ -168,7 +105,7 @@ static bool list_seeds(struct recommendation *r)
         return false;
     }
     for (uint32_t i = 0; i < r->n_points; i++) {
-        for (uint32_t k = 0; k < r->points[i].n_runs; k++) {
+        for (uint32_t k = 0; k < r->points[i].source->n_runs; k++) {
             seeds[n++] = r->points[i].source->runs[k].seed;
         }
     }
@@ -191,7 +128,7 @@ static int read_metric(struct recommendation *r, const struct recommend_point *p
     int code = survey_read_metric(r->survey, point->source,
                                   delay ? scenario_metric_find("effective-delay") : metric, values);
 
-    for (uint32_t i = 0; r->missing == NULL && i < point->n_runs; i++) {
+    for (uint32_t i = 0; r->missing == NULL && i < point->source->n_runs; i++) {
         r->missing = values[i].null ? metric : NULL;
     }
     return code;
@@ -200,36 +137,36 @@ static int read_metric(struct recommendation *r, const struct recommend_point *p
 static int evaluate_runs(struct recommendation *r, struct recommend_point *point)
 {
     const struct recommend_question *q = r->question;
-    struct results_value *values = recommend_alloc(r, point->n_runs, sizeof(*values));
-    double *prices = recommend_alloc(r, point->n_runs, sizeof(*prices));
+    uint32_t n = point->source->n_runs;
+    struct results_value *values = recommend_alloc(r, n, sizeof(*values));
+    double *prices = recommend_alloc(r, n, sizeof(*prices));
+    int64_t *columns = recommend_alloc(r, (size_t)n * (q->n_bounds + 1), sizeof(*columns));
+    uint32_t *positions = recommend_alloc(r, n, sizeof(*positions));
     int code = SQLITE_OK;
 
-    point->runs = recommend_alloc(r, point->n_runs, sizeof(*point->runs));
-    uint32_t *positions = recommend_alloc(r, point->n_runs, sizeof(*positions));
-    if (values == NULL || prices == NULL || point->runs == NULL || positions == NULL) {
+    point->seeds = recommend_alloc(r, n, sizeof(*point->seeds));
+    if (values == NULL || prices == NULL || columns == NULL || positions == NULL ||
+        point->seeds == NULL) {
         return SQLITE_NOMEM;
     }
+    point->goal_values = columns;
     point->positions = r->survey->is_stratified ? positions : NULL;
-    for (uint32_t i = 0; i < point->n_runs; i++) {
-        const struct survey_run *run = &point->source->runs[i];
-
-        positions[i] = run->position;
-        point->runs[i] = (struct recommend_run){.seed = seed_index(r, run->seed),
-                                                .finished = run->outcome == MODEL_OUTCOME_FINISHED,
-                                                .censored = run->outcome == MODEL_OUTCOME_HUNG,
-                                                .failed_over = run->failovers > 0};
+    for (uint32_t i = 0; i < n; i++) {
+        positions[i] = point->source->runs[i].position;
+        point->seeds[i] = seed_index(r, point->source->runs[i].seed);
     }
     for (uint32_t b = 0; code == SQLITE_OK && b < q->n_bounds; b++) {
         code = read_metric(r, point, q->bounds[b].metric, values);
-        for (uint32_t i = 0; i < point->n_runs; i++) {
-            point->runs[i].bounds[b] = values[i].value;
+        point->bound_values[b] = columns + (size_t)n * (b + 1);
+        for (uint32_t i = 0; i < n; i++) {
+            point->bound_values[b][i] = values[i].value;
         }
     }
     for (uint32_t t = 0; code == SQLITE_OK && t < q->goal.n_terms; t++) {
         code = read_metric(r, point, q->goal.terms[t].metric, values);
-        for (uint32_t i = 0; i < point->n_runs; i++) {
+        for (uint32_t i = 0; i < n; i++) {
             prices[i] += (double)values[i].value * q->goal.terms[t].nanousd;
-            point->runs[i].goal = q->goal.priced ? round_clamped(prices[i]) : values[i].value;
+            point->goal_values[i] = q->goal.priced ? round_clamped(prices[i]) : values[i].value;
         }
     }
     return code;
@@ -237,11 +174,8 @@ static int evaluate_runs(struct recommendation *r, struct recommend_point *point
 
 int recommend_select(struct recommendation *r)
 {
-    int code = select_points(r) && select_axes(r) && list_seeds(r) ? SQLITE_OK : SQLITE_NOMEM;
+    int code = select_points(r) && list_seeds(r) ? SQLITE_OK : SQLITE_NOMEM;
 
-    r->sweep = r->survey->name;
-    r->about = r->survey->about;
-    r->versions = r->survey->versions;
     for (uint32_t i = 0; code == SQLITE_OK && i < r->n_points; i++) {
         code = evaluate_runs(r, &r->points[i]);
     }
@@ -269,9 +203,6 @@ int recommend_read_point(struct recommendation *r, uint32_t point)
     for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
         r->phases[p] = source->phases[p] * (double)source->total_failovers / source->n_runs;
     }
-    r->outage = source->all[SURVEY_OUTAGE].mean;
-    r->findings = source->violations;
-    r->n_findings = source->n_violations;
     results_text_init(&canonical);
     code = survey_read_scenario(r->survey, source, &canonical);
     r->scenario = survey_copy(&r->opened, results_text_string(&canonical));

@@ -9,16 +9,48 @@
 #include "results/recommend/parts.h"
 #include "sim/assert.h"
 
-uint32_t recommend_point_at(const struct recommendation *r, uint32_t point, uint32_t axis,
-                            uint32_t level)
+// Counts the values that the candidates have on an axis. `levels`, unless NULL, receives the rank
+// of each candidate's value among them. Returns RECOMMEND_NONE when out of memory.
+static uint32_t count_levels(struct recommendation *r, uint32_t axis, uint32_t *levels)
 {
-    for (uint32_t i = 0; i < r->n_points; i++) {
-        bool same = r->points[i].levels[axis] == level;
+    uint32_t n_values = r->survey->axes[axis].n_values;
+    uint32_t *ranks = recommend_alloc(r, n_values, sizeof(*ranks)); // from 1; 0: not used
+    uint32_t n = 0;
 
-        for (uint32_t a = 0; same && a < r->n_axes; a++) {
-            same = a == axis || r->points[i].levels[a] == r->points[point].levels[a];
+    if (ranks == NULL) {
+        return RECOMMEND_NONE;
+    }
+    for (uint32_t i = 0; i < r->n_points; i++) {
+        if (r->points[i].source->values[axis] != SURVEY_NONE) {
+            ranks[r->points[i].source->values[axis]] = 1;
         }
-        if (same && i != point) {
+    }
+    for (uint32_t value = 0; value < n_values; value++) {
+        ranks[value] = ranks[value] != 0 ? ++n : 0;
+    }
+    for (uint32_t i = 0; levels != NULL && i < r->n_points; i++) {
+        levels[i] = ranks[r->points[i].source->values[axis]] - 1;
+    }
+    return n;
+}
+
+// Whether every candidate has another number on the axis, as in a Sobol sample.
+static bool is_sampled(const struct recommendation *r, uint32_t axis, uint32_t n_levels)
+{
+    return r->survey->axes[axis].numeric && n_levels == r->n_points &&
+           r->n_points >= RESULTS_SENSITIVITY_POINTS_MIN;
+}
+
+// The candidate that differs from the answer only by this value on `axis`, or RECOMMEND_NONE.
+static uint32_t find_beside(const struct recommendation *r, uint32_t axis, uint32_t value)
+{
+    const struct survey_point *answer = r->points[recommend_answer(r)].source;
+
+    for (uint32_t i = 0; i < r->n_points; i++) {
+        const struct survey_point *point = r->points[i].source;
+
+        if (point != answer && point->values[axis] == value &&
+            survey_distance(r->survey, point, answer) == (answer->values[axis] != value ? 1 : 0)) {
             return i;
         }
     }
@@ -32,23 +64,22 @@ static bool add_neighbour(struct recommendation *r, uint32_t axis, uint32_t poin
     n->axis = axis;
     n->point = point;
     return survey_flag_point(r->survey, r->points[point].source) == SQLITE_OK &&
-           recommend_compare(r, point, recommend_answer(r), RECOMMEND_NONE, &n->goal);
+           recommend_compare(r, point, recommend_answer(r), &n->goal);
 }
 
 // The nearest point that there is, below (step -1) or above.
 static bool add_beside(struct recommendation *r, uint32_t axis, int step)
 {
-    uint32_t answer = recommend_answer(r);
-    uint32_t level = r->points[answer].levels[axis];
+    uint32_t level = r->points[recommend_answer(r)].source->values[axis];
 
-    if (level == RECOMMEND_NONE) {
+    if (level == SURVEY_NONE) {
         return true;
     }
-    while (step < 0 ? level > 0 : level + 1 < r->axes[axis].n_levels) {
+    while (step < 0 ? level > 0 : level + 1 < r->survey->axes[axis].n_values) {
         uint32_t point;
 
         level = step < 0 ? level - 1 : level + 1;
-        point = recommend_point_at(r, answer, axis, level);
+        point = find_beside(r, axis, level);
         if (point != RECOMMEND_NONE) {
             return add_neighbour(r, axis, point);
         }
@@ -60,8 +91,8 @@ static bool add_others(struct recommendation *r, uint32_t axis)
 {
     bool ok = true;
 
-    for (uint32_t level = 0; ok && level < r->axes[axis].n_levels; level++) {
-        uint32_t point = recommend_point_at(r, recommend_answer(r), axis, level);
+    for (uint32_t level = 0; ok && level < r->survey->axes[axis].n_values; level++) {
+        uint32_t point = find_beside(r, axis, level);
 
         ok = point == RECOMMEND_NONE || add_neighbour(r, axis, point);
     }
@@ -73,18 +104,21 @@ bool recommend_find_neighbours(struct recommendation *r)
     size_t most = 0;
     bool ok = true;
 
-    for (uint32_t axis = 0; axis < r->n_axes; axis++) {
-        most += r->axes[axis].numeric ? 2 : r->axes[axis].n_levels;
+    for (uint32_t axis = 0; axis < r->survey->n_axes; axis++) {
+        most += r->survey->axes[axis].numeric ? 2 : r->survey->axes[axis].n_values;
     }
     r->neighbours = recommend_alloc(r, most, sizeof(*r->neighbours));
     if (r->neighbours == NULL) {
         return false;
     }
-    for (uint32_t axis = 0; ok && axis < r->n_axes; axis++) {
-        if (r->axes[axis].sampled) {
+    for (uint32_t axis = 0; ok && axis < r->survey->n_axes; axis++) {
+        uint32_t n_levels = count_levels(r, axis, NULL);
+
+        ok = n_levels != RECOMMEND_NONE;
+        if (!ok || is_sampled(r, axis, n_levels)) {
             continue;
         }
-        if (r->axes[axis].numeric) {
+        if (r->survey->axes[axis].numeric) {
             ok = add_beside(r, axis, -1) && add_beside(r, axis, 1);
         } else {
             ok = add_others(r, axis);
@@ -106,15 +140,15 @@ struct table {
 // Whether the run before it has the same seed (one with and one without invariants, say).
 static bool repeats(const struct recommend_point *point, uint32_t run)
 {
-    return run > 0 && point->runs[run - 1].seed == point->runs[run].seed;
+    return run > 0 && point->seeds[run - 1] == point->seeds[run];
 }
 
 static bool common_runs(struct recommendation *r, struct table *table, uint32_t *held)
 {
     table->n_runs = 0;
     for (uint32_t i = 0; i < r->n_points; i++) {
-        for (uint32_t k = 0; k < r->points[i].n_runs; k++) {
-            held[r->points[i].runs[k].seed] += repeats(&r->points[i], k) ? 0 : 1;
+        for (uint32_t k = 0; k < r->points[i].source->n_runs; k++) {
+            held[r->points[i].seeds[k]] += repeats(&r->points[i], k) ? 0 : 1;
         }
     }
     for (uint32_t seed = 0; seed < r->n_seeds; seed++) {
@@ -122,7 +156,7 @@ static bool common_runs(struct recommendation *r, struct table *table, uint32_t 
     }
     table->blocks = table->n_runs > 0;
     for (uint32_t i = 0; !table->blocks && i < r->n_points; i++) {
-        uint32_t n = r->points[i].n_runs;
+        uint32_t n = r->points[i].source->n_runs;
 
         table->n_runs = i == 0 || n < table->n_runs ? n : table->n_runs;
     }
@@ -141,10 +175,9 @@ static bool fill_table(struct recommendation *r, struct table *table)
         const struct recommend_point *point = &r->points[i];
         uint32_t n = 0;
 
-        for (uint32_t k = 0; k < point->n_runs && n < table->n_runs; k++) {
-            if (!table->blocks ||
-                (held[point->runs[k].seed] == r->n_points && !repeats(point, k))) {
-                table->values[(size_t)i * table->n_runs + n++] = point->runs[k].goal;
+        for (uint32_t k = 0; k < point->source->n_runs && n < table->n_runs; k++) {
+            if (!table->blocks || (held[point->seeds[k]] == r->n_points && !repeats(point, k))) {
+                table->values[(size_t)i * table->n_runs + n++] = point->goal_values[k];
             }
         }
         SIM_ASSERT(n == table->n_runs);
@@ -185,10 +218,10 @@ static double noise_of_means(const struct recommendation *r, const struct table 
 
 static bool find_indices(struct recommendation *r, const struct table *table)
 {
-    const int64_t **inputs = recommend_alloc(r, r->n_axes, sizeof(*inputs));
+    const int64_t **inputs = recommend_alloc(r, r->survey->n_axes, sizeof(*inputs));
     double *means = recommend_alloc(r, r->n_points, sizeof(*means));
 
-    r->indices = recommend_alloc(r, r->n_axes, sizeof(*r->indices));
+    r->indices = recommend_alloc(r, r->survey->n_axes, sizeof(*r->indices));
     if (inputs == NULL || means == NULL || r->indices == NULL) {
         return false;
     }
@@ -197,76 +230,65 @@ static bool find_indices(struct recommendation *r, const struct table *table)
             means[i] += (double)table->values[(size_t)i * table->n_runs + run] / table->n_runs;
         }
     }
-    for (uint32_t axis = 0; axis < r->n_axes; axis++) {
+    for (uint32_t axis = 0; axis < r->survey->n_axes; axis++) {
         int64_t *input = recommend_alloc(r, r->n_points, sizeof(*input));
 
         if (input == NULL) {
             return false;
         }
         for (uint32_t i = 0; i < r->n_points; i++) {
-            input[i] = r->axes[axis].levels[r->points[i].levels[axis]].number;
+            input[i] = r->points[i].source->settings[axis].number;
         }
         inputs[axis] = input;
     }
-    results_sensitivity(inputs, r->n_axes, means, r->n_points, noise_of_means(r, table, means),
-                        r->indices);
+    results_sensitivity(inputs, r->survey->n_axes, means, r->n_points,
+                        noise_of_means(r, table, means), r->indices);
     if (isnan(r->indices[0].first)) {
         r->indices = NULL; // all points are the same, so that no axis matters
     }
     return true;
 }
 
-static bool analyse(struct recommendation *r, const struct table *table)
-{
-    struct results_factor *factors = recommend_alloc(r, r->n_axes, sizeof(*factors));
-    enum results_factorial_status status;
-
-    if (factors == NULL) {
-        return false;
-    }
-    for (uint32_t axis = 0; axis < r->n_axes; axis++) {
-        uint32_t *levels = recommend_alloc(r, r->n_points, sizeof(*levels));
-
-        if (levels == NULL) {
-            return false;
-        }
-        for (uint32_t i = 0; i < r->n_points; i++) {
-            levels[i] = r->points[i].levels[axis];
-        }
-        factors[axis] = (struct results_factor){r->axes[axis].name, r->axes[axis].n_levels, levels};
-    }
-    status = results_factorial_analyse(factors, r->n_axes, table->values, r->n_points,
-                                       table->n_runs, table->blocks, &r->effects);
-    r->too_large = status == RESULTS_FACTORIAL_TOO_LARGE;
-    return true;
-}
-
 bool recommend_find_effects(struct recommendation *r)
 {
+    struct results_factor factors[RECOMMEND_AXES_MAX];
     struct table table;
     bool numeric = true;
     bool sampled = false;
 
-    for (uint32_t axis = 0; axis < r->n_axes; axis++) {
-        numeric = numeric && r->axes[axis].numeric;
-        sampled = sampled || r->axes[axis].sampled;
+    for (uint32_t axis = 0; axis < r->survey->n_axes; axis++) {
         for (uint32_t i = 0; i < r->n_points; i++) {
-            if (r->points[i].levels[axis] == RECOMMEND_NONE) {
+            if (r->points[i].source->values[axis] == SURVEY_NONE) {
                 return true; // an explicit point without this axis: no design
             }
         }
     }
-    if (r->n_axes == 0 || r->n_points < 2) {
+    r->too_large = r->n_points >= 2 && r->survey->n_axes > RECOMMEND_AXES_MAX;
+    if (r->survey->n_axes == 0 || r->n_points < 2 || r->too_large) {
         return true;
     }
-    r->too_large = r->n_axes > RECOMMEND_AXES_MAX;
-    if (r->too_large) {
-        return true;
+    for (uint32_t axis = 0; axis < r->survey->n_axes; axis++) {
+        uint32_t *levels = recommend_alloc(r, r->n_points, sizeof(*levels));
+        uint32_t n_levels = levels != NULL ? count_levels(r, axis, levels) : RECOMMEND_NONE;
+
+        if (n_levels == RECOMMEND_NONE) {
+            return false;
+        }
+        factors[axis] = (struct results_factor){r->survey->axes[axis].name, n_levels, levels};
+        numeric = numeric && r->survey->axes[axis].numeric;
+        sampled = sampled || is_sampled(r, axis, n_levels);
     }
     if (!fill_table(r, &table)) {
         return false;
     }
     // In a sample some axis has another value at every point; counts (workers, say) may repeat.
-    sampled = sampled && numeric && r->n_axes >= 2 && r->n_points <= RESULTS_SENSITIVITY_POINTS_MAX;
-    return sampled ? find_indices(r, &table) : analyse(r, &table);
+    if (sampled && numeric && r->survey->n_axes >= 2 &&
+        r->n_points <= RESULTS_SENSITIVITY_POINTS_MAX) {
+        return find_indices(r, &table);
+    }
+    enum results_factorial_status status =
+        results_factorial_analyse(factors, r->survey->n_axes, table.values, r->n_points,
+                                  table.n_runs, table.blocks, &r->effects);
+    r->too_large = status == RESULTS_FACTORIAL_TOO_LARGE;
+    return true;
 }

@@ -47,8 +47,8 @@ static void put_question(struct writer *w)
 {
     const struct recommend_question *q = w->r->question;
 
-    results_json_put_string(&w->json, "sweep", w->r->sweep);
-    results_json_put_string(&w->json, "about", w->r->about);
+    results_json_put_string(&w->json, "sweep", w->r->survey->name);
+    results_json_put_string(&w->json, "about", w->r->survey->about);
     results_json_put_string(&w->json, "minimize", q->goal.text);
     put_unit(w, q->goal.unit);
     results_json_key(&w->json, "at_most");
@@ -67,11 +67,10 @@ static void put_levels(struct writer *w, const struct recommend_point *point)
 {
     results_json_key(&w->json, "axes");
     results_json_object(&w->json);
-    for (uint32_t axis = 0; axis < w->r->n_axes; axis++) {
-        results_json_put_string(&w->json, w->r->axes[axis].name,
-                                point->levels[axis] == RECOMMEND_NONE
-                                    ? NULL
-                                    : w->r->axes[axis].levels[point->levels[axis]].text);
+    for (uint32_t axis = 0; axis < w->r->survey->n_axes; axis++) {
+        results_json_put_string(
+            &w->json, w->r->survey->axes[axis].name,
+            point->source->values[axis] == SURVEY_NONE ? NULL : point->source->settings[axis].text);
     }
     results_json_end_object(&w->json);
 }
@@ -82,16 +81,17 @@ static void put_point(struct writer *w, uint32_t index)
     const struct recommend_point *point = &w->r->points[index];
 
     results_json_put_string(&w->json, "point", point->label);
-    results_json_put_i64(&w->json, "point_id", point->id);
-    results_json_put_string(&w->json, "profile", point->profile);
-    results_json_put_string(&w->json, "command", point->command[0] != '\0' ? point->command : NULL);
+    results_json_put_i64(&w->json, "point_id", point->source->id);
+    results_json_put_string(&w->json, "profile", point->source->profile);
+    results_json_put_string(&w->json, "command",
+                            point->source->command[0] != '\0' ? point->source->command : NULL);
     put_levels(w, point);
-    results_json_put_u64(&w->json, "runs", point->n_runs);
-    results_json_put_u64(&w->json, "unfinished", point->n_unfinished);
+    results_json_put_u64(&w->json, "runs", point->source->n_runs);
+    results_json_put_u64(&w->json, "unfinished", point->source->outcomes.bad);
     results_json_put_string(&w->json, "flagged",
                             point->source->flagged != NULL ? point->source->flagged->name : NULL);
     results_outcomes_json(&point->source->outcomes, &w->json);
-    results_json_put_u64(&w->json, "failed_over", point->n_failed_over);
+    results_json_put_u64(&w->json, "failed_over", point->source->n_failover);
     put_value(w, "mean", q->goal.unit, point->goal.value);
     put_interval(w, "", q->goal.unit, &point->goal.interval);
     put_value(w, "mean_failover", q->goal.unit, point->goal_hit.value);
@@ -159,7 +159,7 @@ static void put_neighbours(struct writer *w)
         const struct recommend_neighbour *n = &w->r->neighbours[i];
 
         results_json_object(&w->json);
-        results_json_put_string(&w->json, "axis", w->r->axes[n->axis].name);
+        results_json_put_string(&w->json, "axis", w->r->survey->axes[n->axis].name);
         put_point(w, n->point);
         put_difference(w, &n->goal);
         results_json_end_object(&w->json);
@@ -177,18 +177,18 @@ static void put_effects(struct writer *w)
         const struct results_effect *e = &r->effects.effects[i];
 
         results_json_object(&w->json);
-        results_json_put_string(&w->json, "axis", r->axes[e->a].name);
+        results_json_put_string(&w->json, "axis", r->survey->axes[e->a].name);
         results_json_put_string(&w->json, "with",
-                                e->b == RESULTS_NO_FACTOR ? NULL : r->axes[e->b].name);
+                                e->b == RESULTS_NO_FACTOR ? NULL : r->survey->axes[e->b].name);
         results_json_put_u64(&w->json, "df", e->df);
         results_json_put_rounded(&w->json, "share_ppm", 1e6 * e->share);
         results_json_put_rounded(&w->json, "f_milli", 1e3 * e->f);
         results_json_put_rounded(&w->json, "p_ppm", 1e6 * e->p);
         results_json_end_object(&w->json);
     }
-    for (uint32_t axis = 0; r->indices != NULL && axis < r->n_axes; axis++) {
+    for (uint32_t axis = 0; r->indices != NULL && axis < r->survey->n_axes; axis++) {
         results_json_object(&w->json);
-        results_json_put_string(&w->json, "axis", r->axes[axis].name);
+        results_json_put_string(&w->json, "axis", r->survey->axes[axis].name);
         results_json_put_rounded(&w->json, "first_ppm", 1e6 * r->indices[axis].first);
         results_json_put_rounded(&w->json, "total_ppm", 1e6 * r->indices[axis].total);
         results_json_end_object(&w->json);
@@ -198,6 +198,7 @@ static void put_effects(struct writer *w)
 
 static void put_causes(struct writer *w)
 {
+    const struct survey_point *answer = w->r->points[recommend_answer(w->r)].source;
     char remedy[HAZARD_TEXT_SIZE];
 
     results_json_key(&w->json, "lost_work_by_cause");
@@ -211,7 +212,7 @@ static void put_causes(struct writer *w)
         results_json_end_object(&w->json);
     }
     results_json_end_array(&w->json);
-    results_json_put_rounded(&w->json, "outage_mean_ns", w->r->outage);
+    results_json_put_rounded(&w->json, "outage_mean_ns", answer->all[SURVEY_OUTAGE].mean);
     results_json_key(&w->json, "outage_phases_mean_ns");
     results_json_object(&w->json);
     for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
@@ -222,10 +223,12 @@ static void put_causes(struct writer *w)
 
 static void put_findings(struct writer *w)
 {
+    const struct survey_point *answer = w->r->points[recommend_answer(w->r)].source;
+
     results_json_key(&w->json, "findings");
     results_json_array(&w->json);
-    for (uint32_t i = 0; i < w->r->n_findings; i++) {
-        const struct results_violation *f = &w->r->findings[i];
+    for (uint32_t i = 0; i < answer->n_violations; i++) {
+        const struct results_violation *f = &answer->violations[i];
 
         results_json_object(&w->json);
         results_json_put_string(&w->json, "invariant", f->invariant);
@@ -265,7 +268,7 @@ static void put_conditions(struct writer *w)
     results_json_put_u64(&w->json, "points_without_runs", r->n_without_runs);
     results_json_put_u64(&w->json, "seeds", r->n_seeds);
     results_json_put_bool(&w->json, "paired", r->common);
-    results_json_put_string(&w->json, "recoup", r->versions);
+    results_json_put_string(&w->json, "recoup", r->survey->versions);
     results_json_put_string(&w->json, "resolved_scenario", r->scenario);
 }
 

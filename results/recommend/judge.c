@@ -14,27 +14,11 @@
 #include "results/statistics/warnings.h"
 #include "sim/assert.h"
 
-static int64_t value_of(const struct recommend_run *run, uint32_t bound)
-{
-    return bound == RECOMMEND_NONE ? run->goal : run->bounds[bound];
-}
-
-static bool sample_point(const struct recommend_point *point, uint32_t bound,
+static void sample_point(const struct recommend_point *point, const int64_t *values,
                          struct results_sample *sample)
 {
-    int64_t *values = malloc((point->n_runs + 1) * sizeof(*values));
-    bool ok = values != NULL;
-
-    memset(sample, 0, sizeof(*sample));
-    for (uint32_t i = 0; ok && i < point->n_runs; i++) {
-        values[i] = value_of(&point->runs[i], bound);
-    }
-    if (ok) {
-        results_sample_init(sample, values, point->n_runs);
-    }
+    results_sample_init(sample, values, point->source->n_runs);
     sample->positions = point->positions;
-    free(values);
-    return ok;
 }
 
 static void measure(const struct results_sample *sample, const struct recommend_bound *bound,
@@ -65,13 +49,13 @@ static void measure(const struct results_sample *sample, const struct recommend_
 static bool measure_hit(struct recommend_point *point)
 {
     struct results_sample sample = {0};
-    int64_t *values = malloc((point->n_runs + 1) * sizeof(*values));
+    int64_t *values = malloc((point->source->n_runs + 1) * sizeof(*values));
     size_t n = 0;
     bool ok = values != NULL;
 
-    for (uint32_t i = 0; ok && i < point->n_runs; i++) {
-        if (point->runs[i].failed_over) {
-            values[n++] = point->runs[i].goal;
+    for (uint32_t i = 0; ok && i < point->source->n_runs; i++) {
+        if (point->source->runs[i].failovers > 0) {
+            values[n++] = point->goal_values[i];
         }
     }
     if (ok) {
@@ -85,29 +69,24 @@ static bool measure_hit(struct recommend_point *point)
 
 static bool measure_point(const struct recommend_question *q, struct recommend_point *point)
 {
+    const struct survey_point *source = point->source;
     struct results_sample sample;
-    bool ok = sample_point(point, RECOMMEND_NONE, &sample);
 
-    if (ok) {
-        measure(&sample, NULL, &point->goal);
-        point->warnings = results_sample_warnings(&sample);
-        point->warnings |= point->n_failed_over == 0 ? RESULTS_WARNING_NO_FAILURE : 0;
-    }
+    sample_point(point, point->goal_values, &sample);
+    measure(&sample, NULL, &point->goal);
+    point->warnings = results_sample_warnings(&sample);
     results_sample_release(&sample);
-    for (uint32_t i = 0; i < point->n_runs; i++) {
-        point->warnings |= point->runs[i].censored ? RESULTS_WARNING_CENSORED : 0;
-    }
-    ok = ok && measure_hit(point);
-    point->meets = point->n_unfinished == 0;
-    for (uint32_t b = 0; ok && b < q->n_bounds; b++) {
-        ok = sample_point(point, b, &sample);
-        if (ok) {
-            measure(&sample, &q->bounds[b], &point->bounds[b]);
-            point->meets = point->meets && point->bounds[b].meets;
-        }
+    point->warnings |= source->n_failover == 0 ? RESULTS_WARNING_NO_FAILURE : 0;
+    point->warnings |=
+        source->outcomes.counts[MODEL_OUTCOME_HUNG] > 0 ? RESULTS_WARNING_CENSORED : 0;
+    point->meets = source->outcomes.bad == 0;
+    for (uint32_t b = 0; b < q->n_bounds; b++) {
+        sample_point(point, point->bound_values[b], &sample);
+        measure(&sample, &q->bounds[b], &point->bounds[b]);
+        point->meets = point->meets && point->bounds[b].meets;
         results_sample_release(&sample);
     }
-    return ok;
+    return measure_hit(point);
 }
 
 // By how much of its limits a point misses: the worst bound counts.
@@ -222,7 +201,7 @@ static bool keep_current_values(struct recommendation *r)
             continue;
         }
         if (survey_flag_point(r->survey, point->source) != SQLITE_OK ||
-            !recommend_compare(r, best, i, RECOMMEND_NONE, &difference)) {
+            !recommend_compare(r, best, i, &difference)) {
             return false;
         }
         // One run gives no interval, and so no evidence that the gain is not real.
@@ -252,7 +231,7 @@ bool recommend_judge(struct recommendation *r)
         return false;
     }
     return r->runner_up == RECOMMEND_NONE ||
-           recommend_compare(r, r->runner_up, r->best, RECOMMEND_NONE, &r->runner_up_difference);
+           recommend_compare(r, r->runner_up, r->best, &r->runner_up_difference);
 }
 
 // A flagged point competes only if the answer is flagged, too.
@@ -284,18 +263,18 @@ uint32_t recommend_answer(const struct recommendation *r)
 
 // Both lists are sorted by seed.
 static size_t pair_up(const struct recommend_point *a, const struct recommend_point *b,
-                      uint32_t bound, int64_t *left, int64_t *right)
+                      int64_t *left, int64_t *right)
 {
     size_t n = 0;
     uint32_t j = 0;
 
-    for (uint32_t i = 0; i < a->n_runs; i++) {
-        while (j < b->n_runs && b->runs[j].seed < a->runs[i].seed) {
+    for (uint32_t i = 0; i < a->source->n_runs; i++) {
+        while (j < b->source->n_runs && b->seeds[j] < a->seeds[i]) {
             j++;
         }
-        if (j < b->n_runs && b->runs[j].seed == a->runs[i].seed) {
-            left[n] = value_of(&a->runs[i], bound);
-            right[n++] = value_of(&b->runs[j++], bound);
+        if (j < b->source->n_runs && b->seeds[j] == a->seeds[i]) {
+            left[n] = a->goal_values[i];
+            right[n++] = b->goal_values[j++];
         }
     }
     return n;
@@ -323,18 +302,12 @@ static void compare_paired(const int64_t *left, const int64_t *right, const uint
 
 // Two samples without common seeds: Welch's interval.
 static void compare_independent(const struct recommend_point *a, const struct recommend_point *b,
-                                uint32_t bound, int64_t *left, int64_t *right,
                                 struct recommend_difference *d)
 {
     struct results_difference difference;
 
-    for (uint32_t i = 0; i < a->n_runs; i++) {
-        left[i] = value_of(&a->runs[i], bound);
-    }
-    for (uint32_t i = 0; i < b->n_runs; i++) {
-        right[i] = value_of(&b->runs[i], bound);
-    }
-    results_difference_of_samples(right, b->n_runs, left, a->n_runs, &difference);
+    results_difference_of_samples(b->goal_values, b->source->n_runs, a->goal_values,
+                                  a->source->n_runs, &difference);
     d->mean = difference.mean;
     d->t = difference.interval;
     d->clear = difference.clear;
@@ -346,12 +319,12 @@ static bool excludes_zero(const struct results_interval *interval)
 }
 
 bool recommend_compare(const struct recommendation *r, uint32_t point, uint32_t other,
-                       uint32_t bound, struct recommend_difference *d)
+                       struct recommend_difference *d)
 {
     const struct recommend_point *a = &r->points[point];
     const struct recommend_point *b = &r->points[other];
-    int64_t *left = malloc((a->n_runs + 1) * sizeof(*left));
-    int64_t *right = malloc((b->n_runs + 1) * sizeof(*right));
+    int64_t *left = malloc((a->source->n_runs + 1) * sizeof(*left));
+    int64_t *right = malloc((b->source->n_runs + 1) * sizeof(*right));
     bool ok = left != NULL && right != NULL;
 
     memset(d, 0, sizeof(*d));
@@ -359,12 +332,12 @@ bool recommend_compare(const struct recommendation *r, uint32_t point, uint32_t 
     d->t = d->bootstrap;
     d->wilcoxon = d->runs_independent = RESULTS_UNKNOWN;
     if (ok) {
-        size_t n = r->common ? pair_up(a, b, bound, left, right) : 0;
+        size_t n = r->common ? pair_up(a, b, left, right) : 0;
 
         if (n > 0) {
-            compare_paired(left, right, n == a->n_runs ? a->positions : NULL, n, d);
+            compare_paired(left, right, n == a->source->n_runs ? a->positions : NULL, n, d);
         } else {
-            compare_independent(a, b, bound, left, right, d);
+            compare_independent(a, b, d);
         }
     }
     d->certain = excludes_zero(&d->t) && (isnan(d->bootstrap.low) || excludes_zero(&d->bootstrap));
@@ -383,15 +356,15 @@ struct resampling {
 };
 
 static double weighted_mean(const struct recommend_point *point, const uint32_t *weights,
-                            uint32_t bound, uint64_t *total)
+                            const int64_t *values, uint64_t *total)
 {
     double sum = 0.0;
     uint64_t n = 0;
 
-    for (uint32_t i = 0; i < point->n_runs; i++) {
-        uint32_t weight = weights[point->runs[i].seed];
+    for (uint32_t i = 0; i < point->source->n_runs; i++) {
+        uint32_t weight = weights[point->seeds[i]];
 
-        sum += weight * (double)value_of(&point->runs[i], bound);
+        sum += weight * (double)values[i];
         n += weight;
     }
     *total = n;
@@ -400,7 +373,7 @@ static double weighted_mean(const struct recommend_point *point, const uint32_t 
 
 // As gsl_stats_quantile_from_sorted_data over the values, each as often as its weight.
 static double weighted_quantile(const struct recommend_point *point, const uint32_t *order,
-                                const uint32_t *weights, uint32_t bound, double share,
+                                const uint32_t *weights, const int64_t *values, double share,
                                 uint64_t total)
 {
     double position = share * (double)(total - 1);
@@ -410,16 +383,16 @@ static double weighted_quantile(const struct recommend_point *point, const uint3
     uint64_t seen = 0;
     bool found = false;
 
-    for (uint32_t i = 0; i < point->n_runs; i++) {
-        const struct recommend_run *run = &point->runs[order[i]];
+    for (uint32_t i = 0; i < point->source->n_runs; i++) {
+        double value = (double)values[order[i]];
 
-        seen += weights[run->seed];
+        seen += weights[point->seeds[order[i]]];
         if (!found && seen > left) {
-            low = (double)value_of(run, bound);
+            low = value;
             found = true;
         }
         if (seen > left + 1 || (found && seen == total)) {
-            return (1.0 - fraction) * low + fraction * (double)value_of(run, bound);
+            return (1.0 - fraction) * low + fraction * value;
         }
     }
     return low;
@@ -428,20 +401,22 @@ static double weighted_quantile(const struct recommend_point *point, const uint3
 static bool meets(const struct recommend_question *q, const struct recommend_point *point,
                   const struct resampling *s, uint32_t offset)
 {
-    for (uint32_t i = 0; point->n_unfinished > 0 && i < point->n_runs; i++) {
-        if (!point->runs[i].finished && s->weights[point->runs[i].seed] > 0) {
+    for (uint32_t i = 0; point->source->outcomes.bad > 0 && i < point->source->n_runs; i++) {
+        if (point->source->runs[i].outcome != MODEL_OUTCOME_FINISHED &&
+            s->weights[point->seeds[i]] > 0) {
             return false;
         }
     }
     for (uint32_t b = 0; b < q->n_bounds; b++) {
         const struct recommend_bound *bound = &q->bounds[b];
         uint64_t total;
-        double value = weighted_mean(point, s->weights, b, &total);
+        double value = weighted_mean(point, s->weights, point->bound_values[b], &total);
 
         if (total > 0 && bound->statistic != RECOMMEND_MEAN) {
             double share = bound->statistic == RECOMMEND_MAX ? 1.0 : bound->share;
 
-            value = weighted_quantile(point, &s->orders[b][offset], s->weights, b, share, total);
+            value = weighted_quantile(point, &s->orders[b][offset], s->weights,
+                                      point->bound_values[b], share, total);
         }
         if (!(value <= (double)bound->limit)) {
             return false;
@@ -458,7 +433,7 @@ static void judge_resample(struct recommendation *r, const struct resampling *s)
     for (uint32_t i = 0; i < r->n_points; i++) {
         struct recommend_point *point = &r->points[i];
         uint64_t total;
-        double goal = weighted_mean(point, s->weights, RECOMMEND_NONE, &total);
+        double goal = weighted_mean(point, s->weights, point->goal_values, &total);
 
         s->goals[i] = RESULTS_UNKNOWN;
         if (total > 0 && meets(r->question, point, s, s->offsets[i])) {
@@ -474,24 +449,16 @@ static void judge_resample(struct recommendation *r, const struct resampling *s)
     r->none_met += any ? 0 : 1;
 }
 
-static bool sort_runs(struct recommendation *r, uint32_t bound, const uint32_t *offsets,
+static void sort_runs(struct recommendation *r, uint32_t bound, const uint32_t *offsets,
                       uint32_t *order)
 {
     for (uint32_t i = 0; i < r->n_points; i++) {
-        const struct recommend_point *point = &r->points[i];
-        uint32_t *runs = &order[offsets[i]];
         struct results_sample sample;
-        bool ok = sample_point(point, bound, &sample);
 
-        if (ok) {
-            results_sample_order(&sample, runs);
-        }
+        sample_point(&r->points[i], r->points[i].bound_values[bound], &sample);
+        results_sample_order(&sample, &order[offsets[i]]);
         results_sample_release(&sample);
-        if (!ok) {
-            return false;
-        }
     }
-    return true;
 }
 
 static bool prepare(struct recommendation *r, struct resampling *s)
@@ -508,13 +475,14 @@ static bool prepare(struct recommendation *r, struct resampling *s)
     }
     for (uint32_t i = 0; i < r->n_points; i++) {
         s->offsets[i] = n;
-        n += r->points[i].n_runs;
+        n += r->points[i].source->n_runs;
     }
     for (uint32_t b = 0; b < q->n_bounds; b++) {
         s->orders[b] = recommend_alloc(r, n, sizeof(*s->orders[b]));
-        if (s->orders[b] == NULL || !sort_runs(r, b, s->offsets, s->orders[b])) {
+        if (s->orders[b] == NULL) {
             return false;
         }
+        sort_runs(r, b, s->offsets, s->orders[b]);
     }
     return true;
 }

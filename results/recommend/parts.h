@@ -6,8 +6,8 @@
 
 #include "results/recommend/recommend.h"
 
-// Selects the points that the question covers, with their axes and the values of the goal and the
-// bounds in each run. Sets `missing` if a metric was not measured. Returns a SQLite code.
+// Selects the points that the question covers, with the values of the goal and the bounds in each
+// run. Sets `missing` if a metric was not measured. Returns a SQLite code.
 int recommend_select(struct recommendation *r);
 // Causes of lost work, phases of the outage and the scenario of a point. A SQLite code.
 int recommend_read_point(struct recommendation *r, uint32_t point);
@@ -17,10 +17,9 @@ void *recommend_alloc(struct recommendation *r, size_t count, size_t size);
 
 // Measures every point and finds the best, the nearest and the runner-up. False: out of memory.
 bool recommend_judge(struct recommendation *r);
-// The difference of two points; `bound` is RECOMMEND_NONE for the goal, else the metric of that
-// bound (its mean). False: out of memory.
+// The difference of two points in the goal. False: out of memory.
 bool recommend_compare(const struct recommendation *r, uint32_t point, uint32_t other,
-                       uint32_t bound, struct recommend_difference *difference);
+                       struct recommend_difference *difference);
 // Counts in how many resamples each point meets and is the best. False: out of memory.
 bool recommend_resample(struct recommendation *r);
 // The points that differ from the answer in one axis. False: out of memory.
@@ -38,9 +37,6 @@ int recommend_read_origin(const struct survey *survey, const char *path,
 int recommend_read_plan(const struct survey *survey, const struct hazard_context *context,
                         struct sim_arena *arena, struct hazard_report *plan);
 
-// The point that differs from `point` only by having `level` on `axis`; RECOMMEND_NONE.
-uint32_t recommend_point_at(const struct recommendation *r, uint32_t point, uint32_t axis,
-                            uint32_t level);
 // The answer: the best point, or the nearest where none meets.
 uint32_t recommend_answer(const struct recommendation *r);
 // How many other points keep the bounds and have the very same mean as the best.

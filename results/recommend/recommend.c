@@ -29,7 +29,7 @@ static int find_settings(struct recommendation *r)
     code = survey_review_init(&r->review, r->survey, r->points[recommend_answer(r)].source);
     code = code == SQLITE_OK ? tradeoff_find(&r->tradeoff, r->survey) : code;
     if (code != SQLITE_OK || r->best == RECOMMEND_NONE ||
-        strcmp(r->points[r->best].profile, "hardened") == 0) {
+        strcmp(r->points[r->best].source->profile, "hardened") == 0) {
         return code;
     }
     const struct tradeoff chosen = {.survey = r->survey,
@@ -47,14 +47,14 @@ static bool check_answerable(struct recommendation *r)
 
     if (r->n_points == 0) {
         results_text_format(&database->message, "%s: the sweep '%s' has no runs of the profile %s",
-                            database->path, r->sweep, r->question->profile);
+                            database->path, r->survey->name, r->question->profile);
         return false;
     }
     if (r->missing != NULL) {
         results_text_format(&database->message,
                             "%s: %s was not computed for the runs of '%s'; add `measure: [delay]` "
                             "to the sweep and run it again",
-                            database->path, r->missing->name, r->sweep);
+                            database->path, r->missing->name, r->survey->name);
     }
     return r->missing == NULL;
 }

@@ -67,33 +67,20 @@ bool recommend_parse_goal(const char *text, struct recommend_goal *goal,
 
 // --- what there is (candidates.c) ----------------------------------------------------------------
 
-struct recommend_run {
-    uint32_t seed; // index into the seeds of the sweep
-    bool finished; // FINISHED; else it keeps to no bound
-    bool censored; // TIMEOUT
-    bool failed_over;
-    int64_t goal; // nano-USD where it is a price
-    int64_t bounds[RECOMMEND_BOUNDS_MAX];
-};
-
 struct recommend_measured { // one number over the runs of a point
     double value;
     struct results_interval interval; // 95 %
     bool meets;                       // of a bound
 };
 
+// What the question adds to a point of the survey. The arrays follow the order of its runs.
 struct recommend_point {
     const struct survey_point *source;
-    int64_t id;
-    const char *label; // never empty
-    const char *profile;
-    const char *command;        // repeats it: "run a.yaml --set ..."; "" where it is not known
-    const uint32_t *levels;     // of each axis; RECOMMEND_NONE: none
-    struct recommend_run *runs; // by seed
-    const uint32_t *positions;  // of these runs, as in struct results_sample
-    uint32_t n_runs;
-    uint32_t n_unfinished;
-    uint32_t n_failed_over;
+    const char *label;                           // never empty
+    int64_t *goal_values;                        // nano-USD where it is a price
+    int64_t *bound_values[RECOMMEND_BOUNDS_MAX]; // of each bound's metric
+    uint32_t *seeds;                             // indices into the seeds of the recommendation
+    uint32_t *positions;                         // as in struct results_sample
     struct recommend_measured goal;
     struct recommend_measured goal_hit; // over the runs that a failure hit; NAN without any
     struct recommend_measured bounds[RECOMMEND_BOUNDS_MAX];
@@ -103,17 +90,7 @@ struct recommend_point {
     uint32_t kept;     // resamples in which it meets
 };
 
-struct recommend_axis {
-    const char *name;
-    const char *path;
-    bool numeric;
-    bool sampled; // every point has another value: a Sobol sample, say
-    const char *unit;
-    uint32_t n_levels;
-    struct survey_setting *levels; // ascending where they are numbers
-};
-
-struct recommend_difference { // point less the best, in the goal or a bound's metric
+struct recommend_difference { // point less the best, in the goal
     uint64_t n;               // pairs; 0: the points share no seeds
     double mean;
     struct results_interval t;
@@ -141,17 +118,12 @@ struct recommendation {
     const struct survey *survey;               // `opened`, or borrowed
     const struct scenario_metric *missing;     // asked for, but not measured
     const struct recommend_question *question; // borrowed
-    const char *sweep;
-    const char *about;
-    bool common; // points share seeds: differences are paired
-    uint32_t n_axes;
-    struct recommend_axis *axes;
+    bool common;                               // points share seeds: differences are paired
     uint32_t n_points; // with runs
     struct recommend_point *points;
     uint32_t n_without_runs; // points left out
     uint32_t n_seeds;
     const int64_t *seeds;
-    const char *versions; // of recoup, joined by ", "
     const char *scenario; // canonical text of the answer's point
     // The answer.
     uint32_t best;      // RECOMMEND_NONE: no point meets what is asked
@@ -171,10 +143,7 @@ struct recommendation {
     struct results_sensitivity *indices; // of each axis of a sample; else NULL
     struct recommend_cause causes[MODEL_CAUSE_COUNT]; // of the answer's point, most first
     uint32_t n_causes;
-    uint32_t n_findings;
-    const struct results_violation *findings; // of the answer's point, most runs first
     double phases[MODEL_PHASE_COUNT]; // mean ns per run of the answer's point
-    double outage;
 };
 
 enum recommend_status {

@@ -135,7 +135,7 @@ static void tell_asked(struct teller *t)
 {
     char limit[RESULTS_UNITS_SIZE + 2];
 
-    say(t, "Sweep", RESULTS_PLAIN, "%s", t->r->sweep);
+    say(t, "Sweep", RESULTS_PLAIN, "%s", t->r->survey->name);
     for (uint32_t b = 0; b < t->q->n_bounds; b++) {
         const struct recommend_bound *bound = &t->q->bounds[b];
 
@@ -158,13 +158,13 @@ static void tell_point(struct teller *t, uint32_t index)
 
     results_text_init(&summary);
     survey_describe(point->source, &t->page.style, &summary);
-    say(t, "", point->n_unfinished > 0 ? RESULTS_RED : RESULTS_PLAIN, "%s",
+    say(t, "", point->source->outcomes.bad > 0 ? RESULTS_RED : RESULTS_PLAIN, "%s",
         results_text_string(&summary));
     results_text_release(&summary);
     say(t, "", RESULTS_PLAIN, "%s: %s (%s), %" PRIu32 " %s", t->q->goal.text,
         amount(value, goal_unit(t), point->goal.value, false),
-        interval(&span, goal_unit(t), &point->goal.interval, false), point->n_runs,
-        point->n_runs == 1 ? "run" : "runs");
+        interval(&span, goal_unit(t), &point->goal.interval, false), point->source->n_runs,
+        point->source->n_runs == 1 ? "run" : "runs");
     for (uint32_t b = 0; b < t->q->n_bounds; b++) {
         const struct recommend_bound *bound = &t->q->bounds[b];
         const char *unit = metric_unit(bound->metric);
@@ -176,21 +176,21 @@ static void tell_point(struct teller *t, uint32_t index)
             amount(limit, unit, (double)bound->limit, false));
     }
     say(t, "", RESULTS_PLAIN, "The JobManager failed in %" PRIu32 " of %" PRIu32 " runs.",
-        point->n_failed_over, point->n_runs);
-    if (point->n_failed_over > 0 && point->n_failed_over < point->n_runs) {
+        point->source->n_failover, point->source->n_runs);
+    if (point->source->n_failover > 0 && point->source->n_failover < point->source->n_runs) {
         say(t, "", RESULTS_PLAIN, "Mean of those runs: %s (%s)",
             amount(value, goal_unit(t), point->goal_hit.value, false),
             interval(&span, goal_unit(t), &point->goal_hit.interval, false));
     }
-    if (point->command[0] != '\0' && t->page.style.verbose) {
+    if (point->source->command[0] != '\0' && t->page.style.verbose) {
         results_page_left(&t->page, "Reproduce", INDENT);
-        results_text_format(t->page.text, "recoup %s\n", point->command);
+        results_text_format(t->page.text, "recoup %s\n", point->source->command);
     }
     if (point->source->is_stopped) {
         say(t, "Warning", RESULTS_YELLOW,
             "The sweep stopped this point after %" PRIu32 " runs. To run it in full, list its "
             "values with recoup sweep --vary.",
-            point->n_runs);
+            point->source->n_runs);
     }
     results_text_init(&summary);
     survey_describe_flags(t->r->survey, point->source, &summary);
@@ -291,6 +291,7 @@ static double share_of(double part, double whole)
 static void tell_binding(struct teller *t)
 {
     const struct recommendation *r = t->r;
+    double outage_ns = r->points[recommend_answer(r)].source->all[SURVEY_OUTAGE].mean;
     double lost = 0.0;
     uint32_t longest = 0;
 
@@ -310,11 +311,11 @@ static void tell_binding(struct teller *t)
     for (uint32_t p = 1; p < MODEL_PHASE_COUNT; p++) {
         longest = r->phases[p] > r->phases[longest] ? p : longest;
     }
-    if (r->outage > 0.0) {
+    if (outage_ns > 0.0) {
         char outage[RESULTS_UNITS_SIZE];
 
         say(t, "Outage", RESULTS_PLAIN, "%s per run, of which %.0f%% is %s",
-            results_duration(outage, (int64_t)r->outage), share_of(r->phases[longest], r->outage),
+            results_duration(outage, (int64_t)outage_ns), share_of(r->phases[longest], outage_ns),
             results_report_phase((enum model_phase)longest));
     }
 }
@@ -346,16 +347,16 @@ static void tell_neighbours(struct teller *t)
     for (uint32_t i = 0; i < r->n_neighbours && i < NEIGHBOURS_MAX; i++) {
         const struct recommend_neighbour *n = &r->neighbours[i];
         const struct recommend_point *point = &r->points[n->point];
-        const char *text = r->axes[n->axis].levels[point->levels[n->axis]].text;
+        const char *text = point->source->settings[n->axis].text;
         size_t size = strlen(text);
-        const char *label = results_label_value(point->label, r->axes[n->axis].name, &size);
+        const char *label = results_label_value(point->label, r->survey->axes[n->axis].name, &size);
         char mean[RESULTS_UNITS_SIZE + 2];
         struct span span;
 
-        say(t, "", RESULTS_PLAIN, "%s=%.*s: %s (%s)%s", r->axes[n->axis].name, (int)size,
+        say(t, "", RESULTS_PLAIN, "%s=%.*s: %s (%s)%s", r->survey->axes[n->axis].name, (int)size,
             label != NULL ? label : text, amount(mean, goal_unit(t), n->goal.mean, true),
             interval(&span, goal_unit(t), &n->goal.t, true),
-            point->n_unfinished > 0          ? "; not every run finishes"
+            point->source->outcomes.bad > 0  ? "; not every run finishes"
             : !point->meets                  ? "; exceeds a bound"
             : point->source->flagged != NULL ? "; has a known issue"
                                              : "");
@@ -369,9 +370,9 @@ static void tell_neighbours(struct teller *t)
 static void effect_name(const struct recommendation *r, const struct results_effect *effect,
                         char name[RECOMMEND_TEXT])
 {
-    (void)snprintf(name, RECOMMEND_TEXT, "%s%s%s", r->axes[effect->a].name,
+    (void)snprintf(name, RECOMMEND_TEXT, "%s%s%s", r->survey->axes[effect->a].name,
                    effect->b == RESULTS_NO_FACTOR ? "" : " with ",
-                   effect->b == RESULTS_NO_FACTOR ? "" : r->axes[effect->b].name);
+                   effect->b == RESULTS_NO_FACTOR ? "" : r->survey->axes[effect->b].name);
 }
 
 // The largest that has not been told yet; UINT32_MAX: none.
@@ -427,11 +428,11 @@ static void tell_effects(struct teller *t)
             "of variance.",
             r->n_points);
     }
-    for (uint32_t axis = 0; r->indices != NULL && axis < r->n_axes; axis++) {
+    for (uint32_t axis = 0; r->indices != NULL && axis < r->survey->n_axes; axis++) {
         if (axis == 0) {
             heading(t, "Influence on the objective (Sobol indices)");
         }
-        say(t, "", RESULTS_PLAIN, "%s: first-order %.2f, total %.2f", r->axes[axis].name,
+        say(t, "", RESULTS_PLAIN, "%s: first-order %.2f, total %.2f", r->survey->axes[axis].name,
             r->indices[axis].first, r->indices[axis].total);
     }
 }
@@ -489,15 +490,15 @@ static void tell_conditions(struct teller *t)
     say(t, "Job", RESULTS_PLAIN, "%" PRIu32 " %s, profile %s%s%s", stages,
         stages == 1 ? "stage" : "stages",
         profile[0] != '\0' ? profile + strlen("profile = ")
-                           : r->points[recommend_answer(r)].profile,
-        r->about[0] != '\0' ? "; " : "", r->about);
+                           : r->points[recommend_answer(r)].source->profile,
+        r->survey->about[0] != '\0' ? "; " : "", r->survey->about);
     say(t, "Seeds", RESULTS_PLAIN, "%" PRIu32 ", %" PRId64 " to %" PRId64 "%s", r->n_seeds,
         r->seeds[0], r->seeds[r->n_seeds - 1],
         r->n_points == 1 ? ""
         : r->common      ? ", shared by all points"
                          : ", different for each point");
     say(t, "Points", RESULTS_PLAIN, "%" PRIu32 " with runs%s; recoup %s", r->n_points,
-        r->n_without_runs > 0 ? ", others have none yet" : "", r->versions);
+        r->n_without_runs > 0 ? ", others have none yet" : "", r->survey->versions);
 }
 
 // A setting that is cheap because it loses data is not a good one, so the user must see it.
@@ -524,7 +525,7 @@ static void tell_warnings(struct teller *t)
                               ? results_quantile_runs_needed(bound->share, RESULTS_CONFIDENCE)
                               : 0;
 
-        if (answer->n_runs < needed) {
+        if (answer->source->n_runs < needed) {
             say(t, "Warning", RESULTS_YELLOW,
                 "At least %" PRIu64 " runs are needed for a confidence interval of %s. Add runs "
                 "(--runs, or `replications` in a sweep file).",
@@ -537,12 +538,12 @@ static void tell_warnings(struct teller *t)
                 results_warning_sentence((enum results_warning_id)id));
         }
     }
-    for (uint32_t i = 0; i < r->n_axes; i++) {
-        if (results_axis_is_given(r->axes[i].path)) {
+    for (uint32_t i = 0; i < r->survey->n_axes; i++) {
+        if (results_axis_is_given(r->survey->axes[i].path)) {
             say(t, "Warning", RESULTS_YELLOW,
                 "%s is a circumstance that you cannot choose. The result applies only to its most "
                 "favourable value.",
-                r->axes[i].name);
+                r->survey->axes[i].name);
         }
     }
     if (r->n_without_runs > 0) {
@@ -585,12 +586,12 @@ static void tell_options(struct teller *t)
     if (r->best == RECOMMEND_NONE) {
         return;
     }
-    if (strcmp(r->points[r->best].profile, "hardened") == 0) {
+    if (strcmp(r->points[r->best].source->profile, "hardened") == 0) {
         heading(t, "No configuration to paste");
         say(t, "", RESULTS_PLAIN,
             "This point uses the profile %s, which is not available in Flink. To select among "
             "Flink's settings, add --profile with your version, such as flink-1.20.",
-            r->points[r->best].profile);
+            r->points[r->best].source->profile);
         return;
     }
     for (uint32_t a = 0; a < r->survey->n_axes; a++) {

@@ -373,7 +373,7 @@ static void failing_early_wins_no_time(void **state)
          "UPDATE run SET state = 'FAILED', job_delay_ns = -70, job_makespan_ns = 30 WHERE"
          " point_id = 1 AND seed = 1",
          RECOMMEND_FOUND);
-    assert_i64(r.points[0].runs[0].goal, 30);
+    assert_i64(r.points[0].goal_values[0], 30);
     recommendation_release(&r);
 }
 
@@ -432,7 +432,7 @@ static void a_run_that_does_not_finish_disqualifies(void **state)
          " seed = 3",
          RECOMMEND_FOUND);
     assert_text(label_of(&r, r.best), "min-pause=0s, store=hdfs");
-    assert_u64(r.points[6].n_unfinished, 1);
+    assert_u64(r.points[6].source->outcomes.bad, 1);
     assert_false(r.points[6].meets);
     // One run of forty is left out of (1 - 1/40)^40 = 36 % of the resamples.
     assert_near((double)r.points[6].kept / RECOMMEND_RESAMPLES, 0.363, 0.04);
@@ -465,7 +465,7 @@ static void a_price_adds_up(void **state)
     find(&r, &question, "delay * 3.6 usd/h + io-event-store-bytes * 1 usd/gb", NULL, SEEDS, NULL,
          RECOMMEND_FOUND);
     assert_text(label_of(&r, r.best), "min-pause=0s, store=hdfs");
-    assert_near(r.points[r.best].runs[0].goal, 57e6 + (1000000 + 370000 + 1) * 1e9 / 0x1p30,
+    assert_near(r.points[r.best].goal_values[0], 57e6 + (1000000 + 370000 + 1) * 1e9 / 0x1p30,
                 1.0); // seed 1: luck 37
     recommendation_release(&r);
 }
@@ -637,7 +637,7 @@ static void findings_are_told(void **state)
            "INSERT INTO finding SELECT id, 0, 'R2', 'H19', 1, 1, '', NULL FROM run WHERE seed < 4;"
            "INSERT INTO finding SELECT id, 1, 'L1', NULL, 1, 1, '', NULL FROM run WHERE seed = 1");
     answer(&r, path, &question, RECOMMEND_FOUND);
-    assert_u64(r.n_findings, 2);
+    assert_u64(r.points[r.best].source->n_violations, 2);
     assert_told(&r, "TWICE in 3 of 4 runs");
     assert_told(&r, "run `recoup lint`");
     assert_told(&r, "invariant L1 is violated");
