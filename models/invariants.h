@@ -36,9 +36,10 @@ struct model_invariant_coverage {
 // The coverage of an id. NULL if runs check all of the invariant.
 const struct model_invariant_coverage *model_invariant_coverage(const char *id);
 
-// Whether the policies of a configuration permit a hazard ("H19").
+// Whether the policies of a configuration permit a hazard ("H19") with this root cause.
 struct model_config;
-bool model_hazard_active(const struct model_config *config, const char *hazard);
+bool model_hazard_permits(const struct model_config *config, const char *hazard,
+                          enum model_root_cause root);
 
 struct model_invariant_private;
 struct model_reference;

@@ -167,7 +167,8 @@ static bool is_removed_by_policy(const struct hazard_context *context, const str
 {
     char number[HAZARD_NUMBER_SIZE];
     return hazard->has_policy && context->scenario != NULL &&
-           !model_hazard_active(&context->scenario->config, hazard_first_number(hazard, number));
+           !model_hazard_permits(&context->scenario->config, hazard_first_number(hazard, number),
+                                 model_root_cause_named(hazard->name));
 }
 
 // Tests the condition, and completes the finding if it holds.

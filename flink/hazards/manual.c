@@ -59,6 +59,9 @@ static void print_bug_help(const struct hazard_bug *bug, struct results_page *pa
     results_text_format(page->text, "\n%-*s%s%s\n", (int)HELP_LABEL_COLUMNS, "Policy",
                         bug->policy != NULL ? "--set " : "",
                         bug->policy != NULL ? bug->policy : "No policy of hardened fixes it.");
+    if (bug->policy_limit != NULL) {
+        results_page_wrap(page, "", HELP_LABEL_COLUMNS, RESULTS_PLAIN, bug->policy_limit);
+    }
 }
 
 void hazard_print_help(const struct hazard *hazard, struct results_page *page)
@@ -120,7 +123,9 @@ static void print_bug(const struct hazard *hazard, const struct hazard_bug *bug,
         results_text_add(text, " Not simulated.");
     }
     if (bug->policy != NULL) {
-        results_text_format(text, " Policy: `--set %s`.\n", bug->policy);
+        results_text_format(text, " Policy: `--set %s`.%s%s\n", bug->policy,
+                            bug->policy_limit != NULL ? " " : "",
+                            bug->policy_limit != NULL ? bug->policy_limit : "");
     } else {
         results_text_add(text, " No policy.\n");
     }

@@ -81,7 +81,7 @@ static const struct known_issue *find_issue(const char *id)
     return &issues[number - 1];
 }
 
-bool model_hazard_active(const struct model_config *config, const char *hazard)
+static bool is_active(const struct model_config *config, const char *hazard)
 {
     int condition = find_issue(hazard)->condition;
 
@@ -106,15 +106,23 @@ bool model_hazard_active(const struct model_config *config, const char *hazard)
     }
 }
 
+bool model_hazard_permits(const struct model_config *config, const char *hazard,
+                          enum model_root_cause root)
+{
+    // No policy keeps the partitions of a worker that the master stops when it shuts down.
+    return is_active(config, hazard) || (find_issue(hazard)->condition == RETENTION_BY_CONNECTION &&
+                                         root == MODEL_ROOT_STOP && config->master.stops_workers);
+}
+
 bool invariants_hazard_active(const struct model_world *w, const char *hazard)
 {
-    return model_hazard_active(w->config, hazard);
+    return is_active(w->config, hazard);
 }
 
 struct invariant_blame invariant_blame_as(const struct model_world *w, const char *hazard,
                                           enum model_root_cause root)
 {
-    if (hazard == NULL || !model_hazard_active(w->config, hazard)) {
+    if (hazard == NULL || !model_hazard_permits(w->config, hazard, root)) {
         return (struct invariant_blame){0};
     }
     SIM_ASSERT(root != MODEL_ROOT_UNKNOWN);

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each bug in Flink is described completely, its scenario is minimal, and its policy fixes it."""
 import collections
+import itertools
 import json
 import os
 import pathlib
@@ -30,7 +31,7 @@ METHOD = r'[A-Z][\w.]+#[a-z]\w+'
 BUG = re.compile(
     rf'Bug {METHOD}(?:, {METHOD})* \(Flink \d+\.\d+\.\d+ to \d+\.\d+\.\d+\)\. [A-Z].+\. '
     r'Scenario (?:recoup run (bugs/\S+)|Recoup does not simulate this bug\.) '
-    r'Policy (?:--set (recoup\.\S+=\S+)|No policy of hardened fixes it\.)')
+    r'Policy (?:--set (recoup\.\S+=\S+)(?: It does not help .+\.)?|No policy of hardened fixes it\.)')
 Bug = collections.namedtuple('Bug', 'rule scenario policy')
 
 
@@ -109,6 +110,32 @@ class Bugs(unittest.TestCase):
                 run = json.loads(done.stdout)
                 self.assertEqual((done.returncode, run['job']['state'], run['findings']),
                                  (0, 'FINISHED', []))
+
+    def test_no_policy_reveals_a_bug_in_recoup_on_any_preset(self):
+        listed = json.loads(recoup('list', 'presets', '--format', 'json').stdout)
+        presets = sorted({value['preset'] for value in listed})
+        self.assertIn('yarn-zookeeper', presets)
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, 'scenario.yaml')
+            for bug, preset in itertools.product(filter(lambda bug: bug.policy, self.simulated),
+                                                 presets):
+                text = (FOLDER.parent / f'{bug.scenario}.yaml').read_text(encoding='utf-8')
+                if 'kubernetes' not in preset:  # only Kubernetes has this setting
+                    text = text.replace('ha: {old-address: replaced}\n', '')
+                path.write_text(text, encoding='utf-8')
+                with self.subTest(bug.scenario, preset=preset):
+                    done = recoup('run', str(path), '--set', bug.policy,
+                                  '--set', f'preset={preset}', '--runs', '10')
+                    self.assertIn(done.returncode, (0, 1), done.stdout + done.stderr)
+                    self.assertNotIn('bug in recoup', ' '.join(done.stdout.lower().split()))
+
+    def test_the_policy_of_stop_does_not_help_on_yarn(self):
+        self.assertIn('It does not help on YARN', self.paragraphs['STOP'][0])
+        for preset, rules in (('yarn-zookeeper', {'STOP'}), ('kubernetes', set())):
+            options = ('--set', 'recoup.worker.retention=by-job', '--set', f'preset={preset}',
+                       '--set', 'job.stages.reduce.duration=1 h')
+            self.assertEqual(reported_rules('bugs/stop', *options), rules)
+            self.assertEqual('STOP' in recoup('lint', 'bugs/stop', *options).stdout, bool(rules))
 
     def test_no_policy_fixes_the_other_scenarios(self):
         options = [word for policy in hardened_policies() for word in ('--set', policy)]
