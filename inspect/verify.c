@@ -402,7 +402,12 @@ static void settle(struct results_store_verification *out)
     }
     out->n_findings = left;
     for (uint32_t i = 0; i < left; i++) {
-        out->damages += out->findings[i].behind ? 0 : 1;
+        struct results_store_finding *f = &out->findings[i];
+
+        out->damages += f->behind ? 0 : 1;
+        // The library's reader decides whether a recovery fails.
+        f->is_skipped =
+            f->answer == RESULTS_STORE_REFUSE && out->opened.result != RECOUP__OPENED_FAILED;
     }
 }
 
@@ -518,6 +523,8 @@ static void finding_text(const struct results_store_finding *f, struct results_t
         results_text_add(text, "    no effect: a later master did not read this part\n");
     } else if (f->made_up) {
         results_text_add(text, "    no effect: a complete checkpoint follows\n");
+    } else if (f->is_skipped) {
+        results_text_add(text, "    no effect: a new master does not use this part\n");
     } else {
         results_text_format(text, "    %s: %s\n", results_store_answer_name(f->answer),
                             results_store_answer_sentence(f->answer));
@@ -561,7 +568,8 @@ static void finding_json(const struct results_store_finding *f, struct results_j
     results_json_put_string(json, "damage", results_store_damage_name(f->kind));
     results_json_put_string(json, "message", results_store_damage_sentence(f->kind));
     results_json_put_string(
-        json, "answer", f->behind || f->made_up ? "none" : results_store_answer_name(f->answer));
+        json, "answer",
+        f->behind || f->made_up || f->is_skipped ? "none" : results_store_answer_name(f->answer));
     results_json_put_bool(json, "counts", !f->behind);
     results_json_put_bool(json, "made_up", f->made_up);
     results_json_end_object(json);

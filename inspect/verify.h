@@ -23,6 +23,8 @@ struct results_store_finding {
     bool behind;
     // A complete checkpoint follows, which replaces everything before it.
     bool made_up;
+    // It would fail the recovery, but it lies among files without records, which the reader skips.
+    bool is_skipped;
 };
 
 struct results_store_verification {

@@ -589,6 +589,7 @@ static void reference_file_read(struct model_world *w, struct reference_log *sca
     }
     whole = reference_begin(&c);
     while (whole && !reference->failed && reference_next(&c)) {
+        scan->has_record = true;
         whole = reference_take(&c, scan, index);
         c.previous = c.type;
         c.at = whole ? c.frame_end : c.at;
@@ -653,7 +654,9 @@ void reference_read(struct model_world *w)
     for (uint32_t i = 0; i < scan.n && !reference->failed && w->error == 0; i++) {
         reference_file_read(w, &scan, i);
     }
-    if (scan.gap && reference_policy(w, RECOUP_POLICY_ON_GAP) != 0) {
+    bool is_no_log = !scan.has_record && reference_policy(w, RECOUP_POLICY_EMPTY) != 0 &&
+                     reference_policy(w, RECOUP_POLICY_FENCING) != 0;
+    if (scan.gap && reference_policy(w, RECOUP_POLICY_ON_GAP) != 0 && !is_no_log) {
         reference->failed = true;
     }
     if (w->invariants.on) {

@@ -36,6 +36,7 @@ struct reference_log { // being read
     uint32_t n;
     bool broken; // holes = prefix: nothing counts until something mends the log
     bool gap;    // a file is missing, and no checkpoint has made up for it
+    bool has_record; // complete, whether or not it counts
     bool in_checkpoint;
     uint64_t stream;   // epoch of the records read last
     uint64_t expected; // next number in it, 0: any

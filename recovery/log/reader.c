@@ -170,13 +170,22 @@ static void issue_read(struct recoup__store *store)
     store->reader.fed = false;
 }
 
+// Files without any record are what a master leaves that never began its log, and a power loss may
+// remove any of them. With fencing, the next master's INCARNATION record excludes them. Without it,
+// their gaps would make that master's log unreadable.
+static bool is_no_log(const struct recoup__store *store)
+{
+    return !store->reader.has_content && policy(store, RECOUP_POLICY_EMPTY) &&
+           policy(store, RECOUP_POLICY_FENCING) && !store->minds_every_gap;
+}
+
 // The result when the last file has been read.
 static void finish_files(struct recoup__store *store, int64_t now_ns)
 {
     struct recoup__reader *reader = &store->reader;
     bool any;
 
-    if (reader->gap && policy(store, RECOUP_POLICY_ON_GAP)) {
+    if (reader->gap && policy(store, RECOUP_POLICY_ON_GAP) && !is_no_log(store)) {
         fail(store, now_ns, RECOUP_EGAP);
         return;
     }
@@ -765,6 +774,7 @@ static int take_record(struct recoup__store *store, int64_t now_ns,
 
     RECOUP_ASSERT(frame->end > frame->offset);
     *again = false;
+    reader->has_content = true;
     if (kind == RECOUP__DAMAGE_NONE && reader->late && frame->type != RECOUP__RECORD_ENDED) {
         if (frame->type != RECOUP__RECORD_INCARNATION) {
             missing(store);  // an INCARNATION record alone is a master's first
@@ -892,6 +902,7 @@ static void vanished(struct recoup__store *store, int64_t now_ns)
 
     RECOUP_ASSERT(reader->phase >= RECOUP__READER_HEADS);
     if (reader->phase == RECOUP__READER_FILES) {
+        reader->has_content = true;
         missing(store);
         next_file(store, now_ns, reader->file + 1);
         return;
@@ -1135,6 +1146,7 @@ static void begin(struct recoup__store *store, int64_t now_ns)
     reader->late = false;
     reader->broken = false;
     reader->gap = false;
+    reader->has_content = false;
     reader->in_checkpoint = false;
     reader->cut = false;
     reader->torn_after = 0;

@@ -130,7 +130,8 @@ void recoup__store_destroy(struct recoup__store *store);  // accepts NULL
 
 // Behaves as the release that made a recording of this version. Up to 2, files are written in
 // format version 1 whatever the log holds. Up to 3, the name of a claim whose close failed is not
-// used again. Before the store is opened.
+// used again, and a gap fails the recovery even if no file holds a record. Before the store is
+// opened.
 void recoup__store_as_before(struct recoup__store *store, uint32_t recording_version);
 
 // After an error the buffer is flushed once more: see imitation.h. Before the store is opened.

@@ -83,6 +83,7 @@ struct recoup__reader {
     bool late;          // the first file of its epoch that is there is not number 0
     bool broken;        // prefix: the log so far does not lead to what is read now
     bool gap;           // a file is missing and no checkpoint has made up for it
+    bool has_content;   // a complete record was found, or a file vanished that may have held one
     bool in_checkpoint;
     bool cut;             // something is lost, and opened.kept_... says behind which record
     uint64_t torn_after;  // records that were read before the last place that is torn, plus 1
@@ -257,6 +258,7 @@ struct recoup__store {
     uint64_t epoch;
     uint32_t version;  // of the format that files are written in
     bool skips_failed_claim; // see recoup__store_as_before()
+    bool minds_every_gap;    // likewise
     bool first;      // the job never had another master
     int64_t now_ns;  // of the last call
     struct recoup__io io;

@@ -320,6 +320,32 @@ static void missing_files(void **state)
            "record, and the job hangs (recoup help FIRST-SECOND)\n");
 }
 
+// Gaps between empty files fail no recovery: alone, before a claim, or behind a good log.
+static void gaps_between_empty_files(void **state)
+{
+    (void)state;
+    for (int variant = 0; variant < 3; variant++) {
+        enum results_store_outcome outcome;
+        char folder[512];
+
+        store_folder(folder, "gaps");
+        store_save(folder, "events.0000000000000002.000001", "", 0);
+        store_save(folder, "events.0000000000000002.000003", "", 0);
+        if (variant == 1) {
+            store_save(folder, "events.0000000000000003.000000", "", 0);
+        } else if (variant == 2) {
+            two_finishes(true, 1, 0);
+            store_write(&writer, folder, 1, 0);
+        }
+        char *report = verify(folder, &outcome);
+        assert_non_null(strstr(report, "000002 at 0: missing: a file of the sequence is missing\n"
+                                       "    no effect: a new master does not use this part\n"));
+        assert_null(strstr(report, "the recovery fails"));
+        assert_non_null(strstr(report, variant == 2 ? "reads 3 records" : "nothing to recover"));
+        free(report);
+    }
+}
+
 // Another job's file among three of ours.
 static void foreign_files(void **state)
 {
@@ -562,9 +588,13 @@ int main(int argc, char **argv)
         cmocka_unit_test(intact_stores),
         cmocka_unit_test(padded_stores),
         cmocka_unit_test(each_damage_is_told_apart),
-        cmocka_unit_test(missing_files),       cmocka_unit_test(foreign_files),
-        cmocka_unit_test(behind_the_extent),   cmocka_unit_test(checkpoints_make_up),
-        cmocka_unit_test(json_says_the_same),  cmocka_unit_test(json_names_each_verdict),
+        cmocka_unit_test(missing_files),
+        cmocka_unit_test(gaps_between_empty_files),
+        cmocka_unit_test(foreign_files),
+        cmocka_unit_test(behind_the_extent),
+        cmocka_unit_test(checkpoints_make_up),
+        cmocka_unit_test(json_says_the_same),
+        cmocka_unit_test(json_names_each_verdict),
         cmocka_unit_test(intact_files_are_read_once),
     };
 

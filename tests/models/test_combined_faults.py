@@ -186,7 +186,12 @@ class CombinedFaults(unittest.TestCase):
         self.assertEqual(report["findings"], [])
 
     def test_power_loss_removes_abandoned_files(self):
-        report = run("power-loss-removes-abandoned-files", command="explain").stdout
+        result = self.result("power-loss-removes-abandoned-files")
+        self.assertEqual((result["job"]["state"], result["findings"]), ("FINISHED", []))
+
+    def test_empty_files_that_count_as_a_log_have_a_gap(self):
+        report = run("power-loss-removes-abandoned-files", "--set", "recoup.replay.empty=any-entry",
+                     command="explain").stdout
         self.assertIn("could not use the event log", " ".join(report.split()))
         self.assertNotIn("Invariant", report)
 

@@ -509,6 +509,34 @@ static void hardened_missing_file(void **state)
     host_destroy(host);
 }
 
+// Empty or torn files with a gap between them are no log, and the next log is readable.
+static void hardened_gap_without_records(void **state)
+{
+    const size_t sizes[] = {0, 5, HEADER + 3};
+
+    (void)state;
+    for (unsigned i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
+        struct host *host = hardened_log();
+
+        host_file(host, file_0)->size = 0;
+        host_file(host, file_1)->exists = false;
+        host_file(host, file_2)->size = sizes[i];
+        assert_int_equal(reopen(host)->result, RECOUP__OPENED_NOTHING);
+        assert_true(recoup__store_opened(host->store)->lost); // nobody knows what the file held
+        host_incarnation(host);
+        host_finish(host, 0, 0);
+        host_stop(host, false);
+        assert_int_equal(reopen(host)->result, RECOUP__OPENED_LOG);
+        assert_u64(host->n_records, 2);
+        host_destroy(host);
+    }
+    // One record behind the gap proves that there was a log.
+    struct host *host = hardened_log();
+    host_file(host, file_0)->size = 0;
+    host_file(host, file_1)->exists = false;
+    expect_failure(host, RECOUP__DAMAGE_MISSING, RECOUP_EGAP);
+}
+
 // A file cut short between two records can only be seen by the numbers.
 static void hardened_truncated_middle(void **state)
 {
@@ -778,6 +806,7 @@ static const struct CMUnitTest tests[] = {
     IN_BOTH_VERSIONS(hardened_header),
     IN_BOTH_VERSIONS(hardened_foreign),
     IN_BOTH_VERSIONS(hardened_missing_file),
+    IN_BOTH_VERSIONS(hardened_gap_without_records),
     IN_BOTH_VERSIONS(hardened_truncated_middle),
     IN_BOTH_VERSIONS(hardened_unknown_type),
     IN_BOTH_VERSIONS(hardened_empty),
