@@ -333,6 +333,14 @@ static void send_sigterm(struct model_world *w, uint32_t fault)
     end_node_workers(w, fault, MODEL_NONE);
 }
 
+// True for a kill of the master in the midst of the operation that it has under way.
+static bool tears(const struct model_fault *f, const struct model_storage_operation *operation)
+{
+    return f->kind == MODEL_FAULT_KILL && f->trigger == MODEL_TRIGGER_ON &&
+           f->moment == MODEL_MOMENT_MID && operation->busy && operation->op == f->op &&
+           operation->nth == f->nth;
+}
+
 static void strike_master(struct model_world *w, uint32_t fault)
 {
     const struct model_fault *f = fault_of(w, fault);
@@ -343,6 +351,8 @@ static void strike_master(struct model_world *w, uint32_t fault)
         return;
     }
     record(w, fault, RECOUP_NONE);
+    // Not when it is triggered, because another fault of that instant may end the master first.
+    w->storage.operation.torn = tears(f, &w->storage.operation);
     if (f->kind == MODEL_FAULT_RESTART) {
         election_restarts(w, f->lasts_ns);
     } else if (f->kind == MODEL_FAULT_FREEZE) {
@@ -597,14 +607,6 @@ static bool fails(const struct model_fault *f, uint64_t nth)
     return nth >= f->nth && (f->count == 0 || nth - f->nth < f->count);
 }
 
-// True for a kill of the master in the midst of an operation.
-static bool tears(const struct model_fault *f)
-{
-    SIM_ASSERT(f->trigger == MODEL_TRIGGER_ON);
-    return f->moment == MODEL_MOMENT_MID && f->kind == MODEL_FAULT_KILL &&
-           f->process == MODEL_PROCESS_MASTER;
-}
-
 struct model_op_fault faults_store_op(struct model_world *w, enum model_storage_op op)
 {
     struct model_op_fault result = {.nth = w->faults.op_count[op] + 1};
@@ -628,7 +630,6 @@ struct model_op_fault faults_store_op(struct model_world *w, enum model_storage_
             }
         } else if (f->nth == result.nth && f->moment != MODEL_MOMENT_AFTER) {
             trigger(w, i);
-            result.torn = result.torn || (tears(f) && !w->faults.asleep);
         }
     }
     SIM_ASSERT(result.nth > 0);
@@ -669,9 +670,6 @@ static void strike_owed(struct model_world *w, uint32_t fault)
     }
     w->faults.number = s->number;
     schedule(w, w->now_ns, fault, 0, NULL);
-    if (f->trigger == MODEL_TRIGGER_ON && tears(f)) {
-        w->storage.operation.torn = true;
-    }
 }
 
 // Arms all faults once more, as they were at the start, under the numbers taken then. The draws

@@ -88,7 +88,6 @@ void faults_progress(struct model_world *w, uint32_t stage, uint32_t finished,
 struct model_op_fault {
     uint64_t nth;  // of its kind in the run, from 1
     int error;     // RECOUP_E... code that it is to report, without any effect; 0: none
-    bool torn;     // a kill of the master strikes in its midst
 };
 struct model_op_fault faults_store_op(struct model_world *w, enum model_storage_op op);
 // The operation took effect: faults of moment after strike now, before its client learns of it.

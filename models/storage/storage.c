@@ -193,7 +193,6 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
     storage_count_requests(w, action, op, parts);
     s->serial++;
     *operation = (struct model_storage_operation){.busy = true,
-                                                  .torn = fault.torn,
                                                   .serial = s->serial,
                                                   .incarnation = incarnation,
                                                   .op = op,

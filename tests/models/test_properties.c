@@ -17,6 +17,7 @@
 
 #include "campaigns/fuzz/generate.h"
 #include "check.h"
+#include "models/observe.h"
 #include "scenarios/loader/scenario.h"
 #include "sim/random.h"
 
@@ -222,12 +223,12 @@ static void check_findings(const struct drawn *d, const struct model_test *t, st
 // What struck, summed up.
 struct struck {
     uint64_t masters, workers, store_errors;
-    uint64_t cut_off; // of the masters
+    uint64_t cut_off, paused; // of the masters
 };
 
 static struct struck what_struck(const struct model_test *t)
 {
-    struct struck all = {0, 0, 0, 0};
+    struct struck all = {0};
 
     for (uint32_t i = 0; i < t->result.n_fired; i++) {
         const struct model_fault *fault = &t->faults[i];
@@ -239,6 +240,8 @@ static struct struck what_struck(const struct model_test *t)
         else
             all.workers += times;
         all.cut_off += fault->kind == MODEL_FAULT_PARTITION ? times : 0;
+        if (fault->kind == MODEL_FAULT_FREEZE && fault->process == MODEL_PROCESS_MASTER)
+            all.paused += times;
         all.workers += times * fault->node_workers;
     }
     return all;
@@ -261,6 +264,8 @@ static bool is_explained(const struct model_test *t)
     struct struck all = what_struck(t);
     bool limited = c->restart.kind == MODEL_RESTART_NONE ||
                    c->restart.kind == MODEL_RESTART_FAILURE_RATE || c->restart.attempts == 1;
+    // A long pause of the master fails subtasks, as the loss of a worker does.
+    bool paused = all.paused > 0 && t->result.diagnosis.root == MODEL_ROOT_GC_PAUSE;
 
     switch (t->result.state) {
     case MODEL_JOB_FINISHED:
@@ -268,7 +273,8 @@ static bool is_explained(const struct model_test *t)
     case MODEL_JOB_FAILED: // no leader is elected, or the restart strategy gives up, as it also
                            // does when the log cannot be opened or read
         return (all.masters > 0 && c->ha.kind == MODEL_HA_NONE) ||
-               (limited && (all.workers > 0 || all.store_errors > 0 || waited_in_vain(t)));
+               (limited &&
+                (all.workers > 0 || all.store_errors > 0 || paused || waited_in_vain(t)));
     case MODEL_JOB_SUSPENDED: // the faults stop, and lost processes come back
     case MODEL_JOB_TIMEOUT:
     case MODEL_JOB_RUNNING:
@@ -471,11 +477,15 @@ static void scale_config(struct model_test *t)
 }
 
 // Time has whole nanoseconds: each phase of a heartbeat that an attempt meets, and each split that
-// it reads, is rounded in both worlds, and in the large one by as little as in the small one.
+// it reads, is rounded in both worlds, and in the large one by as little as in the small one. So is
+// the transfer time of each storage request. That delays every later start, and so changes the
+// length of each attempt that a fault ends at a fixed time.
 static int64_t rounded_ns(const struct model_test *small)
 {
     uint64_t each = 1;
 
+    for (int op = 0; op < MODEL_STORAGE_OPS; op++)
+        each += small->result.io.requests[op];
     for (uint32_t s = 0; s < small->config.n_stages; s++)
         each += small->stages[s].source.splits;
     return SCALE * (int64_t)(100 + small->result.attempts * each);
@@ -500,9 +510,28 @@ static void check_scale(const struct drawn *d, struct failure *f)
     world_drop(&large);
 }
 
-// M4: with as many slots as there can be attempts, the last worker is never used.
+struct first_use {
+    uint32_t worker;
+    int64_t at_ns; // of the first event of an attempt on that worker; -1: none
+};
+
+static void note_use(void *context, const struct model_step *step)
+{
+    struct first_use *use = context;
+
+    if (use->at_ns < 0 && step->subject.worker == use->worker &&
+        step->subject.attempt != UINT32_MAX)
+        use->at_ns = step->event.time_ns;
+}
+
+// M4: with as many slots as there can be attempts, the first master never uses the last worker. A
+// later one may: each worker has its own heartbeat phase, so the last can be the only one that
+// noticed the loss late enough to keep its slots. It is then ready first, and M4 does not apply.
 static void check_idle_worker(const struct drawn *d, struct failure *f)
 {
+    struct first_use use = {.worker = d->scenario.config.cluster.workers, .at_ns = -1};
+    struct model_observer observer = {.context = &use, .step = note_use};
+    struct model_run_options watched = {.observer = &observer};
     struct model_test few, more;
 
     build_constant(d, &few);
@@ -513,8 +542,11 @@ static void check_idle_worker(const struct drawn *d, struct failure *f)
         if (few.faults[i].process == MODEL_PROCESS_WORKER || few.faults[i].node_workers > 0)
             few.config.n_faults = more.config.n_faults = 0;
     run_twin(&few, false, 0, f);
-    run_twin(&more, false, 0, f);
-    if (f->property[0] == '\0') {
+    must_run(model_run(&more.config, &watched, &more.arena, &more.result), f);
+    if (use.at_ns >= 0 &&
+        (more.result.n_failovers == 0 || use.at_ns < more.result.failovers[0].at_ns))
+        fail_with(f, "M4", "the first master uses the last worker");
+    if (f->property[0] == '\0' && use.at_ns < 0) {
         compare_work(&few.result, &more.result, 1, 0, "M4", f);
         for (int layer = 2; layer < 5; layer++)
             if (memcmp(few.result.layers[layer], more.result.layers[layer], 16) != 0)
@@ -662,7 +694,7 @@ static void AnyMixOfPolicies(void **state)
 // The generator reaches what it is there for; else the tests above would mean little.
 static void TheWorldsAreOfAllKinds(void **state)
 {
-    struct struck all = {0, 0, 0, 0};
+    struct struck all = {0};
     uint32_t states[MODEL_JOB_TIMEOUT + 1] = {0}, failovers = 0, again = 0;
 
     (void)state;
@@ -770,6 +802,33 @@ static void AFileThatAZombieCannotCreateIsNotTheLeaders(void **state)
     for (uint32_t i = 0; i < t.result.n_findings; i++)
         assert_non_null(t.result.findings[i].hazard);
     world_drop(&t);
+}
+
+// Two kills wait for one append. The second finds no master, so it must not tear the record.
+static void AKillThatMissesTearsNothing(void **state)
+{
+    uint64_t replayed[3];
+
+    (void)state;
+    for (int variant = 0; variant < 3; variant++) { // before; before and mid; mid
+        struct model_test t;
+        world_of(&t, 1, 1);
+        t.config.options.flush_interval_ns = SECOND;
+        stage(&t, "map", 4, constant(3 * SECOND));
+        for (int i = variant == 2 ? 1 : 0; i < (variant == 0 ? 1 : 2); i++) {
+            struct model_fault *f = kill_master_at(&t, 0);
+            f->trigger = MODEL_TRIGGER_ON;
+            f->op = MODEL_STORAGE_APPEND;
+            f->nth = 2;
+            f->moment = i == 0 ? MODEL_MOMENT_BEFORE : MODEL_MOMENT_MID;
+        }
+        run(&t);
+        assert_u64(t.result.n_failovers, 1);
+        replayed[variant] = t.result.io.replay_bytes;
+        world_drop(&t);
+    }
+    assert_u64(replayed[1], replayed[0]);
+    assert_true(replayed[2] > replayed[0]);
 }
 
 // Hardened, with coordinators whose snapshots soon make the log long enough for a compaction.
@@ -946,6 +1005,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(AFileThatAZombieCannotCreateIsNotTheLeaders),
         cmocka_unit_test(AShareOfNoTimeAtAllIsTheStart),
         cmocka_unit_test(ARecoveryThatIsNotConcludedLeavesNoMarks),
+        cmocka_unit_test(AKillThatMissesTearsNothing),
         cmocka_unit_test(AStopDuringARemovalEndsIt),
         cmocka_unit_test(ACheckpointMayBeginDuringARemoval),
         cmocka_unit_test(ALogMayBeginWithADeadCheckpoint),
