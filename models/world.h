@@ -65,7 +65,9 @@ enum model_stream {
                                // 2 on: whether a worker hears of an orderly end from the election
     MODEL_STREAM_RECORDS = 23, // where a producer begins to deal them: entity subtask, n = 0
     MODEL_STREAM_EXIT_NOTICE = 24, // entity worker, n-th death
+    MODEL_STREAM_END
 };
+_Static_assert(MODEL_STREAM_END == MODEL_STREAMS, "an observer has room for every stream");
 
 // Kinds of simulation events. The class of each is fixed (contract.md section 2, "At one instant").
 enum model_event_kind {

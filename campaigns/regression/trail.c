@@ -41,14 +41,19 @@ static uint64_t first_64(const uint8_t *digest)
 static uint64_t hash_draws(const struct model_draw *draws)
 {
     unsigned char bytes[MODEL_STREAMS * 32];
+    uint32_t n = MODEL_STREAMS;
 
-    for (uint32_t i = 0; i < MODEL_STREAMS; i++) {
+    // Stored hashes cover 24 streams. A later one counts only once it has drawn.
+    while (n > 24 && draws[n - 1].count == 0) {
+        n--;
+    }
+    for (uint32_t i = 0; i < n; i++) {
         sim_fingerprint_put(bytes + 32 * i, draws[i].count, 8);
         sim_fingerprint_put(bytes + 32 * i + 8, draws[i].entity, 8);
         sim_fingerprint_put(bytes + 32 * i + 16, draws[i].n, 8);
         sim_fingerprint_put(bytes + 32 * i + 24, (uint64_t)draws[i].value, 8);
     }
-    return XXH3_64bits(bytes, sizeof(bytes));
+    return XXH3_64bits(bytes, (size_t)n * 32);
 }
 
 static void hash_layers(const struct model_step *step, uint64_t layers[RESULTS_TRAIL_LAYERS])
