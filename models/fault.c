@@ -672,6 +672,21 @@ static void strike_owed(struct model_world *w, uint32_t fault)
     schedule(w, w->now_ns, fault, 0, NULL);
 }
 
+// The fault that was triggered first of those that are owed, or MODEL_NONE. One event can trigger
+// several, and the queue takes those of one instant only in the order of their numbers.
+static uint32_t first_owed(struct model_world *w)
+{
+    uint32_t first = MODEL_NONE;
+
+    for (uint32_t i = 0; i < w->config->n_faults; i++) {
+        if (state_of(w, i)->owed &&
+            (first == MODEL_NONE || state_of(w, i)->number < state_of(w, first)->number)) {
+            first = i;
+        }
+    }
+    return first;
+}
+
 // Arms all faults once more, as they were at the start, under the numbers taken then. The draws
 // were made before, too.
 static int arm_again(struct model_world *w)
@@ -706,11 +721,9 @@ int faults_wake(struct model_world *w)
     w->faults.asleep = false;
     error = arm_again(w);
     w->faults.waking = true;
-    for (uint32_t i = 0; i < w->config->n_faults && error == 0; i++) {
-        if (state_of(w, i)->owed) {
-            strike_owed(w, i);
-            error = w->error;
-        }
+    for (uint32_t i = first_owed(w); i != MODEL_NONE && error == 0; i = first_owed(w)) {
+        strike_owed(w, i);
+        error = w->error;
     }
     w->faults.waking = false;
     return error;
