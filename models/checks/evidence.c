@@ -71,6 +71,7 @@ void invariants_file_harmed(struct model_world *w, const struct model_file *file
 
     if (entry != NULL) {
         entry->fate = fate;
+        w->invariants.own->has_lost_power |= fate == MODEL_FILE_LOST_POWER;
     }
 }
 

@@ -87,6 +87,13 @@ static bool is_unreported(const struct model_world *w, const struct model_attemp
            worker->reported_ns < worker->connected_ns;
 }
 
+// A failed recovery forgets the reports. Flink's policy gives up the log with them. Otherwise the
+// JobManager learns of their partitions again only if it still asks its TaskManagers.
+static const char *failed_recovery_hazard(const struct model_world *w)
+{
+    return invariants_hazard_active(w, "H11") ? "H11" : "H31";
+}
+
 enum verdict { LEAK, NO_LEAK };
 
 static enum verdict judge(struct model_world *w, struct consumers *by_stage, uint32_t attempt,
@@ -105,7 +112,7 @@ static enum verdict judge(struct model_world *w, struct consumers *by_stage, uin
         return is_asked && *hazard == NULL ? NO_LEAK : LEAK; // the answer is on its way
     }
     if (shadow->reported == master && shadow->tracked != master) {
-        *hazard = invariant_incarnation_of(w, master)->failed ? "H11" : "H33";
+        *hazard = invariant_incarnation_of(w, master)->failed ? failed_recovery_hazard(w) : "H33";
         // Every recovery of Flink leaves the partitions of the attempts that it discards.
         return !is_held && !invariant_incarnation_of(w, master)->failed &&
                        invariants_hazard_active(w, "H33")
@@ -113,8 +120,9 @@ static enum verdict judge(struct model_world *w, struct consumers *by_stage, uin
                    : LEAK;
     }
     if (!is_held) {
-        *hazard = shadow->reported == master && invariant_incarnation_of(w, master)->failed ? "H11"
-                                                                                            : NULL;
+        *hazard = shadow->reported == master && invariant_incarnation_of(w, master)->failed
+                      ? failed_recovery_hazard(w)
+                      : NULL;
         return LEAK;
     }
     struct consumers consumers = consumers_of(w, by_stage, a);

@@ -299,6 +299,12 @@ static struct invariant_blame phantom_blame(struct model_world *w, enum phantom 
         // The file with the record of the reset is gone, and later ones are intact.
         return invariant_records_blame(w, taking->incarnation, taking->event, taking->rerun_event);
     }
+    // The reset was recorded in time, but lost with all that followed it. A successor then left
+    // out the finish without recording that, and its recovery points cover the finish again.
+    if (phantom == PHANTOM_RUNNING && !invariants_hazard_active(w, "H21") &&
+        reference_readable_event(w, taking->incarnation) <= taking->event) {
+        return invariant_blame(w, "H19");
+    }
     return invariant_blame(w, phantom == PHANTOM_RUNNING ? "H21" : "H2");
 }
 

@@ -718,9 +718,11 @@ bool reference_cover_forgotten(struct model_world *w, struct reference_cover cov
     }
     const struct model_reference_snapshot *restored = cover.restored;
     // A second finish keeps the place of the first, which may be before an older snapshot.
+    // That may be the boundary of a checkpoint, which no finish carries.
     bool covered = restored != NULL && first->entries[gid].place <= restored->place &&
-                   (restored->gid == MODEL_NONE ||
-                    ordered->entries[gid].place <= ordered->entries[restored->gid].place);
+                   (restored->gid == MODEL_NONE
+                        ? ordered->entries[gid].place < ordered->behind
+                        : ordered->entries[gid].place <= ordered->entries[restored->gid].place);
 
     return !covered && ordered->entries[gid].place <= cover.logged_place;
 }

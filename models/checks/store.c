@@ -97,10 +97,17 @@ static void protection_returns(struct model_world *w)
 // later records that depend on what replay has skipped.
 static const char *refusal_hazard(struct model_world *w, int error)
 {
-    if (invariant_log_blame(w).hazard == NULL) {
-        return NULL;
+    const char *hazard = error == RECOUP_EGAP ? "H5" : error == RECOUP_ECORRUPT ? "H11" : "H9";
+
+    if (invariant_log_blame(w).hazard != NULL && invariants_hazard_active(w, hazard)) {
+        return hazard;
     }
-    return error == RECOUP_EGAP ? "H5" : error == RECOUP_ECORRUPT ? "H11" : "H9";
+    // A replay that stops at holes is no remedy for files that were never synced: one may be gone,
+    // and without sequence numbers nothing shows that one has lost its end.
+    return w->invariants.own->has_lost_power &&
+                   (error == RECOUP_EGAP || invariants_hazard_active(w, "H13"))
+               ? "H5"
+               : NULL;
 }
 
 // R6: one recovery, one outcome, and failure never after success.

@@ -73,7 +73,9 @@ static bool create_job(struct model_world *w)
         recoup__job_up_since(m->job, -w->config->master.uptime_ns);
     if (error == 0 && w->config->profile == RECOUP_PROFILE_FLINK_1_20) {
         recoup__job_outputs_apart(m->job, w->config->release_partitions);
-        recoup__job_flushes_again(m->job);
+        // Only Flink's stream does so. Another framing would repeat its file header.
+        if (w->config->options.policy[RECOUP_POLICY_FRAMING] == 0)
+            recoup__job_flushes_again(m->job);
     }
     if (error == 0 && !w->config->release_partitions)
         recoup__job_keeps_partitions(m->job);

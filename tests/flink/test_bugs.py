@@ -135,7 +135,8 @@ class Bugs(unittest.TestCase):
             options = ('--set', 'recoup.worker.retention=by-job', '--set', f'preset={preset}',
                        '--set', 'job.stages.reduce.duration=1 h')
             self.assertEqual(reported_rules('bugs/stop', *options), rules)
-            self.assertEqual('STOP' in recoup('lint', 'bugs/stop', *options).stdout, bool(rules))
+            advice = recoup('advise', 'bugs/stop', '--no-tune', '--runs', '4', *options).stdout
+            self.assertEqual('-Xrs' in advice, bool(rules), advice)
 
     def test_no_policy_fixes_the_other_scenarios(self):
         options = [word for policy in hardened_policies() for word in ('--set', policy)]

@@ -195,6 +195,30 @@ class CombinedFaults(unittest.TestCase):
         self.assertIn("could not use the event log", " ".join(report.split()))
         self.assertNotIn("Invariant", report)
 
+    def test_two_faults_of_one_event_are_injected_in_their_order(self):
+        shared, whole = (json.loads(run("two-faults-of-one-event", "--format", "json",
+                                        *options).stdout)
+                         for options in ((), ("--trace", "/dev/null")))
+        self.assertEqual(shared["fingerprint"], whole["fingerprint"])
+        self.assertEqual([fault["fired"] for fault in shared["faults"]], [False, True])
+
+    def test_explain_with_a_reported_exit(self):
+        done = run("unlogged-trim-after-lost-reset", command="explain")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("TWICE", done.stdout)
+
+    def test_mixed_policies(self):
+        for name, options, expected in (
+                ("unlogged-trim-after-lost-reset", (), ("T9", "H19")),
+                ("contiguous-file-after-failed-flush", (), ("S11", "H1")),
+                ("finish-again-behind-checkpoint", ("--tie-seed", "875652"), ("R1", "H20")),
+                ("power-loss-removes-unsynced-file", (), ("S7", "H5")),
+                ("power-loss-shortens-unsynced-file", (), ("S7", "H5"))):
+            with self.subTest(name):
+                findings = json.loads(run(name, "--format", "json", *options).stdout)["findings"]
+                self.assertIn(expected, {(f["invariant"], f["hazard"]) for f in findings})
+                self.assertNotIn(None, {f["hazard"] for f in findings})
+
     def test_woken_masters_restore_consumers_only(self):
         report = json.loads(run("woken-masters-restore-consumers-only", "--format", "json").stdout)
         self.assertIn(("T10", "H16"), {(f["invariant"], f["hazard"]) for f in report["findings"]})

@@ -27,7 +27,7 @@
 #define WORLDS 500u
 #endif
 #define REPORTS_MAX 5u
-#define SCALE 4 // M2: divides the bandwidths of the generator
+#define SCALE 4                             // M2
 #define POLICIES (RECOUP_POLICY_COUNT + 3u) // with those of the workers
 
 static uint32_t worlds = WORLDS, first_world = 1;
@@ -172,7 +172,6 @@ static void build_constant(const struct drawn *d, struct model_test *t)
         c->storage.kind = MODEL_STORAGE_HDFS;
         c->storage.durable_at = RECOUP_DURABLE_AT_FLUSH;
     }
-    c->storage.bandwidth -= c->storage.bandwidth % SCALE;
     c->cluster.reconnect_given = true;
     c->master.boot = constant(0);
     c->master.backoff = false;
@@ -476,16 +475,25 @@ static void scale_config(struct model_test *t)
     c->storage.bandwidth /= SCALE;
 }
 
-// Time has whole nanoseconds: each phase of a heartbeat that an attempt meets, and each split that
-// it reads, is rounded in both worlds, and in the large one by as little as in the small one. So is
-// the transfer time of each storage request. That delays every later start, and so changes the
-// length of each attempt that a fault ends at a fixed time.
+// Time has whole nanoseconds. Rounding can break a tie in one world only, and it adds up over the
+// requests and attempts of a run. So a byte takes a whole number of nanoseconds, as does a split.
+static void use_multiples(struct model_test *t)
+{
+    uint64_t bandwidth = SECOND;
+
+    while (bandwidth > t->config.storage.bandwidth && bandwidth % (2 * SCALE) == 0)
+        bandwidth /= 2;
+    t->config.storage.bandwidth = t->config.storage.bandwidth != 0 ? bandwidth : 0;
+    for (uint32_t s = 0; s < t->config.n_stages; s++)
+        if (t->stages[s].source.splits > 0)
+            t->stages[s].duration.a -= t->stages[s].duration.a % t->stages[s].source.splits;
+}
+
+// Still rounded are each phase of a heartbeat that an attempt meets, and the pace of fixed splits.
 static int64_t rounded_ns(const struct model_test *small)
 {
     uint64_t each = 1;
 
-    for (int op = 0; op < MODEL_STORAGE_OPS; op++)
-        each += small->result.io.requests[op];
     for (uint32_t s = 0; s < small->config.n_stages; s++)
         each += small->stages[s].source.splits;
     return SCALE * (int64_t)(100 + small->result.attempts * each);
@@ -498,6 +506,8 @@ static void check_scale(const struct drawn *d, struct failure *f)
 
     build_constant(d, &small);
     build_constant(d, &large);
+    use_multiples(&small);
+    use_multiples(&large);
     scale_config(&large);
     run_twin(&small, false, 0, f);
     run_twin(&large, false, 0, f);
@@ -804,6 +814,34 @@ static void AFileThatAZombieCannotCreateIsNotTheLeaders(void **state)
     world_drop(&t);
 }
 
+// The worker reports in time, but the recovery then waits too long for the storage.
+static void AFailedRecoveryLeavesPartitionsUnlessWorkersAreAsked(void **state)
+{
+    (void)state;
+    for (int64_t asks = 0; asks <= 1; asks++) {
+        struct model_test t;
+        world_of(&t, 1, 1);
+        recoup_options_init(&t.config.options, RECOUP_PROFILE_HARDENED);
+        t.config.options.recovery_enabled = true;
+        t.config.options.policy[RECOUP_POLICY_LATE_WORKER] = asks;
+        t.config.worker_policy.retention_by_job = true;
+        t.config.release_partitions = true;
+        t.config.restart = (struct model_restart){.kind = MODEL_RESTART_FIXED_DELAY, .attempts = 1};
+        t.config.accept_ns = SECOND;
+        t.config.storage.latency[MODEL_STORAGE_APPEND] = constant(2 * SECOND);
+        stage(&t, "map", 1, constant(SECOND));
+        reads(&t, stage(&t, "reduce", 1, constant(60 * SECOND)), 0, RECOUP_ALL_TO_ALL);
+        kill_master_at(&t, 30 * SECOND);
+        run(&t);
+        assert_int_equal(t.result.state, MODEL_JOB_FINISHED);
+        assert_u64(t.result.tasks_rerun, 1);
+        assert_u64(t.result.n_findings, asks ? 0 : 1);
+        if (!asks)
+            assert_text(t.result.findings[0].hazard, "H31");
+        world_drop(&t);
+    }
+}
+
 // Two kills wait for one append. The second finds no master, so it must not tear the record.
 static void AKillThatMissesTearsNothing(void **state)
 {
@@ -1005,6 +1043,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(AFileThatAZombieCannotCreateIsNotTheLeaders),
         cmocka_unit_test(AShareOfNoTimeAtAllIsTheStart),
         cmocka_unit_test(ARecoveryThatIsNotConcludedLeavesNoMarks),
+        cmocka_unit_test(AFailedRecoveryLeavesPartitionsUnlessWorkersAreAsked),
         cmocka_unit_test(AKillThatMissesTearsNothing),
         cmocka_unit_test(AStopDuringARemovalEndsIt),
         cmocka_unit_test(ACheckpointMayBeginDuringARemoval),
