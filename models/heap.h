@@ -35,6 +35,9 @@ uint32_t model_expected_parallelism(const struct model_config *config, uint32_t 
                                     const uint32_t *earlier);
 // Estimates what the job needs with this snapshot pause, if job recovery is enabled.
 struct model_heap_estimate model_heap_estimate(const struct model_config *config, int64_t pause_ns);
+// The same for several pauses, in about the time of one. `sums` has room for `n_pauses`.
+void model_heap_estimates(const struct model_config *config, const int64_t *pauses_ns,
+                          uint32_t n_pauses, struct model_heap_estimate *sums);
 // Whether runs of this configuration have Flink's event log, and so account for the heap.
 bool model_heap_applies(const struct model_config *config);
 // The heap that a recommended setting must fit: the stated one, or MODEL_HEAP_ASSUMED_BYTES.

@@ -272,27 +272,47 @@ static uint64_t count_stragglers(const struct sim_law *law, uint64_t n)
     return n * beyond / TAIL_DRAWS;
 }
 
-// The snapshots of the last finishes, when nothing is left to start. A slot is then in the midst of
-// a subtask or split, and more likely of a long one, so a few stragglers spread these finishes over
-// a long time. Durations are multiplied by `times` / `parts`.
-static uint64_t tail_snapshots(const struct sim_law *law, uint64_t times, uint64_t parts,
-                               uint64_t slots, uint64_t pause_ns)
+// When the subtasks of a stage finish. This takes a thousand samples, and holds for every pause.
+struct finishes {
+    uint64_t n, slots, waves;
+    bool is_pulled;
+    uint64_t window_ns;       // of all
+    uint64_t tail[TAIL_BINS]; // pulled: those in each bin of the tail
+    uint64_t wave_ns;         // the others: the width of a wave
+    uint64_t late;            // stragglers
+    uint64_t late_ns;         // over which they finish
+    uint64_t late_waves_ns;   // the same with the waves that they delay
+};
+
+// The last finishes, when nothing is left to start. A slot is then in the midst of a subtask or
+// split, and more likely of a long one, so a few stragglers spread these finishes over a long time.
+// Durations are multiplied by `times` / `parts`.
+static void spread_tail(const struct sim_law *law, uint64_t times, uint64_t parts, uint64_t slots,
+                        uint64_t tail[TAIL_BINS])
 {
     uint64_t within_ns[TAIL_BINS] = {0}; // of the samples, the time that falls into each bin
-    uint64_t total_ns = 0, snapshots = 0;
+    uint64_t total_ns = 0;
 
     if (law->kind == SIM_LAW_CONSTANT) // the slots stay in step
-        return 0;
+        return;
     for (uint64_t i = 1; i <= TAIL_DRAWS; i++) {
         uint64_t ns = wide_muldiv(sample_ns(law, i), times, parts) / TAIL_DRAWS;
         for (uint32_t bin = 0; ns >> bin > 0; bin++)
             within_ns[bin] += smaller(ns - (UINT64_C(1) << bin), UINT64_C(1) << bin);
         total_ns += ns;
     }
+    for (uint32_t bin = 0; total_ns > 0 && bin < TAIL_BINS - 12; bin++)
+        tail[bin] = wide_muldiv(slots, within_ns[bin], total_ns);
+}
+
+static uint64_t tail_snapshots(const uint64_t tail[TAIL_BINS], uint64_t pause_ns)
+{
+    uint64_t snapshots = 0;
     uint64_t finishes = 0; // in bins that are too short to count on their own
-    for (uint32_t bin = 0; total_ns > 0 && bin < TAIL_BINS - 12; bin++) {
+
+    for (uint32_t bin = 0; bin < TAIL_BINS - 12; bin++) {
         uint64_t width_ns = (uint64_t)TAIL_DRAWS << bin;
-        finishes += wide_muldiv(slots, within_ns[bin], total_ns);
+        finishes += tail[bin];
         if (finishes > 0 && width_ns >= pause_ns / 2) {
             snapshots += snapshots_within(finishes, width_ns, pause_ns);
             finishes = 0;
@@ -301,10 +321,10 @@ static uint64_t tail_snapshots(const struct sim_law *law, uint64_t times, uint64
     return snapshots;
 }
 
-// The last finish of a stage always takes one. The others come in waves, which widen until they
-// merge. Readers that pull splits all finish within the time of one split.
-static uint64_t expected_snapshots(const struct model_config *config,
-                                   const struct model_stage *stage, uint64_t n, uint64_t pause_ns)
+// Finishes come in waves, which widen until they merge. Readers that pull splits all finish within
+// the time of one split.
+static struct finishes expect_finishes(const struct model_config *config,
+                                       const struct model_stage *stage, uint64_t n)
 {
     uint64_t slots = smaller(n, (uint64_t)config->cluster.workers * config->cluster.slots);
     uint64_t waves = divide_up(n, slots);
@@ -314,57 +334,81 @@ static uint64_t expected_snapshots(const struct model_config *config,
     uint64_t width_ns = spread_ns(&stage->duration, SPREAD_DRAWS) +
                         spread_ns(&config->cluster.deploy, SPREAD_DRAWS) +
                         wide_muldiv(mean_ns, 2 * (uint64_t)stage->variation_nano, SIM_LAW_NANO);
+    struct finishes f = {.n = n, .slots = slots, .waves = waves};
 
-    if (splits_of(stage) > 0 && stage->source.assignment == MODEL_ASSIGNMENT_PULL) {
+    f.is_pulled = splits_of(stage) > 0 && stage->source.assignment == MODEL_ASSIGNMENT_PULL;
+    if (f.is_pulled) {
         uint64_t drift_ns = add_times(0, root_up(divide_up(splits_of(stage), slots)), width_ns);
         uint64_t split_ns =
             add_times(0, n, smaller(mean_ns + width_ns / 2, drift_ns) / splits_of(stage));
-        uint64_t tail = tail_snapshots(&stage->duration, n, splits_of(stage),
-                                       smaller(slots, splits_of(stage)), pause_ns);
-        return smaller(
-            n,
-            1 + larger(tail, snapshots_within(n, add_times(split_ns, waves, deploy_ns), pause_ns)));
+        f.window_ns = add_times(split_ns, waves, deploy_ns);
+        spread_tail(&stage->duration, n, splits_of(stage), smaller(slots, splits_of(stage)),
+                    f.tail);
+        return f;
     }
-    uint64_t apart =
-        waves * snapshots_within(slots, add_times(0, root_up(waves), width_ns), pause_ns);
-    uint64_t merged =
-        snapshots_within(n, add_times(width_ns, waves - 1, mean_ns + deploy_ns), pause_ns);
+    f.wave_ns = add_times(0, root_up(waves), width_ns);
+    f.window_ns = add_times(width_ns, waves - 1, mean_ns + deploy_ns);
+    f.late = count_stragglers(&stage->duration, n);
+    f.late_ns = f.late > 0 ? spread_ns(&stage->duration, TAIL_DRAWS) : 0;
+    f.late_waves_ns = add_times(f.late_ns, waves - 1, mean_ns);
+    return f;
+}
+
+// The last finish of a stage always takes one.
+static uint64_t expected_snapshots(const struct finishes *f, uint64_t pause_ns)
+{
+    if (pause_ns == 0)
+        return f->n;
+    uint64_t merged = snapshots_within(f->n, f->window_ns, pause_ns);
+    if (f->is_pulled)
+        return smaller(f->n, 1 + larger(tail_snapshots(f->tail, pause_ns), merged));
+    uint64_t apart = f->waves * snapshots_within(f->slots, f->wave_ns, pause_ns);
     // Each straggler finishes alone, and takes its slot out of some of the later waves.
-    uint64_t late = count_stragglers(&stage->duration, n);
-    if (late > 0) {
-        uint64_t tail_ns = spread_ns(&stage->duration, TAIL_DRAWS);
-        apart += snapshots_within(late * root_up(waves), add_times(tail_ns, waves - 1, mean_ns),
-                                  pause_ns);
-        merged += snapshots_within(late, tail_ns, pause_ns);
+    if (f->late > 0) {
+        apart += snapshots_within(f->late * root_up(f->waves), f->late_waves_ns, pause_ns);
+        merged += snapshots_within(f->late, f->late_ns, pause_ns);
     }
-    return smaller(n, 1 + smaller(apart, merged));
+    return smaller(f->n, 1 + smaller(apart, merged));
 }
 
 // --- the whole -----------------------------------------------------------------------------------
 
-struct model_heap_estimate model_heap_estimate(const struct model_config *config, int64_t pause_ns)
+void model_heap_estimates(const struct model_config *config, const int64_t *pauses_ns,
+                          uint32_t n_pauses, struct model_heap_estimate *sums)
 {
-    struct model_heap_estimate sum = {0};
     uint64_t subtasks = 0, largest = 0;
     uint32_t parallelism[MODEL_STAGES_MAX];
 
-    SIM_ASSERT(pause_ns >= 0);
+    memset(sums, 0, n_pauses * sizeof(*sums));
     expect_parallelism(config, parallelism);
     for (uint32_t i = 0; i < config->n_stages; i++) {
-        const struct model_stage *stage = &config->stages[i];
-        uint64_t n = parallelism[i], bytes = heap_snapshot_bytes(stage);
-        subtasks += n;
+        uint64_t bytes = heap_snapshot_bytes(&config->stages[i]);
+        subtasks += parallelism[i];
         if (bytes == 0)
             continue;
-        uint64_t count =
-            pause_ns == 0 ? n : expected_snapshots(config, stage, n, (uint64_t)pause_ns);
-        sum.log_bytes = add_times(sum.log_bytes, count, bytes);
-        sum.heap_bytes = add_times(sum.heap_bytes, count, heap_array_bytes(config, bytes));
+        struct finishes finishes = expect_finishes(config, &config->stages[i], parallelism[i]);
+        uint64_t array_bytes = heap_array_bytes(config, bytes);
+        for (uint32_t p = 0; p < n_pauses; p++) {
+            SIM_ASSERT(pauses_ns[p] >= 0);
+            uint64_t count = expected_snapshots(&finishes, (uint64_t)pauses_ns[p]);
+            sums[p].log_bytes = add_times(sums[p].log_bytes, count, bytes);
+            sums[p].heap_bytes = add_times(sums[p].heap_bytes, count, array_bytes);
+        }
         largest = larger(largest, bytes);
     }
-    sum.heap_bytes += heap_graph_bytes(subtasks) + heap_splits_bytes(config) +
-                      heap_reports_bytes(config, parallelism) +
-                      HEAP_WRITE_COPIES * heap_array_bytes(config, largest);
-    sum.log_bytes = add_times(sum.log_bytes, subtasks, FINISH_LOG_BYTES);
+    uint64_t other_bytes = heap_graph_bytes(subtasks) + heap_splits_bytes(config) +
+                           heap_reports_bytes(config, parallelism) +
+                           HEAP_WRITE_COPIES * heap_array_bytes(config, largest);
+    for (uint32_t p = 0; p < n_pauses; p++) {
+        sums[p].heap_bytes += other_bytes;
+        sums[p].log_bytes = add_times(sums[p].log_bytes, subtasks, FINISH_LOG_BYTES);
+    }
+}
+
+struct model_heap_estimate model_heap_estimate(const struct model_config *config, int64_t pause_ns)
+{
+    struct model_heap_estimate sum;
+
+    model_heap_estimates(config, &pause_ns, 1, &sum);
     return sum;
 }

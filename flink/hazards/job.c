@@ -154,8 +154,14 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
     job.reconnect_ns = to_duration((double)high_value(&config->cluster.reconnect));
     job.workers = config->cluster.workers;
     job.report_bytes = model_report_estimate_bytes(config);
+    int64_t pauses_ns[HAZARD_PAUSES];
+    struct model_heap_estimate estimates[HAZARD_PAUSES];
     for (uint32_t i = 0; i < HAZARD_PAUSES; i++) {
-        job.heap_bytes[i] = model_heap_estimate(config, hazard_pause_ns(i)).heap_bytes;
+        pauses_ns[i] = hazard_pause_ns(i);
+    }
+    model_heap_estimates(config, pauses_ns, HAZARD_PAUSES, estimates);
+    for (uint32_t i = 0; i < HAZARD_PAUSES; i++) {
+        job.heap_bytes[i] = estimates[i].heap_bytes;
     }
     return job;
 }
