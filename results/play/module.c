@@ -36,6 +36,15 @@ static void comma(struct results_text *text)
     }
 }
 
+// Without printf, which would take a third as long as the simulation.
+static void put_numbers(struct results_text *text, const int64_t *numbers, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        comma(text);
+        results_text_i64(text, numbers[i]);
+    }
+}
+
 static uint32_t stage_of(const struct model_config *config, const char *name)
 {
     uint32_t stage = 0;
@@ -66,24 +75,25 @@ static void gather(void *context, const struct sim_trace_record *record)
     struct gathering *g = context;
 
     if (record->track >= MODEL_TRACK_WORKER && record->args_count == 4) {
-        comma(&g->attempts);
-        results_text_format(&g->attempts, "%u,%u,%u,%lld,%lld,%lld,%lld,%lld",
-                            record->track - MODEL_TRACK_WORKER, record->lane,
-                            stage_of(g->config, record->name), (long long)record->arg_values[0],
-                            (long long)record->arg_values[1], (long long)record->arg_values[3],
-                            (long long)record->time_ns, (long long)record->duration_ns);
+        const int64_t attempt[] = {record->track - MODEL_TRACK_WORKER,
+                                   record->lane,
+                                   stage_of(g->config, record->name),
+                                   record->arg_values[0],
+                                   record->arg_values[1],
+                                   record->arg_values[3],
+                                   record->time_ns,
+                                   record->duration_ns};
+
+        put_numbers(&g->attempts, attempt, 8);
     } else if (record->track == MODEL_TRACK_MASTER && record->phase == SIM_TRACE_SPAN) {
         if (record->lane == 0) {
             put_named(&g->phases, record, true);
         } else {
-            comma(&g->masters);
-            results_text_format(&g->masters, "%u,%lld,%lld", record->lane,
-                                (long long)record->time_ns, (long long)record->duration_ns);
+            put_numbers(&g->masters,
+                        (int64_t[]){record->lane, record->time_ns, record->duration_ns}, 3);
         }
     } else if (record->track == MODEL_TRACK_STORE && record->phase == SIM_TRACE_COUNTER) {
-        comma(&g->buffer);
-        results_text_format(&g->buffer, "%lld,%lld", (long long)record->time_ns,
-                            (long long)record->arg_values[0]);
+        put_numbers(&g->buffer, (int64_t[]){record->time_ns, record->arg_values[0]}, 2);
     } else if (record->track == MODEL_TRACK_FAULTS) {
         put_named(&g->strikes, record, false);
     }

@@ -303,7 +303,8 @@ function describe(canvas, run, shown, event) {
 
 // --- the page ----------------------------------------------------------------------------------
 
-const ask = makeWorker(), askSeeds = makeWorker();
+// The second worker simulates the changed settings at the same time, and then the other seeds.
+const ask = makeWorker(), askSecond = makeWorker();
 // A scenario without faults would show nothing, so it opens with a crash halfway through the job.
 const FIRST_CRASH = data.calm ? 50 : null;
 // A step is null until its slider is moved.
@@ -509,7 +510,7 @@ async function seeds(turn) {
     `lost work ${mean(name, 'lost_work_ns', slots)}`;
   for (let seed = 1; seed <= many && turn === state.turn; seed++) {
     for (const [name, own] of [['today', []], ['changed', changes()]]) {
-      const run = await askSeeds(setsOf(own, list[seed - 1]), false);
+      const run = await askSecond(setsOf(own, list[seed - 1]), false);
       if (turn !== state.turn || run.errors) return;
       found[name].push({...run.result.job, rule: (run.result.job.cause || {}).name});
     }
@@ -540,8 +541,8 @@ function showNoResult() {
 
 async function simulate() {
   const turn = ++state.turn;
-  const today = await ask(setsOf([]), true);
-  const changed = changes().length ? await ask(setsOf(changes()), true) : today;
+  const [today, changed = today] = await Promise.all([ask(setsOf([]), true),
+    changes().length ? askSecond(setsOf(changes()), true) : undefined]);
   if (turn !== state.turn) return;
   const errors = today.errors || changed.errors;
   byId('numbers-part').hidden = byId('take-part').hidden = Boolean(errors);
