@@ -104,6 +104,11 @@ struct invariant_blame invariant_records_blame(struct model_world *w, uint32_t i
         const struct invariant_file *file = sim_chunks_at(files, i);
 
         if (file->incarnation != incarnation || file->last_event < first_event) {
+            // A replay that stops at holes does not get past an earlier file that was replaced.
+            if (file->fate == MODEL_FILE_REPLACED && file->incarnation <= incarnation &&
+                !invariants_hazard_active(w, "H9")) {
+                blame = file_blame(w, file);
+            }
             continue;
         }
         blame = file_blame(w, file);

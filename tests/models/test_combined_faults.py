@@ -212,6 +212,7 @@ class CombinedFaults(unittest.TestCase):
                 ("unlogged-trim-after-lost-reset", (), ("T9", "H19")),
                 ("contiguous-file-after-failed-flush", (), ("S11", "H1")),
                 ("finish-again-behind-checkpoint", ("--tie-seed", "875652"), ("R1", "H20")),
+                ("replaced-file-hides-later-ones", (), ("S1", "H16")),
                 ("power-loss-removes-unsynced-file", (), ("S7", "H5")),
                 ("power-loss-shortens-unsynced-file", (), ("S7", "H5"))):
             with self.subTest(name):
