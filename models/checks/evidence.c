@@ -70,6 +70,12 @@ void invariants_file_harmed(struct model_world *w, const struct model_file *file
     struct invariant_file *entry = w->invariants.on ? file_entry(w, file) : NULL;
 
     if (entry != NULL) {
+        struct invariant_incarnation *own = invariant_incarnation_of(w, w->master.incarnation);
+
+        if (fate == MODEL_FILE_WIPED && !own->wipes) {
+            own->wipes = true;
+            own->wipes_sound_log = invariant_log_blame(w).hazard == NULL;
+        }
         entry->fate = fate;
         w->invariants.own->has_lost_power |= fate == MODEL_FILE_LOST_POWER;
     }

@@ -106,12 +106,21 @@ static bool is_active(const struct model_config *config, const char *hazard)
     }
 }
 
+// The losses of partitions that no retention policy prevents. A worker may be stopped with its
+// master. And it obeys a deposed master, whose orders are safe only if that master is fenced and
+// waits for a durable recovery point.
+static bool defeats_retention(const struct model_config *config, enum model_root_cause root)
+{
+    return (root == MODEL_ROOT_STOP && config->master.stops_workers) ||
+           (root == MODEL_ROOT_MASTER_WAKES &&
+            (is_active(config, "H16") || is_active(config, "H23")));
+}
+
 bool model_hazard_permits(const struct model_config *config, const char *hazard,
                           enum model_root_cause root)
 {
-    // No policy keeps the partitions of a worker that the master stops when it shuts down.
     return is_active(config, hazard) || (find_issue(hazard)->condition == RETENTION_BY_CONNECTION &&
-                                         root == MODEL_ROOT_STOP && config->master.stops_workers);
+                                         defeats_retention(config, root));
 }
 
 bool invariants_hazard_active(const struct model_world *w, const char *hazard)

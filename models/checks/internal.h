@@ -63,6 +63,8 @@ struct invariant_incarnation {
     bool recovered;
     bool failed;
     bool told; // that records of the log are lost
+    bool wipes;           // it has begun to remove the log that it could not read
+    bool wipes_sound_log; // and no known issue had damaged or hidden a file by then
     bool has_snapshot;
     int64_t snapshot_ns; // time of its last snapshot
 };

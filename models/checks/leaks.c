@@ -10,6 +10,7 @@ struct consumers {
     bool is_known;
     bool any_recovered;        // from the log of an earlier JobManager
     uint32_t last_stage_event; // the last event of their stages in the present log; 0: none
+    const char *twice;         // the known issue that wrongly restored one of them, or NULL
 };
 
 static void add_consumers(struct model_world *w, uint32_t gid_first, uint32_t count,
@@ -26,7 +27,12 @@ static void add_consumers(struct model_world *w, uint32_t gid_first, uint32_t co
         bool is_adopted = shadow->adopted == w->master.incarnation;
 
         if (a->incarnation < w->master.incarnation && !is_adopted) {
+            struct invariant_taint taint = invariant_subtask_taint(w, gid);
+
             sum->any_recovered = true;
+            if (taint.blame.root == MODEL_ROOT_TWICE && held < taint.n_attempts) {
+                sum->twice = taint.blame.hazard;
+            }
             continue;
         }
         uint32_t event = is_adopted ? shadow->adopted_event : a->event;
@@ -57,6 +63,7 @@ static struct consumers consumers_of(struct model_world *w, struct consumers *by
         }
         if (edge->exchange == RECOUP_ALL_TO_ALL) {
             sum.any_recovered = sum.any_recovered || all->any_recovered;
+            sum.twice = sum.twice != NULL ? sum.twice : all->twice;
             continue;
         }
         recoup_pointwise_consumers(stage->parallelism, consumer->parallelism,
@@ -132,6 +139,9 @@ static enum verdict judge(struct model_world *w, struct consumers *by_stage, uin
         *hazard = "H34";
     } else if (taint.blame.root == MODEL_ROOT_TWICE && attempt >= taint.n_attempts) {
         *hazard = taint.blame.hazard; // produced again for consumers that were not restarted
+    } else if (consumers.twice != NULL && a->incarnation == master &&
+               !is_release_pending(w, &consumers)) {
+        *hazard = consumers.twice; // produced for a consumer that counted as finished already
     }
     return *hazard == NULL && is_release_pending(w, &consumers) ? NO_LEAK : LEAK;
 }

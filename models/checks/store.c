@@ -93,13 +93,29 @@ static void protection_returns(struct model_world *w)
     SIM_ASSERT(!own->lost);
 }
 
+static bool is_log_harmed(struct model_world *w)
+{
+    // After a failed write, Flink flushes its buffer again, which may begin inside a record.
+    for (uint32_t i = 1; i < w->master.incarnation; i++) {
+        const struct invariant_incarnation *writer = invariant_incarnation_of(w, i);
+
+        if (writer->has_io_error && writer->lost_blame.hazard != NULL) {
+            return true;
+        }
+    }
+    // Flink removes a log before it reports the failed recovery, so that removal is no evidence.
+    return w->invariants.own->has_lost_power ||
+           (invariant_log_blame(w).hazard != NULL &&
+            !invariant_incarnation_of(w, w->master.incarnation)->wipes_sound_log);
+}
+
 // A log that has lost a file or a record can be refused for the gap, for the damage itself, or for
 // later records that depend on what replay has skipped.
 static const char *refusal_hazard(struct model_world *w, int error)
 {
     const char *hazard = error == RECOUP_EGAP ? "H5" : error == RECOUP_ECORRUPT ? "H11" : "H9";
 
-    if (invariant_log_blame(w).hazard != NULL && invariants_hazard_active(w, hazard)) {
+    if (is_log_harmed(w) && invariants_hazard_active(w, hazard)) {
         return hazard;
     }
     // A replay that stops at holes is no remedy for files that were never synced: one may be gone,

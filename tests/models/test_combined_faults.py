@@ -213,6 +213,8 @@ class CombinedFaults(unittest.TestCase):
                 ("contiguous-file-after-failed-flush", (), ("S11", "H1")),
                 ("finish-again-behind-checkpoint", ("--tie-seed", "875652"), ("R1", "H20")),
                 ("replaced-file-hides-later-ones", (), ("S1", "H16")),
+                ("woken-master-releases-kept-partitions", (), ("W1", "H35")),
+                ("partition-for-wrongly-restored-consumer", (), ("W4", "H19")),
                 ("power-loss-removes-unsynced-file", (), ("S7", "H5")),
                 ("power-loss-shortens-unsynced-file", (), ("S7", "H5"))):
             with self.subTest(name):

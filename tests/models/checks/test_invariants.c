@@ -360,6 +360,28 @@ static void R6_S7_recovery_ends_twice(void **state)
     oracle_end(&o);
 }
 
+static void S7_a_master_wipes_a_sound_log(void **state)
+{
+    struct recoup_action failed = {.type = RECOUP_ACTION_RECOVERY_FAILED,
+                                   .recovery_failed = {RECOUP_ECORRUPT}};
+
+    (void)state;
+    for (int is_damaged = 0; is_damaged <= 1; is_damaged++) {
+        struct oracle o;
+
+        begin(&o, RECOUP_PROFILE_FLINK_1_20, 1500 * MILLI);
+        assert_true(storage_file_count(o.w) > 0);
+        if (is_damaged) {
+            invariants_file_harmed(o.w, o.w->storage.files[0], MODEL_FILE_REPLACED);
+        }
+        invariants_file_harmed(o.w, o.w->storage.files[0], MODEL_FILE_WIPED);
+        step_update(&o, &failed);
+        assert_u64(oracle_found(&o, "S7"), 1);
+        assert_true((oracle_hazard(&o, "S7") != NULL) == is_damaged);
+        oracle_end(&o);
+    }
+}
+
 static void S15_R4_R10_S13_operations_break_the_rules(void **state)
 {
     struct recoup_action io = {.type = RECOUP_ACTION_APPEND, .io = {.size = 10}};
@@ -996,6 +1018,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(S11_recording_ends_silently),
     cmocka_unit_test(S2_a_number_is_given_twice),
     cmocka_unit_test(R6_S7_recovery_ends_twice),
+    cmocka_unit_test(S7_a_master_wipes_a_sound_log),
     cmocka_unit_test(S15_R4_R10_S13_operations_break_the_rules),
     cmocka_unit_test(S16_bytes_vanish),
     cmocka_unit_test(S9_a_large_event_is_not_flushed),
