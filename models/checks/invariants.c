@@ -461,7 +461,8 @@ void invariants_attempt_reset(struct model_world *w, uint32_t attempt)
     if (!w->invariants.on || !invariants_reserve(w)) {
         return;
     }
-    if (w->master.running) {
+    // What was lost during the recovery is reset right after RECOVERED, like any later loss.
+    if (w->master.running || w->master.todo.recovered) {
         how = invariant_incarnation_of(w, w->master.incarnation)->lost ? INVARIANT_UNPROTECTED
                                                                        : INVARIANT_RUNNING;
     }

@@ -8,7 +8,7 @@
 // What the finished consumers of a partition have in common.
 struct consumers {
     bool is_known;
-    bool any_recovered;        // from the log of an earlier JobManager
+    bool any_recovered;        // from the log of an earlier JobManager, or adopted later
     uint32_t last_stage_event; // the last event of their stages in the present log; 0: none
     const char *twice;         // the known issue that wrongly restored one of them, or NULL
 };
@@ -35,6 +35,7 @@ static void add_consumers(struct model_world *w, uint32_t gid_first, uint32_t co
             }
             continue;
         }
+        sum->any_recovered = sum->any_recovered || is_adopted;
         uint32_t event = is_adopted ? shadow->adopted_event : a->event;
         event = event != 0 ? event : UINT32_MAX; // not recorded, so never durable
         sum->last_stage_event = event > sum->last_stage_event ? event : sum->last_stage_event;

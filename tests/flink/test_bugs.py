@@ -31,7 +31,8 @@ METHOD = r'[A-Z][\w.]+#[a-z]\w+'
 BUG = re.compile(
     rf'Bug {METHOD}(?:, {METHOD})* \(Flink \d+\.\d+\.\d+ to \d+\.\d+\.\d+\)\. [A-Z].+\. '
     r'Scenario (?:recoup run (bugs/\S+)|Recoup does not simulate this bug\.) '
-    r'Policy (?:--set (recoup\.\S+=\S+)(?: It does not help .+\.)?|No policy of hardened fixes it\.)')
+    r'Policy (?:--set (recoup\.\S+=\S+)(?: It does not help .+\.)?'
+    r'|No policy of hardened fixes it\.)')
 Bug = collections.namedtuple('Bug', 'rule scenario policy')
 
 

@@ -215,6 +215,8 @@ class CombinedFaults(unittest.TestCase):
                 ("replaced-file-hides-later-ones", (), ("S1", "H16")),
                 ("woken-master-releases-kept-partitions", (), ("W1", "H35")),
                 ("partition-for-wrongly-restored-consumer", (), ("W4", "H19")),
+                ("consumers-adopted-after-late-report", (), ("W4", "H34")),
+                ("worker-lost-before-recovery-ends", ("--tie-seed", "470447"), ("T9", "H21")),
                 ("power-loss-removes-unsynced-file", (), ("S7", "H5")),
                 ("power-loss-shortens-unsynced-file", (), ("S7", "H5"))):
             with self.subTest(name):
