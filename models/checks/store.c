@@ -93,37 +93,37 @@ static void protection_returns(struct model_world *w)
     SIM_ASSERT(!own->lost);
 }
 
-static bool is_log_harmed(struct model_world *w)
+// The known issue that has damaged or hidden a part of the log, or NULL.
+static const char *harming_hazard(struct model_world *w)
 {
     // After a failed write, Flink flushes its buffer again, which may begin inside a record.
     for (uint32_t i = 1; i < w->master.incarnation; i++) {
         const struct invariant_incarnation *writer = invariant_incarnation_of(w, i);
 
         if (writer->has_io_error && writer->lost_blame.hazard != NULL) {
-            return true;
+            return writer->lost_blame.hazard;
         }
     }
     // Flink removes a log before it reports the failed recovery, so that removal is no evidence.
-    return w->invariants.own->has_lost_power ||
-           (invariant_log_blame(w).hazard != NULL &&
-            !invariant_incarnation_of(w, w->master.incarnation)->wipes_sound_log);
+    return invariant_incarnation_of(w, w->master.incarnation)->wipes_sound_log
+               ? NULL
+               : invariant_log_blame(w).hazard;
 }
 
 // A log that has lost a file or a record can be refused for the gap, for the damage itself, or for
-// later records that depend on what replay has skipped.
+// later records that depend on what replay has skipped. If the policies rule that out, what harmed
+// the log remains.
 static const char *refusal_hazard(struct model_world *w, int error)
 {
-    const char *hazard = error == RECOUP_EGAP ? "H5" : error == RECOUP_ECORRUPT ? "H11" : "H9";
+    const char *reason = error == RECOUP_EGAP ? "H5" : error == RECOUP_ECORRUPT ? "H11" : "H9";
+    const char *harm = harming_hazard(w);
+    bool has_lost_power = w->invariants.own->has_lost_power;
 
-    if (is_log_harmed(w) && invariants_hazard_active(w, hazard)) {
-        return hazard;
+    if ((harm != NULL || has_lost_power) && invariants_hazard_active(w, reason)) {
+        return reason;
     }
-    // A replay that stops at holes is no remedy for files that were never synced: one may be gone,
-    // and without sequence numbers nothing shows that one has lost its end.
-    return w->invariants.own->has_lost_power &&
-                   (error == RECOUP_EGAP || invariants_hazard_active(w, "H13"))
-               ? "H5"
-               : NULL;
+    // Without sequence numbers, nothing shows that a file which was never synced has lost its end.
+    return harm == NULL && has_lost_power && invariants_hazard_active(w, "H13") ? "H5" : harm;
 }
 
 // R6: one recovery, one outcome, and failure never after success.

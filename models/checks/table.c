@@ -16,7 +16,7 @@ static const struct model_invariant_info invariants[] = {
     {"S5", "corruption before an acknowledged event is reported, never skipped silently",
      "H11 H12 H16", true},
     {"S6", "bytes consumed are the bytes of decoded events and their framing", "", true},
-    {"S7", "every log that JobManagers wrote can be decoded", "H5 H9 H11", true},
+    {"S7", "every log that JobManagers wrote can be decoded", "H1 H5 H9 H11 H12 H16", true},
     {"S8", "the bytes waiting to be written stay within their limit", "", true},
     {"S9", "the oldest event that is not durable is at most a flush interval and one I/O old",
      "H14", true},
