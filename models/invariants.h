@@ -142,6 +142,7 @@ void invariants_file_vanished(struct model_world *w, const struct model_file *fi
 // A file is about to lose records that its writer had stored.
 enum model_file_fate {
     MODEL_FILE_INTACT,
+    MODEL_FILE_COMPACTED, // removed behind a checkpoint, which has its records
     MODEL_FILE_REPLACED,  // by another master's file of that name
     MODEL_FILE_WIPED,     // by a master that could not recover from the log
     MODEL_FILE_LOST_POWER // with the host that cached it

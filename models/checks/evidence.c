@@ -69,10 +69,11 @@ void invariants_file_harmed(struct model_world *w, const struct model_file *file
 {
     struct invariant_file *entry = w->invariants.on ? file_entry(w, file) : NULL;
 
-    if (entry != NULL) {
+    if (entry != NULL && (fate != MODEL_FILE_COMPACTED || entry->fate == MODEL_FILE_INTACT)) {
         struct invariant_incarnation *own = invariant_incarnation_of(w, w->master.incarnation);
 
-        if (fate == MODEL_FILE_WIPED && !own->wipes) {
+        // If a deposed master still runs, the removal may be its own.
+        if (fate == MODEL_FILE_WIPED && !own->wipes && w->zombies.alive == 0) {
             own->wipes = true;
             own->wipes_sound_log = invariant_log_blame(w).hazard == NULL;
         }
@@ -94,6 +95,7 @@ static struct invariant_blame file_blame(const struct model_world *w,
     case MODEL_FILE_LOST_POWER:
         return invariant_blame(w, "H9");
     case MODEL_FILE_INTACT:
+    case MODEL_FILE_COMPACTED:
         break;
     }
     return invariant_blame(w, reference->gap && file->index >= reference->gap_index ? "H12" : NULL);
@@ -118,6 +120,12 @@ struct invariant_blame invariant_records_blame(struct model_world *w, uint32_t i
             continue;
         }
         blame = file_blame(w, file);
+        // Its records share the fate of the checkpoint, which is in later files.
+        for (uint64_t k = i + 1; file->fate == MODEL_FILE_COMPACTED && blame.hazard == NULL &&
+                                 k < sim_chunks_count(files);
+             k++) {
+            blame = file_blame(w, sim_chunks_at(files, k));
+        }
         if (file->last_event >= last_event) {
             break;
         }

@@ -413,6 +413,9 @@ static int do_remove(struct model_world *w, const struct model_storage_operation
         file = storage_name_find_open(s, name, operation->incarnation);
     }
     if (file != NULL) {
+        if (!operation->is_opening) {
+            invariants_file_harmed(w, file, MODEL_FILE_COMPACTED);
+        }
         storage_name_remove(w, file);
     }
     SIM_ASSERT(storage_name_find(s, name, NULL) == NULL);

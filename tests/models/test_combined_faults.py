@@ -218,6 +218,7 @@ class CombinedFaults(unittest.TestCase):
                 ("consumers-adopted-after-late-report", (), ("W4", "H34")),
                 ("worker-lost-before-recovery-ends", ("--tie-seed", "470447"), ("T9", "H21")),
                 ("repeated-flush-makes-log-unreadable", (), ("S7", "H1")),
+                ("wiped-checkpoint-of-compacted-files", (), ("S1", "H11")),
                 ("power-loss-removes-unsynced-file", (), ("S7", "H5")),
                 ("power-loss-shortens-unsynced-file", (), ("S7", "H5"))):
             with self.subTest(name):
