@@ -178,6 +178,10 @@ static void build_constant(const struct drawn *d, struct model_test *t)
     c->jar_bytes = 0;
     c->master.cpu_factor_nano = 0;
     c->options.policy[RECOUP_POLICY_COMPACTION] = 0;
+    // Behind a gap, a master without fencing can find the name of its next file taken. It would try
+    // again after a back-off that is a constant of the library.
+    if (c->options.policy[RECOUP_POLICY_FENCING] == 0)
+        c->options.policy[RECOUP_POLICY_ON_ERROR] = 0;
 }
 
 // --- properties of one result -------------------------------------------------------------------
