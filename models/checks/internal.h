@@ -98,6 +98,7 @@ struct model_invariant_private {
     struct invariant_worker *workers;
     struct invariant_stage_start *stage_starts;
     struct sim_chunks files;        // struct invariant_file, by number
+    bool has_two_writers;           // a deposed master without fencing wrote after its successor
     bool has_lost_power;            // and that damaged or removed a file
     bool has_lost_abandoned_file;   // in a power loss; its writer had seen an I/O error
     struct invariant_taint *taints; // by gid, then by stage; NULL before the first

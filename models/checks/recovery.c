@@ -327,9 +327,16 @@ static void check_history(struct model_world *w)
             continue;
         }
         enum phantom phantom = phantom_of(w, is);
-        if (phantom != PHANTOM_NONE) {
-            tally_tainted(w, &tallies[phantom], phantom_blame(w, phantom, is), gid, is);
+        if (phantom == PHANTOM_NONE) {
+            continue;
         }
+        struct invariant_blame blame = phantom_blame(w, phantom, is);
+        // The checkpoint of a deposed master replaces whatever its successors have logged.
+        if (blame.hazard == NULL && w->invariants.own->has_two_writers &&
+            world_attempt(w, is)->incarnation <= w->zombies.newest) {
+            blame = invariant_blame(w, "H16");
+        }
+        tally_tainted(w, &tallies[phantom], blame, gid, is);
     }
     tally_report(w, &invented, "S2", "restored from an attempt that never finished");
     tally_report(w, &tallies[PHANTOM_RECOVERY], "R2",

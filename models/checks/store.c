@@ -547,6 +547,7 @@ void invariants_zombie_io(struct model_world *w, const struct recoup_action *act
     }
     if (!fencing && w->master.started && !zombie->told) {
         zombie->told = true;
+        w->invariants.own->has_two_writers = true;
         invariants_report(w, "R10", "H16",
                           "JobManager %u writes to file %s while JobManager %u leads",
                           zombie->incarnation, action->io.file, w->master.incarnation);

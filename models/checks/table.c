@@ -37,7 +37,7 @@ static const struct model_invariant_info invariants[] = {
     {"N4", "incremental chains have no missing base", "H27", false},
     {"N5", "a failed or late snapshot changes nothing recoverable", "", true},
     {"N6", "snapshot bytes stay within the budget that min-pause implies", "", true},
-    {"R1", "the recovered state is that of the latest legal recovery point", "H2 H20", true},
+    {"R1", "the recovered state is that of the latest legal recovery point", "H2 H16 H20", true},
     {"R2", "recovery is idempotent: recovering twice is recovering once", "H9 H11 H12 H16 H19",
      true},
     {"R3", "any number of crashes during a recovery gives the same final state", "", false},

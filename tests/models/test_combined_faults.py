@@ -219,6 +219,7 @@ class CombinedFaults(unittest.TestCase):
                 ("worker-lost-before-recovery-ends", ("--tie-seed", "470447"), ("T9", "H21")),
                 ("repeated-flush-makes-log-unreadable", (), ("S7", "H1")),
                 ("wiped-checkpoint-of-compacted-files", (), ("S1", "H11")),
+                ("deposed-checkpoint-replaces-successor", (), ("R2", "H16")),
                 ("power-loss-removes-unsynced-file", (), ("S7", "H5")),
                 ("power-loss-shortens-unsynced-file", (), ("S7", "H5"))):
             with self.subTest(name):
