@@ -82,6 +82,14 @@ void invariants_file_harmed(struct model_world *w, const struct model_file *file
     }
 }
 
+// A replay that stops at holes is a remedy only if sequence numbers show where a file lost its end.
+struct invariant_blame invariant_power_blame(const struct model_world *w)
+{
+    return invariant_blame(w, invariants_hazard_active(w, "H9")    ? "H9"
+                              : invariants_hazard_active(w, "H13") ? "H5"
+                                                                   : NULL);
+}
+
 static struct invariant_blame file_blame(const struct model_world *w,
                                          const struct invariant_file *file)
 {
@@ -93,7 +101,7 @@ static struct invariant_blame file_blame(const struct model_world *w,
     case MODEL_FILE_WIPED:
         return invariant_blame(w, "H11");
     case MODEL_FILE_LOST_POWER:
-        return invariant_blame(w, "H9");
+        return invariant_power_blame(w);
     case MODEL_FILE_INTACT:
     case MODEL_FILE_COMPACTED:
         break;

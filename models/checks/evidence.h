@@ -50,6 +50,8 @@ struct invariant_file {
 // Returns the known issue that destroyed or hid a file with one of these events of an incarnation.
 struct invariant_blame invariant_records_blame(struct model_world *w, uint32_t incarnation,
                                                uint64_t first_event, uint64_t last_event);
+// The known issue that lets a power loss corrupt a replay, if the policies have one.
+struct invariant_blame invariant_power_blame(const struct model_world *w);
 // Whether a known issue has destroyed or hidden any file, and which.
 struct invariant_blame invariant_log_blame(struct model_world *w);
 

@@ -73,7 +73,7 @@ static struct invariant_blame lost_blame(struct model_world *w, uint32_t incarna
 {
     struct invariant_blame blame = invariant_records_blame(w, incarnation, event, event);
 
-    return blame.hazard == invariant_blame(w, "H9").hazard ? (struct invariant_blame){0} : blame;
+    return blame.hazard == invariant_power_blame(w).hazard ? (struct invariant_blame){0} : blame;
 }
 
 // A failed write drops its records, while the close that follows it may still write later ones.

@@ -122,8 +122,8 @@ static const char *refusal_hazard(struct model_world *w, int error)
     if ((harm != NULL || has_lost_power) && invariants_hazard_active(w, reason)) {
         return reason;
     }
-    // Without sequence numbers, nothing shows that a file which was never synced has lost its end.
-    return harm == NULL && has_lost_power && invariants_hazard_active(w, "H13") ? "H5" : harm;
+    const char *power = has_lost_power ? invariant_power_blame(w).hazard : NULL;
+    return power != NULL ? power : harm;
 }
 
 // R6: one recovery, one outcome, and failure never after success.
