@@ -154,10 +154,12 @@ static void recompute_stage(struct model_world *w, uint32_t index)
     struct model_world_stage *stage = &w->stages[index];
 
     SIM_ASSERT(stage->parallelism <= stage->capacity);
+    bool has_pointwise = false;
     stage->blocked_inputs = 0;
     for (uint32_t e = 0; e < stage->n_in_edges; e++) {
         const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
         const struct model_world_stage *producer = &w->stages[edge->producer];
+        has_pointwise = has_pointwise || edge->exchange == RECOUP_POINTWISE;
         if (edge->exchange != RECOUP_ALL_TO_ALL)
             continue;
         if (!stage_complete(w, edge->producer))
@@ -165,15 +167,17 @@ static void recompute_stage(struct model_world *w, uint32_t index)
         if (schedule_unscheduled_producers(w, producer->gid_first, producer->parallelism) > 0)
             stage->blocked_inputs++;
     }
+    // This runs for all subtasks after each failure, and most of them stay as they are.
     for (uint32_t i = 0; i < stage->parallelism; i++) {
         struct model_subtask *subtask = &w->subtasks[stage->gid_first + i];
         subtask->waiting_for = 0;
-        for (uint32_t e = 0; e < stage->n_in_edges; e++) {
+        for (uint32_t e = 0; has_pointwise && e < stage->n_in_edges; e++) {
             const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
             if (edge->exchange == RECOUP_POINTWISE)
                 subtask->waiting_for += unfinished_producers(w, edge, i);
         }
-        if (subtask->state == MODEL_SUBTASK_READY) {
+        if (subtask->state == MODEL_SUBTASK_READY &&
+            (stage->blocked_inputs != 0 || subtask->waiting_for != 0)) {
             subtask->state = MODEL_SUBTASK_WAITING;
             bitset_remove(&w->schedule.ready, stage->gid_first + i);
         }
