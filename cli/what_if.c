@@ -66,7 +66,7 @@ static int prepare(struct what_if_command *c)
     return CLI_DONE;
 }
 
-static bool collect(struct what_if_command *c)
+static void collect(struct what_if_command *c)
 {
     const struct campaign_many *many = &c->campaign.many;
     size_t n = (size_t)many->n_cases * many->n_seeds;
@@ -106,7 +106,7 @@ static bool collect(struct what_if_command *c)
                                          .asked = n,
                                          .version = RECOUP_VERSION,
                                          .command = results_text_string(&c->command)};
-    return results_what_if_judge(&c->result);
+    results_what_if_judge(&c->result);
 }
 
 static int print(struct what_if_command *c)
@@ -139,10 +139,7 @@ static int run_all(struct what_if_command *c)
         code =
             cli_worse(code, i == 0 || found == CLI_BUG || found == CLI_OUTSIDE ? found : CLI_DONE);
     }
-    if (!collect(c)) {
-        cli_complain("out of memory");
-        return CLI_OUTSIDE;
-    }
+    collect(c);
     code = cli_worse(code, print(c));
     return cli_worse(code, cli_signals_exit(&c->advisor.shared.signals));
 }

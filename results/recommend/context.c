@@ -63,8 +63,8 @@ static bool add_neighbour(struct recommendation *r, uint32_t axis, uint32_t poin
 
     n->axis = axis;
     n->point = point;
-    return survey_flag_point(r->survey, r->points[point].source) == SQLITE_OK &&
-           recommend_compare(r, point, recommend_answer(r), &n->goal);
+    recommend_compare(r, point, recommend_answer(r), &n->goal);
+    return survey_flag_point(r->survey, r->points[point].source) == SQLITE_OK;
 }
 
 // The nearest point that there is, below (step -1) or above.

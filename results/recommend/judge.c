@@ -13,6 +13,7 @@
 #include "results/statistics/compare.h"
 #include "results/statistics/warnings.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 
 static void sample_point(const struct recommend_point *point, const int64_t *values,
                          struct results_sample *sample)
@@ -46,28 +47,24 @@ static void measure(const struct results_sample *sample, const struct recommend_
 }
 
 // The goal over the runs alone that a failure of a master hit.
-static bool measure_hit(struct recommend_point *point)
+static void measure_hit(struct recommend_point *point)
 {
     struct results_sample sample = {0};
-    int64_t *values = malloc((point->source->n_runs + 1) * sizeof(*values));
+    int64_t *values = util_malloc((point->source->n_runs + 1) * sizeof(*values));
     size_t n = 0;
-    bool ok = values != NULL;
 
-    for (uint32_t i = 0; ok && i < point->source->n_runs; i++) {
+    for (uint32_t i = 0; i < point->source->n_runs; i++) {
         if (point->source->runs[i].failovers > 0) {
             values[n++] = point->goal_values[i];
         }
     }
-    if (ok) {
-        results_sample_init(&sample, values, n);
-        measure(&sample, NULL, &point->goal_hit);
-    }
+    results_sample_init(&sample, values, n);
+    measure(&sample, NULL, &point->goal_hit);
     results_sample_release(&sample);
     free(values);
-    return ok;
 }
 
-static bool measure_point(const struct recommend_question *q, struct recommend_point *point)
+static void measure_point(const struct recommend_question *q, struct recommend_point *point)
 {
     const struct survey_point *source = point->source;
     struct results_sample sample;
@@ -86,7 +83,7 @@ static bool measure_point(const struct recommend_question *q, struct recommend_p
         point->meets = point->meets && point->bounds[b].meets;
         results_sample_release(&sample);
     }
-    return measure_hit(point);
+    measure_hit(point);
 }
 
 // By how much of its limits a point misses: the worst bound counts.
@@ -200,10 +197,10 @@ static bool keep_current_values(struct recommendation *r)
             changes > fewest || (changes == fewest && !is_better(r, point, &r->points[r->best]))) {
             continue;
         }
-        if (survey_flag_point(r->survey, point->source) != SQLITE_OK ||
-            !recommend_compare(r, best, i, &difference)) {
+        if (survey_flag_point(r->survey, point->source) != SQLITE_OK) {
             return false;
         }
+        recommend_compare(r, best, i, &difference);
         // One run gives no interval, and so no evidence that the gain is not real.
         if (point->source->flagged == NULL && (is_negligible(r, point, difference.mean) ||
                                                (!difference.clear && !isnan(difference.t.low)))) {
@@ -218,9 +215,7 @@ static bool keep_current_values(struct recommendation *r)
 bool recommend_judge(struct recommendation *r)
 {
     for (uint32_t i = 0; i < r->n_points; i++) {
-        if (!measure_point(r->question, &r->points[i])) {
-            return false;
-        }
+        measure_point(r->question, &r->points[i]);
     }
     for (choose(r); pending_choice(r) != NULL; choose(r)) {
         if (survey_flag_point(r->survey, pending_choice(r)) != SQLITE_OK) {
@@ -230,8 +225,10 @@ bool recommend_judge(struct recommendation *r)
     if (!keep_current_values(r)) {
         return false;
     }
-    return r->runner_up == RECOMMEND_NONE ||
-           recommend_compare(r, r->runner_up, r->best, &r->runner_up_difference);
+    if (r->runner_up != RECOMMEND_NONE) {
+        recommend_compare(r, r->runner_up, r->best, &r->runner_up_difference);
+    }
+    return true;
 }
 
 // A flagged point competes only if the answer is flagged, too.
@@ -318,32 +315,28 @@ static bool excludes_zero(const struct results_interval *interval)
     return interval->low > 0.0 || interval->high < 0.0;
 }
 
-bool recommend_compare(const struct recommendation *r, uint32_t point, uint32_t other,
+void recommend_compare(const struct recommendation *r, uint32_t point, uint32_t other,
                        struct recommend_difference *d)
 {
     const struct recommend_point *a = &r->points[point];
     const struct recommend_point *b = &r->points[other];
-    int64_t *left = malloc((a->source->n_runs + 1) * sizeof(*left));
-    int64_t *right = malloc((b->source->n_runs + 1) * sizeof(*right));
-    bool ok = left != NULL && right != NULL;
+    int64_t *left = util_malloc((a->source->n_runs + 1) * sizeof(*left));
+    int64_t *right = util_malloc((b->source->n_runs + 1) * sizeof(*right));
 
     memset(d, 0, sizeof(*d));
     d->bootstrap = (struct results_interval){RESULTS_UNKNOWN, RESULTS_UNKNOWN};
     d->t = d->bootstrap;
     d->wilcoxon = d->runs_independent = RESULTS_UNKNOWN;
-    if (ok) {
-        size_t n = r->common ? pair_up(a, b, left, right) : 0;
+    size_t n = r->common ? pair_up(a, b, left, right) : 0;
 
-        if (n > 0) {
-            compare_paired(left, right, n == a->source->n_runs ? a->positions : NULL, n, d);
-        } else {
-            compare_independent(a, b, d);
-        }
+    if (n > 0) {
+        compare_paired(left, right, n == a->source->n_runs ? a->positions : NULL, n, d);
+    } else {
+        compare_independent(a, b, d);
     }
     d->certain = excludes_zero(&d->t) && (isnan(d->bootstrap.low) || excludes_zero(&d->bootstrap));
     free(left);
     free(right);
-    return ok;
 }
 
 // --- resamples -----------------------------------------------------------------------------------

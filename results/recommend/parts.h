@@ -17,8 +17,8 @@ void *recommend_alloc(struct recommendation *r, size_t count, size_t size);
 
 // Measures every point and finds the best, the nearest and the runner-up. False: out of memory.
 bool recommend_judge(struct recommendation *r);
-// The difference of two points in the goal. False: out of memory.
-bool recommend_compare(const struct recommendation *r, uint32_t point, uint32_t other,
+// The difference of two points in the goal.
+void recommend_compare(const struct recommendation *r, uint32_t point, uint32_t other,
                        struct recommend_difference *difference);
 // Counts in how many resamples each point meets and is the best. False: out of memory.
 bool recommend_resample(struct recommendation *r);

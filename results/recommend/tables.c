@@ -10,6 +10,7 @@
 #include "flink/hazards/heap.h"
 #include "results/recommend/table_parts.h"
 #include "scenarios/loader/sweep/sweep.h"
+#include "util/allocate.h"
 #include "util/shown.h"
 #include "util/sort.h"
 
@@ -591,9 +592,9 @@ bool sweep_tables_init(struct sweep_tables *tables, const struct tradeoff *trade
     for (uint32_t i = 0; i < survey->n_sensitivities; i++) {
         points += survey->sensitivities[i].n_points;
     }
-    *tables =
-        (struct sweep_tables){.tables = calloc((size_t)survey->n_axes + survey->n_sensitivities + 3,
-                                               sizeof(*tables->tables))};
+    *tables = (struct sweep_tables){
+        .tables = util_calloc((size_t)survey->n_axes + survey->n_sensitivities + 3,
+                              sizeof(*tables->tables))};
     struct table_builder b = {.tradeoff = tradeoff,
                               .survey = survey,
                               .center = &survey->points[tradeoff->balanced],
@@ -602,10 +603,9 @@ bool sweep_tables_init(struct sweep_tables *tables, const struct tradeoff *trade
                               .work_unit =
                                   util_slot_time_unit(largest_mean(survey, SURVEY_LOST_WORK)),
                               .out = tables,
-                              .selected = calloc(points, sizeof(*b.selected)),
-                              .is_accounted = calloc(points, sizeof(*b.is_accounted))};
-    bool ok = tables->tables != NULL && b.selected != NULL && b.is_accounted != NULL &&
-              survey_read_conditions(survey, b.center, &b.conditions) == SQLITE_OK;
+                              .selected = util_calloc(points, sizeof(*b.selected)),
+                              .is_accounted = util_calloc(points, sizeof(*b.is_accounted))};
+    bool ok = survey_read_conditions(survey, b.center, &b.conditions) == SQLITE_OK;
     if (ok) {
         add_grid(&b);
         // They answer no objective of the user.

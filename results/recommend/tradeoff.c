@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "results/database/definition.h"
+#include "util/allocate.h"
 
 #define ALL_RUNS UINT32_MAX
 
@@ -22,7 +23,6 @@ struct selection {
     const struct survey_point *fixed;  // may be NULL
     const struct survey_point *anchor; // has the values of the given axes
     uint32_t choice;                   // the balanced point before any change was undone
-    bool failed;                       // out of memory
 };
 
 // --- candidates ----------------------------------------------------------------------------------
@@ -79,20 +79,20 @@ static bool is_too_slow(struct selection *s, const struct survey_point *point)
     if (s->survey->tuning == 0 || s->fixed == NULL) {
         return false;
     }
-    s->failed = !survey_compare(s->fixed, point, 0, ALL_RUNS, &change) || s->failed;
+    survey_compare(s->fixed, point, 0, ALL_RUNS, &change);
     return results_slowdown(&change) > RESULTS_SLOWDOWN_MAX;
 }
 
 // Scores all points. A candidate has runs and is comparable with the current setting.
-static bool selection_init(struct selection *s, const struct survey *survey, uint32_t runs)
+static void selection_init(struct selection *s, const struct survey *survey, uint32_t runs)
 {
     *s = (struct selection){.survey = survey,
                             .runs = runs,
-                            .scores = calloc((size_t)survey->n_points + 1, sizeof(*s->scores)),
+                            .scores = util_calloc((size_t)survey->n_points + 1, sizeof(*s->scores)),
                             .fixed = survey->fixed != SURVEY_NONE ? &survey->points[survey->fixed]
                                                                   : NULL};
     s->anchor = s->fixed;
-    for (uint32_t i = 0; s->scores != NULL && i < survey->n_points; i++) {
+    for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         s->scores[i] = score_of(point, runs);
         if (s->scores[i].is_candidate) {
@@ -100,7 +100,6 @@ static bool selection_init(struct selection *s, const struct survey *survey, uin
             s->scores[i].is_candidate = is_comparable(s, point) && !is_too_slow(s, point);
         }
     }
-    return s->scores != NULL;
 }
 
 static uint32_t count_changes(const struct selection *s, uint32_t point)
@@ -120,9 +119,8 @@ static bool is_simplification(const struct selection *s, uint32_t simple, uint32
 static struct results_comparison compare(struct selection *s, uint32_t baseline, uint32_t candidate)
 {
     struct results_comparison comparison;
-    s->failed = !survey_compare(&s->survey->points[baseline], &s->survey->points[candidate], 0,
-                                s->runs, &comparison) ||
-                s->failed;
+    survey_compare(&s->survey->points[baseline], &s->survey->points[candidate], 0, s->runs,
+                   &comparison);
     return comparison;
 }
 
@@ -185,7 +183,8 @@ static bool is_redundant(struct selection *s, uint32_t point)
 int tradeoff_screen(const struct survey *survey, uint32_t runs, bool *continues)
 {
     struct selection s;
-    int code = selection_init(&s, survey, runs) ? SQLITE_OK : SQLITE_NOMEM;
+    int code = SQLITE_OK;
+    selection_init(&s, survey, runs);
     for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
         code = survey_flag_point(survey, &survey->points[i]);
         if (s.scores[i].is_candidate && is_flagged(&s, &survey->points[i])) {
@@ -208,7 +207,7 @@ int tradeoff_screen(const struct survey *survey, uint32_t runs, bool *continues)
         }
     }
     free(s.scores);
-    return s.failed ? SQLITE_NOMEM : code;
+    return code;
 }
 
 // --- the balanced setting ------------------------------------------------------------------------
@@ -303,24 +302,21 @@ static int select_points(struct selection *s, struct tradeoff *t)
     }
 }
 
-static bool confirm(struct tradeoff *t)
+static void confirm(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
     t->verdict = t->balanced == survey->fixed ? TRADEOFF_KEEP : TRADEOFF_UNCONFIRMED;
     if (survey->fixed == SURVEY_NONE || t->verdict == TRADEOFF_KEEP) {
-        return true;
+        return;
     }
-    if (!survey_compare(&survey->points[survey->fixed], &survey->points[t->balanced],
-                        survey->tuning, ALL_RUNS, &t->change)) {
-        return false;
-    }
+    survey_compare(&survey->points[survey->fixed], &survey->points[t->balanced], survey->tuning,
+                   ALL_RUNS, &t->change);
     if (survey->tuning > 0) {
         bool must_change = survey_exceeds_heap(&survey->points[survey->fixed]);
         t->verdict =
             must_change || is_improvement(&t->change) ? TRADEOFF_CONFIRMED : TRADEOFF_REFUTED;
         t->balanced = t->verdict == TRADEOFF_CONFIRMED ? t->balanced : survey->fixed;
     }
-    return true;
 }
 
 // --- options without an effect -------------------------------------------------------------------
@@ -334,7 +330,7 @@ static bool has_effect(const struct results_comparison *change)
 }
 
 // Compares the shown settings with the points that differ from them in one axis.
-static bool find_effects(struct tradeoff *t)
+static void find_effects(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
     const uint32_t shown[] = {t->balanced, t->least, survey->fixed};
@@ -348,9 +344,7 @@ static bool find_effects(struct tradeoff *t)
             if (other->n_runs == 0 || survey_distance(survey, center, other) != 1) {
                 continue;
             }
-            if (!survey_compare(center, other, 0, ALL_RUNS, &change)) {
-                return false;
-            }
+            survey_compare(center, other, 0, ALL_RUNS, &change);
             while (center->values[axis] == other->values[axis]) {
                 axis++;
             }
@@ -359,7 +353,6 @@ static bool find_effects(struct tradeoff *t)
             t->has_no_effect[axis] = !is_effective[axis] && change.pairs > 1;
         }
     }
-    return true;
 }
 
 // --- the whole -----------------------------------------------------------------------------------
@@ -407,15 +400,14 @@ static int select_and_confirm(struct selection *s, struct tradeoff *t)
         if (!tradeoff_is_conclusive(t)) {
             return SQLITE_OK;
         }
-        if (!confirm(t)) {
-            return SQLITE_NOMEM;
-        }
+        confirm(t);
         bool is_near = is_near_least(s, t->balanced, t->least);
         double bytes_max = (1 + TRADEOFF_BYTES_MARGIN) * s->scores[s->choice].bytes;
         if ((is_near && s->scores[t->balanced].bytes <= bytes_max) || s->choice == t->least) {
             t->verdict = !is_near && t->verdict == TRADEOFF_KEEP ? TRADEOFF_UNCLEAR : t->verdict;
             t->least = loses_as_little(s, t->balanced, t->least) ? t->balanced : t->least;
-            return find_effects(t) ? SQLITE_OK : SQLITE_NOMEM;
+            find_effects(t);
+            return SQLITE_OK;
         }
         s->scores[s->choice].is_passed_over = true;
         *t = (struct tradeoff){.survey = s->survey};
@@ -440,9 +432,7 @@ int tradeoff_find(struct tradeoff *tradeoff, const struct survey *survey)
 {
     struct selection s;
     *tradeoff = (struct tradeoff){.survey = survey};
-    if (!selection_init(&s, survey, survey->tuning > 0 ? survey->tuning : ALL_RUNS)) {
-        return SQLITE_NOMEM;
-    }
+    selection_init(&s, survey, survey->tuning > 0 ? survey->tuning : ALL_RUNS);
     for (uint32_t i = 0; i < survey->n_points; i++) {
         s.scores[i].is_candidate = s.scores[i].is_candidate && !survey->points[i].is_stopped;
     }
@@ -457,13 +447,11 @@ int tradeoff_find(struct tradeoff *tradeoff, const struct survey *survey)
         keep_fixed_value(tradeoff);
     }
     if (code == SQLITE_OK && survey->current != SURVEY_NONE && tradeoff_is_conclusive(tradeoff)) {
-        s.failed =
-            !survey_compare(&survey->points[survey->current], &survey->points[tradeoff->balanced],
-                            0, ALL_RUNS, &tradeoff->overall) ||
-            s.failed;
+        survey_compare(&survey->points[survey->current], &survey->points[tradeoff->balanced], 0,
+                       ALL_RUNS, &tradeoff->overall);
     }
     free(s.scores);
-    return code == SQLITE_OK && s.failed ? SQLITE_NOMEM : code;
+    return code;
 }
 
 bool tradeoff_is_conclusive(const struct tradeoff *tradeoff)

@@ -3,6 +3,7 @@
 // Compares each change with the unchanged scenario and ranks the changes.
 #include "results/recommend/what_if.h"
 #include "sim/time_units.h"
+#include "util/allocate.h"
 #include "util/sort.h"
 
 #include <math.h>
@@ -77,7 +78,7 @@ static const char *remaining_cause(const struct results_what_if *w, const struct
     return n > 0 ? hazard_of_root(roots[0])->name : NULL;
 }
 
-static bool judge_one(struct results_what_if *w, uint32_t index)
+static void judge_one(struct results_what_if *w, uint32_t index)
 {
     struct results_outcome *outcome = &w->outcomes[index];
     const struct results_change *change = &w->changes[index];
@@ -85,7 +86,7 @@ static bool judge_one(struct results_what_if *w, uint32_t index)
     outcome->change = index;
     if (change->refused != NULL) {
         outcome->effect = RESULTS_EFFECT_REFUSED;
-        return true;
+        return;
     }
     for (uint32_t i = 0; i < w->n_seeds; i++) {
         w->bug = w->bug || (change->records[i] != NULL && change->records[i]->facts.unexplained);
@@ -95,7 +96,6 @@ static bool judge_one(struct results_what_if *w, uint32_t index)
     if (!change->is_plan && outcome->comparison.bad.removed > outcome->comparison.bad.added) {
         outcome->remaining = remaining_cause(w, change->scenario);
     }
-    return true;
 }
 
 // From the counts, so that equal shares compare equal.
@@ -160,15 +160,11 @@ static bool before(const void *left, const void *right, const void *context)
     return order < 0;
 }
 
-bool results_what_if_judge(struct results_what_if *w)
+void results_what_if_judge(struct results_what_if *w)
 {
     uint32_t compared = 0;
-    bool done = true;
 
-    w->outcomes = calloc((size_t)w->n_changes + 1, sizeof(*w->outcomes));
-    if (w->outcomes == NULL) {
-        return false;
-    }
+    w->outcomes = util_calloc((size_t)w->n_changes + 1, sizeof(*w->outcomes));
     results_summarize(w->base, w->n_seeds, &w->summary);
     for (uint32_t i = 0; i < w->n_changes; i++) {
         compared += w->changes[i].refused == NULL ? 1 : 0;
@@ -178,11 +174,10 @@ bool results_what_if_judge(struct results_what_if *w)
     for (uint32_t i = 0; i < w->n_seeds; i++) {
         w->bug = w->bug || (w->base[i] != NULL && w->base[i]->facts.unexplained);
     }
-    for (uint32_t i = 0; done && i < w->n_changes; i++) {
-        done = judge_one(w, i);
+    for (uint32_t i = 0; i < w->n_changes; i++) {
+        judge_one(w, i);
     }
     util_sort(w->outcomes, w->n_changes, sizeof(*w->outcomes), before, w->changes);
-    return done;
 }
 
 const struct results_outcome *results_what_if_best(const struct results_what_if *w)

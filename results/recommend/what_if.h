@@ -80,8 +80,8 @@ bool results_what_if_matters(const struct results_what_if *what_if,
 // may disable recovery. A single change must not be flagged or leave the cause of the failures.
 const struct results_outcome *results_what_if_best(const struct results_what_if *what_if);
 
-// Compares, judges and sorts. False when out of memory; to be released in both cases.
-bool results_what_if_judge(struct results_what_if *what_if);
+// Compares, judges and sorts.
+void results_what_if_judge(struct results_what_if *what_if);
 void results_what_if_release(struct results_what_if *what_if);
 
 void results_what_if_report(const struct results_what_if *what_if,

@@ -195,9 +195,7 @@ static void json_estimates(const struct survey_point *point, unsigned filter,
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
         struct survey_estimate ended;
 
-        if (!survey_estimate_runs(point, m, filter | SURVEY_NOT_HUNG, &ended)) {
-            util_out_of_memory();
-        }
+        survey_estimate_runs(point, m, filter | SURVEY_NOT_HUNG, &ended);
         json_estimate(json, names[m], &ended);
     }
     results_json_put_object(json, "all_runs");

@@ -7,6 +7,7 @@
 
 #include "results/statistics/compare.h"
 #include "results/survey/survey.h"
+#include "util/allocate.h"
 
 static struct results_observation observe(const struct survey_run *run)
 {
@@ -43,20 +44,15 @@ static size_t observe_point(const struct survey_point *point, uint32_t from, uin
     return n;
 }
 
-bool survey_compare(const struct survey_point *baseline, const struct survey_point *candidate,
+void survey_compare(const struct survey_point *baseline, const struct survey_point *candidate,
                     uint32_t from, uint32_t to, struct results_comparison *comparison)
 {
     struct results_observation *runs =
-        calloc((size_t)baseline->n_runs + candidate->n_runs + 1, sizeof(*runs));
-    memset(comparison, 0, sizeof(*comparison));
-    if (runs == NULL) {
-        return false;
-    }
+        util_calloc((size_t)baseline->n_runs + candidate->n_runs + 1, sizeof(*runs));
     size_t n_before = observe_point(baseline, from, to, runs);
     size_t n_after = observe_point(candidate, from, to, runs + n_before);
     results_compare_runs(runs, n_before, runs + n_before, n_after, comparison);
     free(runs);
-    return true;
 }
 
 uint32_t survey_distance(const struct survey *survey, const struct survey_point *a,

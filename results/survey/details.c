@@ -15,6 +15,7 @@
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 #include "util/label.h"
 
 // --- axes ----------------------------------------------------------------------------------------
@@ -96,28 +97,24 @@ static uint32_t axis_add(struct survey_axis *axis, double *numbers, const struct
 }
 
 // Puts the values of an axis of numbers in order. rank[i] is where the i-th value stands then.
-static bool axis_sort(struct survey_axis *axis, double *numbers, uint32_t *rank)
+static void axis_sort(struct survey_axis *axis, double *numbers, uint32_t *rank)
 {
     uint32_t n = axis->n_values;
-    size_t *order = malloc(((size_t)n + 1) * sizeof(*order));
-    const char **texts = malloc(((size_t)n + 1) * sizeof(*texts));
-    double *sorted = malloc(((size_t)n + 1) * sizeof(*sorted));
-    bool done = order != NULL && texts != NULL && sorted != NULL;
+    size_t *order = util_malloc(((size_t)n + 1) * sizeof(*order));
+    const char **texts = util_malloc(((size_t)n + 1) * sizeof(*texts));
+    double *sorted = util_malloc(((size_t)n + 1) * sizeof(*sorted));
 
-    if (done) {
-        gsl_sort_index(order, numbers, 1, n);
-        for (uint32_t i = 0; i < n; i++) {
-            rank[order[i]] = i;
-            texts[i] = axis->texts[order[i]];
-            sorted[i] = numbers[order[i]];
-        }
-        memcpy(axis->texts, texts, n * sizeof(*texts));
-        memcpy(numbers, sorted, n * sizeof(*sorted));
+    gsl_sort_index(order, numbers, 1, n);
+    for (uint32_t i = 0; i < n; i++) {
+        rank[order[i]] = i;
+        texts[i] = axis->texts[order[i]];
+        sorted[i] = numbers[order[i]];
     }
+    memcpy(axis->texts, texts, n * sizeof(*texts));
+    memcpy(numbers, sorted, n * sizeof(*sorted));
     free(order);
     free(texts);
     free(sorted);
-    return done;
 }
 
 // Whether `label` is `text` without blanks, as a value is called when nobody gave it a label.
@@ -194,24 +191,22 @@ static int read_axis_values(struct survey *survey, const struct survey_axis *axi
 }
 
 // Fills the list of the axis' values, and for each point the index of its own.
-static bool index_values(struct survey_axis *axis, double *numbers, const struct axis_value *values,
+static void index_values(struct survey_axis *axis, double *numbers, const struct axis_value *values,
                          uint32_t n, uint32_t index, uint32_t *const *point_values)
 {
     struct axis_map map = {NULL, 1};
-    uint32_t *rank = malloc(((size_t)n + 1) * sizeof(*rank));
-    bool done = rank != NULL;
+    uint32_t *rank = util_malloc(((size_t)n + 1) * sizeof(*rank));
 
     while (map.mask < 2 * (uint64_t)n) {
         map.mask = map.mask * 2 + 1;
     }
-    map.places = calloc((size_t)map.mask + 1, sizeof(*map.places));
-    done = done && map.places != NULL;
-    for (uint32_t i = 0; done && i < n; i++) {
+    map.places = util_calloc((size_t)map.mask + 1, sizeof(*map.places));
+    for (uint32_t i = 0; i < n; i++) {
         point_values[values[i].point][index] = axis_add(axis, numbers, &map, &values[i]);
     }
-    if (done && axis->numeric) {
-        done = axis_sort(axis, numbers, rank);
-        for (uint32_t i = 0; done && i < n; i++) {
+    if (axis->numeric) {
+        axis_sort(axis, numbers, rank);
+        for (uint32_t i = 0; i < n; i++) {
             uint32_t *value = &point_values[values[i].point][index];
 
             *value = rank[*value];
@@ -219,7 +214,6 @@ static bool index_values(struct survey_axis *axis, double *numbers, const struct
     }
     free(map.places);
     free(rank);
-    return done;
 }
 
 const char *survey_value(const struct survey_axis *axis, uint32_t value,
@@ -271,7 +265,7 @@ static bool group_values(struct survey *survey, struct survey_axis *axis)
 static int load_axis(struct survey *survey, uint32_t index, uint32_t *const *point_values)
 {
     struct survey_axis *axis = &survey->axes[index];
-    struct axis_value *values = malloc(((size_t)survey->n_points + 1) * sizeof(*values));
+    struct axis_value *values = util_malloc(((size_t)survey->n_points + 1) * sizeof(*values));
     double *numbers = SIM_ARENA_NEW(&survey->arena, double, (uint64_t)survey->n_points + 1);
     uint32_t n = 0;
     int code = SQLITE_NOMEM;
@@ -279,15 +273,15 @@ static int load_axis(struct survey *survey, uint32_t index, uint32_t *const *poi
     axis->texts = SIM_ARENA_NEW(&survey->arena, const char *, (uint64_t)survey->n_points + 1);
     axis->numbers = numbers;
     axis->numeric = true;
-    if (values != NULL && numbers != NULL && axis->texts != NULL) {
+    if (numbers != NULL && axis->texts != NULL) {
         code = read_axis_values(survey, axis, values, &n);
     }
     for (uint32_t i = 0; code == SQLITE_OK && i < n; i++) {
         axis->numeric = axis->numeric && isfinite(values[i].number);
     }
-    if (code == SQLITE_OK && (!index_values(axis, numbers, values, n, index, point_values) ||
-                              !group_values(survey, axis))) {
-        code = SQLITE_NOMEM;
+    if (code == SQLITE_OK) {
+        index_values(axis, numbers, values, n, index, point_values);
+        code = group_values(survey, axis) ? SQLITE_OK : SQLITE_NOMEM;
     }
     free(values);
     return code;

@@ -13,6 +13,7 @@
 #include "results/survey/parts.h"
 #include "results/survey/review.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 
 // `positions` is NULL, or has the position of each value's run. Both arrays are changed.
 static void estimate_values(struct survey_estimate *estimate, double *values, uint32_t *positions,
@@ -77,23 +78,19 @@ static double value_of(const struct survey_run *run, enum survey_metric metric, 
     return excluded ? RESULTS_UNKNOWN : run->values[metric];
 }
 
-bool survey_estimate_runs(const struct survey_point *point, enum survey_metric metric,
+void survey_estimate_runs(const struct survey_point *point, enum survey_metric metric,
                           unsigned filter, struct survey_estimate *estimate)
 {
-    double *values = calloc((size_t)point->n_runs + 1, sizeof(*values));
-    uint32_t *positions = calloc((size_t)point->n_runs + 1, sizeof(*positions));
-    bool ok = values != NULL && positions != NULL;
+    double *values = util_calloc((size_t)point->n_runs + 1, sizeof(*values));
+    uint32_t *positions = util_calloc((size_t)point->n_runs + 1, sizeof(*positions));
 
-    for (uint32_t i = 0; ok && i < point->n_runs; i++) {
+    for (uint32_t i = 0; i < point->n_runs; i++) {
         values[i] = value_of(&point->runs[i], metric, filter);
         positions[i] = point->runs[i].position;
     }
-    if (ok) {
-        estimate_values(estimate, values, positions, point->n_runs);
-    }
+    estimate_values(estimate, values, positions, point->n_runs);
     free(values);
     free(positions);
-    return ok;
 }
 
 static struct results_spread spread_of(const struct survey_estimate *e)
@@ -118,13 +115,13 @@ void survey_difference_runs(const struct survey_point *p, const struct survey_po
                             struct survey_estimate *difference)
 {
     uint32_t room = p->n_runs < q->n_runs ? p->n_runs : q->n_runs;
-    double *values = malloc(((size_t)room + 1) * sizeof(*values));
-    uint32_t *positions = calloc((size_t)room + 1, sizeof(*positions));
+    double *values = util_malloc(((size_t)room + 1) * sizeof(*values));
+    uint32_t *positions = util_calloc((size_t)room + 1, sizeof(*positions));
     uint32_t n = 0;
     uint32_t i = 0;
     uint32_t j = 0;
 
-    while (values != NULL && positions != NULL && i < p->n_runs && j < q->n_runs) {
+    while (i < p->n_runs && j < q->n_runs) {
         if (p->runs[i].seed == q->runs[j].seed) {
             positions[n] = p->runs[i].position;
             values[n++] =
@@ -135,11 +132,8 @@ void survey_difference_runs(const struct survey_point *p, const struct survey_po
             j++;
         }
     }
-    // Without memory there is no difference to be told, as without common seeds.
     *difference = (struct survey_estimate){.n = 0};
-    if (values != NULL) {
-        estimate_values(difference, values, positions, n);
-    }
+    estimate_values(difference, values, positions, n);
     free(values);
     free(positions);
 }
@@ -201,14 +195,12 @@ static void average_paired(const struct survey *survey, const uint32_t *points, 
                            struct survey_estimate *estimate)
 {
     uint32_t runs = survey->points[points[0]].n_runs;
-    double *values = calloc((size_t)runs + 1, sizeof(*values));
+    double *values = util_calloc((size_t)runs + 1, sizeof(*values));
 
     *estimate = (struct survey_estimate){.n = 0};
-    if (values != NULL) {
-        add_runs(survey, points, n, metric, 1, values);
-        add_runs(survey, others, n_others, metric, -1, values);
-        survey_estimate(estimate, values, runs);
-    }
+    add_runs(survey, points, n, metric, 1, values);
+    add_runs(survey, others, n_others, metric, -1, values);
+    survey_estimate(estimate, values, runs);
     free(values);
 }
 
@@ -340,24 +332,23 @@ static bool is_near(const struct survey *survey, uint32_t point, const uint32_t 
     return true;
 }
 
-static bool mark_near(struct survey *survey, enum survey_metric io)
+static void mark_near(struct survey *survey, enum survey_metric io)
 {
-    uint32_t *front = malloc(((size_t)survey->n_points + 1) * sizeof(*front));
+    uint32_t *front = util_malloc(((size_t)survey->n_points + 1) * sizeof(*front));
     uint32_t n = 0;
 
-    for (uint32_t i = 0; front != NULL && i < survey->n_points; i++) {
+    for (uint32_t i = 0; i < survey->n_points; i++) {
         if (survey->points[i].front[io]) {
             front[n++] = i;
         }
     }
-    for (uint32_t i = 0; front != NULL && i < survey->n_points; i++) {
+    for (uint32_t i = 0; i < survey->n_points; i++) {
         struct survey_point *point = &survey->points[i];
 
         point->near[io] =
             !point->front[io] && survey_is_sound(point) && is_near(survey, i, front, n, io);
     }
     free(front);
-    return front != NULL;
 }
 
 bool survey_is_sound(const struct survey_point *point)
@@ -366,44 +357,41 @@ bool survey_is_sound(const struct survey_point *point)
 }
 
 // By a sweep over the points in order of the metric: the front is where lost work sinks.
-bool survey_mark_front(struct survey *survey, enum survey_metric io)
+void survey_mark_front(struct survey *survey, enum survey_metric io)
 {
-    double *cost = malloc(((size_t)survey->n_points + 1) * sizeof(*cost));
-    size_t *order = malloc(((size_t)survey->n_points + 1) * sizeof(*order));
-    bool done = cost != NULL && order != NULL;
+    double *cost = util_malloc(((size_t)survey->n_points + 1) * sizeof(*cost));
+    size_t *order = util_malloc(((size_t)survey->n_points + 1) * sizeof(*order));
 
-    for (uint32_t i = 0; done && i < survey->n_points; i++) {
+    for (uint32_t i = 0; i < survey->n_points; i++) {
         cost[i] = survey->points[i].all[io].mean;
     }
-    if (done) {
-        double least = (double)INFINITY; // lost work of the cheaper ones
-        uint32_t i = 0;
+    double least = (double)INFINITY; // lost work of the cheaper ones
+    uint32_t i = 0;
 
-        gsl_sort_index(order, cost, 1, survey->n_points);
-        while (i < survey->n_points) {
-            double level = cost[order[i]];
-            double here = (double)INFINITY;
-            uint32_t end = i;
+    gsl_sort_index(order, cost, 1, survey->n_points);
+    while (i < survey->n_points) {
+        double level = cost[order[i]];
+        double here = (double)INFINITY;
+        uint32_t end = i;
 
-            for (; end < survey->n_points && cost[order[end]] <= level; end++) {
-                const struct survey_point *point = &survey->points[order[end]];
+        for (; end < survey->n_points && cost[order[end]] <= level; end++) {
+            const struct survey_point *point = &survey->points[order[end]];
 
-                if (survey_is_sound(point) && point->all[SURVEY_LOST_WORK].mean < here) {
-                    here = point->all[SURVEY_LOST_WORK].mean;
-                }
+            if (survey_is_sound(point) && point->all[SURVEY_LOST_WORK].mean < here) {
+                here = point->all[SURVEY_LOST_WORK].mean;
             }
-            for (; i < end; i++) {
-                struct survey_point *point = &survey->points[order[i]];
-
-                point->front[io] = survey_is_sound(point) && here < least &&
-                                   point->all[SURVEY_LOST_WORK].mean <= here;
-            }
-            least = here < least ? here : least;
         }
+        for (; i < end; i++) {
+            struct survey_point *point = &survey->points[order[i]];
+
+            point->front[io] =
+                survey_is_sound(point) && here < least && point->all[SURVEY_LOST_WORK].mean <= here;
+        }
+        least = here < least ? here : least;
     }
     free(cost);
     free(order);
-    return done && mark_near(survey, io);
+    mark_near(survey, io);
 }
 
 // --- all of it -----------------------------------------------------------------------------------
@@ -546,9 +534,8 @@ int survey_digest(struct survey *survey)
     find_seeds(survey);
     find_cost(survey);
     rank_causes(survey);
-    if (!survey_mark_front(survey, SURVEY_BYTES) || !survey_mark_front(survey, SURVEY_REQUESTS) ||
-        !survey_mark_front(survey, SURVEY_COST)) {
-        return SQLITE_NOMEM;
-    }
+    survey_mark_front(survey, SURVEY_BYTES);
+    survey_mark_front(survey, SURVEY_REQUESTS);
+    survey_mark_front(survey, SURVEY_COST);
     return code;
 }

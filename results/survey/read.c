@@ -349,15 +349,12 @@ int survey_read_scenario(const struct survey *survey, const struct survey_point 
     return results_statement_release(&s);
 }
 
-static bool estimate_point(struct survey_point *point)
+static void estimate_point(struct survey_point *point)
 {
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
-        if (!survey_estimate_runs(point, m, 0, &point->all[m]) ||
-            !survey_estimate_runs(point, m, SURVEY_WITH_FAILOVER, &point->hit[m])) {
-            return false;
-        }
+        survey_estimate_runs(point, m, 0, &point->all[m]);
+        survey_estimate_runs(point, m, SURVEY_WITH_FAILOVER, &point->hit[m]);
     }
-    return true;
 }
 
 // Finds the points that the sweep's origin names, and those that it stopped early.
@@ -448,7 +445,7 @@ static int survey_load_points(struct survey *survey)
         code = load_runs(survey);
     }
     for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
-        code = estimate_point(&survey->points[i]) ? SQLITE_OK : SQLITE_NOMEM;
+        estimate_point(&survey->points[i]);
     }
     code = code == SQLITE_OK ? load_heaps(survey) : code;
     code = code == SQLITE_OK ? find_special_points(survey) : code;

@@ -278,8 +278,8 @@ bool survey_ranks_before(const struct survey_point *a, double cost_a, const stru
 // Appends a point's bad outcomes and mean costs, as results_summary_describe does.
 void survey_describe(const struct survey_point *point, const struct results_style *style,
                      struct results_text *text);
-// Estimates a metric over the runs that `filter` selects. Returns false when out of memory.
-bool survey_estimate_runs(const struct survey_point *point, enum survey_metric metric,
+// Estimates a metric over the runs that `filter` selects.
+void survey_estimate_runs(const struct survey_point *point, enum survey_metric metric,
                           unsigned filter, struct survey_estimate *estimate);
 
 // A copy in the survey's memory; NULL when out of memory.
@@ -307,8 +307,8 @@ void survey_difference_runs(const struct survey_point *p, const struct survey_po
                             struct survey_estimate *difference);
 struct results_comparison;
 // Compares two points over the replications from <= r < to, in their outcomes and in each
-// enum survey_metric. Returns false when out of memory.
-bool survey_compare(const struct survey_point *baseline, const struct survey_point *candidate,
+// enum survey_metric.
+void survey_compare(const struct survey_point *baseline, const struct survey_point *candidate,
                     uint32_t from, uint32_t to, struct results_comparison *comparison);
 // Returns whether point a has clearly less of the metric than point b (results_is_clear).
 bool survey_clearly_less(const struct survey *survey, uint32_t a, uint32_t b,
@@ -322,6 +322,6 @@ void survey_average_difference(const struct survey *survey, const uint32_t *poin
                                const uint32_t *others, uint32_t n_others, enum survey_metric metric,
                                struct survey_estimate *estimate);
 // Marks the points that no other dominates, and those within noise of them.
-bool survey_mark_front(struct survey *survey, enum survey_metric io);
+void survey_mark_front(struct survey *survey, enum survey_metric io);
 
 #endif

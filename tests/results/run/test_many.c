@@ -200,7 +200,7 @@ static void differences_are_paired(void **state)
                                 .n_changes = 3,
                                 .version = "0",
                                 .command = "recoup run made.yaml"};
-    assert_true(results_what_if_judge(&w));
+    results_what_if_judge(&w);
     assert_u64(w.outcomes[0].change, 2);
     assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_SOONER);
     assert_u64(w.outcomes[0].comparison.pairs, 4);
@@ -232,7 +232,7 @@ static void a_rescued_job_ends_sooner(void **state)
                                 .n_seeds = RUNS,
                                 .changes = &change,
                                 .n_changes = 1};
-    assert_true(results_what_if_judge(&w));
+    results_what_if_judge(&w);
     assert_u64(w.outcomes[0].comparison.bad.removed, 4);
     assert_u64(w.outcomes[0].comparison.bad.added, 0);
     assert_near(w.outcomes[0].comparison.costs[RESULTS_COST_EFFECTIVE_DELAY].mean, -80e9,
@@ -270,7 +270,7 @@ static void a_negligible_gain_is_not_recommended(void **state)
                                     .n_seeds = RUNS,
                                     .changes = &change,
                                     .n_changes = 1};
-        assert_true(results_what_if_judge(&w));
+        results_what_if_judge(&w);
         assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_SOONER);
         assert_int_equal(results_what_if_best(&w) != NULL, round == 1);
         results_what_if_release(&w);
@@ -299,7 +299,7 @@ static void unclear_differences(void **state)
                                     .n_seeds = RUNS,
                                     .changes = &change,
                                     .n_changes = 1};
-        assert_true(results_what_if_judge(&w));
+        results_what_if_judge(&w);
         assert_int_equal(w.outcomes[0].effect, RESULTS_EFFECT_UNCLEAR);
         assert_int_equal(w.outcomes[0].comparison.costs[RESULTS_COST_EFFECTIVE_DELAY].clear, false);
         results_what_if_release(&w);
