@@ -18,10 +18,8 @@ void results_text_init(struct results_text *text)
 
 void results_text_release(struct results_text *text)
 {
-    if (text != NULL) {
-        free(text->data);
-        results_text_init(text);
-    }
+    free(text->data);
+    results_text_init(text);
 }
 
 void results_text_clear(struct results_text *text)

@@ -20,7 +20,7 @@ struct results_text {
 };
 
 void results_text_init(struct results_text *text);    // empty; takes no memory
-void results_text_release(struct results_text *text); // accepts NULL and a zeroed text
+void results_text_release(struct results_text *text); // accepts a zeroed text
 void results_text_clear(struct results_text *text);   // drops the content and keeps the memory
 // Makes room for `more` bytes and a final zero, so that adding them allocates nothing.
 void results_text_reserve(struct results_text *text, size_t more);
