@@ -96,15 +96,17 @@ static void add_costs(const struct table_builder *b, struct row row, struct util
     }
 }
 
-// Adds a user's text and what follows it as one cell, and releases that text.
+// Adds a user's text and `rest`, which can be NULL, as one cell, and releases `rest`.
 static void add_label(struct util_table *cells, const char *value, struct results_text *rest)
 {
     struct results_text label = {0};
     results_shown(&label, value);
-    results_text_add(&label, rest != NULL ? results_text_string(rest) : "");
+    if (rest != NULL) {
+        results_text_add(&label, results_text_string(rest));
+        results_text_release(rest);
+    }
     util_table_add(cells, results_text_string(&label));
     results_text_release(&label);
-    results_text_release(rest);
 }
 
 static void describe_marks(bool is_current, bool is_recommended, struct results_text *text)
