@@ -19,7 +19,7 @@
 #include "tests/plain_memory.h"
 #include "tests/recovery/support_job.h"
 
-#define FINGERPRINT UINT64_C(0x5b642de5f85475c3)
+#define FINGERPRINT UINT64_C(0xe799a5b0ea0f41aa)
 #define MILLISECOND (SECOND / 1000)
 #define COUNT(array) ((uint32_t)(sizeof(array) / sizeof((array)[0])))
 #define PICK(world, ...)                                                                           \
