@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Recoup's side of a blind campaign: the advice, the pasted configuration and the predictions."""
+"""Recoup's side of a blind campaign: the advice, the changed configuration and the predictions."""
 from __future__ import annotations
 
 import collections
 import json
 import pathlib
+import shutil
 import statistics
 import subprocess
 
@@ -14,13 +15,15 @@ from blind import Record
 from plan import flattened
 from simulator import SimulationError
 
-CONFIG = pathlib.Path(__file__).resolve().parent / 'config.yaml'
 SEEDS = 200
 # The faults of `recoup run --failure`, which has no option for the time.
 FAULTS = {'killed': 'kill: master', 'stopped': 'terminate: master, grace: {grace_s} s',
           'node-lost': 'node-loss: master, workers: 1',
           'drained': 'drain: master, grace: {grace_s} s, workers: 1',
-          'worker-lost': 'kill: worker', 'paused': 'freeze: master, for: {pause_s} s'}
+          'worker-lost': 'kill: worker', 'worker-node-lost': 'node-loss: worker',
+          'paused': 'freeze: master, for: {pause_s} s'}
+# Failures per process and month on spot nodes.
+RATES = {'taskmanager-loss': 3, 'taskmanager-node-loss': 0.3, 'crash': 0.5, 'drain': 1}
 # The name in a prediction: Recoup's metric and its divisor.
 METRICS = {'lost_work_s': ('job_lost_work_ns', 1e9), 'delay_s': ('effective_delay_ns', 1e9),
            'log_bytes': ('io_event_store_bytes', 1)}
@@ -36,23 +39,12 @@ def settings(environment: Record) -> dict[str, str]:
         low, high = (round(1000 * (after_s + one)) for one in environment['boot_s'])
         return f'{{uniform: {{from: {low} ms, to: {high} ms}}}}'
 
-    return {'preset': 'standalone-zookeeper', 'storage': 'posix', 'master.standby': 'false',
+    return {'storage': 'posix', 'master.standby': 'false',
             'master.pid-1': 'false', 'master.boot': boot(0),
             'master.restart': f'{environment["master_restart_s"]} s',
             'master.replace': f'{environment["master_replace_s"]} s',
             'cluster.restart': boot(environment['worker_restart_s']),
             'cluster.worker-id': str(len('worker-1'))}
-
-
-def paste(config: str, lines: list[Record], screen: str) -> str:
-    """The configuration with the printed lines, each of which replaces the option with its key."""
-    for line in lines:
-        if line['text'] not in screen.splitlines() or 'YOUR-' in line['text']:
-            raise SimulationError(f'the advice for {line["key"]} cannot be pasted as printed')
-    keys = {line['key'] for line in lines}
-    kept = [line for line in config.splitlines() if line.partition(':')[0] not in keys]
-    return '\n'.join([*kept, '', '# Pasted from recoup advise.',
-                      *(line['text'] for line in lines), ''])
 
 
 def distribution(values: list[float]) -> Record:
@@ -78,24 +70,29 @@ class Recoup:
                                   f'{done.returncode}\n{done.stderr.strip()}')
         return done.stdout
 
-    def advise(self, name: str) -> None:
-        """Writes the screen to NAME-advice.txt and the configuration to NAME-config.yaml."""
-        command = ('advise', f'{name}.yaml', '--config', CONFIG.name, *self.sets,
-                   '--longest-pause', f'{self.environment["pause_s"]} s')
-        screen = self.call(*command)
-        lines = json.loads(self.call(*command, '--format', 'json'))['lines']
-        config = paste((self.folder / CONFIG.name).read_text(encoding='utf-8'), lines, screen)
-        (self.folder / f'{name}-advice.txt').write_text(screen, encoding='utf-8')
-        (self.folder / f'{name}-config.yaml').write_text(config, encoding='utf-8')
+    def advise(self, job: str) -> None:
+        """Writes the screen to JOB-advice.txt and the changed configuration to JOB-advised.yaml."""
+        config = f'{job}-advised.yaml'
+        shutil.copyfile(self.folder / f'{job}-unchanged.yaml', self.folder / config)
+        screen = self.call('advise', f'{job}.yaml', '--config', config, '--write', *self.sets,
+                           *(f'--rate={name}={rate}' for name, rate in RATES.items()),
+                           '--longest-pause', f'{self.environment["pause_s"]} s')
+        (self.folder / f'{job}-advice.txt').write_text(screen, encoding='utf-8')
 
-    def predict(self, name: str, config: str, failure: Record) -> Record:
-        """The count of each outcome, and the distribution of each metric over all seeds."""
+    def predict(self, case: Record) -> Record:
+        """The count of each outcome, and the distribution of each metric over the seeds."""
+        failure = case['failure']
         effect = FAULTS[failure['type']].format(**self.environment)
         fault = f'{{at: {round(failure["at_s"] * 1000)} ms, {effect}}}'
-        runs = json.loads(self.call('run', f'{name}.yaml', '--config', config, *self.sets,
-                                    f'--set=faults=[{fault}]', '--runs', SEEDS,
-                                    '--format', 'json'))['runs']
+        sysctl = [f'--set=cluster.tcp-retries={case["tcp_retries"]}'] \
+            if 'tcp_retries' in case else []
+        runs = json.loads(self.call('run', f'{case["job"]}.yaml', '--config', case['config'],
+                                    *self.sets, *sysctl, f'--set=faults=[{fault}]',
+                                    '--runs', SEEDS, '--format', 'json'))['runs']
         outcomes = dict(collections.Counter(run['outcome'] for run in runs).most_common())
+        # Only the logs of finished jobs are compared, because the others end at arbitrary times.
+        finished = [run for run in runs if run['outcome'] == 'finished'] or runs
         return {'fault': fault, 'outcomes': outcomes, 'safe': set(outcomes) == {'finished'},
-                **{key: distribution([run['metrics'][metric] / divisor for run in runs])
+                **{key: distribution([run['metrics'][metric] / divisor
+                                      for run in (finished if key == 'log_bytes' else runs)])
                    for key, (metric, divisor) in METRICS.items()}}

@@ -6,33 +6,44 @@ import contextlib
 import datetime
 import fcntl
 import hashlib
-import itertools
 import json
+import multiprocessing
 import os
 import pathlib
 import random
 import shutil
 import time
 import traceback
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Sequence
+from typing import TypeVar
 
 import install
 import targets
-from advice import CONFIG, FAULTS, Recoup, read_config, settings
+from advice import Recoup, read_config, settings
 from blind import CAMPAIGNS, Record, read_records
-from job_run import ROLES, WORKERS, JobCluster, JobRun
-from jobs import JOBS, SPLITS
+from hosts import two_hosts
+from job_run import ROLES, JobCluster, JobRun
+from jobs import JOBS
 from services import Services
 
 SPDX = '# SPDX-License-Identifier: GPL-3.0-or-later\n'
-VERSIONS = ('1.20.5', '2.3.0')
-DEFAULTS: Record = {'seed': 1, 'runs': 48, 'size': 1}
+CONFIGS = install.HERE / 'campaign-configs'
+VERSIONS = {'freight': '1.20.5', 'ratings': '2.3.0'}
+# The runs of each job by failure type: with the advice, and without it.
+RUNS = {'worker-lost': (7, 2), 'killed': (2, 1), 'drained': (2, 1), 'paused': (2, 1),
+        'stopped': (1, 0), 'node-lost': (1, 0)}
+# Further runs in which a host vanishes. They follow the advice, including its sysctl.
+VANISHING, TCP_RETRIES = ('freight', 'ratings', 'ratings'), 8
+DEFAULTS: Record = {'seed': 1, 'runs': len(VERSIONS) * sum(map(sum, RUNS.values()))
+                    + len(VANISHING), 'size': 1}
 # What the harness does, and Recoup is told. A restart time lasts from a process's exit to the start
 # of the next one. boot_s is the time that a process then needs: measured, with class data sharing.
-ENVIRONMENT = {'master_restart_s': 1, 'master_replace_s': 8, 'worker_restart_s': 3, 'grace_s': 30,
-               'pause_s': 10, 'boot_s': [1.5, 3]}
+ENVIRONMENT = {'master_restart_s': 5, 'master_replace_s': 15, 'worker_restart_s': 5, 'grace_s': 30,
+               'pause_s': 20, 'boot_s': [2, 5]}
+CLUSTERS = 2  # at a time; the jobs mostly sleep
 MINIMUM_S = 60  # of a job in a published campaign
 ERRORS_IN_A_ROW = 3  # more would use up the campaign's runs on a broken machine
+Item = TypeVar('Item')
 
 
 def stamped(record: Record) -> str:
@@ -45,20 +56,25 @@ def append(path: pathlib.Path, record: Record) -> None:
         stream.write(stamped(record))
 
 
-def draw_cases(seed: int, runs: int, durations_s: dict[tuple[str, str], float]) -> list[Record]:
-    """A Latin square of failure types and recordings, in random order and at random times."""
-    generator, types, jobs = random.Random(seed), list(FAULTS), list(JOBS)
-    cases = []
-    for number in range(runs):
-        row, column = divmod(number, len(types))
-        job, flink = jobs[(row + column) % len(jobs)], VERSIONS[(row + column) % len(VERSIONS)]
-        fault_free_s = durations_s[job, flink]
-        cases.append({'job': job, 'flink': flink, 'advised': 3 * number < 2 * runs,
-                      'fault_free_s': fault_free_s,
-                      'failure': {'type': types[column], 'worker': generator.randrange(WORKERS),
-                                  'at_s': round(generator.uniform(0, fault_free_s), 3)}})
-    generator.shuffle(cases)
-    return [{'run': number, **case} for number, case in enumerate(cases, 1)]
+def draw_cases(seed: int, durations_s: dict[str, float]) -> list[Record]:
+    """All runs of a campaign, in random order and at random times."""
+    generator = random.Random(seed)
+    kinds = [(job, kind, advised) for job in VERSIONS for kind, counts in RUNS.items()
+             for advised, count in zip((True, False), counts, strict=True) for _ in range(count)]
+    kinds += [(job, 'worker-node-lost', True) for job in VANISHING]
+    generator.shuffle(kinds)
+    return [{'run': number, 'job': job, 'flink': VERSIONS[job], 'advised': advised,
+             'config': f'{job}-{targets.SETTINGS[advised]}.yaml', 'fault_free_s': durations_s[job],
+             'failure': {'type': kind, 'worker': generator.randrange(JOBS[job].workers),
+                         'at_s': round(generator.uniform(0, durations_s[job]), 3)},
+             **({'tcp_retries': TCP_RETRIES} if kind == 'worker-node-lost' else {})}
+            for number, (job, kind, advised) in enumerate(kinds, 1)]
+
+
+def concurrently(function: Callable[[Item], Record], items: Sequence[Item]) -> Iterator[Record]:
+    """Each call gets a new process, because it may leave the network namespace."""
+    with multiprocessing.get_context('fork').Pool(CLUSTERS, maxtasksperchild=1) as pool:
+        yield from pool.imap_unordered(function, items)
 
 
 def other_cpu_s() -> float:
@@ -72,14 +88,13 @@ def other_cpu_s() -> float:
 class Campaign:
     """Keeps the results in a folder, and the logs and archives below build/."""
 
-    def __init__(self, recoup: pathlib.Path, folder: pathlib.Path, given: Record,
-                 lock: pathlib.Path | None) -> None:
-        self.folder, self.lock = folder, lock
+    def __init__(self, recoup: pathlib.Path, folder: pathlib.Path, given: Record) -> None:
+        self.folder = folder
         self.setup = self.open(given)
         self.recoup = Recoup(recoup, folder, self.setup)
         self.work = install.BUILD / 'blind' / f'{folder.name}-{self.setup["written"]}'.replace(
             ':', '').partition('+')[0]
-        self.flinks = {version: install.Flink(version) for version in VERSIONS}
+        self.flinks = {job: install.Flink(version) for job, version in VERSIONS.items()}
 
     def open(self, given: Record) -> Record:
         """The setup of the campaign, which is stored first and cannot be changed."""
@@ -88,13 +103,17 @@ class Campaign:
             setup = DEFAULTS | given
             if self.folder.exists() and any(self.folder.iterdir()):
                 raise RuntimeError(f'{self.folder} has other files; specify a new folder')
+            if setup['runs'] > DEFAULTS['runs']:
+                raise RuntimeError(f'a campaign has at most {DEFAULTS["runs"]} runs')
             if self.is_published and (setup['size'] < 1 or setup['runs'] < DEFAULTS['runs']):
                 raise RuntimeError(f'a campaign in {CAMPAIGNS} needs --size 1 and '
                                    f'{DEFAULTS["runs"]} runs; make a trial in another folder')
             self.folder.mkdir(parents=True, exist_ok=True)
-            shutil.copyfile(CONFIG, self.folder / CONFIG.name)
+            for job in VERSIONS:
+                shutil.copyfile(CONFIGS / f'{job}.yaml', self.folder / f'{job}-unchanged.yaml')
             append(path, {**setup, 'environment': ENVIRONMENT, 'set': settings(ENVIRONMENT),
-                          'jobs': {name: job.about for name, job in JOBS.items()}})
+                          'logs_of': 'finished',
+                          'jobs': {job: JOBS[job].about for job in VERSIONS}})
         setup = read_records(path)[0]
         for name, value in given.items():
             if setup[name] != value:
@@ -108,57 +127,60 @@ class Campaign:
 
     @contextlib.contextmanager
     def cluster(self, name: str, case: Record, seen: Record) -> Iterator[JobCluster]:
-        """A new cluster with its own ZooKeeper. Afterwards, `seen` has the machine's load."""
+        """A new cluster with its own servers. Afterwards, `seen` has the machine's load."""
         work = self.work / name
         with contextlib.ExitStack() as stack:
-            if self.lock:
-                stack.callback(time.sleep, 1)  # lets a waiting process take the lock
-                fcntl.flock(stack.enter_context(self.lock.open('ab')), fcntl.LOCK_EX)
             start, cpu_s = time.monotonic(), other_cpu_s()
             stack.callback(lambda: seen.update(
                 wall_s=round(time.monotonic() - start, 1),
                 other_cores=round((other_cpu_s() - cpu_s) / (time.monotonic() - start), 2)))
-            stack.callback(shutil.rmtree, work / 'tmp', ignore_errors=True)
-            stack.callback(shutil.rmtree, work / 'zookeeper', ignore_errors=True)
-            services = stack.enter_context(contextlib.closing(
-                Services(self.flinks[case['flink']], work)))
-            yield stack.enter_context(contextlib.closing(JobCluster(
-                case['job'], case.get('size', self.setup['size']),
-                read_config(self.folder / case.get('config', CONFIG.name)), work, services)))
+            for part in ('tmp', 'zookeeper', 'default.etcd'):
+                stack.callback(shutil.rmtree, work / part, ignore_errors=True)
+            far_host = stack.enter_context(two_hosts(case['tcp_retries'])) \
+                if 'tcp_retries' in case else None
+            job = case['job']
+            services = stack.enter_context(contextlib.closing(Services(self.flinks[job], work)))
+            cluster = stack.enter_context(contextlib.closing(JobCluster(
+                job, case.get('size', self.setup['size']),
+                read_config(self.folder / case.get('config', f'{job}-unchanged.yaml')), work,
+                services)))
+            if far_host:
+                cluster.far_host, cluster.far_worker = far_host, case['failure']['worker']
+            yield cluster
 
-    def prepare_flink(self, version: str) -> None:
+    def prepare(self, job: str) -> Record:
         """Installs and compiles, and writes the class data archives that boot_s relies on."""
-        flink = self.flinks[version]
-        print(f'Flink {version} runs {flink.jar}', flush=True)
+        flink = self.flinks[job]
+        print(f'Flink {flink.version} runs {flink.jar}', flush=True)
         if not all(flink.class_data(role).exists() for role in ROLES):
-            case = {'job': 'invoices', 'flink': version, 'size': 0.01}
-            with self.cluster(f'class-data-{version}', case, {}) as cluster:
+            with self.cluster(f'class-data-{job}', {'job': job, 'size': 0.01}, {}) as cluster:
                 cluster.dump_classes = True
                 JobRun(cluster).run()
                 cluster.dump()
+        return {}
 
-    def record(self, job: str, version: str) -> None:
+    def record(self, job: str) -> Record:
         """Runs a job without a fault, and imports its archive."""
-        name, seen = f'{job}-{version}', {'job': job, 'flink': version}
-        archive = self.work / name / f'{job}.json'
-        with self.cluster(name, {'job': job, 'flink': version}, seen) as cluster:
+        seen = {'job': job, 'flink': VERSIONS[job]}
+        archive = self.work / job / f'{job}.json'
+        with self.cluster(job, {'job': job}, seen) as cluster:
             result = JobRun(cluster).run()
             if result['outcome'] != 'finished':
-                raise RuntimeError(f'{name} is not correct without a fault: {result}; '
+                raise RuntimeError(f'{job} is not correct without a fault: {result}; '
                                    f'see {cluster.work}')
             shutil.copyfile(cluster.archive(), archive)
-        scenario = self.folder / f'{name}.yaml'
+        scenario = self.folder / f'{job}.yaml'
         scenario.unlink(missing_ok=True)  # from an interrupted recording
-        self.recoup.call('import', archive, '--splits', SPLITS, '-o', scenario.name)
+        self.recoup.call('import', archive, '--splits', JOBS[job].splits, '-o', scenario.name)
         scenario.write_text(SPDX + scenario.read_text(encoding='utf-8'), encoding='utf-8')
-        append(self.folder / 'fault-free.jsonl', seen | result)
-        print(f'Recorded {name}: {result["duration_s"]} s', flush=True)
+        print(f'Recorded {job}: {result["duration_s"]} s', flush=True)
         if self.is_published and result['duration_s'] < MINIMUM_S:
-            print(f'Warning: {name} takes less than {MINIMUM_S} s on this machine. For longer '
+            print(f'Warning: {job} takes less than {MINIMUM_S} s on this machine. For longer '
                   'jobs, start a new campaign with a larger --size.', flush=True)
+        return seen | result
 
-    def recorded(self) -> dict[tuple[str, str], float]:
-        return {(one['job'], one['flink']): one['duration_s']
+    def recorded(self) -> dict[str, float]:
+        return {one['job']: one['duration_s']
                 for one in read_records(self.folder / 'fault-free.jsonl')}
 
     def predict(self) -> None:
@@ -166,16 +188,13 @@ class Campaign:
         recoup, lines, total_s = self.recoup, [], 0.0
         model = {'version': ', '.join(recoup.call('--version').splitlines()[:3]),
                  'sha256': hashlib.sha256(recoup.binary.read_bytes()).hexdigest()}
-        for job, version in self.recorded():
-            recoup.advise(f'{job}-{version}')
-        for case in draw_cases(self.setup['seed'], self.setup['runs'], self.recorded()):
-            name = f'{case["job"]}-{case["flink"]}'
-            config = f'{name}-config.yaml' if case['advised'] else CONFIG.name
-            predicted = recoup.predict(name, config, case['failure'])
-            total_s += case['fault_free_s'] + predicted['delay_s']['mean']
-            lines.append(stamped({**case, 'config': config, 'recoup': model,
-                                  'options': read_config(self.folder / config),
-                                  'predicted': predicted}))
+        for job in VERSIONS:
+            recoup.advise(job)
+        for case in draw_cases(self.setup['seed'], self.recorded())[:self.setup['runs']]:
+            predicted = recoup.predict(case)
+            total_s += (case['fault_free_s'] + predicted['delay_s']['mean']) / CLUSTERS
+            lines.append(stamped({**case, 'recoup': model, 'predicted': predicted,
+                                  'options': read_config(self.folder / case['config'])}))
         partial = self.folder / 'predictions.partial'
         partial.write_text(''.join(lines), encoding='utf-8')
         partial.rename(self.folder / 'predictions.jsonl')
@@ -202,32 +221,29 @@ class Campaign:
               f'{seen["outcome"]}; predicted {case["predicted"]["outcomes"]}', flush=True)
         return seen
 
-    def steps(self) -> Iterator[None]:
-        """Does what is not stored yet, and yields after each recording and run."""
-        for version in VERSIONS:
-            self.prepare_flink(version)
-        for job, version in itertools.product(JOBS, VERSIONS):
-            if (job, version) not in self.recorded():
-                self.record(job, version)
-                yield
+    def complete(self) -> None:
+        """Does what is not stored yet."""
+        install.server('kube-apiserver')  # before two processes would both install it
+        list(concurrently(self.prepare, list(VERSIONS)))
+        for seen in concurrently(self.record, sorted(VERSIONS.keys() - self.recorded().keys())):
+            append(self.folder / 'fault-free.jsonl', seen)
         if not (self.folder / 'predictions.jsonl').exists():
             self.predict()
-        done, errors = len(read_records(self.folder / 'runs.jsonl')), 0
-        for case in read_records(self.folder / 'predictions.jsonl')[done:]:
-            errors = errors + 1 if self.run(case)['outcome'] == 'harness-error' else 0
+        done, errors = {seen['run'] for seen in read_records(self.folder / 'runs.jsonl')}, 0
+        cases = read_records(self.folder / 'predictions.jsonl')
+        for seen in concurrently(self.run, [case for case in cases if case['run'] not in done]):
+            errors = errors + 1 if seen['outcome'] == 'harness-error' else 0
             if errors == ERRORS_IN_A_ROW:
                 raise RuntimeError(f'{errors} harness errors in a row; see {self.work}, fix the '
                                    'cause and repeat the command')
-            yield
         print(targets.summary(targets.read(self.folder)))
 
-    def advance(self, limit: int | None) -> None:
-        """Continues the campaign to its end, or for `limit` recordings and runs."""
+    def advance(self) -> None:
+        """Continues the campaign to its end."""
         print(f'The logs are in {self.work}', flush=True)
         with (self.folder / 'setup.jsonl').open('rb') as guard:
             try:
                 fcntl.flock(guard, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError:
                 raise RuntimeError(f'{self.folder} is in use by another process') from None
-            for _ in itertools.islice(self.steps(), limit):
-                pass
+            self.complete()

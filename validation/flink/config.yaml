@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The user's configuration in a blind campaign. The harness replaces the two addresses.
+# The configuration of the job `invoices`. The harness replaces the two addresses.
 execution.runtime-mode: BATCH
 execution.batch.job-recovery.enabled: true
 taskmanager.numberOfTaskSlots: 2

@@ -1,45 +1,52 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs a SQL or DataStream job on a new cluster, optionally with a failure of one of six types."""
+"""Runs a SQL or DataStream job on a new cluster, optionally with a failure."""
 from __future__ import annotations
 
 import pathlib
 import signal
 import time
+from collections.abc import Sequence
 
 from attempts import ENDS, JobHistory
 from blind import Record
 from cluster import Process, Processes, now_ms
+from hosts import FAR, FarHost
 from jobs import JOBS, check_output, write_input
 from observe import RECOVERY_TIMEOUT, EventLog
 from plan import Plan, seconds
 from services import START_LIMIT_S, Services
 
-WORKERS = 2
 POLL_S = 0.02
-HANG_S = 15  # beyond the recovery timeout, in state RUNNING without a scheduled or running subtask
-LIMIT_S = 480  # longer than the job and Flink's slot request timeout together
-ADDRESSES = ('high-availability.storageDir', 'high-availability.zookeeper.quorum')
+HANG_S = 45  # beyond the recovery timeout, in state RUNNING without a scheduled or running subtask
+LIMIT_S = 600  # longer than the job, Flink's slot request timeout and the longest restart delay
+ADDRESSES = ('high-availability.storageDir', 'high-availability.zookeeper.quorum',
+             'kubernetes.cluster-id')
 ROLES = ('master', 'worker', 'client')
 
 
 class JobCluster(Processes):
-    """A session cluster with ZooKeeper and a local folder, and the client of one job."""
+    """A session cluster with high availability and a local folder, and the client of one job."""
 
     def __init__(self, job: str, size: float, config: dict[str, str], work: pathlib.Path,
                  services: Services) -> None:
-        values = {'cluster.workers': str(WORKERS), 'ha': 'zookeeper', 'master.standby': 'false',
-                  'cluster.slots': config['taskmanager.numberOfTaskSlots'],
-                  'storage.profile': 'posix'}
-        super().__init__(Plan(work, {}, config, (), values), work, services)
         self.program = JOBS[job]
+        values = {'cluster.workers': str(self.program.workers), 'master.standby': 'false',
+                  'cluster.slots': config['taskmanager.numberOfTaskSlots'],
+                  'ha': config['high-availability.type'], 'storage.profile': 'posix'}
+        super().__init__(Plan(work, {}, config, (), values), work, services)
+        self.far_host: FarHost | None = None
+        self.far_worker = 0  # the index of the TaskManager on that host
         self.dump_classes = False
         self.config |= {'high-availability.storageDir': f'file://{work}/ha',
                         'jobmanager.archive.fs.dir': f'file://{work}/archive',
-                        'taskmanager.memory.managed.size': '256m'}
+                        'taskmanager.memory.managed.size': '256m',
+                        'taskmanager.memory.network.min': '128m',
+                        'taskmanager.memory.network.max': '128m',
+                        'taskmanager.load-balance.mode': 'NONE'}
         self.config |= {key: value for key, value in config.items() if key not in ADDRESSES}
         self.libraries.clear()  # the client uploads the job's jar
         tables, self.expected = self.program.data(size)
-        write_input(work / 'input', tables)
+        write_input(work / 'input', tables, self.program.splits)
 
     def jvm_options(self, name: str) -> list[str]:
         archive = self.flink.class_data(name.partition('-')[0])
@@ -54,6 +61,12 @@ class JobCluster(Processes):
             'client', 'org.apache.flink.client.cli.CliFrontend', 'run', '-d', '-c',
             f'recoup.flink.{self.program.main}', str(self.flink.jar), self.program.argument,
             f'file://{self.work}/input', f'file://{self.work}/output', heap_mb=384)
+
+    def start_worker(self, *arguments: str, wrapper: Sequence[str] = ()) -> None:
+        if self.far_host and len(self.workers) == self.far_worker:
+            arguments += (f'-Dtaskmanager.host={FAR}', f'-Dtaskmanager.bind-host={FAR}')
+            wrapper = self.far_host.wrapper
+        super().start_worker(*arguments, wrapper=wrapper)
 
     def submit(self) -> None:
         assert self.client.popen.stdin is not None
@@ -83,7 +96,6 @@ class Platform:
 
     def __init__(self, cluster: JobCluster, history: JobHistory, environment: Record) -> None:
         self.cluster, self.history, self.environment = cluster, history, environment
-        self.node_lost = False
 
     def inject(self, failure: Record) -> None:
         cluster, kind = self.cluster, failure['type']
@@ -91,32 +103,47 @@ class Platform:
         if kind == 'paused':
             master.send(signal.SIGSTOP)
             cluster.later(self.environment['pause_s'], lambda: self.resume(master))
-            return
-        self.node_lost = kind == 'node-lost'
-        victims = {'killed': [master], 'stopped': [master], 'node-lost': [master, worker],
-                   'drained': [master, worker], 'worker-lost': [worker]}[kind]
-        graceful = kind in ('stopped', 'drained')
-        for process in victims:
-            process.send(signal.SIGTERM if graceful else signal.SIGKILL)
-            if graceful:
+        elif kind == 'node-lost':
+            self.lose_node(master, worker)
+        elif kind == 'worker-node-lost':
+            assert cluster.far_host is not None
+            cluster.far_host.vanish()
+            self.lose_node(worker)
+        elif kind in ('killed', 'worker-lost'):
+            process = master if kind == 'killed' else worker
+            process.send(signal.SIGKILL)
+            # Its attempts end now. Waiting for the exit would add a tenth of a second to each.
+            self.replace(process, self.environment['master_restart_s'],
+                         self.environment['worker_restart_s'])
+        else:
+            for process in {'stopped': [master], 'drained': [master, worker]}[kind]:
+                process.send(signal.SIGTERM)
                 cluster.later(self.environment['grace_s'], process.end)
 
     def resume(self, master: Process) -> None:
         master.send(signal.SIGCONT)
         self.history.changed_ms = now_ms()  # the pause is not a hang
 
+    def lose_node(self, *processes: Process) -> None:
+        """Stops the processes without ending them, because an exit would close connections."""
+        heartbeat_s = seconds(self.cluster.config.get('heartbeat.timeout', '50 s'))
+        for process in processes:
+            process.send(signal.SIGSTOP)
+            self.replace(process, self.environment['master_replace_s'],
+                         heartbeat_s + self.environment['worker_restart_s'])
+
+    def replace(self, process: Process, master_after_s: float, worker_after_s: float) -> None:
+        self.history.exited(process.name, now_ms())
+        if process in self.cluster.workers:
+            self.cluster.later(worker_after_s, self.cluster.start_worker)
+        else:
+            self.cluster.later(master_after_s, self.cluster.start_master)
+
     def replace_ended(self) -> None:
-        cluster = self.cluster
-        for process in (*cluster.masters, *cluster.workers):
-            if process.alive or process.name in self.history.exits_ms:
-                continue
-            self.history.exited(process.name, now_ms())
-            if process in cluster.workers:
-                cluster.later(self.environment['worker_restart_s'], cluster.start_worker)
-            else:
-                wait = 'master_replace_s' if self.node_lost else 'master_restart_s'
-                cluster.later(self.environment[wait], cluster.start_master)
-                self.node_lost = False
+        for process in (*self.cluster.masters, *self.cluster.workers):
+            if not process.alive and process.name not in self.history.exits_ms:
+                self.replace(process, self.environment['master_restart_s'],
+                             self.environment['worker_restart_s'])
 
 
 class JobRun:
@@ -124,7 +151,7 @@ class JobRun:
 
     def __init__(self, cluster: JobCluster) -> None:
         self.cluster, self.history = cluster, JobHistory()
-        timeout = cluster.config[RECOVERY_TIMEOUT.removeprefix('config.')]
+        timeout = cluster.config.get(RECOVERY_TIMEOUT.removeprefix('config.'), '30 s')
         self.hang_ms = 1000 * (seconds(timeout) + HANG_S)
 
     def follow(self) -> None:

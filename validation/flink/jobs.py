@@ -1,22 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The SQL and DataStream jobs: their generated input and the rows that they must produce.
 
-A job of size 1 takes a little over a minute on two cores with four slots.
+A job of size 1 takes a little over a minute.
 """
 from __future__ import annotations
 
 import collections
 import dataclasses
-import functools
 import pathlib
 from collections.abc import Callable, Iterable
 
 HERE = pathlib.Path(__file__).resolve().parent
-SPLITS = 16  # files of each table
-# As in DataStreamJobs.java.
-USERS_PER_TEAM, EXPONENT, BUCKETS = 3, 700_000, 101
-FIRST, CANDIDATES = 2 * 10 ** 12 + 1, 365_000
-WITNESSES = (2, 3, 5, 7, 11)  # they make the Miller-Rabin test exact below 2.1e12
+DIRECTORS, STUDIOS, COUNTRIES = 1500, 1100, 700  # as in RatingsJob.java
+PORTS, COASTS = 1900, 700
 Rows = list[tuple[int, ...]]
 Data = tuple[dict[str, Rows], list[str]]  # the input tables by name, and the expected output
 
@@ -28,66 +24,61 @@ def sums(rows: Iterable[tuple[int, int]]) -> list[str]:
     return [f'{key},{total}' for key, total in totals.items()]
 
 
-def amounts(size: float) -> Rows:
+def amounts(keys: float) -> Rows:
     """Four rows of key and amount for each key."""
-    keys = max(SPLITS, round(1000 * size))
-    return [(row % keys, 10 + row * 37 % 89) for row in range(4 * keys)]
+    count = max(64, round(keys))
+    return [(row % count, 10 + row * 37 % 89) for row in range(4 * count)]
 
 
 def invoices(size: float) -> Data:
-    orders = amounts(size)
+    orders = amounts(1000 * size)
     customers: Rows = [(one, one // 3, one % 7) for one in sorted({row[0] for row in orders})]
     return {'orders': orders, 'customers': customers}, sums(
         [(customers[customer][1], amount) for customer, amount in orders]
         + [(region, -discount) for _, region, discount in customers])
 
 
-def visits(size: float) -> Data:
-    rows = amounts(size)
-    return {'visits': rows}, sums((user // USERS_PER_TEAM, seconds) for user, seconds in rows)
+def freight(size: float) -> Data:
+    parcels = amounts(4000 * size)
+    ships: Rows = [(one, one * 7 % PORTS, 1 + one % 9)
+                   for one in sorted({row[0] for row in parcels})]
+    return {'parcels': parcels, 'ships': ships}, sums(
+        (ships[ship][1] % COASTS, weight * ships[ship][2]) for ship, weight in parcels)
 
 
-def is_prime(number: int) -> bool:
-    """The Miller-Rabin test of a large odd number. The job uses trial division instead."""
-    twos = ((number - 1) & (1 - number)).bit_length() - 1
-    odd = (number - 1) >> twos
-    return all(pow(base, odd, number) == 1
-               or any(pow(base, odd << step, number) == number - 1 for step in range(twos))
-               for base in WITNESSES)
-
-
-@functools.cache
-def primes(size: float) -> Data:
-    numbers = [FIRST + 2 * row for row in range(max(SPLITS, round(CANDIDATES * size)))]
-    return {'numbers': [(number,) for number in numbers]}, sums(
-        (number % BUCKETS, pow(3, EXPONENT, number)) for number in numbers if is_prime(number))
+def ratings(size: float) -> Data:
+    rows = amounts(4500 * size)
+    return {'ratings': rows}, sums((film % groups % COUNTRIES, stars) for film, stars in rows
+                                   for groups in (DIRECTORS, STUDIOS))
 
 
 @dataclasses.dataclass(frozen=True)
 class Job:
-    """A program for `flink run`."""
+    """A program for `flink run`, and the TaskManagers that it gets."""
 
     main: str
     argument: str
     data: Callable[[float], Data]
+    splits: int  # files of each table
+    workers: int
     about: str
 
 
 JOBS = {
-    'invoices': Job('SqlJob', str(HERE / 'invoices.sql'), invoices,
+    'invoices': Job('SqlJob', str(HERE / 'invoices.sql'), invoices, 16, 2,
                     'SQL: two file scans, a join, two aggregations and a filesystem sink'),
-    'visits': Job('DataStreamJobs', 'visits', visits,
-                  'DataStream: FileSource, two keyed sums and FileSink'),
-    'primes': Job('DataStreamJobs', 'primes', primes,
-                  'DataStream that computes on all cores: a prime search, powers and FileSink'),
+    'freight': Job('SqlJob', str(HERE / 'freight.sql'), freight, 250, 4,
+                   'SQL with adaptive parallelism: two file scans, a join and three aggregations'),
+    'ratings': Job('RatingsJob', 'ratings', ratings, 500, 4,
+                   'DataStream with fixed parallelism: FileSource, four keyed sums and FileSink'),
 }
 
 
-def write_input(folder: pathlib.Path, tables: dict[str, Rows]) -> None:
+def write_input(folder: pathlib.Path, tables: dict[str, Rows], splits: int) -> None:
     for name, rows in tables.items():
         (folder / name).mkdir(parents=True)
-        for split in range(SPLITS):
-            part = rows[len(rows) * split // SPLITS:len(rows) * (split + 1) // SPLITS]
+        for split in range(splits):
+            part = rows[len(rows) * split // splits:len(rows) * (split + 1) // splits]
             (folder / name / f'{split}.csv').write_text(
                 ''.join(','.join(map(str, row)) + '\n' for row in part), encoding='utf-8')
 

@@ -21,7 +21,7 @@ CAUSES = 'causes.json'
 
 
 class AdviceRun(BlindRun):
-    """A run with one of the six failure types. A harness error misses every prediction."""
+    """A run with one failure. A harness error misses every prediction."""
 
     @property
     def measured(self) -> bool:
@@ -70,13 +70,18 @@ class Scored:
 
     def means(self, name: str) -> list[Mean]:
         groups: dict[str, list[AdviceRun]] = {}
+        finished_only = name == 'log_bytes' and self.setup.get('logs_of') == 'finished'
         for run in self.runs:
-            if run.measured:
+            if run.measured and (run.completed or not finished_only):
                 group = f'{run.case["job"]}, {SETTINGS[run.case["advised"]]}'
                 groups.setdefault(group, []).append(run)
         return [Mean(group, name, len(runs), statistics.mean(run.value(name) for run in runs),
                      statistics.mean(run.case['predicted'][name]['mean'] for run in runs))
                 for group, runs in sorted(groups.items())]
+
+    def median_width(self, name: str) -> float:
+        return float(statistics.median(high - low for low, high in (
+            run.case['predicted'][name]['range'] for run in self.runs)))
 
     def misses(self) -> list[str]:
         """What needs a cause. Single runs are expected outside their ranges, and need none."""

@@ -11,10 +11,11 @@ import urllib.error
 from typing import Any
 
 import install
-from advice import CONFIG, read_config
+from advice import read_config
 from job_run import JobCluster, JobRun
 from services import LOCAL, Services, environment, fetch, free_port
 
+CONFIG = install.HERE / 'config.yaml'
 RESPONSES = install.HERE / 'responses'
 UNKNOWN_JOB = '0' * 32
 JOB_SIZE = 0.1
