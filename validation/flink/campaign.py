@@ -7,7 +7,7 @@ import datetime
 import fcntl
 import hashlib
 import json
-import multiprocessing
+import multiprocessing.connection
 import os
 import pathlib
 import random
@@ -15,7 +15,7 @@ import shutil
 import time
 import traceback
 from collections.abc import Callable, Iterator, Sequence
-from typing import TypeVar
+from typing import Any, TypeVar
 
 import install
 import targets
@@ -73,8 +73,28 @@ def draw_cases(seed: int, durations_s: dict[str, float]) -> list[Record]:
 
 def concurrently(function: Callable[[Item], Record], items: Sequence[Item]) -> Iterator[Record]:
     """Each call gets a new process, because it may leave the network namespace."""
-    with multiprocessing.get_context('fork').Pool(CLUSTERS, maxtasksperchild=1) as pool:
-        yield from pool.imap_unordered(function, items)
+    waiting = list(items)
+    running: dict[Any, multiprocessing.process.BaseProcess] = {}
+    try:
+        while waiting or running:
+            if waiting and len(running) < CLUSTERS:
+                receiver, sender = multiprocessing.Pipe(duplex=False)
+                with sender:
+                    running[receiver] = multiprocessing.get_context('fork').Process(
+                        target=lambda item: sender.send(function(item)), args=(waiting.pop(0),))
+                    running[receiver].start()
+                continue
+            ready: Any = multiprocessing.connection.wait(list(running))[0]
+            try:
+                result = ready.recv()
+            except EOFError:
+                raise RuntimeError('a step of the campaign failed; see above') from None
+            running.pop(ready).join()
+            yield result
+    finally:
+        for process in running.values():
+            process.terminate()
+            process.join()
 
 
 def other_cpu_s() -> float:
