@@ -24,6 +24,9 @@ FAULTS = {'killed': 'kill: master', 'stopped': 'terminate: master, grace: {grace
           'paused': 'freeze: master, for: {pause_s} s'}
 # Failures per process and month on spot nodes.
 RATES = {'taskmanager-loss': 3, 'taskmanager-node-loss': 0.3, 'crash': 0.5, 'drain': 1}
+# The remedy SILENT-HOST, which `advise` offers but does not write: an option and a sysctl.
+SILENT_HOST_OPTION = 'taskmanager.network.netty.client.connectTimeoutSec: 20\n'
+TCP_RETRIES = 8
 # The name in a prediction: Recoup's metric and its divisor.
 METRICS = {'lost_work_s': ('job_lost_work_ns', 1e9), 'delay_s': ('effective_delay_ns', 1e9),
            'log_bytes': ('io_event_store_bytes', 1)}
@@ -71,13 +74,16 @@ class Recoup:
         return done.stdout
 
     def advise(self, job: str) -> None:
-        """Writes the screen to JOB-advice.txt and the changed configuration to JOB-advised.yaml."""
+        """Writes JOB-advice.txt (the screen), JOB-advised.yaml and JOB-silent-host.yaml."""
         config = f'{job}-advised.yaml'
         shutil.copyfile(self.folder / f'{job}-unchanged.yaml', self.folder / config)
         screen = self.call('advise', f'{job}.yaml', '--config', config, '--write', *self.sets,
                            *(f'--rate={name}={rate}' for name, rate in RATES.items()),
                            '--longest-pause', f'{self.environment["pause_s"]} s')
         (self.folder / f'{job}-advice.txt').write_text(screen, encoding='utf-8')
+        advised = (self.folder / config).read_text(encoding='utf-8')
+        (self.folder / f'{job}-silent-host.yaml').write_text(advised + SILENT_HOST_OPTION,
+                                                             encoding='utf-8')
 
     def predict(self, case: Record) -> Record:
         """The count of each outcome, and the distribution of each metric over the seeds."""

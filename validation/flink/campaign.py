@@ -19,7 +19,7 @@ from typing import Any, TypeVar
 
 import install
 import targets
-from advice import Recoup, read_config, settings
+from advice import TCP_RETRIES, Recoup, read_config, settings
 from blind import CAMPAIGNS, Record, read_records
 from hosts import two_hosts
 from job_run import ROLES, JobCluster, JobRun
@@ -32,8 +32,8 @@ VERSIONS = {'freight': '1.20.5', 'ratings': '2.3.0'}
 # The runs of each job by failure type: with the advice, and without it.
 RUNS = {'worker-lost': (7, 2), 'killed': (2, 1), 'drained': (2, 1), 'paused': (2, 1),
         'stopped': (1, 0), 'node-lost': (1, 0)}
-# Further runs in which a host vanishes. They follow the advice, including its sysctl.
-VANISHING, TCP_RETRIES = ('freight', 'ratings', 'ratings'), 8
+# Further runs in which a host vanishes. They follow the advice and its remedy for this failure.
+VANISHING = ('freight', 'ratings', 'ratings')
 DEFAULTS: Record = {'seed': 1, 'runs': len(VERSIONS) * sum(map(sum, RUNS.values()))
                     + len(VANISHING), 'size': 1}
 # What the harness does, and Recoup is told. A restart time lasts from a process's exit to the start
@@ -67,7 +67,8 @@ def draw_cases(seed: int, durations_s: dict[str, float]) -> list[Record]:
              'config': f'{job}-{targets.SETTINGS[advised]}.yaml', 'fault_free_s': durations_s[job],
              'failure': {'type': kind, 'worker': generator.randrange(JOBS[job].workers),
                          'at_s': round(generator.uniform(0, durations_s[job]), 3)},
-             **({'tcp_retries': TCP_RETRIES} if kind == 'worker-node-lost' else {})}
+             **({'config': f'{job}-silent-host.yaml', 'tcp_retries': TCP_RETRIES}
+                if kind == 'worker-node-lost' else {})}
             for number, (job, kind, advised) in enumerate(kinds, 1)]
 
 
