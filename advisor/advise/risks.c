@@ -127,6 +127,9 @@ static void add_observed_risk(struct advice *advice, const struct hazard *hazard
     }
     (void)snprintf(finding.message, sizeof(finding.message), "%s", results_text_string(&text));
     results_text_release(&text);
+    if (advice_find_withheld(advice, hazard) != NULL) {
+        explain_omission(advice, &finding);
+    }
     if (is_listed) {
         advice->risks.findings[index] = finding;
     } else {
