@@ -237,14 +237,14 @@ static int help_execute(const struct cli_program *program, const struct cli_argu
     const char *format = cli_arguments_value(arguments, "format");
     const struct results_style style = {.width = cli_width(HELP_WIDTH)};
     bool is_index = word != NULL && (strcmp(word, "rules") == 0 || strcmp(word, "RULE") == 0);
-    bool is_markdown = format != NULL && strcmp(format, "markdown") == 0;
+    bool is_markdown = format != NULL && strcmp(format, "text") != 0;
     struct results_text text = {0};
     struct results_page page;
     int code;
 
     (void)program;
     if (is_markdown && !is_index) {
-        cli_complain("--format markdown is available only for: recoup help rules");
+        cli_complain("--format %s is available only for: recoup help rules", format);
         return CLI_USAGE;
     }
     results_page_init(&page, &text, &style);
@@ -254,6 +254,8 @@ static int help_execute(const struct cli_program *program, const struct cli_argu
         cli_help_command(command, &text);
     } else if (strcmp(word, "exit-codes") == 0) {
         print_exit_codes(&page);
+    } else if (is_markdown && strcmp(format, "evidence") == 0) {
+        hazard_print_evidence(&text);
     } else if (is_markdown) {
         hazard_print_manual(&text);
     } else if (is_index) {
@@ -268,7 +270,7 @@ static int help_execute(const struct cli_program *program, const struct cli_argu
 }
 
 static const struct cli_option help_options[] = {
-    {"format", "text|markdown", CLI_CHOICE("text|markdown"), false,
+    {"format", "text|markdown|evidence", CLI_CHOICE("text|markdown|evidence"), false,
      "output format of `recoup help rules` (text)"},
 };
 

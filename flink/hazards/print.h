@@ -103,5 +103,7 @@ void hazard_print_help(const struct hazard *hazard, struct results_page *page);
 void hazard_print_index(struct results_page *page);
 // Appends docs/flink-hazards.md.
 void hazard_print_manual(struct results_text *text);
+// Appends validation/known-issues.md.
+void hazard_print_evidence(struct results_text *text);
 
 #endif

@@ -45,8 +45,10 @@ def main():
     newest = list(campaigns.values())[-1]
     tables = {name: campaign.runs for name, campaign in campaigns.items()}
     pages = {'README.md': filled('README.md', accuracy=newest.headline),
-             'docs/accuracy.md': filled('docs/accuracy.md', blind=newest.summary,
-                                        fitted=page.fitted_summary(scores, replayed, outages)),
+             'docs/accuracy.md': filled('docs/accuracy.md', blind=newest.summary),
+             'validation/experiments.md': filled(
+                 'validation/experiments.md',
+                 fitted=page.fitted_summary(scores, replayed, outages)),
              'validation/flink/results.md': page.results(scores, tables, known)}
     for name, text in pages.items():
         if arguments.update:

@@ -11,7 +11,6 @@ import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / 'validation' / 'flink'))
 
-import jobs  # noqa: E402
 import targets  # noqa: E402
 from attempts import JobHistory  # noqa: E402
 
@@ -46,8 +45,18 @@ class Scoring(unittest.TestCase):
         risky = {'finished': 199, 'hung': 1}
         text = targets.headline(scored(run(), run(outcome='wrong-output'),
                                        run(outcomes=risky, outcome='hung')))
-        self.assertIn('Of 2 runs that were predicted safe, 1 failed', text)
-        self.assertIn('right in 1 of 3', text)
+        self.assertIn('predicted safe, 1 failed', text)
+        self.assertIn('right in 33% of the runs', text)
+        self.assertIn('held 83% of the real values', text)
+
+    def test_logs_are_compared_for_finished_jobs_if_they_were_predicted_so(self):
+        runs = [run(), run(outcome='failed', log_bytes=200)]
+        for setup, observed in (({}, 600), ({'logs_of': 'finished'}, 1000)):
+            self.assertEqual(targets.Scored(setup, runs, []).means('log_bytes')[0].observed,
+                             observed)
+
+    def test_the_width_of_the_ranges_is_published(self):
+        self.assertIn('| 40 slot-s; 10 s |', targets.target_table(scored(run())))
 
     def test_means_are_compared_per_job_and_setting(self):
         campaign = scored(run(lost_work_s=81), run(lost_work_s=119),
@@ -140,33 +149,26 @@ class LostWork(unittest.TestCase):
 
 class Design(unittest.TestCase):
     @needs_yaml
-    def test_runs_are_spread_evenly_and_follow_the_seed(self):
-        from campaign import VERSIONS, draw_cases
-        durations = {(job, version): 60 for job in jobs.JOBS for version in VERSIONS}
-        cases = draw_cases(1, 48, durations)
-        advised = collections.Counter(one['failure']['type'] for one in cases if one['advised'])
-        self.assertEqual(sorted(advised.values()), [5, 5, 5, 5, 6, 6])
-        recordings = collections.Counter((one['job'], one['flink']) for one in cases)
-        self.assertEqual(list(recordings.values()), [8] * 6)
-        self.assertEqual(len({(one['job'], one['flink'], one['failure']['type'])
-                              for one in cases}), 36)
-        self.assertEqual(cases, draw_cases(1, 48, durations))
-        self.assertNotEqual(cases, draw_cases(2, 48, durations))
+    def test_most_runs_use_the_advice_and_many_lose_taskmanagers(self):
+        from campaign import DEFAULTS, VERSIONS, draw_cases
+        durations = dict.fromkeys(VERSIONS, 60)
+        cases = draw_cases(1, durations)
+        types = collections.Counter(one['failure']['type'] for one in cases)
+        self.assertEqual((len(cases), len(types)), (DEFAULTS['runs'], 7))
+        self.assertGreaterEqual(sum(one['advised'] for one in cases), len(cases) * 3 / 4)
+        self.assertGreaterEqual(types['worker-lost'], len(cases) / 3)
+        self.assertEqual([one['tcp_retries'] for one in cases if 'silent-host' in one['config']],
+                         [8] * types['worker-node-lost'])
+        self.assertEqual(cases, draw_cases(1, durations))
+        self.assertNotEqual(cases, draw_cases(2, durations))
 
     @needs_yaml
-    def test_only_printed_lines_are_pasted(self):
-        from advice import SimulationError, paste
-        lines = [{'key': 'a.b', 'text': 'a.b: 2 s'}]
-        pasted = paste('a.b: 1 s\na.b.c: 3\n', lines, 'Add:\n\na.b: 2 s\n').splitlines()
-        self.assertEqual([line for line in pasted if line.startswith('a')],
-                         ['a.b.c: 3', 'a.b: 2 s'])
-        with self.assertRaises(SimulationError):
-            paste('', lines, 'No change is recommended.')
-
-    def test_the_expected_primes_agree_with_trial_division(self):
-        for number in range(1_000_001, 1_002_001, 2):
-            self.assertEqual(jobs.is_prime(number),
-                             all(number % divisor for divisor in range(3, 1002, 2)), number)
+    def test_a_step_that_dies_is_an_error(self):
+        from campaign import concurrently
+        self.assertCountEqual(concurrently(lambda item: {'item': item}, range(3)),
+                              [{'item': item} for item in range(3)])
+        with self.assertRaises(RuntimeError):
+            list(concurrently(sys.exit, [0]))
 
 
 if __name__ == '__main__':

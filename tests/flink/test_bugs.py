@@ -76,7 +76,7 @@ def reductions(text):
 class Bugs(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        page = recoup('help', 'rules', '--format', 'markdown').stdout
+        page = recoup('help', 'rules', '--format', 'evidence').stdout
         cls.paragraphs = {rule: bug_paragraphs(rule)
                           for rule in re.findall(r'^### (\S+)$', page, re.MULTILINE)}
         shared = re.findall(r'^### (\S+)\n(?:(?!#).*\n)*?- \*\*Bug\*\*: The same', page,

@@ -11,6 +11,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = (ROOT / 'docs' / 'flink-hazards.md').read_text(encoding='utf-8')
+EVIDENCE = (ROOT / 'validation' / 'known-issues.md').read_text(encoding='utf-8')
 ENTRIES = dict(re.findall(r'^### (\S+)\n(.*?)(?=^##|\Z)', PAGE, re.DOTALL | re.MULTILINE))
 
 
@@ -24,8 +25,14 @@ class Hazards(unittest.TestCase):
         self.assertTrue(recoup('help', 'rules', '--format', 'markdown').stdout == PAGE,
                         'run: recoup help rules --format markdown > docs/flink-hazards.md')
 
+    def test_every_entry_has_its_evidence(self):
+        self.assertTrue(recoup('help', 'rules', '--format', 'evidence').stdout == EVIDENCE,
+                        'run: recoup help rules --format evidence > validation/known-issues.md')
+        self.assertEqual(re.findall(r'### (\S+)\n\n- \*\*Evidence\*\*: \w', EVIDENCE),
+                         list(ENTRIES))
+
     def test_examples_show_their_result(self):
-        examples = re.findall(r'`recoup (run .+)` prints "(.+)"', PAGE)
+        examples = re.findall(r'`recoup (run .+)` prints "(.+)"', EVIDENCE)
         self.assertGreater(len(examples), 10)
         for command, expected in examples:
             done = recoup(*shlex.split(command))

@@ -115,11 +115,15 @@ def read(folder: pathlib.Path) -> Scored:
 
 
 def headline(scored: Scored) -> str:
+    """Three figures for the README."""
     runs = scored.runs
-    safe = [run.ended_badly for run in runs if run.predicted_safe]
+    right = statistics.mean(run.most_likely for run in runs)
+    unsafe = sum(run.ended_badly for run in runs if run.predicted_safe)
+    held = statistics.mean(run.in_range(name) for run in runs for name in RANGES)
     return ('In a blind test of the advice on real Flink, the most likely outcome was right in '
-            f'{share(run.most_likely for run in runs)} runs.\nOf {len(safe)} runs that were '
-            f'predicted safe, {sum(safe)} failed, hung or wrote wrong output.')
+            f'{right:.0%} of the runs.\nOf the runs that were predicted safe, {unsafe or "none"} '
+            f'failed, hung or wrote wrong output.\nThe predicted ranges held {held:.0%} of the '
+            'real values of delay and lost work.')
 
 
 def target_table(scored: Scored) -> str:
@@ -130,7 +134,6 @@ def target_table(scored: Scored) -> str:
                 f'{target:.0%}')
 
     safe = [run.ended_badly for run in runs if run.predicted_safe]
-    loads = [run.seen['other_cores'] for run in runs if 'other_cores' in run.seen]
     return table('Measure | Result | Target', [
         rate('Most likely outcome is right', [run.most_likely for run in runs], OUTCOME_TARGET),
         ('Predicted safe, but ended badly', marked(f'{sum(safe)} of {len(safe)}', not any(safe)),
@@ -140,10 +143,10 @@ def target_table(scored: Scored) -> str:
           for name, tolerance in TOLERANCES.items()),
         *(rate(f'{NAMES[name].capitalize()} inside the 90% range',
                [run.in_range(name) for run in runs], RANGE_TARGET) for name in RANGES),
+        ('Median width of these ranges', f'{scored.median_width("lost_work_s"):.0f} slot-s; '
+         f'{scored.median_width("delay_s"):.0f} s', ''),
         ('Harness errors, counted as wrong outcomes and ranges',
-         sum(not run.measured for run in runs), ''),
-        ('Highest load of other processes in a run', f'{max(loads):.2f} cores' if loads else '-',
-         '')])
+         sum(not run.measured for run in runs), '')])
 
 
 def summary(scored: Scored) -> str:
@@ -155,12 +158,12 @@ def summary(scored: Scored) -> str:
         'Each was recorded without a fault and imported without edits.',
         table('Job | Description', [(f'`{job}`', about)
                                     for job, about in scored.setup['jobs'].items()]),
-        f'Each of {len(scored.runs)} runs had one of the six failure types at a random time, and '
-        f'{sum(run.case["advised"] for run in scored.runs)} used the pasted advice.\nThe cluster '
-        'had ZooKeeper, a local folder and shortened timeouts. All predictions were stored first.\n'
+        f'Each of {len(scored.runs)} runs had one failure at a random time, and '
+        f'{sum(run.case["advised"] for run in scored.runs)} used the advice.\n'
         'A run is predicted safe if every seed finishes with the right output. Misses are bold.',
         target_table(scored),
-        'These are the observed means, with the predicted means in parentheses:',
+        'These are the observed means, with the predicted means in parentheses. The log is that '
+        'of finished jobs.',
         table('Job and configuration | Runs | Lost work, slot-s | Effective delay, s | Log, KiB',
               [(means[0].group, means[0].runs, *(mean.text() for mean in means))
                for means in zip(*map(scored.means, NAMES), strict=True)])]
