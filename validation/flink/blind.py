@@ -65,7 +65,7 @@ def read_campaign(folder: pathlib.Path) -> list[BlindRun]:
     """All runs of a campaign. Every prediction must be followed by exactly one result."""
     cases, results = (read_records(folder / name) for name in ('predictions.jsonl', 'runs.jsonl'))
     started = min(seen['written'] for seen in results)
-    results.sort(key=lambda seen: seen['run'])  # concurrent runs end in any order
+    results.sort(key=lambda seen: int(seen['run']))  # concurrent runs end in any order
     if [case['run'] for case in cases] != [seen['run'] for seen in results]:
         raise ValueError(f'{folder}: runs.jsonl does not have one result for each prediction')
     if any(case['written'] > started for case in cases):

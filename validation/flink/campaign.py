@@ -34,8 +34,8 @@ RUNS = {'worker-lost': (7, 2), 'killed': (2, 1), 'drained': (2, 1), 'paused': (2
         'stopped': (1, 0), 'node-lost': (1, 0)}
 # Further runs in which a host vanishes. They follow the advice and its remedy for this failure.
 VANISHING = ('freight', 'ratings', 'ratings')
-DEFAULTS: Record = {'seed': 1, 'runs': len(VERSIONS) * sum(map(sum, RUNS.values()))
-                    + len(VANISHING), 'size': 1}
+RUNS_PER_JOB = sum(advised + unchanged for advised, unchanged in RUNS.values())
+DEFAULTS: Record = {'seed': 1, 'runs': len(VERSIONS) * RUNS_PER_JOB + len(VANISHING), 'size': 1}
 # What the harness does, and Recoup is told. A restart time lasts from a process's exit to the start
 # of the next one. boot_s is the time that a process then needs: measured, with class data sharing.
 ENVIRONMENT = {'master_restart_s': 5, 'master_replace_s': 15, 'worker_restart_s': 5, 'grace_s': 30,
