@@ -64,10 +64,10 @@ def is_complete(folder: pathlib.Path) -> bool:
 def read_campaign(folder: pathlib.Path) -> list[BlindRun]:
     """All runs of a campaign. Every prediction must be followed by exactly one result."""
     cases, results = (read_records(folder / name) for name in ('predictions.jsonl', 'runs.jsonl'))
-    started = min(seen['written'] for seen in results)
     results.sort(key=lambda seen: int(seen['run']))  # concurrent runs end in any order
     if [case['run'] for case in cases] != [seen['run'] for seen in results]:
         raise ValueError(f'{folder}: runs.jsonl does not have one result for each prediction')
+    started = min(seen['written'] for seen in results)
     if any(case['written'] > started for case in cases):
         raise ValueError(f'{folder}: a prediction was written after the first run')
     return list(map(BlindRun, cases, results))
