@@ -25,6 +25,19 @@ cluster: {workers: 2, slots: 4}
 faults:
   - {at: 70%, kill: jobmanager}
 '''
+COMMITTING = '''version: 1
+name: sink
+profile: flink-1.20
+config:
+  restart-strategy.type: exponential-delay
+  restart-strategy.exponential-delay.attempts-before-reset-backoff: 1
+cluster: {workers: 4, slots: 2}
+job:
+  stages:
+    - {name: scan, parallelism: 16, duration: 1 min, output: 1 mb}
+    - {name: write, parallelism: 16, duration: 1 min, output: 1 mb, inputs: [{from: scan}]}
+    - {name: commit, parallelism: 16, duration: 1 min, commits: true, inputs: [{from: write}]}
+'''
 CONFIG = '''execution.runtime-mode: BATCH
 high-availability.type: kubernetes
 high-availability.storageDir: s3://b/ha
@@ -92,6 +105,12 @@ class FirstScenario(unittest.TestCase):
                       self.prose('run etl.yaml --set min-pause=10s'))
         self.assertIn('inputs: [{from: read}]',
                       self.prose('run etl.yaml --set job.stages.agg.inputs=[read]'))
+
+    def test_advice_says_why_it_leaves_the_cause_of_failed_runs(self):
+        self.scenario.write_text(COMMITTING)
+        self.assertRegex(self.prose('advise etl.yaml --no-tune'),
+                         'NO-RESTART: Caused [^.]+. Its fix is not among the changes, because it '
+                         'leads to wrong output')
 
     def test_searches_end_with_a_next_step(self):
         for command in ('fuzz my-job.yaml --runs 10', 'explore worker-timer.yaml'):
