@@ -38,17 +38,26 @@ bool advice_timeout_is_too_long(int64_t ns, int64_t target_ns)
     return ns > target_ns + target_ns / 4;
 }
 
+// A value above the limit of ZooKeeper's servers is simulated as that limit. If the real limit were
+// higher, such advice would slow down every failover by more than it states.
+static int64_t effective_ns(const struct setting *s, const char *key, int64_t ns)
+{
+    int64_t max_ns = s->context->job.session_granted_max_ns;
+    return strcmp(key, KEY_SESSION_TIMEOUT) == 0 && max_ns > 0 && ns > max_ns ? max_ns : ns;
+}
+
 // Sets a timeout that must exceed a pause by `percent` and by `extra_ns`. Returns its value.
 static int64_t adjust(struct setting *s, unsigned processes, const char *key, int64_t percent,
                       int64_t extra_ns)
 {
-    int64_t ns = current_ns(s, key);
-    int64_t raised_ns = s->choice->raised_for_ns / 100 * (100 + percent);
+    int64_t ns = effective_ns(s, key, current_ns(s, key));
+    int64_t needed_ns = s->choice->raised_for_ns / 100 * (100 + percent);
+    int64_t raised_ns = effective_ns(s, key, advice_timeout_round_up(needed_ns + extra_ns));
     int64_t lowered_ns =
         advice_timeout_round_up(s->choice->lowered_to_ns / 100 * (100 + percent) + extra_ns);
     // The tolerance has a margin of a fifth over the pause. A value that lacks only that stays.
-    if (raised_ns > 0 && ns <= raised_ns / 6 * 5 + extra_ns) {
-        ns = advice_timeout_round_up(raised_ns + extra_ns);
+    if (needed_ns > 0 && ns <= needed_ns / 6 * 5 + extra_ns && raised_ns > ns) {
+        ns = raised_ns;
         s->is_raised = true;
         set(s, processes, key, ns);
     } else if (s->choice->lowered_to_ns > 0 && advice_timeout_is_too_long(ns, lowered_ns)) {

@@ -27,6 +27,7 @@ struct hazard_job {
     bool is_dataset, is_pipelined; // of many jobs: all of them are
     int64_t restart_ns;   // a high estimate of the time until the next JobManager runs
     int64_t reconnect_ns; // a high estimate of the time that a TaskManager needs to register
+    int64_t session_granted_max_ns; // ZooKeeper's maxSessionTimeout; 0: unknown
     uint32_t workers;
     bool incidents[MODEL_INCIDENT_COUNT]; // simulated: those behind its bad outcomes
     uint64_t report_bytes;              // an estimate of the largest partition report

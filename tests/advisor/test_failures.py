@@ -469,15 +469,20 @@ cluster:'''))
         self.assertNotIn(RENEW, sweep.stdout)
 
     def test_a_zookeeper_session_lasts_three_pauses(self):
-        pause = ('--longest-pause', '10s')
-        self.configure({**ZOOKEEPER, SESSION_TIMEOUT: '6 s'})
-        self.assertEqual(values(self.advice(*pause))[SESSION_TIMEOUT], '45 s')
+        pause = ('--longest-pause', '10s', '--set', 'ha.session-granted-max=2min')
         self.configure({**ZOOKEEPER, SESSION_TIMEOUT: '2 min'})
-        lowered = self.advice(*pause, '--set', 'ha.session-granted-max=2min', tunes=True)
-        self.assertEqual(values(lowered)[SESSION_TIMEOUT], '45 s')
-        for session, advised in ('24 s', '45 s'), ('30 s', None):
+        self.assertEqual(values(self.advice(*pause, tunes=True))[SESSION_TIMEOUT], '45 s')
+        for session, advised in ('6 s', '45 s'), ('24 s', '45 s'), ('30 s', None):
             self.configure({**ZOOKEEPER, SESSION_TIMEOUT: session})
             self.assertEqual(values(self.advice(*pause)).get(SESSION_TIMEOUT), advised)
+
+    def test_no_session_is_advised_that_zookeeper_would_not_grant(self):
+        self.configure({**ZOOKEEPER, SESSION_TIMEOUT: '6 s'})
+        self.assertEqual(values(self.advice('--longest-pause', '10s'))[SESSION_TIMEOUT], '40 s')
+        # The default of 60 s already gets the longest session. The other timeout still helps.
+        self.configure(ZOOKEEPER)
+        advised = values(self.advice('--longest-pause', '20s'))
+        self.assertEqual((advised.get(SESSION_TIMEOUT), advised[ASK]), (None, '25 s'))
 
     def options_for_a_pause(self, *more):
         """The options of the alternative for a pause. It must leave no lost work."""
