@@ -269,6 +269,18 @@ class Advice(Workers):
             self.assertRegex(self.user.run(*words, f'taskmanager-loss={rate}').stdout,
                              f'Remedy, monthly +{headings} +Delay')
 
+    def test_the_headline_points_to_the_remedies_if_no_option_needs_a_change(self):
+        sets = [f"--set={line['key']}={line['value']}" for line in self.advice()['lines']]
+        screen = unwrapped(self.user.run('advise', 'chain.yaml', '--no-tune', '--runs', 8, *sets,
+                                         '--rate', 'taskmanager-loss=30').stdout)
+        self.assertIn('of delay a month. To reduce this, choose one of the remedies below.', screen)
+
+    def test_the_headline_skips_totals_that_are_too_small_to_print(self):
+        words = ('advise', 'chain.yaml', '--no-tune', '--runs', 8)
+        screen = self.user.run(*words, '--rate', 'taskmanager-loss=0.001').stdout
+        self.assertIn('<0.001', screen)
+        self.assertEqual(screen.split('\n\n')[0], self.user.run(*words).stdout.split('\n\n')[0])
+
     def test_help_on_spot_nodes_leads_to_the_remedies(self):
         self.assertIn('--rate taskmanager-loss', unwrapped(self.user.run('help', 'spot').stdout))
 

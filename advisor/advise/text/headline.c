@@ -50,8 +50,9 @@ static void describe_subject(struct headline *h, const char *subject)
 
 // --- with rates ----------------------------------------------------------------------------------
 
-// Names the most severe total that is not 0.
-static void describe_month(struct headline *h, uint32_t n_changes)
+// Names the most severe total that is large enough to be printed. Returns false if none is, because
+// the cost of one failure then says more.
+static bool describe_month(struct headline *h, uint32_t n_changes)
 {
     static const struct {
         enum advise_total total;
@@ -63,8 +64,11 @@ static void describe_month(struct headline *h, uint32_t n_changes)
     const struct advise_monthly *before = &h->advice->month_current;
     const struct advise_monthly *after = &h->advice->month_recommended;
     size_t i = 0;
-    while (i + 1 < sizeof(totals) / sizeof(totals[0]) && before->totals[totals[i].total] <= 0) {
-        i++;
+    while (before->totals[totals[i].total] <= 0 ||
+           advise_monthly_is_tiny(before, totals[i].total)) {
+        if (++i == sizeof(totals) / sizeof(totals[0])) {
+            return false;
+        }
     }
     enum advise_total total = totals[i].total;
     results_text_format(&h->text, "%s %s a month.",
@@ -75,6 +79,7 @@ static void describe_month(struct headline *h, uint32_t n_changes)
             n_changes == 1 ? "" : "s",
             after->totals[total] > 0 ? advise_monthly_total(h->style, after, total).text : "none");
     }
+    return true;
 }
 
 // --- per failure ---------------------------------------------------------------------------------
@@ -211,11 +216,10 @@ void advice_print_headline(const struct advice *advice, const char *subject,
 {
     struct headline h = {.advice = advice, .style = &page->style};
     uint32_t n = advice_count_options(advice);
-    bool has_month = advice->month_current.runs > 0 && advice->job.status == ADVISE_OK;
     describe_subject(&h, subject);
-    if (has_month) {
-        describe_month(&h, n);
-    } else {
+    bool has_month =
+        advice->month_current.runs > 0 && advice->job.status == ADVISE_OK && describe_month(&h, n);
+    if (!has_month) {
         describe_current(&h);
     }
     if (advice->job.status == ADVISE_INTERRUPTED) {
@@ -233,6 +237,8 @@ void advice_print_headline(const struct advice *advice, const char *subject,
     } else if (advice->effects[advice_worst_type(advice, false)].current.outcomes.bad > 0) {
         results_text_add(&h.text, " Recoup found no safe option that prevents the failures. The "
                                   "warnings below name the causes.");
+    } else if (advice->n_remedies > 0) {
+        results_text_add(&h.text, " To reduce this, choose one of the remedies below.");
     } else {
         results_text_add(&h.text, " No change is recommended.");
     }

@@ -15,18 +15,28 @@ const char *advise_expected_count(char text[RESULTS_UNITS_SIZE], double value)
     return text;
 }
 
+static struct util_unit unit_of(enum advise_total total)
+{
+    bool is_time = total == ADVISE_TOTAL_DELAY_NS || total == ADVISE_TOTAL_LOST_NS;
+    return (struct util_unit){is_time ? (double)NS_PER_HOUR : 1, ""};
+}
+
+bool advise_monthly_is_tiny(const struct advise_monthly *month, enum advise_total total)
+{
+    double value = month->totals[total] / unit_of(total).size;
+    return value > 0 && value < 0.001;
+}
+
 struct util_estimate advise_monthly_total(const struct results_style *style,
                                           const struct advise_monthly *month,
                                           enum advise_total total)
 {
-    bool is_time = total == ADVISE_TOTAL_DELAY_NS || total == ADVISE_TOTAL_LOST_NS;
-    const struct util_unit unit = {is_time ? (double)NS_PER_HOUR : 1, ""};
-    double value = month->totals[total] / unit.size;
     // A rare failure must not read as one that cannot happen.
-    if (value > 0 && value < 0.001) {
+    if (advise_monthly_is_tiny(month, total)) {
         return (struct util_estimate){"<0.001"};
     }
-    return util_estimate(style, unit, month->totals[total], advise_monthly_margin(month, total));
+    return util_estimate(style, unit_of(total), month->totals[total],
+                         advise_monthly_margin(month, total));
 }
 
 static void add_price(const struct advise_input *input, const struct advise_monthly *month,

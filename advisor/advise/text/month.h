@@ -11,6 +11,8 @@
 
 // Formats an expected number: "0", "<0.001", "0.034", "1.2", "310".
 const char *advise_expected_count(char text[RESULTS_UNITS_SIZE], double value);
+// Whether a total is above 0, but too small to be printed as a number.
+bool advise_monthly_is_tiny(const struct advise_monthly *month, enum advise_total total);
 // Formats a total with its margin, in hours if it is a time.
 struct util_estimate advise_monthly_total(const struct results_style *style,
                                           const struct advise_monthly *month,
