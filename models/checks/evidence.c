@@ -2,6 +2,7 @@
 #include "models/checks/evidence.h"
 
 #include "models/checks/internal.h"
+#include "models/checks/reference.h"
 #include "sim/banned.h"
 
 void invariant_tally_add(struct invariant_tally *tally, struct invariant_blame blame, uint32_t gid,
@@ -219,6 +220,25 @@ static struct invariant_blame producers_blame(struct model_world *w,
     return destroyed_producer_blame(w, attempt, first, count);
 }
 
+// A deposed master that had reset the attempt in its recovery does not name it in a later reset of
+// its producer. That record can arrive after a successor has restored the attempt once, and the
+// history of a replay then knows only the successor's decision.
+static struct invariant_blame late_reset_blame(struct model_world *w, uint32_t attempt)
+{
+    const struct sim_chunks *takings = &w->invariants.own->takings;
+
+    for (uint32_t i = 0; w->zombies.newest > 0 && i < sim_chunks_count(takings); i++) {
+        const struct invariant_taking *taking = sim_chunks_at(takings, i);
+
+        if (taking->attempt == attempt && taking->how != INVARIANT_RUNNING &&
+            taking->incarnation <= w->zombies.newest &&
+            reference_readable_event(w, taking->incarnation) > taking->event) {
+            return invariant_blame(w, "H16");
+        }
+    }
+    return (struct invariant_blame){0};
+}
+
 struct invariant_blame invariant_mixing_blame(struct model_world *w, uint32_t attempt)
 {
     const struct invariant_taint *taints = w->invariants.own->taints;
@@ -234,7 +254,7 @@ struct invariant_blame invariant_mixing_blame(struct model_world *w, uint32_t at
     for (uint32_t e = 0; e < stage->n_in_edges && blame.hazard == NULL; e++) {
         blame = producers_blame(w, &w->edges[stage->in_edges[e]], attempt);
     }
-    return blame;
+    return blame.hazard != NULL ? blame : late_reset_blame(w, attempt);
 }
 
 struct invariant_taint invariant_subtask_taint(const struct model_world *w, uint32_t gid)

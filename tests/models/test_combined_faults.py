@@ -220,6 +220,7 @@ class CombinedFaults(unittest.TestCase):
                 ("repeated-flush-makes-log-unreadable", (), ("S7", "H1")),
                 ("wiped-checkpoint-of-compacted-files", (), ("S1", "H11")),
                 ("deposed-checkpoint-replaces-successor", (), ("R2", "H16")),
+                ("woken-master-resets-producer-only", (), ("T10", "H16")),
                 ("power-loss-leaves-invisible-hole", ("--tie-seed", "268768"), ("S2", "H5")),
                 ("power-loss-removes-unsynced-file", (), ("S7", "H5")),
                 ("power-loss-shortens-unsynced-file", (), ("S7", "H5"))):
