@@ -164,11 +164,11 @@ class Design(unittest.TestCase):
 
     @needs_yaml
     def test_a_step_that_dies_is_an_error(self):
-        from campaign import concurrently
-        self.assertCountEqual(concurrently(lambda item: {'item': item}, range(3)),
-                              [{'item': item} for item in range(3)])
+        from campaign import in_processes
+        self.assertEqual(list(in_processes(lambda item: {'item': item}, range(3))),
+                         [{'item': item} for item in range(3)])
         with self.assertRaises(RuntimeError):
-            list(concurrently(sys.exit, [0]))
+            list(in_processes(sys.exit, [0]))
 
 
 if __name__ == '__main__':

@@ -7,7 +7,7 @@ import datetime
 import fcntl
 import hashlib
 import json
-import multiprocessing.connection
+import multiprocessing
 import os
 import pathlib
 import random
@@ -15,7 +15,7 @@ import shutil
 import time
 import traceback
 from collections.abc import Callable, Iterator, Sequence
-from typing import Any, TypeVar
+from typing import TypeVar
 
 import install
 import targets
@@ -40,7 +40,6 @@ DEFAULTS: Record = {'seed': 1, 'runs': len(VERSIONS) * RUNS_PER_JOB + len(VANISH
 # of the next one. boot_s is the time that a process then needs: measured, with class data sharing.
 ENVIRONMENT = {'master_restart_s': 5, 'master_replace_s': 15, 'worker_restart_s': 5, 'grace_s': 30,
                'pause_s': 20, 'boot_s': [2, 5]}
-CLUSTERS = 2  # at a time; the jobs mostly sleep
 MINIMUM_S = 60  # of a job in a published campaign
 ERRORS_IN_A_ROW = 3  # more would use up the campaign's runs on a broken machine
 Item = TypeVar('Item')
@@ -72,30 +71,27 @@ def draw_cases(seed: int, durations_s: dict[str, float]) -> list[Record]:
             for number, (job, kind, advised) in enumerate(kinds, 1)]
 
 
-def concurrently(function: Callable[[Item], Record], items: Sequence[Item]) -> Iterator[Record]:
-    """Each call gets a new process, because it may leave the network namespace."""
-    waiting = list(items)
-    running: dict[Any, multiprocessing.process.BaseProcess] = {}
-    try:
-        while waiting or running:
-            if waiting and len(running) < CLUSTERS:
-                receiver, sender = multiprocessing.Pipe(duplex=False)
-                with sender:
-                    running[receiver] = multiprocessing.get_context('fork').Process(
-                        target=lambda item: sender.send(function(item)), args=(waiting.pop(0),))
-                    running[receiver].start()
-                continue
-            ready: Any = multiprocessing.connection.wait(list(running))[0]
-            try:
-                result = ready.recv()
-            except EOFError:
-                raise RuntimeError('a step of the campaign failed; see above') from None
-            running.pop(ready).join()
-            yield result
-    finally:
-        for process in running.values():
+def in_processes(function: Callable[[Item], Record], items: Sequence[Item]) -> Iterator[Record]:
+    """Each call gets a new process, because it may leave the network namespace.
+
+    The calls do not overlap: a second cluster slows a job down by a tenth, which biases its delay.
+    """
+    for item in items:
+        receiver, sender = multiprocessing.Pipe(duplex=False)
+        with sender:
+            process = multiprocessing.get_context('fork').Process(
+                target=lambda pipe, one: pipe.send(function(one)), args=(sender, item))
+            process.start()
+        try:
+            result = receiver.recv()
+            process.join()
+        except EOFError:
+            raise RuntimeError('a step of the campaign failed; see above') from None
+        finally:
+            receiver.close()
             process.terminate()
             process.join()
+        yield result
 
 
 def other_cpu_s() -> float:
@@ -213,7 +209,7 @@ class Campaign:
             recoup.advise(job)
         for case in draw_cases(self.setup['seed'], self.recorded())[:self.setup['runs']]:
             predicted = recoup.predict(case)
-            total_s += (case['fault_free_s'] + predicted['delay_s']['mean']) / CLUSTERS
+            total_s += case['fault_free_s'] + predicted['delay_s']['mean']
             lines.append(stamped({**case, 'recoup': model, 'predicted': predicted,
                                   'options': read_config(self.folder / case['config'])}))
         partial = self.folder / 'predictions.partial'
@@ -244,15 +240,14 @@ class Campaign:
 
     def complete(self) -> None:
         """Does what is not stored yet."""
-        install.server('kube-apiserver')  # before two processes would both install it
-        list(concurrently(self.prepare, list(VERSIONS)))
-        for seen in concurrently(self.record, sorted(VERSIONS.keys() - self.recorded().keys())):
+        list(in_processes(self.prepare, list(VERSIONS)))
+        for seen in in_processes(self.record, sorted(VERSIONS.keys() - self.recorded().keys())):
             append(self.folder / 'fault-free.jsonl', seen)
         if not (self.folder / 'predictions.jsonl').exists():
             self.predict()
         done, errors = {seen['run'] for seen in read_records(self.folder / 'runs.jsonl')}, 0
         cases = read_records(self.folder / 'predictions.jsonl')
-        for seen in concurrently(self.run, [case for case in cases if case['run'] not in done]):
+        for seen in in_processes(self.run, [case for case in cases if case['run'] not in done]):
             errors = errors + 1 if seen['outcome'] == 'harness-error' else 0
             if errors == ERRORS_IN_A_ROW:
                 raise RuntimeError(f'{errors} harness errors in a row; see {self.work}, fix the '
