@@ -272,10 +272,10 @@ static const struct hazard write_error = {
     .severity = HAZARD_WARNING,
     .title = "event logging stops at the first error",
     .description = "Flink stops recording after one failed write or source snapshot, and a slow "
-                   "snapshot blocks the log. A later crash loses everything that finished since. "
-                   "Subtasks that were reset in the meantime can count as finished, and the job "
-                   "can hang as in FIRST-SECOND.",
-    .evidence = "Flink 1.20.5: 3 of 3.",
+                   "snapshot blocks the log. A snapshot can fail when a TaskManager is lost. A "
+                   "later crash loses everything that finished since. Subtasks that were reset in "
+                   "the meantime can count as finished, and the job can hang as in FIRST-SECOND.",
+    .evidence = "Flink 1.20.5: 3 of 3. In one further run, a TaskManager loss caused it.",
     .remedy = "Alert on the log message `Do not record events any more`.",
     .residual = "One failed write stops event logging for the rest of the run.",
 };
