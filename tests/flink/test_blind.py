@@ -45,7 +45,7 @@ class Scoring(unittest.TestCase):
         risky = {'finished': 199, 'hung': 1}
         text = targets.headline(scored(run(), run(outcome='wrong-output'),
                                        run(outcomes=risky, outcome='hung')))
-        self.assertIn('predicted safe, 1 failed', text)
+        self.assertIn('predicted safe, 1 of 2 failed', text)
         self.assertIn('right in 33% of the runs', text)
         self.assertIn('held 83% of the real values', text)
 

@@ -118,12 +118,13 @@ def headline(scored: Scored) -> str:
     """Three figures for the README."""
     runs = scored.runs
     right = statistics.mean(run.most_likely for run in runs)
-    unsafe = sum(run.ended_badly for run in runs if run.predicted_safe)
+    safe = [run for run in runs if run.predicted_safe]
     held = statistics.mean(run.in_range(name) for run in runs for name in RANGES)
-    return ('In a blind test of the advice on real Flink, the most likely outcome was right in '
-            f'{right:.0%} of the runs.\nOf the runs that were predicted safe, {unsafe or "none"} '
-            f'failed, hung or wrote wrong output.\nThe predicted ranges held {held:.0%} of the '
-            'real values of delay and lost work.')
+    return ('In a blind test on real Flink, the most likely outcome was right in '
+            f'{right:.0%} of the runs.\nOf the runs that were predicted safe, '
+            f'{sum(run.ended_badly for run in safe)} of {len(safe)} failed, hung or wrote wrong '
+            f'output.\nThe predicted ranges held {held:.0%} of the real values of delay and '
+            'lost work.')
 
 
 def target_table(scored: Scored) -> str:
