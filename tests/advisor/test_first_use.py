@@ -50,7 +50,7 @@ class FirstUse(Case):
         self.user.run(*ADVISE, '--write')
         self.assertNotIn('fixed-delay', self.user.read('nightly-before.yaml'))
         screen = self.user.run(*ADVISE).stdout
-        self.assertIn('a month. To reduce this, choose one of the remedies', unwrapped(screen))
+        self.assertIn('a month. The remedies below make TaskManager', unwrapped(screen))
         self.assertLessEqual(len(screen.splitlines()), 20)
         # The advice also holds if Flink, and not the job, chooses the parallelism.
         crashes = self.user.run('run', 'nightly-auto.yaml', *JOB[1:], '--failure', 'killed',

@@ -273,7 +273,7 @@ class Advice(Workers):
         sets = [f"--set={line['key']}={line['value']}" for line in self.advice()['lines']]
         screen = unwrapped(self.user.run('advise', 'chain.yaml', '--no-tune', '--runs', 8, *sets,
                                          '--rate', 'taskmanager-loss=30').stdout)
-        self.assertIn('of delay a month. To reduce this, choose one of the remedies below.', screen)
+        self.assertIn('a month. The remedies below make TaskManager losses cheaper.', screen)
 
     def test_the_headline_skips_totals_that_are_too_small_to_print(self):
         words = ('advise', 'chain.yaml', '--no-tune', '--runs', 8)

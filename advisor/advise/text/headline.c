@@ -238,7 +238,7 @@ void advice_print_headline(const struct advice *advice, const char *subject,
         results_text_add(&h.text, " Recoup found no safe option that prevents the failures. The "
                                   "warnings below name the causes.");
     } else if (advice->n_remedies > 0) {
-        results_text_add(&h.text, " To reduce this, choose one of the remedies below.");
+        results_text_add(&h.text, " The remedies below make TaskManager losses cheaper.");
     } else {
         results_text_add(&h.text, " No change is recommended.");
     }
