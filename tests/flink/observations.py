@@ -38,12 +38,15 @@ def main():
     found = replay.complaints(replay.seen_differences(replayed, outages), known)
     found += ledger.check(replay.HERE, arguments.update)
     scores = fitted.score_all(arguments.recoup, [one.observation for one in replayed])
-    campaigns = targets.figures(blind.CAMPAIGNS)
-    found += [line for campaign in campaigns.values() for line in campaign.complaints]
-    found += [f'{path}: is incomplete; resume it with scripts/validate-flink --blind'
-              for path in blind.CAMPAIGNS.iterdir() if path.name not in campaigns]
+    campaigns, controls = targets.figures(blind.CAMPAIGNS), targets.figures(blind.CONTROLS)
+    for folder, complete in ((blind.CAMPAIGNS, campaigns), (blind.CONTROLS, controls)):
+        found += [line for campaign in complete.values() for line in campaign.complaints]
+        found += [f'{path}: is incomplete; resume it with scripts/validate-flink --blind'
+                  for path in folder.iterdir() if path.name not in complete]
     newest = list(campaigns.values())[-1]
-    tables = {name: campaign.runs for name, campaign in campaigns.items()}
+    tables = {f'Blind campaign {name}': campaign.runs for name, campaign in campaigns.items()}
+    tables |= {f'Control {name}': f'{control.runs}\n\n{control.summary}'
+               for name, control in controls.items()}
     pages = {'README.md': filled('README.md', accuracy=newest.headline),
              'docs/accuracy.md': filled('docs/accuracy.md', blind=newest.summary),
              'validation/experiments.md': filled(

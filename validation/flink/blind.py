@@ -8,6 +8,8 @@ import pathlib
 from typing import Any
 
 CAMPAIGNS = pathlib.Path(__file__).resolve().parent / 'blind'
+# A control repeats the jobs of a campaign. They are not new, so the manual takes no figure from it.
+CONTROLS = CAMPAIGNS.with_name('controls')
 COMPLETED = ('finished', 'wrong-output')
 Record = dict[str, Any]
 

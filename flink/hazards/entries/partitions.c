@@ -430,10 +430,13 @@ static const struct hazard gc_pause = {
                    "the paused JobManager does not answer for pekko.ask.timeout (10 s).",
     .evidence = "Flink's documentation. Flink 1.20.5 and 2.3.0: a JobManager pause of 13 s failed "
                 "a job with a FileSource in 2 of 2 runs, and in 0 of 2 with a pekko.ask.timeout of "
-                "40 s.",
+                "40 s. Flink 1.20.5: a pause of 20 s also ended the Kubernetes lease, and the "
+                "failing job was suspended and recovered in 2 of 2 runs.",
     .remedy = "Keep heartbeat.timeout and pekko.ask.timeout above the longest pause in your GC "
               "logs.",
-    .caveat = "An imported job has no deployment time, so only its split requests time out.",
+    .caveat = "An imported job has no deployment time, so only its split requests time out. A "
+              "pause that also ends the leadership can suspend a failing job, which then "
+              "recovers. Recoup reports that job as failed.",
     .last_resort = "heartbeat.timeout and pekko.ask.timeout must exceed the longest pause in your "
                    "GC logs.",
     .example = "scenarios/tpcds/q72-faultless.yaml --set heartbeat.timeout=10s --set "
