@@ -83,8 +83,7 @@ static struct invariant_blame hole_blame(struct model_world *w, uint32_t incarna
     const struct invariant_incarnation *writer = invariant_incarnation_of(w, incarnation);
     struct invariant_blame blame = invariant_records_blame(w, incarnation, event, event);
 
-    return blame.hazard == NULL && writer->has_io_error && writer->lost ? writer->lost_blame
-                                                                        : blame;
+    return blame.hazard == NULL && writer->has_io_error ? writer->lost_blame : blame;
 }
 
 static void check_readable(struct model_world *w)

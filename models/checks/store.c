@@ -617,6 +617,19 @@ void invariants_name_taken(struct model_world *w, uint32_t incarnation,
                       incarnation, taken->name);
 }
 
+// A failed write damages the log of a deposed master as it does that of a leader, but
+// protection_ends sees only the leader's actions.
+static void blame_deposed_write(struct model_world *w, const struct recoup_action *action,
+                                uint32_t incarnation)
+{
+    bool is_deposed = incarnation != w->master.incarnation || !w->master.alive;
+    bool is_write = action->type == RECOUP_ACTION_APPEND || action->type == RECOUP_ACTION_FLUSH;
+
+    if (is_deposed && is_write) {
+        invariant_incarnation_of(w, incarnation)->lost_blame = invariant_blame(w, "H1");
+    }
+}
+
 void invariants_io_failed(struct model_world *w, const struct recoup_action *action,
                           uint32_t incarnation)
 {
@@ -629,6 +642,7 @@ void invariants_io_failed(struct model_world *w, const struct recoup_action *act
     SIM_ASSERT(incarnation > 0);
     if (w->invariants.on && invariants_reserve(w)) {
         invariant_incarnation_of(w, incarnation)->has_io_error = true;
+        blame_deposed_write(w, action, incarnation);
     }
     // (A file that its master creates after it has lost the leadership was never noted.)
     if (w->invariants.on && (closes || action->type == RECOUP_ACTION_CREATE) &&
