@@ -8,7 +8,8 @@ FOLDER holds the scenarios and sweep files. It gets finished.db.gz, killed.db.gz
 write-ahead log killed.db-wal.gz, baselines, finished.csv, and facts.json with the hashes that this
 program gives. Samples of a release are made once, with the program as it was released.
 If FOLDER has guarded.yaml, that scenario gets a statistical baseline. If it has tuned.yaml, the
-default sweep of that job becomes tuned.db.gz, and its recommendation tuned.json.
+default sweep of that job becomes tuned.db.gz, and its recommendation tuned.json and its sweep file
+tuned-sweep.yaml.
 
 FOLDER also gets fleet.db.gz from `advise --jobs`, and logs/ with the event logs and recordings of
 JOB, which is tests/host/release/job.c linked against the released library.
@@ -17,6 +18,7 @@ import argparse
 import gzip
 import json
 import os
+import re
 import shutil
 import signal
 import sqlite3
@@ -25,6 +27,7 @@ import tempfile
 import time
 
 DONE_BEFORE_THE_KILL = 12
+TUNED_RUNS = '10'  # more than the 8 after which a point could stop early
 
 
 def runs_in(path: str) -> int:
@@ -66,10 +69,15 @@ def make_logs(job: str, folder: str) -> None:
 
 
 def make_tuned(recoup: str, source: str, folder: str) -> None:
-    """The default sweep of a job, and what the program recommends from it."""
+    """The default sweep of a job, its sweep file, and what the program recommends from it."""
     path = os.path.join(folder, 'tuned.db')
-    subprocess.run([recoup, 'sweep', 'tuned.yaml', '--runs', '5', '--db', path], cwd=source,
-                   check=True, stdout=subprocess.DEVNULL)
+    sweep = [recoup, 'sweep', 'tuned.yaml', '--runs', TUNED_RUNS]
+    subprocess.run([*sweep, '--db', path], cwd=source, check=True, stdout=subprocess.DEVNULL)
+    printed = subprocess.run([*sweep, '--print-sweep'], cwd=source, check=True, text=True,
+                             stdout=subprocess.PIPE).stdout
+    with open(os.path.join(source, 'tuned-sweep.yaml'), 'w', encoding='utf-8') as file:
+        file.write('# SPDX-License-Identifier: GPL-3.0-or-later\n')
+        file.write(re.sub(r'(?m)^scenario: .*', 'scenario: tuned.yaml', printed))
     with open(os.path.join(source, 'tuned.json'), 'wb') as stream:
         subprocess.run([recoup, 'recommend', path, '--format', 'json'], cwd=source, check=True,
                        stdout=stream)

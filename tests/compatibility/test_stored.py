@@ -18,6 +18,8 @@ import tempfile
 import unittest
 
 NOBODY = 65534
+# Per release: --runs of its default sweep, and how many runs of the current point failed.
+TUNED = {'0.3.0': (5, 9), '0.4.0': (10, 19)}
 
 
 class Stored(unittest.TestCase):
@@ -187,6 +189,7 @@ class Stored(unittest.TestCase):
     def test_a_default_sweep_keeps_its_recommendation_and_gains_the_timeouts(self):
         if not os.path.exists(self.path('tuned.db')):
             self.skipTest('there is no sample of a default sweep')
+        runs, failed = TUNED[self.facts['recoup']]
         then = json.loads(self.bytes('tuned.json')[0])
         now = json.loads(self.expect(0, 'recommend', 'tuned.db', '--format', 'json'))
         for key in 'verdict', 'current', 'fixed', 'balanced':
@@ -195,13 +198,22 @@ class Stored(unittest.TestCase):
                            for result in (now, then)))
         self.expect(0, 'merge', 'merged.db', 'tuned.db')
         self.assertEqual(self.ask('SELECT fixes, runs, failed, min_pause_s FROM v_setting'
-                                  ' WHERE is_current', 'merged.db'), [('none', 10, 9, 180)])
+                                  " WHERE is_current AND sweep = 'tuned'", 'merged.db'),
+                         [('none', 2 * runs, failed, 180)])
         self.assert_old('tuned.db')
         if self.same_model:
             before = self.ask('SELECT run_key FROM v_run ORDER BY 1', 'tuned.db')
-            self.expect(0, 'sweep', 'tuned.yaml', '--runs', '5', '--db', 'tuned.db',
+            self.expect(0, 'sweep', 'tuned.yaml', '--runs', str(runs), '--db', 'tuned.db',
                         words=['heartbeat.timeout', '# K8S-RACE'])
             self.assertEqual(self.ask('SELECT run_key FROM v_run ORDER BY 1', 'tuned.db'), before)
+
+    def test_a_printed_sweep_file_runs(self):
+        if not os.path.exists(self.path('tuned-sweep.yaml')):
+            self.skipTest('there is no sample of a printed sweep file')
+        self.expect(0, 'sweep', 'tuned-sweep.yaml', '--db', 'new.db',
+                    words=['heartbeat.timeout', '# K8S-RACE', 'snapshot.min-pause: '])
+        points = 'SELECT DISTINCT sweep, point FROM v_run ORDER BY 1, 2'
+        self.assertEqual(self.ask(points, 'new.db'), self.ask(points, 'tuned.db'))
 
     def test_scenario_and_sweep_files_run(self):
         self.expect(0, 'run', 'tiny.yaml')
@@ -241,7 +253,7 @@ class Stored(unittest.TestCase):
     def test_statistical_baseline(self):
         if not os.path.exists(self.path('guarded.yaml')):
             self.skipTest('this release has no statistical baselines')
-        version = {4: 3, 5: 4}[self.facts['schema']]
+        version = {4: 3, 5: 4, 6: 5}[self.facts['schema']]
         self.assertIn(b'version: %d' % version, self.bytes('baselines/guarded.yaml')[0])
         self.expect(0, 'check', 'guarded.yaml')
         with open(self.path('guarded.yaml'), encoding='utf-8') as stream:
