@@ -8,7 +8,7 @@ FOLDER holds the scenarios and sweep files. It gets finished.db.gz, killed.db.gz
 write-ahead log killed.db-wal.gz, baselines, finished.csv, and facts.json with the hashes that this
 program gives. Samples of a release are made once, with the program as it was released.
 If FOLDER has guarded.yaml, that scenario gets a statistical baseline. If it has tuned.yaml, the
-default sweep of that job becomes tuned.db.gz, and its recommendation tuned.json and its sweep file
+default sweep of that job becomes tuned.db.xz, and its recommendation tuned.json and its sweep file
 tuned-sweep.yaml.
 
 FOLDER also gets fleet.db.gz from `advise --jobs`, and logs/ with the event logs and recordings of
@@ -17,6 +17,7 @@ JOB, which is tests/host/release/job.c linked against the released library.
 import argparse
 import gzip
 import json
+import lzma
 import os
 import re
 import shutil
@@ -81,7 +82,9 @@ def make_tuned(recoup: str, source: str, folder: str) -> None:
     with open(os.path.join(source, 'tuned.json'), 'wb') as stream:
         subprocess.run([recoup, 'recommend', path, '--format', 'json'], cwd=source, check=True,
                        stdout=stream)
-    pack(folder, 'tuned.db', source)
+    # With gzip, it would exceed the size limit for files in the repository.
+    with open(path, 'rb') as database, open(os.path.join(source, 'tuned.db.xz'), 'wb') as stream:
+        stream.write(lzma.compress(database.read(), preset=9 | lzma.PRESET_EXTREME))
 
 
 def schema_of(path: str) -> int:

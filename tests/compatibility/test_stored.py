@@ -8,6 +8,7 @@ import glob
 import gzip
 import io
 import json
+import lzma
 import os
 import re
 import shutil
@@ -31,8 +32,9 @@ class Stored(unittest.TestCase):
         os.chmod(self.folder, 0o755)
         self.work = os.path.join(self.folder, 'work')
         shutil.copytree(self.samples, self.work)
-        for path in glob.glob(os.path.join(self.work, '*.gz')):
-            with gzip.open(path) as packed, open(path[:-3], 'wb') as stream:
+        for path in glob.glob(os.path.join(self.work, '*.[gx]z')):
+            unpack = gzip.open if path.endswith('.gz') else lzma.open
+            with unpack(path) as packed, open(path[:-3], 'wb') as stream:
                 shutil.copyfileobj(packed, stream)
             os.remove(path)
         with open(os.path.join(self.work, 'facts.json'), encoding='utf-8') as stream:
