@@ -304,6 +304,8 @@ static bool finding_is_first(const struct model_result *r, uint32_t index, uint3
     for (uint32_t i = 0; i < r->n_findings; i++) {
         bool same =
             r->findings[i].root == finding->root &&
+            results_is_late_flush(finding->root, r->findings[i].invariant) ==
+                results_is_late_flush(finding->root, finding->invariant) &&
             (finding->hazard != NULL || strcmp(r->findings[i].invariant, finding->invariant) == 0);
 
         if (same && i < index) {
@@ -336,20 +338,21 @@ static void print_problem(struct results_page *page, const struct results_run *r
 {
     const struct hazard_context context = results_run_context(run);
     bool is_known = root != MODEL_ROOT_UNKNOWN;
+    bool is_cause = is_known && root == run->result->diagnosis.root;
+    const char *invariant = f != NULL && !is_cause ? f->invariant : "";
     bool has_details = f != NULL && (!is_known || run->is_verbose);
 
     if (is_known) {
         results_text_format(words, "%s: %s.%s", model_root_cause_name(root),
-                            results_root_title(root), has_details ? " " : "");
+                            results_violation_title(root, invariant), has_details ? " " : "");
     }
     if (has_details) {
         describe_violation(f, count, words);
     }
-    results_report_paragraph(page,
-                             is_known && root == run->result->diagnosis.root ? "Cause" : "Problem",
+    results_report_paragraph(page, is_cause ? "Cause" : "Problem",
                              is_known ? RESULTS_YELLOW : RESULTS_RED, words);
     if (is_known) {
-        results_root_remedy(&context, root, words);
+        results_violation_remedy(&context, root, invariant, words);
         results_report_paragraph(page, "", RESULTS_PLAIN, words);
     }
 }

@@ -7,7 +7,31 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "flink/hazards/keys.h"
 #include "flink/hazards/print.h"
+
+bool results_is_late_flush(enum model_root_cause root, const char *invariant)
+{
+    return root == MODEL_ROOT_NOT_FLUSHED && strcmp(invariant, "S9") == 0;
+}
+
+const char *results_violation_title(enum model_root_cause root, const char *invariant)
+{
+    return results_is_late_flush(root, invariant)
+               ? "a record larger than the write buffer was flushed late, which matters only if "
+                 "the JobManager fails meanwhile"
+               : results_root_title(root);
+}
+
+void results_violation_remedy(const struct hazard_context *context, enum model_root_cause root,
+                              const char *invariant, struct results_text *text)
+{
+    if (results_is_late_flush(root, invariant)) {
+        results_text_add(text, "Set " KEY_BUFFER_SIZE " above the largest snapshot.");
+    } else {
+        results_root_remedy(context, root, text);
+    }
+}
 
 static void describe_rule(const struct hazard_context *context,
                           const struct results_violation *violation, const char *qualifier,
@@ -22,10 +46,11 @@ static void describe_rule(const struct hazard_context *context,
     if (name != NULL && context != NULL) {
         const struct hazard *rule = hazard_of_root(violation->root);
 
-        results_text_format(lines, "%s.", results_root_title(violation->root));
+        results_text_format(lines, "%s.",
+                            results_violation_title(violation->root, violation->invariant));
         if (has_remedy || rule == NULL) {
             results_text_char(lines, ' ');
-            results_root_remedy(context, violation->root, lines);
+            results_violation_remedy(context, violation->root, violation->invariant, lines);
         }
         if (context->scenario != NULL && rule != NULL) {
             hazard_print_estimate(context->scenario, rule, lines);
@@ -58,7 +83,9 @@ void results_violations_list(const struct hazard_context *context,
 
         // One rule can violate several invariants, in the same runs or in others.
         for (uint32_t k = 0; one->root != MODEL_ROOT_UNKNOWN && k < n; k++) {
-            if (k != i && violations[k].root == one->root) {
+            if (k != i && violations[k].root == one->root &&
+                results_is_late_flush(one->root, violations[k].invariant) ==
+                    results_is_late_flush(one->root, one->invariant)) {
                 shared = true;
                 most_frequent = most_frequent && (one->runs > violations[k].runs ||
                                                   (one->runs == violations[k].runs && i < k));

@@ -16,6 +16,14 @@ struct results_violation {
     uint64_t seed; // of one of those runs
 };
 
+// Whether a violation is a record that missed its flush. That needs no crash and has its own fix,
+// unlike the other violations of its rule.
+bool results_is_late_flush(enum model_root_cause root, const char *invariant);
+// results_root_title and results_root_remedy for a violation of `invariant`, which may be "".
+const char *results_violation_title(enum model_root_cause root, const char *invariant);
+void results_violation_remedy(const struct hazard_context *context, enum model_root_cause root,
+                              const char *invariant, struct results_text *text);
+
 // Appends one line per rule, with its name, frequency and remedy. `context` is NULL if the scenario
 // is not available.
 void results_violations_describe(const struct hazard_context *context,
