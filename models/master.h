@@ -121,7 +121,7 @@ void master_check_completion(struct model_world *w);    // ends the job if every
 // asked at each failure, and sets restart_delay_ns; false: it is exhausted, and the job has failed.
 void restart_init(struct model_world *w); // at the first master's begin, for the whole run
 void restart_begin(struct model_world *w);
-bool restart_allowed(struct model_world *w);
+bool restart_allowed(struct model_world *w, enum model_incident incident);
 
 // CPU time of snapshots and replay (cpu.c).
 // What the master adds to an operation that reads or appends so many bytes.

@@ -269,3 +269,18 @@ void observe_strike(struct model_world *w, uint32_t fault, uint32_t worker)
     if (observer->struck != NULL)
         observer->struck(observer->context, &strike);
 }
+
+void observe_restart(struct model_world *w, enum model_incident incident, bool is_allowed)
+{
+    const struct model_observer *observer = w->observer;
+    struct model_restart_decision decision = {.number = w->events,
+                                              .time_ns = w->now_ns,
+                                              .due_ns = w->now_ns + w->master.restart_delay_ns,
+                                              .incident = incident,
+                                              .attempts = w->master.restarts,
+                                              .is_allowed = is_allowed};
+
+    SIM_ASSERT(observer != NULL);
+    if (observer->decided != NULL)
+        observer->decided(observer->context, &decision);
+}

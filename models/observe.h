@@ -84,6 +84,16 @@ struct model_strike {
     uint32_t worker; // UINT32_MAX: the master, or the store
 };
 
+// A failure on which the restart strategy decided.
+struct model_restart_decision {
+    uint64_t number; // of the event during which it decided
+    int64_t time_ns;
+    int64_t due_ns; // of the restart
+    enum model_incident incident;
+    uint32_t attempts; // restarts that the present master has counted against its limit
+    bool is_allowed;
+};
+
 // Sees each event of the run once, in order.
 struct model_observer {
     void *context;
@@ -91,6 +101,7 @@ struct model_observer {
     void (*lost)(void *context, const struct model_loss *loss);       // may be NULL
     void (*struck)(void *context, const struct model_strike *strike); // may be NULL
     void (*dropped)(void *context, const struct model_drop *drop);    // may be NULL
+    void (*decided)(void *context, const struct model_restart_decision *decision); // may be NULL
     // The run goes on behind so many events: what was seen of these stands, what was seen of later
     // ones does not. 0: it begins. With this the time before the first fault is simulated once, as
     // for a run that nobody watches (models/prefix.h): the run without faults is watched until its
@@ -124,5 +135,7 @@ void observe_loss(struct model_world *w, uint32_t attempt, enum model_cause caus
 void observe_drop(struct model_world *w, uint32_t attempt, enum model_drop_reason reason,
                   enum model_root_cause root);
 void observe_strike(struct model_world *w, uint32_t fault, uint32_t worker);
+// Reports the decision of the restart strategy on a failure.
+void observe_restart(struct model_world *w, enum model_incident incident, bool is_allowed);
 
 #endif

@@ -21,6 +21,8 @@ static void run_begin(void *context, uint64_t events)
     if (events == 0) {
         e->n_attempts = 0;
         e->n_strikes = 0;
+        e->n_restarts = 0;
+        e->missing = (struct model_loss){0};
     }
 }
 
@@ -51,8 +53,14 @@ static struct campaign_attempt *attempt_at(struct campaign_explain *e, uint32_t 
 
 static void run_lost(void *context, const struct model_loss *loss)
 {
-    struct campaign_attempt *attempt = attempt_at(context, loss->attempt);
+    struct campaign_explain *e = context;
+    struct campaign_attempt *attempt = attempt_at(e, loss->attempt);
+    bool is_missing = !loss->regained && (loss->cause == MODEL_CAUSE_PARTITION_RELEASED ||
+                                          loss->cause == MODEL_CAUSE_PARTITION_LOST);
 
+    if (is_missing && (loss->number != e->missing.number || loss->ns > e->missing.ns)) {
+        e->missing = *loss;
+    }
     attempt->loss = *loss;
     attempt->is_lost = !loss->regained;
 }
@@ -71,6 +79,35 @@ static void run_struck(void *context, const struct model_strike *strike)
 
     UTIL_ARRAY_RESERVE(e->strikes, e->strikes_capacity, (uint64_t)e->n_strikes + 1);
     e->strikes[e->n_strikes++] = *strike;
+}
+
+static uint32_t ordinal_of(const struct campaign_explain *e,
+                           const struct model_restart_decision *decision)
+{
+    enum model_restart_kind kind = e->scenario->config.restart.kind;
+
+    if (kind == MODEL_RESTART_FIXED_DELAY) {
+        return decision->attempts; // each JobManager counts from 1
+    }
+    if (e->n_restarts == 0) {
+        return 1;
+    }
+    const struct campaign_restart *last = &e->restarts[e->n_restarts - 1];
+    bool joins =
+        kind == MODEL_RESTART_EXPONENTIAL_DELAY && decision->due_ns == last->decision.due_ns;
+    return last->ordinal + (joins ? 0 : 1);
+}
+
+static void run_decided(void *context, const struct model_restart_decision *decision)
+{
+    struct campaign_explain *e = context;
+    struct campaign_restart restart = {.decision = *decision, .ordinal = ordinal_of(e, decision)};
+
+    if (e->missing.number == decision->number) {
+        restart.missing = e->missing;
+    }
+    UTIL_ARRAY_RESERVE(e->restarts, e->restarts_capacity, (uint64_t)e->n_restarts + 1);
+    e->restarts[e->n_restarts++] = restart;
 }
 
 bool campaign_attempt_was_dropped(const struct campaign_attempt *attempt)
@@ -102,6 +139,7 @@ static int watch_run(struct campaign_explain *e)
                                       .lost = run_lost,
                                       .struck = run_struck,
                                       .dropped = run_dropped,
+                                      .decided = run_decided,
                                       .begin = run_begin};
     struct model_run_options options = options_of(e);
 
@@ -263,10 +301,12 @@ void campaign_explain_release(struct campaign_explain *explain)
     results_journal_release(&explain->journal);
     free(explain->attempts);
     free(explain->strikes);
+    free(explain->restarts);
     free(explain->links);
     free(explain->life);
     explain->attempts = NULL;
     explain->strikes = NULL;
+    explain->restarts = NULL;
     explain->links = NULL;
     explain->life = NULL;
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `recoup explain`: records the faults, deleted partitions and lost work of a run, and follows one
-// event back through the events that scheduled it.
+// `recoup explain`: records the faults, deleted partitions, restarts and lost work of a run, and
+// follows one event back through the events that scheduled it.
 #ifndef RECOUP_CAMPAIGNS_REGRESSION_EXPLAIN_H
 #define RECOUP_CAMPAIGNS_REGRESSION_EXPLAIN_H
 
@@ -16,6 +16,13 @@ struct campaign_attempt {
     struct model_loss loss; // valid if is_lost
     struct model_drop drop; // valid if is_dropped
     bool is_lost, is_dropped;
+};
+
+// A decision of the restart strategy.
+struct campaign_restart {
+    struct model_restart_decision decision;
+    uint32_t ordinal;          // from 1; failures that count as one restart share it
+    struct model_loss missing; // the longest attempt whose partition it found missing; ns 0: none
 };
 
 enum campaign_explain_what {
@@ -45,6 +52,9 @@ struct campaign_explain {
     uint32_t n_attempts, attempts_capacity;
     struct model_strike *strikes;
     uint32_t n_strikes, strikes_capacity;
+    struct campaign_restart *restarts;
+    uint32_t n_restarts, restarts_capacity;
+    struct model_loss missing;           // for the next restart
     const struct model_finding *finding; // FINDING
     const struct campaign_attempt *lost; // LOST
     struct results_trail_event *links;   // the chain

@@ -16,6 +16,7 @@
 
 #define LINES_MAX 20u // without --verbose; the middle of a longer timeline is omitted
 #define CLOCK_SIZE 40u
+#define SPAN_MIN_NS (60 * NS_PER_S) // of the events of one line, from which it names their end
 
 // "16:11" or "1:02:03"; "0:12.5" in a short job, where whole seconds would hide the order.
 static const char *clock_text(char text[CLOCK_SIZE], int64_t ns, int64_t duration_ns)
@@ -53,12 +54,28 @@ static void put_option(const struct campaign_explain *e, const char *key, struct
     }
 }
 
-static void put_subtask(const struct campaign_explain *e, struct results_text *text)
+static void put_subject(const struct campaign_explain *e, const struct model_subject *subject,
+                        struct results_text *text)
 {
-    const struct model_subject *subject = &e->lost->loss.subject;
-
     results_text_format(text, "%s[%" PRIu32 "]", e->scenario->config.stages[subject->stage].name,
                         subject->subtask);
+}
+
+static void put_subtask(const struct campaign_explain *e, struct results_text *text)
+{
+    put_subject(e, &e->lost->loss.subject, text);
+}
+
+// Appends " until 1:02:03" if the events of the entry are far apart.
+static void put_span(const struct campaign_explain *e, const struct campaign_entry *entry,
+                     struct results_text *text)
+{
+    char clock[CLOCK_SIZE];
+
+    if (entry->last_ns - entry->time_ns >= SPAN_MIN_NS) {
+        results_text_format(text, " until %s",
+                            clock_text(clock, entry->last_ns, e->result.makespan_ns));
+    }
 }
 
 static void put_fault(const struct campaign_explain *e, const struct campaign_entry *entry,
@@ -133,9 +150,10 @@ static void put_loss(const struct campaign_explain *e, const struct campaign_ent
     } else {
         put_count(text, entry->count, "attempt");
     }
-    results_text_format(text, " %s %s: %s", entry->count == 1 ? "loses" : "lose",
-                        results_slot_time(time, entry->lost_ns),
-                        results_loss_phrase((enum model_cause)entry->index));
+    results_text_format(text, " %s %s", entry->count == 1 ? "loses" : "lose",
+                        results_slot_time(time, entry->lost_ns));
+    put_span(e, entry, text);
+    results_text_format(text, ": %s", results_loss_phrase((enum model_cause)entry->index));
     if (entry->rule != NULL && entry->rule->option != NULL) {
         results_text_add(text, "; see ");
         put_option(e, entry->rule->option, text);
@@ -173,6 +191,83 @@ static void put_failover(const struct model_failover *failover, struct results_t
               "finished subtask");
 }
 
+// Appends what the failures of an entry have in common, if anything.
+static void put_restart_reason(const struct campaign_explain *e,
+                               const struct campaign_restart *restarts, uint64_t count,
+                               struct results_text *text)
+{
+    const struct model_loss *longest = &restarts[0].missing;
+    enum model_incident incident = restarts[0].decision.incident;
+    uint64_t n_missing = 0;
+    char time[RESULTS_UNITS_SIZE];
+
+    for (uint64_t i = 0; i < count; i++) {
+        n_missing += restarts[i].missing.ns > 0 ? 1 : 0;
+        longest = restarts[i].missing.ns > longest->ns ? &restarts[i].missing : longest;
+        incident = restarts[i].decision.incident == incident ? incident : MODEL_INCIDENT_NONE;
+    }
+    if (n_missing == count) {
+        results_text_add(text, count == 1 ? ": the partition of "
+                                          : ": partitions are missing, such as that of ");
+        put_subject(e, &longest->subject, text);
+        results_text_format(text, "%s took %s to produce",
+                            count == 1 ? " is missing. It" : ", which",
+                            results_duration(time, longest->ns));
+    } else if (incident != MODEL_INCIDENT_NONE) {
+        results_text_format(text, ": %s", results_incident_phrase(incident));
+    }
+}
+
+static void put_restart(const struct campaign_explain *e, const struct campaign_entry *entry,
+                        struct results_text *text)
+{
+    const struct model_restart *strategy = &e->scenario->config.restart;
+    const struct campaign_restart *restarts = &e->restarts[entry->index];
+    uint32_t first = restarts[0].ordinal;
+    uint32_t last = restarts[entry->count - 1].ordinal;
+
+    if (first == last) {
+        results_text_format(text, "Restart %" PRIu32, first);
+    } else {
+        results_text_format(text, "Restarts %" PRIu32 " to %" PRIu32, first, last);
+    }
+    if (strategy->kind == MODEL_RESTART_FIXED_DELAY) {
+        results_text_format(text, " of %" PRIu32, strategy->attempts);
+    }
+    put_span(e, entry, text);
+    put_restart_reason(e, restarts, entry->count, text);
+    if (first < last && restarts[0].decision.number == restarts[entry->count - 1].decision.number) {
+        results_text_add(text, ". The restart strategy counts each failed subtask");
+    }
+}
+
+// Appends the failure for which the restart strategy had no restart left, if there is one.
+static void put_rejected_restart(const struct campaign_explain *e, struct results_text *text)
+{
+    static const char *const limits[] = {
+        [MODEL_RESTART_FIXED_DELAY] = "fixed-delay.attempts",
+        [MODEL_RESTART_FAILURE_RATE] = "failure-rate.max-failures-per-interval",
+        [MODEL_RESTART_EXPONENTIAL_DELAY] = "exponential-delay.attempts-before-reset-backoff"};
+    const struct model_restart *strategy = &e->scenario->config.restart;
+    const struct campaign_restart *last =
+        e->n_restarts > 0 ? &e->restarts[e->n_restarts - 1] : NULL;
+
+    if (last == NULL || last->decision.is_allowed || strategy->kind == MODEL_RESTART_NONE) {
+        return;
+    }
+    if (last->missing.ns > 0) {
+        results_text_add(text, ": the partition of ");
+        put_subject(e, &last->missing.subject, text);
+        results_text_add(text, " is missing, and");
+    } else if (last->decision.incident != MODEL_INCIDENT_NONE) {
+        results_text_format(text, ": %s, and", results_incident_phrase(last->decision.incident));
+    } else {
+        results_text_char(text, ':');
+    }
+    results_text_format(text, " restart-strategy.%s (%" PRIu32 ") allows no more restarts",
+                        limits[strategy->kind], strategy->attempts);
+}
+
 static void put_end(const struct campaign_explain *e, struct results_text *text)
 {
     const struct model_result *result = &e->result;
@@ -181,6 +276,7 @@ static void put_end(const struct campaign_explain *e, struct results_text *text)
         results_text_add(text, "The job finishes");
     } else if (result->state == MODEL_JOB_FAILED) {
         results_text_add(text, "The job fails");
+        put_rejected_restart(e, text);
     } else if (result->state == MODEL_JOB_SUSPENDED) {
         results_text_add(text, "The job stays suspended because no JobManager takes over");
     } else {
@@ -213,6 +309,9 @@ static void put_entry(const struct campaign_explain *e, const struct campaign_en
         break;
     case CAMPAIGN_ENTRY_FAILOVER:
         put_failover(&e->result.failovers[entry->index], text);
+        break;
+    case CAMPAIGN_ENTRY_RESTART:
+        put_restart(e, entry, text);
         break;
     case CAMPAIGN_ENTRY_LOSS:
         put_loss(e, entry, text);

@@ -11,9 +11,11 @@
 #include "util/array.h"
 #include "util/sort.h"
 
+#define RESTART_LINES_MAX 4u // between two faults; more restarts share a line
+
 // Like events between two faults.
 struct group {
-    int64_t first_ns;
+    int64_t first_ns, last_ns;
     int64_t lost_ns;
     uint64_t count;
     enum model_root_cause root; // of the first drop that has one
@@ -86,6 +88,7 @@ static struct campaign_entry loss_entry(const struct campaign_timeline *t, uint3
     return (struct campaign_entry){
         .kind = CAMPAIGN_ENTRY_LOSS,
         .time_ns = group->first_ns,
+        .last_ns = group->last_ns,
         .index = cause,
         .count = group->count,
         .lost_ns = group->lost_ns,
@@ -98,6 +101,7 @@ static void join(struct group *group, int64_t time_ns, int64_t lost_ns)
     if (group->count++ == 0 || time_ns < group->first_ns) {
         group->first_ns = time_ns;
     }
+    group->last_ns = time_ns > group->last_ns ? time_ns : group->last_ns;
     group->lost_ns += lost_ns;
 }
 
@@ -157,6 +161,61 @@ static void add_lost_work(struct campaign_timeline *t)
         }
     }
     free(periods);
+}
+
+// The end of the allowed restarts from `first` on that follow the same fault under one count.
+static uint32_t end_of_series(const struct campaign_explain *e, uint32_t first)
+{
+    uint32_t period = period_of(e, e->restarts[first].decision.number);
+    uint32_t end = first + 1;
+
+    while (end < e->n_restarts && e->restarts[end].decision.is_allowed &&
+           e->restarts[end].ordinal >= e->restarts[end - 1].ordinal &&
+           period_of(e, e->restarts[end].decision.number) == period) {
+        end++;
+    }
+    return end;
+}
+
+// Failures that occur before the restart of the first one is due share its line.
+static uint32_t end_of_line(const struct campaign_explain *e, uint32_t first, uint32_t limit)
+{
+    uint32_t end = first + 1;
+
+    while (end < limit && e->restarts[end].decision.time_ns <= e->restarts[first].decision.due_ns) {
+        end++;
+    }
+    return end;
+}
+
+static void add_restart_series(struct campaign_timeline *t, uint32_t first, uint32_t end)
+{
+    const struct campaign_explain *e = t->explain;
+    uint32_t lines = 0;
+
+    for (uint32_t i = first; i < end; i = end_of_line(e, i, end)) {
+        lines++;
+    }
+    for (uint32_t i = first, next = 0; i < end; i = next) {
+        next = i > first && lines > RESTART_LINES_MAX ? end : end_of_line(e, i, end);
+        add(t, (struct campaign_entry){.kind = CAMPAIGN_ENTRY_RESTART,
+                                       .time_ns = e->restarts[i].decision.time_ns,
+                                       .last_ns = e->restarts[next - 1].decision.time_ns,
+                                       .index = i,
+                                       .count = next - i});
+    }
+}
+
+// The restart that was not allowed belongs to the entry for the end of the job.
+static void add_restarts(struct campaign_timeline *t)
+{
+    const struct campaign_explain *e = t->explain;
+
+    for (uint32_t i = 0, end = 0; i < e->n_restarts && e->restarts[i].decision.is_allowed;
+         i = end) {
+        end = end_of_series(e, i);
+        add_restart_series(t, i, end);
+    }
 }
 
 static void add_chosen_attempt(struct campaign_timeline *t, const struct campaign_attempt *a)
@@ -319,6 +378,7 @@ void campaign_timeline_build(struct campaign_timeline *timeline,
     }
     if (chosen == NULL || is_consequence(chosen->loss.cause)) {
         add_lost_work(timeline);
+        add_restarts(timeline);
     }
     // Where no rule accounts for a loss yet, an invariant violation may.
     if (chosen == NULL || is_consequence(chosen->loss.cause) ||

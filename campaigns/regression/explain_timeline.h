@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The timeline that `recoup explain` prints: faults, failovers, deleted partitions, lost work,
-// invariant violations and the end of the job, in the order in which they happened.
+// The timeline that `recoup explain` prints: faults, failovers, deleted partitions, restarts, lost
+// work, invariant violations and the end of the job, in the order in which they happened.
 #ifndef RECOUP_CAMPAIGNS_REGRESSION_EXPLAIN_TIMELINE_H
 #define RECOUP_CAMPAIGNS_REGRESSION_EXPLAIN_TIMELINE_H
 
@@ -16,6 +16,7 @@ enum campaign_entry_kind {
     CAMPAIGN_ENTRY_DROP,
     CAMPAIGN_ENTRY_FINDING,
     CAMPAIGN_ENTRY_FAILOVER,
+    CAMPAIGN_ENTRY_RESTART,
     CAMPAIGN_ENTRY_LOSS,
     CAMPAIGN_ENTRY_END
 };
@@ -24,8 +25,9 @@ enum campaign_entry_kind {
 struct campaign_entry {
     enum campaign_entry_kind kind;
     int64_t time_ns;
-    uint32_t index; // of the strike, drop reason, finding, failover or cause of lost work
-    uint64_t count; // of processes, partitions or attempts
+    int64_t last_ns; // of the last loss or restart
+    uint32_t index;  // of the strike, drop reason, finding, failover, first restart or loss cause
+    uint64_t count;  // of processes, partitions, decisions to restart or attempts
     int64_t lost_ns;
     bool is_chosen;            // it is about the attempt that the user asked for
     const struct hazard *rule; // may be NULL

@@ -145,7 +145,7 @@ void failover_reset(struct model_world *w, const struct recoup_action *action)
     }
     if (!action->reset_subtasks.confirm)
         return;
-    if (!restart_allowed(w)) {
+    if (!restart_allowed(w, w->incidents.failure.incident)) {
         incident_fails_job(w, w->incidents.failure);
         return;
     }
@@ -426,7 +426,7 @@ void failover_global(struct model_world *w)
     }
     m->subtasks_total = 0;
     coordinators_fresh(w);
-    if (!restart_allowed(w)) {
+    if (!restart_allowed(w, MODEL_INCIDENT_RECOVERY_FAILED)) {
         // Only Flink's policy gives up a log that a second try could read.
         bool is_deleted = invariants_hazard_active(w, "H11");
         incident_fails_job(

@@ -83,7 +83,7 @@ static bool allowed_by_backoff(struct model_world *w, const struct model_restart
     return rule->attempts == 0 || m->restarts <= rule->attempts;
 }
 
-bool restart_allowed(struct model_world *w)
+static bool allowed_by_strategy(struct model_world *w)
 {
     struct model_master_state *m = &w->master;
     const struct model_restart *rule = &w->config->restart;
@@ -97,4 +97,13 @@ bool restart_allowed(struct model_world *w)
     if (rule->kind == MODEL_RESTART_FAILURE_RATE)
         return allowed_by_rate(w, rule);
     return allowed_by_backoff(w, rule);
+}
+
+bool restart_allowed(struct model_world *w, enum model_incident incident)
+{
+    bool is_allowed = allowed_by_strategy(w);
+
+    if (w->observer != NULL)
+        observe_restart(w, incident, is_allowed);
+    return is_allowed;
 }

@@ -78,6 +78,12 @@ static const char *consequence(const struct model_config *config,
     return diagnosis->root == MODEL_ROOT_NO_SUCCESSOR ? "No JobManager takes over the job." : NULL;
 }
 
+const char *results_incident_phrase(enum model_incident incident)
+{
+    SIM_ASSERT(incident < MODEL_INCIDENT_COUNT);
+    return incidents[incident];
+}
+
 void results_diagnosis_describe(const struct model_config *config,
                                 const struct model_diagnosis *diagnosis, struct results_text *text)
 {

@@ -9,6 +9,8 @@
 #include "util/json.h"
 #include "util/page.h"
 
+// Returns a clause such as "a TaskManager was lost"; NULL for MODEL_INCIDENT_NONE.
+const char *results_incident_phrase(enum model_incident incident);
 // Appends sentences that name the cause and say what happened when. Appends nothing for a good
 // outcome.
 void results_diagnosis_describe(const struct model_config *config,

@@ -81,6 +81,37 @@ class Explain(unittest.TestCase):
             self.assertEqual(sum(map(int, re.findall(r'(\d+) attempts? lose', text))), total)
             self.assertEqual(text.count(' lost at '), total)
 
+    def restarting(self, kind, *options, scenario='workers-asked-twice', more=()):
+        return explain(f'scenarios/{scenario}.yaml', f'--set=restart-strategy.type={kind}', *more,
+                       *(f'--set=restart-strategy.{kind}.{option}' for option in options))
+
+    def test_the_restarts_lead_to_the_failure(self):
+        text = self.restarting('fixed-delay', 'attempts=3')
+        self.assert_order(text, '(REG-TWICE)', *(f'Restart {n} of 3: the partition of scan['
+                                                 for n in (1, 2, 3)),
+                          'The job fails: the partition of scan[',
+                          'restart-strategy.fixed-delay.attempts (3) allows no more restarts')
+        self.assertEqual(len(set(re.findall(r'partition of (\S+) is missing', text))), 4)
+        end = re.search(r'(\S+)  The job fails', text)[1]
+        self.assertRegex(text, rf'4 attempts lose \S+ slot-hours until {end}: finished, but')
+        self.assertIn('max-failures-per-interval (1) allows no more',
+                      self.restarting('failure-rate'))
+        self.assertNotIn('Restart ', explain('scenarios/workers-asked-twice.yaml'))
+
+    def test_many_restarts_share_a_line(self):
+        text = self.restarting('fixed-delay', 'attempts=1000')
+        needed = int(re.search(r'Restarts 2 to (\d+) of 1000 until \S+: partitions are', text)[1])
+        self.assertEqual(text.count('  Restart'), 2)
+        self.assertIn('The job finishes', self.restarting('fixed-delay', f'attempts={needed}'))
+        self.assertIn('The job fails', self.restarting('fixed-delay', f'attempts={needed - 1}'))
+
+    def test_failures_count_as_the_strategy_counts_them(self):
+        loss = {'scenario': 'defaults', 'more': ['--set=faults=[{at: 10 s, kill: taskmanager}]']}
+        self.assertIn('Restarts 1 to 4 of 9: a TaskManager was lost. The restart strategy counts',
+                      self.restarting('fixed-delay', 'attempts=9', **loss))
+        text = self.restarting('exponential-delay', **loss)
+        self.assertEqual(re.findall(r'  (Restart.*)', text), ['Restart 1: a TaskManager was lost.'])
+
     def test_a_long_timeline_is_shortened(self):
         words = (DEFAULTS, '--set', 'faults=[{every: 20 s, kill: master}]')
         self.assert_order(explain(*words), 'more; --verbose shows all', 'time limit')
