@@ -96,9 +96,9 @@ uint32_t figure_series(const struct figure_focus *focus, uint32_t axis)
         uint32_t n = focus->survey->axes[a].n_groups;
         double low;
         double high;
-        double range = a != axis && focus->is_shown[a] && n > 1 && n <= SERIES_MAX
-                           ? figure_axis_range(focus, a, SURVEY_LOST_WORK, &low, &high)
-                           : -1;
+        bool is_series = a != axis && focus->is_shown[a] && n > 1 && n <= SERIES_MAX &&
+                         figure_is_crossed(focus, axis, a);
+        double range = is_series ? figure_axis_range(focus, a, SURVEY_LOST_WORK, &low, &high) : -1;
 
         if (range > most) {
             best = a;

@@ -16,7 +16,7 @@ struct box {
 };
 
 struct callout {
-    struct results_text lines[1 + OPTIONS_MAX];
+    struct results_text lines[2 + OPTIONS_MAX]; // with the name and the fixes
     uint32_t n_lines;
     struct box box;
 };
@@ -38,8 +38,9 @@ static void write_lines(const struct figure_focus *focus, uint32_t index, struct
 {
     const struct survey *survey = focus->survey;
     const struct survey_point *point = &survey->points[index];
+    const char *fixes = figure_fixes_phrase(focus, index);
     uint32_t n = 0;
-    figure_name_point(focus, index, &callout->lines[0]);
+    figure_name_marks(focus, index, &callout->lines[0]);
     for (uint32_t pass = 0; pass < 2 && n == 0; pass++) {
         for (uint32_t a = 0; a < survey->n_axes; a++) {
             const struct survey_axis *axis = &survey->axes[a];
@@ -62,6 +63,9 @@ static void write_lines(const struct figure_focus *focus, uint32_t index, struct
         results_text_add(&callout->lines[++n], point->label);
     }
     callout->n_lines = 1 + (n < OPTIONS_MAX ? n : OPTIONS_MAX);
+    if (fixes != NULL) {
+        results_text_add(&callout->lines[callout->n_lines++], fixes);
+    }
     callout->box.height = callout->n_lines * LINE_HEIGHT;
     for (uint32_t i = 0; i < callout->n_lines; i++) {
         double columns = fmin((double)callout->lines[i].size, COLUMNS_MAX);

@@ -18,12 +18,15 @@ struct figure_focus { // what the figures emphasize; points are indices
     struct {
         const char *label; // "Current"
         uint32_t point;
+        bool names_fixes; // the label says that the point has the fixes
     } marks[FIGURE_MARKS_MAX];
     uint32_t n_marks;
     uint32_t least;                 // the setting with the least lost work
     uint32_t center;                // the recommended setting
     uint32_t contrast;              // the setting to compare it with; may be the same
     bool is_shown[SURVEY_AXES_MAX]; // by axis: it is varied and may have an effect
+    // By axis, in a tuning sweep: the point whose values the other axes have in its curve.
+    uint32_t anchors[SURVEY_AXES_MAX];
 };
 
 struct figure_cell { // a group of values on each of two axes; `other` may be SURVEY_NONE
@@ -35,11 +38,22 @@ struct figure_scatter {
     double left, right, top, bottom;
 };
 
-// Averages the points of a cell. In a tuning sweep, the other axes have their recommended values.
-// `points` is scratch space for the indices of all points.
+// Whether charts show a point. One that stopped early has too few failure times to be comparable.
+bool figure_is_drawn(const struct survey_point *point);
+// In a tuning sweep, anchors each axis at the line of points that has most of its values, and hides
+// the axes without such a line. `center` and `is_shown` must be set.
+void figure_choose_lines(struct figure_focus *focus);
+// Whether the sweep has a line along `axis` for each value of `other`.
+bool figure_is_crossed(const struct figure_focus *focus, uint32_t axis, uint32_t other);
+// Averages the points of a cell. In a tuning sweep, the other axes have the anchor's values or, for
+// a cell of two axes, the recommended ones. `points` is scratch space for all points' indices.
 void figure_average(const struct figure_focus *focus, const struct figure_cell *cell,
                     enum survey_metric metric, uint32_t *points, struct survey_estimate *estimate);
 // Appends the labels of a point's marks, or its number if it has none.
+void figure_name_marks(const struct figure_focus *focus, uint32_t point, struct results_text *text);
+// Returns "with fixes" or "without fixes"; NULL if the sweep has none or the point's label says it.
+const char *figure_fixes_phrase(const struct figure_focus *focus, uint32_t point);
+// Appends both.
 void figure_name_point(const struct figure_focus *focus, uint32_t point, struct results_text *text);
 // Returns whether a point has a mark.
 bool figure_is_marked(const struct figure_focus *focus, uint32_t point);

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Which points the figures show, and at which values. The points of a tuning sweep have different
-// numbers of runs, so their plain means must not be ranked or averaged.
-#include <math.h>
+// Which points the figures show, and at which values. A tuning sweep is not a full grid, so a mean
+// over the other axes would mix different settings. Its figures hold those axes fixed.
+#include <stdlib.h>
+#include <string.h>
 
 #include "results/figures/figures.h"
+#include "scenarios/loader/sweep/sweep.h"
+#include "util/allocate.h"
 
 static bool is_in_group(const struct survey *survey, const struct survey_point *point,
                         uint32_t axis, uint32_t group)
@@ -13,50 +16,123 @@ static bool is_in_group(const struct survey *survey, const struct survey_point *
                                    survey->axes[axis].group_of[point->values[axis]] == group);
 }
 
-static bool is_centered(const struct figure_focus *focus, const struct survey_point *point,
-                        uint32_t axis, uint32_t other)
+bool figure_is_drawn(const struct survey_point *point)
+{
+    return point->n_runs > 0 && !point->is_stopped;
+}
+
+// The number of axes, except `axis` and `other`, in which two points differ.
+static uint32_t count_differences(const struct survey *survey, uint32_t a, uint32_t b,
+                                  uint32_t axis, uint32_t other)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < survey->n_axes; i++) {
+        n += i != axis && i != other && survey->points[a].values[i] != survey->points[b].values[i];
+    }
+    return n;
+}
+
+static uint32_t count_line(const struct survey *survey, uint32_t through, uint32_t axis)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        n += figure_is_drawn(&survey->points[i]) &&
+             count_differences(survey, i, through, axis, SURVEY_NONE) == 0;
+    }
+    return n;
+}
+
+// Of the longest lines, the one that is nearest to the recommended setting.
+static uint32_t find_anchor(const struct figure_focus *focus, uint32_t axis)
+{
+    const struct survey *survey = focus->survey;
+    uint32_t anchor = focus->center;
+    uint32_t most = count_line(survey, anchor, axis);
+    uint32_t nearest = 0;
+    bool is_complete = most >= survey->axes[axis].n_values;
+    for (uint32_t i = 0; !is_complete && i < survey->n_points; i++) {
+        uint32_t n = figure_is_drawn(&survey->points[i]) ? count_line(survey, i, axis) : 0;
+        uint32_t distance = count_differences(survey, i, focus->center, axis, SURVEY_NONE);
+        if (n > most || (n == most && distance < nearest)) {
+            anchor = i;
+            most = n;
+            nearest = distance;
+        }
+    }
+    return anchor;
+}
+
+void figure_choose_lines(struct figure_focus *focus)
 {
     const struct survey *survey = focus->survey;
     for (uint32_t a = 0; survey->tuning > 0 && a < survey->n_axes; a++) {
-        if (a != axis && a != other &&
-            point->values[a] != survey->points[focus->center].values[a]) {
-            return false;
-        }
+        focus->anchors[a] = find_anchor(focus, a);
+        focus->is_shown[a] = focus->is_shown[a] && count_line(survey, focus->anchors[a], a) > 1;
     }
-    return true;
 }
 
 void figure_average(const struct figure_focus *focus, const struct figure_cell *cell,
                     enum survey_metric metric, uint32_t *points, struct survey_estimate *estimate)
 {
     const struct survey *survey = focus->survey;
+    uint32_t anchor = cell->other == SURVEY_NONE ? focus->anchors[cell->axis] : focus->center;
     uint32_t n = 0;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        if (point->n_runs > 0 && is_in_group(survey, point, cell->axis, cell->group) &&
+        if (figure_is_drawn(point) && is_in_group(survey, point, cell->axis, cell->group) &&
             is_in_group(survey, point, cell->other, cell->other_group) &&
-            is_centered(focus, point, cell->axis, cell->other)) {
+            (survey->tuning == 0 ||
+             count_differences(survey, i, anchor, cell->axis, cell->other) == 0)) {
             points[n++] = i;
         }
     }
-    if (survey->tuning == 0) {
-        survey_average(survey, points, n, metric, estimate);
-        return;
-    }
-    *estimate = (struct survey_estimate){.low = (double)NAN, .high = (double)NAN};
-    for (uint32_t i = 0, known = 0; i < n; i++) {
-        struct survey_estimate one =
-            survey_point_estimate(survey, &survey->points[points[i]], metric);
-        if (n == 1) {
-            *estimate = one;
-        } else if (one.n > 0) {
-            estimate->n += one.n;
-            estimate->mean += (one.mean - estimate->mean) / ++known;
-        }
-    }
+    survey_average(survey, points, n, metric, estimate);
 }
 
-void figure_name_point(const struct figure_focus *focus, uint32_t point, struct results_text *text)
+bool figure_is_crossed(const struct figure_focus *focus, uint32_t axis, uint32_t other)
+{
+    const struct survey *survey = focus->survey;
+    if (survey->tuning == 0) {
+        return true;
+    }
+    uint32_t *points = util_malloc(((size_t)survey->n_points + 1) * sizeof(*points));
+    bool is_crossed = focus->anchors[axis] == focus->center;
+    for (uint32_t line = 0; is_crossed && line < survey->axes[other].n_groups; line++) {
+        uint32_t n = 0;
+        for (uint32_t group = 0; group < survey->axes[axis].n_groups; group++) {
+            struct survey_estimate e;
+            figure_average(focus, &(struct figure_cell){axis, group, other, line}, SURVEY_LOST_WORK,
+                           points, &e);
+            n += e.n > 0;
+        }
+        is_crossed = n > 1;
+    }
+    free(points);
+    return is_crossed;
+}
+
+const char *figure_fixes_phrase(const struct figure_focus *focus, uint32_t point)
+{
+    const struct survey *survey = focus->survey;
+    if (survey->current == SURVEY_NONE || survey->fixed == SURVEY_NONE) {
+        return NULL;
+    }
+    for (uint32_t m = 0; m < focus->n_marks; m++) {
+        if (focus->marks[m].point == point && focus->marks[m].names_fixes) {
+            return NULL;
+        }
+    }
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        uint32_t applied = survey->points[survey->fixed].values[a];
+        if (strcmp(survey->axes[a].path, SCENARIO_SWEEP_FIXES_AXIS) == 0 &&
+            survey->points[survey->current].values[a] != applied) {
+            return survey->points[point].values[a] == applied ? "with fixes" : "without fixes";
+        }
+    }
+    return NULL;
+}
+
+void figure_name_marks(const struct figure_focus *focus, uint32_t point, struct results_text *text)
 {
     size_t start = text->size;
     for (uint32_t m = 0; m < focus->n_marks; m++) {
@@ -67,6 +143,15 @@ void figure_name_point(const struct figure_focus *focus, uint32_t point, struct 
     }
     if (text->size == start) {
         results_text_add(text, focus->survey->points[point].short_name);
+    }
+}
+
+void figure_name_point(const struct figure_focus *focus, uint32_t point, struct results_text *text)
+{
+    const char *fixes = figure_fixes_phrase(focus, point);
+    figure_name_marks(focus, point, text);
+    if (fixes != NULL) {
+        results_text_format(text, ", %s", fixes);
     }
 }
 

@@ -12,15 +12,14 @@
 #define LOG_RATIO_MIN 2.0   // of the largest to the smallest value, for a logarithmic axis
 #define LOG_RATIO_MAX 300.0 // up to which that axis has several ticks per decade
 
-enum kind { KIND_STOPPED, KIND_OTHER, KIND_FAILS, KIND_FRONT, KINDS }; // in drawing order
+enum kind { KIND_OTHER, KIND_FAILS, KIND_FRONT, KINDS }; // in drawing order
 
 static const struct {
     uint32_t series;
     const char *class;
     const char *dots; // the class where there are too many points
     const char *name;
-} kinds[KINDS] = {{3, "dim", "dots", "stopped early (estimate)"},
-                  {0, "dim", "dots", "other settings"},
+} kinds[KINDS] = {{0, "dim", "dots", "other settings"},
                   {1, "lost mark", "dots hang", "some runs fail"},
                   {0, "s0 mark", "dots", "Pareto front"}};
 
@@ -38,10 +37,7 @@ struct pareto {
 
 static enum kind kind_of(const struct pareto *p, const struct survey_point *point)
 {
-    return point->outcomes.bad > 0 ? KIND_FAILS
-           : point->is_stopped     ? KIND_STOPPED
-           : point->front[p->io]   ? KIND_FRONT
-                                   : KIND_OTHER;
+    return point->outcomes.bad > 0 ? KIND_FAILS : point->front[p->io] ? KIND_FRONT : KIND_OTHER;
 }
 
 // Makes a logarithmic scale if the values are far apart. results_scale_init needs a wider range.
@@ -82,10 +78,10 @@ static bool measure(struct pareto *p)
     double top = 0;
     for (uint32_t i = 0; i < p->survey->n_points; i++) {
         const struct survey_point *point = &p->survey->points[i];
-        struct survey_estimate io = survey_point_estimate(p->survey, point, p->io);
-        struct survey_estimate lost = survey_point_estimate(p->survey, point, SURVEY_LOST_WORK);
+        struct survey_estimate io = point->all[p->io];
+        struct survey_estimate lost = point->all[SURVEY_LOST_WORK];
         p->cost[i] = p->lost_ns[i] = (double)NAN;
-        if (io.n > 0 && lost.n > 0) {
+        if (figure_is_drawn(point) && io.n > 0 && lost.n > 0) {
             p->cost[i] = io.mean;
             p->lost_ns[i] = lost.mean;
             low = fmin(low, io.mean);
@@ -117,8 +113,7 @@ static void draw_point(const struct pareto *p, uint32_t index)
     struct results_text title = {0};
     char lost[RESULTS_UNITS_SIZE];
     char io[RESULTS_UNITS_SIZE];
-    results_text_format(&title, "%s %s: %slost work %s, %s %s; ", point->short_name, point->label,
-                        point->is_stopped ? "estimated " : "",
+    results_text_format(&title, "%s %s: lost work %s, %s %s; ", point->short_name, point->label,
                         results_slot_time(lost, llround(p->lost_ns[index])), fact->title,
                         results_quantity(io, fact->quantity, p->cost[index]));
     results_outcomes_describe(&point->outcomes, &title);
@@ -128,7 +123,7 @@ static void draw_point(const struct pareto *p, uint32_t index)
                          results_scale_place(&p->y, all->high));
     }
     drawing_marker(p->drawing, kinds[kind].series, kinds[kind].class, p->at_x[index],
-                   p->at_y[index], kind == KIND_STOPPED ? 6 : 9, results_text_string(&title));
+                   p->at_y[index], 9, results_text_string(&title));
     results_text_release(&title);
 }
 

@@ -36,12 +36,14 @@ int overview_init(struct overview *overview, const struct survey *survey, const 
             continue;
         }
         focus->marks[focus->n_marks].label = columns[c].label;
+        focus->marks[focus->n_marks].names_fixes = strcmp(columns[c].name, "fixed") == 0;
         focus->marks[focus->n_marks++].point = (uint32_t)(columns[c].point - survey->points);
     }
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         focus->is_shown[a] = survey->axes[a].n_values > 1 && !tradeoff->has_no_effect[a] &&
                              strcmp(survey->axes[a].path, SCENARIO_SWEEP_FIXES_AXIS) != 0;
     }
+    figure_choose_lines(focus);
     if (!sweep_tables_init(&overview->tables, tradeoff, &(struct results_style){.utf8 = true})) {
         return SQLITE_NOMEM;
     }

@@ -13,6 +13,7 @@
 #include "util/allocate.h"
 
 #define CHART_WIDTH 600.0 // next to the answer
+#define CHART_CAPTION "Lower left is better. Bars are 95% confidence intervals."
 
 struct html {
     const struct overview *overview;
@@ -138,7 +139,7 @@ static void about(struct html *page)
     }
     query(page, "all settings", OVERVIEW_FIGURES);
     for (enum overview_figure figure = 0; figure <= OVERVIEW_TIMELINE; figure++) {
-        // These two would average points with different numbers of runs.
+        // These two average over the other axes, which the figures of a tuning sweep hold fixed.
         if (survey->tuning == 0 || (figure != OVERVIEW_AXIS && figure != OVERVIEW_HEAT)) {
             query(page, overview_figure_name(figure), figure);
         }
@@ -240,6 +241,16 @@ static void notes(struct html *page)
     overview_lines(OVERVIEW_HTML, "<p>", "</p>\n", &lines, page->text);
 }
 
+static uint32_t count_stopped(const struct survey *survey)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        n += survey->points[i].is_stopped ? 1 : 0;
+    }
+    return n;
+}
+
 static void answer(struct html *page)
 {
     struct request chart = {
@@ -254,7 +265,10 @@ static void answer(struct html *page)
         notes(page);
     }
     add(page, "</div>\n</div>\n");
-    (void)figure(page, &chart, "Lower left is better. Bars are 95% confidence intervals.");
+    (void)figure(page, &chart,
+                 count_stopped(page->survey) > 0 ? CHART_CAPTION
+                     " The charts omit the settings that stopped early."
+                                                 : CHART_CAPTION);
     add(page, "</section>\n");
     if (page->overview->tables.n > 1) {
         add(page, "<section id=\"values\">\n<h2>Results by setting</h2>\n");
@@ -263,12 +277,47 @@ static void answer(struct html *page)
     }
 }
 
+// Names the values in the curve of an axis that differ from the recommended ones.
+static void held_values(struct html *page, uint32_t axis)
+{
+    const struct figure_focus *focus = &page->overview->focus;
+    const struct survey *survey = page->survey;
+    struct results_text line = {0};
+
+    for (uint32_t a = 0; survey->tuning > 0 && a < survey->n_axes; a++) {
+        uint32_t value = survey->points[focus->anchors[axis]].values[a];
+        char words[RESULTS_UNITS_SIZE];
+
+        if (a != axis && value != SURVEY_NONE && value != survey->points[focus->center].values[a]) {
+            results_text_format(&line, "%s%s=%s", line.size > 0 ? ", " : "", survey->axes[a].name,
+                                survey_value(&survey->axes[a], value, words));
+        }
+    }
+    overview_lines(OVERVIEW_HTML, "<p class=\"aside\">Simulated with ", ".</p>\n", &line,
+                   page->text);
+}
+
+// The pause mostly changes the bytes, and the flush interval the requests.
+static enum survey_metric io_metric(const struct figure_focus *focus, uint32_t axis)
+{
+    double low;
+    double bytes;
+    double requests;
+
+    if (focus->survey->tuning == 0) {
+        return focus->survey->cost;
+    }
+    double bytes_range = figure_axis_range(focus, axis, SURVEY_BYTES, &low, &bytes);
+    double requests_range = figure_axis_range(focus, axis, SURVEY_REQUESTS, &low, &requests);
+    return requests_range * bytes > bytes_range * requests ? SURVEY_REQUESTS : SURVEY_BYTES;
+}
+
 static void effect(struct html *page, uint32_t axis)
 {
     const struct figure_focus *focus = &page->overview->focus;
     const struct survey_axis *shown = &page->survey->axes[axis];
     const enum survey_metric metrics[] = {SURVEY_LOST_WORK, figure_time_metric(page->survey),
-                                          page->survey->cost};
+                                          io_metric(focus, axis)};
     struct request request = {.figure = OVERVIEW_AXIS,
                               .axis = axis,
                               .other = figure_series(focus, axis),
@@ -278,7 +327,9 @@ static void effect(struct html *page, uint32_t axis)
     escaped(page, shown->name);
     add(page, " <code>");
     escaped(page, shown->key != NULL ? shown->key : shown->path);
-    add(page, "</code></h3>\n<div class=\"charts\">\n");
+    add(page, "</code></h3>\n");
+    held_values(page, axis);
+    add(page, "<div class=\"charts\">\n");
     for (size_t m = 0; m < sizeof(metrics) / sizeof(metrics[0]); m++) {
         request.metric = metrics[m];
         (void)figure(page, &request, "");
@@ -322,7 +373,7 @@ static void effects(struct html *page)
         add(page,
             survey->tuning > 0
                 ? "<p class=\"aside\">Largest effect first. Other options have their recommended "
-                  "values. A marker without a bar may be an estimate from fewer runs.</p>\n"
+                  "values, unless a chart names others.</p>\n"
                 : "<p class=\"aside\">Largest effect first, averaged over the other "
                   "options.</p>\n");
     }
@@ -391,7 +442,8 @@ static void comparisons(struct html *page)
         (void)figure(page, &chart, "Lost work against the price of these requests.");
     }
     figure_axes(focus, SURVEY_LOST_WORK, &heat.axis, &heat.other);
-    if (heat.other != SURVEY_NONE && focus->is_shown[heat.axis] && focus->is_shown[heat.other]) {
+    if (heat.other != SURVEY_NONE && focus->is_shown[heat.axis] && focus->is_shown[heat.other] &&
+        figure_is_crossed(focus, heat.axis, heat.other)) {
         (void)figure(page, &heat, "Mean lost work for the two options with the largest effect.");
     }
     (void)figure(page, &(struct request){.figure = OVERVIEW_DIFFERENCE},
@@ -427,9 +479,9 @@ static void diagnostics(struct html *page)
 static void settings(struct html *page)
 {
     fold(page, "points", "All settings", false);
-    if (page->survey->tuning > 0) {
-        add(page, "<p>Settings that were stopped early have few runs. Their values (~) are "
-                  "estimated from paired runs with the most similar complete setting.</p>\n");
+    if (count_stopped(page->survey) > 0) {
+        add(page, "<p>Settings that stopped early have fewer runs, and so fewer failure times. Do "
+                  "not compare their means with the others.</p>\n");
     }
     overview_html_table(page->overview, page->text);
     add(page, "</details>\n");

@@ -75,7 +75,7 @@ static void number_cell(struct results_text *text, double key, const char *words
 }
 
 static void estimate_cell(struct results_text *text, const struct survey_estimate *e,
-                          enum results_quantity quantity, bool is_estimated)
+                          enum results_quantity quantity)
 {
     char mean[RESULTS_UNITS_SIZE];
     char low[RESULTS_UNITS_SIZE];
@@ -85,7 +85,7 @@ static void estimate_cell(struct results_text *text, const struct survey_estimat
         results_text_add(text, "<td data-sort=\"-1\">\xe2\x80\x93</td>");
         return;
     }
-    results_text_format(text, "<td data-sort=\"%.7g\">%s", e->mean, is_estimated ? "~" : "");
+    results_text_format(text, "<td data-sort=\"%.7g\">", e->mean);
     results_markup(text, results_quantity(mean, quantity, e->mean));
     (void)results_quantity(low, quantity, survey_shown_low(e));
     (void)results_quantity(high, quantity, e->high);
@@ -204,16 +204,12 @@ static void row(const struct overview *overview, uint32_t index, const bool *sho
     number_cell(text, point->n_runs, results_count(words, point->n_runs));
     for (size_t i = 0; i < COLUMNS; i++) {
         if (shown[columns[i]]) {
-            struct survey_estimate e = survey_point_estimate(survey, point, columns[i]);
-
-            estimate_cell(text, &e, survey_metric_fact(columns[i])->quantity, point->is_stopped);
+            estimate_cell(text, &point->all[columns[i]], survey_metric_fact(columns[i])->quantity);
         }
     }
     if (has_hits(survey)) {
         number_cell(text, point->n_failover, results_count(words, point->n_failover));
-        estimate_cell(
-            text, point->is_stopped ? &(struct survey_estimate){0} : &point->hit[SURVEY_LOST_WORK],
-            RESULTS_QUANTITY_SLOT_TIME, false);
+        estimate_cell(text, &point->hit[SURVEY_LOST_WORK], RESULTS_QUANTITY_SLOT_TIME);
     }
     trouble_cell(point, text);
     command_cell(overview, index, text);

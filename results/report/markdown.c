@@ -19,13 +19,18 @@ static void cell(struct results_text *text, const struct survey_estimate *e, enu
                         e->n > 0 ? results_cost_format(mean, cost, llround(e->mean)) : "-");
 }
 
-static void row(const struct survey *survey, uint32_t index, enum survey_metric time,
+static void row(const struct figure_focus *focus, uint32_t index, enum survey_metric time,
                 struct results_text *text)
 {
-    const struct survey_point *point = &survey->points[index];
+    const struct survey_point *point = &focus->survey->points[index];
 
     results_text_format(text, "| %u | ", index + 1);
     results_markup_markdown(text, point->label);
+    if (figure_is_marked(focus, index)) {
+        results_text_add(text, " (");
+        figure_name_point(focus, index, text);
+        results_text_char(text, ')');
+    }
     results_text_format(text, " | %u | %u | %u |", point->n_runs, point->outcomes.bad,
                         point->n_failover);
     cell(text, &point->all[time], RESULTS_COST_EFFECTIVE_DELAY);
@@ -58,7 +63,7 @@ static void table(const struct overview *overview, struct results_text *text)
             uint32_t rank = is_first ? 0 : survey->points[i].front[SURVEY_BYTES] ? 1 : 2;
 
             if (rank == pass && !survey->points[i].is_stopped) {
-                row(survey, i, time, text);
+                row(&overview->focus, i, time, text);
                 shown++;
             }
         }
@@ -132,6 +137,10 @@ static bool svg_of_axes(const struct figure_focus *focus, const struct overview_
                figure_axis(drawing, focus, first, figure_series(focus, first), choice->metric);
     }
     *why = "it needs two axes with at least two values each";
+    if (first != SURVEY_NONE && second != SURVEY_NONE && !figure_is_crossed(focus, first, second)) {
+        *why = "this sweep has too few combinations of two axes; use --figure axis";
+        return false;
+    }
     return figure_heat(drawing, focus, first, second, choice->metric);
 }
 

@@ -88,8 +88,7 @@ static void end_series(struct results_json *json)
 void overview_plot_pareto(const struct survey *survey, enum survey_metric io,
                           struct results_text *text)
 {
-    static const char *const labels[] = {"Pareto front", "other settings", "some runs fail",
-                                         "stopped early (estimate)"};
+    static const char *const labels[] = {"Pareto front", "other settings", "some runs fail"};
     const struct survey_metric_fact *fact = survey_metric_fact(io);
     struct results_text data;
     struct results_json json;
@@ -101,23 +100,19 @@ void overview_plot_pareto(const struct survey *survey, enum survey_metric io,
     put_scale(&json, "y", survey_metric_fact(SURVEY_LOST_WORK)->axis, RESULTS_QUANTITY_SLOT_TIME,
               false);
     results_json_put_array(&json, "series");
-    for (uint32_t kind = 0; kind < 4; kind++) {
+    for (uint32_t kind = 0; kind < sizeof(labels) / sizeof(labels[0]); kind++) {
         begin_series(&json, labels[kind]);
         for (uint32_t i = 0; i < survey->n_points; i++) {
             const struct survey_point *point = &survey->points[i];
-            uint32_t of = point->front[io]          ? 0
-                          : point->outcomes.bad > 0 ? 2
-                          : point->is_stopped       ? 3
-                                                    : 1;
+            uint32_t of = point->front[io] ? 0 : point->outcomes.bad > 0 ? 2 : 1;
             struct results_text label;
 
-            if (of != kind || point->n_runs == 0) {
+            if (of != kind || !figure_is_drawn(point)) {
                 continue;
             }
             results_text_init(&label);
             results_text_format(&label, "%s %s", point->short_name, point->label);
-            struct survey_estimate lost = survey_point_estimate(survey, point, SURVEY_LOST_WORK);
-            put_place(&json, survey_point_estimate(survey, point, io).mean, &lost,
+            put_place(&json, point->all[io].mean, &point->all[SURVEY_LOST_WORK],
                       results_text_string(&label));
             results_text_release(&label);
         }

@@ -298,6 +298,13 @@ void overview_query_points(const struct survey *survey, struct results_text *tex
 // The front that the page shows first.
 static void query_front(const struct survey *survey, struct results_text *text)
 {
+    uint32_t stopped_runs = 0; // the most of a point that stopped early
+
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        if (survey->points[i].is_stopped && survey->points[i].n_runs > stopped_runs) {
+            stopped_runs = survey->points[i].n_runs;
+        }
+    }
     results_text_format(text,
                         "WITH mean AS (SELECT point_id, avg(job_lost_work_ns) AS lost_work_ns,\n"
                         "    avg(%s) AS cost\n"
@@ -310,7 +317,7 @@ static void query_front(const struct survey *survey, struct results_text *text)
         "    WHERE b.lost_work_ns <= a.lost_work_ns AND b.cost <= a.cost\n"
         "      AND (b.lost_work_ns < a.lost_work_ns OR b.cost < a.cost))\n"
         "  ORDER BY cost;",
-        survey->where, survey->tuning);
+        survey->where, stopped_runs);
 }
 
 void overview_query(const struct survey *survey, enum overview_figure figure,

@@ -3,6 +3,7 @@
 """`recoup report` as a user calls it: pages, tables, figures, data, and what it refuses."""
 import argparse
 import csv
+import gzip
 import html.parser
 import io
 import json
@@ -23,6 +24,38 @@ import databases
 
 VOID = {'meta', 'input', 'br', 'link', 'img', 'hr'}
 HOSTILE = '</script><b onx="1">&amp;\'"\x01\x7f\n]]> | `x` \u202e'
+SPARSE_JOB = '''version: 1
+name: sparse
+profile: flink-1.20
+preset: yarn-zookeeper
+config:
+  execution.batch.job-recovery.enabled: true
+  execution.batch.job-recovery.snapshot.min-pause: 1 h
+  high-availability.storageDir: hdfs:///ha
+job:
+  stages:
+    - {name: scan, parallelism: 24, output: 16 mb, source: {connector: filesystem},
+       duration: {uniform: {from: 1 min, to: 3 min}}}
+    - {name: join, parallelism: 24, inputs: [{from: scan}],
+       duration: {uniform: {from: 1 min, to: 3 min}}}
+cluster: {workers: 2, slots: 2}
+faults: [{at: {uniform: {from: 0%, to: 100%}}, kill: jobmanager}]
+'''
+SPARSE_SWEEP = '''version: 1
+name: sparse
+scenario: sparse-job.yaml
+tune: true
+stop-early: false
+fixes:
+  config.cluster.registration.initial-timeout: 10 s
+  config.taskmanager.registration.timeout: 1 d
+axes:
+  - {path: config.execution.batch.job-recovery.snapshot.min-pause, values: [0 s, 3 min, 1 h]}
+  - {path: config.job-event.store.write-buffer.flush-interval, values: [100 ms, 1 s, 10 min]}
+where: min-pause == 1 h or flush-interval == 1 s
+replications: 20
+random-numbers: stratified
+'''
 
 
 def content(path):
@@ -312,15 +345,54 @@ class Report(unittest.TestCase):
         labels = ' '.join(re.findall(r'class="callout[^>]*>([^<]*)', chart))
         for label in 'Current', 'Least lost work', 'Recommended', 'min-pause=3 min':
             self.assertIn(label, labels)
-        # Where an option changes nothing, a stopped point must coincide with the complete one.
-        lost = {}
-        for pause, estimated, value in re.findall(
-                r'min-pause=([^,]*), flush-interval=1 s, [^<]*fixes=applied:'
-                r' (estimated )?lost work ([^,]*)', chart):
-            lost.setdefault(pause, {})[bool(estimated)] = value
-        self.assertEqual(lost['3 min'][True], lost['3 min'][False])
-        self.assertNotRegex(text, r'class="tag[^/]*/span><small>stopped early')
+        self.assertRegex(labels, r'Current (\S+=\S+ \S+ )*without fixes')
+        self.assertRegex(labels, r'Recommended (\S+=\S+ \S+ )*with fixes')
+        for report in words, self.call('report', path, '--format', 'md').stdout.decode():
+            self.assertIn('Current, without fixes', report)
+            self.assertIn('Recommended, with fixes', report)
         self.assertNotIn('<h3>fixes', text)
+
+    def test_points_that_stopped_early_are_measured_and_not_drawn(self):
+        path = os.path.join(self.folder, 'stopped.db')
+        stored = os.path.join(self.source, 'tests/compatibility/release-0.3.0/tuned.db.gz')
+        with open(path, 'wb') as stream:
+            stream.write(gzip.decompress(content(stored)))
+        page, text = self.page(path)
+        table = text[text.index('id="points"'):text.index('id="about"')]
+        rows = re.findall(r'<tr[^>]*><th scope="row" data-sort="(\d+)">(.*)', table)
+        means = [point['lost_work_ns']['mean'] for point in
+                 json.loads(self.call('report', path, '--format', 'json').stdout)['points']]
+        chart = self.call('report', path, '--figure', 'pareto').stdout.decode()
+        self.assertIn('stopped early', table)
+        for number, row in rows:
+            self.assertIn('data-sort="%.7g"' % means[int(number) - 1], row)
+            self.assertEqual('<title>#%s ' % number in chart, 'stopped early' not in row)
+        self.assertNotRegex(table + chart, '~|estimate')
+        self.assertIn('The charts omit the settings that stopped early', page.text())
+
+    def test_each_curve_of_a_sparse_sweep_follows_its_longest_line(self):
+        with open(os.path.join(self.folder, 'sparse-job.yaml'), 'w') as stream:
+            stream.write(SPARSE_JOB)
+        with open(os.path.join(self.folder, 'sparse.yaml'), 'w') as stream:
+            stream.write(SPARSE_SWEEP)
+        path = os.path.join(self.folder, 'sparse.db')
+        self.assertEqual(self.call('sweep', 'sparse.yaml', '--db', path).returncode, 0)
+        page, text = self.page(path)
+        sections = {part.split()[0]: part.split('</section>')[0] for part in text.split('<h3>')[1:]}
+        for axis, values in ('min-pause', 3), ('flush-interval', 3):
+            plot = json.loads(re.search(r'class="plot">(.*?)</script>', sections[axis], re.S)[1])
+            self.assertEqual([len(series['points']) for series in plot['series']], [values])
+        self.assertIn('Simulated with min-pause=1 h.', sections['flush-interval'])
+        self.assertIn('requests against flush-interval', sections['flush-interval'])
+        self.assertIn('bytes against min-pause', sections['min-pause'])
+        self.assertNotIn('Simulated with', sections['min-pause'])
+        self.assertNotIn('stopped early', text)
+        self.assertNotIn('two options with the largest effect', text)
+        self.refuse(2, 'too few combinations', path, '--figure', 'heat')
+        query = html.unescape(re.search(r'SQL: pareto</summary><pre[^>]*>([^<]*)', text)[1])
+        connection = sqlite3.connect(path)
+        self.addCleanup(connection.close)
+        self.assertEqual(len(connection.execute(query).fetchall()), text.count('class="tag">front'))
 
     def assert_agrees_with_recommend(self, path):
         """Every line of the terminal's answer is in the page and in the Markdown."""
