@@ -176,6 +176,24 @@ void cli_command_repeat(struct results_text *text, const struct cli_program *pro
     repeat(text, program, arguments, arguments->command->name, true);
 }
 
+void cli_command_resume(struct results_text *text, const struct cli_program *program,
+                        const struct cli_arguments *arguments)
+{
+    static const char *const options[] = {"vary", "runs", "where", "shard"};
+
+    cli_command_repeat(text, program, arguments);
+    for (uint32_t i = 0; i < arguments->n_given; i++) {
+        const char *name = arguments->command->options[arguments->given[i].option].name;
+
+        for (size_t k = 0; k < sizeof(options) / sizeof(options[0]); k++) {
+            if (strcmp(name, options[k]) == 0) {
+                results_text_format(text, " --%s ", name);
+                results_shell_word(text, arguments->given[i].value);
+            }
+        }
+    }
+}
+
 void cli_command_but_seed(struct results_text *text, const struct cli_program *program,
                           const struct cli_arguments *arguments)
 {

@@ -92,6 +92,9 @@ static int answer(const struct cli_arguments *arguments, const struct recommend_
         cli_complain("%s", results_text_string(&r.opened.database.message));
         break;
     }
+    if (code <= CLI_FAILED && tradeoff_is_incomplete(&r.opened)) {
+        code = cli_worse(code, CLI_INCOMPLETE);
+    }
     recommendation_release(&r);
     return code;
 }

@@ -28,7 +28,7 @@ static const struct cli_option sweep_options[] = {
     CLI_FAILURE_OPTION,
     CLI_LONGEST_PAUSE_OPTION,
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
-     "runs that select a setting (40); as many again confirm it"},
+     "runs per row (40); twice as many with --vary or in a close case"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"print-sweep", NULL, CLI_FLAG, false, "print the equivalent sweep file; run nothing"},
     {"db", "FILE", CLI_TEXT, false, "SQLite file for the results (the input's name with .db)"},
@@ -55,6 +55,7 @@ struct sweep_command {
     struct scenario_where where;
     struct cli_sweeper sweeper;
     struct results_text default_database;
+    struct results_text resume_command;
     struct results_text screen;
 };
 
@@ -200,7 +201,8 @@ static int describe_results(void *context, struct survey *survey)
     int code = job != NULL ? advice_adopt_tuning(&c->advice, survey) : 0;
 
     // Options that were not tested for harm must not be printed.
-    if (code != 0 || (job != NULL && job->status != ADVISE_OK)) {
+    survey->is_interrupted = survey->is_interrupted || (job != NULL && job->status != ADVISE_OK);
+    if (code != 0) {
         return code;
     }
     cli_style(&style, c->arguments);
@@ -255,12 +257,22 @@ static void name_database(struct sweep_command *c, uint32_t attempt)
     options->database = results_text_string(text);
 }
 
+static bool run_into_database(struct sweep_command *c)
+{
+    results_text_clear(&c->resume_command);
+    cli_command_resume(&c->resume_command, c->advisor.shared.program, c->arguments);
+    results_text_add(&c->resume_command, " --db ");
+    results_shell_file(&c->resume_command, c->sweeper.options.database);
+    c->sweeper.options.command = results_text_string(&c->resume_command);
+    return cli_sweeper_run(&c->sweeper);
+}
+
 // After a change of the job or its configuration, the earlier results stay in their database.
 static bool run_with_default_database(struct sweep_command *c)
 {
     for (uint32_t attempt = 1;; attempt++) {
         name_database(c, attempt);
-        bool succeeded = cli_sweeper_run(&c->sweeper);
+        bool succeeded = run_into_database(c);
 
         if (succeeded || !c->sweeper.outcome.refused || attempt == DEFAULT_DATABASES_MAX) {
             return succeeded;
@@ -276,7 +288,7 @@ static int run(struct sweep_command *c)
     c->sweeper.finished = describe_results;
     c->sweeper.finished_context = c;
     c->sweeper.job = c->advice.job.input.path != NULL ? &c->advice.job : NULL;
-    if (!(c->sweeper.options.database != NULL ? cli_sweeper_run(&c->sweeper)
+    if (!(c->sweeper.options.database != NULL ? run_into_database(c)
                                               : run_with_default_database(c))) {
         return cli_sweeper_fail(&c->sweeper);
     }
@@ -285,9 +297,10 @@ static int run(struct sweep_command *c)
     describe_next_steps(c, code);
     code = cli_worse(code, cli_output_page(&c->screen));
     if (outcome->drained) {
-        cli_complain("interrupted after %" PRIu64 " runs, with %" PRIu64 " left; run the same "
+        cli_complain("interrupted after %" PRIu64 " runs, with %s%" PRIu64 " left; run the same "
                      "command again to resume",
-                     outcome->ran, outcome->states[RESULTS_PLAN_PLANNED]);
+                     outcome->ran, c->sweep.replications.is_stepwise ? "at least " : "",
+                     outcome->states[RESULTS_PLAN_PLANNED]);
         return cli_signals_exit(&c->advisor.shared.signals) == CLI_TERMINATED ? CLI_TERMINATED
                                                                               : code;
     }
@@ -337,6 +350,7 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     }
     campaign_sweep_outcome_release(&c.sweeper.outcome);
     results_text_release(&c.default_database);
+    results_text_release(&c.resume_command);
     results_text_release(&c.screen);
     advice_release(&c.advice);
     cli_many_release(&c.advisor.shared);
@@ -355,8 +369,9 @@ const struct cli_command cli_sweep = {
         "and varies the snapshot pause, flush interval, buffer size and timeouts. It prints a "
         "table "
         "for each setting, and the options to paste.\n\n"
-        "SWEEP is a sweep file; `recoup list sweep` describes its keys. The options from --config "
-        "to --print-sweep apply only to a JOB.\n\n"
+        "SWEEP is a sweep file; `recoup list sweep` describes its keys. --failure and "
+        "--longest-pause override its keys. The other options from --config to --print-sweep apply "
+        "only to a JOB.\n\n"
         "Repeat the command to resume a sweep. The first SIGINT stops it after the current runs, "
         "with exit code 4. One run in a hundred is repeated; a difference gives exit code 5.\n\n",
     .options = sweep_options,

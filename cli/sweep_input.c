@@ -17,20 +17,18 @@
 #include "scenarios/loader/flink_memory.h"
 #include "scenarios/loader/loader.h"
 
-static int load(struct scenario_sweep *sweep, const char *path, const struct results_text *text,
-                const struct util_held *held)
+static int print_messages(const struct scenario_sweep *sweep, int status)
 {
-    int code = cli_complain_sweep(
-        sweep, scenario_sweep_import(sweep, path, text, results_import_scenario, held));
+    int code = cli_complain_sweep(sweep, status);
     cli_complain_sweep_messages(sweep->warnings, sweep->n_warnings, "warning");
     return code;
 }
 
-static int load_file(const struct cli_arguments *arguments, struct scenario_sweep *sweep)
+static int load_file(const struct cli_arguments *arguments, struct scenario_failure failure,
+                     struct scenario_sweep *sweep)
 {
-    static const char *const options[] = {"config",      "overlay", "vary",
-                                          "set",         "runs",    "seed",
-                                          "print-sweep", "failure", "longest-pause"};
+    static const char *const options[] = {"config", "overlay", "vary",       "set",
+                                          "runs",   "seed",    "print-sweep"};
     const char *path = arguments->words[0];
     // The loader reports a file that cannot be read, which matters more than the options.
     bool is_readable = cli_pipes_is(path) || access(path, R_OK) == 0;
@@ -42,7 +40,11 @@ static int load_file(const struct cli_arguments *arguments, struct scenario_swee
             return CLI_USAGE;
         }
     }
-    return load(sweep, arguments->words[0], NULL, NULL);
+    if (cli_arguments_value(arguments, "failure") == NULL) {
+        failure.type = SCENARIO_FAILURE_COUNT;
+    }
+    return print_messages(
+        sweep, scenario_sweep_import_with(sweep, path, results_import_scenario, &failure));
 }
 
 // Appends "1000 is 1 s" if the text is a whole number other than 0. The loader rejects fractions.
@@ -68,7 +70,7 @@ static void warn_of_bare_numbers(const char *vary, const char *equals)
     static const char delimiters[] = ",[]{}:";
     char name[128];
     (void)snprintf(name, sizeof(name), "%.*s", (int)(equals - vary), vary);
-    const char *key = advice_axis_option(name);
+    const char *key = scenario_axis_option(name);
     const struct scenario_option *row = key != NULL ? &scenario_flink_keys_find(key)->option : NULL;
     bool is_size =
         row != NULL && (row->type == SCENARIO_SIZE || strcmp(key, SCENARIO_FRAME_KEY) == 0);
@@ -157,10 +159,14 @@ int cli_sweep_load(struct cli_advisor *advisor, struct advice *advice, struct sc
     struct results_text text = {0};
     if (job->imported.size == 0 &&
         (cli_pipes_is(job->path) || campaign_kind_of(job->path) != CAMPAIGN_KIND_SCENARIO)) {
-        return load_file(arguments, sweep);
+        return load_file(arguments, advisor->shared.overrides.failure, sweep);
     }
     int code = write_default_sweep(advisor, advice, is_printed, &text);
-    code = code == CLI_DONE ? load(sweep, ADVICE_SWEEP_NAME, &text, &arguments->held) : code;
+    if (code == CLI_DONE) {
+        code =
+            print_messages(sweep, scenario_sweep_import(sweep, ADVICE_SWEEP_NAME, &text,
+                                                        results_import_scenario, &arguments->held));
+    }
     code = code == CLI_DONE && is_printed ? cli_output_result(&text) : code;
     results_text_release(&text);
     return code;

@@ -9,12 +9,16 @@
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
 #include "models/heap.h"
-#include "results/run/rules.h"
 #include "scenarios/loader/failure.h"
+#include "scenarios/loader/loader.h"
 #include "scenarios/loader/redact.h"
+#include "sim/assert.h"
 #include "util/json.h"
 
 #define PAUSES_MAX 8u // besides 0 s and the current value
+#define AXIS_VALUES_MAX (PAUSES_MAX + 2)
+#define FLUSH_INTERVAL_MAX_NS (24 * NS_PER_HOUR)
+#define BUFFER_BYTES_MAX (1 << 30) // Flink allocates the buffer as one array
 // This profile handles every byte of its snapshots, which takes about a second for so many.
 #define HARDENED_LOG_BYTES_MAX (UINT64_C(1) << 30)
 
@@ -152,45 +156,47 @@ static void write_plan(const struct advice *advice, struct results_text *text)
 
 // --- axes ----------------------------------------------------------------------------------------
 
-// Whether lint would reject this value although it accepts the one of the plan.
-static bool is_rejected(struct advice *advice, const char *key, const char *value)
+struct axis_values {
+    char texts[AXIS_VALUES_MAX][SCENARIO_UNITS_TEXT];
+    uint32_t n;
+};
+
+static int64_t planned_value(const struct advice *advice, const char *key)
 {
     const struct hazard_context context = advice_context_with_plan(advice);
-    struct hazard_finding change = {0};
-    struct hazard_report before;
-    struct hazard_report after = {0};
-    bool is_new = false;
-    hazard_fix_set(&context, &change.fix, HAZARD_JOBMANAGER, key, value);
-    hazard_lint(&context, &before);
-    hazard_report_add(&advice->plan, &change);
-    hazard_lint(&context, &after);
-    advice->plan.n_findings--;
-    for (uint32_t i = 0; i < after.n_findings; i++) {
-        is_new = is_new || results_rule_is_new(&after.findings[i], &before);
-    }
-    hazard_report_release(&before);
-    hazard_report_release(&after);
-    return is_new;
+    return hazard_value(&(struct hazard_check){.context = &context}, key).number;
 }
 
-// `values` ends with NULL. The sweep adds the current value itself.
-static void write_axis(struct advice *advice, const char *name, const char *key,
-                       const char *const *values, struct results_text *text)
+static int64_t current_value(const struct advice *advice, const char *key)
 {
-    uint32_t n = 0;
-    // A template sets it, so there is no line to change.
-    bool is_template = scenario_flink_is_later(advice->job.context.config, key);
-    for (; !is_template && *values != NULL; values++) {
-        if (is_rejected(advice, key, *values)) {
-            continue;
-        }
-        if (n++ == 0) {
-            results_text_format(text, "  - name: %s\n    path: config.%s\n    values: [", name,
-                                key);
-        }
-        results_text_format(text, "%s%s", n > 1 ? ", " : "", *values);
+    return hazard_value(&(struct hazard_check){.context = &advice->job.context}, key).number;
+}
+
+static void add_value(struct axis_values *values, int64_t number, bool is_size)
+{
+    SIM_ASSERT(values->n < AXIS_VALUES_MAX);
+    char *text = values->texts[values->n];
+    (is_size ? scenario_units_size_text : scenario_units_duration_text)(number, text);
+    uint32_t i = 0;
+    while (strcmp(values->texts[i], text) != 0) {
+        i++;
     }
-    results_text_add(text, n > 0 ? "]\n" : "");
+    values->n += i == values->n ? 1 : 0;
+}
+
+// The sweep adds the value of the plan itself.
+static void write_axis(const struct advice *advice, const char *name, const char *key,
+                       const struct axis_values *values, struct results_text *text)
+{
+    // A template sets it, so there is no line to change.
+    if (values->n == 0 || scenario_flink_is_later(advice->job.context.config, key)) {
+        return;
+    }
+    results_text_format(text, "  - name: %s\n    path: config.%s\n    values: [", name, key);
+    for (uint32_t i = 0; i < values->n; i++) {
+        results_text_format(text, "%s%s", i > 0 ? ", " : "", values->texts[i]);
+    }
+    results_text_add(text, "]\n");
 }
 
 // The duration of the subtask that a crash typically interrupts: the mean, weighted by work.
@@ -242,16 +248,15 @@ static bool rule_out(struct advice *advice, int64_t pause_ns)
 // multiples and fractions of a subtask's duration. Longer ones only matter for the bytes.
 static void write_pauses(struct advice *advice, struct results_text *text)
 {
-    struct hazard_duration texts[PAUSES_MAX];
-    const char *values[PAUSES_MAX + 2] = {NULL};
+    struct axis_values values = {0};
+    int64_t current_ns = planned_value(advice, KEY_MIN_PAUSE);
     double shortest_ns = typical_subtask_ns(&advice->job.scenario.config) / 25;
     uint32_t step = 1;
-    uint32_t n = 0;
     while (step + PAUSES_MAX < HAZARD_PAUSES && (double)hazard_pause_ns(step) < shortest_ns) {
         step++;
     }
     if (!rule_out(advice, 0)) {
-        values[n++] = "0 s";
+        add_value(&values, 0, false);
     }
     while (step < HAZARD_PAUSES && rule_out(advice, hazard_pause_ns(step))) {
         step++;
@@ -261,40 +266,76 @@ static void write_pauses(struct advice *advice, struct results_text *text)
         if (i > 0 && pause_ns > advice->job.context.job.max_duration_ns) {
             break;
         }
-        texts[i] = hazard_duration(pause_ns);
-        values[n++] = texts[i].text;
-    }
-    write_axis(advice, "min-pause", KEY_MIN_PAUSE, values, text);
-}
-
-static void write_default_axes(struct advice *advice, struct results_text *text)
-{
-    static const char *const intervals[] = {"100 ms", "1 s", NULL};
-    static const char *const sizes[] = {"64 kb", "1 mb", NULL};
-    // It has been tuned with the other timeouts. The axis keeps its column in the results.
-    const struct hazard_context context = advice_context_with_plan(advice);
-    const struct hazard_duration wait = hazard_duration(
-        hazard_value(&(struct hazard_check){.context = &context}, KEY_WORKER_WAIT).number);
-    const char *const timeouts[] = {wait.text, NULL};
-    write_pauses(advice, text);
-    write_axis(advice, "flush-interval", KEY_FLUSH_INTERVAL, intervals, text);
-    write_axis(advice, "buffer-size", KEY_BUFFER_SIZE, sizes, text);
-    write_axis(advice, "recovery-timeout", KEY_WORKER_WAIT, timeouts, text);
-}
-
-static const char *const short_names[][2] = {
-    {"min-pause", KEY_MIN_PAUSE},     {"flush-interval", KEY_FLUSH_INTERVAL},
-    {"buffer-size", KEY_BUFFER_SIZE}, {"recovery-timeout", KEY_WORKER_WAIT},
-    {"lease-duration", KEY_LEASE},    {"session-timeout", KEY_SESSION_TIMEOUT}};
-
-const char *advice_axis_option(const char *name)
-{
-    for (size_t i = 0; i < sizeof(short_names) / sizeof(short_names[0]); i++) {
-        if (strcmp(name, short_names[i][0]) == 0) {
-            return short_names[i][1];
+        // The runs rarely separate a pause from the current one unless one is twice the other.
+        if (pause_ns <= current_ns / 2 || pause_ns / 2 >= current_ns) {
+            add_value(&values, pause_ns, false);
         }
     }
-    return scenario_flink_key_of_path(name);
+    write_axis(advice, "min-pause", KEY_MIN_PAUSE, &values, text);
+}
+
+// Long intervals save requests and can hang the job. The table shows both, although `lint` rejects
+// such values and they are never chosen.
+static void write_flush_intervals(const struct advice *advice, struct results_text *text)
+{
+    static const int64_t intervals_ns[] = {100 * NS_PER_MS, NS_PER_S, 10 * NS_PER_S, NS_PER_MIN};
+    int64_t current_ns = current_value(advice, KEY_FLUSH_INTERVAL);
+    struct axis_values values = {0};
+    uint32_t n_above = 0;
+    for (size_t i = 0; i < sizeof(intervals_ns) / sizeof(intervals_ns[0]); i++) {
+        add_value(&values, intervals_ns[i], false);
+        n_above += intervals_ns[i] > current_ns ? 1 : 0;
+    }
+    if (current_ns > 0) {
+        add_value(&values, current_ns, false);
+    }
+    for (int64_t ns = current_ns > NS_PER_MIN ? current_ns : NS_PER_MIN;
+         n_above < 2 && ns <= FLUSH_INTERVAL_MAX_NS / 2; n_above++) {
+        ns *= 2;
+        add_value(&values, ns, false);
+    }
+    write_axis(advice, "flush-interval", KEY_FLUSH_INTERVAL, &values, text);
+}
+
+// Flink does not flush a snapshot that exceeds the buffer until the next event (NOT-FLUSHED), so
+// one size holds the largest snapshot.
+static void write_buffer_sizes(const struct advice *advice, struct results_text *text)
+{
+    const struct model_config *config = &advice->job.scenario.config;
+    int64_t current_bytes = planned_value(advice, KEY_BUFFER_SIZE);
+    uint64_t snapshot_bytes = 0;
+    int64_t small_bytes = 64 << 10;
+    int64_t large_bytes = 1 << 20;
+    struct axis_values values = {0};
+    // One record has the snapshots of all coordinators that are running.
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        uint64_t bytes = heap_snapshot_bytes(&config->stages[i]);
+        snapshot_bytes += bytes < BUFFER_BYTES_MAX ? bytes : BUFFER_BYTES_MAX;
+    }
+    while (small_bytes >= current_bytes && small_bytes > 1) {
+        small_bytes /= 4;
+    }
+    while (large_bytes < BUFFER_BYTES_MAX &&
+           (large_bytes <= current_bytes || (uint64_t)large_bytes <= snapshot_bytes / 8 * 9)) {
+        large_bytes *= 2;
+    }
+    add_value(&values, small_bytes, true);
+    add_value(&values, current_bytes, true);
+    add_value(&values, large_bytes, true);
+    write_axis(advice, "buffer-size", KEY_BUFFER_SIZE, &values, text);
+}
+
+// The sweep chooses the last axis first. The pause comes last, because a buffer that holds the
+// snapshots can save the same work without the bytes of a shorter pause.
+static void write_default_axes(struct advice *advice, struct results_text *text)
+{
+    struct axis_values timeouts = {0};
+    write_pauses(advice, text);
+    write_flush_intervals(advice, text);
+    write_buffer_sizes(advice, text);
+    // It has been tuned with the other timeouts. The axis keeps its column in the results.
+    add_value(&timeouts, planned_value(advice, KEY_WORKER_WAIT), false);
+    write_axis(advice, "recovery-timeout", KEY_WORKER_WAIT, &timeouts, text);
 }
 
 static void write_given_axis(const char *vary, struct results_text *text)
@@ -302,18 +343,15 @@ static void write_given_axis(const char *vary, struct results_text *text)
     size_t length = path_length(vary);
     struct results_text path = {0};
     results_text_bytes(&path, vary, length);
+    const char *name = scenario_axis_short_name(results_text_string(&path));
     results_text_add(text, "  - ");
-    for (size_t i = 0; i < sizeof(short_names) / sizeof(short_names[0]); i++) {
-        const char *key = scenario_flink_key_of_path(results_text_string(&path));
-        if (strcmp(key != NULL ? key : results_text_string(&path), short_names[i][key != NULL]) ==
-            0) {
-            results_text_format(text, "name: %s\n    ", short_names[i][0]);
-            results_text_clear(&path);
-            results_text_format(&path, "config.%s", short_names[i][1]);
-        }
+    if (name != NULL) {
+        results_text_format(text, "name: %s\n    path: config.%s", name,
+                            scenario_axis_option(name));
+    } else {
+        results_text_add(text, "path: ");
+        util_yaml_scalar(text, results_text_string(&path));
     }
-    results_text_add(text, "path: ");
-    util_yaml_scalar(text, results_text_string(&path));
     results_text_format(text, "\n    values: [%s]\n", vary + length + 1);
     results_text_release(&path);
 }
@@ -342,7 +380,7 @@ void advice_write_sweep(struct advice *advice, const char *path, bool has_timeou
     util_yaml_scalar(text, path);
     results_text_char(text, '\n');
     write_settings(job, text);
-    results_text_add(text, n_vary > 0 ? "tune: true\nstop-early: false\n" : "tune: true\n");
+    results_text_add(text, n_vary > 0 ? "tune: true\n" : "tune: true\none-at-a-time: true\n");
     write_plan(advice, text);
     results_text_format(
         text, "%s%sreplications: %" PRIu32 "\nrandom-numbers: stratified\nseed: %" PRIu64 "\n",

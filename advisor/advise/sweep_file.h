@@ -8,8 +8,6 @@
 
 #define ADVICE_SWEEP_NAME "<default sweep>" // of its file, in messages
 
-// The Flink option that a KEY of --vary stands for; NULL if it is none.
-const char *advice_axis_option(const char *name);
 // Appends the sweep file for the job, the axes and the plan of the advice. `path` is how the file
 // refers to the job. With `has_timeouts`, the default axes are followed by a sensitivity sweep of
 // each timeout. Errors go to the status of the advice's job.

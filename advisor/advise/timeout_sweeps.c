@@ -216,11 +216,13 @@ static bool can_vary(const struct cluster *c, enum timeout timeout)
 void advice_write_timeout_sweeps(const struct advice *advice, struct results_text *text)
 {
     static const struct ladder ladders[] = {
+        // A dead process is reported by the platform or by its refused connections, long before
+        // this timeout. A lost node is silent.
         {HEARTBEAT,
          "heartbeat-timeout",
          40,
          200,
-         {SCENARIO_FAILURE_WORKER_LOST, SCENARIO_FAILURE_PAUSED}},
+         {SCENARIO_FAILURE_WORKER_NODE_LOST, SCENARIO_FAILURE_PAUSED}},
         {LEASE, "lease-duration", 60, 200, {SCENARIO_FAILURE_KILLED, SCENARIO_FAILURE_PAUSED}},
         {SESSION, "session-timeout", 30, 200, {SCENARIO_FAILURE_KILLED, SCENARIO_FAILURE_PAUSED}},
         // It expires after a node loss. After a crash, it must not.

@@ -2,6 +2,8 @@
 #include "advisor/advise/tuning.h"
 
 #include <sqlite3.h>
+#include <stdio.h>
+#include <string.h>
 
 #include "advisor/advise/sweep_file.h"
 #include "flink/hazards/check.h"
@@ -21,12 +23,34 @@ static enum scenario_failure_type find_harm(struct advice *advice,
     return advise_find_harm(job, ADVISE_HARM_FAILURES, &before, &after);
 }
 
+static void note_good_pauses(struct advice *advice, const struct tradeoff *tradeoff)
+{
+    bool is_best = tradeoff->verdict == TRADEOFF_KEEP;
+    if (tradeoff->verdict == TRADEOFF_CONFIRMED || tradeoff->verdict == TRADEOFF_UNCONFIRMED) {
+        return; // the comment on the changed option has the range
+    }
+    for (uint32_t a = 0; a < tradeoff->survey->n_axes; a++) {
+        const char *key = tradeoff->survey->axes[a].key;
+        struct results_text range = {0};
+        if (key != NULL && strcmp(key, KEY_MIN_PAUSE) == 0 &&
+            tradeoff_describe_range(tradeoff, a, &range) > 1) {
+            (void)snprintf(advice->good_pauses, sizeof(advice->good_pauses),
+                           "%s are equally good%s", results_text_string(&range),
+                           is_best ? "" : ", but not clearly better");
+        }
+        results_text_release(&range);
+    }
+}
+
 int advice_adopt_tuning(struct advice *advice, struct survey *survey)
 {
     struct hazard_report tuned = {0};
     struct tradeoff tradeoff;
     int code = tradeoff_find(&tradeoff, survey);
     advice->is_tuned = code == SQLITE_OK && tradeoff_is_conclusive(&tradeoff);
+    if (advice->is_tuned) {
+        note_good_pauses(advice, &tradeoff);
+    }
     for (uint32_t i = 0; code == SQLITE_OK && i < advice->plan.n_findings; i++) {
         hazard_report_add(&tuned, &advice->plan.findings[i]);
     }

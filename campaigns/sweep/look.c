@@ -9,6 +9,7 @@
 
 #include "campaigns/sweep/parts.h"
 #include "models/version.h"
+#include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "util/units.h"
 
@@ -114,7 +115,7 @@ static int write_copies(struct results_database *database, const struct sweep_tr
 static bool measure_bytes(struct sweep_campaign *campaign, struct estimate *estimate)
 {
     static const char before_sql[] =
-        "BEGIN; INSERT INTO sweep VALUES(1, '', 'sweep', '', '', '', 1);"
+        "BEGIN; INSERT INTO sweep VALUES(1, '', 'sweep', '', '', '', 1, NULL);"
         "INSERT INTO point(id, point_key, sweep_id, label, profile, scenario)"
         " VALUES(1, '', 1, '', '', '')";
     static const char plan_sql[] =
@@ -209,11 +210,13 @@ static void say_points(const struct sweep_campaign *campaign, struct results_tex
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         selected += campaign->points[p].selected ? 1 : 0;
     }
-    results_text_format(text, "\n%" PRIu32 " points", sweep->n_points);
-    if (selected < sweep->n_points) {
+    results_text_format(text, "\n%" PRIu32 " points", results_sweep_count_points(sweep));
+    if (selected < results_sweep_count_points(sweep)) {
         results_text_format(text, ", %" PRIu32 " selected by --where", selected);
     }
-    results_text_add(text, ":\n");
+    results_text_add(text, sweep->replications.is_stepwise
+                               ? ", one axis at a time; they depend on the values it chooses:\n"
+                               : ":\n");
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         if (!campaign->points[p].selected) {
             continue;
@@ -249,16 +252,9 @@ static void say_replications(const struct scenario_replications *r, struct resul
 {
     char width[RESULTS_UNITS_SIZE];
 
-    if (r->runs_in_full) {
-        results_text_format(text, "Runs per point: %" PRIu32 ", and as many to confirm\n",
-                            r->tuning);
-        return;
-    }
     if (r->tuning > 0) {
-        results_text_format(text,
-                            "%" PRIu32 " runs per point, and up to %" PRIu32 " for points that are "
-                            "not ruled out early\n",
-                            r->at_least, r->at_most);
+        results_text_format(text, "Runs per point: %" PRIu32 ", and as many %s\n", r->tuning,
+                            r->is_stepwise ? "more if the choice is close" : "to confirm");
         return;
     }
     if (!r->until) {
@@ -282,7 +278,7 @@ static double growth(const struct scenario_sweep *sweep)
 {
     const struct scenario_replications *r = &sweep->replications;
 
-    return r->runs_in_full ? 1 : (double)r->at_most / r->at_least;
+    return r->is_stepwise ? 2 : (double)r->at_most / r->at_least;
 }
 
 static void say_runs(const struct sweep_campaign *campaign, struct results_text *text)
@@ -333,8 +329,9 @@ static void say_estimate(const struct sweep_campaign *campaign, const struct est
     }
     results_text_format(
         text, " with -j %" PRIu32 ", and %s", workers,
-        results_size(size, (uint64_t)(most * estimate->bytes + estimate->base_bytes +
-                                      estimate->point_bytes * campaign->sweep->n_points)));
+        results_size(
+            size, (uint64_t)(most * estimate->bytes + estimate->base_bytes +
+                             estimate->point_bytes * results_sweep_count_points(campaign->sweep))));
     results_text_format(text, " of disk space (from %" PRIu64 " %s runs)\n", estimate->from,
                         estimate->tried ? "trial" : "earlier");
 }
@@ -345,8 +342,9 @@ static void say_estimate(const struct sweep_campaign *campaign, const struct est
 static bool imagine_plan(struct sweep_campaign *campaign)
 {
     const struct scenario_sweep *sweep = campaign->sweep;
-    struct results_plan_options options = {MODEL_VERSION, campaign->options->shard,
-                                           campaign->options->shards};
+    struct results_plan_options options = {.model = MODEL_VERSION,
+                                           .shard = campaign->options->shard,
+                                           .shards = campaign->options->shards};
 
     int code = SQLITE_OK;
 

@@ -38,6 +38,8 @@ struct sweep_campaign {
     const struct campaign_sweep_options *options;
     const struct scenario_sweep *sweep;
     struct campaign_sweep_outcome *outcome;
+    struct scenario_sweep derived; // by a stepwise search from its sweep, whose memory it borrows
+    struct results_text confirmation_name;
     struct results_database database;
     struct results_plan plan;
     struct results_writer writer;
@@ -107,13 +109,15 @@ void sweep_queue_samples(struct sweep_campaign *campaign);
 // sweep_stop.c: after a point's runs have all ended, whether it needs more. False after an error.
 bool sweep_stop_decide(struct sweep_campaign *campaign, uint32_t point);
 
-// Plans and queues the replications of a point below `to`. False after an error.
-bool sweep_stop_extend(struct sweep_campaign *campaign, uint32_t point, uint32_t to);
+// sweep.c: plans the `wanted` points of a sweep, or all if that is NULL, and makes their missing
+// runs. False after an error.
+bool sweep_run_one(struct sweep_campaign *campaign, const struct scenario_sweep *sweep,
+                   const bool *wanted);
 
-// rounds.c: after the first `runs` replications of a tuning sweep, clears continues[p] for the
-// points that have lost, and plans `next` replications for the others. False after an error.
-bool sweep_rounds_advance(struct sweep_campaign *campaign, uint32_t runs, uint32_t next,
-                          bool *continues);
+// search.c: runs the steps of a stepwise sweep, and then confirms its choice. False after an error.
+bool sweep_search(struct sweep_campaign *campaign);
+// Marks the points that such a sweep has before its first step.
+void sweep_search_mark_start(const struct scenario_sweep *sweep, bool *wanted);
 
 // sweep_record.c: what runs and what has ended, into the database. False after an error.
 bool sweep_record_prepare(struct sweep_campaign *campaign);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "campaigns/sweep/parts.h"
+#include "results/database/definition.h"
 #include "util/allocate.h"
 #include "util/array.h"
 
@@ -126,7 +127,7 @@ static void imagine_point(struct sweep_campaign *campaign, uint32_t index)
     struct sweep_point_runs *point = &campaign->points[index];
     const struct scenario_replications *runs = &campaign->sweep->replications;
 
-    for (uint32_t r = 0; r < (runs->runs_in_full ? runs->at_most : runs->at_least); r++) {
+    for (uint32_t r = 0; r < runs->at_least; r++) {
         uint64_t seed =
             scenario_replication_seed(campaign->sweep, &campaign->sweep->points[index], r);
         char key[RESULTS_KEY_SIZE];
@@ -134,7 +135,7 @@ static void imagine_point(struct sweep_campaign *campaign, uint32_t index)
 
         results_plan_run_key(&campaign->plan, index, r, seed, key);
         if ((r < point->n && point->runs[r].state != RESULTS_PLAN_NOT_MINE) ||
-            !results_plan_is_mine(&campaign->plan, index, r, key)) {
+            !results_plan_is_mine(&campaign->plan, index, key)) {
             continue;
         }
         run = make_run(point, r);
@@ -147,9 +148,20 @@ static void imagine_point(struct sweep_campaign *campaign, uint32_t index)
 static bool load_points(struct sweep_campaign *campaign, bool imagine)
 {
     const struct scenario_sweep *sweep = campaign->sweep;
+    uint32_t stored = 0;
+
+    for (uint32_t p = 0; p < sweep->n_points; p++) {
+        stored += campaign->plan.point_ids[p] != 0 ? 1 : 0;
+    }
+    // Until a search has taken all its steps, the first path stands for the one that it will take.
+    bool guesses_path = imagine && stored < results_sweep_count_points(sweep);
 
     campaign->points = util_calloc((size_t)sweep->n_points + 1, sizeof(*campaign->points));
     for (uint32_t p = 0; p < sweep->n_points; p++) {
+        if (campaign->plan.point_ids[p] == 0 &&
+            !(guesses_path && results_point_is_in_first_path(sweep, p))) {
+            continue;
+        }
         campaign->points[p].selected =
             campaign->options->where == NULL ||
             scenario_where_holds(campaign->options->where, &sweep->points[p]);

@@ -57,7 +57,8 @@ static uint32_t wanted_runs(const struct scenario_replications *r, const int64_t
     return more > r->at_most - planned ? r->at_most : planned + (uint32_t)more;
 }
 
-bool sweep_stop_extend(struct sweep_campaign *campaign, uint32_t index, uint32_t to)
+// Plans and queues the replications of a point below `to`.
+static bool extend(struct sweep_campaign *campaign, uint32_t index, uint32_t to)
 {
     struct sweep_point_runs *point = &campaign->points[index];
     uint32_t from = point->n;
@@ -98,5 +99,5 @@ bool sweep_stop_decide(struct sweep_campaign *campaign, uint32_t index)
     if (code != SQLITE_OK) {
         return sweep_failed(campaign, code);
     }
-    return wanted == planned || sweep_stop_extend(campaign, index, wanted);
+    return wanted == planned || extend(campaign, index, wanted);
 }

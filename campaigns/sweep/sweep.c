@@ -83,13 +83,8 @@ static bool work_off(struct sweep_campaign *campaign)
     return !campaign->outcome->failed && sweep_record_commit(campaign);
 }
 
-static bool work_off_rounds(struct sweep_campaign *campaign)
+static bool work_off_all(struct sweep_campaign *campaign)
 {
-    const struct scenario_replications *r = &campaign->sweep->replications;
-    const uint32_t rounds[] = {r->at_least, r->screening, r->at_most};
-    bool *continues = util_malloc(((size_t)campaign->sweep->n_points + 1) * sizeof(*continues));
-
-    memset(continues, true, campaign->sweep->n_points * sizeof(*continues));
     if (campaign->exhausted > 0) {
         sweep_remark(campaign,
                      "skipped runs: %" PRIu64 ", because they were already tried %u "
@@ -99,16 +94,9 @@ static bool work_off_rounds(struct sweep_campaign *campaign)
     campaign->started_ns = campaign->said_ns = campaign_clock_ns();
     bool ok = work_off(campaign);
 
-    for (size_t i = 1; r->tuning > 0 && i < sizeof(rounds) / sizeof(rounds[0]); i++) {
-        if (ok && !campaign->outcome->drained) {
-            ok = sweep_rounds_advance(campaign, rounds[i - 1], rounds[i], continues) &&
-                 work_off(campaign);
-        }
-    }
     if (campaign->ended > 0) {
         sweep_progress_say(campaign, campaign_clock_ns(), true);
     }
-    free(continues);
     return ok;
 }
 
@@ -143,11 +131,16 @@ static bool open_database(struct sweep_campaign *campaign)
                              "PRAGMA wal_autocheckpoint = 16000");
 }
 
-static bool write_plan(struct sweep_campaign *campaign)
+static bool write_plan(struct sweep_campaign *campaign, const struct scenario_sweep *sweep,
+                       const bool *wanted)
 {
-    struct results_plan_options options = {MODEL_VERSION, campaign->options->shard,
-                                           campaign->options->shards};
+    const struct campaign_sweep_options *given = campaign->options;
+    struct results_plan_options options = {MODEL_VERSION, given->shard, given->shards, wanted,
+                                           sweep == given->sweep ? given->command : NULL};
 
+    sweep_queue_release(campaign);
+    results_plan_release(&campaign->plan);
+    campaign->sweep = sweep;
     if (results_plan_write(&campaign->plan, &campaign->database, campaign->sweep, &options)) {
         return true;
     }
@@ -226,20 +219,32 @@ static bool finish(struct sweep_campaign *campaign)
     return ok && summarize(campaign) && execute(campaign, "COMMIT") && count_bugs(campaign);
 }
 
-// `finished` can reject a point, so the roles of the points are stored after it.
+static int store_results(struct sweep_campaign *campaign, const struct survey *survey,
+                         int64_t sweep_id)
+{
+    struct results_database *database = &campaign->database;
+    int code = results_database_execute(database, "BEGIN IMMEDIATE");
+
+    code = code == SQLITE_OK ? tradeoff_store_roles(survey) : code;
+    code = code == SQLITE_OK ? tradeoff_store_all_roles(database, true) : code;
+    if (code == SQLITE_OK && !survey->is_interrupted) {
+        code = results_plan_set_resume_command(database, sweep_id, "");
+    }
+    return code == SQLITE_OK ? results_database_execute(database, "COMMIT") : code;
+}
+
+// `finished` can reject a point, so the sweep is complete and has its roles only after it.
 static bool deliver(struct sweep_campaign *campaign, int64_t sweep_id)
 {
     struct survey survey;
     int code = survey_read_open(&survey, &campaign->database, sweep_id);
 
+    survey.is_interrupted = campaign->outcome->drained;
     if (code == SQLITE_OK && survey.n_runs > 0 && campaign->options->finished != NULL) {
         code = campaign->options->finished(campaign->options->context, &survey);
     }
     if (code == SQLITE_OK && campaign->options->database != NULL) {
-        code = results_database_execute(&campaign->database, "BEGIN IMMEDIATE");
-        code = code == SQLITE_OK ? tradeoff_store_roles(&survey) : code;
-        code = code == SQLITE_OK ? tradeoff_store_all_roles(&campaign->database, true) : code;
-        code = code == SQLITE_OK ? results_database_execute(&campaign->database, "COMMIT") : code;
+        code = store_results(campaign, &survey, sweep_id);
     }
     survey_release(&survey);
     return code == SQLITE_OK || sweep_failed(campaign, code);
@@ -259,14 +264,13 @@ static void close_all(struct sweep_campaign *campaign)
     sweep_unlock(campaign);
     sweep_queue_release(campaign);
     results_plan_release(&campaign->plan);
+    results_text_release(&campaign->confirmation_name);
 }
 
-static bool run_one(struct sweep_campaign *campaign, const struct scenario_sweep *sweep)
+bool sweep_run_one(struct sweep_campaign *campaign, const struct scenario_sweep *sweep,
+                   const bool *wanted)
 {
-    sweep_queue_release(campaign);
-    results_plan_release(&campaign->plan);
-    campaign->sweep = sweep;
-    if (!write_plan(campaign) || !sweep_queue_load(campaign)) {
+    if (!write_plan(campaign, sweep, wanted) || !sweep_queue_load(campaign)) {
         return false;
     }
     // Runs in memory have no fingerprint that a repetition could be compared with.
@@ -274,23 +278,75 @@ static bool run_one(struct sweep_campaign *campaign, const struct scenario_sweep
         sweep_queue_samples(campaign);
     }
     return (campaign->prepared || sweep_record_prepare(campaign)) && decide_all(campaign) &&
-           work_off_rounds(campaign) && finish(campaign);
+           work_off_all(campaign) && finish(campaign);
+}
+
+// A database that holds other sensitivity sweeps must be refused before the main sweep changes it.
+static bool match_sensitivities(struct sweep_campaign *campaign)
+{
+    const struct campaign_sweep_options *given = campaign->options;
+    const struct results_plan_options options = {.model = MODEL_VERSION, .shard = 1, .shards = 1};
+    struct results_database *database = &campaign->database;
+    int code = results_database_begin(database);
+    bool matches = true;
+
+    // The main sweep comes first, because its message says the most.
+    for (uint32_t i = 0; code == SQLITE_OK && matches && i <= sweep_count_sensitivities(given);
+         i++) {
+        struct results_plan plan;
+
+        results_plan_keys(&plan, i > 0 ? &given->sweep->sensitivities[i - 1] : given->sweep,
+                          &options);
+        matches = results_plan_match(&plan, database, &code);
+        results_plan_release(&plan);
+    }
+    if (!matches) {
+        campaign->outcome->refused = true;
+        results_text_add(&campaign->outcome->message, results_text_string(&database->message));
+    }
+    return matches &&
+           (code == SQLITE_OK ? execute(campaign, "ROLLBACK") : sweep_failed(campaign, code));
+}
+
+// Plans the sweep and its sensitivity sweeps before any run, so that a reader knows what is missing
+// however the process ends.
+static bool plan_all(struct sweep_campaign *campaign, int64_t *sweep_id)
+{
+    const struct scenario_sweep *sweep = campaign->options->sweep;
+    bool *wanted = NULL;
+
+    if (sweep->replications.is_stepwise) {
+        wanted = util_calloc((size_t)sweep->n_points + 1, sizeof(*wanted));
+        sweep_search_mark_start(sweep, wanted);
+    }
+    bool ok = match_sensitivities(campaign) && write_plan(campaign, sweep, wanted);
+
+    free(wanted);
+    *sweep_id = campaign->plan.sweep_id;
+    for (uint32_t i = 0; ok && i < sweep_count_sensitivities(campaign->options); i++) {
+        ok = write_plan(campaign, &sweep->sensitivities[i], NULL);
+    }
+    return ok;
 }
 
 bool campaign_sweep_run(const struct campaign_sweep_options *options,
                         struct campaign_sweep_outcome *outcome)
 {
+    const struct scenario_sweep *sweep = options->sweep;
     struct sweep_campaign campaign = {
-        .options = options, .sweep = options->sweep, .outcome = outcome, .lock = -1};
-    bool ok;
+        .options = options, .sweep = sweep, .outcome = outcome, .lock = -1};
+    bool is_planned_first = sweep->replications.is_stepwise || sweep->n_sensitivities > 0;
+    int64_t sweep_id = 0;
 
     memset(outcome, 0, sizeof(*outcome));
-    ok = open_database(&campaign) && run_one(&campaign, options->sweep);
-    int64_t sweep_id = campaign.plan.sweep_id;
+    bool ok = open_database(&campaign) && (!is_planned_first || plan_all(&campaign, &sweep_id)) &&
+              (sweep->replications.is_stepwise ? sweep_search(&campaign)
+                                               : sweep_run_one(&campaign, sweep, NULL));
 
-    // After an interruption they are still planned, so that the runs that are left are known.
+    sweep_id = is_planned_first ? sweep_id : campaign.plan.sweep_id;
+    // After an interruption, this only counts the runs that are left.
     for (uint32_t i = 0; ok && i < sweep_count_sensitivities(options); i++) {
-        ok = run_one(&campaign, &options->sweep->sensitivities[i]);
+        ok = sweep_run_one(&campaign, &sweep->sensitivities[i], NULL);
     }
     ok = ok && deliver(&campaign, sweep_id);
     close_all(&campaign);

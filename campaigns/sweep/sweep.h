@@ -16,6 +16,7 @@ struct campaign_sweep_options {
     const struct scenario_sweep *sweep;
     const struct scenario_where *where; // only the points for which it holds; NULL: all
     const char *database;               // path; NULL: in memory, without checks and fingerprints
+    const char *command;                // that resumes it, without secrets; may be NULL
     const char *version;                // of recoup
     uint32_t workers;                   // 0: one per processor
     uint32_t shard, shards;             // 1 of 1: all
@@ -26,8 +27,8 @@ struct campaign_sweep_options {
     void (*progress)(void *context, const char *line, int64_t now_ns);
     // A remark that is to be seen: a warning, a crash. May be NULL.
     void (*remark)(void *context, const char *line);
-    // Receives the results before the database is closed, unless there is no run. Returns a SQLite
-    // code. May be NULL.
+    // Receives the results before the database is closed, unless there is no run. It sets
+    // `is_interrupted` if it could not finish its own work. Returns a SQLite code. May be NULL.
     int (*finished)(void *context, struct survey *survey);
     // Returns a run that the caller has already made without invariant checks, or NULL. `key` is
     // that of the point's scenario. Sensitivity sweeps and those in memory store such runs as they

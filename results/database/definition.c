@@ -36,9 +36,10 @@ static void define_replications(const struct scenario_replications *replications
     results_json_put_u64(json, "at_least", replications->at_least);
     if (replications->tuning > 0) {
         results_json_put_u64(json, "tuning", replications->tuning);
+        results_json_put_u64(json, "selection", RESULTS_SELECTION_VERSION);
     }
-    if (replications->runs_in_full) {
-        results_json_put_bool(json, "runs_in_full", true);
+    if (replications->is_stepwise) {
+        results_json_put_bool(json, "one_at_a_time", true);
     }
     if (replications->until) {
         results_json_put_u64(json, "at_most", replications->at_most);
@@ -97,13 +98,50 @@ static void define_origin(const struct scenario_sweep *sweep, struct results_jso
     results_json_end_object(json);
 }
 
+bool results_point_is_in_step(const struct scenario_sweep *sweep, uint32_t center, uint32_t axis,
+                              uint32_t point)
+{
+    const struct scenario_axis *varied = &sweep->axes[axis];
+
+    for (uint32_t a = 0; a < sweep->n_axes; a++) {
+        if (a != axis && sweep->points[point].values[a] != sweep->points[center].values[a]) {
+            return false;
+        }
+    }
+    return point == center || strcmp(varied->path, SCENARIO_SWEEP_FIXES_AXIS) != 0;
+}
+
+bool results_point_is_in_first_path(const struct scenario_sweep *sweep, uint32_t point)
+{
+    bool is_included = !sweep->replications.is_stepwise || point == sweep->current_point ||
+                       point == sweep->fixed_point;
+
+    for (uint32_t a = 0; !is_included && a < sweep->n_axes; a++) {
+        is_included = results_point_is_in_step(sweep, sweep->fixed_point, a, point);
+    }
+    return is_included;
+}
+
+uint32_t results_sweep_count_points(const struct scenario_sweep *sweep)
+{
+    uint32_t n = 0;
+
+    if (sweep->replications.is_stepwise && sweep->parent != NULL) {
+        return 2; // a confirmation compares the choice with the current values
+    }
+    for (uint32_t p = 0; p < sweep->n_points; p++) {
+        n += results_point_is_in_first_path(sweep, p) ? 1 : 0;
+    }
+    return n;
+}
+
 void results_sweep_definition(const struct scenario_sweep *sweep, struct results_text *text)
 {
     struct results_json json;
 
     results_json_begin(&json, text);
     results_json_put_string(&json, "name", sweep->name);
-    results_json_put_u64(&json, "points", sweep->n_points);
+    results_json_put_u64(&json, "points", results_sweep_count_points(sweep));
     results_json_put_array(&json, "axes");
     for (uint32_t i = 0; i < sweep->n_axes; i++) {
         define_axis(&sweep->axes[i], &json);

@@ -5,6 +5,17 @@
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/text.h"
 
+// The rule by which a tuning sweep selects its setting. A definition without it has version 1.
+#define RESULTS_SELECTION_VERSION 2u
+
+// Whether a point belongs to the step of a stepwise sweep that varies `axis` around `center`.
+bool results_point_is_in_step(const struct scenario_sweep *sweep, uint32_t center, uint32_t axis,
+                              uint32_t point);
+// Whether a point runs if the sweep keeps all current values. Only a stepwise sweep omits some.
+bool results_point_is_in_first_path(const struct scenario_sweep *sweep, uint32_t point);
+// The number of points that a complete sweep has run. It does not depend on what is chosen.
+uint32_t results_sweep_count_points(const struct scenario_sweep *sweep);
+
 // What a sweep asks, as one JSON object: axes with their values, `where`, replications, random
 // numbers, measures. Column `definition` of table `sweep`. No paths of files, which depend on where
 // the sweep was started.
@@ -26,7 +37,9 @@ const char *results_axis_title(const char *name, const char *path);
     RESULTS_SWEEP_DEFINITION_SQL " ->> '$.random_numbers' = 'stratified'"
 // The number of runs that select the point of a tuning sweep; NULL for any other sweep.
 #define RESULTS_SWEEP_TUNING_SQL RESULTS_SWEEP_DEFINITION_SQL " ->> '$.replications.tuning'"
-// The name of the sweep that a sensitivity sweep belongs to; NULL for any other sweep.
+#define RESULTS_SWEEP_IS_STEPWISE_SQL                                                              \
+    RESULTS_SWEEP_DEFINITION_SQL " ->> '$.replications.one_at_a_time' IS NOT NULL"
+// The name of the sweep that a sensitivity sweep or a confirmation belongs to; NULL for any other.
 #define RESULTS_SWEEP_PARENT_SQL RESULTS_SWEEP_DEFINITION_SQL " ->> '$.origin.parent'"
 #define RESULTS_SENSITIVITY_SWEEPS_SQL                                                             \
     "SELECT id FROM sweep WHERE " RESULTS_SWEEP_PARENT_SQL " IS NOT NULL"

@@ -119,13 +119,24 @@ static int from_version_3(struct results_database *database)
 static int from_version_5(struct results_database *database)
 {
     struct results_text sql = {0};
+
+    results_schema_roles(&sql);
+    return results_database_execute_text(database, &sql);
+}
+
+// Version 6 had no changes in lost work, which the next sweep or merge fills in as well.
+static int from_version_6(struct results_database *database)
+{
+    struct results_text sql = {0};
     int code = add_missing_columns(database);
 
     if (code != SQLITE_OK) {
         return code;
     }
-    results_schema_roles(&sql);
-    results_text_format(&sql, "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
+    results_schema_changes(&sql);
+    results_text_format(&sql,
+                        "ALTER TABLE sweep ADD COLUMN resume_command TEXT;"
+                        "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
                         RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
     return results_database_execute_text(database, &sql);
 }
@@ -145,6 +156,9 @@ int results_database_migrate(struct results_database *database, int64_t version)
     }
     if (code == SQLITE_OK && version <= 5) {
         code = from_version_5(database);
+    }
+    if (code == SQLITE_OK && version <= 6) {
+        code = from_version_6(database);
     }
     if (code == SQLITE_OK) {
         code = results_database_metrics(database);

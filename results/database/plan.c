@@ -9,7 +9,6 @@
 #include "results/database/definition.h"
 #include "results/database/identity.h"
 #include "results/database/parts.h"
-#include "results/database/shard.h"
 #include "results/database/statement.h"
 #include "util/allocate.h"
 
@@ -51,17 +50,14 @@ void results_plan_run_key(const struct results_plan *plan, uint32_t point, uint3
     results_key(parts, sizeof(parts) / sizeof(parts[0]), key);
 }
 
-bool results_plan_is_mine(const struct results_plan *plan, uint32_t point, uint32_t replication,
-                          const char *run_key)
+bool results_plan_is_mine(const struct results_plan *plan, uint32_t point, const char *run_key)
 {
     const char *key = plan->sweep->replications.until ? plan->point_keys[point] : run_key;
 
-    if (plan->options.shards <= 1) {
+    // Shards cannot communicate, and each step of a search needs all runs of the one before.
+    if (plan->options.shards <= 1 ||
+        (plan->sweep->replications.is_stepwise && plan->sweep->parent == NULL)) {
         return true;
-    }
-    if (plan->sweep->replications.tuning > 0) {
-        return results_shard_has_run(plan->sweep, plan->options.shard - 1, plan->options.shards,
-                                     point, replication);
     }
     return results_key_bits(key) % plan->options.shards == plan->options.shard - 1;
 }
@@ -153,7 +149,7 @@ static int write_axis_values(struct results_plan *plan, struct results_database 
 
     results_statement_init(&s, database->connection, "INSERT INTO axis_value VALUES(?, ?, ?, ?)");
     for (uint32_t p = 0; p < sweep->n_points; p++) {
-        for (uint32_t a = 0; a < sweep->n_axes; a++) {
+        for (uint32_t a = 0; plan->point_ids[p] != 0 && a < sweep->n_axes; a++) {
             const struct scenario_axis *axis = &sweep->axes[a];
             const struct scenario_axis_value *value = &axis->values[sweep->points[p].values[a]];
 
@@ -252,7 +248,9 @@ static int insert_point(struct results_plan *plan, struct results_database *data
     return error == SCENARIO_OK ? s->code : SQLITE_NOMEM;
 }
 
-static int write_points(struct results_plan *plan, struct results_database *database)
+// Sets `*has_grown` if a point is new.
+static int write_points(struct results_plan *plan, struct results_database *database,
+                        bool *has_grown)
 {
     struct results_statement insert;
     struct results_statement update;
@@ -270,8 +268,9 @@ static int write_points(struct results_plan *plan, struct results_database *data
             results_statement_text(&update, plan->sweep->points[i].label);
             results_statement_i64(&update, plan->point_ids[i]);
             results_statement_execute(&update);
-        } else {
+        } else if (plan->options.wanted == NULL || plan->options.wanted[i]) {
             code = insert_point(plan, database, &insert, i);
+            *has_grown = true;
         }
     }
     released[0] = results_statement_release(&update);
@@ -295,7 +294,7 @@ int results_plan_add(const struct results_plan *plan, struct results_database *d
         char key[RESULTS_KEY_SIZE];
 
         results_plan_run_key(plan, point, r, seed, key);
-        if (!results_plan_is_mine(plan, point, r, key)) {
+        if (!results_plan_is_mine(plan, point, key)) {
             continue;
         }
         results_statement_text(&s, key);
@@ -305,30 +304,6 @@ int results_plan_add(const struct results_plan *plan, struct results_database *d
         results_statement_execute(&s);
     }
     return results_statement_release(&s);
-}
-
-// Plans the first round. In a tuning sweep, it also fills the gaps that a lost shard has left in
-// the later rounds, because these only add replications after the last planned one.
-static int plan_point(struct results_plan *plan, struct results_database *database, uint32_t point)
-{
-    const struct scenario_replications *r = &plan->sweep->replications;
-    int64_t planned = 0;
-    int code = SQLITE_OK;
-
-    if (r->tuning > 0) {
-        struct results_statement s;
-
-        results_statement_init(&s, database->connection,
-                               "SELECT min(max(replication) + 1, ?) FROM plan WHERE point_id = ?");
-        results_statement_i64(&s, r->at_most);
-        results_statement_i64(&s, plan->point_ids[point]);
-        planned = results_statement_row(&s) ? sqlite3_column_int64(s.statement, 0) : 0;
-        code = results_statement_release(&s);
-    }
-    return code != SQLITE_OK
-               ? code
-               : results_plan_add(plan, database, point, 0,
-                                  planned > r->at_least ? (uint32_t)planned : r->at_least);
 }
 
 // What an earlier program left: runs that it had begun, and replications that the file no longer
@@ -357,6 +332,19 @@ static int settle_rows(struct results_plan *plan, struct results_database *datab
     return code;
 }
 
+int results_plan_set_resume_command(struct results_database *database, int64_t sweep_id,
+                                    const char *command)
+{
+    struct results_statement s;
+
+    results_statement_init(&s, database->connection,
+                           "UPDATE sweep SET resume_command = nullif(?, '') WHERE id = ?");
+    results_statement_text(&s, command);
+    results_statement_i64(&s, sweep_id);
+    results_statement_execute(&s);
+    return results_statement_release(&s);
+}
+
 // Returns false with a message where the database has other points, else a code.
 static bool write_all(struct results_plan *plan, struct results_database *database, int *code)
 {
@@ -369,16 +357,21 @@ static bool write_all(struct results_plan *plan, struct results_database *databa
         *code = write_sweep(plan, database, &changed);
     }
     if (*code == SQLITE_OK) {
-        *code = write_points(plan, database);
+        *code = write_points(plan, database, &changed);
     }
     if (*code == SQLITE_OK && changed) {
         *code = write_axes(plan, database);
     }
     for (uint32_t i = 0; *code == SQLITE_OK && i < plan->sweep->n_points; i++) {
-        *code = plan_point(plan, database, i);
+        if (plan->point_ids[i] != 0) {
+            *code = results_plan_add(plan, database, i, 0, plan->sweep->replications.at_least);
+        }
     }
     if (*code == SQLITE_OK) {
         *code = settle_rows(plan, database);
+    }
+    if (*code == SQLITE_OK && plan->options.command != NULL) {
+        *code = results_plan_set_resume_command(database, plan->sweep_id, plan->options.command);
     }
     return true;
 }

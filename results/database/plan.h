@@ -35,6 +35,9 @@ struct results_plan_options {
     uint32_t model;  // its version
     uint32_t shard;  // 1 to shards
     uint32_t shards; // 1: all
+    // By point: it is added. Points that the database holds are always planned. NULL: all.
+    const bool *wanted;
+    const char *command; // for results_plan_set_resume_command; may be NULL
 };
 
 struct results_plan {
@@ -42,7 +45,7 @@ struct results_plan {
     struct results_plan_options options;
     int64_t sweep_id;
     bool refused;                         // by results_plan_write, because of other points
-    int64_t *point_ids;                   // of each point of the sweep
+    int64_t *point_ids;                   // of each point of the sweep; 0: it is not stored
     char (*point_keys)[RESULTS_KEY_SIZE]; // the same
 };
 
@@ -65,9 +68,13 @@ void results_plan_release(struct results_plan *plan); // accepts a zeroed one
 void results_plan_run_key(const struct results_plan *plan, uint32_t point, uint32_t replication,
                           uint64_t seed, char key[RESULTS_KEY_SIZE]);
 // Whether a run belongs to this shard: by its key, or by its point's where the number of
-// replications depends on the results of all of them. shard.h divides a tuning sweep.
-bool results_plan_is_mine(const struct results_plan *plan, uint32_t point, uint32_t replication,
-                          const char *run_key);
+// replications depends on the results of all of them. Every shard has all runs of a stepwise
+// search.
+bool results_plan_is_mine(const struct results_plan *plan, uint32_t point, const char *run_key);
+// Stores the command that resumes a sweep, which counts as interrupted until this is set to "".
+// Returns a SQLite code.
+int results_plan_set_resume_command(struct results_database *database, int64_t sweep_id,
+                                    const char *command);
 // Adds rows for the replications from <= r < to of a point, within the caller's transaction.
 // Returns a SQLite code.
 int results_plan_add(const struct results_plan *plan, struct results_database *database,

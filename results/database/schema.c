@@ -13,7 +13,7 @@ static void schema_origin(struct results_text *sql)
                      "  id INTEGER PRIMARY KEY, sweep_key TEXT NOT NULL UNIQUE,"
                      "  kind TEXT NOT NULL CHECK(kind IN ('run', 'sweep')),"
                      "  name TEXT NOT NULL, about TEXT NOT NULL, definition TEXT NOT NULL,"
-                     "  model INTEGER) STRICT;\n"
+                     "  model INTEGER, resume_command TEXT) STRICT;\n"
                      "CREATE TABLE point("
                      "  id INTEGER PRIMARY KEY, point_key TEXT NOT NULL UNIQUE,"
                      "  sweep_id INTEGER NOT NULL REFERENCES sweep(id),"
@@ -188,6 +188,12 @@ void results_schema_roles(struct results_text *sql)
                           "  is_stopped INTEGER NOT NULL) STRICT;\n");
 }
 
+void results_schema_changes(struct results_text *sql)
+{
+    results_text_add(sql, "ALTER TABLE point_role ADD COLUMN lost_change_percent REAL;"
+                          "ALTER TABLE point_role ADD COLUMN lost_change_margin_percent REAL;\n");
+}
+
 // The screens show the I/O of the fault-free run for the same sweeps.
 void results_schema_settings(struct results_text *sql, const char *columns)
 {
@@ -203,7 +209,8 @@ void results_schema_settings(struct results_text *sql, const char *columns)
         "    avg(coalesce(iif(is_usual, io_faultless_event_store_bytes, NULL),"
         "      io_event_store_bytes)) AS bytes_written,"
         "    avg(coalesce(iif(is_usual, io_faultless_server_requests, NULL), " RESULTS_REQUESTS_SQL
-        ")) AS requests, is_current, is_recommended, is_stopped, point.id AS point_id"
+        ")) AS requests, is_current, is_recommended, is_stopped, point.id AS point_id,"
+        "    lost_change_percent, lost_change_margin_percent"
         "  FROM point JOIN kind ON kind.id = point.sweep_id JOIN run ON run.point_id = point.id"
         "  LEFT JOIN point_role ON point_role.point_id = point.id GROUP BY point.id;\n",
         columns);
@@ -233,24 +240,25 @@ void results_schema_views(struct results_text *sql, const char *columns, const c
         "  JOIN metric ON metric.name = summary.metric WHERE summary.given = 'all';\n",
         columns, names, names, names);
     results_text_add(
-        sql, "CREATE VIEW v_pareto AS"
-             "  WITH mean AS (SELECT point.sweep_id, run.point_id, count(*) AS n,"
-             "      avg(run.job_lost_work_ns) AS lost_work_ns,"
-             "      avg(run.io_event_store_bytes) AS event_store_bytes"
-             "    FROM run JOIN point ON point.id = run.point_id"
-             "    GROUP BY point.sweep_id, run.point_id HAVING min(run.job_outcome = 'finished')"
-             // The mean of a point that a tuning sweep stopped early is too rough.
-             "      AND count(*) > (SELECT coalesce(" RESULTS_SWEEP_TUNING_SQL ", 0)"
-             "        FROM sweep WHERE sweep.id = point.sweep_id))"
-             "  SELECT v_point.sweep, v_point.point, mean.point_id, mean.n, mean.lost_work_ns,"
-             "    mean.event_store_bytes"
-             "  FROM mean JOIN v_point ON v_point.point_id = mean.point_id"
-             "  WHERE NOT EXISTS (SELECT 1 FROM mean AS other"
-             "    WHERE other.sweep_id = mean.sweep_id"
-             "      AND other.lost_work_ns <= mean.lost_work_ns"
-             "      AND other.event_store_bytes <= mean.event_store_bytes"
-             "      AND (other.lost_work_ns < mean.lost_work_ns"
-             "        OR other.event_store_bytes < mean.event_store_bytes));\n");
+        sql,
+        "CREATE VIEW v_pareto AS"
+        "  WITH mean AS (SELECT point.sweep_id, run.point_id, count(*) AS n,"
+        "      avg(run.job_lost_work_ns) AS lost_work_ns,"
+        "      avg(run.io_event_store_bytes) AS event_store_bytes"
+        "    FROM run JOIN point ON point.id = run.point_id"
+        "    GROUP BY point.sweep_id, run.point_id HAVING min(run.job_outcome = 'finished')"
+        // The mean of a point with only some of a tuning sweep's runs is too rough.
+        "      AND count(*) > (SELECT coalesce(" RESULTS_SWEEP_TUNING_SQL ", 0)"
+        "        - (" RESULTS_SWEEP_IS_STEPWISE_SQL ") FROM sweep WHERE sweep.id = point.sweep_id))"
+        "  SELECT v_point.sweep, v_point.point, mean.point_id, mean.n, mean.lost_work_ns,"
+        "    mean.event_store_bytes"
+        "  FROM mean JOIN v_point ON v_point.point_id = mean.point_id"
+        "  WHERE NOT EXISTS (SELECT 1 FROM mean AS other"
+        "    WHERE other.sweep_id = mean.sweep_id"
+        "      AND other.lost_work_ns <= mean.lost_work_ns"
+        "      AND other.event_store_bytes <= mean.event_store_bytes"
+        "      AND (other.lost_work_ns < mean.lost_work_ns"
+        "        OR other.event_store_bytes < mean.event_store_bytes));\n");
 }
 
 void results_schema(struct results_text *sql)
@@ -266,4 +274,5 @@ void results_schema(struct results_text *sql)
     schema_metrics(sql);
     results_schema_summary(sql);
     results_schema_roles(sql);
+    results_schema_changes(sql);
 }

@@ -116,7 +116,8 @@ static int add_settings(struct results_database *database, struct results_text *
         "  FROM named)"
         " SELECT iif(title IN ('sweep', 'failure', 'runs', 'failed', 'lost_slot_hours',"
         "  'delay_min', 'bytes_written', 'requests', 'is_current', 'is_recommended', 'is_stopped',"
-        "  'point_id'), 'axis_', '') || title || iif(k > 1, '_' || k, ''), group_concat(id)"
+        "  'point_id', 'lost_change_percent', 'lost_change_margin_percent'), 'axis_', '')"
+        " || title || iif(k > 1, '_' || k, ''), group_concat(id)"
         " FROM ranked GROUP BY title, k ORDER BY min(id)");
     while (results_statement_row(&s)) {
         results_text_format(

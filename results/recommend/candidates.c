@@ -69,11 +69,12 @@ static bool select_points(struct recommendation *r)
 {
     const struct recommend_question *q = r->question;
     const char *profile = q->profile;
-    // A tuning sweep stops points for their lost work. They may still be best at anything else.
+    // Older tuning sweeps stopped points for their lost work.
+    // They may still be best at anything else.
     bool weighs_stopped = q->goal.priced || q->n_bounds > 0 ||
                           strcmp(q->goal.terms[0].metric->name, "lost-work") != 0;
 
-    r->omits_stopped = r->survey->tuning > 0 && !weighs_stopped;
+    r->omits_stopped = r->survey->selection == 1 && !weighs_stopped;
     r->points = recommend_alloc(r, r->survey->n_points, sizeof(*r->points));
     for (uint32_t i = 0; r->points != NULL && i < r->survey->n_points; i++) {
         const struct survey_point *source = &r->survey->points[i];

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Stores which points are current, recommended or stopped early, for the view v_setting.
+// Stores the marks of the points and their change in lost work, for the view v_setting.
 #include <string.h>
 
 #include "results/database/definition.h"
@@ -20,10 +20,13 @@ static int store(const struct survey *survey, uint32_t recommended)
 {
     struct results_statement s;
     results_statement_init(&s, survey->database.connection,
-                           "INSERT OR REPLACE INTO point_role VALUES(?, ?, ?, ?, ?)");
+                           "INSERT OR REPLACE INTO point_role VALUES(?, ?, ?, ?, ?, ?, ?)");
     for (uint32_t i = 0; s.code == SQLITE_OK && i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         struct survey_conditions conditions;
+        double percent = RESULTS_UNKNOWN; // SQLite stores this as NULL
+        double margin_percent = RESULTS_UNKNOWN;
+        (void)survey_lost_change(survey, i, &percent, &margin_percent);
         s.code = survey_read_conditions(survey, point, &conditions);
         results_statement_i64(&s, point->id);
         results_statement_text(&s, conditions.failure != SCENARIO_FAILURE_COUNT
@@ -36,6 +39,8 @@ static int store(const struct survey *survey, uint32_t recommended)
                                       ? has_value(survey, point, survey->fixed_value)
                                       : i == recommended);
         results_statement_i64(&s, point->is_stopped);
+        results_statement_real(&s, percent);
+        results_statement_real(&s, margin_percent);
         results_statement_execute(&s);
     }
     return results_statement_release(&s);
@@ -51,7 +56,9 @@ int tradeoff_store_roles(const struct survey *survey)
     for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_sensitivities; i++) {
         code = store(&survey->sensitivities[i], SURVEY_NONE);
     }
-    return code;
+    return code == SQLITE_OK && survey->confirmation != NULL
+               ? store(survey->confirmation, SURVEY_NONE)
+               : code;
 }
 
 int tradeoff_store_all_roles(struct results_database *database, bool is_missing_only)
@@ -66,7 +73,7 @@ int tradeoff_store_all_roles(struct results_database *database, bool is_missing_
                            "SELECT sweep.id FROM sweep JOIN point ON sweep_id = sweep.id"
                            " LEFT JOIN point_role ON point_id = point.id WHERE kind = 'sweep'"
                            " AND " RESULTS_SWEEP_PARENT_SQL " IS NULL GROUP BY sweep.id"
-                           " HAVING NOT ? OR count(point_id) = 0");
+                           " HAVING NOT ? OR count(lost_change_percent) = 0");
     results_statement_i64(&s, is_missing_only);
     while (results_statement_row(&s)) {
         struct survey survey;

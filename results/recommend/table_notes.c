@@ -57,11 +57,9 @@ static void describe_failure(const struct table_builder *b, struct results_text 
     }
 }
 
-void table_describe_conditions(const struct table_builder *b, bool holds_others,
-                               struct results_text *text)
+void table_describe_conditions(const struct table_builder *b, struct results_text *text)
 {
     const struct survey *survey = b->survey;
-    bool has_stopped = false;
     results_text_add(text, "Simulated: ");
     describe_failure(b, text);
     if (b->conditions.storage[0] != '\0' && !varies(survey, "storage")) {
@@ -70,48 +68,145 @@ void table_describe_conditions(const struct table_builder *b, bool holds_others,
     }
     results_text_add(text, ". Means with 95% CI");
     results_text_add(text, survey->has_usual_io ? "; I/O without a failure." : ".");
-    if (holds_others) {
-        results_text_format(text, " Other settings: %s.",
-                            tradeoff_is_conclusive(b->tradeoff) ? "as recommended" : "fixed");
-    }
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        has_stopped = has_stopped || survey->points[i].is_stopped;
-    }
-    results_text_add(text, has_stopped ? " ~: stopped early and estimated." : "");
     if (b->center->all[SURVEY_DELAY].n == 0) {
         results_text_add(text, " For the delay, add `measure: [delay]` to the sweep.");
     }
 }
 
+void table_describe_columns(const struct table_builder *b, enum sweep_table_kind kind,
+                            bool holds_others, struct results_text *text)
+{
+    const struct survey *survey = b->survey;
+    bool has_stopped = false;
+    if (kind == SWEEP_TABLE_CHANGES) {
+        table_begin_sentence(text);
+        results_text_format(text,
+                            "%sost work in %s, delay in %s. Change compares the lost work with "
+                            "that of the current values.",
+                            survey->fixed != survey->current ? "With the fixes; l" : "L",
+                            b->work_unit.name, b->delay_unit.name);
+    }
+    if (holds_others && !survey->is_stepwise) {
+        table_begin_sentence(text);
+        results_text_format(text, "Other settings: %s.",
+                            tradeoff_is_conclusive(b->tradeoff) ? "as recommended" : "fixed");
+    }
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        has_stopped = has_stopped || survey->points[i].is_stopped;
+    }
+    if (has_stopped) {
+        table_begin_sentence(text);
+        results_text_add(text, "Rows with fewer runs stopped early; compare them by their change.");
+    }
+}
+
+void table_losses_add(struct table_losses *losses, struct row row)
+{
+    for (uint32_t i = 0; i < row.n; i++, losses->n_points++) {
+        const struct survey_point *point = &row.survey->points[row.points[i]];
+        double lost_ns = point->all[SURVEY_LOST_WORK].mean;
+        for (int cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
+            double share = lost_ns > 0 ? point->causes[cause] / lost_ns : 0;
+            losses->least[cause] = losses->n_points > 0 ? fmin(losses->least[cause], share) : share;
+            losses->most[cause] = fmax(losses->most[cause], share);
+        }
+    }
+}
+
+// Why a setting of the event log saves no work, or NULL if the runs do not show that.
+static const char *find_log_reason(const struct table_builder *b, bool is_pause,
+                                   const struct table_losses *losses)
+{
+    const double share = RESULTS_CLEAR_SHARE;
+    if (b->conditions.is_durable_at_close && losses->least[MODEL_CAUSE_NOT_RECORDED] >= share) {
+        return "On this storage, only a stage's end is durable.";
+    }
+    // With a long pause, the same work counts as not snapshotted.
+    if (losses->most[MODEL_CAUSE_COORDINATOR_UNSUPPORTED] >= share && is_pause) {
+        return "A source or operator has no snapshots, so its stage restarts.";
+    }
+    if (losses->least[MODEL_CAUSE_RUNNING_AT_CRASH] >= 1 - share) {
+        return "Nearly all lost work was still running.";
+    }
+    if (!is_pause && losses->most[MODEL_CAUSE_NOT_RECORDED] < share) {
+        return "Little lost work was waiting in the buffer.";
+    }
+    return NULL;
+}
+
 void table_explain_flat(const struct table_builder *b, const struct survey_axis *axis,
+                        const struct table_losses *losses, bool has_range,
                         struct results_text *text)
 {
     const struct survey_conditions *c = &b->conditions;
-    bool is_for_log = is_option(axis, KEY_MIN_PAUSE) || is_option(axis, KEY_FLUSH_INTERVAL) ||
-                      is_option(axis, KEY_BUFFER_SIZE);
-    table_begin_sentence(text);
-    if ((is_for_log || is_option(axis, KEY_WORKER_WAIT)) && !c->recovers) {
-        results_text_add(text, "No effect, because job recovery is disabled.");
-    } else if ((is_for_log || is_option(axis, KEY_WORKER_WAIT)) && b->center->n_failover == 0) {
-        results_text_add(text, "It saves no work, because no JobManager failed.");
-    } else if (is_option(axis, KEY_MIN_PAUSE) && c->is_durable_at_close) {
-        results_text_format(text,
-                            "On %s, a shorter pause saves nothing: only a stage's end is durable.",
-                            c->storage);
-    } else if (is_for_log && c->is_durable_at_close) {
-        results_text_format(text, "On %s, neither a flush nor a full buffer makes events durable.",
-                            c->storage);
-    } else if (is_option(axis, KEY_MIN_PAUSE)) {
-        results_text_add(text, "No effect on lost work: few subtasks finish between snapshots.");
-    } else if (is_option(axis, KEY_FLUSH_INTERVAL)) {
-        results_text_add(text, "No effect on lost work: few subtasks finish between flushes.");
-    } else if (is_option(axis, KEY_BUFFER_SIZE)) {
-        results_text_add(text, "No effect on lost work: the flush interval empties the buffer.");
-    } else if (is_option(axis, KEY_WORKER_WAIT) && c->failure == SCENARIO_FAILURE_KILLED) {
-        results_text_add(text,
-                         "It expires only if a TaskManager is lost too (--failure node-loss).");
-    } else {
-        results_text_add(text, "No effect on failures, lost work or delay.");
+    bool is_wait = is_option(axis, KEY_WORKER_WAIT);
+    bool is_for_recovery = tradeoff_is_log_setting(axis) || is_wait;
+    const char *reason = NULL;
+    if (is_for_recovery && !c->recovers) {
+        reason = "Job recovery is disabled.";
+    } else if (is_for_recovery && b->center->n_failover == 0) {
+        reason = "No JobManager failed.";
+    } else if (tradeoff_is_log_setting(axis)) {
+        reason = find_log_reason(b, is_option(axis, KEY_MIN_PAUSE), losses);
+    } else if (is_wait && c->failure == SCENARIO_FAILURE_KILLED && c->n_faults == 1 &&
+               losses->most[MODEL_CAUSE_WORKER_LATE] <= 0) {
+        reason = "No TaskManager reported late; try --failure node-loss.";
+    }
+    if (!has_range) {
+        table_begin_sentence(text);
+        results_text_add(text, "No clear effect on failures, lost work or delay.");
+    }
+    if (reason != NULL) {
+        results_text_format(text, " %s", reason);
+    }
+}
+
+bool table_note_range(const struct table_builder *b, uint32_t axis, struct results_text *text)
+{
+    struct results_text range = {0};
+    uint32_t n = tradeoff_describe_range(b->tradeoff, axis, &range);
+    if (n > 0) {
+        table_begin_sentence(text);
+        results_text_format(text, n > 1 ? "Equally good: %s." : "No other value is as good as %s.",
+                            results_text_string(&range));
+    }
+    results_text_release(&range);
+    return n > 0;
+}
+
+void table_note_earlier_steps(const struct table_builder *b, const struct survey_point *center,
+                              struct results_text *text)
+{
+    const struct survey *survey = b->survey;
+    uint32_t n = 0;
+    for (uint32_t a = 0; survey->is_stepwise && survey->fixed != SURVEY_NONE && a < survey->n_axes;
+         a++) {
+        if (center->values[a] != survey->points[survey->fixed].values[a]) {
+            results_text_add(text, n++ == 0 ? "These rows have " : " and ");
+            results_shown(text, survey_axis_title(&survey->axes[a]));
+            results_text_char(text, ' ');
+            results_shown(text, survey->axes[a].texts[center->values[a]]);
+        }
+    }
+    results_text_add(text, n > 0 ? "." : "");
+}
+
+void table_note_late_reports(const struct survey *survey, struct results_text *text)
+{
+    const struct survey_axis *axis = &survey->axes[0];
+    uint32_t longest = SURVEY_NONE;
+    for (uint32_t i = 0; is_option(axis, KEY_WORKER_WAIT) && i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        if (point->n_runs > 0 && (longest == SURVEY_NONE || point->values[0] > longest) &&
+            point->causes[MODEL_CAUSE_WORKER_LATE] >
+                RESULTS_CLEAR_SHARE * point->all[SURVEY_LOST_WORK].mean) {
+            longest = point->values[0];
+        }
+    }
+    if (longest != SURVEY_NONE) {
+        results_text_add(text, "With ");
+        results_shown(text, axis->texts[longest]);
+        results_text_add(text, ", live TaskManagers report too late and their work is lost.");
     }
 }
 

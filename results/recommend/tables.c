@@ -15,23 +15,18 @@
 #include "util/sort.h"
 
 #define GRID_POINTS_MAX 20u
+#define GRID_LABELS_MAX 28u // columns that a whole grid has for its axes
 #define FAILING_POINTS_MAX 5u
 #define WARNINGS_MAX 160u // bytes, after which the headline names no further value
 #define COST_COLUMNS 5u
 
 // --- cells ---------------------------------------------------------------------------------------
 
-struct row { // the points that a row stands for
-    const struct survey *survey;
-    const uint32_t *points;
-    uint32_t n;
-};
-
 static struct survey_estimate estimate_of(struct row row, enum survey_metric metric)
 {
     struct survey_estimate estimate = {0};
     if (row.n == 1) {
-        return survey_point_estimate(row.survey, &row.survey->points[row.points[0]], metric);
+        return row.survey->points[row.points[0]].all[metric];
     }
     if (row.n > 1) {
         survey_average(row.survey, row.points, row.n, metric, &estimate);
@@ -60,39 +55,53 @@ static struct results_outcomes outcomes_of(struct row row)
     return sum;
 }
 
-static void add_time(const struct table_builder *b, struct row row, enum survey_metric metric,
-                     struct util_table *cells)
+static void add_change(const struct table_builder *b, struct row row, struct util_table *cells)
 {
-    struct survey_estimate e = estimate_of(row, metric);
-    bool is_rough = e.n > 0 && row.n == 1 && row.survey->points[row.points[0]].is_stopped;
-    // A rough mean gets the digits of a margin of a tenth.
-    struct util_estimate text = util_estimate(
-        b->style, metric == SURVEY_DELAY ? b->delay_unit : b->work_unit,
-        e.n > 0 ? e.mean : (double)NAN, is_rough ? e.mean / 10 : (e.high - e.low) / 2);
-    util_table_format(cells, "%s%.*s", is_rough ? "~" : "",
-                      (int)(is_rough ? strcspn(text.text, " ") : strlen(text.text)), text.text);
+    double percent;
+    double margin;
+    if (row.n != 1 || row.points[0] == row.survey->fixed ||
+        !survey_lost_change(row.survey, row.points[0], &percent, &margin)) {
+        util_table_add(cells, "-");
+    } else if (margin >= 0.5) {
+        util_table_format(cells, "%s%lld %s %.0f%%", percent >= 0.5 ? "+" : "", llround(percent),
+                          b->style->utf8 ? "\xc2\xb1" : "+/-", margin);
+    } else {
+        util_table_format(cells, "%s%lld%%", percent >= 0.5 ? "+" : "", llround(percent));
+    }
 }
 
-static void add_losses(const struct table_builder *b, struct row row, struct util_table *cells)
+static void add_losses(const struct table_builder *b, struct row row, struct sweep_table *table)
 {
+    static const enum survey_metric metrics[] = {SURVEY_LOST_WORK, SURVEY_DELAY};
     struct results_outcomes outcomes = outcomes_of(row);
-    util_table_format(cells, "%" PRIu32 "/%" PRIu32, outcomes.bad, outcomes.runs);
-    add_time(b, row, SURVEY_LOST_WORK, cells);
-    add_time(b, row, SURVEY_DELAY, cells);
+    util_table_format(&table->cells, "%" PRIu32 "/%" PRIu32, outcomes.bad, outcomes.runs);
+    for (size_t m = 0; m < sizeof(metrics) / sizeof(metrics[0]); m++) {
+        struct survey_estimate e = estimate_of(row, metrics[m]);
+        double margin = b->omits_margins[table->kind] ? (double)NAN : (e.high - e.low) / 2;
+        util_table_add(&table->cells,
+                       util_estimate(b->style,
+                                     metrics[m] == SURVEY_DELAY ? b->delay_unit : b->work_unit,
+                                     e.n > 0 ? e.mean : (double)NAN, margin)
+                           .text);
+        if (table->kind == SWEEP_TABLE_CHANGES && metrics[m] == SURVEY_LOST_WORK) {
+            add_change(b, row, &table->cells);
+        }
+    }
 }
 
-static void add_costs(const struct table_builder *b, struct row row, struct util_table *cells)
+static void add_costs(const struct table_builder *b, struct row row, struct sweep_table *table)
 {
     static const struct {
         enum survey_metric metric;
         enum results_cost cost;
     } columns[] = {{SURVEY_BYTES, RESULTS_COST_BYTES}, {SURVEY_REQUESTS, RESULTS_COST_REQUESTS}};
     char value[RESULTS_PAGE_WIDTH_MIN];
-    add_losses(b, row, cells);
+    add_losses(b, row, table);
     for (size_t c = 0; c < sizeof(columns) / sizeof(columns[0]); c++) {
         struct survey_estimate e = estimate_of(row, columns[c].metric);
-        util_table_add(cells, e.n > 0 ? results_cost_format(value, columns[c].cost, llround(e.mean))
-                                      : "-");
+        util_table_add(&table->cells,
+                       e.n > 0 ? results_cost_format(value, columns[c].cost, llround(e.mean))
+                               : "-");
     }
 }
 
@@ -117,20 +126,45 @@ static void describe_marks(bool is_current, bool is_recommended, struct results_
 }
 
 // Starts a table with `n_labels` columns of text. The caller adds their headings.
-static struct sweep_table *add_table(struct table_builder *b, uint32_t n_labels, uint32_t n_numbers)
+static struct sweep_table *add_table(struct table_builder *b, uint32_t n_labels,
+                                     enum sweep_table_kind kind)
 {
+    static const uint32_t numbers[SWEEP_TABLE_KINDS] = {[SWEEP_TABLE_COSTS] = COST_COLUMNS,
+                                                        [SWEEP_TABLE_CHANGES] = COST_COLUMNS + 1,
+                                                        [SWEEP_TABLE_SIDES] =
+                                                            2 * SWEEP_TABLE_SIDE_COLUMNS};
     struct sweep_table *table = &b->out->tables[b->out->n++];
-    memset(table->alignment, 'r', n_labels + n_numbers);
+    table->kind = kind;
+    memset(table->alignment, 'r', n_labels + numbers[kind]);
     memset(table->alignment, 'l', n_labels);
     util_table_init(&table->cells, table->alignment);
     return table;
 }
 
-static void add_cost_headings(const struct table_builder *b, struct util_table *cells)
+// The kind of the tables that vary the settings.
+static enum sweep_table_kind setting_kind(const struct table_builder *b)
 {
+    double percent;
+    double margin;
+    return b->survey->n_points > 1 &&
+                   survey_lost_change(b->survey, b->survey->fixed, &percent, &margin)
+               ? SWEEP_TABLE_CHANGES
+               : SWEEP_TABLE_COSTS;
+}
+
+// Next to the change, the headings have no room for units, so the caption names them.
+static void add_cost_headings(const struct table_builder *b, struct sweep_table *table)
+{
+    struct util_table *cells = &table->cells;
     util_table_add(cells, "Failed");
-    util_table_format(cells, "Lost %s", b->work_unit.name);
-    util_table_format(cells, "Delay (%s)", b->delay_unit.name);
+    if (table->kind == SWEEP_TABLE_CHANGES) {
+        util_table_add(cells, "Lost");
+        util_table_add(cells, "Change");
+        util_table_add(cells, "Delay");
+    } else {
+        util_table_format(cells, "Lost %s", b->work_unit.name);
+        util_table_format(cells, "Delay (%s)", b->delay_unit.name);
+    }
     util_table_add(cells, "Written");
     util_table_add(cells, "Requests");
 }
@@ -170,12 +204,20 @@ static bool is_grouped(const struct survey_axis *axis)
     return axis->n_groups > 0 && axis->n_groups < axis->n_values;
 }
 
+// The point around which an axis is varied.
+static const struct survey_point *center_of(const struct table_builder *b, uint32_t axis)
+{
+    return b->survey->is_stepwise && b->path.centers[axis] != SURVEY_NONE
+               ? &b->survey->points[b->path.centers[axis]]
+               : b->center;
+}
+
 // An axis with many values cannot be held at one of them, so rows average over it.
 static bool departs(const struct table_builder *b, const struct survey_point *point, uint32_t axis,
                     uint32_t other)
 {
     return other != axis && !is_grouped(&b->survey->axes[other]) &&
-           point->values[other] != b->center->values[other];
+           point->values[other] != center_of(b, axis)->values[other];
 }
 
 // Selects the points with a value that are the most similar to the center.
@@ -203,26 +245,26 @@ static struct row select_row(const struct table_builder *b, uint32_t axis, uint3
     return row;
 }
 
-static bool fails_more(const struct table_builder *b, const struct results_outcomes *outcomes)
+static bool fails_more(const struct survey_point *than, const struct results_outcomes *outcomes)
 {
     return results_outcomes_bad_share(outcomes) >
-           (1 + RESULTS_CLEAR_SHARE) * results_outcomes_bad_share(&b->center->outcomes);
+           (1 + RESULTS_CLEAR_SHARE) * results_outcomes_bad_share(&than->outcomes);
 }
 
-static bool is_like_center(const struct table_builder *b, struct row row)
+static bool is_alike(const struct survey_point *center, struct row row)
 {
-    static const enum survey_metric metrics[] = {SURVEY_LOST_WORK, SURVEY_DELAY};
-    struct results_outcomes outcomes = outcomes_of(row);
-    bool is_alike = fabs(results_outcomes_bad_share(&outcomes) -
-                         results_outcomes_bad_share(&b->center->outcomes)) <=
-                    RESULTS_CLEAR_SHARE * results_outcomes_bad_share(&b->center->outcomes);
-    for (size_t m = 0; m < sizeof(metrics) / sizeof(metrics[0]); m++) {
-        struct survey_estimate e = estimate_of(row, metrics[m]);
-        double mean = b->center->all[metrics[m]].mean;
-        is_alike =
-            is_alike && (e.n == 0 || fabs(e.mean - mean) <= RESULTS_CLEAR_SHARE * fabs(mean));
+    struct results_comparison change;
+    for (uint32_t i = 0; i < row.n; i++) {
+        survey_compare(center, &row.survey->points[row.points[i]], 0, UINT32_MAX, &change);
+        // With few runs, even a large difference is not clear.
+        const struct results_difference *lost = &change.costs[RESULTS_COST_LOST_WORK];
+        if (change.bad.added + change.bad.removed > 0 ||
+            fabs(lost->mean) > RESULTS_CLEAR_SHARE * lost->baseline_mean ||
+            change.costs[RESULTS_COST_EFFECTIVE_DELAY].clear) {
+            return false;
+        }
     }
-    return is_alike;
+    return true;
 }
 
 // --- one setting ---------------------------------------------------------------------------------
@@ -247,7 +289,8 @@ static void note_failures(const struct table_builder *b, uint32_t axis, uint32_t
             add_outcomes(&all, &survey->points[i].outcomes);
         }
     }
-    if (all.bad > 0 && fails_more(b, &shown) && text->size < WARNINGS_MAX) {
+    // The default sweep tries harmful values on purpose, and its tables mark them.
+    if (all.bad > 0 && fails_more(b->center, &shown) && text->size < WARNINGS_MAX && !survey->is_stepwise) {
         table_begin_sentence(text);
         results_text_add(text, "With ");
         results_shown(text, survey_axis_title(&survey->axes[axis]));
@@ -274,7 +317,7 @@ static void note_rule(const struct hazard *rule, const struct survey_point *poin
         return;
     }
     table_begin_sentence(notes);
-    results_text_format(notes, "%s: %s.", rule->name, rule->title);
+    results_text_format(notes, "Avoid: %s (%s).", rule->title, rule->name);
     if (rule == point->flagged && survey_exceeds_heap(point)) {
         results_text_format(
             notes, " The first such row needs %s.",
@@ -282,21 +325,18 @@ static void note_rule(const struct hazard *rule, const struct survey_point *poin
     }
 }
 
-static void describe_verdict(const struct table_builder *b, struct row row,
+static void describe_verdict(const struct survey_point *recommended, struct row row,
                              const struct hazard *rule, struct results_text *text)
 {
     struct results_outcomes outcomes = outcomes_of(row);
-    if (fails_more(b, &outcomes) || rule != NULL) {
+    if (fails_more(recommended, &outcomes) || rule != NULL) {
         results_text_format(text, "%s %s", text->size > 0 ? "," : "",
-                            fails_more(b, &outcomes) ? "fails" : "avoid");
-    }
-    if (rule != NULL) {
-        results_text_format(text, " (%s)", rule->name);
+                            fails_more(recommended, &outcomes) ? "fails" : "avoid");
     }
 }
 
 static void add_value_row(const struct table_builder *b, uint32_t a, uint32_t group, struct row row,
-                          struct sweep_table *table)
+                          const struct survey_point *recommended, struct sweep_table *table)
 {
     const struct survey *survey = b->survey;
     const struct survey_axis *axis = &survey->axes[a];
@@ -308,7 +348,7 @@ static void add_value_row(const struct table_builder *b, uint32_t a, uint32_t gr
                    tradeoff_is_conclusive(b->tradeoff) && !tradeoff_is_given(axis) &&
                        group_of(axis, b->center->values[a]) == group,
                    &rest);
-    describe_verdict(b, row, rule, &rest);
+    describe_verdict(recommended, row, rule, &rest);
     note_rule(rule, first, &table->notes);
     for (uint32_t other = 0; is_in_grid(survey, row.points[0]) && other < survey->n_axes; other++) {
         if (departs(b, first, a, other) && first->values[other] != SURVEY_NONE) {
@@ -318,7 +358,18 @@ static void add_value_row(const struct table_builder *b, uint32_t a, uint32_t gr
     }
     results_text_add(&rest, is_in_grid(survey, row.points[0]) ? "" : ", no fixes");
     add_label(&table->cells, group_text(axis, group), &rest);
-    add_costs(b, row, &table->cells);
+    add_costs(b, row, table);
+}
+
+// The row of an axis's table that has the recommended value. In a stepwise sweep, it lacks the
+// choices of the later steps.
+static const struct survey_point *find_recommended_row(const struct table_builder *b, uint32_t a)
+{
+    struct row row = {0};
+    if (b->survey->is_stepwise && b->center->values[a] != SURVEY_NONE) {
+        row = select_row(b, a, group_of(&b->survey->axes[a], b->center->values[a]));
+    }
+    return row.n == 1 ? &b->survey->points[row.points[0]] : b->center;
 }
 
 // Adds the notes on an axis to a table and, unless that is a whole grid, its rows.
@@ -326,28 +377,41 @@ static void add_axis(const struct table_builder *b, uint32_t a, bool is_grid,
                      struct sweep_table *table)
 {
     const struct survey_axis *axis = &b->survey->axes[a];
+    const struct survey_point *recommended = find_recommended_row(b, a);
     struct results_text notes = {0};
+    struct table_losses losses = {0};
     bool is_flat = true;
     for (uint32_t g = 0; g < (axis->n_groups > 0 ? axis->n_groups : axis->n_values); g++) {
         struct row row = select_row(b, a, g);
         if (row.n == 0) {
             continue;
         }
-        is_flat = is_flat && (!is_in_grid(b->survey, row.points[0]) || is_like_center(b, row));
+        if (is_in_grid(b->survey, row.points[0])) {
+            is_flat = is_flat && is_alike(center_of(b, a), row);
+            table_losses_add(&losses, row);
+        }
         note_failures(b, a, g, row);
         if (!is_grid) {
-            add_value_row(b, a, g, row, table);
+            add_value_row(b, a, g, row, recommended, table);
         }
     }
+    table_note_earlier_steps(b, center_of(b, a), &notes);
+    bool has_range = table_note_range(b, a, &notes);
     // A value that a rule rejects has an effect, even if these runs do not show it.
-    if (is_flat && (is_grid || table->notes.size == 0)) {
-        table_explain_flat(b, axis, &notes);
+    if (is_flat && b->tradeoff->verdict != TRADEOFF_INCOMPLETE &&
+        (is_grid || table->notes.size == 0 || tradeoff_is_log_setting(axis))) {
+        table_explain_flat(b, axis, &losses, has_range, &notes);
     }
     table_note_other_side(b, axis, &notes);
-    if (notes.size > 0) {
+    if (notes.size > 0 && is_grid) {
         table_begin_sentence(&table->notes);
-        results_text_format(&table->notes, "%s%s%s", is_grid ? survey_axis_title(axis) : "",
-                            is_grid ? ": " : "", results_text_string(&notes));
+        results_text_format(&table->notes, "%s: %s", survey_axis_title(axis),
+                            results_text_string(&notes));
+    } else if (notes.size > 0) {
+        results_text_format(&notes, "%s%s", table->notes.size > 0 ? " " : "",
+                            results_text_string(&table->notes));
+        results_text_clear(&table->notes);
+        results_text_add(&table->notes, results_text_string(&notes));
     }
     results_text_release(&notes);
 }
@@ -378,12 +442,12 @@ static struct sweep_table *add_points(struct table_builder *b, uint32_t n, const
                                       uint32_t n_axes)
 {
     const struct survey *survey = b->survey;
-    struct sweep_table *table = add_table(b, n_axes > 0 ? n_axes : 1, COST_COLUMNS);
+    struct sweep_table *table = add_table(b, n_axes > 0 ? n_axes : 1, setting_kind(b));
     for (uint32_t c = 0; c < (n_axes > 0 ? n_axes : 1); c++) {
         add_label(&table->cells, n_axes > 0 ? survey_axis_title(&survey->axes[axes[c]]) : "Setting",
                   NULL);
     }
-    add_cost_headings(b, &table->cells);
+    add_cost_headings(b, table);
     for (uint32_t i = 0; i < n; i++) {
         const struct row row = {survey, &b->selected[i], 1};
         const struct survey_point *point = &survey->points[b->selected[i]];
@@ -392,7 +456,7 @@ static struct sweep_table *add_points(struct table_builder *b, uint32_t n, const
         char value[RESULTS_UNITS_SIZE];
         describe_marks(b->selected[i] == survey->current,
                        point == b->center && tradeoff_is_conclusive(b->tradeoff) && n > 1, &rest);
-        describe_verdict(b, row, point->flagged, &rest);
+        describe_verdict(b->center, row, point->flagged, &rest);
         note_rule(point->flagged, point, &table->notes);
         for (uint32_t c = 0; c < n_axes; c++) {
             uint32_t index = point->values[axes[c]];
@@ -402,7 +466,7 @@ static struct sweep_table *add_points(struct table_builder *b, uint32_t n, const
             }
         }
         add_label(&table->cells, last, &rest);
-        add_costs(b, row, &table->cells);
+        add_costs(b, row, table);
     }
     return table;
 }
@@ -438,13 +502,23 @@ static void add_comparison(struct table_builder *b)
     if (survey->current == SURVEY_NONE || is_in_grid(survey, survey->current)) {
         return;
     }
-    struct sweep_table *table = add_table(b, 1, COST_COLUMNS);
+    struct sweep_table *table = add_table(b, 1, SWEEP_TABLE_COSTS);
     util_table_add(&table->cells, "Configuration");
-    add_cost_headings(b, &table->cells);
+    add_cost_headings(b, table);
     for (uint32_t i = 0; i < (tradeoff_is_conclusive(b->tradeoff) ? 2 : 1); i++) {
         util_table_add(&table->cells, i == 0 ? "current" : "recommended, with fixes");
-        add_costs(b, (struct row){survey, &points[i], 1}, &table->cells);
+        add_costs(b, (struct row){survey, &points[i], 1}, table);
     }
+}
+
+// The columns that the titles of these axes need.
+static uint32_t label_width(const struct survey *survey, const uint32_t *axes, uint32_t n_axes)
+{
+    uint32_t width = 0;
+    for (uint32_t c = 0; c < n_axes; c++) {
+        width += results_columns_of(survey_axis_title(&survey->axes[axes[c]])) + (c > 0 ? 2 : 0);
+    }
+    return width;
 }
 
 static void add_grid(struct table_builder *b)
@@ -461,22 +535,26 @@ static void add_grid(struct table_builder *b)
         b->selected[n] = i;
         n += is_in_grid(survey, i) ? 1 : 0;
     }
-    bool is_whole = n_axes == 0 || (n_axes > 1 && n <= GRID_POINTS_MAX);
+    bool is_whole = n_axes == 0 || (n_axes > 1 && n <= GRID_POINTS_MAX && !survey->is_stepwise &&
+                                    label_width(survey, axes, n_axes) <= GRID_LABELS_MAX);
     add_comparison(b);
+    uint32_t first = b->out->n;
     util_sort(b->selected, n, sizeof(*b->selected), has_lower_values, survey);
     struct sweep_table *table = is_whole ? add_points(b, n, axes, n_axes) : NULL;
     for (uint32_t c = 0; c < n_axes; c++) {
         if (!is_whole) {
-            table = add_table(b, 1, COST_COLUMNS);
+            table = add_table(b, 1, setting_kind(b));
             add_label(&table->cells, survey_axis_title(&survey->axes[axes[c]]), NULL);
-            add_cost_headings(b, &table->cells);
+            add_cost_headings(b, table);
         }
         add_axis(b, axes[c], is_whole, table);
     }
     if (!is_whole) {
         add_failing_points(b, axes, n_axes);
     }
-    table_describe_conditions(b, !is_whole && n_axes > 1, &b->out->tables[0].caption);
+    table_describe_conditions(b, &b->out->tables[0].caption);
+    table_describe_columns(b, b->out->tables[first].kind, !is_whole && n_axes > 1,
+                           &b->out->tables[first].caption);
 }
 
 // --- sensitivity sweeps --------------------------------------------------------------------------
@@ -519,8 +597,7 @@ static struct row select_side(const struct table_builder *b, const struct survey
 static bool add_sensitivity(struct table_builder *b, const struct survey *survey)
 {
     bool has_sides = survey->n_axes == 2 && survey->axes[1].n_values == 2;
-    struct sweep_table *table =
-        add_table(b, 1, has_sides ? 2 * SWEEP_TABLE_SIDE_COLUMNS : COST_COLUMNS);
+    struct sweep_table *table = add_table(b, 1, has_sides ? SWEEP_TABLE_SIDES : SWEEP_TABLE_COSTS);
     bool ok = true;
     add_label(&table->cells, survey_axis_title(&survey->axes[0]), NULL);
     for (uint32_t c = 0; has_sides && c < 2 * SWEEP_TABLE_SIDE_COLUMNS; c++) {
@@ -528,7 +605,7 @@ static bool add_sensitivity(struct table_builder *b, const struct survey *survey
         util_table_add(&table->cells, headings[c % SWEEP_TABLE_SIDE_COLUMNS]);
     }
     if (!has_sides) {
-        add_cost_headings(b, &table->cells);
+        add_cost_headings(b, table);
     }
     for (uint32_t v = 0; v < survey->axes[0].n_values; v++) {
         struct row row = select_side(b, survey, v, SURVEY_NONE);
@@ -541,15 +618,17 @@ static bool add_sensitivity(struct table_builder *b, const struct survey *survey
                        strcmp(stored, survey->fixed_value) == 0, &marks);
         add_label(&table->cells, survey->axes[0].texts[v], &marks);
         if (!has_sides) {
-            add_costs(b, row, &table->cells);
+            add_costs(b, row, table);
         }
         for (uint32_t side = 0; has_sides && side < 2; side++) {
             row = select_side(b, survey, v, side);
             ok = ok && (row.n == 0 || name_side(survey, &survey->points[row.points[0]],
                                                 table->sides[side], sizeof(table->sides[side])));
-            add_losses(b, row, &table->cells);
+            add_losses(b, row, table);
         }
     }
+    table_note_late_reports(survey, &table->notes);
+    results_text_add(&table->notes, table->notes.size > 0 && survey->about[0] != '\0' ? " " : "");
     results_shown(&table->notes, survey->about);
     return ok;
 }
@@ -586,6 +665,18 @@ static double largest_mean(const struct survey *survey, enum survey_metric metri
     return largest;
 }
 
+static bool build(struct table_builder *b, size_t points)
+{
+    const struct survey *survey = b->survey;
+    *b->out = (struct sweep_tables){
+        .tables = util_calloc((size_t)survey->n_axes + survey->n_sensitivities + 3,
+                              sizeof(*b->out->tables))};
+    memset(b->is_accounted, 0, points * sizeof(*b->is_accounted));
+    add_grid(b);
+    // They answer no objective of the user.
+    return b->tradeoff->verdict == TRADEOFF_CHOSEN || add_sensitivities(b);
+}
+
 bool sweep_tables_init(struct sweep_tables *tables, const struct tradeoff *tradeoff,
                        const struct results_style *style)
 {
@@ -594,9 +685,7 @@ bool sweep_tables_init(struct sweep_tables *tables, const struct tradeoff *trade
     for (uint32_t i = 0; i < survey->n_sensitivities; i++) {
         points += survey->sensitivities[i].n_points;
     }
-    *tables = (struct sweep_tables){
-        .tables = util_calloc((size_t)survey->n_axes + survey->n_sensitivities + 3,
-                              sizeof(*tables->tables))};
+    *tables = (struct sweep_tables){0};
     struct table_builder b = {.tradeoff = tradeoff,
                               .survey = survey,
                               .center = &survey->points[tradeoff->balanced],
@@ -604,14 +693,17 @@ bool sweep_tables_init(struct sweep_tables *tables, const struct tradeoff *trade
                               .delay_unit = util_time_unit(largest_mean(survey, SURVEY_DELAY)),
                               .work_unit =
                                   util_slot_time_unit(largest_mean(survey, SURVEY_LOST_WORK)),
+                              // The change is more precise than the means that it compares.
+                              .omits_margins = {[SWEEP_TABLE_CHANGES] = true},
                               .out = tables,
                               .selected = util_calloc(points, sizeof(*b.selected)),
                               .is_accounted = util_calloc(points, sizeof(*b.is_accounted))};
-    bool ok = survey_read_conditions(survey, b.center, &b.conditions) == SQLITE_OK;
-    if (ok) {
-        add_grid(&b);
-        // They answer no objective of the user.
-        ok = tradeoff->verdict == TRADEOFF_CHOSEN || add_sensitivities(&b);
+    bool ok = survey_read_conditions(survey, b.center, &b.conditions) == SQLITE_OK &&
+              (!survey->is_stepwise || tradeoff_follow_path(survey, &b.path) == SQLITE_OK) &&
+              build(&b, points);
+    if (ok && style->width > 0 && sweep_tables_find_wide(tables, style, b.omits_margins)) {
+        sweep_tables_release(tables);
+        ok = build(&b, points);
     }
     free(b.selected);
     free(b.is_accounted);

@@ -3,7 +3,8 @@
 // The results of a sweep as tables with one row per value, for the terminal and for reports.
 //
 // A small grid is one table. In a large one, each setting varies while the others stay at the
-// recommended point, and a last table has the failing points that no row accounts for.
+// recommended point, and a last table has the failing points that no row accounts for. A stepwise
+// sweep has a table for each step.
 #ifndef RECOUP_RESULTS_RECOMMEND_TABLES_H
 #define RECOUP_RESULTS_RECOMMEND_TABLES_H
 
@@ -12,7 +13,15 @@
 
 #define SWEEP_TABLE_SIDE_COLUMNS 3u
 
-struct sweep_table {             // must not be moved
+enum sweep_table_kind {
+    SWEEP_TABLE_COSTS,
+    SWEEP_TABLE_CHANGES, // with the change in lost work
+    SWEEP_TABLE_SIDES,   // two failure types side by side
+    SWEEP_TABLE_KINDS
+};
+
+struct sweep_table { // must not be moved
+    enum sweep_table_kind kind;
     struct results_text caption; // sentences before it; may be empty
     // The failure types of two groups of SWEEP_TABLE_SIDE_COLUMNS after the first column; or "".
     char sides[2][48];
@@ -27,13 +36,13 @@ struct sweep_tables {
     uint32_t n;
 };
 
-// Makes the tables around the balanced point. Returns false when out of memory. To be released in
-// both cases.
+// Makes the tables around the balanced point. Tables that exceed the style's width, if it has one,
+// omit the margins of their means. Returns false when out of memory. To be released in both cases.
 bool sweep_tables_init(struct sweep_tables *tables, const struct tradeoff *tradeoff,
                        const struct results_style *style);
 // Frees the tables. Accepts zeroed ones.
 void sweep_tables_release(struct sweep_tables *tables);
-// Appends an empty line and the tables. Their cells are used up.
+// Appends an empty line and the tables.
 void sweep_tables_print(struct sweep_tables *tables, struct results_page *page);
 
 #endif

@@ -634,10 +634,12 @@ static void tell_failures(struct teller *t, const struct tradeoff *tradeoff)
 {
     struct results_text text = {0};
 
+    tradeoff_describe_gaps(tradeoff->survey, &text);
     tradeoff_describe_failures(tradeoff, &text);
     if (text.size > 0) {
         results_page_paragraph(&t->page, "", 0, RESULTS_BOLD, &text);
     }
+    tradeoff_print_resume(tradeoff->survey, &t->page);
 }
 
 void recommend_text(const struct recommendation *r, const struct results_style *style,

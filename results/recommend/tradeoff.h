@@ -4,11 +4,14 @@
 // lost work, and the balanced one. `sweep`, `recommend`, `report` and `advise` all take it from
 // here.
 //
-// The balanced setting writes the fewest bytes among those that have no more bad outcomes than the
-// least-lost-work setting and lose at most 15% more work. Bytes within 10% count as equal, and less
-// lost work then wins. The current values stay if they qualify, and so does every option whose
-// change has no clear effect. Values that lint flags are never selected, nor are settings that
-// need more heap than the JobManager has.
+// Settings are equally good if they add no bad outcome and lose at most 10% more work than the best
+// one, plus one standard error of that difference. The current values stay if they are among them.
+// Otherwise the balanced setting is the equally good one with the fewest changes, and then with the
+// least I/O. Values that lint flags are never selected, nor are settings that need more heap than
+// the JobManager has.
+//
+// A grid is judged as a whole. A stepwise sweep applies the rule to one axis after the other, from
+// the last to the first. With `tune`, new seeds must then confirm that the choice is better.
 #ifndef RECOUP_RESULTS_RECOMMEND_TRADEOFF_H
 #define RECOUP_RESULTS_RECOMMEND_TRADEOFF_H
 
@@ -16,13 +19,12 @@
 #include "results/survey/review.h"
 #include "util/page.h"
 
-#define TRADEOFF_LOST_WORK_MARGIN 0.15
-#define TRADEOFF_BYTES_MARGIN 0.10
+#define TRADEOFF_LOST_WORK_MARGIN 0.10
 
 enum tradeoff_verdict {
     TRADEOFF_KEEP,        // the balanced setting is the survey's `fixed` point
     TRADEOFF_UNCLEAR,     // the fixed point stays only because no other is clearly better
-    TRADEOFF_CONFIRMED,   // it is clearly better with seeds that did not select it
+    TRADEOFF_CONFIRMED,   // it is better with seeds that did not select it
     TRADEOFF_UNCONFIRMED, // the sweep has no such seeds, or no current point
     TRADEOFF_REFUTED,     // the selected point was not confirmed, so `balanced` is the fixed point
     TRADEOFF_CHOSEN,      // `balanced` is the answer to an objective of the user
@@ -37,10 +39,10 @@ struct tradeoff {
     uint32_t least, balanced;    // indices of points
     enum tradeoff_verdict verdict;
     bool is_rejected; // it is TRADEOFF_REFUTED because of the survey's `rejected` point
-    // From the fixed point to the selected one, with the new seeds if there are any. `pairs` is 0
-    // if nothing was compared.
+    // From the fixed point to the selected one. `pairs` is 0 if nothing was compared.
     struct results_comparison change;
-    struct results_comparison overall; // the same from the current point, with all seeds
+    uint32_t n_new_seeds;              // that tested the choice
+    struct results_comparison overall; // the same from the current point
     // By axis: no value clearly changes bad outcomes, lost work, delay or bytes.
     bool has_no_effect[SURVEY_AXES_MAX];
 };
@@ -55,9 +57,28 @@ bool tradeoff_changes_axis(const struct tradeoff *tradeoff, uint32_t axis);
 // Settings are compared at one of its values.
 bool tradeoff_is_given(const struct survey_axis *axis);
 
-// For a tuning sweep: clears continues[i] for each point that cannot become the least-lost-work or
-// the balanced setting, judging by the first `runs` replications. Returns a SQLite code.
-int tradeoff_screen(const struct survey *survey, uint32_t runs, bool *continues);
+// Whether runs are missing without which nothing may be recommended.
+bool tradeoff_is_incomplete(const struct survey *survey);
+
+struct tradeoff_path { // of a stepwise sweep; SURVEY_NONE while the current values have no runs
+    uint32_t centers[SURVEY_AXES_MAX]; // by axis: the point around which it is varied
+    uint32_t end;                      // the choice of the last step
+};
+
+// Repeats the choices of a stepwise sweep, with the points that it has. Returns a SQLite code.
+int tradeoff_follow_path(const struct survey *survey, struct tradeoff_path *path);
+// Whether the choice of a stepwise sweep changes within the confidence intervals of its runs.
+// Returns a SQLite code.
+int tradeoff_is_close(const struct survey *survey, bool *is_close);
+
+// --- the equally good values (range.c) -----------------------------------------------------------
+
+// Whether an axis is the snapshot pause, the flush interval or the buffer size.
+bool tradeoff_is_log_setting(const struct survey_axis *axis);
+// Appends the equally good values of such an axis, as in "0 s to 1 min", and returns their number.
+// It is 0 for any other axis, and without a recommendation.
+uint32_t tradeoff_describe_range(const struct tradeoff *tradeoff, uint32_t axis,
+                                 struct results_text *text);
 
 // --- the options to paste (tradeoff_changes.c) ---------------------------------------------------
 
@@ -106,6 +127,10 @@ uint32_t tradeoff_columns(const struct tradeoff *tradeoff,
 void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends a sentence on the gain of the fixes, if it is clear, and then the result.
 void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_text *text);
+// Appends a sentence if the sweep lacks runs.
+void tradeoff_describe_gaps(const struct survey *survey, struct results_text *text);
+// Appends the command that resumes an interrupted sweep, if it is known, on a line of its own.
+void tradeoff_print_resume(const struct survey *survey, struct results_page *page);
 // Appends the cost of the tuned options, with a short first sentence.
 void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text *text);
 // Appends sentences on what the tables do not show: flagged values, and axes that are no options.

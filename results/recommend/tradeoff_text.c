@@ -94,11 +94,21 @@ static void describe_change(const struct results_difference *d, const char *less
         return;
     }
     double percent = (d->mean < 0 ? -100 : 100) / d->baseline_mean;
+    double low = fmin(d->interval.low * percent, d->interval.high * percent);
     double high = fmax(d->interval.low * percent, d->interval.high * percent);
-    results_text_format(text, "%.0f%% %s %s (95%% CI %.0f%% to %.0f%%)", d->mean * percent,
-                        d->mean < 0 ? less : "more", what,
-                        fmin(d->interval.low * percent, d->interval.high * percent),
-                        d->mean < 0 ? fmin(high, 100) : high);
+    results_text_format(text, "%.0f%% %s %s", d->mean * percent, d->mean < 0 ? less : "more", what);
+    if (high - low >= 1) {
+        results_text_format(text, " (95%% CI %lld%% to %.0f%%)", llround(low),
+                            d->mean < 0 ? fmin(high, 100) : high);
+    }
+}
+
+// A gain that selected a setting is worth naming, even if it is below the usual threshold.
+static struct results_difference lost_work_gain(const struct tradeoff *t)
+{
+    struct results_difference lost = t->change.costs[RESULTS_COST_LOST_WORK];
+    lost.clear = lost.clear || (t->survey->selection > 1 && -lost.mean >= lost.baseline_mean / 100);
+    return lost;
 }
 
 static void describe_gain(const struct tradeoff *t, struct results_text *text)
@@ -110,7 +120,8 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
     }
     results_text_format(text, "Compared with the %s, the recommended setting loses ",
                         fixes_matter(t->survey) ? "fixes alone" : "current values");
-    describe_change(&change->costs[RESULTS_COST_LOST_WORK], "less", "work", text);
+    struct results_difference lost = lost_work_gain(t);
+    describe_change(&lost, "less", "work", text);
     results_text_add(text, " and writes ");
     describe_change(&change->costs[RESULTS_COST_BYTES], "fewer", "bytes", text);
     results_text_char(text, '.');
@@ -158,7 +169,7 @@ static void describe_refutation(const struct tradeoff *t, struct results_text *t
         results_text_format(text, "more runs then fail or hang %s",
                             scenario_failure_occasion(t->survey->rejected_after).text);
     } else {
-        results_text_format(text, "%" PRIu32 " new seeds did not confirm it", t->change.pairs);
+        results_text_format(text, "%" PRIu32 " new seeds did not confirm it", t->n_new_seeds);
     }
     results_text_add(text, ". No tuning is recommended.");
 }
@@ -181,7 +192,7 @@ static void describe_result(const struct tradeoff *tradeoff, struct results_text
     case TRADEOFF_CONFIRMED:
         describe_gain(tradeoff, text);
         results_text_format(text, " This was confirmed with %" PRIu32 " new seeds.",
-                            tradeoff->change.pairs);
+                            tradeoff->n_new_seeds);
         break;
     case TRADEOFF_UNCONFIRMED:
         describe_gain(tradeoff, text);
@@ -194,8 +205,10 @@ static void describe_result(const struct tradeoff *tradeoff, struct results_text
         results_text_add(text, "This value is best for your objective.");
         break;
     case TRADEOFF_INCOMPLETE:
-        results_text_add(text, "The sweep is incomplete, so nothing is recommended. Run it again "
-                               "to resume it, or merge its shards.");
+        results_text_add(text, "The sweep is incomplete, so nothing is recommended.");
+        results_text_add(text, tradeoff->survey->resume_command[0] == '\0'
+                                   ? " Run it again to resume it, or merge its shards."
+                                   : "");
         break;
     case TRADEOFF_NO_FAILOVER:
         results_text_add(text, "No JobManager failed, so these runs say nothing about recovery.");
@@ -204,6 +217,23 @@ static void describe_result(const struct tradeoff *tradeoff, struct results_text
         results_text_add(text, "Every setting has a value that `recoup lint` rejects, so nothing "
                                "is recommended.");
         break;
+    }
+}
+
+void tradeoff_describe_gaps(const struct survey *survey, struct results_text *text)
+{
+    if (survey->lacks_runs || survey->is_interrupted) {
+        begin_sentence(text);
+        results_text_add(text, "The sweep is incomplete, so this rests on only some of its runs.");
+    }
+}
+
+void tradeoff_print_resume(const struct survey *survey, struct results_page *page)
+{
+    if (survey->is_interrupted && survey->resume_command[0] != '\0') {
+        results_text_add(page->text, "To resume it, run: ");
+        results_shown(page->text, survey->resume_command);
+        results_page_line(page);
     }
 }
 
@@ -217,10 +247,21 @@ static void describe_briefly(const struct results_difference *d, const char *les
     }
 }
 
+// The first sentence is the one that screens show.
 void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text *text)
 {
-    describe_briefly(&tradeoff->change.costs[RESULTS_COST_LOST_WORK], "less", "lost work", text);
+    const struct survey *survey = tradeoff->survey;
+    struct results_difference lost = lost_work_gain(tradeoff);
+    describe_briefly(&lost, "less", "lost work", text);
     describe_briefly(&tradeoff->change.costs[RESULTS_COST_BYTES], "fewer", "bytes", text);
+    for (uint32_t a = 0; text->size > 0 && a < survey->n_axes; a++) {
+        struct results_text range = {0};
+        if (tradeoff_changes_axis(tradeoff, a) &&
+            tradeoff_describe_range(tradeoff, a, &range) > 1) {
+            results_text_format(text, "; %s are equally good", results_text_string(&range));
+        }
+        results_text_release(&range);
+    }
     results_text_add(text, text->size > 0 ? "." : "");
     describe_result(tradeoff, text);
     describe_heap(tradeoff, text);
@@ -248,6 +289,9 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
     // Next to the gain of the fixes, the cost of the tuned options says enough about them.
     if (!has_gain || tradeoff->verdict != TRADEOFF_CONFIRMED) {
         describe_result(tradeoff, text);
+    }
+    if (tradeoff->verdict != TRADEOFF_INCOMPLETE) {
+        tradeoff_describe_gaps(tradeoff->survey, text);
     }
     if (tradeoff->survey->tuning > 0 && tradeoff->survey->tuning < RESULTS_CHOICE_RUNS) {
         results_text_format(text, " These are too few runs to choose reliably; use %u or more.",
@@ -342,6 +386,7 @@ void tradeoff_print(const struct tradeoff *tradeoff, const struct tradeoff_chang
     results_text_format(&text, "%s%s", tables.warnings.size > 0 ? " " : "",
                         results_text_string(&tables.warnings));
     results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
+    tradeoff_print_resume(survey, page);
     sweep_tables_print(&tables, page);
     sweep_tables_release(&tables);
     tradeoff_describe_notes(tradeoff, &text);

@@ -44,7 +44,9 @@ int overview_init(struct overview *overview, const struct survey *survey, const 
                              strcmp(survey->axes[a].path, SCENARIO_SWEEP_FIXES_AXIS) != 0;
     }
     figure_choose_lines(focus);
-    if (!sweep_tables_init(&overview->tables, tradeoff, &(struct results_style){.utf8 = true})) {
+    // The terminal's width decides how many digits a table has, and both must show the same.
+    const struct results_style style = {.utf8 = true, .width = 80};
+    if (!sweep_tables_init(&overview->tables, tradeoff, &style)) {
         return SQLITE_NOMEM;
     }
     return tradeoff_changes_init(&overview->changes, tradeoff, NULL, today);

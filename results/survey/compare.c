@@ -65,43 +65,20 @@ uint32_t survey_distance(const struct survey *survey, const struct survey_point 
     return n;
 }
 
-// The most similar point that has the fixes and was not stopped, or NULL.
-static const struct survey_point *find_reference(const struct survey *survey,
-                                                 const struct survey_point *point)
+bool survey_lost_change(const struct survey *survey, uint32_t point, double *percent,
+                        double *margin_percent)
 {
-    const struct survey_point *nearest = NULL;
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        const struct survey_point *other = &survey->points[i];
-        if (other->n_runs > 0 && !other->is_stopped &&
-            (i != survey->current || i == survey->fixed) &&
-            (nearest == NULL ||
-             survey_distance(survey, point, other) < survey_distance(survey, point, nearest))) {
-            nearest = other;
-        }
+    struct results_comparison comparison;
+    const struct results_difference *lost = &comparison.costs[RESULTS_COST_LOST_WORK];
+    if (survey->fixed == SURVEY_NONE || survey->is_sensitivity) {
+        return false;
     }
-    return nearest;
-}
-
-struct survey_estimate survey_point_estimate(const struct survey *survey,
-                                             const struct survey_point *point,
-                                             enum survey_metric metric)
-{
-    if (!point->is_stopped) {
-        return point->all[metric];
+    survey_compare(&survey->points[survey->fixed], &survey->points[point], 0, UINT32_MAX,
+                   &comparison);
+    if (lost->n == 0 || !(lost->baseline_mean > 0)) {
+        return false;
     }
-    const struct survey_point *reference = find_reference(survey, point);
-    struct survey_estimate difference = {0};
-    if (reference != NULL) {
-        survey_difference_runs(point, reference, metric, 0, &difference);
-    }
-    struct survey_estimate estimate = {.n = difference.n, .low = (double)NAN, .high = (double)NAN};
-    if (difference.n > 0) {
-        // A ratio keeps the estimate positive. It needs a baseline above the rounding error.
-        double paired_mean = point->all[metric].mean - difference.mean;
-        double full_mean = reference->all[metric].mean;
-        estimate.mean =
-            full_mean + difference.mean *
-                            (paired_mean >= 1 && difference.mean < 0 ? full_mean / paired_mean : 1);
-    }
-    return estimate;
+    *percent = 100 * lost->mean / lost->baseline_mean;
+    *margin_percent = 50 * (lost->interval.high - lost->interval.low) / lost->baseline_mean;
+    return true;
 }

@@ -385,7 +385,7 @@ static int find_special_points(struct survey *survey)
             has_finalists = has_finalists || survey->points[index].n_runs > survey->tuning;
         }
     }
-    for (uint32_t i = 0; has_finalists && i < survey->n_points; i++) {
+    for (uint32_t i = 0; survey->selection == 1 && has_finalists && i < survey->n_points; i++) {
         uint32_t runs = survey->points[i].n_runs;
 
         survey->points[i].is_stopped =
@@ -394,14 +394,23 @@ static int find_special_points(struct survey *survey)
     return results_statement_release(&s);
 }
 
-static int find_missing_shards(struct survey *survey)
+// Shards plan only their own runs, so the plan is compared with the definition.
+static int find_missing_runs(struct survey *survey)
 {
     struct results_statement s;
 
-    survey_statement(survey, &s,
-                     "SELECT 1 FROM point WHERE %s AND NOT EXISTS"
-                     " (SELECT 1 FROM plan WHERE point_id = point.id) LIMIT 1");
-    survey->lacks_shard = results_statement_row(&s);
+    results_statement_init(
+        &s, survey->database.connection,
+        "WITH part AS MATERIALIZED (SELECT id, " RESULTS_SWEEP_DEFINITION_SQL
+        " ->> '$.points' AS points, " RESULTS_SWEEP_DEFINITION_SQL
+        " ->> '$.replications.at_least' AS runs FROM sweep"
+        "  WHERE sweep_key = ?1 OR " RESULTS_SWEEP_PARENT_SQL " = ?2)"
+        " SELECT 1 FROM part WHERE points > (SELECT count(*) FROM point WHERE sweep_id = part.id)"
+        " OR EXISTS (SELECT 1 FROM point WHERE sweep_id = part.id AND runs > (SELECT count(*)"
+        "  FROM plan WHERE point_id = point.id AND state NOT IN ('planned', 'running')))");
+    results_statement_text(&s, survey->key);
+    results_statement_text(&s, survey->name);
+    survey->lacks_runs = results_statement_row(&s);
     return results_statement_release(&s);
 }
 
@@ -449,7 +458,7 @@ static int survey_load_points(struct survey *survey)
     }
     code = code == SQLITE_OK ? load_heaps(survey) : code;
     code = code == SQLITE_OK ? find_special_points(survey) : code;
-    code = code == SQLITE_OK && survey->tuning > 0 ? find_missing_shards(survey) : code;
+    code = code == SQLITE_OK && survey->is_sweep ? find_missing_runs(survey) : code;
     return code == SQLITE_OK ? load_violations(survey) : code;
 }
 

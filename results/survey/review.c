@@ -13,33 +13,56 @@
 
 #define EAGER_POINTS_MAX 256u
 
+// Of recorded durations and sizes, the database has only a digest. Replaces each by a constant.
+static void replace_digests(const char *canonical, struct results_text *text)
+{
+    while (*canonical != '\0') {
+        size_t size = strcspn(canonical, "\n");
+        const char *equals = strstr(canonical, " = ");
+        const char *digest = equals != NULL ? strstr(equals, ", digest: ") : NULL;
+
+        if (digest != NULL && digest < canonical + size) {
+            bool is_size = equals - canonical >= 7 && strncmp(equals - 7, ".output", 7) == 0;
+
+            results_text_format(text, "%.*s = %s\n", (int)(equals - canonical), canonical,
+                                is_size ? "1 mb" : "1 s");
+        } else {
+            results_text_format(text, "%.*s\n", (int)size, canonical);
+        }
+        canonical += size + (canonical[size] == '\n' ? 1 : 0);
+    }
+}
+
 int survey_review_init(struct survey_review *review, const struct survey *survey,
                        const struct survey_point *point)
 {
     const struct scenario_overrides none = {0};
     struct results_text canonical = {0};
+    struct results_text replaced = {0};
     struct results_text yaml = {0};
     int status = SCENARIO_INVALID;
     int code = survey_read_scenario(survey, point, &canonical);
-    const char *text = results_text_string(&canonical);
+    bool has_digests = strstr(results_text_string(&canonical), ", digest: ") != NULL;
 
     memset(review, 0, sizeof(*review));
-    if (code == SQLITE_OK && strstr(text, "{trace: ") == NULL &&
-        results_rerun_scenario(text, &yaml)) {
+    replace_digests(results_text_string(&canonical), &replaced);
+    if (code == SQLITE_OK && results_rerun_scenario(results_text_string(&replaced), &yaml)) {
         status = scenario_parse(&review->scenario, "the scenario", yaml.data, yaml.size, &none);
     }
     if (status == SCENARIO_OK) {
-        review->restored = true;
+        review->restored = !has_digests;
         review->context = hazard_context_of_scenario(&review->scenario);
         hazard_job_observe_heap(&review->context.job,
                                 review->scenario.config.options.snapshot_min_pause_ns,
                                 point->heap_needed_bytes);
+        // The constants say nothing about the job, so its options are checked without one.
+        review->context.job = has_digests ? (struct hazard_job){0} : review->context.job;
         hazard_lint(&review->context, &review->report);
-        code = SQLITE_OK;
     } else if (status == SCENARIO_ENOMEM) {
         code = SQLITE_NOMEM;
     }
     results_text_release(&canonical);
+    results_text_release(&replaced);
     results_text_release(&yaml);
     return code;
 }

@@ -83,7 +83,9 @@ static int take_sweep(struct survey *survey, int64_t id)
                            " " RESULTS_SWEEP_IS_STRATIFIED_SQL ", " RESULTS_SWEEP_TUNING_SQL
                            ", " RESULTS_SWEEP_PARENT_SQL " IS NOT NULL,"
                            " " RESULTS_SWEEP_DEFINITION_SQL " ->> '$.origin.current_value',"
-                           " " RESULTS_SWEEP_DEFINITION_SQL " ->> '$.origin.fixed_value'"
+                           " " RESULTS_SWEEP_DEFINITION_SQL " ->> '$.origin.fixed_value',"
+                           " " RESULTS_SWEEP_IS_STEPWISE_SQL ", resume_command,"
+                           " " RESULTS_SWEEP_DEFINITION_SQL " ->> '$.replications.selection'"
                            " FROM sweep WHERE id = ?");
     results_statement_i64(&s, id);
     if (survey->where != NULL && results_statement_row(&s)) {
@@ -97,6 +99,13 @@ static int take_sweep(struct survey *survey, int64_t id)
         survey->is_sensitivity = sqlite3_column_int(s.statement, 7) != 0;
         survey->current_value = survey_column(survey, &s, 8);
         survey->fixed_value = survey_column(survey, &s, 9);
+        survey->is_stepwise = sqlite3_column_int(s.statement, 10) != 0;
+        survey->resume_command = survey_column(survey, &s, 11);
+        survey->is_interrupted = survey->resume_command[0] != '\0';
+        survey->selection =
+            survey->tuning > 0 && sqlite3_column_type(s.statement, 12) == SQLITE_NULL
+                ? 1
+                : RESULTS_SELECTION_VERSION;
     }
     return results_statement_release(&s);
 }
@@ -112,6 +121,8 @@ static int take_single_runs(struct survey *survey)
     survey->about = "All single runs of this database.";
     survey->key = "";
     survey->definition = "";
+    survey->resume_command = "";
+    survey->selection = RESULTS_SELECTION_VERSION;
     results_statement_init(&s, survey->database.connection,
                            "SELECT name FROM sweep WHERE kind = 'run' ORDER BY id LIMIT 2");
     while (results_statement_row(&s)) {
@@ -180,24 +191,31 @@ static int read_open(struct survey *survey, const struct results_database *datab
     return code == SQLITE_OK ? survey_digest(survey) : code;
 }
 
-// Reads the sensitivity sweeps that have runs.
+// Reads the sensitivity sweeps and the confirmation, as far as they have runs.
 static int read_sensitivities(struct survey *survey)
 {
     struct results_statement s;
 
     survey->sensitivities =
-        SIM_ARENA_NEW(&survey->arena, struct survey, SCENARIO_SWEEP_SENSITIVITIES_MAX);
+        SIM_ARENA_NEW(&survey->arena, struct survey, SCENARIO_SWEEP_SENSITIVITIES_MAX + 1);
     results_statement_init(&s, survey->database.connection,
-                           "SELECT id FROM sweep WHERE " RESULTS_SWEEP_PARENT_SQL " = ? AND EXISTS"
+                           "SELECT id, " RESULTS_SWEEP_IS_STEPWISE_SQL " FROM sweep"
+                           " WHERE " RESULTS_SWEEP_PARENT_SQL " = ? AND EXISTS"
                            " (SELECT 1 FROM point JOIN run ON point_id = point.id"
                            "  WHERE sweep_id = sweep.id) ORDER BY name");
     results_statement_text(&s, survey->name);
     s.code = survey->sensitivities == NULL ? SQLITE_NOMEM : s.code;
     while (results_statement_row(&s)) {
-        s.code = survey->n_sensitivities == SCENARIO_SWEEP_SENSITIVITIES_MAX
+        struct survey *next = NULL;
+
+        if (sqlite3_column_int(s.statement, 1) != 0 && survey->confirmation == NULL) {
+            next = survey->confirmation = &survey->sensitivities[SCENARIO_SWEEP_SENSITIVITIES_MAX];
+        } else if (survey->n_sensitivities < SCENARIO_SWEEP_SENSITIVITIES_MAX) {
+            next = &survey->sensitivities[survey->n_sensitivities++];
+        }
+        s.code = next == NULL
                      ? SQLITE_TOOBIG
-                     : read_open(&survey->sensitivities[survey->n_sensitivities++],
-                                 &survey->database, sqlite3_column_int64(s.statement, 0));
+                     : read_open(next, &survey->database, sqlite3_column_int64(s.statement, 0));
     }
     return results_statement_release(&s);
 }
@@ -266,13 +284,22 @@ int survey_reject(struct survey *survey, uint32_t point, enum scenario_failure_t
     return results_statement_release(&s);
 }
 
+static void release_child(struct survey *child)
+{
+    results_text_release(&child->database.message);
+    sim_arena_release(&child->arena);
+}
+
 void survey_release(struct survey *survey)
 {
     for (uint32_t i = 0; i < survey->n_sensitivities; i++) {
-        results_text_release(&survey->sensitivities[i].database.message);
-        sim_arena_release(&survey->sensitivities[i].arena);
+        release_child(&survey->sensitivities[i]);
+    }
+    if (survey->confirmation != NULL) {
+        release_child(survey->confirmation);
     }
     survey->n_sensitivities = 0;
+    survey->confirmation = NULL;
     if (survey->is_borrowed) {
         survey->database.connection = NULL;
     }

@@ -111,7 +111,7 @@ struct survey_point {
     const struct hazard *flagged; // a rule that rejects one of its settings or its heap, or NULL
     uint64_t heap_needed_bytes;   // the maximum of its runs; 0: not known
     uint64_t heap_stated_bytes;   // 0: none
-    bool is_stopped;          // by a tuning sweep, because it had clearly lost; its means are rough
+    bool is_stopped;              // by a tuning sweep of 0.4.0 or earlier; it has few runs
     bool pending;             // not checked yet; see survey_flag_points
     bool unchecked;           // its scenario could not be restored to check the settings
     uint64_t total_failovers; // in all runs
@@ -175,7 +175,13 @@ struct survey {
     // failure, and the work that it repeats would inflate them.
     bool has_usual_io;
     bool is_borrowed;    // the database's connection belongs to someone else
-    bool lacks_shard;    // a point of a tuning sweep is only in another shard's plan
+    bool is_stepwise;    // as in struct scenario_replications
+    bool is_interrupted; // the process that made it has not reached its end
+    // It has fewer points or runs than its definition, with its sensitivity sweeps and
+    // confirmation.
+    bool lacks_runs;
+    const char *resume_command; // "" if it is not known
+    uint32_t selection;         // RESULTS_SELECTION_VERSION when it was made
     uint32_t tuning;     // as in struct scenario_replications
     uint32_t current;    // the point with the scenario's own values; or SURVEY_NONE
     uint32_t fixed;      // the same with the sweep's fixes; `current` if it has none
@@ -188,6 +194,7 @@ struct survey {
     const char *current_value, *fixed_value;
     struct survey *sensitivities; // of this sweep; they share its connection
     uint32_t n_sensitivities;
+    struct survey *confirmation; // of a stepwise sweep, likewise; may be NULL
     uint32_t n_left_out; // single runs in the database that belong to no sweep
     uint32_t n_axes;
     struct survey_axis *axes;
@@ -293,11 +300,10 @@ double survey_shown_low(const struct survey_estimate *estimate);
 // The number of axes in which two points differ.
 uint32_t survey_distance(const struct survey *survey, const struct survey_point *a,
                          const struct survey_point *b);
-// The mean of a point. For a point that was stopped early, it is estimated from the paired
-// difference to the most similar complete point, and has no interval.
-struct survey_estimate survey_point_estimate(const struct survey *survey,
-                                             const struct survey_point *point,
-                                             enum survey_metric metric);
+// The change in lost work from the survey's `fixed` point, in percent of its mean, with half the
+// width of the 95% interval. Returns false if there is no such point or it loses nothing.
+bool survey_lost_change(const struct survey *survey, uint32_t point, double *percent,
+                        double *margin_percent);
 // The paired difference a - b over the seeds that both points have. n is 0 when there are none.
 void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
                        enum survey_metric metric, struct survey_estimate *difference);

@@ -298,6 +298,7 @@ struct scenario_source {
     const struct scenario_file *changes_file; // where the changes stand
     const struct scenario_change *const *changes;
     uint32_t n_changes;
+    const char *last_set; // "PATH=VALUE", applied after the changes; may be NULL
     bool seed_given;
     uint64_t seed;
 };

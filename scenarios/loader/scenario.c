@@ -184,8 +184,11 @@ static void load_source(struct scenario_loader *loader, const struct scenario_so
         change.place.file = change.place.file == source->changes_file ? file : change.place.file;
         (void)scenario_change_apply(loader, &change, value);
     }
-    struct scenario_overrides seed = {.seed_given = source->seed_given, .seed = source->seed};
-    (void)scenario_override(loader, NULL, &seed);
+    const struct scenario_overrides last = {.sets = &source->last_set,
+                                            .n_sets = source->last_set != NULL ? 1 : 0,
+                                            .seed_given = source->seed_given,
+                                            .seed = source->seed};
+    (void)scenario_override(loader, &(struct scenario_file){.folder = source->folder}, &last);
     if (loader->errors_total != 0) {
         return;
     }

@@ -3,6 +3,7 @@
 """Advice for the six failure types: what it prevents, and what it must not break."""
 import contextlib
 import pathlib
+import re
 import shlex
 import sqlite3
 import tempfile
@@ -105,6 +106,17 @@ class Restarts(Case):
                          r'^job \(21 min\): \d+ of 20 runs failed after a (TaskManager|node drain)')
         self.assertRegex(screen, r'Left \d+ ± \d min delay after a node loss')
         self.assertIn('only if the sinks tolerate retries', screen)
+
+    def test_a_costly_task_manager_loss_is_explained_by_its_runs(self):
+        lead = 'A TaskManager loss costs more than a crash: '
+        self.configure({**SAFE, BACKOFF + 'initial-backoff': '30 s'})
+        self.user.write('job.yaml', JOB.replace('join, parallelism: 24', 'join, parallelism: 96'))
+        share = re.search(lead + r'a lost partition restarts every later stage \((\d+)% of its',
+                          prose(self.screen()))
+        self.assertGreater(int(share[1]), 50)
+        # A job of one stage has no partitions to lose.
+        self.user.write('job.yaml', re.sub(r'    - {name: join.*\n.*\n', '', JOB))
+        self.assertNotIn(lead, prose(self.screen()))
 
     def test_lint_compares_restarts_with_slots(self):
         for slots, attempts in (1, None), (4, '30'), (16, '40'):
@@ -305,15 +317,13 @@ class Sweeps(Case):
             again = self.user.json('run', 'job.yaml', *FLINK, '--failure', 'killed', '--seed', seed)
             self.assertEqual(again['fingerprint'], stored)
 
-    def test_an_objective_also_weighs_points_that_stopped_early(self):
+    def test_an_objective_weighs_every_point_of_the_default_sweep(self):
         self.configure({**SAFE, PAUSE: '0 s'})
         self.user.run('sweep', 'job.yaml', *FLINK, '--runs', 24)
         fewest = min(point['all_runs']['bytes']['mean']
                      for point in self.user.json('report', 'job.db')['points'])
         answer = self.user.json('recommend', 'job.db', '--minimize', 'bytes')
         self.assertEqual(answer['best']['mean'], fewest)
-        self.assertIn('The sweep stopped this point',
-                      self.text('recommend', 'job.db', '--minimize', 'bytes'))
 
     def test_bytes_are_those_of_the_usual_run(self):
         self.configure(SAFE)

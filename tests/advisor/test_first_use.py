@@ -8,7 +8,7 @@ import sys
 import unittest
 
 from support import Case, unwrapped
-from test_tables import table
+from test_tables import assert_screen_equals_sql, table
 from user import plan_of
 
 CASES = pathlib.Path(__file__).resolve().parents[3] / 'shared' / 'cases' / 'first-use'
@@ -66,11 +66,39 @@ class FirstUse(Case):
 
     def test_the_default_sweep(self):
         screen = self.user.run('sweep', *JOB).stdout
-        self.assertLessEqual(len(screen.splitlines()), 70)
+        self.assertLessEqual(len(screen.splitlines()), 85)
         self.assertEqual(plan_of(screen), plan_of(self.user.run('advise', *JOB).stdout))
         manual = (pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'results.md').read_text()
         rows = self.user.sql('nightly.db', re.search(r'(?s)```sql\n(.*?;)', manual)[1])
-        self.assertIn(80, rows[0], 'the first row has all its runs, and says so')
+        self.assertIn(40, rows[0], 'the first row has all its runs, and says so')
+
+    def test_the_pauses_of_a_long_job_are_all_measured(self):
+        screen = self.user.run('sweep', 'daily-sales.yaml').stdout
+        assert_screen_equals_sql(self, screen, 'daily-sales.db')
+        self.assertIn('live TaskManagers report too late', screen)
+        delays = [delay for delay, in self.user.sql(
+            'daily-sales.db', 'SELECT delay_min FROM v_setting WHERE heartbeat_timeout_s AND'
+            " failure = 'taskmanager-node-loss' ORDER BY heartbeat_timeout_s")]
+        self.assertGreater(delays[-1] - delays[0], 1)
+
+    def test_the_advised_pause_hardly_depends_on_the_seed(self):
+        pauses = set()
+        for more in (), ('--seed', 4), ('--seed', 7), ('--runs', 20):
+            screen = unwrapped(self.user.run('advise', 'small-yarn.yaml', *more).stdout)
+            self.assertRegex(screen, r'0 s to \d min are equally (# )?good')
+            pauses.add(next(iter(re.findall(r'min-pause: (\d+ \w+)', screen)), '3 min'))
+        self.assertLessEqual(pauses, {'1 min', '3 min'})
+
+    def test_the_sweep_of_recorded_long_jobs(self):
+        for name in 'ledger', 'visits':
+            folder = CASES.parents[1] / 'data' / 'flink-runs' / 'long' / name
+            screen = self.user.run('sweep', folder / f'{name}.json.gz', '--config',
+                                   folder / 'untuned.yaml').stdout
+            assert_screen_equals_sql(self, screen, f'{name}.db')
+            self.assertNotIn('recommended, fails', screen)
+            # On Flink, a pause of a few seconds saved 62% of the lost work.
+            self.assertRegex(screen, r'\n\d+ s recommended .* -[3-7]\d ± ')
+            self.assertRegex(screen, r'\n10 s (avoid|fails) ')
 
     def test_a_sweep_shows_each_value_and_which_fails(self):
         self.assertRegex(unwrapped(self.user.run(*VARY, '--dry-run').stdout), '1,?440')
@@ -80,11 +108,11 @@ class FirstUse(Case):
             {title: [row[0] for row in table(screen, title)] for title in
              ('min-pause', 'flush-interval', 'heartbeat.timeout', 'recovery-timeout')},
             {'min-pause': ['10 s', '3 min current, recommended'],
-             'flush-interval': ['100 ms', '1 s current, recommended', '10 s avoid (FLUSH-LONG)'],
-             'heartbeat.timeout': ['20 s', '50 s current, recommended', '2 min fails (K8S-RACE)'],
+             'flush-interval': ['100 ms', '1 s current, recommended', '10 s avoid'],
+             'heartbeat.timeout': ['20 s', '50 s current, recommended', '2 min fails'],
              'recovery-timeout': ['30 s current, recommended', '2 min']})
         for words in ('With heartbeat.timeout=2 min, 228 of 480 runs failed',
-                      'a JobManager crash, on S3', 'On S3, a shorter pause saves nothing'):
+                      'a JobManager crash, on S3', "only a stage's end is durable"):
             self.assertIn(words, unwrapped(screen))
 
         fastest = self.user.run('recommend', 'nightly.db', '--minimize', 'delay').stdout

@@ -1,11 +1,24 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The tables of a sweep, and the view v_setting."""
+import os
+import pathlib
 import re
+import shlex
+import signal
+import sqlite3
+import subprocess
+import sys
+import time
 import unittest
 
 import formats
 from support import SAFE, Case, unwrapped
+from user import RECOUP
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'bench'))
+
+from generated_jobs import generate_job  # noqa: E402 - found through the line above
 
 JOB = """version: 1
 name: job
@@ -17,6 +30,20 @@ job:
     - {name: b, parallelism: 60, duration: {lognormal: {median: 1 min, sigma: 0.3}},
        inputs: [{from: a}]}
 """
+# Its snapshots exceed the buffer, and its last subtasks finish far apart.
+LARGE_SNAPSHOTS = """version: 1
+name: job
+profile: flink-1.20
+cluster: {workers: 2, slots: 4}
+job:
+  stages:
+    - {name: a, parallelism: 8, duration: {values: [[6, 30 min], 35 min, 70 min]},
+       source: {connector: filesystem, splits: 400, split-state: 8 kb, assignment: fixed}}
+"""
+UNITS = {'ms': 0.001, 's': 1, 'min': 60, 'h': 3600, 'slot-s': 1, 'slot-h': 3600, 'B': 1, 'b': 1,
+         'kb': 2**10, 'mb': 2**20, 'KiB': 2**10, 'MiB': 2**20, 'GiB': 2**30}
+SETTINGS = (('buffer-size', 'buffer_size_bytes'), ('flush-interval', 'flush_interval_s'),
+            ('min-pause', 'min_pause_s'))
 KUBERNETES = {**{key: value for key, value in SAFE.items() if 'zookeeper' not in key},
               'high-availability.type': 'kubernetes', 'kubernetes.cluster-id': 'job'}
 
@@ -25,6 +52,90 @@ def table(screen, heading):
     """The rows below a heading, as lists of cells."""
     lines = re.search(rf'(?m)^{re.escape(heading)}  .*\n((?:\d.*\n)+)', screen)[1].splitlines()
     return [re.split('  +', line) for line in lines]
+
+
+def quantity(text):
+    number, unit = text.split()[:2]
+    return float(number) * UNITS[unit.rstrip(',')]
+
+
+class StoredSweep:
+    """The rows of v_setting, to be compared with the cells of a screen."""
+
+    def __init__(self, case, screen, database):
+        self.case, self.screen = case, screen
+        names = [row[1] for row in case.user.sql(database, 'PRAGMA table_info(v_setting)')]
+        self.points = [dict(zip(names, row))
+                       for row in case.user.sql(database, 'SELECT * FROM v_setting')]
+        self.margins = {(metric, point): margin for metric, point, margin in case.user.sql(
+            database, "SELECT metric, point_id, (high_95 - low_95) / 2e9 FROM summary"
+            " WHERE given = 'all'")}
+        self.work_s, self.delay_s = (UNITS[unit] for unit in re.search(
+            r'ost work in (\S+), delay in (\w+)', screen).groups())
+        self.unseen = {each['point_id'] for each in self.points
+                       if not each['sweep'].endswith('/confirmation')}
+
+    def same(self, cell, value, margin=None):
+        for shown, exact in zip(cell.rstrip('%').replace(',', '').split(' ± '), (value, margin)):
+            half_digit = 0.5001 * 10 ** -len(shown.partition('.')[2])
+            self.case.assertAlmostEqual(float(shown), exact, delta=half_digit,
+                                        msg=(cell, self.screen))
+
+    def same_losses(self, cells, point):
+        self.case.assertEqual(cells[0], f'{point["failed"]}/{point["runs"]}')
+        self.same(cells[1], point['lost_slot_hours'] * 3600 / self.work_s,
+                  self.margins['lost-work', point['point_id']] / self.work_s)
+        self.same(cells[2], point['delay_min'] * 60 / self.delay_s,
+                  self.margins['effective-delay', point['point_id']] / self.delay_s)
+        self.unseen.discard(point['point_id'])
+
+    def same_costs(self, cells, point):
+        self.same_losses(cells, point)
+        number, unit = cells[3].split()
+        self.same(number, point['bytes_written'] / UNITS[unit])
+        self.same(cells[4], point['requests'])
+
+    def only(self, **values):
+        (point,) = (each for each in self.points if values.items() <= each.items())
+        return point
+
+
+def assert_screen_equals_sql(case, screen, database):
+    """Finds each row of a default sweep's tables in the database, and compares all its numbers."""
+    stored = StoredSweep(case, screen, database)
+    points = stored.points
+    main = [each for each in points if '/' not in each['sweep']]
+    name = main[0]['sweep']
+    recommended = stored.only(sweep=name, is_recommended=1)
+    for label, point in (('current', stored.only(sweep=name, is_current=1)),
+                         ('recommended, with fixes', recommended)):
+        for line in re.findall(rf'(?m)^{label}  +(.*)', screen):
+            stored.same_costs(re.split('  +', line), point)
+    # Each table keeps the values that the tables below it have chosen.
+    held = {column: quantity(next(row[0] for row in table(screen, title)
+                                  if row[3] == '-' or 'current' in row[0] and not any(
+                                      other[3] == '-' for other in table(screen, title))))
+            for title, column in SETTINGS} | ({'fixes': 'applied'} if 'fixes' in main[0] else {})
+    for title, column in SETTINGS:
+        for row in table(screen, title):
+            point = stored.only(sweep=name, **{**held, column: quantity(row[0])})
+            stored.same_costs([*row[1:3], *row[4:]], point)
+            stored.same('0' if row[3] == '-' else row[3],
+                        point['lost_change_percent'], point['lost_change_margin_percent'])
+            case.assertEqual('recommended' in row[0], point[column] == recommended[column])
+        held[column] = recommended[column]
+    for sweep in {each['sweep'] for each in points} - {name, f'{name}/confirmation'}:
+        title = sweep.split('/')[1].replace('heartbeat-', 'heartbeat.')
+        column = re.sub(r'\W', '_', title) + '_s'
+        for row in table(screen, title):
+            sides = sorted((each for each in points if each['sweep'] == sweep
+                            and each[column] == quantity(row[0])), key=lambda p: p['point_id'])
+            for cells, point in zip((row[1:4], row[4:7]), sides, strict=True):
+                stored.same_losses(cells, point)
+    case.assertEqual(stored.unseen, set(), 'these points ran, but no table shows them')
+    case.assertEqual(len({each['runs'] for each in main}), 1)
+    case.assertLessEqual(len(screen.splitlines()), 85)
+    case.assertLessEqual(max(len(line) for line in screen.splitlines() if '/' in line[:40]), 80)
 
 
 class Tables(Case):
@@ -42,8 +153,8 @@ class Tables(Case):
         for options, election in (SAFE, 'session-timeout'), (KUBERNETES, 'lease-duration'):
             screen = self.sweep(options, '--runs', 4)
             page = self.user.run('report', 'a.db', '-o', '-').stdout
-            self.assertLessEqual(len(screen.splitlines()), 70)
-            for title, failures in (('heartbeat.timeout', {'taskmanager-loss', 'pause'}),
+            self.assertLessEqual(len(screen.splitlines()), 85)
+            for title, failures in (('heartbeat.timeout', {'taskmanager-node-loss', 'pause'}),
                                     ('recovery-timeout', {'node-loss', 'crash'}),
                                     (election, {'crash', 'pause'})):
                 column = re.sub(r'\W', '_', title) + '_s'
@@ -79,34 +190,131 @@ class Tables(Case):
                          [['10', 's'], ['1', 'min'], ['3', 'min'], ['10', 'min']])
         for row, (_, failed, runs, requests, is_recommended) in zip(rows, points):
             self.assertEqual(row[1], f'{failed}/{runs}')
-            self.assertAlmostEqual(int(row[5]), requests, delta=1)
+            self.assertAlmostEqual(int(row[6]), requests, delta=1)
             self.assertEqual('recommended' in row[0], is_recommended)
         self.assertEqual(self.user.sql('a.db', 'SELECT sum(is_current), sum(is_recommended)'
                                                ' FROM v_setting'), [(1, 1)])
 
     def test_a_longer_flush_interval_shows_its_gain_and_its_risk(self):
-        rows = table(self.sweep(SAFE, '--vary', 'flush-interval=1s,30s', '--runs', 4),
-                     'flush-interval')
-        self.assertIn('FLUSH-LONG', rows[1][0])
-        self.assertLess(int(rows[1][5]), int(rows[0][5]) / 1.5)
+        screen = self.sweep(SAFE, '--runs', 4)
+        rows = table(screen, 'flush-interval')
+        self.assertEqual([quantity(row[0]) for row in rows], [0.1, 1, 10, 60])
+        self.assertRegex(rows[2][0], 'avoid|fails')
+        self.assertIn('FLUSH-LONG', screen)
+        self.assertLess(int(rows[3][6]), int(rows[1][6]) / 1.5)
+
+    def test_two_flush_intervals_exceed_any_current_one(self):
+        for current in '50 ms', '30 s', '10 min':
+            self.user.write('config.yaml', formats.flat(
+                {**SAFE, 'job-event.store.write-buffer.flush-interval': current}))
+            printed = self.user.run('sweep', 'job.yaml', '--config', 'config.yaml',
+                                    '--print-sweep').stdout
+            values = re.search(r'flush-interval\n +values: \[(.*)\]', printed)[1].split(', ')
+            self.assertIn(current, values)
+            self.assertGreaterEqual(sum(quantity(v) > quantity(current) for v in values), 2)
+
+    def test_a_rejected_value_is_not_chosen_for_a_job_with_recorded_durations(self):
+        self.user.write('job.yaml', LARGE_SNAPSHOTS)
+        screen = self.sweep(SAFE, '--runs', 4)
+        self.assertRegex(table(screen, 'flush-interval')[2][0], '10 s (avoid|fails)')
+        self.assertIn('Equally good: 100 ms to 1 s.', unwrapped(screen))
+
+    def test_a_buffer_that_holds_the_snapshots_is_found(self):
+        self.user.write('job.yaml', LARGE_SNAPSHOTS)
+        screen = self.sweep(SAFE, '--runs', 10)
+        rows = table(screen, 'buffer-size')
+        self.assertEqual([row[0] for row in rows], ['64 kb', '1 mb current', '4 mb recommended'])
+        self.assertLess(int(rows[2][3].split()[0]), -30)
+        self.assertEqual(rows[2][5], rows[1][5], 'it writes no more')
+        self.assertIn('These rows have buffer-size 4 mb.', screen)
+        self.assertIn('job-event.store.write-buffer.size: 4 mb', screen)
+        assert_screen_equals_sql(self, screen, 'a.db')
+
+    def test_every_number_of_the_screen_is_in_the_database(self):
+        for seed in range(1, 7):
+            self.user.write('job.yaml', generate_job(seed, waves_max=3, slots_max=12))
+            (self.user.folder / 'a.db').unlink(missing_ok=True)
+            screen = self.user.run('sweep', 'job.yaml', '--db', 'a.db', '--runs', 4).stdout
+            assert_screen_equals_sql(self, screen, 'a.db')
+
+    def test_the_current_value_stays_while_it_is_among_the_equally_good(self):
+        screen = self.sweep(SAFE, '--vary', 'min-pause=0s,1s,30s,10min', '--runs', 20)
+        last = re.search(r'Equally good: 0 s to (\d+ s)\.', screen)[1]
+        self.assertIn(f'\n{last} recommended ', screen)
+        for current in '0 s', last:
+            options = {**SAFE, 'execution.batch.job-recovery.snapshot.min-pause': current}
+            screen = self.sweep(options, '--vary', 'min-pause=0s,1s,30s,10min', '--runs', 20)
+            self.assertIn(f'\n{current} current, recommended ', screen)
+
+    def test_a_flat_table_has_only_a_reason_that_its_runs_show(self):
+        self.user.write('job.yaml', JOB[:JOB.index('    - {name: a')] + (
+            '    - {name: a, parallelism: 100, duration: {uniform: {from: 10 s, to: 30 s}},\n'
+            '       source: {splits: 100, batch-snapshot: false}}\n'))
+        screen = unwrapped(self.sweep(SAFE, '--vary', 'min-pause=0s,3min', '--runs', 10))
+        self.assertIn('A source or operator has no snapshots', screen)
+        # The pause is why work is lost here, but both values exceed the job's duration.
+        self.user.write('job.yaml', JOB)
+        screen = self.sweep({**SAFE, 'execution.batch.job-recovery.snapshot.min-pause': '1 h'},
+                            '--vary', 'min-pause=2h', '--runs', 10)
+        self.assertIn('\n  Equally good: 1 h to 2 h.\n', screen)
+
+    def test_tables_fit_80_columns_with_large_numbers_and_long_marks(self):
+        self.user.write('job.yaml', JOB.replace('1 min', '900 h').replace('slots: 2', 'slots: 64'))
+        self.user.write('config.yaml', formats.flat(
+            {**SAFE, 'job-event.store.write-buffer.flush-interval': '1234 ms'}))
+        for more in (), ('--vary', 'min-pause=123456ms', '--vary', 'flush-interval=100ms'):
+            screen = subprocess.run(
+                [RECOUP, 'sweep', 'job.yaml', '--config', 'config.yaml', '--runs', '3', *more],
+                cwd=self.user.folder, env={**os.environ, 'LC_ALL': 'C'}, check=True, text=True,
+                capture_output=True).stdout
+            self.assertRegex(screen, r' \d{5} ')
+            self.assertLessEqual(max(map(len, screen.splitlines())), 80, screen)
+
+    def interrupt(self, how):
+        """Starts a sweep, and ends it in its tables of timeouts."""
+        path = self.user.folder / f'{how}.db'
+        process = subprocess.Popen([RECOUP, 'sweep', 'job.yaml', '--runs', '12', '-j', '1', '--db',
+                                    path.name], cwd=self.user.folder, stdout=subprocess.DEVNULL,
+                                   stderr=subprocess.DEVNULL)
+        started = []
+        while not started and process.poll() is None:
+            time.sleep(0.002)
+            try:
+                started = path.exists() and self.user.sql(
+                    path.name, "SELECT 1 FROM v_setting WHERE sweep LIKE '%/heartbeat%'")
+            except sqlite3.OperationalError:
+                continue  # the views are not there yet
+        process.send_signal(how)
+        self.assertNotEqual(process.wait(), 0)
+        return path.name
+
+    def test_an_interrupted_sweep_is_incomplete_and_names_its_command(self):
+        self.user.write('job.yaml', generate_job(1, slots_max=200))
+        whole = self.user.run('sweep', 'job.yaml', '--runs', 12, '--db', 'whole.db').stdout
+        for how in signal.SIGKILL.value, signal.SIGTERM.value:
+            database = self.interrupt(how)
+            self.user.run('recommend', database, '--minimize', 'bytes', codes=(4,))
+            screen = self.user.run('recommend', database, codes=(4,)).stdout
+            self.assertNotIn('Add to', screen)
+            self.user.run('merge', f'copy-{database}', database)
+            self.user.run('recommend', f'copy-{database}', codes=(4,))
+            self.user.run(*shlex.split(re.search('To resume it, run: (.*)', screen)[1])[1:])
+            self.assertTrue(whole.startswith(self.user.run('recommend', database).stdout))
+
+    def test_a_sweep_that_lacks_a_step_or_its_confirmation_is_incomplete(self):
+        for lost in ("name = 'job/confirmation'", "name = 'job' AND label LIKE 'min-pause=0s%'"):
+            self.assertIn('# TUNING', self.sweep(SAFE, '--runs', 10))
+            points = f'(SELECT point.id FROM point JOIN sweep ON sweep.id = sweep_id WHERE {lost})'
+            for name in 'run', 'plan', 'axis_value':
+                self.user.sql('a.db', f'DELETE FROM {name} WHERE point_id IN {points}')
+            self.user.sql('a.db', f'DELETE FROM point WHERE id IN {points}')
+            self.user.run('recommend', 'a.db', codes=(4,))
 
     def test_a_small_grid_is_printed_whole(self):
         screen = self.sweep(SAFE, '--vary', 'min-pause=10s,3min', '--vary',
                             'flush-interval=100ms,1s', '--runs', 2)
         self.assertEqual([(row[0], row[1].split(' ')[0]) for row in table(screen, 'min-pause')],
                          [('10 s', '100'), ('10 s', '1'), ('3 min', '100'), ('3 min', '1')])
-
-    def test_a_point_that_was_stopped_is_named_as_such(self):
-        # The fixes for so short a job shorten the flush interval, which costs requests.
-        self.user.write('job.yaml', JOB.replace('1 min', '10 s'))
-        self.sweep(SAFE)
-        answer = unwrapped(self.user.run('recommend', 'a.db', '--minimize', 'requests').stdout)
-        self.assertNotIn('did not rule out', answer)
-        best = self.user.json('recommend', 'a.db', '--minimize', 'requests')['best']
-        ((is_stopped,),) = self.user.sql('a.db', 'SELECT is_stopped FROM v_setting JOIN point'
-                                         f" ON id = point_id WHERE label = '{best['point']}'")
-        self.assertTrue(is_stopped)
-        self.assertRegex(answer, r'stopped this point after \d+ runs\. To run it in full')
 
     def test_a_conflict_of_storage_names_the_option_to_vary(self):
         self.user.write('config.yaml', formats.flat(SAFE))

@@ -150,10 +150,10 @@ class Tuning(unittest.TestCase):
         user.write('flink.yaml', CLUSTER)
         screen = user.run('sweep', 'job.yaml').stdout
         self.assertRegex(prose(screen),
-                         r'^With the current settings, \d+ of 80 runs failed.*K8S-RACE')
+                         r'^With the current settings, \d+ of [48]0 runs failed.*K8S-RACE')
         self.assertIn('confirmed with 40 new seeds',
                       prose(user.run('recommend', 'job.db', '--verbose').stdout))
-        self.assertIn('No effect on lost work: the flush interval empties the buffer', screen)
+        self.assertIn('Little lost work was waiting in the buffer', screen)
         self.assertTrue(screen.startswith(user.run('recommend', 'job.db').stdout))
         result = user.json('recommend', 'job.db')
         self.assertEqual(options(result), options(user.json('advise', 'job.yaml')))
@@ -165,11 +165,10 @@ class Tuning(unittest.TestCase):
                           if value != fixed['values'][key]], ['min-pause'])
         ((mean, runs),) = self.user.sql('job.db', 'SELECT mean, n FROM v_summary WHERE metric = '
                                         f"'lost-work' AND point = '{balanced['point']}'")
-        self.assertEqual((round(mean / balanced['lost_work_ns'], 6), runs), (1, 80))
-        ((runs, points),) = self.user.sql('job.db', 'SELECT sum(runs), count(*) FROM v_setting'
-                                          " WHERE sweep = 'job'")
-        self.assertLess(runs, points * 80 / 3)
-        self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT n FROM v_pareto'), [(80,)])
+        self.assertEqual(round(mean / balanced['lost_work_ns'], 6), 1)
+        self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT n FROM v_pareto'), [(runs,)])
+        self.assertEqual(self.user.sql('job.db', 'SELECT count(*), count(DISTINCT seed) FROM run'
+                                       ' WHERE seed NOT IN (SELECT seed FROM v_run)'), [(80, 40)])
 
         user.paste(screen, 'flink.yaml')
         user.run('lint', '--config', 'flink.yaml')
@@ -235,7 +234,7 @@ class Tuning(unittest.TestCase):
         self.assertEqual(user.run('recommend', 'merged.db').stdout,
                          user.run('recommend', 'whole.db').stdout)
 
-    def test_shards_divide_the_default_sweep(self):
+    def test_shards_of_the_default_sweep_merge_into_the_whole(self):
         user = self.user
         user.write('flink.yaml', CLUSTER)
         user.run('sweep', 'job.yaml', '--db', 'whole.db')
@@ -243,7 +242,7 @@ class Tuning(unittest.TestCase):
             user.run('sweep', 'job.yaml', '--shard', f'{shard}/3', '--db', f'{shard}.db')
         whole, *parts = (self.user.sql(f'{name}.db', 'SELECT count(*) FROM run')[0][0]
                          for name in ('whole', 1, 2, 3))
-        self.assertLess(max(parts), 0.45 * whole, (whole, parts))
+        self.assertLess(max(parts), 0.8 * whole, (whole, parts))
         user.run('merge', 'merged.db', '1.db', '2.db')
         user.run('recommend', 'merged.db', codes=(4,))  # a shard is lost
         shutil.copy(user.folder / 'merged.db', user.folder / 'resumed.db')
@@ -259,14 +258,6 @@ class Tuning(unittest.TestCase):
             ' ORDER BY run_key LIMIT 1')
         self.assertEqual(self.user.json(*shlex.split(command), '--seed', seed)['fingerprint'],
                          fingerprint)
-
-    def test_a_wasteful_pause_is_lengthened(self):
-        self.user.write('flink.yaml', f'{FIXED}    {PAUSE}: 0 s\n')
-        screen, result = self.sweep('--vary', 'min-pause=10s,20s,10min')
-        # With the confirming seeds, 20 s loses more than 15% more work than 0 s.
-        self.assertEqual(options(result), {PAUSE: '10 s'})
-        self.assertIn('fewer bytes', prose(screen))
-        self.assertIn('Replace the option at flink.yaml:17', screen)
 
     def test_flagged_values_are_never_chosen(self):
         self.user.write('flink.yaml', f'{FIXED}    {FLUSH}: 10 min\n')
@@ -287,14 +278,14 @@ expect: {lost-work: {at-most: 1 s}}
         self.assertIn('faults.disk.when.finished = 50%', scenario)
         self.assertNotIn('terminate', scenario)
 
-    def test_a_choice_without_a_clear_gain_gives_way_to_the_next(self):
-        # A pause of 2 min is within 15% of the least lost work, but hardly better than 3 min.
+    def test_a_gain_that_new_seeds_do_not_confirm_changes_nothing(self):
         self.user.write('wave.yaml', ONE_WAVE)
-        self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=0s,30s,1min,2min')
+        self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=0s')
         result = self.user.json('recommend', 'wave.db')
-        self.assertEqual((result['verdict'], options(result)[PAUSE]), ('confirmed', '1 min'))
-        few = self.user.run('sweep', 'wave.yaml', '--vary', 'min-pause=0s', '--runs', 5).stdout
-        self.assertIn('the difference is not clear. Repeat the sweep with more runs.', prose(few))
+        self.assertEqual((result['verdict'], options(result)[PAUSE]), ('confirmed', '0 s'))
+        self.user.sql('wave.db', 'UPDATE run SET job_lost_work_ns = 1 WHERE replication >= 40')
+        result = self.user.json('recommend', 'wave.db')
+        self.assertEqual((result['verdict'], PAUSE in options(result)), ('refuted', False))
 
     def test_the_sweep_of_a_recorded_job_explains_itself(self):
         done = self.user.run('sweep', shutil.copy(EXAMPLES / 'nightly-etl.json', self.user.folder),
@@ -318,8 +309,8 @@ expect: {lost-work: {at-most: 1 s}}
 
     def test_a_misspelt_axis_gets_a_suggestion(self):
         done = self.user.run('sweep', EXAMPLES / 'my-job.yaml', '--vary', 'min-puase=1s', codes=[2])
-        self.assertEqual(done.stderr, "recoup: unknown key 'min-puase'; did you mean the Flink "
-                                      f"option '{PAUSE}'?\n")
+        self.assertEqual(done.stderr,
+                         "recoup: unknown path 'min-puase'; did you mean 'min-pause'?\n")
         self.user.run('sweep', EXAMPLES / 'my-job.yaml', '--vary', f'{PAUSE}=1s', '--print-sweep')
         # Many options end in `timeout`, and the word alone is not a key.
         done = self.user.run('sweep', EXAMPLES / 'my-job.yaml', '--vary', 'timeot=1s', codes=[2])
@@ -339,7 +330,7 @@ expect: {lost-work: {at-most: 1 s}}
     def test_a_sweep_file(self):
         user = self.user
         table = user.run('sweep', user.write('sweep.yaml', SWEEP)).stdout
-        self.assertRegex(table, r'\nmin-pause +recovery-timeout +Failed +Lost slot-h')
+        self.assertRegex(table, r'\nmin-pause +recovery-timeout +Failed +Lost +Change')
         self.assertEqual(len(re.findall(r'(?m)^\d+ (s|min) .* 0/20 ', table)), 8)
         result = user.json('recommend', 'sweep.db')
         self.assertEqual((result['verdict'], result['current']['values']['min-pause']),
@@ -384,6 +375,9 @@ expect: {lost-work: {at-most: 1 s}}
                 (('sweep.yaml', '--vary', 'min-pause=1s'), 'needs a scenario'),
                 ((user.write('a.yaml', SWEEP + 'fixes: {storage: s3}\n'),), "a.yaml:10:1: 'fixes'"),
                 ((user.write('b.yaml', SWEEP + 'set: [a]\n'),), 'b.yaml:10:6: set must be a map'),
+                ((user.write('d.yaml', SWEEP + 'one-at-a-time: true\n'),), "d.yaml:10:1: 'one-at"),
+                ((user.write('e.yaml', SWEEP + 'tune: true\none-at-a-time: true\nwhere: 1 < 2\n'),),
+                 "e.yaml:12:1: 'where' and 'one-at-a-time' cannot be combined"),
                 ((user.write('c.yaml', SWEEP + 'tune: true\nrandom-numbers: independent\n'),),
                  "c.yaml:10:1: 'tune' needs")):
             errors = user.run('sweep', *arguments, codes=(2,)).stderr

@@ -188,7 +188,7 @@ class Stored(unittest.TestCase):
             self.assertEqual(self.ask("SELECT sum(n) FROM v_summary WHERE sweep = 'flush'"
                                       " AND metric = 'effective-delay'", name), [(12,)])
 
-    def test_a_default_sweep_keeps_its_recommendation_and_gains_the_timeouts(self):
+    def test_a_default_sweep_keeps_its_recommendation(self):
         if not os.path.exists(self.path('tuned.db')):
             self.skipTest('there is no sample of a default sweep')
         runs, failed = TUNED[self.facts['recoup']]
@@ -203,11 +203,12 @@ class Stored(unittest.TestCase):
                                   " WHERE is_current AND sweep = 'tuned'", 'merged.db'),
                          [('none', 2 * runs, failed, 180)])
         self.assert_old('tuned.db')
-        if self.same_model:
-            before = self.ask('SELECT run_key FROM v_run ORDER BY 1', 'tuned.db')
-            self.expect(0, 'sweep', 'tuned.yaml', '--runs', str(runs), '--db', 'tuned.db',
-                        words=['heartbeat.timeout', '# K8S-RACE'])
-            self.assertEqual(self.ask('SELECT run_key FROM v_run ORDER BY 1', 'tuned.db'), before)
+        self.assertEqual(self.ask("SELECT label FROM v_setting JOIN point ON id = point_id WHERE"
+                                  " is_recommended AND sweep = 'tuned'", 'merged.db'),
+                         [(then['balanced']['point'],)])
+        # Today's default sweep has other points, and must leave the stored one alone.
+        self.expect(2, 'sweep', 'tuned.yaml', '--runs', str(runs), '--db', 'tuned.db')
+        self.assert_old('tuned.db')
 
     def test_a_printed_sweep_file_runs(self):
         if not os.path.exists(self.path('tuned-sweep.yaml')):

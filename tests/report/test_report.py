@@ -320,7 +320,7 @@ class Report(unittest.TestCase):
         self.change(path, 'UPDATE run SET job_delay_ns = 0, io_event_store_bytes = 1000,'
                           ' job_lost_work_ns = 1000000000 * (seed + 10 * ((12 - point_id) % 3))')
         page, text = self.page(path)
-        self.assertRegex(page.text(), r'flush-interval: (No effect|It saves no work)')
+        self.assertRegex(page.text(), r'flush-interval: (No clear effect|Equally good)')
         self.assertEqual(re.findall(r'<h3>(\S+)', text), ['min-pause'])
         self.assertNotIn('flush-interval =', text)
 

@@ -94,9 +94,10 @@ static void simulate_job(struct advise_job *job, const struct advise_variant *va
         struct advise_runs *runs = util_calloc(1, advise_runs_size(campaign.n_seeds));
         runs->n = campaign_experiment_observe(&campaign, i, runs->runs);
         trials[i]->jobs[0] = runs;
-        // The tuning takes the runs of its type, and the advice reads where crashes lose work.
+        // The tuning takes the runs of its type, and the advice reads where the others lose work.
         if (job->input.stores_records || trials[i]->type == job->input.failure.type ||
-            trials[i]->type == SCENARIO_FAILURE_KILLED) {
+            trials[i]->type == SCENARIO_FAILURE_KILLED ||
+            trials[i]->type == SCENARIO_FAILURE_WORKER_LOST) {
             keep_records(&campaign, i, trials[i]);
         }
     }

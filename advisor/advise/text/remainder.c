@@ -3,6 +3,7 @@
 // The labelled lines after the options: what can still go wrong, what is left, and what was
 // assumed. Whatever can fail the job or harm its output is named without --verbose.
 #include <inttypes.h>
+#include <string.h>
 
 #include "advisor/advise/text/text.h"
 #include "advisor/advise/timeouts.h"
@@ -101,23 +102,74 @@ static void print_usual_run(const struct advice *advice, struct results_page *pa
     print_line(page, "Effect", RESULTS_PLAIN, &text);
 }
 
-static void print_largest_delay(const struct advice *advice, struct results_page *page)
+// Sums the work that the runs with the changes lost after a TaskManager loss, by cause. Returns the
+// total, which is 0 if their records were not kept.
+static double sum_worker_loss_ns(const struct advice *advice, double by_cause_ns[MODEL_CAUSE_COUNT])
+{
+    const struct advise_trial *trial = advice->job.trials;
+    struct results_text key = {0};
+    double total_ns = 0;
+    advise_variant_key(&advice->job, &(struct advise_variant){.plan = &advice->plan}, &key);
+    while (trial != NULL && (trial->type != SCENARIO_FAILURE_WORKER_LOST ||
+                             strcmp(trial->key, results_text_string(&key)) != 0)) {
+        trial = trial->next;
+    }
+    results_text_release(&key);
+    for (uint64_t i = 0; trial != NULL && trial->records != NULL && i < trial->jobs[0]->n; i++) {
+        const struct results_record *record = &trial->records[i];
+        for (uint32_t k = 0; k < record->facts.n_lost; k++) {
+            by_cause_ns[record->lost[k].cause] += (double)record->lost[k].ns;
+            total_ns += (double)record->lost[k].ns;
+        }
+    }
+    return total_ns;
+}
+
+// Readers expect one of many TaskManagers to cost less than the JobManager.
+static void explain_costly_worker_loss(const struct advice *advice, struct results_text *text)
+{
+    const struct results_spread *worker =
+        &advice->effects[SCENARIO_FAILURE_WORKER_LOST].recommended.costs[DELAY];
+    const struct results_spread *crash =
+        &advice->effects[SCENARIO_FAILURE_KILLED].recommended.costs[DELAY];
+    double by_cause_ns[MODEL_CAUSE_COUNT] = {0};
+    double total_ns = sum_worker_loss_ns(advice, by_cause_ns);
+    double later_ns = by_cause_ns[MODEL_CAUSE_DOWNSTREAM_OF_RESET];
+    double producers_ns =
+        by_cause_ns[MODEL_CAUSE_PARTITION_LOST] + by_cause_ns[MODEL_CAUSE_PARTITION_RELEASED];
+    if (crash->n > 0 && worker->low_95 > crash->high_95 && later_ns + producers_ns > total_ns / 2) {
+        results_text_format(text,
+                            "%sA TaskManager loss costs more than a crash: %s (%.0f%% of its "
+                            "lost work).",
+                            text->size > 0 ? " " : "",
+                            later_ns > producers_ns ? "a lost partition restarts every later stage"
+                                                    : "its partitions must be produced again",
+                            100 * fmax(later_ns, producers_ns) / total_ns);
+    }
+}
+
+static void print_largest_delay(const struct advice *advice, bool is_brief,
+                                struct results_page *page)
 {
     enum scenario_failure_type largest = advice_costliest_type(advice);
     struct results_text text = {0};
     // Without changes and rates, the headline has said the same.
-    if (largest == SCENARIO_FAILURE_NONE ||
-        (advice->plan.n_findings == 0 && advice->month_current.runs <= 0)) {
-        return;
+    bool is_new = largest != SCENARIO_FAILURE_NONE &&
+                  (advice->plan.n_findings > 0 || advice->month_current.runs > 0);
+    bool names_reason = is_new && scenario_failure_is_of_workers(largest);
+    if (is_new) {
+        const struct results_spread *delay = &advice->effects[largest].recommended.costs[DELAY];
+        results_text_format(&text, "%s delay %s", results_mean(&page->style, DELAY, delay).text,
+                            scenario_failure_occasion(largest).text);
+        if (names_reason) {
+            results_text_format(&text, ": %s. --rate compares the remedies",
+                                advice_explain_worker_loss(advice));
+        }
+        results_text_char(&text, '.');
     }
-    const struct results_spread *delay = &advice->effects[largest].recommended.costs[DELAY];
-    results_text_format(&text, "%s delay %s", results_mean(&page->style, DELAY, delay).text,
-                        scenario_failure_occasion(largest).text);
-    if (scenario_failure_is_of_workers(largest)) {
-        results_text_format(&text, ": %s. --rate compares the remedies",
-                            advice_explain_worker_loss(advice));
+    if (!is_brief && !names_reason) {
+        explain_costly_worker_loss(advice, &text);
     }
-    results_text_char(&text, '.');
     print_line(page, "Left", RESULTS_PLAIN, &text);
 }
 
@@ -186,9 +238,19 @@ static void print_assumptions(const struct advice *advice, struct results_page *
     print_line(page, "Assumed", RESULTS_PLAIN, &text);
 }
 
+static void print_good_pauses(const struct advice *advice, struct results_page *page)
+{
+    struct results_text text = {0};
+    if (advice->good_pauses[0] != '\0') {
+        results_text_format(&text, "The snapshot pause stays: %s.", advice->good_pauses);
+    }
+    print_line(page, "Tuning", RESULTS_PLAIN, &text);
+}
+
 void advice_print_remainder(const struct advice *advice, bool offers_write, uint32_t remedies_max,
                             struct results_page *page)
 {
+    bool is_brief = remedies_max < ADVICE_REMEDIES_MAX; // the screen is too long otherwise
     struct results_text next = {0};
     results_page_line(page);
     if (advice->n_remedies > 0) {
@@ -199,8 +261,11 @@ void advice_print_remainder(const struct advice *advice, bool offers_write, uint
     if (advice->job.input.path != NULL) {
         print_usual_run(advice, page);
         if (advice->n_remedies == 0) {
-            print_largest_delay(advice, page);
+            print_largest_delay(advice, is_brief, page);
             print_best_alternative(advice, page);
+        }
+        if (advice->n_remedies == 0 || page->style.verbose) {
+            print_good_pauses(advice, page);
         }
         print_assumptions(advice, page);
     }

@@ -103,7 +103,14 @@ static const struct scenario_node *read_path(struct sweep_reader *reader,
     if (files && strcmp(node->text, "scenario") == 0) {
         return node;
     }
-    return path_may_vary(reader, node) ? node : NULL;
+    const char *path = sweep_full_path(reader, node->text, node->place);
+    if (path == NULL) {
+        return NULL;
+    }
+    struct scenario_node *full = scenario_allocate(&reader->loader.memory, sizeof(*full));
+    *full = *node;
+    full->text = path;
+    return path_may_vary(reader, full) ? full : NULL;
 }
 
 static bool name_is_word(const char *name)
@@ -134,7 +141,7 @@ static void resolve_collisions(struct sweep_reader *reader, struct sweep_axis *a
     const char *last = strrchr(axis->path, '.');
     for (struct sweep_axis *other = reader->axes; last != NULL && other < axis; other++) {
         const char *other_last = strrchr(other->path, '.');
-        if (other_last != NULL && strcmp(other_last, last) == 0 &&
+        if (other_last != NULL && strcmp(other_last, last) == 0 && !other->has_short_name &&
             scenario_node_find(other->map, "name") == NULL) {
             other->name = longer_name(reader, other->path);
             axis->name = longer_name(reader, axis->path);
@@ -151,6 +158,8 @@ static void read_axis_name(struct sweep_reader *reader, struct sweep_axis *axis)
     if (given != NULL && sweep_text(reader, axis->map, "name") != NULL) {
         axis->name = given->text;
         axis->name_place = given->place;
+    } else if (axis->has_short_name) {
+        axis->name = scenario_axis_short_name(axis->path);
     } else {
         resolve_collisions(reader, axis);
     }
@@ -272,7 +281,8 @@ static uint32_t read_listed(struct sweep_reader *reader, const struct scenario_n
 
 // The values of an axis, or of what moves with one; 0 after an error, or when there are none.
 static uint32_t read_values(struct sweep_reader *reader, const struct scenario_node *map,
-                            const struct scenario_node ***nodes, const char ***labels)
+                            const struct scenario_node *path, const struct scenario_node ***nodes,
+                            const char ***labels)
 {
     static const char *const ways[] = {"values", "range", "log"};
     const struct scenario_node *found = NULL;
@@ -288,7 +298,7 @@ static uint32_t read_values(struct sweep_reader *reader, const struct scenario_n
         found = node != NULL ? node : found;
     }
     *labels = NULL;
-    reader->path = scenario_node_find(map, "path");
+    reader->path = path;
     if (found == NULL) {
         return 0;
     }
@@ -341,7 +351,8 @@ static bool read_with(struct sweep_reader *reader, struct sweep_axis *axis,
         axis->n_with++;
         paths[axis->n_with] = read_path(reader, map, false);
         uint64_t errors = loader->errors_total;
-        uint32_t found = read_values(reader, map, &columns[axis->n_with], &labels);
+        uint32_t found =
+            read_values(reader, map, paths[axis->n_with], &columns[axis->n_with], &labels);
         if (paths[axis->n_with] == NULL || loader->errors_total != errors) {
             return false;
         }
@@ -401,6 +412,8 @@ static struct sweep_axis *axis_add(struct sweep_reader *reader, const struct sce
     axis->map = map;
     axis->path = path->text;
     axis->path_place = path->place;
+    axis->path_node = path;
+    axis->has_short_name = strcmp(path->text, scenario_node_find(map, "path")->text) != 0;
     axis->sampled = sampled;
     axis->files = strcmp(path->text, "scenario") == 0;
     read_axis_name(reader, axis);
@@ -419,8 +432,8 @@ static void read_axis(struct sweep_reader *reader, const struct scenario_node *m
     if (axis == NULL) {
         return;
     }
-    paths[0] = scenario_node_find(map, "path");
-    uint32_t count = read_values(reader, map, &columns[0], &labels);
+    paths[0] = axis->path_node;
+    uint32_t count = read_values(reader, map, paths[0], &columns[0], &labels);
     axis->n_listed = count;
     if (axis->files) {
         const struct scenario_node *with = scenario_node_find(map, "with");
@@ -477,7 +490,7 @@ static void fill_samples(struct sweep_reader *reader, uint32_t first, uint32_t r
     int64_t *values = scenario_allocate_array(&reader->loader.memory, rows, sizeof(*values));
     for (uint32_t d = 0; d < dimensions; d++) {
         struct sweep_axis *axis = &reader->axes[first + d];
-        const struct scenario_node *path = scenario_node_find(axis->map, "path");
+        const struct scenario_node *path = axis->path_node;
         struct sweep_quantity from;
         struct sweep_quantity to;
         int64_t log = 0;
@@ -522,9 +535,9 @@ void sweep_read_sobol(struct sweep_reader *reader, const struct scenario_node *m
         if (!sweep_check_keys(reader, SWEEP_SAMPLED, axis)) {
             continue;
         }
-        if (axis_add(reader, axis, true) != NULL) {
-            const struct scenario_node *path = scenario_node_find(axis, "path");
-            check_paths(reader, &path, 1);
+        const struct sweep_axis *added = axis_add(reader, axis, true);
+        if (added != NULL) {
+            check_paths(reader, &added->path_node, 1);
         }
     }
     if (reader->loader.errors_total == errors && rows > 0) {
@@ -716,8 +729,8 @@ uint32_t sweep_value_find(struct sweep_reader *reader, struct sweep_axis *axis,
     if (axis->files) {
         read_file_values(reader, axis, &given, &label, 1);
     } else {
-        const struct scenario_node *path = scenario_node_find(axis->map, "path");
-        value_changes(reader, sweep_value_add(reader, axis, given, label), &path, &given, 1);
+        value_changes(reader, sweep_value_add(reader, axis, given, label), &axis->path_node, &given,
+                      1);
     }
     if (axis->n_values == index || reader->n_trees == 0) {
         axis->n_values = index; // there is no scenario to type it by: reported

@@ -44,6 +44,17 @@ void sweep_settings_add(struct sweep_reader *reader, struct sweep_settings *sett
     }
 }
 
+const char *const *sweep_sets_with(struct sweep_reader *reader, const char *const *sets,
+                                   uint32_t count, const char *last)
+{
+    const char **all = scenario_allocate_array(&reader->loader.memory, count + 1, sizeof(*all));
+    for (uint32_t i = 0; i < count; i++) {
+        all[i] = sets[i];
+    }
+    all[count] = last;
+    return all;
+}
+
 static void read_map(struct sweep_reader *reader, const char *key, struct sweep_settings *settings)
 {
     const struct scenario_node *map = scenario_node_find(reader->root, key);
@@ -58,7 +69,10 @@ static void read_map(struct sweep_reader *reader, const char *key, struct sweep_
         return;
     }
     for (const struct scenario_node *node = map->first; node != NULL; node = node->next) {
-        sweep_settings_add(reader, settings, node->key, node);
+        const char *path = sweep_full_path(reader, node->key, node->key_place);
+        if (path != NULL) {
+            sweep_settings_add(reader, settings, path, node);
+        }
     }
 }
 
@@ -78,7 +92,8 @@ void sweep_read_settings(struct sweep_reader *reader)
 // Returns whether the scenario is valid. It must be passed to `finish` in both cases.
 static bool load(struct sweep_reader *reader, bool with_fixes, struct scenario *scenario)
 {
-    int status = sweep_load_current(reader, with_fixes, scenario);
+    const char *failure_set = sweep_failure_set(reader, NULL, with_fixes);
+    int status = sweep_load_current(reader, with_fixes, failure_set, scenario);
     if (status == SCENARIO_ENOMEM) {
         scenario_release(scenario);
         scenario_out_of_memory(&reader->loader.memory);
@@ -229,9 +244,19 @@ void sweep_find_current(struct sweep_reader *reader)
     char fixed_key[SCENARIO_SWEEP_KEY_SIZE];
     sweep->sets = reader->settings.sets;
     sweep->n_sets = reader->settings.count;
+    const char *failure_set = sweep_failure_set(reader, NULL, false);
+    if (failure_set != NULL) {
+        sweep->sets = sweep_sets_with(reader, sweep->sets, sweep->n_sets++, failure_set);
+    }
     sweep->fixes = reader->fixes.sets;
     sweep->n_fixes = reader->fixes.count;
     sweep->current_point = find_point(reader, false, sweep->current_key);
     sweep->fixed_point =
         sweep->n_fixes > 0 ? find_point(reader, true, fixed_key) : sweep->current_point;
+    if (sweep->replications.is_stepwise && sweep->fixed_point == SCENARIO_SWEEP_NO_POINT) {
+        scenario_error(&reader->loader,
+                       scenario_node_find(reader->root, "one-at-a-time")->key_place,
+                       "'one-at-a-time' starts from the scenario's own values, but an axis lacks "
+                       "its value; add that value, or remove this key");
+    }
 }

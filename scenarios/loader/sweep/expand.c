@@ -53,13 +53,14 @@ int sweep_load_change(const struct sweep_reader *reader, uint32_t tree,
     return scenario_load_source(scenario, &source);
 }
 
-int sweep_load_current(const struct sweep_reader *reader, bool with_fixes,
+int sweep_load_current(const struct sweep_reader *reader, bool with_fixes, const char *failure_set,
                        struct scenario *scenario)
 {
     const struct scenario_change *changes[CHANGES_MAX];
     struct scenario_source source = source_of(reader, 0);
     source.changes = changes;
     source.n_changes = shared_changes(reader, with_fixes, changes);
+    source.last_set = failure_set;
     return scenario_load_source(scenario, &source);
 }
 
@@ -81,7 +82,7 @@ static uint32_t tree_of(const struct sweep_reader *reader, const uint32_t *value
 }
 
 int sweep_load_values(const struct sweep_reader *reader, const uint32_t *values,
-                      const uint64_t *seed, struct scenario *scenario)
+                      const char *failure_set, const uint64_t *seed, struct scenario *scenario)
 {
     const struct scenario_change *changes[CHANGES_MAX];
     struct scenario_source source = source_of(reader, tree_of(reader, values));
@@ -94,6 +95,7 @@ int sweep_load_values(const struct sweep_reader *reader, const uint32_t *values,
         }
     }
     source.changes = changes;
+    source.last_set = failure_set;
     source.seed_given = seed != NULL;
     source.seed = seed != NULL ? *seed : 0;
     return scenario_load_source(scenario, &source);
@@ -106,6 +108,7 @@ struct combinations {
     struct scenario_point *points, *excluded;
     uint32_t n_points, n_excluded, points_capacity, excluded_capacity;
     uint32_t n_bad;
+    bool has_faults; // at some point
 };
 
 static struct scenario_point *point_add(struct scenario_loader *loader,
@@ -186,6 +189,7 @@ static bool combination_add(struct combinations *c, const uint32_t *values, bool
     point->values = copy;
     point->label = label_of(reader, copy);
     point->sets = NULL;
+    point->failure_set = NULL;
     point->n_sets = 0;
     fill_sets(reader, point);
     return true;
@@ -297,11 +301,20 @@ static void forget_file_names(char *canonical)
     *to = '\0';
 }
 
+static void add_failure(struct sweep_reader *reader, struct scenario_point *point)
+{
+    point->failure_set = sweep_failure_set(reader, point->values, false);
+    if (point->failure_set != NULL) {
+        point->sets = sweep_sets_with(reader, point->sets, point->n_sets++, point->failure_set);
+    }
+}
+
 static void resolve(struct combinations *c, struct scenario_point *point)
 {
     struct scenario_loader *loader = &c->reader->loader;
     struct scenario scenario;
-    int status = sweep_load_values(c->reader, point->values, NULL, &scenario);
+    add_failure(c->reader, point);
+    int status = sweep_load_values(c->reader, point->values, point->failure_set, NULL, &scenario);
     if (status == SCENARIO_ENOMEM) {
         scenario_release(&scenario);
         scenario_out_of_memory(&loader->memory);
@@ -313,6 +326,7 @@ static void resolve(struct combinations *c, struct scenario_point *point)
         scenario_warning_take(loader, &scenario.warnings[i]);
     }
     if (status == SCENARIO_OK) {
+        c->has_faults = c->has_faults || scenario.config.n_faults > 0;
         scenario_point_key(scenario.canonical, point->key);
         forget_file_names(scenario.canonical);
         scenario_point_key(scenario.canonical, point->content);
@@ -484,5 +498,8 @@ void sweep_expand(struct sweep_reader *reader)
     reader->sweep->n_excluded = c.n_excluded;
     if (loader->errors_total == 0) {
         sweep_find_current(reader);
+    }
+    if (loader->errors_total == 0 && !c.has_faults) {
+        sweep_warn_of_no_failure(reader);
     }
 }

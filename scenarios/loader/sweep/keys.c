@@ -28,13 +28,22 @@ static const struct sweep_key rows[] = {
     SCALAR(SWEEP_ROOT, "scenario", SCENARIO_TEXT, NULL, 0, 0, false, NULL,
            "A scenario or a recorded job, relative to the sweep file. Omit it if an axis names the "
            "files."),
+    SCALAR(SWEEP_ROOT, "failure", SCENARIO_CHOICE, SCENARIO_FAILURE_CHOICES, 0, 0, false, NULL,
+           "The failure of every run, at times spread over the job. It replaces the scenario's "
+           "JobManager faults. Except with none, `measure` then defaults to [delay] and "
+           "`random-numbers` to stratified."),
+    SCALAR(SWEEP_ROOT, "longest-pause", SCENARIO_DURATION, NULL, 1, TIME_MAX, false, "30 s",
+           "With `failure: pause`: the length of the pause."),
     OTHER(SWEEP_ROOT, "set", SWEEP_SETTINGS, NONE, false,
-          "Changes to the scenario at every point, as with --set."),
+          "Changes to the scenario at every point: a value for each path or short name."),
     SCALAR(SWEEP_ROOT, "tune", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
-           "Adds the current value to each axis, stops points that have clearly lost, and repeats "
-           "the others with as many new seeds to confirm the choice."),
-    SCALAR(SWEEP_ROOT, "stop-early", SCENARIO_BOOLEAN, NULL, 0, 0, false, "true",
-           "With `tune`: false runs every point in full."),
+           "Adds the current value to each axis, and confirms the choice with as many new seeds."),
+    SCALAR(
+        SWEEP_ROOT, "one-at-a-time", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
+        "With `tune`: varies one axis at a time, from the last to the first, and keeps the value "
+        "that it chose. Other combinations do not run. A close choice doubles the runs."),
+    SCALAR(SWEEP_ROOT, "stop-early", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
+           "Has no effect, because every point runs in full."),
     OTHER(SWEEP_ROOT, "fixes", SWEEP_SETTINGS, NONE, false,
           "With `tune`: further changes at every point. One extra point runs without them."),
     OTHER(SWEEP_ROOT, "reasons", SWEEP_LIST, SWEEP_REASON, false,
@@ -64,9 +73,11 @@ static const struct sweep_key rows[] = {
     OTHER(SWEEP_ROOT, "limits", SWEEP_MAP, SWEEP_LIMITS, false, "Limits of one run."),
 
     SCALAR(SWEEP_AXIS, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL,
-           "A path of the scenario as for --set, or `scenario` for whole files."),
+           "A path of the scenario as for --set, `scenario` for whole files, or a short name: "
+           "min-pause, flush-interval, buffer-size, recovery-timeout, lease-duration or "
+           "session-timeout."),
     SCALAR(SWEEP_AXIS, "name", SCENARIO_NAME, NULL, 0, 0, false, NULL,
-           "Name of the axis. The default is the path's last key."),
+           "Name of the axis. The default is the short name, or the path's last key."),
     OTHER(SWEEP_AXIS, "values", SWEEP_VALUES, SWEEP_VALUE, false,
           "A list of values. An item may be {label: NAME, value: ...}."),
     OTHER(SWEEP_AXIS, "range", SWEEP_MAP, SWEEP_RANGE, false, "Values in equal steps."),
@@ -74,7 +85,8 @@ static const struct sweep_key rows[] = {
     OTHER(SWEEP_AXIS, "with", SWEEP_LIST, SWEEP_WITH, false,
           "Other paths that change together with this one."),
 
-    SCALAR(SWEEP_WITH, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL, "Another path."),
+    SCALAR(SWEEP_WITH, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL,
+           "Another path or short name."),
     OTHER(SWEEP_WITH, "values", SWEEP_VALUES, SWEEP_VALUE, false,
           "One value for each value of the "
           "axis."),
@@ -100,9 +112,9 @@ static const struct sweep_key rows[] = {
            "The number of samples. A power of 2 covers the space most evenly."),
     OTHER(SWEEP_SOBOL, "axes", SWEEP_LIST, SWEEP_SAMPLED, true, "The axes of the sample."),
 
-    SCALAR(SWEEP_SAMPLED, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL, "A path."),
+    SCALAR(SWEEP_SAMPLED, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL, "A path or short name."),
     SCALAR(SWEEP_SAMPLED, "name", SCENARIO_NAME, NULL, 0, 0, false, NULL,
-           "Name of the axis. The default is the path's last key."),
+           "Name of the axis. The default is the short name, or the path's last key."),
     OTHER(SWEEP_SAMPLED, "from", SWEEP_QUANTITY, NONE, true, "The lower end."),
     OTHER(SWEEP_SAMPLED, "to", SWEEP_QUANTITY, NONE, true, "The upper end."),
     SCALAR(SWEEP_SAMPLED, "log", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",

@@ -10,6 +10,7 @@
 #ifndef RECOUP_SCENARIOS_LOADER_SWEEP_PARTS_H
 #define RECOUP_SCENARIOS_LOADER_SWEEP_PARTS_H
 
+#include "scenarios/loader/failure.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/sweep/sweep.h"
 
@@ -109,6 +110,8 @@ struct sweep_axis {
     struct scenario_place name_place;
     const char *path;
     struct scenario_place path_place;
+    const struct scenario_node *path_node; // with `path` as its text
+    bool has_short_name;                   // the file gives its path by that
     bool files; // `path: scenario`
     bool fixes; // its first value applies the sweep's `fixes`
     bool sampled;
@@ -162,6 +165,9 @@ struct sweep_reader {
     struct sweep_settings settings; // `set` and `limits`
     struct sweep_settings fixes;
     uint32_t *unfixed; // the values of the point without fixes; NULL: there is none
+    struct scenario_failure given;   // by flags, as for scenario_sweep_import_with
+    struct scenario_failure failure; // of the flags or the file; type COUNT: neither has one
+    bool has_contradiction;          // between it and a path; reported once
     scenario_importer *importer;
     uint32_t n_sensitivities;   // items of `sensitivity`
     uint32_t sensitivity_index; // of the item that is read, from 1; 0: the file's own sweep
@@ -212,6 +218,9 @@ const char *sweep_redact(struct scenario_memory *memory, const char *set);
 // Adds the change of one path; `node` is a member of a map.
 void sweep_settings_add(struct sweep_reader *reader, struct sweep_settings *settings,
                         const char *path, const struct scenario_node *node);
+// A copy of `count` overrides, followed by `last`.
+const char *const *sweep_sets_with(struct sweep_reader *reader, const char *const *sets,
+                                   uint32_t count, const char *last);
 // Reads `set` and `fixes`.
 void sweep_read_settings(struct sweep_reader *reader);
 // For `tune`: adds the scenario's own value to each axis, and the axis and the point of `fixes`.
@@ -221,6 +230,24 @@ void sweep_find_current(struct sweep_reader *reader);
 
 // For a sensitivity sweep: finds the scenario's own values on the first axis.
 void sweep_find_own_values(struct sweep_reader *reader);
+
+// --- short_names.c -------------------------------------------------------------------------------
+
+// The path that a short name stands for, or `path` itself. NULL after an error at `place`.
+const char *sweep_full_path(struct sweep_reader *reader, const char *path,
+                            struct scenario_place place);
+
+// --- failure.c -----------------------------------------------------------------------------------
+
+// Reads `failure` and `longest-pause`, before the keys whose defaults depend on them.
+void sweep_read_failure(struct sweep_reader *reader);
+// Whether the sweep has a failure other than `none`.
+bool sweep_adds_failure(const struct sweep_reader *reader);
+// The override "faults=[...]" for the point of `values`, or without them for the current scenario.
+// NULL if none is needed or the scenario is invalid. Reports the paths that it would override.
+const char *sweep_failure_set(struct sweep_reader *reader, const uint32_t *values, bool with_fixes);
+// Warns that no point has a fault, unless that was asked for.
+void sweep_warn_of_no_failure(struct sweep_reader *reader);
 
 // --- reasons.c -----------------------------------------------------------------------------------
 
@@ -258,10 +285,11 @@ void sweep_round(struct sweep_reader *reader, struct sweep_quantity from, int64_
 
 void sweep_expand(struct sweep_reader *reader);
 // The scenario of the values with these indices; `n_values` 0: with none of them changed.
+// `failure_set` is a result of sweep_failure_set, or NULL.
 int sweep_load_values(const struct sweep_reader *reader, const uint32_t *values,
-                      const uint64_t *seed, struct scenario *scenario);
+                      const char *failure_set, const uint64_t *seed, struct scenario *scenario);
 // The first scenario with the shared settings, and optionally the fixes, but no value of an axis.
-int sweep_load_current(const struct sweep_reader *reader, bool with_fixes,
+int sweep_load_current(const struct sweep_reader *reader, bool with_fixes, const char *failure_set,
                        struct scenario *scenario);
 // scenario_release, for memory's cleanup.
 void sweep_release_scenario(void *scenario);

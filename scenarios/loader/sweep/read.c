@@ -8,8 +8,6 @@
 
 #define REPLICATIONS_DEFAULT 1u
 #define TUNING_DEFAULT 40u
-#define FIRST_ROUND 8u   // runs of every point with `tune`
-#define SECOND_ROUND 20u // of those that remain
 #define AT_LEAST_DEFAULT 30u
 #define CONFIDENCE_DEFAULT INT64_C(950000000)
 
@@ -285,6 +283,33 @@ static void read_sequential(struct sweep_reader *reader, const struct scenario_n
     r->batch = (uint32_t)batch;
 }
 
+static void read_search(struct sweep_reader *reader, bool tunes)
+{
+    static const char *const excluded[] = {"where", "points", "sobol"};
+    struct scenario_loader *loader = &reader->loader;
+    int64_t is_set = 0;
+    if (sweep_scalar(reader, SWEEP_ROOT, reader->root, "stop-early", &is_set) && is_set != 0) {
+        scenario_warning(loader, scenario_node_find(reader->root, "stop-early")->key_place,
+                         "'stop-early' has no effect; to save runs, use 'one-at-a-time: true'");
+    }
+    if (!sweep_scalar(reader, SWEEP_ROOT, reader->root, "one-at-a-time", &is_set) || is_set == 0) {
+        return;
+    }
+    reader->sweep->replications.is_stepwise = true;
+    if (!tunes) {
+        scenario_error(loader, scenario_node_find(reader->root, "one-at-a-time")->key_place,
+                       "'one-at-a-time' needs 'tune: true'");
+    }
+    for (size_t i = 0; i < sizeof(excluded) / sizeof(excluded[0]); i++) {
+        const struct scenario_node *node = scenario_node_find(reader->root, excluded[i]);
+        if (node != NULL) {
+            scenario_error(loader, node->key_place,
+                           "'%s' and 'one-at-a-time' cannot be combined; remove one of them",
+                           excluded[i]);
+        }
+    }
+}
+
 static void read_replications(struct sweep_reader *reader)
 {
     struct scenario_replications *r = &reader->sweep->replications;
@@ -300,10 +325,7 @@ static void read_replications(struct sweep_reader *reader)
                        "'tune' needs a plain number of replications, and random-numbers that are "
                        "common or stratified");
     }
-    if (tunes == 0 && scenario_node_find(reader->root, "stop-early") != NULL) {
-        scenario_error(&reader->loader, scenario_node_find(reader->root, "stop-early")->key_place,
-                       "'stop-early' needs 'tune: true'; without it, every point runs in full");
-    }
+    read_search(reader, tunes != 0);
     if (node != NULL && node->kind == SCENARIO_NODE_MAP) {
         read_sequential(reader, node);
         return;
@@ -318,13 +340,8 @@ static void read_replications(struct sweep_reader *reader)
     }
     r->at_least = r->at_most = r->batch = (uint32_t)count;
     if (tunes != 0) {
-        int64_t stops_early = 1;
-        (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "stop-early", &stops_early);
-        r->runs_in_full = stops_early == 0;
         r->tuning = (uint32_t)count;
-        r->at_least = r->tuning < FIRST_ROUND ? r->tuning : FIRST_ROUND;
-        r->screening = r->tuning < SECOND_ROUND ? r->tuning : SECOND_ROUND;
-        r->at_most = 2 * r->tuning;
+        r->at_least = r->at_most = r->is_stepwise ? r->tuning : 2 * r->tuning;
         reader->sweep->measure_delay = true;
     }
 }
@@ -333,6 +350,7 @@ static void read_measure(struct sweep_reader *reader)
 {
     const struct scenario_node *list = scenario_node_find(reader->root, "measure");
     if (list == NULL) {
+        reader->sweep->measure_delay = sweep_adds_failure(reader);
         return;
     }
     if (list->kind != SCENARIO_NODE_LIST) {
@@ -374,7 +392,7 @@ static void read_random(struct sweep_reader *reader)
 {
     int64_t version;
     enum { COMMON, INDEPENDENT, STRATIFIED };
-    int64_t kind = COMMON;
+    int64_t kind = sweep_adds_failure(reader) ? STRATIFIED : COMMON;
     int64_t seed = 1;
     (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "version", &version);
     (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "random-numbers", &kind);
@@ -435,6 +453,10 @@ static void check_sensitivity(struct sweep_reader *reader)
             const struct scenario_node *taken = scenario_node_find(other, "name");
             is_valid = is_valid && (taken == NULL || strcmp(taken->text, name) != 0);
         }
+        if (name != NULL && reader->sweep->replications.is_stepwise &&
+            strcmp(name, SCENARIO_SWEEP_CONFIRMATION) == 0) {
+            is_valid = false;
+        }
         if (!is_valid) {
             scenario_error(&reader->loader, scenario_node_find(map, "name")->place,
                            "each sweep needs its own name of letters, digits, '-' and '_'");
@@ -479,6 +501,7 @@ void sweep_read(struct sweep_reader *reader)
         return;
     }
     read_names(reader);
+    sweep_read_failure(reader);
     read_random(reader);
     read_measure(reader);
     read_replications(reader);

@@ -13,6 +13,7 @@ struct sweep_source {
     scenario_importer *importer;
     const struct util_held *held;
     uint64_t fail_at;
+    const struct scenario_failure *failure; // may be NULL
 };
 
 // --- loading -------------------------------------------------------------------------------------
@@ -76,6 +77,9 @@ static int load_one(struct scenario_sweep *sweep, const struct sweep_source *sou
     reader->sweep = sweep;
     reader->importer = source->importer;
     reader->loader.held = source->held;
+    reader->given = source->failure != NULL
+                        ? *source->failure
+                        : (struct scenario_failure){.type = SCENARIO_FAILURE_COUNT};
     reader->sensitivity_index = sensitivity_index;
     sweep->memory = reader;
     if (setjmp(reader->loader.memory.out) != 0) {
@@ -117,7 +121,7 @@ static int load_sweep(struct scenario_sweep *sweep, struct sweep_source source,
 int sweep_load_counted(struct scenario_sweep *sweep, const char *path, const char *text,
                        size_t size, uint64_t fail_at, uint64_t *allocations)
 {
-    return load_sweep(sweep, (struct sweep_source){path, text, size, NULL, NULL, fail_at},
+    return load_sweep(sweep, (struct sweep_source){path, text, size, NULL, NULL, fail_at, NULL},
                       allocations);
 }
 
@@ -125,8 +129,18 @@ int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
                           const struct results_text *text, scenario_importer *importer,
                           const struct util_held *held)
 {
-    const struct sweep_source source = {
-        file, text != NULL ? text->data : NULL, text != NULL ? text->size : 0, importer, held, 0};
+    const struct sweep_source source = {.path = file,
+                                        .text = text != NULL ? text->data : NULL,
+                                        .size = text != NULL ? text->size : 0,
+                                        .importer = importer,
+                                        .held = held};
+    return load_sweep(sweep, source, NULL);
+}
+
+int scenario_sweep_import_with(struct scenario_sweep *sweep, const char *file,
+                               scenario_importer *importer, const struct scenario_failure *failure)
+{
+    const struct sweep_source source = {.path = file, .importer = importer, .failure = failure};
     return load_sweep(sweep, source, NULL);
 }
 
@@ -183,7 +197,7 @@ int scenario_point_load(const struct scenario_sweep *sweep, const struct scenari
 {
     const struct sweep_reader *reader = sweep->memory;
     char key[SCENARIO_SWEEP_KEY_SIZE];
-    int status = sweep_load_values(reader, point->values, &seed, scenario);
+    int status = sweep_load_values(reader, point->values, point->failure_set, &seed, scenario);
     if (status != SCENARIO_OK) {
         return status;
     }

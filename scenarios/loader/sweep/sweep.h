@@ -24,6 +24,7 @@
 #define SCENARIO_SWEEP_SENSITIVITIES_MAX 16u
 #define SCENARIO_SWEEP_NO_POINT UINT32_MAX
 #define SCENARIO_SWEEP_FIXES_AXIS "fixes" // name and path of the axis that `fixes` adds
+#define SCENARIO_SWEEP_CONFIRMATION "confirmation" // follows the name of a stepwise sweep and a "/"
 #define SCENARIO_SWEEP_KEY_SIZE 33u // 32 hexadecimal digits and a zero
 
 enum scenario_axis_kind {
@@ -57,6 +58,7 @@ struct scenario_point {
     const char *scenario;    // path of its scenario file, usable from the current folder
     const char *const *sets; // what `recoup run SCENARIO --set ...` needs to be this point
     uint32_t n_sets;
+    const char *failure_set; // the last of `sets` if it comes from `failure`; otherwise NULL
     char key[SCENARIO_SWEEP_KEY_SIZE]; // hash of the resolved scenario without its seed; "" for
                                        // an excluded point, which is never resolved
     char content[SCENARIO_SWEEP_KEY_SIZE]; // the same, with traces by what they hold and not by
@@ -64,12 +66,13 @@ struct scenario_point {
 };
 
 struct scenario_replications {
-    bool until; // without it and without `tuning`, every point has `at_least` runs
+    bool until; // without it, every point has `at_least` runs
     // With `tune`: the number of runs that select a point, and as many again confirm it. Otherwise
-    // 0. Points that have clearly lost stop after `at_least` or `screening` runs.
+    // 0.
     uint32_t tuning;
-    uint32_t screening;
-    bool runs_in_full; // no point stops
+    // `one-at-a-time`: a point runs only when the search reaches it, and the choice is confirmed in
+    // a sweep of its own.
+    bool is_stepwise;
     uint32_t at_least;
     uint32_t at_most;
     uint32_t batch; // `until`: the interval is looked at after at_least runs, then every batch
@@ -114,7 +117,7 @@ struct scenario_sweep {
     bool common;          // random numbers: false is `independent`
     bool stratified;      // they are common, and chosen by model_stratified_seed
     uint64_t seed;        // the master seed
-    const char *const *sets; // of `set` and `limits`, as for --set
+    const char *const *sets; // of `set`, `limits` and `failure`, as for --set
     uint32_t n_sets;
     const char *const *fixes; // of `fixes`, likewise
     uint32_t n_fixes;
@@ -157,7 +160,18 @@ typedef bool scenario_importer(const char *path, struct results_text *scenario,
 int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
                           const struct results_text *text, scenario_importer *importer,
                           const struct util_held *held);
+// Loads such a sweep from its file. `failure` overrides the file's keys: its type unless that is
+// SCENARIO_FAILURE_COUNT, and its pause unless that is 0.
+int scenario_sweep_import_with(struct scenario_sweep *sweep, const char *file,
+                               scenario_importer *importer, const struct scenario_failure *failure);
 void scenario_sweep_release(struct scenario_sweep *sweep); // accepts a zeroed sweep
+
+// --- short names ---------------------------------------------------------------------------------
+
+// The Flink option of a short name such as "min-pause", or of a path; NULL if it is none.
+const char *scenario_axis_option(const char *path);
+// The short name of that option; NULL if it has none.
+const char *scenario_axis_short_name(const char *path);
 
 // --- runs ----------------------------------------------------------------------------------------
 
