@@ -13,6 +13,7 @@
 #include "cli/output.h"
 #include "cli/program.h"
 #include "importers/import.h"
+#include "importers/split_size.h"
 #include "util/allocate.h"
 #include "util/names.h"
 
@@ -26,7 +27,9 @@ static const struct cli_option import_options[] = {
     CLI_OVERLAY_OPTION,
     {"exact", NULL, CLI_FLAG, false, "write all subtask times to a CSV file next to the scenario"},
     {"splits", "N", CLI_NUMBER(1, SPLITS_MAX), false,
-     "number of splits (files) of the largest source"},
+     "splits of the largest source: its files, or its blocks on HDFS"},
+    {"split-path", "EXAMPLE", CLI_TEXT, false,
+     "path of one input file, which gives the size of a split"},
 };
 
 static bool is_kind(const char *word)
@@ -82,6 +85,7 @@ static int import_execute(const struct cli_program *program, const struct cli_ar
     const char *output = cli_arguments_value(arguments, "o");
     bool exact = cli_arguments_value(arguments, "exact") != NULL;
     const char *layers[CLI_ARGUMENTS_MAX + 1];
+    const char *split_path = cli_arguments_value(arguments, "split-path");
     uint64_t splits = cli_arguments_number(arguments, "splits", 0);
     struct results_import_request request = {.files = arguments->words + (named ? 1 : 0),
                                              .n_files = arguments->n_words - (named ? 1 : 0),
@@ -92,6 +96,7 @@ static int import_execute(const struct cli_program *program, const struct cli_ar
                                              .n_configs = list_layers(arguments, layers),
                                              .exact = exact,
                                              .splits = (uint32_t)splits,
+                                             .split_path = split_path,
                                              .unique = (uint64_t)getpid()};
     struct results_text errors;
     struct results_text page;
@@ -101,6 +106,12 @@ static int import_execute(const struct cli_program *program, const struct cli_ar
     (void)program;
     if (request.n_configs > 0 && layers[0] == NULL) {
         cli_complain("--overlay needs --config FILE");
+        return CLI_USAGE;
+    }
+    if (split_path != NULL &&
+        (strchr(split_path, '/') == NULL || strlen(split_path) > IMPORT_SPLIT_PATH_MAX)) {
+        cli_complain("--split-path needs the full path of one input file, such as "
+                     "s3://bucket/orders/part-0001.parquet");
         return CLI_USAGE;
     }
     char *folder = output_folder(output, request.output);
@@ -136,8 +147,8 @@ const struct cli_command cli_import = {
         "directory of Flink 2.3. Streaming jobs are rejected.\n\n"
         "Each scenario is simulated without faults and compared with the recorded duration. Values "
         "that the file does not contain are marked '# assumed'. Without --splits, event log bytes "
-        "are a lower bound. If several files are runs of one job, they also give the variation "
-        "between its runs.\n\n"
+        "are a lower bound. The path of --split-path is not stored. If several files are runs of "
+        "one job, each scenario gets their mean durations and their variation.\n\n"
         "An archive's Flink version and recovery options are kept. SQL, host names, paths and "
         "secrets are not. With --config, the scenario refers to that file instead of the archive's "
         "options, so `recoup check` notices changes to it. The options of --config URL are copied, "

@@ -14,6 +14,7 @@
 #include "cli/sweeper.h"
 #include "results/database/hash.h"
 #include "results/recommend/tradeoff.h"
+#include "results/run/assumptions.h"
 #include "util/names.h"
 #include "util/shell.h"
 
@@ -218,6 +219,9 @@ static int describe_results(void *context, struct survey *survey)
     if (code == 0 && c->advice.ruled_out[0] != '\0') {
         results_page_line(&page);
         results_page_wrap(&page, "", 0, RESULTS_PLAIN, c->advice.ruled_out);
+    }
+    if (code == 0 && changes.context.scenario != NULL) {
+        results_print_assumed_splits(changes.context.scenario, &c->screen);
     }
     tradeoff_changes_release(&changes);
     return code;

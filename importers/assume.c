@@ -41,6 +41,7 @@ const char *import_assumption_text(enum import_assumption assumption)
         [IMPORT_ASSUMES_NO_SNAPSHOTS] = "a source that cannot snapshot its splits",
         [IMPORT_ASSUMES_INPUT_FORMAT] = "an InputFormat source",
         [IMPORT_ASSUMES_SPLITS] = "one split per source subtask",
+        [IMPORT_ASSUMES_READING] = "a keyed operator has read its inputs after half of its time",
         [IMPORT_ASSUMES_EVEN] = "all subtasks of a stage take equally long",
         [IMPORT_ASSUMES_CLUSTER] = "the job filled the cluster at its peak",
         [IMPORT_ASSUMES_EDGES] = "a stage depends on all stages that ended before it",
@@ -55,6 +56,7 @@ const char *import_assumption_risk(enum import_assumption assumption)
         [IMPORT_ASSUMES_AUTO] = "if the job sets it, predicted hangs may not occur",
         [IMPORT_ASSUMES_INPUT_FORMAT] = "if not, a crash does not duplicate its rows",
         [IMPORT_ASSUMES_SPLITS] = "event log bytes are a lower bound; import with --splits N",
+        [IMPORT_ASSUMES_READING] = "until then, losing one of them fails the subtask",
         [IMPORT_ASSUMES_EDGES] = "the effect of other dependencies was not simulated",
     };
 

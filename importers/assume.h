@@ -13,10 +13,11 @@ enum import_assumption {
     IMPORT_ASSUMES_SNAPSHOTS, // a source can snapshot its splits
     IMPORT_ASSUMES_NO_SNAPSHOTS,
     IMPORT_ASSUMES_INPUT_FORMAT,
-    IMPORT_ASSUMES_SPLITS,    // one split a subtask
-    IMPORT_ASSUMES_EVEN,      // all subtasks of a stage take its time
-    IMPORT_ASSUMES_CLUSTER,   // as many slots as subtasks ran at once
-    IMPORT_ASSUMES_EDGES,     // who waits for whom follows from the times
+    IMPORT_ASSUMES_SPLITS, // one split a subtask
+    IMPORT_ASSUMES_READING,
+    IMPORT_ASSUMES_EVEN,    // all subtasks of a stage take its time
+    IMPORT_ASSUMES_CLUSTER, // as many slots as subtasks ran at once
+    IMPORT_ASSUMES_EDGES,   // who waits for whom follows from the times
     IMPORT_ASSUMPTIONS
 };
 

@@ -200,6 +200,8 @@ static void read_subtasks(struct import_job *job, uint32_t stage, const json_t *
         job->unfinished = job->unfinished || !told;
         if (import_integer(json_object_get(subtask, "metrics"), "write-records", 0) > 0) {
             job->stages[stage].readers++;
+        } else if (told) {
+            job->stages[stage].empty_ns += (double)task.duration_ns;
         }
     }
 }

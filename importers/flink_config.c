@@ -199,6 +199,7 @@ void import_flink_config(struct import_job *job, const json_t *entries)
         find_count(entries, AUTO_PARALLELISM "max-parallelism", RECOUP_PARALLELISM_MAX);
     flink->has_fixed_parallelism = is_set_to(entries, AUTO_PARALLELISM "enabled", "false") ||
                                    is_set_to(entries, "jobmanager.scheduler", "Default|Ng");
+    flink->is_application = is_set_to(entries, "execution.target", "embedded");
     flink->is_rejected = !can_be_simulated(&flink->options);
 }
 

@@ -208,10 +208,66 @@ static void follow_forward_input(const struct import_job *job, struct import_sta
     }
 }
 
+// A keyed DataStream operator sorts its inputs first.
+static bool sorts_inputs(const json_t *node)
+{
+    const json_t *inputs = json_object_get(node, "inputs");
+    const char *description = import_string(node, "description");
+    bool is_sql = description[0] == '[' || contains(description, "=[");
+    for (size_t i = 0; !is_sql && i < json_array_size(inputs); i++) {
+        if (strcmp(import_string(json_array_get(inputs, i), "ship_strategy"), "HASH") == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Consumers share an output only if one operator writes it, with the same partitioning. A vertex
+// whose chain branches has a name such as "Source -> (Calc, Calc)".
+static bool has_separate_outputs(const json_t *document, const char *id, const char *name)
+{
+    const json_t *nodes = json_object_get(json_object_get(document, "plan"), "nodes");
+    const char *first = NULL;
+    for (size_t i = 0; i < json_array_size(nodes); i++) {
+        const json_t *inputs = json_object_get(json_array_get(nodes, i), "inputs");
+        for (size_t k = 0; k < json_array_size(inputs); k++) {
+            const json_t *input = json_array_get(inputs, k);
+            const char *strategy = import_string(input, "ship_strategy");
+            if (strcmp(import_string(input, "id"), id) != 0) {
+                continue;
+            }
+            if (first != NULL && (strcmp(first, strategy) != 0 || contains(name, "-> ("))) {
+                return true;
+            }
+            first = strategy;
+        }
+    }
+    return false;
+}
+
+// A time of day, a long number or the start of a UUID. A date alone is usually an argument.
+static bool is_volatile_name(const char *name)
+{
+    static const char digits[] = "0123456789";
+    static const char hex[] = "0123456789abcdef";
+    for (const char *at = name; *at != '\0'; at++) {
+        size_t n = strspn(at, digits);
+        size_t next = n > 0 && at[n] != '\0' ? strspn(at + n + 1, digits) : 0;
+        if (n >= 10 || (n == 2 && at[n] == ':' && next == 2) || (n == 8 && next == 6) ||
+            (strspn(at, hex) == 8 && at[8] == '-' && strspn(at + 9, hex) == 4 && at[13] == '-')) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void import_flink_classify(struct import_job *job, const json_t *document)
 {
     const json_t *vertices = json_object_get(document, "vertices"); // in topological order
     int64_t auto_max = confirmed_max_parallelism(job, vertices);
+    if (vertices != NULL) {
+        job->flink.has_volatile_name = is_volatile_name(import_string(document, "name"));
+    }
     for (size_t i = 0; i < json_array_size(vertices); i++) {
         const json_t *vertex = json_array_get(vertices, i);
         const char *id = import_string(vertex, "id");
@@ -220,6 +276,10 @@ void import_flink_classify(struct import_job *job, const json_t *document)
         struct import_stage *stage = &job->stages[import_job_find_stage(job, id)];
         stage->reads_files = contains(name, "[Source: ") || strstr(name, "Source: ") == name ||
                              import_flink_is_dataset_source(name);
+        stage->separate_outputs = has_separate_outputs(document, id, name);
+        stage->sorts_inputs = sorts_inputs(node);
+        stage->is_sql_sort = strstr(name, "Sort[") == name || strstr(name, "Sort(") == name ||
+                             strstr(name, "SortMergeJoin") == name;
         stage->commits = contains(name, ": Committer");
         stage->connector =
             guess_connector(job->flink.jars, name, import_string(node, "description"));

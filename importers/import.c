@@ -16,6 +16,7 @@
 #include "importers/folder.h"
 #include "importers/read.h"
 #include "importers/report.h"
+#include "importers/split_size.h"
 #include "importers/write.h"
 #include "util/allocate.h"
 #include "util/array.h"
@@ -33,6 +34,7 @@ struct part {
 struct record {
     struct import_job job;
     struct import_shape shape;
+    struct import_variation variation;
     char *path;
 };
 
@@ -139,9 +141,8 @@ static void outputs_release(struct outputs *o)
 }
 
 // Writes the scenario once to try it, and once more with what the trial has shown.
-static bool write_job(struct importing *m, const struct import_job *job,
-                      const struct import_shape *shape, struct outputs *o,
-                      struct import_report *report)
+static bool write_job(struct importing *m, struct import_job *job, const struct import_shape *shape,
+                      struct outputs *o, struct import_report *report)
 {
     const char *name = results_text_string(&o->name);
     const char *path = results_text_string(&o->path);
@@ -157,6 +158,8 @@ static bool write_job(struct importing *m, const struct import_job *job,
         worsen(m, RESULTS_IMPORT_INVALID);
         return false;
     }
+    // Only now, because the trial must reproduce the record itself.
+    import_variation_apply(report->variation, job);
     results_text_clear(&o->text);
     import_write_scenario(&o->text, job, shape, name, &report->simulated, report->assumed);
     import_write_ending(&o->text, report->variation);
@@ -198,6 +201,8 @@ static void finish_job(struct importing *m, struct import_job *job, const char *
 
     job->exact = job->exact || m->request->exact;
     job->splits = m->request->splits;
+    job->split_bytes =
+        m->request->split_path != NULL ? import_split_bytes(m->request->split_path) : 0;
     job->config_file = m->config_file.size > 0 ? results_text_string(&m->config_file) : NULL;
     job->flink.preset = m->config_shows_platform ? NULL : job->flink.preset;
     good = good && import_shape_find(&shape, job, path, m->errors) && !job->failed;
@@ -206,7 +211,8 @@ static void finish_job(struct importing *m, struct import_job *job, const char *
             import_flink_use_cluster(job, m->cluster);
         }
         UTIL_ARRAY_RESERVE(m->records, m->records_capacity, m->n_records + 1);
-        m->records[m->n_records++] = (struct record){*job, shape, util_strdup(path)};
+        m->records[m->n_records++] =
+            (struct record){.job = *job, .shape = shape, .path = util_strdup(path)};
         return;
     }
     if (job->failed) {
@@ -217,11 +223,11 @@ static void finish_job(struct importing *m, struct import_job *job, const char *
     import_job_release(job);
 }
 
-static void write_record(struct importing *m, struct record *record,
-                         struct import_variation variation)
+static void write_record(struct importing *m, struct record *record)
 {
     struct import_job *job = &record->job;
-    struct import_report report = {.job = job, .shape = &record->shape, .variation = variation};
+    struct import_report report = {
+        .job = job, .shape = &record->shape, .variation = &record->variation};
     struct outputs o = {.name = {.data = NULL}};
 
     choose_name(m, record->path, &o);
@@ -240,32 +246,34 @@ static void write_record(struct importing *m, struct record *record,
 // Writes and releases the records.
 static void write_records(struct importing *m)
 {
-    struct import_sample *samples = util_calloc((size_t)m->n_records + 1, sizeof *samples);
+    const struct import_job **jobs = util_calloc((size_t)m->n_records + 1, sizeof *jobs);
+    bool fits = m->request->output == NULL || m->n_records <= 1;
 
-    if (m->request->output != NULL && m->n_records > 1) {
+    if (!fits) {
         import_complain(m->errors, &(struct import_place){m->request->output, 0, 0},
                         "one file cannot hold %" PRIu32 " jobs; specify a folder with -o",
                         m->n_records);
         worsen(m, RESULTS_IMPORT_INVALID);
-        free(samples);
-        samples = NULL;
     }
-    for (uint32_t i = 0; samples != NULL && i < m->n_records; i++) {
-        samples[i] = import_sample_of(&m->records[i].job);
+    for (uint32_t i = 0; i < m->n_records; i++) {
+        jobs[i] = &m->records[i].job;
+    }
+    // All are estimated first, because writing a record scales its durations.
+    for (uint32_t i = 0; i < m->n_records; i++) {
+        m->records[i].variation = import_variation_of(jobs, m->n_records, i);
     }
     for (uint32_t i = 0; i < m->n_records; i++) {
         struct record *record = &m->records[i];
 
-        if (samples != NULL) {
-            write_record(m, record,
-                         record->job.exact ? (struct import_variation){0}
-                                           : import_variation_of(samples, m->n_records, i));
+        if (fits) {
+            write_record(m, record);
         }
+        import_variation_release(&record->variation);
         import_shape_release(&record->shape);
         import_job_release(&record->job);
         free(record->path);
     }
-    free(samples);
+    free(jobs);
     free(m->records);
 }
 

@@ -25,6 +25,7 @@ struct results_import_request {
     uint32_t n_configs;
     bool exact;         // each subtask keeps its own time, in a table beside the scenario
     uint32_t splits;    // of the widest sources; 0: one per subtask
+    const char *split_path; // an example of the file sources' paths; may be NULL
     uint64_t unique;    // for temporary names: a process id
 };
 

@@ -49,6 +49,8 @@ struct import_flink {
     uint32_t slots;
     uint32_t max_parallelism;
     bool has_fixed_parallelism;
+    bool is_application;    // the JobManager ran main()
+    bool has_volatile_name; // the job's name looks as if it contained the time or a random part
 };
 
 struct import_task {
@@ -69,7 +71,12 @@ struct import_stage {
     bool reads_files;
     enum import_connector connector;
     uint32_t readers;            // subtasks that emitted records
+    double empty_ns;             // the durations of the other subtasks, summed up
     bool adaptive_join;
+    bool separate_outputs;      // as in struct model_stage
+    bool sorts_inputs;          // it reads them completely before it works on them
+    bool is_sql_sort;           // the same, but it polls its last channel again after its work
+    uint32_t variation_percent; // the scenario's run-variation
     bool is_auto, is_forward, commits; // as in struct model_stage
     bool listed;                 // a table of stages has told of it
     int64_t start_ns, end_ns;    // submitted and completed; IMPORT_TIME_UNKNOWN
@@ -97,6 +104,7 @@ struct import_job {
     uint64_t name_hash;      // see import_job_identify
     const char *config_file; // the YAML value of `config-file`; NULL: not given
     uint32_t splits;         // from --splits; 0: not given
+    uint32_t split_bytes;    // from --split-path; 0: not given
     uint32_t workers, slots; // slots of each; 0: the recording does not tell
     int64_t start_ns, end_ns; // of the job itself; IMPORT_TIME_UNKNOWN
     int64_t makespan_ns;      // recorded, by those or by its tasks; 0: unknown

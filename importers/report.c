@@ -65,6 +65,16 @@ static void put_idle(struct results_text *page, const struct import_report *r)
                         results_percent(share, (uint64_t)idle_ns, (uint64_t)recorded_ns));
 }
 
+static bool has_file_source(const struct import_job *job)
+{
+    for (uint32_t i = 0; i < job->n_stages; i++) {
+        if (job->stages[i].reads_files && job->stages[i].connector == IMPORT_CONNECTOR_FILESYSTEM) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void put_setup(struct results_text *page, const struct import_job *job)
 {
     const struct import_flink *flink = &job->flink;
@@ -88,6 +98,15 @@ static void put_setup(struct results_text *page, const struct import_job *job)
     if (flink->omitted_options > 0 && job->config_file == NULL) {
         results_text_add(page, "Note      options with unsupported values were omitted; see the "
                                "scenario\n");
+    }
+    if (flink->is_application && flink->has_volatile_name && strcmp(profile, "2.3") == 0) {
+        results_text_add(page, "Warning   the job's name seems to contain the time or a random "
+                               "part; if main()\n          generates it, Flink 2.3 recovers "
+                               "nothing (recoup help JOB-NAME)\n");
+    }
+    if (job->split_bytes != 0 && !has_file_source(job)) {
+        results_text_add(page, "Note      --split-path has no effect, because the job has no file "
+                               "source\n");
     }
     if (!job->exact && job->n_tasks > IMPORT_LISTED_MAX) {
         results_text_add(page, "Note      durations are averaged, except the longest; --exact "
@@ -220,11 +239,11 @@ void import_report(struct results_text *page, const struct import_report *r, boo
     put_check(page, r);
     results_text_char(page, '\n');
     put_idle(page, r);
-    if (r->variation.records > 1) {
+    if (r->variation->records > 1) {
         results_text_format(page,
-                            "          runs vary by up to %" PRIu32 "%%, from %" PRIu32
-                            " records of this job\n",
-                            r->variation.percent, r->variation.records);
+                            "          runs vary by up to %" PRIu32
+                            "%%, around the mean of %" PRIu32 " records\n",
+                            r->variation->percent, r->variation->records);
     }
     results_text_add(page, "Imported  durations, edges, parallelism and bytes; no SQL, host or "
                            "user names\n");

@@ -15,7 +15,7 @@ struct import_report {
     const struct import_shape *shape;
     const char *path; // of the scenario
     struct import_simulated simulated;
-    struct import_variation variation;
+    const struct import_variation *variation;
     struct import_assumed assumed[IMPORT_ASSUMPTIONS];
 };
 

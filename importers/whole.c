@@ -96,8 +96,9 @@ static bool read_job(struct import_job *job, const char *path, json_t *document,
 }
 
 static bool write_job(struct results_import_job *whole, struct import_job *job, const char *path,
-                      const char *name, struct results_text *errors)
+                      const char *name, bool has_ending, struct results_text *errors)
 {
+    struct import_variation variation = {0};
     struct import_assumed assumed[IMPORT_ASSUMPTIONS] = {{.made = false}};
     struct import_simulated simulated = {.makespan_ns = 0};
     struct import_shape shape;
@@ -106,8 +107,15 @@ static bool write_job(struct results_import_job *whole, struct import_job *job, 
     if (good) {
         // A table of exact times would have to lie beside the scenario.
         job->exact = false;
+        if (has_ending) {
+            variation = import_variation_of((const struct import_job *const[]){job}, 1, 0);
+            import_variation_apply(&variation, job);
+        }
         import_write_scenario(&whole->scenario, job, &shape, name, &simulated, assumed);
         whole->is_inexact = !import_reproduces(job, &shape, path, &whole->scenario);
+        if (has_ending) {
+            import_write_ending(&whole->scenario, &variation);
+        }
         whole->kind = import_kind_text(job->kind);
         whole->stages = job->n_stages;
         whole->subtasks = job->n_tasks;
@@ -118,19 +126,22 @@ static bool write_job(struct results_import_job *whole, struct import_job *job, 
             whole->end_ns = job->end_ns;
         }
     }
+    import_variation_release(&variation);
     import_shape_release(&shape);
     return good;
 }
 
 // Releases the document.
 static bool convert(struct results_import_job *whole, const char *path, enum import_kind kind,
-                    json_t *document, const char *name, struct results_text *errors)
+                    json_t *document, const char *name, bool has_ending,
+                    struct results_text *errors)
 {
     struct import_job job;
     bool good;
 
     import_job_init(&job, kind);
-    good = read_job(&job, path, document, errors) && write_job(whole, &job, path, name, errors);
+    good = read_job(&job, path, document, errors) &&
+           write_job(whole, &job, path, name, has_ending, errors);
     if (job.failed) {
         import_complain_job(errors, path, &job);
         good = false;
@@ -152,10 +163,9 @@ static bool make_scenario(const char *path, enum import_kind kind, json_t *docum
         return true;
     }
     import_name(&name, path);
-    bool good = convert(&whole, path, kind, document, results_text_string(&name), errors);
+    bool good = convert(&whole, path, kind, document, results_text_string(&name), true, errors);
     bool is_reproduced = !whole.is_inexact;
     if (good) {
-        import_write_ending(&whole.scenario, IMPORT_VARIATION_ASSUMED);
         *scenario = whole.scenario;
     } else {
         results_import_job_release(&whole);
@@ -195,7 +205,7 @@ bool results_import_fetched_job(struct results_import_job *whole, const char *ur
 
     *whole = (struct results_import_job){.start_ns = RESULTS_IMPORT_NO_TIME,
                                          .end_ns = RESULTS_IMPORT_NO_TIME};
-    return kind != IMPORT_UNKNOWN && convert(whole, url, kind, document, NAME, errors);
+    return kind != IMPORT_UNKNOWN && convert(whole, url, kind, document, NAME, false, errors);
 }
 
 static enum results_import_found read_whole(struct results_import_job *whole, const char *path,
@@ -213,8 +223,8 @@ static enum results_import_found read_whole(struct results_import_job *whole, co
                : kind == IMPORT_OTHER ? RESULTS_IMPORT_OTHER
                                       : RESULTS_IMPORT_PART;
     }
-    return convert(whole, path, kind, document, NAME, errors) ? RESULTS_IMPORT_JOB
-                                                              : RESULTS_IMPORT_NONE;
+    return convert(whole, path, kind, document, NAME, false, errors) ? RESULTS_IMPORT_JOB
+                                                                     : RESULTS_IMPORT_NONE;
 }
 
 enum results_import_found results_import_job(struct results_import_job *whole, const char *path,

@@ -12,12 +12,15 @@
 #include "importers/flink_setup.h"
 #include "importers/law.h"
 #include "importers/read.h"
+#include "scenarios/loader/reading.h"
 #include "sim/time_units.h"
 #include "util/allocate.h"
 #include "util/units.h"
 
 // Fitted to real runs (docs/accuracy.md).
 #define VARIATION "8%"
+// No record shows when a subtask had read its inputs.
+#define SORTED_READING "50%"
 #define STAGE_LISTED_MIN 4u
 
 struct writer {
@@ -187,10 +190,32 @@ static void put_source(struct writer *w, const struct import_stage *stage)
         assume(w, IMPORT_ASSUMES_SPLITS);
     }
     results_text_char(w->text, '\n');
+    if (w->job->split_bytes != 0 && stage->connector == IMPORT_CONNECTOR_FILESYSTEM) {
+        results_text_format(w->text, "        split-state: %" PRIu32 " b\n", w->job->split_bytes);
+    }
     // The recorded times of Flink's subtasks already show which of them pulled the splits.
     if (import_job_is_flink(w->job) || w->job->splits != 0) {
         results_text_add(w->text, "        assignment: fixed\n");
     }
+}
+
+static bool has_small_inputs(const struct writer *w, uint32_t index)
+{
+    const struct import_job *job = w->job;
+    struct scenario_input_size size = {0};
+
+    for (uint32_t i = w->shape->first_input[index]; i < w->shape->first_input[index + 1]; i++) {
+        const struct import_edge *edge = &job->edges[w->shape->inputs[i]];
+        const struct import_stage *producer = &job->stages[edge->from];
+        double bytes = 0;
+
+        for (uint32_t k = 0; k < producer->count; k++) {
+            bytes += (double)job->tasks[producer->first + k].output_bytes;
+        }
+        scenario_input_size_add(&size, bytes, producer->count, job->stages[index].count,
+                                edge->pointwise);
+    }
+    return scenario_input_is_small(&size);
 }
 
 static void put_stage(struct writer *w, uint32_t index)
@@ -207,6 +232,7 @@ static void put_stage(struct writer *w, uint32_t index)
                         stage->is_auto ? "recorded-parallelism" : "parallelism", stage->count);
     results_text_add(w->text, stage->is_forward ? "      forward: true\n" : "");
     results_text_add(w->text, stage->commits ? "      commits: true\n" : "");
+    results_text_add(w->text, stage->separate_outputs ? "      separate-outputs: true\n" : "");
     if (stage->adaptive_join) {
         results_text_add(w->text, "      adaptive-join: true\n");
     }
@@ -214,6 +240,14 @@ static void put_stage(struct writer *w, uint32_t index)
         put_source(w, stage);
     }
     put_inputs(w, index);
+    if (stage->sorts_inputs && !has_small_inputs(w, index)) {
+        results_text_add(w->text, "      reading: " SORTED_READING);
+        assume(w, IMPORT_ASSUMES_READING);
+        results_text_char(w->text, '\n');
+    }
+    if (stage->is_sql_sort && !has_small_inputs(w, index)) {
+        results_text_add(w->text, "      notices-loss-late: true\n");
+    }
     results_text_add(w->text, "      duration: ");
     put_law(w, stage, IMPORT_NS);
     if (w->job->even) {
@@ -221,6 +255,10 @@ static void put_stage(struct writer *w, uint32_t index)
     }
     if (!w->job->exact && !is_even(w->job, stage, IMPORT_NS)) {
         results_text_add(w->text, "\n      variation: " VARIATION);
+    }
+    if (stage->variation_percent > 0) {
+        results_text_format(w->text, "\n      run-variation: %" PRIu32 "%%",
+                            stage->variation_percent);
     }
     results_text_add(w->text, "\n      output: ");
     put_law(w, stage, IMPORT_BYTES);
@@ -319,17 +357,18 @@ void import_write_scenario(struct results_text *text, const struct import_job *j
     }
 }
 
-void import_write_ending(struct results_text *text, struct import_variation variation)
+void import_write_ending(struct results_text *text, const struct import_variation *variation)
 {
-    if (variation.percent > 0) {
-        results_text_format(text, "  variation: %" PRIu32 "%%  # of whole runs", variation.percent);
+    if (variation->percent > 0) {
+        results_text_format(text, "  variation: %" PRIu32 "%%  # of whole runs",
+                            variation->percent);
     }
-    if (variation.percent > 0 && variation.records > 1) {
-        results_text_format(text, ", from %" PRIu32 " records of this job\n", variation.records);
-    } else if (variation.percent > 0) {
+    if (variation->percent > 0 && variation->records > 1) {
+        results_text_format(text, ", around the mean of %" PRIu32 " records\n", variation->records);
+    } else if (variation->percent > 0) {
         results_text_add(text, "; to measure it, import several runs of the job together\n");
     }
-    if (variation.percent > 0) {
+    if (variation->percent > 0) {
         results_text_add(text, "  scheduling-delay: {exponential: {mean: 50 ms}}  # assumed\n");
     }
     results_text_add(text, "faults:\n  - {at: 70%, kill: jobmanager}  # terminate: jobmanager is a "

@@ -58,13 +58,17 @@ struct model_stage {
     bool is_auto;         // the job sets no parallelism, even if `parallelism` is the default one
     bool adaptive_join;   // Flink 2.x optimises it at run time unless job recovery is enabled
     bool commits;         // it makes the files of its producers visible, as in a FileSink
+    bool separate_outputs; // each consumer stage gets an output of its own
     bool is_forward;      // its parallelism is decided together with that of a producer
     uint32_t recorded_parallelism; // the result of `auto` in a recorded run; 0: none
     struct sim_law duration;
     int64_t variation_nano; // each duration differs by up to this share, in either direction
+    int64_t run_variation_nano; // and all of them together, from run to run
     struct sim_law output; // bytes that one subtask produces
     bool rerun_fresh;      // draw duration and output per attempt, not per subtask
     int64_t reading_ns;    // how long an attempt reads its inputs, from its start on
+    int64_t reading_share_nano; // the same as a share of its duration; the longer one counts
+    bool notices_late;          // it fails of a lost input only when that time is over
     uint32_t records;      // that one subtask writes; 0: so many that they spread evenly
     struct model_source source;
     struct model_coordinator coordinator;
@@ -299,6 +303,7 @@ struct model_config {
     uint32_t n_stages;
     uint64_t jar_bytes; // of the job's jar, which each new master fetches from the HA storage
     bool is_dataset, is_pipelined; // the loader disables recovery for such jobs
+    bool changes_name;             // and for this one on Flink 2.3
     bool has_fixed_parallelism;    // the job itself sets that of every stage that is not `auto`
     enum model_root_cause rejection; // why Flink rejects the job; MODEL_ROOT_UNKNOWN: it does not
     struct model_auto_parallelism auto_parallelism;
@@ -308,6 +313,7 @@ struct model_config {
     bool hybrid_hangs;       // hybrid shuffle on Flink 1.20: recovered outputs are never consumable
     int64_t variation_nano;  // all durations of a run differ together by up to this share
     struct sim_law scheduling_delay; // drawn once per run; precedes the start of every attempt
+    int64_t preparation_ns;          // of the job by each new master: main() and listing the inputs
     int64_t publish_ns;      // from the end of the last subtask to the end of the job
     struct model_estimates estimates;
     struct model_cluster cluster;

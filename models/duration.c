@@ -12,6 +12,8 @@
 #define WHOLE_RUN ((UINT64_C(1) << 32) + 615)
 // Likewise, this one draws almost the shortest scheduling delay with the default seed.
 #define WHOLE_RUN_DELAY ((UINT64_C(1) << 32) + 17049)
+#define WHOLE_STAGE (UINT64_C(1) << 32)
+#define DEFAULT_SEED 1u
 #define ROOT_SCALE 256u // square roots are computed in 1/256
 
 static int64_t draw_factor_nano(struct model_world *w, int64_t variation_nano,
@@ -35,10 +37,30 @@ static int64_t scale_ns(int64_t ns, int64_t factor_nano)
     return ns < SIM_LAW_MAX ? ns : SIM_LAW_MAX;
 }
 
+// The draws are shifted so that the default seed gets the factor 1, and a single run has the
+// scenario's own durations. They remain uniform over the seeds.
+static int64_t draw_stage_factor_nano(struct model_world *w, uint32_t stage)
+{
+    int64_t variation_nano = w->config->stages[stage].run_variation_nano;
+    uint64_t drawn, origin;
+
+    if (variation_nano == 0) {
+        return SIM_LAW_NANO;
+    }
+    sim_random_draw(&w->draws, MODEL_STREAM_DURATION, WHOLE_STAGE, stage, &drawn);
+    sim_random_peek(DEFAULT_SEED, MODEL_STREAM_DURATION, WHOLE_STAGE, stage, &origin);
+    uint64_t position = (drawn - origin + (UINT64_C(1) << 63)) >> 32;
+    return SIM_LAW_NANO - variation_nano + (int64_t)((uint64_t)variation_nano * position >> 31);
+}
+
 void duration_init(struct model_world *w)
 {
-    w->duration_factor_nano =
+    int64_t factor_nano =
         draw_factor_nano(w, w->config->variation_nano, MODEL_STREAM_DURATION, WHOLE_RUN, 0);
+
+    for (uint32_t i = 0; i < w->config->n_stages; i++) {
+        w->stages[i].duration_factor_nano = scale_ns(factor_nano, draw_stage_factor_nano(w, i));
+    }
     // Delays of single subtasks would average out. The master's load holds for a whole run.
     w->scheduling_delay_ns =
         world_sample(w, &w->config->scheduling_delay, MODEL_STREAM_DEPLOY, WHOLE_RUN_DELAY, 0, 0);
@@ -55,7 +77,7 @@ static int64_t vary_ns(struct model_world *w, const struct model_attempt *attemp
     if (count > 1) {
         factor_nano = duration_average_ns(factor_nano, SIM_LAW_NANO, count);
     }
-    return scale_ns(scale_ns(ns, factor_nano), w->duration_factor_nano);
+    return scale_ns(scale_ns(ns, factor_nano), w->stages[attempt->stage].duration_factor_nano);
 }
 
 int64_t duration_sample_ns(struct model_world *w, const struct model_attempt *attempt,
@@ -105,7 +127,7 @@ int64_t duration_mean_ns(struct model_world *w, uint32_t stage)
             return -1;
         }
     }
-    return scale_ns(sim_law_mean_approximate(law), w->duration_factor_nano);
+    return scale_ns(sim_law_mean_approximate(law), w->stages[stage].duration_factor_nano);
 }
 
 // Newton's method, from above.

@@ -6,7 +6,8 @@
 
 #include "models/world.h"
 
-// Draws the factor and the scheduling delay that all subtasks of this run share.
+// Draws what subtasks share in this run: the factors of the job and of each stage, and the
+// scheduling delay. The world must have its stages.
 void duration_init(struct model_world *w);
 
 // Samples the duration of the attempt's stage as world_sample does, and applies the variation of

@@ -50,6 +50,8 @@ struct model_master_state {
     int64_t granted_ns;
     int64_t froze_ns; // when its last freeze began
     int64_t thaws_ns; // frozen until then
+    int64_t steps_down_ns; // when it learns that a freeze has cost its leadership; 0: it has not
+    int64_t silent_ns;     // when a worker's heartbeat last timed out during a freeze; 0: never
     int64_t frozen_ns; // total length of this incarnation's freezes
     struct recoup_job *job;
     struct recoup_stage_spec *stage_specs;

@@ -58,6 +58,8 @@ void inputs_given_up(struct model_world *w, uint32_t attempt, uint64_t missing);
 void inputs_worker_died(struct model_world *w, uint32_t worker);
 // A running attempt waits until the frozen workers that hold its inputs continue.
 void inputs_await_frozen(struct model_world *w, uint32_t attempt);
+// Until when a running attempt waits for such workers; now if it does not wait.
+int64_t inputs_wait_end_ns(struct model_world *w, uint32_t attempt);
 // The same for all attempts that still read, after this worker froze.
 void inputs_worker_froze(struct model_world *w, uint32_t worker);
 // A frozen worker continues. Its readers fail if it has dropped their inputs.

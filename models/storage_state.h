@@ -93,6 +93,7 @@ struct model_storage_state {
     uint64_t done[MODEL_STORAGE_OPS];      // ended without an error
     uint64_t replay_bytes;
     uint64_t server_requests;
+    int64_t open_ns, open_counted_ns; // for how long a file was open, up to that instant
     uint64_t cost_nanousd;
 };
 

@@ -35,6 +35,7 @@ struct model_worker {
     bool alive;
     bool connected;             // believes to be connected to `leader`
     bool in_cleanup;            // H36: orphaned, and not asked since
+    bool forgot_job;            // it had no slot and no partition left when its master came
     bool frozen;                // it does nothing until it thaws
     bool told;                  // while frozen: there is news of the leader for it
     bool dropping; // it has met a new leader: all that it holds goes once it is reported

@@ -234,11 +234,13 @@ static int init_parts(struct model_world *w)
 
     sim_chunks_init(&w->attempts, w->arena, sizeof(struct model_attempt), MODEL_ATTEMPTS_SHIFT);
     if ((error = sim_fingerprint_init(&w->fingerprint, w->arena)) != 0 ||
-        (error = init_stages(w)) != 0 || (error = schedule_init(w)) != 0 ||
-        (error = ledger_init(w)) != 0 || (error = storage_init(w)) != 0 ||
-        (error = workers_init(w)) != 0 || (error = coordinators_init(w)) != 0 ||
-        (error = output_init(w)) != 0 || (error = invariants_init(w)) != 0 ||
-        (error = faults_init(w)) != 0)
+        (error = init_stages(w)) != 0)
+        return error;
+    duration_init(w);
+    if ((error = schedule_init(w)) != 0 || (error = ledger_init(w)) != 0 ||
+        (error = storage_init(w)) != 0 || (error = workers_init(w)) != 0 ||
+        (error = coordinators_init(w)) != 0 || (error = output_init(w)) != 0 ||
+        (error = invariants_init(w)) != 0 || (error = faults_init(w)) != 0)
         return error;
     if (w->options->omits_fingerprint)
         sim_fingerprint_stop(&w->fingerprint);
@@ -262,7 +264,6 @@ int world_init(struct model_world *w, const struct model_config *config,
     if (w->observer != NULL &&
         (w->last_draws = world_alloc(w, MODEL_STREAMS, sizeof(*w->last_draws))) == NULL)
         return SIM_ENOMEM;
-    duration_init(w);
     incidents_init(w);
     if ((error = init_parts(w)) != 0)
         return error;

@@ -211,6 +211,7 @@ struct model_world_stage {
     uint64_t lineage;      // of its subtasks' inputs, if that is the same for all and known
     bool lineage_known;
     uint64_t output_bytes; // of the held finished attempts, for auto parallelism
+    int64_t duration_factor_nano; // of all its subtasks in this run (duration.h)
     int64_t snapshots_end_ns; // its coordinator serializes snapshots until then (cpu.c)
     uint64_t damage;       // grows when a partition of the stage is gone
     uint64_t damage_checked; // its value when the whole output was last looked through
@@ -243,8 +244,7 @@ struct model_world {
     struct sim_queue queue;
     struct sim_random draws;
     uint64_t overflows;           // as in struct model_result
-    int64_t duration_factor_nano; // of this run (duration.h)
-    int64_t scheduling_delay_ns;  // likewise
+    int64_t scheduling_delay_ns;  // of this run (duration.h)
     struct sim_fingerprint fingerprint;
     struct model_draw *last_draws; // by stream; NULL: nobody watches
     int64_t now_ns;

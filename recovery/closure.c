@@ -244,8 +244,10 @@ static bool was_given_up(const struct recoup__closure *closure, const struct rec
     }
     for (uint32_t e = 0; e < graph->nodes[edge->producer].out_count; e++) {
         const struct recoup_edge_spec *other = recoup__graph_out(graph, edge->producer, e);
-        bool shared = other->exchange == edge->exchange &&
-                      graph->nodes[other->consumer].parallelism == planned;
+        bool shared = graph->nodes[edge->producer].separate_outputs
+                          ? other->consumer == edge->consumer
+                          : other->exchange == edge->exchange &&
+                                graph->nodes[other->consumer].parallelism == planned;
         if (shared && !was_read(state, other, producer)) {
             return false;
         }

@@ -17,6 +17,8 @@ void recoup__job_up_since(struct recoup_job *job, int64_t since_ns);
 // them runs again, so does all that it had read, though another stage's output is still there.
 // Between recoup_create() and START.
 void recoup__job_outputs_apart(struct recoup_job *job, bool released);
+// No two stages that read this one share an output, as when they partition by different keys.
+void recoup__job_separate_outputs(struct recoup_job *job, uint32_t stage);
 
 // No partition is released because its consumers have finished, as with Flink's
 // jobmanager.partition.release-during-job-execution: false. Between recoup_create() and START.

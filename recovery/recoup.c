@@ -156,6 +156,13 @@ void recoup__job_outputs_apart(struct recoup_job *job, bool released)
     job->state.outputs_apart_released = released;
 }
 
+void recoup__job_separate_outputs(struct recoup_job *job, uint32_t stage)
+{
+    RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
+    RECOUP_ASSERT(stage < job->graph.n_stages);
+    job->graph.nodes[stage].separate_outputs = true;
+}
+
 void recoup__job_keeps_partitions(struct recoup_job *job)
 {
     RECOUP_ASSERT(job != NULL);

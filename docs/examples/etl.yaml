@@ -13,6 +13,7 @@ job:
       parallelism: auto               # chosen by Flink at run time
       recorded-parallelism: 80        # what it chose when the duration was measured
       duration: {lognormal: {median: 4 min, sigma: 0.3}}
+      reading: 100%                   # losing an input in this time fails it
       inputs: [{from: scan}]
 cluster: {workers: 10, slots: 4}
 faults: [{at: 70%, kill: jobmanager}]

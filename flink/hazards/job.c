@@ -134,6 +134,7 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
     job.is_known = true;
     job.is_dataset = config->is_dataset;
     job.is_pipelined = config->is_pipelined;
+    job.changes_name = config->changes_name;
     job.has_fixed_parallelism = config->has_fixed_parallelism;
     job.slots = config->cluster.slots;
     for (uint32_t i = 0; i < config->n_stages; i++) {
@@ -148,9 +149,9 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
         job.has_adaptive_join = job.has_adaptive_join || stage->adaptive_join;
     }
     estimate_durations(config, parallelism, &job);
-    job.restart_ns = to_duration((double)high_value(&config->master.restart) +
-                                 (double)high_value(&config->master.boot) +
-                                 (double)high_value(&config->master.start));
+    job.restart_ns = to_duration(
+        (double)high_value(&config->master.restart) + (double)high_value(&config->master.boot) +
+        (double)high_value(&config->master.start) + (double)config->preparation_ns);
     job.reconnect_ns = to_duration((double)high_value(&config->cluster.reconnect));
     job.session_granted_max_ns = config->ha.session_granted_max_ns;
     job.workers = config->cluster.workers;
@@ -182,6 +183,7 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     all->fixed_duration_ns = larger(all->fixed_duration_ns, job->fixed_duration_ns);
     all->auto_parallelism = (uint32_t)larger(all->auto_parallelism, job->auto_parallelism);
     all->slots = (uint32_t)larger(all->slots, job->slots);
+    all->changes_name = all->changes_name || job->changes_name;
     all->has_committer = all->has_committer || job->has_committer;
     all->has_input_format = all->has_input_format || job->has_input_format;
     all->has_adaptive_join = all->has_adaptive_join || job->has_adaptive_join;

@@ -24,6 +24,7 @@ struct hazard_job {
     bool has_adaptive_join;
     bool has_committer;
     bool has_input_format;
+    bool changes_name;
     bool is_dataset, is_pipelined; // of many jobs: all of them are
     int64_t restart_ns;   // a high estimate of the time until the next JobManager runs
     int64_t reconnect_ns; // a high estimate of the time that a TaskManager needs to register

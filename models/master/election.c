@@ -366,6 +366,7 @@ void election_granted(struct model_world *w)
     outage_enter(w, MODEL_PHASE_START);
     start_ns = world_sample(w, &w->config->master.start, MODEL_STREAM_MASTER_START, 0,
                             e->incarnation, e->incarnation);
+    start_ns += w->config->preparation_ns;
     if (w->config->ha.kind == MODEL_HA_KUBERNETES && !e->graceful) {
         int64_t removed_ns = address_removed_ns(w, start_ns, jar_ns);
         if (removed_ns >= 0) {

@@ -132,6 +132,16 @@ static void await_restart(struct model_world *w, uint32_t id, int64_t canceled_n
                MODEL_RESTART_OF_TASKS, m->incarnation);
 }
 
+// A job stays FAILING until its running tasks confirm their cancellation. Losing the leadership
+// meanwhile suspends it, and the log is kept (DefaultExecutionGraph.failJob and suspend). After a
+// heartbeat timeout, no task is left to wait for.
+static bool is_suspended_first(const struct model_world *w)
+{
+    const struct model_master_state *m = &w->master;
+
+    return m->steps_down_ns > w->now_ns && m->silent_ns <= m->froze_ns;
+}
+
 void failover_reset(struct model_world *w, const struct recoup_action *action)
 {
     struct model_master_state *m = &w->master;
@@ -145,7 +155,9 @@ void failover_reset(struct model_world *w, const struct recoup_action *action)
     }
     if (!action->reset_subtasks.confirm)
         return;
-    if (!restart_allowed(w, w->incidents.failure.incident)) {
+    if (is_suspended_first(w)) {
+        m->restart_delay_ns = m->steps_down_ns - w->now_ns + 1; // the successor restarts them
+    } else if (!restart_allowed(w, w->incidents.failure.incident)) {
         incident_fails_job(w, w->incidents.failure);
         return;
     }

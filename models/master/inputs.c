@@ -9,6 +9,7 @@
 // Reads have no timeout, and the master cancels no reader when it gives a worker up. A reader
 // therefore waits for a frozen worker, and for a host that has vanished until its connection fails.
 #include "models/master.h"
+#include "models/wide.h"
 #include "models/world.h"
 
 #include "sim/banned.h"
@@ -201,15 +202,25 @@ static void fail_at(struct model_world *w, uint32_t index, int64_t at_ns)
     attempt->end_ns = at_ns;
 }
 
-// The attempt fails when it asks for more of its inputs: a sort or a join may work for long before.
+static int64_t reading_end_ns(const struct model_world *w, const struct model_attempt *attempt)
+{
+    const struct model_stage *stage = &w->config->stages[attempt->stage];
+    int64_t share_ns = (int64_t)wide_muldiv((uint64_t)(attempt->end_ns - attempt->start_ns),
+                                            (uint64_t)stage->reading_share_nano, SIM_LAW_NANO);
+
+    return attempt->start_ns + (share_ns > stage->reading_ns ? share_ns : stage->reading_ns);
+}
+
+// A closed connection marks every unfinished channel, and the task fails when it next polls one
+// (CreditBasedPartitionRequestClientHandler.channelInactive).
 static void cut(struct model_world *w, uint32_t index)
 {
     struct model_attempt *attempt = world_attempt(w, index);
-    int64_t read_ns = attempt->start_ns + w->config->stages[attempt->stage].reading_ns;
+    int64_t read_ns = reading_end_ns(w, attempt);
 
     if (reads_vanished_host(w, index))
         fail_at(w, index, connection_fails_ns(w, index));
-    else if (attempt->stalled)
+    else if (attempt->stalled || !w->config->stages[attempt->stage].notices_late)
         fail_at(w, index, w->now_ns);
     else if (read_ns < attempt->end_ns)
         fail_at(w, index, read_ns);
@@ -226,8 +237,7 @@ static uint32_t reader_in(const struct model_world *w, uint32_t slot)
     const struct model_attempt *attempt = world_attempt(w, index);
     bool reads = attempt->state == MODEL_ATTEMPT_RUNNING &&
                  w->stages[attempt->stage].n_in_edges > 0 &&
-                 (attempt->stalled ||
-                  w->now_ns - attempt->start_ns < w->config->stages[attempt->stage].reading_ns);
+                 (attempt->stalled || w->now_ns < reading_end_ns(w, attempt));
     return reads ? index : MODEL_NONE;
 }
 
@@ -295,6 +305,13 @@ static void stall(struct model_world *w, struct model_attempt *attempt, int64_t 
     // A reader that is going to fail keeps its time.
     if (thaws_ns > waits_ns && !attempt->cut)
         attempt->end_ns += thaws_ns - waits_ns;
+}
+
+int64_t inputs_wait_end_ns(struct model_world *w, uint32_t index)
+{
+    const struct model_attempt *attempt = world_attempt(w, index);
+
+    return attempt->stalled && !attempt->cut ? inputs_thaw_ns(w, attempt, MODEL_NONE) : w->now_ns;
 }
 
 void inputs_await_frozen(struct model_world *w, uint32_t index)

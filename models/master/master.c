@@ -73,6 +73,10 @@ static bool create_job(struct model_world *w)
         recoup__job_up_since(m->job, -w->config->master.uptime_ns);
     if (error == 0 && w->config->profile == RECOUP_PROFILE_FLINK_1_20) {
         recoup__job_outputs_apart(m->job, w->config->release_partitions);
+        for (uint32_t i = 0; i < w->config->n_stages; i++) {
+            if (w->config->stages[i].separate_outputs)
+                recoup__job_separate_outputs(m->job, i);
+        }
         // Only Flink's stream does so. Another framing would repeat its file header.
         if (w->config->options.policy[RECOUP_POLICY_FRAMING] == 0)
             recoup__job_flushes_again(m->job);
@@ -251,7 +255,7 @@ static void die(struct model_world *w, enum death how)
         storage_client_died(w, m->incarnation);
         drop_job(w);
     }
-    m->thaws_ns = m->frozen_ns = 0;
+    m->thaws_ns = m->frozen_ns = m->steps_down_ns = m->silent_ns = 0;
     abandon_subtasks(w);
     note_held(w);
     if (m->started)
@@ -340,8 +344,10 @@ void master_freeze(struct model_world *w, int64_t lasts_ns)
     m->thaws_ns = w->now_ns + lasts_ns;
     splits_master_frozen(w, added_ns);
     workers_master_frozen(w);
-    if (election_misses_renewal(w, m->thaws_ns - m->froze_ns))
-        world_push(w, m->thaws_ns + NOTICES_NS, MODEL_EVENT_STEPS_DOWN, m->incarnation, 1);
+    if (election_misses_renewal(w, m->thaws_ns - m->froze_ns)) {
+        m->steps_down_ns = m->thaws_ns + NOTICES_NS;
+        world_push(w, m->steps_down_ns, MODEL_EVENT_STEPS_DOWN, m->incarnation, 1);
+    }
     SIM_ASSERT(m->thaws_ns >= w->now_ns);
 }
 

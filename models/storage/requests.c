@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "models/storage/requests.h"
 
+#include "sim/time_units.h"
+
 #include "sim/banned.h"
 
 // flink-s3-fs-hadoop 1.20.1, from the audit log of an S3 server.
@@ -14,6 +16,8 @@ static const uint8_t s3_requests[MODEL_STORAGE_OPS] = {
 };
 #define S3_NEW_DIRECTORY_REQUESTS 6u   // 2 HEAD, 2 LIST, PUT and DELETE
 #define S3_EMPTY_DIRECTORY_REQUESTS 4u // 2 HEAD and 2 LIST
+#define S3_PART_BYTES (UINT64_C(64) << 20) // fs.s3a.multipart.size
+#define HDFS_RENEWAL_NS (30 * NS_PER_S)    // LeaseRenewer, while the client has an open file
 
 // These clients buffer appends and read a file as one stream.
 static bool is_streamed(const struct model_storage *storage)
@@ -50,8 +54,37 @@ uint64_t storage_parts(const struct model_world *w, enum model_storage_op op, ui
                : 1;
 }
 
+// A large object replaces its PUT by one per part, and a request each to begin and to complete.
+static uint64_t count_multipart_requests(const struct model_storage *storage, uint64_t bytes)
+{
+    return storage->kind == MODEL_STORAGE_S3 && bytes > S3_PART_BYTES
+               ? (bytes + S3_PART_BYTES - 1) / S3_PART_BYTES + 1
+               : 0;
+}
+
+static int64_t open_ns(const struct model_world *w)
+{
+    const struct model_storage_state *state = &w->storage;
+    bool is_open = state->open != NULL && w->now_ns > state->open_counted_ns;
+
+    return state->open_ns + (is_open ? w->now_ns - state->open_counted_ns : 0);
+}
+
+void storage_count_open_time(struct model_world *w)
+{
+    w->storage.open_ns = open_ns(w);
+    w->storage.open_counted_ns = w->now_ns;
+}
+
+uint64_t storage_server_requests(const struct model_world *w)
+{
+    bool has_leases = w->config->storage.kind == MODEL_STORAGE_HDFS;
+
+    return w->storage.server_requests + (has_leases ? (uint64_t)(open_ns(w) / HDFS_RENEWAL_NS) : 0);
+}
+
 void storage_count_requests(struct model_world *w, const struct recoup_action *action,
-                            enum model_storage_op op, uint64_t parts)
+                            enum model_storage_op op, uint64_t bytes)
 {
     const struct model_storage *storage = &w->config->storage;
     struct model_storage_state *state = &w->storage;
@@ -60,7 +93,15 @@ void storage_count_requests(struct model_world *w, const struct recoup_action *a
     uint32_t requests = is_cleanup ? 0 : requests_of(storage, action, op);
     bool is_s3_start = op == MODEL_STORAGE_MKDIR && storage->kind == MODEL_STORAGE_S3;
     bool is_list_price = storage->is_list_price[op];
+    uint64_t parts = storage_parts(w, op, bytes);
 
+    storage_count_open_time(w);
+    if (op == MODEL_STORAGE_CLOSE && !is_cleanup) {
+        uint64_t uploads = count_multipart_requests(storage, bytes);
+
+        state->server_requests += uploads;
+        state->cost_nanousd += is_list_price ? uploads * storage->price_nanousd[op] : 0;
+    }
     if (is_s3_start && state->done[MODEL_STORAGE_CLOSE] == 0) {
         requests += S3_EMPTY_DIRECTORY_REQUESTS;
         state->cost_nanousd += is_list_price ? storage->empty_directory_nanousd : 0;

@@ -12,8 +12,14 @@ uint64_t storage_parts(const struct model_world *w, enum model_storage_op op, ui
 // Whether a READ continues a stream that Flink has open, so that it pays only for bandwidth.
 bool storage_continues_stream(const struct model_world *w, const struct recoup_action *action);
 
-// Counts an operation that is being issued, its server requests and their price.
+// Counts an operation that is being issued and moves `bytes`, its server requests and their price.
 void storage_count_requests(struct model_world *w, const struct recoup_action *action,
-                            enum model_storage_op op, uint64_t parts);
+                            enum model_storage_op op, uint64_t bytes);
+
+// Accounts for the time for which a file has been open. To be called before one opens or closes.
+void storage_count_open_time(struct model_world *w);
+
+// The requests so far, including the renewals of HDFS leases.
+uint64_t storage_server_requests(const struct model_world *w);
 
 #endif

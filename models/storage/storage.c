@@ -190,7 +190,7 @@ void storage_issue(struct model_world *w, const struct recoup_action *action,
     if (heap_fails_write(w, op, incarnation)) {
         fault.error = RECOUP_EIO;
     }
-    storage_count_requests(w, action, op, parts);
+    storage_count_requests(w, action, op, bytes);
     s->serial++;
     *operation = (struct model_storage_operation){.busy = true,
                                                   .serial = s->serial,
@@ -613,6 +613,7 @@ void storage_client_died(struct model_world *w, uint32_t incarnation)
         s->loses_power = false;
         storage_lose_cache(w, incarnation);
     }
+    storage_count_open_time(w);
     file = s->open;
     while (file != NULL) {
         struct model_file *next = file->next;
@@ -794,7 +795,7 @@ void storage_finish(struct model_world *w, struct model_result *result)
     result->io.replay_bytes = s->replay_bytes;
     result->io.replay_reads = s->done[MODEL_STORAGE_READ];
     memcpy(result->io.requests, s->requests, sizeof(result->io.requests));
-    result->io.server_requests = s->server_requests;
+    result->io.server_requests = storage_server_requests(w);
     result->io.cost_nanousd = s->cost_nanousd;
     SIM_ASSERT(s->done[MODEL_STORAGE_CREATE] <= s->requests[MODEL_STORAGE_CREATE]);
     feed_store(w);

@@ -181,6 +181,7 @@ void worker_master_silent(struct model_world *w, uint32_t worker, uint64_t life)
     }
     SIM_ASSERT(w->master.thaws_ns >= w->now_ns);
     self->disruption = incident_now(w, MODEL_INCIDENT_JOBMANAGER_PAUSED, MODEL_ROOT_GC_PAUSE);
+    w->master.silent_ns = w->now_ns;
     workers_discard_finishes(w, worker);
     if (!self->frozen) {
         workers_abandon_slots(w, worker);
@@ -468,6 +469,16 @@ static bool is_asked_too_late(struct model_world *w, uint32_t worker)
                          w->master.incarnation);
 }
 
+// A worker without partitions forgets the job when its slots time out, but its retention timer
+// keeps running (TaskExecutor.closeJobManagerConnectionIfNoAllocatedResources).
+static bool has_forgotten_job(struct model_world *w, struct model_worker *self)
+{
+    return !self->connected && self->in_cleanup &&
+           self->seen_ns - self->disconnected_ns > w->config->timeouts.slot_timeout_ns &&
+           worker_reserve_report(w, self->listed) &&
+           held_list(w, self, w->workers.report_attempts) == 0;
+}
+
 void worker_register(struct model_world *w, uint32_t worker, uint64_t arg)
 {
     struct model_worker *self = worker_of(w, worker);
@@ -482,6 +493,7 @@ void worker_register(struct model_world *w, uint32_t worker, uint64_t arg)
     if (self->registered == w->master.incarnation) {
         return;  // the process before it still counts as alive; its death being noticed tells both
     }
+    self->forgot_job = has_forgotten_job(w, self);
     if (self->connected) {
         // It "found a new job leader": the new master is told what it holds before that goes.
         bool is_race = w->config->ha.kind == MODEL_HA_KUBERNETES && !w->election.graceful;

@@ -15,13 +15,16 @@ void worker_freeze(struct model_world *w, uint32_t worker, int64_t lasts_ns)
     SIM_ASSERT(lasts_ns >= 0);
     if (!self->alive || self->frozen || w->ended)
         return;
-    self->frozen = true;
     self->thaws_ns = w->now_ns + lasts_ns;
     for (uint32_t slot = 0; slot < slots; slot++) {
         uint32_t index = w->workers.slot_attempt[(size_t)worker * slots + slot];
-        if (index != MODEL_NONE && world_attempt(w, index)->state == MODEL_ATTEMPT_RUNNING)
-            world_attempt(w, index)->end_ns += lasts_ns; // its planned end, or next request
+        if (index == MODEL_NONE || world_attempt(w, index)->state != MODEL_ATTEMPT_RUNNING)
+            continue;
+        // Its planned end, or next request, already allows for the wait for other frozen workers.
+        int64_t added_ns = self->thaws_ns - inputs_wait_end_ns(w, index);
+        world_attempt(w, index)->end_ns += added_ns > 0 ? added_ns : 0;
     }
+    self->frozen = true;
     w->workers.freezes++;
     if (self->thaws_ns > w->workers.last_thaw_ns)
         w->workers.last_thaw_ns = self->thaws_ns;

@@ -41,7 +41,9 @@ void worker_asked(struct model_world *w, uint32_t worker, uint64_t life)
         return;
     }
     SIM_ASSERT(self->alive);
-    self->in_cleanup = false;
+    // Flink never asks such a worker, which returns only for new slots. Its empty answer here
+    // changes nothing else.
+    self->in_cleanup = self->in_cleanup && self->forgot_job;
     world_push(w, w->now_ns + worker_latency_to_master(w, worker), MODEL_EVENT_WORKER_REPORT,
                worker, life);
 }

@@ -1,14 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-frame-size
-scenario: bcc1704664e0deadf3f2cc717265fa7b
-recoup: '0.3.0'
-model: 6
+scenario: c5827bfe40c8b0fd4a959081cd4ac486
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FINISHED

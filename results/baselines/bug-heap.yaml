@@ -1,14 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-heap
-scenario: 9faf2888819d9cfba96f461373b31a5a
-recoup: '0.3.0'
-model: 6
+scenario: 48a97f6e351cda6d8787f1d264c68050
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FAILED

@@ -1,15 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-master-wakes
-scenario: e9976ae018b73b4e47e09e97c6a6376e
-recoup: '0.3.0'
-model: 6
+scenario: 45e6b738ffa135319882fa0537e87b48
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.2.0', why: 'The scenario is smaller, because MASTER-WAKES is now named as the cause of a failed job.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FAILED

@@ -1,14 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: bug-stop
-scenario: 5f94a4ea4a97ce38bcb7d51757c6a00b
-recoup: '0.3.0'
-model: 6
+scenario: 4f0cacdb1892db8bdd8bc3073195de2a
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.2.0', why: 'The first baseline.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FINISHED

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: defaults
-scenario: 57b2448ee20f603de495e65ada591f6d
-recoup: '0.3.0'
-model: 6
+scenario: 34848e2cb88d5424a24c5f087b350727
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -21,6 +21,7 @@ reasons:
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -77,7 +78,7 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [32], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [33], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [75142744863], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [34277157], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: file-sink-commits-twice
-scenario: 0447f94a5e6b00537a63ea411148087f
-recoup: '0.3.0'
-model: 6
+scenario: e453ee964069f8c76fb537a9a03ad137
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
@@ -12,6 +12,7 @@ reasons:
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'Lists the options that are not simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -66,7 +67,7 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [34], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [38], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [205302262567], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [23433364], better: lower, tolerance: 1%, gate: true}

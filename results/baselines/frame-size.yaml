@@ -1,14 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: frame-size
-scenario: c03e0d0563b6e3bc72814fa018dc9b15
-recoup: '0.3.0'
-model: 6
+scenario: cf98598fde1532d99a8745868cae9150
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -65,7 +66,7 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [34], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [61], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [905861115359], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [30021432530], better: lower, tolerance: 1%, gate: true}

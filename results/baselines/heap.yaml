@@ -1,14 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: heap
-scenario: edc75634b033120596782a79685412ce
-recoup: '0.3.0'
-model: 6
+scenario: c0e83a13d406a4cc88648a0633a9b066
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.2.0', why: 'Splits are ranges, the JobManager has a heap and CPU time, and HDFS has slow closes.'}
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FAILED
@@ -68,7 +69,7 @@ metrics:
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [92], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [56], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [66], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [384597334908], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [1213577251], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: node-loss
-scenario: 33b9f9c10b19bf8e374d75487dacf0e2
-recoup: '0.3.0'
-model: 6
+scenario: b6a9de2ae10d4fa10ed4bdaf7cfc1bfc
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.2.0', why: 'Model 3: server requests, record sizes and estimated probabilities as measured.'}
   - {recoup: '0.2.0', why: 'Model 4; the results are unchanged.'}
@@ -12,6 +12,7 @@ reasons:
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'Lists the options that are not simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -66,7 +67,7 @@ metrics:
   io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [15], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [35], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [1801063894199], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [30011118162], better: lower, tolerance: 1%, gate: true}

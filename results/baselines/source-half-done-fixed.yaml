@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: source-half-done-fixed
-scenario: b48e0bea39bac0c49b521001d4281db9
-recoup: '0.3.0'
-model: 6
+scenario: 6529730ba0ed4e80aed9074fa06e5f25
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -20,6 +20,7 @@ reasons:
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -77,7 +78,7 @@ metrics:
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [54], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [55], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [73347719390], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [30104843], better: lower, tolerance: 1%, gate: true}

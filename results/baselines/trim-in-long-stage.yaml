@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: trim-in-long-stage
-scenario: b3ba0e7aa29591c1a2946090fa29fb27
-recoup: '0.3.0'
-model: 6
+scenario: 1de7f59a43e9ff475a5229e9de17e9df
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -20,6 +20,7 @@ reasons:
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -76,7 +77,7 @@ metrics:
   io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [5], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [655], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [677], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [669415669047], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [325403548], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: worker-too-late
-scenario: 18e4546e8dec0a45375d96b4e7980bd3
-recoup: '0.3.0'
-model: 6
+scenario: 5fd033be6cb03cfadced2a10192b3605
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.1.0', why: 'The first baselines.'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -21,6 +21,7 @@ reasons:
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -79,7 +80,7 @@ metrics:
   io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [78], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [80], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [121326926683], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [30023610169], better: lower, tolerance: 1%, gate: true}

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 version: 2
 baseline: zombie-master-fenced
-scenario: e96879d4e9c56a9d0aa79462b981f27e
-recoup: '0.3.0'
-model: 6
+scenario: 2656ddb3472a6df3ad01d2f484db4724
+recoup: '0.4.0'
+model: 7
 reasons:
   - {recoup: '0.1.0', why: 'New: a deposed master goes on writing (fault partition).'}
   - {recoup: '0.1.0', why: 'Sources pull their splits, as those of Flink do: the first wave reads everything.'}
@@ -21,6 +21,7 @@ reasons:
   - {recoup: '0.3.0', why: 'Model 5; the results are unchanged.'}
   - {recoup: '0.3.0', why: 'Model 6: rejected jobs fail, and a limit on slots is simulated.'}
   - {recoup: '0.3.0', why: 'The connect timeout, TCP retries and TaskManagers per node are now settings.'}
+  - {recoup: '0.4.0', why: 'Model 7: readers fail at once, and requests include lease renewals.'}
 runs:
   - seed: 1
     state: FINISHED
@@ -79,7 +80,7 @@ metrics:
   io-requests-close: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [6], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [4], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [151], better: lower, tolerance: 1%, gate: false}
+  io-server-requests: {values: [154], better: lower, tolerance: 1%, gate: false}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [85920498283], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [2334227996], better: lower, tolerance: 1%, gate: true}

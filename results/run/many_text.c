@@ -93,6 +93,19 @@ static bool is_shown(enum results_cost metric, bool verbose)
                          metric == RESULTS_COST_MAKESPAN;
 }
 
+// The delay compares a run with its own fault-free twin, so its range lacks the job's variation.
+static void planning_range(struct results_page *page, const struct results_spread *duration)
+{
+    struct util_unit unit = results_cost_unit(RESULTS_COST_MAKESPAN, duration->mean);
+
+    if (duration->n >= RANGE_RUNS && duration->p95 > duration->p5) {
+        results_text_format(
+            page->text, "  For planning: 90%% of the finished runs take %s to %s %s.\n",
+            util_estimate(&page->style, unit, duration->p5, (double)NAN).text,
+            util_estimate(&page->style, unit, duration->p95, (double)NAN).text, unit.name);
+    }
+}
+
 static void metrics(struct results_page *page, const struct results_many_summary *s)
 {
     static const char *const heads[] = {"", "mean (95% CI)", "median", "p95", "maximum"};
@@ -109,6 +122,7 @@ static void metrics(struct results_page *page, const struct results_many_summary
     }
     results_page_line(page);
     util_table_finish(&table, 2, page->text);
+    planning_range(page, &s->overall.costs[RESULTS_COST_MAKESPAN]);
     if (s->overall.outcomes.bad > 0) {
         results_page_wrap(page, "", 2, RESULTS_DIM,
                           page->style.verbose

@@ -10,6 +10,7 @@
 #include "results/run/diagnosis.h"
 #include "results/run/report_parts.h"
 #include "results/run/rules.h"
+#include "results/run/assumptions.h"
 #include "util/units.h"
 
 #define REPORT_BAR_MAX 40u
@@ -540,14 +541,9 @@ static uint32_t assumed_total(const struct scenario *scenario)
 static void report_assumed(struct results_page *page, const struct results_run *run,
                            struct results_text *words)
 {
-    static const char *const weighty[] = {"ha",
-                                          "master.start",
-                                          "master.restart",
-                                          "storage",
-                                          "estimates",
-                                          "cluster.restart",
-                                          "cluster.deploy",
-                                          "network.latency"};
+    static const char *const weighty[] = {
+        "ha",        "job.preparation", "master.start",   "master.restart", "storage",
+        "estimates", "cluster.restart", "cluster.deploy", "network.latency"};
     uint32_t left = assumed_total(run->scenario);
     bool any = left > 0;
 
@@ -558,7 +554,28 @@ static void report_assumed(struct results_page *page, const struct results_run *
         results_text_format(words, "%s%" PRIu32 " more", words->size > 0 ? ", " : "", left);
     }
     if (any) {
-        results_text_add(words, ". To list all: recoup lint --assumed");
+        results_text_char(words, '.');
+        results_describe_assumed_reading(run->scenario, words);
+        results_text_add(words, " To list all: recoup lint --assumed");
+        results_report_paragraph(page, "Assumed", RESULTS_PLAIN, words);
+    }
+}
+
+// Whether a reader fails decides between no delay and a restart of its producers.
+static void report_assumed_reading(struct results_page *page, const struct results_run *run,
+                                   struct results_text *words)
+{
+    const struct model_config *config = &run->scenario->config;
+    bool loses_worker = false;
+
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        loses_worker = loses_worker || config->faults[i].process == MODEL_PROCESS_WORKER ||
+                       config->faults[i].node_workers > 0;
+    }
+    if (loses_worker) {
+        results_describe_assumed_reading(run->scenario, words);
+    }
+    if (words->size > 0) {
         results_report_paragraph(page, "Assumed", RESULTS_PLAIN, words);
     }
 }
@@ -624,6 +641,8 @@ static void report_page(const struct results_run *run, const struct results_styl
     if (run->is_verbose) {
         report_size(&page, run, &words);
         report_assumed(&page, run, &words);
+    } else {
+        report_assumed_reading(&page, run, &words);
     }
     if (run->is_verbose && run->command != NULL) {
         results_page_left(&page, "Reproduce", REPORT_INDENT);

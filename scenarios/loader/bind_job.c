@@ -420,6 +420,7 @@ static void bind_stage(struct scenario_loader *loader, const struct names *names
                          stage);
     }
     scenario_apply_recorded(loader, map, stage);
+    scenario_bind_reading(loader, map, path, stage);
 }
 
 static void bind_stages(struct scenario_loader *loader, const struct scenario_node *list)

@@ -292,7 +292,13 @@ static void follow_job(struct scenario_loader *loader, const struct scenario_nod
     const struct scenario_node *job = scenario_node_find(loader->root, "job");
     const struct scenario_node *dataset = scenario_node_find(job, "dataset");
     const struct scenario_node *pipelined = scenario_node_find(job, "pipelined");
+    const struct scenario_node *renames = scenario_node_find(job, "changes-name");
     const struct scenario_node *scheduler = scenario_config_node(config, "jobmanager.scheduler");
+    if (renames != NULL && scenario_choice_index("true", renames->text, true) == 0 &&
+        loader->flink >= FLINK_2_3) {
+        loader->no_recovery = renames;
+        loader->no_recovery_why = "Flink 2.3 submits a job with another name as a new job";
+    }
     if (dataset != NULL && scenario_choice_index("true", dataset->text, true) == 0 &&
         (scheduler == NULL ||
          scenario_choice_index("Adaptive|AdaptiveBatch", scheduler->text, true) < 0)) {

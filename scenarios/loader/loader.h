@@ -419,6 +419,9 @@ void scenario_apply_recorded(struct scenario_loader *loader, const struct scenar
                              struct model_stage *stage);
 // The index of the stage that `node` names; MODEL_NO_STAGE after an error.
 uint32_t scenario_stage_find(struct scenario_loader *loader, const struct scenario_node *node);
+// Binds `reading`, whose default depends on the producers, so they must be bound (reading.c).
+void scenario_bind_reading(struct scenario_loader *loader, const struct scenario_node *map,
+                           const char *path, struct model_stage *stage);
 void scenario_bind_environment(struct scenario_loader *loader);  // ha, storage
 void scenario_bind_faults(struct scenario_loader *loader, const struct scenario_node *list);
 void scenario_bind_expect(struct scenario_loader *loader, const struct scenario_node *map);

@@ -86,6 +86,11 @@ static const struct scenario_option rows[] = {
     // --- the job ---------------------------------------------------------------------------------
     {SCENARIO_SECTION_JOB, "jar", SCENARIO_SIZE, NULL, 0, INT64_C(1) << 40, "0 b", 0,
      CONFIG(jar_bytes), NONE, "Size of the job's JAR, which each new JobManager downloads.", NULL},
+    {SCENARIO_SECTION_JOB, "preparation", SCENARIO_DURATION, NULL, 0, TIME_MAX, "0 s",
+     SCENARIO_ASSUMED, CONFIG(preparation_ns), NONE,
+     "Time that each new JobManager needs to list the sources' files again and, in application "
+     "mode, to run main() up to execute().",
+     ASSUMPTION},
     {SCENARIO_SECTION_JOB, "publish", SCENARIO_DURATION, NULL, 0, TIME_MAX, NULL, 0,
      CONFIG(publish_ns), NONE,
      "Time to publish the output after the last subtask, as for the SQL filesystem sink.", NULL},
@@ -106,6 +111,11 @@ static const struct scenario_option rows[] = {
      NONE,
      "Whether the job has pipelined exchanges. Flink then recovers nothing. The stages are still "
      "simulated one after another.",
+     NULL},
+    {SCENARIO_SECTION_JOB, "changes-name", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     CONFIG(changes_name), NONE,
+     "Whether the job runs in application mode, and main() gives it another name each time. Flink "
+     "2.3 then recovers nothing (JOB-NAME).",
      NULL},
     {SCENARIO_SECTION_JOB, "fixed-parallelism", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
      CONFIG(has_fixed_parallelism), NONE,
@@ -136,13 +146,30 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_STAGE, "variation", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
      MODEL(stage, variation_nano), NONE,
      "Largest random share by which a duration varies between seeds.", NULL},
-    {SCENARIO_SECTION_STAGE, "reading", SCENARIO_DURATION, NULL, 0, TIME_MAX, "10 s", 0,
-     MODEL(stage, reading_ns), NONE,
-     "How long an attempt reads its inputs. It fails if it loses an input in that time. Sorts, "
-     "hash joins and aggregations read almost to their end.",
-     ASSUMPTION},
+    {SCENARIO_SECTION_STAGE, "run-variation", SCENARIO_SHARE, NULL, 0, ONE, NULL, 0,
+     MODEL(stage, run_variation_nano), NONE,
+     "Largest random share by which all subtasks of this stage are faster or slower together, in "
+     "addition to job.variation.",
+     NULL},
+    {SCENARIO_SECTION_STAGE, "reading", SCENARIO_SPECIAL, "duration or percentage", 0, 0, NULL, 0,
+     NONE, NONE,
+     "How long an attempt reads its inputs, as a time or as a share of its duration. It fails if "
+     "it loses an input in that time. The default is 100%, or 10 s if the inputs fit into the "
+     "network buffers (256 kb, and 64 kb per producer, up to 32 mb). Keyed DataStream operators "
+     "read everything first, so give them less.",
+     NULL},
+    {SCENARIO_SECTION_STAGE, "notices-loss-late", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0, NONE, NONE,
+     "Whether an attempt that loses an input fails only when its reading ends, as a SQL sort does. "
+     "Otherwise it fails at once. It is the default where reading defaults to 10 s.",
+     NULL},
     {SCENARIO_SECTION_STAGE, "output", SCENARIO_LAW_SIZE, NULL, 0, 0, "0 b", 0,
      MODEL(stage, output), NONE, "Bytes that one subtask produces.", NULL},
+    {SCENARIO_SECTION_STAGE, "separate-outputs", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     MODEL(stage, separate_outputs), NONE,
+     "Whether each consumer stage reads an output of its own, as with different keys. Flink "
+     "releases it when that stage ends, so restarting that stage reruns this one. Otherwise, "
+     "consumers with the same exchange and parallelism share an output.",
+     NULL},
     {SCENARIO_SECTION_STAGE, "records", SCENARIO_COUNT32, NULL, 0, UINT32_MAX, "0", 0,
      MODEL(stage, records), NONE,
      "Records per subtask. Few records spread unevenly, which raises a consumer's adaptive "

@@ -101,7 +101,7 @@ struct scenario_node *scenario_preset_node(struct scenario_loader *loader, const
 }
 
 #define SEQUENCE_SPLIT 22, "Flink 1.20 NumberSequenceSource: an ID and two numbers", false
-#define FILE_SPLIT 244, "Flink 1.20 FileSourceSplitSerializer: 71 b, the path and the hosts", true
+#define FILE_SPLIT 244, "Flink 1.20 FileSourceSplitSerializer: 60 b, the path and the hosts", true
 #define HIVE_SPLIT 3461, "HiveSourceSplitSerializer with 20 columns; 8751 b with 100", true
 #define UNTESTED "assumption: not tested; if the source is an InputFormat, use input-format"
 #define UNKNOWN_SPLIT 0, NULL, false

@@ -167,10 +167,13 @@ class Nodes(Workers):
         self.assertIn('workers must be at least 1', done.stderr)
 
     def test_a_new_baseline_has_the_type_and_an_old_one_keeps_six(self):
+        # A restarted subtask then reuses an open connection, which TCP ends.
+        chain = CHAIN.replace('inputs:', 'reading: 10 s, inputs:')
+        self.user.write('chain.yaml', chain)
         self.user.run('bless', 'chain.yaml', '--runs', 30, '--why', 'first')
         path = next(self.user.folder.glob('**/baselines/chain.yaml'))
         text = path.read_text()
-        self.user.write('chain.yaml', CHAIN.replace('slots: 1,', 'slots: 1, tcp-retries: 30,'))
+        self.user.write('chain.yaml', chain.replace('slots: 1,', 'slots: 1, tcp-retries: 30,'))
         self.assertIn('TaskManager node loss',
                       self.user.run('check', 'chain.yaml', codes=(1,)).stdout)
         start = text.index('  worker-node-lost:')
@@ -255,7 +258,7 @@ class Advice(Workers):
         screen = self.user.run(*words).stdout
         verbose = self.user.run(*words, '--verbose').stdout
         # Eleven options with their costs take 25 of these lines.
-        self.assertLessEqual(screen.count('\n'), 45)
+        self.assertLessEqual(screen.count('\n'), 50)
         for part in 'Remote shuffle', 'more remedies', 'env.java.opts.jobmanager':
             self.assertIn(part, screen)
         for part in '8 runs each', 'Keep partitions':

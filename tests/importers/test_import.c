@@ -314,7 +314,7 @@ static void an_event_log_of_spark(void **state)
     assert_int_equal(i.outcome, RESULTS_IMPORTED);
     assert_secret(&i);
     assert_has(i.scenario, "    - name: stage-0\n      parallelism: 1\n      source:\n");
-    assert_has(i.scenario, "      duration: 2 s\n      output: 70 b\n"
+    assert_has(i.scenario, "      duration: 2 s\n      run-variation: 5%\n      output: 70 b\n"
                            "    - name: stage-3\n      parallelism: 1\n      inputs:\n"
                            "        - {from: stage-0, exchange: all-to-all}\n"
                            "      duration: 1 s\n");

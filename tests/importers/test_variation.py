@@ -46,15 +46,15 @@ class Records(Case):
         self.assertAlmostEqual(default['job']['makespan_ns'] / 1e9, 100, delta=0.1)
         low, high = range_90(runs_of(self.folder / 'run0.yaml', '--set', 'faults=[]'),
                              'job_makespan_ns')
-        self.assertAlmostEqual(low / 1e9, 91, delta=1.5)
-        self.assertAlmostEqual(high / 1e9, 109, delta=1.5)
+        self.assertAlmostEqual(low / 1e9, 90, delta=1.5)
+        self.assertAlmostEqual(high / 1e9, 110, delta=1.5)
 
     def test_several_records_of_a_job_give_the_variation(self):
-        # Around the first record: sqrt((10^2 + 3 * 30^2 + 3 * 30^2) / 3).
+        # Around their mean: sqrt((10^2 + 3 * (30^2 + 30^2) * (1 + 1/3)) / 3).
         found = self.variations(('etl 2026-01-01', 100000), ('etl 2026-01-02', 130000),
                                 ('etl 2026-01-03', 70000), ('other', 300000))
-        self.assertEqual((found[0], found[3]), (43, 10))
-        self.assertIn('runs vary by up to 43%, from 3 records of this job', self.report)
+        self.assertEqual((found[0], found[3]), (50, 10))
+        self.assertIn('runs vary by up to 50%, around the mean of 3 records', self.report)
 
     def test_steady_records_narrow_it_and_copies_do_not(self):
         self.assertEqual(self.variations(*[('etl', 100000 + i) for i in range(7)]), [4] * 7)

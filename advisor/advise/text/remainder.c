@@ -8,6 +8,7 @@
 #include "advisor/advise/text/text.h"
 #include "advisor/advise/timeouts.h"
 #include "flink/hazards/print.h"
+#include "results/run/assumptions.h"
 #include "util/shown.h"
 #include "util/units.h"
 
@@ -229,6 +230,7 @@ static void print_assumptions(const struct advice *advice, struct results_page *
         results_text_format(&text, " ZooKeeper's maxSessionTimeout is %s (ha.session-granted-max).",
                             results_duration(time, config->ha.session_granted_max_ns));
     }
+    results_describe_assumed_reading(&job->scenario, &text);
     if (hazard_lacks_worker_options(&job->context)) {
         results_text_add(&text, " The TaskManagers have the JobManager's options.");
     }

@@ -7,7 +7,7 @@
 #include "flink/hazards/print.h"
 #include "scenarios/config/edit.h"
 
-#define SCREEN_LINES 40u
+#define SCREEN_LINES 50u
 #define FEW_REMEDIES 3u
 
 // What a screen leaves to --verbose, in the order in which it is given up. The options, their costs

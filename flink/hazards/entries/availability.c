@@ -408,6 +408,35 @@ static const struct hazard runs_again = {
     .applies = runs_again_applies,
 };
 
+static bool job_name_applies(struct hazard_check *check)
+{
+    const struct hazard_context *context = check->context;
+    if (context->job.changes_name) {
+        check->finding->severity = HAZARD_ERROR;
+    }
+    hazard_describe(check, KEY_RECOVERY,
+                    "Flink 2.3 recovers an application's job only if main() gives it the same name "
+                    "again.");
+    return (context->job.changes_name || context->config->mode == CONFIG_MODE_APPLICATION) &&
+           hazard_version(check) >= 203 && hazard_recovers(check);
+}
+
+static const struct hazard job_name = {
+    .name = "JOB-NAME",
+    .severity = HAZARD_NOTE,
+    .title = "a job whose name changes is not recovered",
+    .description = "In application mode, a new JobManager runs main() again. Flink 2.3 finds the "
+                   "interrupted job by its name. If the name contains the current time or a random "
+                   "part, Flink submits a new job and discards the old one. Flink 1.20 ignores the "
+                   "name.",
+    .evidence = "Flink 2.3.0: nothing was recovered in 3 of 3 crashes with the time in the name, "
+                "one of them with a fixed job ID. With a constant name, and on 1.20.5, every "
+                "finished subtask was recovered in 2 of 2 each.",
+    .remedy = "Derive the name only from the application's arguments. To simulate the loss, set "
+              "job.changes-name: true in the scenario.",
+    .applies = job_name_applies,
+};
+
 static bool local_disk_applies(struct hazard_check *check)
 {
     struct scenario_flink_value directory = hazard_value(check, KEY_STORAGE_DIR);
@@ -449,5 +478,5 @@ static const struct hazard one_execute = {
 };
 
 const struct hazard *const hazards_of_availability[] = {
-    &storage_dir,  &quorum,     &cluster_id, &no_ha,       &workers_ha, &yarn_once,
-    &no_successor, &runs_again, &local_disk, &one_execute, NULL};
+    &storage_dir,  &quorum,     &cluster_id, &no_ha,      &workers_ha,  &yarn_once,
+    &no_successor, &runs_again, &job_name,   &local_disk, &one_execute, NULL};

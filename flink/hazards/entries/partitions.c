@@ -436,7 +436,8 @@ static const struct hazard gc_pause = {
               "logs.",
     .caveat = "An imported job has no deployment time, so only its split requests time out. A "
               "pause that also ends the leadership can suspend a failing job, which then "
-              "recovers. Recoup reports that job as failed.",
+              "recovers. That is a race, which Recoup lets the job win unless a heartbeat "
+              "timed out.",
     .last_resort = "heartbeat.timeout and pekko.ask.timeout must exceed the longest pause in your "
                    "GC logs.",
     .example = "scenarios/tpcds/q72-faultless.yaml --set heartbeat.timeout=10s --set "

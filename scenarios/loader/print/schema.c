@@ -63,6 +63,10 @@ static void print_special(FILE *out, const struct scenario_option *row)
         fputs("}, ", out);
         section_reference(out, SCENARIO_SECTION_STORAGE);
         fputs("]", out);
+    } else if (row->section == SCENARIO_SECTION_STAGE && strcmp(row->key, "reading") == 0) {
+        fputs("\"anyOf\": [{\"$ref\": \"#/definitions/duration\"}, {\"type\": \"string\", "
+              "\"pattern\": \"^[0-9]+([.][0-9]+)? *%$\"}]",
+              out);
     } else if (row->section == SCENARIO_SECTION_BOUND && strcmp(row->key, "between") == 0) {
         fputs("\"type\": \"array\", \"minItems\": 2, \"maxItems\": 2", out);
     } else if (row->section == SCENARIO_SECTION_FAULT && strcmp(row->key, "at") == 0) {

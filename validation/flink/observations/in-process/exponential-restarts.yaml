@@ -12,7 +12,8 @@ job:
   stages:
     - {name: scan, parallelism: 8, duration: 1 s, output: 32 kb, source: {assignment: fixed,
        splits: 8, batch-snapshot: true}}
-    - {name: join, parallelism: 8, duration: 4 s, reading: 4 s, output: 32 kb, inputs: [{from: scan}]}
+    - {name: join, parallelism: 8, duration: 4 s, reading: 4 s,
+       notices-loss-late: true, output: 32 kb, inputs: [{from: scan}]}
     - {name: last, parallelism: 2, duration: 1 s, inputs: [{from: join}]}
 faults:
   - {at: 3 s, terminate: worker, target: 0}

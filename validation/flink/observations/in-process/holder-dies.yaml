@@ -8,6 +8,7 @@ job:
   stages:
     - {name: scan, parallelism: 4, duration: 1 s, output: 64 kb, source: {assignment: fixed,
        batch-snapshot: true}}
-    - {name: join, parallelism: 1, duration: 8 s, reading: 8 s, inputs: [{from: scan}]}
+    - {name: join, parallelism: 1, duration: 8 s, reading: 8 s,
+       notices-loss-late: true, inputs: [{from: scan}]}
 faults:
   - {at: 5 s, terminate: worker, target: 1}

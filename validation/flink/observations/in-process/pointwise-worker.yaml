@@ -12,7 +12,8 @@ job:
   stages:
     - {name: scan, parallelism: 8, duration: 1 s, output: 32 kb, source: {assignment: fixed,
        splits: 8, batch-snapshot: true}}
-    - {name: map, parallelism: 8, duration: 3 s, reading: 3 s, output: 32 kb,
+    - {name: map, parallelism: 8, duration: 3 s, reading: 3 s,
+       notices-loss-late: true, output: 32 kb,
        inputs: [{from: scan, exchange: pointwise}]}
     - {name: sum, parallelism: 4, duration: 1 s, inputs: [{from: map}]}
 faults:

@@ -13,7 +13,8 @@ job:
   stages:
     - {name: src, parallelism: 6, duration: 3 s, output: 256 kb, source: {assignment: fixed,
        batch-snapshot: true}}
-    - {name: mid, parallelism: 6, duration: 10 s, reading: 10 s, output: 256 kb, inputs: [
+    - {name: mid, parallelism: 6, duration: 10 s, reading: 10 s,
+       notices-loss-late: true, output: 256 kb, inputs: [
        {from: src}]}
     - {name: last, parallelism: 3, duration: 3 s, inputs: [{from: mid}]}
 faults:

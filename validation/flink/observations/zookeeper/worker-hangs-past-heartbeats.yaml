@@ -16,7 +16,8 @@ job:
   stages:
     - {name: src, parallelism: 6, duration: 3 s, output: 256 kb, source: {assignment: fixed,
        batch-snapshot: true}}
-    - {name: mid, parallelism: 6, duration: 12 s, reading: 12 s, output: 256 kb,
+    - {name: mid, parallelism: 6, duration: 12 s, reading: 12 s,
+       notices-loss-late: true, output: 256 kb,
        inputs: [{from: src}]}
     - {name: last, parallelism: 3, duration: 3 s, inputs: [{from: mid}]}
 faults:

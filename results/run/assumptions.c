@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "results/run/assumptions.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static const struct scenario_value *find_assumed(const struct scenario *scenario,
+                                                 const struct model_stage *stage, const char *key)
+{
+    char path[sizeof("job.stages..source.split-state") + MODEL_NAME_MAX];
+    (void)snprintf(path, sizeof(path), "job.stages.%s.%s", stage->name, key);
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        if (scenario->values[i].assumed && strcmp(scenario->values[i].path, path) == 0) {
+            return &scenario->values[i];
+        }
+    }
+    return NULL;
+}
+
+void results_describe_assumed_reading(const struct scenario *scenario, struct results_text *text)
+{
+    const struct model_config *config = &scenario->config;
+    bool reads_to_end = false, reads_at_once = false;
+    for (uint32_t i = 0; !config->has_remote_shuffle && i < config->n_stages; i++) {
+        const struct model_stage *stage = &config->stages[i];
+        bool *kind = stage->reading_share_nano > 0 ? &reads_to_end : &reads_at_once;
+        *kind = *kind || find_assumed(scenario, stage, "reading") != NULL;
+    }
+    if (reads_to_end || reads_at_once) {
+        results_text_format(text, "%sSubtasks read their inputs %s (reading).",
+                            text->size > 0 ? " " : "",
+                            !reads_at_once ? "until they end"
+                            : reads_to_end ? "until they end, and small ones within 10 s"
+                                           : "within 10 s, because these are small");
+    }
+}
+
+void results_print_assumed_splits(const struct scenario *scenario, struct results_text *text)
+{
+    const struct model_config *config = &scenario->config;
+    bool assumes_number = false, assumes_size = false;
+    for (uint32_t i = 0; config->options.recovery_enabled && i < config->n_stages; i++) {
+        const struct model_stage *stage = &config->stages[i];
+        if (stage->source.present && stage->coordinator.batch_snapshot) {
+            assumes_number = assumes_number || find_assumed(scenario, stage, "source.splits");
+            assumes_size = assumes_size || find_assumed(scenario, stage, "source.split-state");
+        }
+    }
+    if (assumes_number && assumes_size) {
+        results_text_add(
+            text,
+            "\nBytes are estimates: set splits and split-state (import --splits, --split-path).\n");
+    } else if (assumes_number) {
+        results_text_add(
+            text, "\nBytes rest on one split per subtask: set source.splits (import --splits).\n");
+    } else if (assumes_size) {
+        results_text_add(
+            text,
+            "\nBytes rest on an assumed split size: set split-state (import --split-path).\n");
+    }
+}

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Sentences on the assumed values of a job that can decide a result.
+#ifndef RECOUP_RESULTS_RUN_ASSUMPTIONS_H
+#define RECOUP_RESULTS_RUN_ASSUMPTIONS_H
+
+#include "scenarios/loader/scenario.h"
+#include "util/text.h"
+
+// Appends a sentence if the time for which a stage reads partitions of TaskManagers is assumed.
+void results_describe_assumed_reading(const struct scenario *scenario, struct results_text *text);
+// Appends an empty line and one of text if event log bytes rest on an assumed number or size of
+// splits.
+void results_print_assumed_splits(const struct scenario *scenario, struct results_text *text);
+
+#endif
