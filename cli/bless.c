@@ -9,6 +9,7 @@
 #include "campaigns/pool/pool.h"
 #include "campaigns/regression/baseline_text.h"
 #include "campaigns/regression/bless.h"
+#include "cli/lint_config.h"
 #include "cli/many.h"
 #include "cli/output.h"
 #include "cli/program.h"
@@ -43,6 +44,7 @@ struct bless_command {
     uint64_t seeds[SCENARIO_BASELINE_RUNS_MAX];
     struct sim_arena arena;
     uint32_t counts[CAMPAIGN_BLESS_INTERRUPTED + 1]; // by status
+    char today[CLI_DATE_SIZE];
 };
 
 static int read_seeds(struct bless_command *c)
@@ -107,6 +109,7 @@ static int prepare(struct bless_command *c, const struct cli_program *program)
 {
     struct campaign_check_options options = {
         .program = program->name,
+        .today = cli_today(c->today),
         .paths = c->arguments->words,
         .n_paths = c->arguments->n_words,
         .overrides = c->overrides.scenario,

@@ -10,6 +10,7 @@
 #include "campaigns/regression/check.h"
 #include "campaigns/regression/check_report.h"
 #include "campaigns/regression/orphans.h"
+#include "cli/lint_config.h"
 #include "cli/output.h"
 #include "cli/overrides.h"
 #include "cli/program.h"
@@ -57,6 +58,7 @@ struct check_command {
     uint32_t next; // item whose line is printed next
     uint32_t workers;
     int written; // exit code of writing to standard output
+    char today[CLI_DATE_SIZE];
 };
 
 // --- progress and lines --------------------------------------------------------------------------
@@ -241,6 +243,7 @@ static int prepare(struct check_command *c, const struct cli_program *program)
 {
     struct campaign_check_options options = {
         .program = program->name,
+        .today = cli_today(c->today),
         .paths = c->arguments->words,
         .n_paths = c->arguments->n_words,
         .overrides = c->overrides.scenario,

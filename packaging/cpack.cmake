@@ -29,9 +29,9 @@ set(CPACK_DEBIAN_LIBRARY_PACKAGE_SECTION libdevel)
 set(CPACK_DEBIAN_LIBRARY_PACKAGE_CONTROL_EXTRA ${CMAKE_CURRENT_SOURCE_DIR}/debian/triggers)
 set(CPACK_DEBIAN_LIBRARY_PACKAGE_DEPENDS "libxxhash-dev, libuv1-dev")
 set(CPACK_COMPONENT_PROGRAM_DESCRIPTION
-"Recoup estimates how much work a Flink batch job loses when its JobManager
-fails, and recommends settings that reduce the loss. It runs real recovery code
-in a deterministic simulation and does not need a cluster.")
+"Recoup estimates how much work a Flink batch job loses when a JobManager, a
+TaskManager or a node fails, and recommends settings that reduce the loss. It
+runs real recovery code in a deterministic simulation and needs no cluster.")
 set(CPACK_COMPONENT_LIBRARY_DESCRIPTION
 "A batch master links librecoup to record its job's events on a file system and
 to rebuild the job after a crash. Headers, shared and static libraries.")

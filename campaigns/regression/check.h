@@ -68,6 +68,7 @@ struct campaign_check_options {
     const char *tag;           // NULL: any
     const char *changed_since; // folder of baselines: only what differs from it; NULL: all
     const char *baselines;     // folder of the baselines; NULL: by the rule
+    const char *today;         // as in struct hazard_context
     bool strict;
     uint32_t runs; // that every scenario repeats from a statistical baseline; 0: all that it has
 };

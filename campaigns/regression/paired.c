@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "campaigns/regression/check.h"
 #include "models/strata.h"
 #include "models/version.h"
 #include "util/allocate.h"
@@ -14,12 +15,18 @@ const struct results_difference *campaign_paired_cost(const struct campaign_pair
     return &type->comparison.costs[campaign_sample_cost(measure)];
 }
 
+static const struct results_shift *shift_of(const struct results_comparison *comparison,
+                                            enum model_outcome outcome)
+{
+    return outcome == MODEL_OUTCOME_WRONG_OUTPUT ? &comparison->wrong
+           : outcome == MODEL_OUTCOME_HUNG       ? &comparison->hung
+                                                 : &comparison->bad;
+}
+
 const struct results_shift *campaign_paired_shift(const struct campaign_paired_type *type,
                                                   enum model_outcome outcome)
 {
-    return outcome == MODEL_OUTCOME_WRONG_OUTPUT ? &type->comparison.wrong
-           : outcome == MODEL_OUTCOME_HUNG       ? &type->comparison.hung
-                                                 : &type->comparison.bad;
+    return shift_of(&type->comparison, outcome);
 }
 
 uint32_t campaign_paired_count(const struct campaign_paired_type *type, enum model_outcome outcome,
@@ -33,6 +40,12 @@ uint32_t campaign_paired_count(const struct campaign_paired_type *type, enum mod
         count -= is_now ? shift->after : shift->before;
     }
     return count;
+}
+
+int64_t campaign_paired_rise(const struct campaign_paired_type *type, enum model_outcome outcome)
+{
+    return (int64_t)campaign_paired_count(type, outcome, true) -
+           campaign_paired_count(type, outcome, false);
 }
 
 enum campaign_rating campaign_paired_rating(const struct campaign_paired_type *type)
@@ -83,6 +96,10 @@ static void compare_type(const struct campaign_paired *paired, struct campaign_p
             has_changed = has_changed || row->values[k] != type->after[i].costs[cost];
         }
         type->n_changed += has_changed;
+        if (type->after[i].outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
+            run->outcome != MODEL_OUTCOME_WRONG_OUTPUT) {
+            type->wrong_causes.runs[type->after[i].cause]++;
+        }
     }
     results_compare_runs(before, paired->n_pairs, type->after, paired->n_pairs, &type->comparison);
     free(before);
@@ -129,7 +146,7 @@ static double allowance(const struct campaign_paired *paired,
 
 struct shift_context {
     const struct campaign_paired *paired;
-    const struct campaign_paired_type *type;
+    const struct results_comparison *comparison;
 };
 
 // No tolerance covers wrong output.
@@ -137,7 +154,7 @@ static bool exceeds_tolerance(const struct shift_context *context,
                               const struct results_shift *shift)
 {
     return shift->added > shift->removed &&
-           (shift == &context->type->comparison.wrong ||
+           (shift == &context->comparison->wrong ||
             shift->share.mean >
                 allowance(context->paired, &shift->share, SCENARIO_MEASURE_OUTCOME));
 }
@@ -155,31 +172,132 @@ static enum results_preference test_shift(const struct results_shift *shift, con
                : RESULTS_NO_CLEAR_DIFFERENCE;
 }
 
+static bool rises_clearly(const struct shift_context *context, enum model_outcome outcome)
+{
+    return test_shift(shift_of(context->comparison, outcome), context) == RESULTS_CLEARLY_WORSE;
+}
+
+// Returns the outcome that rose most, among those that a clear rise counts.
+static enum model_outcome find_largest_rise(const struct shift_context *context,
+                                            const struct campaign_paired_type *type)
+{
+    enum model_outcome largest = MODEL_OUTCOME_FAILED;
+
+    while (largest < MODEL_OUTCOME_WRONG_OUTPUT && !rises_clearly(context, largest)) {
+        largest++;
+    }
+    for (enum model_outcome k = largest; k < MODEL_OUTCOME_COUNT; k++) {
+        // Accepted wrong output counts only in the total of bad outcomes.
+        bool counts = k != MODEL_OUTCOME_WRONG_OUTPUT || context->comparison == &type->comparison ||
+                      rises_clearly(context, MODEL_OUTCOME_FAILED);
+
+        if (counts && campaign_paired_rise(type, k) >= campaign_paired_rise(type, largest)) {
+            largest = k;
+        }
+    }
+    return largest;
+}
+
 // Also selects the outcome to quote.
-static enum campaign_rating rate_outcomes(const struct campaign_paired *paired,
-                                          struct campaign_paired_type *type)
+static enum campaign_rating rate_shifts(const struct shift_context *context,
+                                        struct campaign_paired_type *type)
 {
     static const enum model_outcome quoted[] = {MODEL_OUTCOME_WRONG_OUTPUT, MODEL_OUTCOME_FAILED,
                                                 MODEL_OUTCOME_HUNG};
-    const struct shift_context context = {paired, type};
     enum results_preference preference =
-        results_judge_outcomes_by(&type->comparison, test_shift, &context);
+        results_judge_outcomes_by(context->comparison, test_shift, context);
 
+    if (preference == RESULTS_CLEARLY_WORSE) {
+        type->outcome = find_largest_rise(context, type);
+        return CAMPAIGN_RATING_WORSE;
+    }
     for (size_t i = 0; i < sizeof(quoted) / sizeof(quoted[0]); i++) {
-        const struct results_shift *shift = campaign_paired_shift(type, quoted[i]);
+        const struct results_shift *shift = shift_of(context->comparison, quoted[i]);
 
         type->outcome = quoted[i];
-        if (preference == RESULTS_NO_CLEAR_DIFFERENCE && exceeds_tolerance(&context, shift)) {
+        if (preference == RESULTS_NO_CLEAR_DIFFERENCE && exceeds_tolerance(context, shift)) {
             return CAMPAIGN_RATING_UNCERTAIN;
         }
-        if (preference != RESULTS_NO_CLEAR_DIFFERENCE &&
-            preference == test_shift(shift, &context)) {
-            return preference == RESULTS_CLEARLY_WORSE ? CAMPAIGN_RATING_WORSE
-                                                       : CAMPAIGN_RATING_BETTER;
+        if (preference == RESULTS_CLEARLY_BETTER && preference == test_shift(shift, context)) {
+            return CAMPAIGN_RATING_BETTER;
         }
     }
     type->outcome = MODEL_OUTCOME_FAILED;
     return CAMPAIGN_RATING_TOLERATED;
+}
+
+static struct results_observation observe_leniently(uint64_t seed, enum model_outcome outcome)
+{
+    return (struct results_observation){
+        .seed = seed,
+        .position = model_crash_position(seed),
+        .outcome = outcome == MODEL_OUTCOME_WRONG_OUTPUT ? MODEL_OUTCOME_FAILED : outcome};
+}
+
+// Compares the outcomes as if wrong output were no worse than a failed run.
+static void compare_leniently(const struct campaign_paired *paired,
+                              const struct campaign_paired_type *type,
+                              struct results_comparison *comparison)
+{
+    uint32_t n = paired->n_pairs;
+    struct results_observation *runs = util_calloc(2 * (size_t)n + 1, sizeof(*runs));
+
+    for (uint32_t i = 0; i < n; i++) {
+        const struct scenario_baseline_crash *row = &type->before[i];
+
+        runs[i] =
+            observe_leniently(row->seed, (enum model_outcome)row->values[SCENARIO_MEASURE_OUTCOME]);
+        runs[n + i] = observe_leniently(row->seed, type->after[i].outcome);
+    }
+    results_compare_runs(runs, n, runs + n, n, comparison);
+    free(runs);
+}
+
+// Whether most of the rise in wrong output is in runs that had failed or hung.
+static bool replaces_failures(const struct campaign_paired *paired,
+                              const struct campaign_paired_type *type)
+{
+    int64_t n_replaced = 0;
+
+    for (uint32_t i = 0; i < paired->n_pairs; i++) {
+        int64_t before = type->before[i].values[SCENARIO_MEASURE_OUTCOME];
+
+        n_replaced += type->after[i].outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
+                      (before == MODEL_OUTCOME_FAILED || before == MODEL_OUTCOME_HUNG);
+    }
+    return 2 * n_replaced > campaign_paired_rise(type, MODEL_OUTCOME_WRONG_OUTPUT) &&
+           campaign_paired_rise(type, MODEL_OUTCOME_FAILED) +
+                   campaign_paired_rise(type, MODEL_OUTCOME_HUNG) <
+               0;
+}
+
+// Whether duplicates from a FileSink are better than a failed job is the user's decision. If the
+// user allows them, they count as failed runs, so the total of bad outcomes still must not rise.
+static enum campaign_rating rate_outcomes(const struct campaign_paired *paired,
+                                          struct campaign_paired_type *type)
+{
+    const struct results_shift *wrong = &type->comparison.wrong;
+    struct results_comparison comparison;
+    const struct shift_context strict = {paired, &type->comparison};
+    const struct shift_context lenient = {paired, &comparison};
+    bool is_clear = rises_clearly(&strict, MODEL_OUTCOME_WRONG_OUTPUT);
+
+    type->wrong_output =
+        is_clear ? CAMPAIGN_WRONG_OUTPUT_REGRESSION : CAMPAIGN_WRONG_OUTPUT_NO_CLEAR_RISE;
+    if (wrong->added <= wrong->removed ||
+        type->wrong_causes.runs[MODEL_ROOT_SINK_TWICE] < wrong->added) {
+        return rate_shifts(&strict, type);
+    }
+    compare_leniently(paired, type, &comparison);
+    bool is_total_worse = rises_clearly(&lenient, MODEL_OUTCOME_FAILED);
+    if (paired->allowance != NULL) {
+        type->wrong_output = is_total_worse ? type->wrong_output : CAMPAIGN_WRONG_OUTPUT_ACCEPTED;
+        return rate_shifts(&lenient, type);
+    }
+    if (is_clear && !is_total_worse && replaces_failures(paired, type)) {
+        type->wrong_output = CAMPAIGN_WRONG_OUTPUT_TRADE_OFF;
+    }
+    return rate_shifts(&strict, type);
 }
 
 static bool improves_any_type(const struct campaign_paired *paired, enum scenario_measure measure)
@@ -266,8 +384,18 @@ static void rate(struct campaign_paired *paired)
 
 // --- the verdict ---------------------------------------------------------------------------------
 
-// Selects the most serious measure with this rating, and the first failure type that has it. Wrong
-// output goes before other outcomes. Returns false if there is none.
+// Returns the size of the change in outcomes that is quoted for a better or worse failure type.
+static int64_t count_quoted(const struct campaign_paired_type *type)
+{
+    const struct results_shift *shift = campaign_paired_shift(type, type->outcome);
+
+    return type->ratings[SCENARIO_MEASURE_OUTCOME] == CAMPAIGN_RATING_WORSE
+               ? campaign_paired_rise(type, type->outcome)
+               : (int64_t)shift->before - shift->after;
+}
+
+// Selects the most serious measure with this rating, and the failure type with the largest change
+// in outcomes or, for a cost, the first one. Returns false if there is none.
 static bool select_main(struct campaign_paired *paired, enum campaign_rating rating)
 {
     static const enum scenario_measure order[] = {
@@ -279,8 +407,7 @@ static bool select_main(struct campaign_paired *paired, enum campaign_rating rat
         for (uint32_t i = 0; i < paired->n_types; i++) {
             const struct campaign_paired_type *type = &paired->types[i];
             bool goes_first = found == NULL || (order[k] == SCENARIO_MEASURE_OUTCOME &&
-                                                type->outcome == MODEL_OUTCOME_WRONG_OUTPUT &&
-                                                found->outcome != MODEL_OUTCOME_WRONG_OUTPUT);
+                                                count_quoted(type) > count_quoted(found));
 
             if (type->ratings[order[k]] == rating && goes_first) {
                 found = type;
@@ -301,8 +428,10 @@ static uint32_t find_worst_run(const struct campaign_paired *paired)
     for (uint32_t i = 0; i < paired->n_pairs; i++) {
         double increase = (double)value_of(&type->after[i], paired->main_measure) -
                           (double)type->before[i].values[paired->main_measure];
+        bool is_quoted = paired->main_measure != SCENARIO_MEASURE_OUTCOME ||
+                         type->after[i].outcome == type->outcome;
 
-        if (increase > worst_increase) {
+        if (is_quoted && increase > worst_increase) {
             worst = i;
             worst_increase = increase;
         }
@@ -310,8 +439,20 @@ static uint32_t find_worst_run(const struct campaign_paired *paired)
     return worst;
 }
 
+static void find_allowance(struct campaign_paired *paired)
+{
+    struct hazard_context context = hazard_context_of_scenario(paired->sample->scenario);
+    struct hazard_finding finding;
+
+    context.today = paired->sample->request.options->today;
+    hazard_remedy(&context, hazard_of_root(MODEL_ROOT_SINK_TWICE), &finding);
+    paired->allowance = finding.accepted;
+    paired->expired_allowance = finding.expired;
+}
+
 static void judge(struct campaign_paired *paired)
 {
+    find_allowance(paired);
     paired->disables_recovery = disables_recovery(paired);
     if (paired->n_types > 1) {
         paired->levels = correct_levels(paired);

@@ -23,6 +23,14 @@ enum campaign_rating {
     CAMPAIGN_RATING_WORSE
 };
 
+// The judgement on a rise in wrong output.
+enum campaign_wrong_output {
+    CAMPAIGN_WRONG_OUTPUT_NO_CLEAR_RISE,
+    CAMPAIGN_WRONG_OUTPUT_REGRESSION,
+    CAMPAIGN_WRONG_OUTPUT_TRADE_OFF, // a regression only because SINK-TWICE replaces failed runs
+    CAMPAIGN_WRONG_OUTPUT_ACCEPTED   // it is due to SINK-TWICE, which the configuration allows
+};
+
 struct campaign_paired_type {
     enum scenario_failure_type type;
     const struct scenario_baseline_crash *before;
@@ -31,8 +39,12 @@ struct campaign_paired_type {
     struct results_comparison comparison;
     // That of a measure which is not judged on this type is TOLERATED.
     enum campaign_rating ratings[SCENARIO_MEASURE_COUNT];
-    enum model_outcome outcome; // that the rating of the outcomes is about, with all worse ones
-    struct results_causes causes; // of the runs whose outcome is worse
+    // What the rating of the outcomes is about. WORSE: exactly this outcome, which rose most.
+    // Otherwise this outcome with all worse ones.
+    enum model_outcome outcome;
+    struct results_causes causes;       // of the runs whose outcome is worse
+    struct results_causes wrong_causes; // of the runs whose wrong output is new
+    enum campaign_wrong_output wrong_output;
 };
 
 struct campaign_paired {
@@ -46,8 +58,10 @@ struct campaign_paired {
     uint32_t n_types;                   // that both have; 1: only the process crash
     enum scenario_failure_type io_type; // on which I/O is judged
     bool disables_recovery;
+    // The comment that allows SINK-TWICE, and one that is incomplete or has expired; or NULL.
+    const struct config_allowance *allowance, *expired_allowance;
     enum campaign_verdict verdict;
-    // What the verdict quotes: the most serious regression, or else the improvement.
+    // What the verdict quotes: the largest regression, or else the largest improvement.
     enum scenario_failure_type main_type;
     enum scenario_measure main_measure;
     uint32_t worst_run; // in which that measure rose most
@@ -66,13 +80,17 @@ const struct results_shift *campaign_paired_shift(const struct campaign_paired_t
 // Returns the runs with exactly this bad outcome, now or in the baseline.
 uint32_t campaign_paired_count(const struct campaign_paired_type *type, enum model_outcome outcome,
                                bool is_now);
+// Returns by how many the runs with exactly this bad outcome rose; negative if they fell.
+int64_t campaign_paired_rise(const struct campaign_paired_type *type, enum model_outcome outcome);
 // Returns the rating of a failure type as a whole.
 enum campaign_rating campaign_paired_rating(const struct campaign_paired_type *type);
 // Whether a change since the baseline has brought in a known issue.
 bool campaign_paired_brings_in(const struct campaign_paired *paired, const struct hazard *hazard);
 
-// Returns the word for a rating, in text and JSON.
+// Returns the name of a rating in JSON.
 const char *campaign_rating_name(enum campaign_rating rating);
+// Returns the words for a rating in a table.
+const char *campaign_rating_label(enum campaign_rating rating);
 // Rounds a mean. That of an edited baseline can be at the limits of the type.
 int64_t campaign_paired_round(double value);
 // Appends the verdict, the changed settings and the causes; nothing if nothing changed.

@@ -137,7 +137,7 @@ static void add_type(struct table *table, const struct campaign_paired *paired,
     for (uint32_t k = 0; k <= SCENARIO_MEASURE_LOST_WORK; k++) {
         rating = type->ratings[k] > rating ? type->ratings[k] : rating;
     }
-    add_cell(table, campaign_rating_name(rating), rating);
+    add_cell(table, campaign_rating_label(rating), rating);
 }
 
 // Without a failure, only the scenario's other faults can fail or delay a job.
@@ -201,7 +201,7 @@ static void add_cost(struct table *table, const struct campaign_paired_type *typ
                        (change->interval.high - change->interval.low) / 2 / percent);
     }
     add_label(table, cell);
-    add_cell(table, campaign_rating_name(type->ratings[measure]), type->ratings[measure]);
+    add_cell(table, campaign_rating_label(type->ratings[measure]), type->ratings[measure]);
 }
 
 static void put_costs(struct table *table, const struct campaign_paired_type *type)

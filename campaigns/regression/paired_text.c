@@ -17,6 +17,11 @@ const char *campaign_rating_name(enum campaign_rating rating)
     return names[rating];
 }
 
+const char *campaign_rating_label(enum campaign_rating rating)
+{
+    return rating == CAMPAIGN_RATING_PRICE ? "offset by gains" : campaign_rating_name(rating);
+}
+
 int64_t campaign_paired_round(double value)
 {
     return llround(fmax(-9e18, fmin(9e18, value)));
@@ -37,16 +42,46 @@ static const char *name_runs(const struct campaign_paired_type *type)
     return has_wrong ? "runs with a bad outcome" : has_hung ? "failed or hung runs" : "failed runs";
 }
 
+// Appends "hung runs rose from 0 to 116 of 200".
+static void put_runs(const struct campaign_paired_type *type, const char *name, uint32_t before,
+                     uint32_t after, struct results_text *text)
+{
+    results_text_format(text, "%s %s from %" PRIu32 " to %" PRIu32 " of %" PRIu32, name,
+                        after > before ? "rose" : "fell", before, after, type->comparison.pairs);
+}
+
+// The same for the runs with exactly this bad outcome.
+static void put_outcome(const struct campaign_paired_type *type, enum model_outcome outcome,
+                        struct results_text *text)
+{
+    static const char *const names[MODEL_OUTCOME_COUNT] = {[MODEL_OUTCOME_FAILED] = "failed runs",
+                                                           [MODEL_OUTCOME_HUNG] = "hung runs",
+                                                           [MODEL_OUTCOME_WRONG_OUTPUT] =
+                                                               "runs with wrong output"};
+
+    put_runs(type, names[outcome], campaign_paired_count(type, outcome, false),
+             campaign_paired_count(type, outcome, true), text);
+}
+
+static void put_failure(const struct campaign_paired_type *type, struct results_text *text)
+{
+    if (type->type == SCENARIO_FAILURE_NONE) {
+        results_text_add(text, " without a failure");
+    } else {
+        results_text_format(text, " after %s", scenario_failure_info(type->type)->phrase);
+    }
+}
+
 // Appends "mean lost work rose from 8 slot-h to 20 slot-h after a node loss".
 static void put_movement(const struct campaign_paired_type *type, enum scenario_measure measure,
                          struct results_text *text)
 {
-    if (measure == SCENARIO_MEASURE_OUTCOME) {
+    if (measure == SCENARIO_MEASURE_OUTCOME && type->ratings[measure] == CAMPAIGN_RATING_WORSE) {
+        put_outcome(type, type->outcome, text);
+    } else if (measure == SCENARIO_MEASURE_OUTCOME) {
         const struct results_shift *shift = campaign_paired_shift(type, type->outcome);
 
-        results_text_format(text, "%s %s from %" PRIu32 " to %" PRIu32 " of %" PRIu32,
-                            name_runs(type), shift->after > shift->before ? "rose" : "fell",
-                            shift->before, shift->after, type->comparison.pairs);
+        put_runs(type, name_runs(type), shift->before, shift->after, text);
     } else {
         const struct results_difference *change = campaign_paired_cost(type, measure);
         enum results_cost cost = campaign_sample_cost(measure);
@@ -61,11 +96,7 @@ static void put_movement(const struct campaign_paired_type *type, enum scenario_
             results_cost_format(after, cost,
                                 campaign_paired_round(change->baseline_mean + change->mean)));
     }
-    if (type->type == SCENARIO_FAILURE_NONE) {
-        results_text_add(text, " without a failure");
-    } else {
-        results_text_format(text, " after %s", scenario_failure_info(type->type)->phrase);
-    }
+    put_failure(type, text);
 }
 
 static void put_verdict(const struct campaign_paired *paired, struct results_text *text)
@@ -115,6 +146,72 @@ static void put_causes(const struct campaign_paired *paired, struct results_text
     results_text_add(text, n > 0 ? "\n" : "");
 }
 
+// Returns the failure type with this judgement whose wrong output rose most; NULL if there is none.
+static const struct campaign_paired_type *find_wrong_output(const struct campaign_paired *paired,
+                                                            enum campaign_wrong_output judgement)
+{
+    const struct campaign_paired_type *found = NULL;
+
+    for (uint32_t i = 0; i < paired->n_types; i++) {
+        const struct campaign_paired_type *type = &paired->types[i];
+
+        if (type->wrong_output == judgement &&
+            (found == NULL || campaign_paired_rise(type, MODEL_OUTCOME_WRONG_OUTPUT) >
+                                  campaign_paired_rise(found, MODEL_OUTCOME_WRONG_OUTPUT))) {
+            found = type;
+        }
+    }
+    return found;
+}
+
+// Ends a heading with the failure type, and lists each outcome that changed.
+static void put_changes(const struct campaign_paired_type *type, struct results_text *text)
+{
+    put_failure(type, text);
+    results_text_add(text, ":\n");
+    for (enum model_outcome k = MODEL_OUTCOME_FAILED; k < MODEL_OUTCOME_COUNT; k++) {
+        if (campaign_paired_rise(type, k) != 0) {
+            results_text_add(text, "  ");
+            put_outcome(type, k, text);
+            if (k == MODEL_OUTCOME_WRONG_OUTPUT) {
+                results_causes_describe(&type->wrong_causes, text);
+            }
+            results_text_char(text, '\n');
+        }
+    }
+}
+
+// The verdict quotes only the largest change, which must not hide a rise in wrong output.
+static void put_wrong_output(const struct campaign_paired *paired, struct results_text *text)
+{
+    const struct campaign_paired_type *type =
+        find_wrong_output(paired, CAMPAIGN_WRONG_OUTPUT_REGRESSION);
+
+    if (type != NULL && (type->type != paired->main_type || paired->disables_recovery ||
+                         type->outcome != MODEL_OUTCOME_WRONG_OUTPUT)) {
+        results_text_add(text, "also worse");
+        put_changes(type, text);
+    }
+    type = find_wrong_output(paired, CAMPAIGN_WRONG_OUTPUT_TRADE_OFF);
+    if (type != NULL) {
+        results_text_add(text, "duplicate rows replace failed or hung runs");
+        put_changes(type, text);
+        results_text_add(text, "To accept this risk, add a comment to the Flink configuration:\n"
+                               "  # recoup: allow SINK-TWICE until YYYY-MM-DD, REASON\n");
+        if (paired->expired_allowance != NULL) {
+            results_text_add(text,
+                             "The existing comment has expired, or lacks a date or a reason.\n");
+        }
+    }
+    type = find_wrong_output(paired, CAMPAIGN_WRONG_OUTPUT_ACCEPTED);
+    if (type != NULL) {
+        results_text_format(text, "note: the configuration allows SINK-TWICE until %s\n",
+                            paired->allowance->until);
+        results_text_add(text, "more runs duplicate rows");
+        put_changes(type, text);
+    }
+}
+
 void campaign_paired_text(const struct campaign_paired *paired, struct results_text *text)
 {
     bool has_same_pause =
@@ -133,6 +230,7 @@ void campaign_paired_text(const struct campaign_paired *paired, struct results_t
                                "from a different build\n");
     }
     put_causes(paired, text);
+    put_wrong_output(paired, text);
 }
 
 // Among many comparisons some means exceed their tolerance by chance, so with all failure types a

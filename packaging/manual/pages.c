@@ -154,7 +154,7 @@ static void add_exit_codes(struct results_text *page)
 void manual_program(struct results_text *page, const char *version)
 {
     add_head(page, "recoup", version);
-    results_text_add(page, "recoup \\- simulate JobManager failures in Apache Flink batch jobs\n"
+    results_text_add(page, "recoup \\- simulate failures in Apache Flink batch jobs\n"
                            ".SH SYNOPSIS\n\\fBrecoup\\fR \\fICOMMAND\\fR [\\fIOPTIONS\\fR]\n"
                            ".SH DESCRIPTION\n" CLI_DESCRIPTION "\n");
     add_text(page, "It estimates the delay and the lost work, and recommends settings that reduce "

@@ -234,6 +234,7 @@ static void help_is_there_for_every_command(void **state)
 
     (void)state;
     support_program_call(&p, CALL("--help"));
+    assert_has(p.out, "JobManager, TaskManager and node failures");
     assert_code(&p, 0);
     for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++) {
         assert_has(p.out, commands[i]);

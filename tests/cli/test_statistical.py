@@ -55,6 +55,22 @@ faults:
 """
 SMALL = JOB % {'wide': 36, 'narrow': 12, 'workers': 6, 'slots': 1}
 LARGE = JOB % {'wide': 600, 'narrow': 200, 'workers': 25, 'slots': 4}
+FILE_SINK = """version: 1
+name: job
+profile: flink-1.20
+config-file: flink.yaml
+job:
+  stages:
+    - {name: read, parallelism: 8, duration: {lognormal: {median: 4 min, sigma: 0.3}},
+       output: 1 gb, source: {connector: filesystem}}
+    - {name: write, parallelism: auto, recorded-parallelism: 8, inputs: [{from: read}],
+       duration: {lognormal: {median: 4 min, sigma: 0.3}}}
+    - {name: commit, parallelism: 8, duration: 5 s, commits: true,
+       inputs: [{from: write, exchange: pointwise}]}
+cluster: {workers: 4, slots: 2}
+"""
+ADAPTIVE = 'execution.batch.adaptive.auto-parallelism.enabled'
+ALLOW = '# recoup'  # as a key, it makes a comment
 
 
 class Statistical(unittest.TestCase):
@@ -125,7 +141,10 @@ class Statistical(unittest.TestCase):
         self.assertEqual(self.check(DEFAULTS, 0, '--strict'), '1 passed, 0 failed\n')
         said = self.check({**FIXED, PAUSE: '0 s'}, 0)
         self.assertRegex(said, r'failed runs fell from \d+ to 0 of 40')
-        self.assertRegex(said, r'Event log written .* price')
+        self.assertRegex(said, r'Event log written .* offset by gains')
+        self.assertNotIn('price', said + self.recoup('check', 'ci', '--format', 'md'))
+        self.assertEqual(self.compare({**FIXED, PAUSE: '0 s'}, 0)['io_event_store_bytes']['rating'],
+                         'price')
         self.assertIn('--strict', self.check(FIXED, 1, '--strict'))
         self.assertIn('disables job recovery', self.check({**DEFAULTS, ENABLED: 'false'}, 1))
 
@@ -138,7 +157,7 @@ class Statistical(unittest.TestCase):
 
     def test_tuning_and_enabling_recovery_pass(self):
         self.bless({**FIXED, ENABLED: 'false'})
-        self.assertRegex(self.check(FIXED, 0), r'Event log written .* price')
+        self.assertRegex(self.check(FIXED, 0), r'Event log written .* offset by gains')
         self.bless(FIXED, 80)
         self.assertRegex(self.check({**FIXED, PAUSE: '30 s'}, 0), r'JobManager crash .* better')
 
@@ -275,7 +294,45 @@ class Statistical(unittest.TestCase):
         said = self.check({}, 1)
         self.assertRegex(said, r'regression: runs with wrong output rose from 0 to \d+ of 40')
         self.assertIn('INPUT-TWICE', said)
+        self.assertNotIn('SINK-TWICE', said)
+        self.check({ALLOW: 'allow SINK-TWICE until 2999-01-01, tested'}, 1)
         self.assertNotRegex(said, r'(crash|Node loss) .* better')
+
+    def test_the_largest_change_and_its_cause_come_first(self):
+        self.job.write_text(FILE_SINK.replace('5 s, commits', '1 s, commits'))
+        on_s3 = {**ADVISED, STORAGE: 's3://bucket/ha'}
+        self.bless({**on_s3, ADAPTIVE: 'false', **dict.fromkeys(RESTART)}, 100)
+        said = self.check(on_s3, 1)
+        self.assertRegex(said.splitlines()[1], r'regression: hung runs rose from 0 to \d+ of 100')
+        self.assertRegex(said, r'(?s)got worse: STORE-HANG.*wrong output rose .*\(SINK-TWICE\)')
+        self.assertIn('STORE-HANG', self.repeat(said, 'reproduce').stdout)
+        allowed = {**on_s3, ALLOW: 'allow SINK-TWICE until 2999-01-01, tested'}
+        self.assertIn('regression: hung runs rose', self.check(allowed, 1))
+
+    def test_duplicates_in_place_of_failures_are_the_users_decision(self):
+        self.job.write_text(FILE_SINK)
+        self.bless({**ADVISED, **dict.fromkeys(RESTART)}, 100)
+        both_sides = (r'failed runs fell from \d+ to 0 of 100\n +'
+                      r'runs with wrong output rose from \d+ to \d+ of 100 \(SINK-TWICE\)')
+        said = self.check(ADVISED, 1)
+        self.assertRegex(said, both_sides)
+        self.assertIn('# recoup: allow SINK-TWICE until YYYY-MM-DD, REASON', said)
+        said = self.check({**ADVISED, ALLOW: 'allow SINK-TWICE until 2999-01-01, tested'}, 0)
+        self.assertRegex(said.splitlines()[1], 'runs with a bad outcome fell .* TaskManager loss')
+        self.assertIn('note: the configuration allows SINK-TWICE until 2999-01-01', said)
+        self.assertRegex(said, both_sides)
+        for comment in ('until 2020-01-01, tested', 'until 2999-01-01'):
+            self.assertIn('has expired, or lacks',
+                          self.check({**ADVISED, ALLOW: f'allow SINK-TWICE {comment}'}, 1))
+
+    def test_allowed_duplicates_must_not_add_bad_outcomes(self):
+        self.job.write_text(FILE_SINK.replace(' commits: true,', ''))
+        self.bless(ADVISED, 100)
+        self.job.write_text(FILE_SINK)
+        for comment in (None, 'allow SINK-TWICE until 2999-01-01, tested'):
+            said = self.check({**ADVISED, ALLOW: comment}, 1)
+            self.assertIn('regression: runs with wrong output rose from 0', said)
+            self.assertNotIn('To accept this risk', said)
 
     def test_a_slower_job_fails_even_with_fewer_failures(self):
         self.bless(DEFAULTS)
