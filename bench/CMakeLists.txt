@@ -24,6 +24,8 @@ if(RECOUP_TESTS)
     add_test(NAME bench.fuzz_quick COMMAND ${Python3_EXECUTABLE}
         ${CMAKE_CURRENT_SOURCE_DIR}/fuzz.py --recoup $<TARGET_FILE:recoup> --quick)
     if(NOT RECOUP_SANITIZE)
+        add_test(NAME bench.advise_quick COMMAND ${Python3_EXECUTABLE}
+            ${CMAKE_CURRENT_SOURCE_DIR}/advise.py --recoup $<TARGET_FILE:recoup> --quick)
         add_test(NAME bench.tune_quick COMMAND ${Python3_EXECUTABLE}
             ${CMAKE_CURRENT_SOURCE_DIR}/tune.py --recoup $<TARGET_FILE:recoup> --quick)
         add_test(NAME bench.scale_quick COMMAND ${Python3_EXECUTABLE}

@@ -1,12 +1,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Random batch jobs, for benchmarks and tests of the sweep and the advice."""
 import random
+import re
 
 CLUSTERS = {
     'hdfs': 'preset: yarn-zookeeper\nstorage: hdfs\n',
     'kubernetes': 'preset: kubernetes\nstorage: hdfs\n',
     's3': 'preset: kubernetes\nstorage: s3\n',
 }
+PLATFORMS = [
+    'high-availability.type: kubernetes\nkubernetes.cluster-id: batch',
+    'high-availability.type: zookeeper\nhigh-availability.zookeeper.quorum: zk:2181',
+    'high-availability.type: zookeeper\nhigh-availability.zookeeper.quorum: zk:2181\n'
+    'execution.target: yarn-application',
+]
+RESTARTS = [
+    '',
+    'restart-strategy.type: fixed-delay\nrestart-strategy.fixed-delay.attempts: 3',
+    'restart-strategy.type: exponential-delay',
+]
 
 
 def generate_job(seed: int, waves_max: int = 8, slots_max: int = 48) -> str:
@@ -28,3 +40,22 @@ def generate_job(seed: int, waves_max: int = 8, slots_max: int = 48) -> str:
                  f'       duration: {{lognormal: {{median: {median_s} s, '
                  f'sigma: {draw.uniform(0.1, 0.7):.2f}}}}}}}\n')
     return text
+
+
+def generate_case(seed: int, scale: float = 1) -> tuple[str, str]:
+    """A small job that refers to config.yaml, and that file. An odd seed gives a committer."""
+    draw = random.Random(-seed)
+    job = generate_job(seed, waves_max=3, slots_max=12)
+    job = re.sub(r'preset: .*\nstorage: .*\nconfig: .*\n', 'config-file: config.yaml\n', job)
+    job = re.sub(r'median: (\d+) s', lambda m: f'median: {round(int(m[1]) * 1000 * scale)} ms', job)
+    last, subtasks = re.findall(r'name: (s\d), parallelism: (\d+)', job)[-1]
+    if draw.random() < 0.3:
+        job = job.replace('s1, parallelism: ', 's1, parallelism: auto, recorded-parallelism: ')
+    if seed % 2 == 1:
+        job += (f'    - {{name: commit, parallelism: {subtasks}, duration: 200 ms, commits: true,\n'
+                f'       inputs: [{{from: {last}, exchange: pointwise}}]}}\n')
+    options = ['execution.runtime-mode: BATCH', 'taskmanager.numberOfTaskSlots: 4',
+               f'execution.batch.job-recovery.enabled: {draw.choice(["true", "true", "false"])}',
+               f'high-availability.storageDir: {draw.choice(["hdfs://", "hdfs://", "s3://b"])}/ha',
+               draw.choice(PLATFORMS), draw.choice(RESTARTS)]
+    return job, '\n'.join(filter(None, options)) + '\n'

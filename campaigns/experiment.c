@@ -37,13 +37,18 @@ static void lend(const struct scenario *lender, const struct scenario_failure *f
     uint32_t n_kept = lender->config.n_faults - (uint32_t)(kept - lender->config.faults);
     SIM_ASSERT(sequence->n_strikes + n_kept <= MODEL_FAULTS_MAX);
     one->faults = util_calloc(sequence->n_strikes + n_kept, sizeof(*one->faults));
+    // Random numbers go by a fault's index, and a trial has the kept faults after its one failure.
+    uint32_t first_kept = sequence->repeats_trial ? 1 : sequence->n_strikes;
     for (uint32_t i = 0; i < sequence->n_strikes; i++) {
         const struct model_fault *fault = of_type[sequence->strikes[i].type];
         SIM_ALWAYS(fault != NULL && fault->trigger == MODEL_TRIGGER_AT_SHARE);
-        one->faults[i] = *fault;
-        sim_law_constant(&one->faults[i].law, sequence->strikes[i].share_nano);
+        struct model_fault *copy = &one->faults[i < first_kept ? i : n_kept + i];
+        *copy = *fault;
+        if (i > 0 || !sequence->repeats_trial) {
+            sim_law_constant(&copy->law, sequence->strikes[i].share_nano);
+        }
     }
-    memcpy(one->faults + sequence->n_strikes, kept, n_kept * sizeof(*kept));
+    memcpy(one->faults + first_kept, kept, n_kept * sizeof(*kept));
     one->scenario = *lender;
     one->scenario.memory = NULL;
     one->scenario.config.seed = sequence->seed;
@@ -61,6 +66,9 @@ static int load_sequences(struct campaign_many *many, const struct campaign_expe
     for (uint32_t i = 0; status == SCENARIO_OK && i < experiment->n_sequences; i++) {
         lend(&many->lender, &experiment->trials[0].failure, &experiment->sequences[i],
              &many->cases[i]);
+        int64_t faultless_ns = experiment->sequences[i].faultless_ns;
+        many->runs[i].twin = (struct campaign_twin){
+            .is_known = faultless_ns > 0, .has_finished = true, .makespan_ns = faultless_ns};
     }
     return status;
 }

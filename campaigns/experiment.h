@@ -28,6 +28,8 @@ struct campaign_sequence {
     uint64_t seed;
     struct campaign_strike *strikes;
     uint32_t n_strikes;
+    int64_t faultless_ns; // the duration of its twin, which is then not simulated; 0: unknown
+    bool repeats_trial;   // the first failure is exactly that of a trial's run with this seed
 };
 
 struct campaign_experiment { // everything is borrowed

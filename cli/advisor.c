@@ -60,6 +60,7 @@ struct advise_input cli_advisor_input(struct cli_advisor *advisor)
         .config_path = job->config_path,
         .today = cli_today(advisor->today),
         .seeds = advisor->shared.runs,
+        .choice_seed = cli_arguments_number(advisor->shared.arguments, "choice-seed", 1),
         .failure = advisor->shared.overrides.failure,
         .deadline_ns = (int64_t)cli_arguments_number(advisor->shared.arguments, "deadline", 0),
         .tunes = tunes,

@@ -9,7 +9,8 @@
 #include "campaigns/pool/pool.h"
 #include "cli/command.h"
 
-#define CLI_DESCRIPTION "Recoup simulates JobManager failures in Apache Flink batch jobs."
+#define CLI_DESCRIPTION                                                                            \
+    "Recoup simulates JobManager, TaskManager and node failures in Flink batch jobs."
 
 int cli_main(int argc, char **argv);
 

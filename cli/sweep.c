@@ -220,6 +220,12 @@ static int describe_results(void *context, struct survey *survey)
         results_page_line(&page);
         results_page_wrap(&page, "", 0, RESULTS_PLAIN, c->advice.ruled_out);
     }
+    if (code == 0 && c->advice.with_held.n_findings > 0) {
+        results_page_line(&page);
+        results_page_wrap(&page, "", 0, RESULTS_YELLOW,
+                          "Some fixes are left out. " HAZARD_DUPLICATES_DECISION
+                          " `recoup advise` shows both sides.");
+    }
     if (code == 0 && changes.context.scenario != NULL) {
         results_print_assumed_splits(changes.context.scenario, &c->screen);
     }

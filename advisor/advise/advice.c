@@ -26,6 +26,12 @@ const struct advice_withheld *advice_find_withheld(const struct advice *advice,
     return NULL;
 }
 
+bool advice_holds(const struct advice *advice, const struct hazard *hazard)
+{
+    const struct advice_withheld *withheld = advice_find_withheld(advice, hazard);
+    return withheld != NULL && withheld->harm == ADVISE_HARM_SECOND_COMMIT;
+}
+
 void advice_withhold(struct advice *advice, const struct advice_withheld *withheld)
 {
     UTIL_ARRAY_RESERVE(advice->withheld, advice->withheld_capacity, advice->n_withheld + 1);
@@ -35,6 +41,7 @@ void advice_withhold(struct advice *advice, const struct advice_withheld *withhe
 void advice_explain_withheld(const struct advice_withheld *withheld, struct results_text *text)
 {
     static const char *const clauses[] = {[ADVISE_HARM_WRONG_OUTPUT] = "it leads to wrong output",
+                                          [ADVISE_HARM_SECOND_COMMIT] = "it can duplicate rows",
                                           [ADVISE_HARM_FAILURES] = "more runs then fail or hang",
                                           [ADVISE_HARM_DELAY] = "it increases the delay",
                                           [ADVISE_HARM_ANY_BAD_RUN] = "more runs then end badly"};
@@ -49,11 +56,6 @@ void advice_explain_withheld(const struct advice_withheld *withheld, struct resu
         results_text_format(text, "every run then takes %.1f times as long",
                             1 + withheld->slowdown);
     }
-}
-
-bool advice_has_few_runs(const struct advice *advice)
-{
-    return advice->job.input.seeds < RESULTS_CHOICE_RUNS;
 }
 
 uint32_t advice_count_options(const struct advice *advice)
@@ -176,6 +178,7 @@ void advice_release(struct advice *advice)
 {
     hazard_report_release(&advice->findings);
     hazard_report_release(&advice->plan);
+    hazard_report_release(&advice->with_held);
     hazard_report_release(&advice->changes);
     hazard_report_release(&advice->risks);
     free(advice->withheld);

@@ -3,10 +3,8 @@
 // `recoup advise`: the options to change for a job, and their simulated effect on each failure
 // type.
 //
-// The hazard catalogue supplies the fixes. A hazard is fixed even if no simulated run shows it,
-// because a few dozen runs miss rare failures. plan.h selects among the fixes by simulation, and
-// tuning.h then tunes the options of job recovery. Calls go one way: text/ reads the advice, and
-// the files here choose it from the trials of experiments/.
+// plan.c describes how the options are chosen. Calls go one way: text/ reads the advice, and the
+// files here choose it from the trials of experiments/.
 #ifndef RECOUP_ADVISOR_ADVISE_ADVICE_H
 #define RECOUP_ADVISOR_ADVISE_ADVICE_H
 
@@ -31,6 +29,7 @@ struct advice_alternative {
     char title[ADVICE_TITLE_SIZE];   // a sentence without a full stop
     const struct hazard *instead_of; // the fix that it replaces; NULL: it is an addition
     struct hazard_fix fix;
+    const char *set; // the override that simulates what is no Flink option; or NULL
     bool is_preferred;
     bool is_withheld;                   // it is a fix that did harm
     enum scenario_failure_type failure; // that was simulated
@@ -58,6 +57,18 @@ struct advice_withheld {
     double slowdown; // of ADVISE_HARM_SLOWER, as a share
 };
 
+enum advice_sink_row { ADVICE_SINK_PLAN, ADVICE_SINK_HELD, ADVICE_SINK_COMPACT, ADVICE_SINK_ROWS };
+
+// The risk of a job with a committer after one type of failure: with the recommended options, with
+// the held ones too, and with compaction on top.
+struct advice_duplicates {
+    enum scenario_failure_type failure;
+    struct {
+        bool is_known;
+        double unfinished, wrong; // shares of the failures
+    } rows[ADVICE_SINK_ROWS];
+};
+
 // A setting of the timeouts that was simulated.
 struct advice_timeouts {
     struct hazard_fix fix;
@@ -76,6 +87,7 @@ struct advice {
     struct advise_job job;
     struct hazard_report findings; // of the current configuration
     struct hazard_report plan;     // the recommended fixes
+    struct hazard_report with_held; // the same with those that can duplicate rows; or empty
     struct hazard_report changes;  // the plan, and the exempt errors to suppress
     struct hazard_report risks;    // what remains with the plan
     struct advice_withheld *withheld;
@@ -88,6 +100,7 @@ struct advice {
     struct advice_remedy remedies[ADVICE_REMEDIES_MAX]; // by the delay that remains
     uint32_t n_remedies;
     struct advice_loss loss;
+    struct advice_duplicates duplicates;
     struct advise_monthly month_current, month_recommended; // if the input has rates
     bool is_tuned; // the default sweep ran, whether or not it changed the plan
     char good_pauses[ADVICE_TITLE_SIZE]; // the equally good pauses if the current one stays
@@ -108,6 +121,8 @@ void advice_measure(struct advice *advice);
 void advice_review_plan(struct advice *advice);
 // Adds the risks that the runs with the plan show, and fills `loss`.
 void advice_review_runs(struct advice *advice);
+// Fills `duplicates`.
+void advice_weigh_duplicates(struct advice *advice);
 // Simulates the alternatives to the plan.
 void advice_find_alternatives(struct advice *advice);
 // Simulates the remedies, if lost TaskManagers cost the most in the month.
@@ -121,6 +136,8 @@ struct hazard_context advice_context_with_plan(const struct advice *advice);
 // Returns the withheld fix of a hazard, or NULL.
 const struct advice_withheld *advice_find_withheld(const struct advice *advice,
                                                    const struct hazard *hazard);
+// Whether a hazard's fix is withheld because it can duplicate rows, which the user may accept.
+bool advice_holds(const struct advice *advice, const struct hazard *hazard);
 // Records that a fix is withheld.
 void advice_withhold(struct advice *advice, const struct advice_withheld *withheld);
 // Appends why a fix was withheld, as a clause: "it makes every run 40% slower".
@@ -139,8 +156,6 @@ enum scenario_failure_type advice_worst_type(const struct advice *advice, bool i
 // Whether a type has a worse result than another, under the current or the recommended options.
 bool advice_is_worse_type(const struct advice *advice, bool is_recommended,
                           enum scenario_failure_type type, enum scenario_failure_type other);
-// Whether there are fewer than RESULTS_CHOICE_RUNS.
-bool advice_has_few_runs(const struct advice *advice);
 // The mean duration of the job without a failure; 0 if it does not finish.
 int64_t advice_duration_ns(const struct advice *advice);
 // Whether the job has too many failures in one run for a monthly estimate.

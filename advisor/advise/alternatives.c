@@ -44,6 +44,7 @@ static void try_alternative(struct advice *advice, struct advice_alternative *al
 {
     const struct results_comparison *change = &alternative->change;
     bool is_as_safe = simulate(advice, alternative, set);
+    alternative->set = set;
     const struct hazard_context context = advice_context_with_plan(advice);
     const struct results_spread *heap = &alternative->summary.costs[RESULTS_COST_HEAP];
     bool fits = heap->n == 0 || (uint64_t)heap->max <= hazard_heap_limit_bytes(&context);
@@ -66,7 +67,7 @@ static void offer_withheld(struct advice *advice, const struct advice_withheld *
     struct advice_alternative alternative = {
         .fix = withheld->finding.fix, .is_withheld = true, .failure = hazard->failure};
     struct results_text reason = {0};
-    if (hazard == hazard_find("RECOVERY-OFF")) {
+    if (hazard == hazard_find("RECOVERY-OFF") || advice_holds(advice, hazard)) {
         return;
     }
     advice_explain_withheld(withheld, &reason);
@@ -188,7 +189,7 @@ static void try_shorter_stall(struct advice *advice)
         return;
     }
     hazard_remedy(&context, hazard_find("SILENT-HOST"), &finding);
-    struct advice_alternative timeout = {.title = "Shorten the connect timeout (SILENT-HOST)",
+    struct advice_alternative timeout = {.title = "Shorten the connect timeout",
                                          .failure = SCENARIO_FAILURE_WORKER_NODE_LOST,
                                          .fix = finding.fix};
     struct advice_alternative sysctl = timeout;
@@ -197,7 +198,7 @@ static void try_shorter_stall(struct advice *advice)
     }
     if (config->cluster.tcp_retries > HAZARD_SHORT_TCP_RETRIES) {
         (void)snprintf(sysctl.title, sizeof(sysctl.title),
-                       "Set the sysctl net.ipv4.tcp_retries2=8 (SILENT-HOST)");
+                       "Set the sysctl net.ipv4.tcp_retries2=8");
         hazard_cost(&sysctl.fix, "%s", finding.hazard->caveat);
         try_alternative(advice, &sysctl, HAZARD_SHORT_TCP_RETRIES_SET);
     }

@@ -29,7 +29,7 @@ static void build_fixes(const struct hazard_context *context, const struct advic
                         struct hazard_report *plan)
 {
     const struct hazard *restart = hazard_find("NO-RESTART");
-    if (choice->replaces_restart_strategy && !advice_choice_skips(choice, restart)) {
+    if (!advice_choice_skips(choice, restart) && hazard_restart_limit_is_low(context)) {
         struct hazard_finding finding;
         hazard_remedy(context, restart, &finding);
         if (hazard_finding_is_open(&finding) && finding.fix.n_options > 0) {
@@ -60,7 +60,6 @@ void advice_build_plan(struct advice *advice, const struct advice_choice *choice
                        struct hazard_report *plan)
 {
     struct hazard_context context = advice->job.context;
-    context.job.min_duration_ns = choice->shortens_flush ? 0 : context.job.min_duration_ns;
     context.job.needs_parallelism = choice->raises_parallelism;
     hazard_report_release(plan);
     build_fixes(&context, choice, plan);
@@ -76,4 +75,22 @@ struct advise_trials advice_try(struct advice *advice, const struct advice_choic
         advise_simulate(&advice->job, &(struct advise_variant){.plan = &plan}, types);
     hazard_report_release(&plan);
     return trials;
+}
+
+enum scenario_failure_type advice_test(struct advice *advice, const struct advice_choice *baseline,
+                                       const struct advice_choice *choice, struct advise_test test)
+{
+    struct hazard_report before = {0};
+    struct hazard_report after = {0};
+    if (baseline != NULL) {
+        advice_build_plan(advice, baseline, &before);
+        test.baseline = (struct advise_variant){.plan = &before};
+    }
+    advice_build_plan(advice, choice, &after);
+    test.candidate.plan = &after;
+    enum scenario_failure_type harmed =
+        after.n_findings > 0 ? advise_test_harm(&advice->job, &test) : SCENARIO_FAILURE_COUNT;
+    hazard_report_release(&before);
+    hazard_report_release(&after);
+    return harmed;
 }

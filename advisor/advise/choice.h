@@ -7,13 +7,11 @@
 #include "advisor/advise/advice.h"
 #include "advisor/advise/timeout_options.h"
 
-#define ADVICE_SKIPPED_MAX 31u
+#define ADVICE_SKIPPED_MAX 47u
 
 struct advice_choice {
     const struct hazard *skipped[ADVICE_SKIPPED_MAX + 1]; // ends with NULL
-    bool shortens_flush;                                  // as for a short job
     bool raises_parallelism;                              // to what the job has in the simulation
-    bool replaces_restart_strategy;                       // although no rule objects to it
     struct advice_tolerances timeouts;
 };
 
@@ -28,5 +26,8 @@ void advice_build_plan(struct advice *advice, const struct advice_choice *choice
 // Returns the trials of a choice for a set of failure types.
 struct advise_trials advice_try(struct advice *advice, const struct advice_choice *choice,
                                 unsigned types);
+// Runs a test for the harm of a choice. Its baseline is another choice, unless that is NULL.
+enum scenario_failure_type advice_test(struct advice *advice, const struct advice_choice *baseline,
+                                       const struct advice_choice *choice, struct advise_test test);
 
 #endif

@@ -64,7 +64,7 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
     }
     hazard_lint(&job->context, &advice->findings);
     if (input->path == NULL) {
-        advice_build_plan(advice, &(struct advice_choice){.shortens_flush = false}, &advice->plan);
+        advice_build_plan(advice, &(struct advice_choice){0}, &advice->plan);
         advice_review_plan(advice);
         return job->status;
     }
@@ -73,6 +73,7 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
     advice_measure(advice);
     advice_review_plan(advice);
     advice_review_runs(advice);
+    advice_weigh_duplicates(advice);
     advice_find_alternatives(advice);
     advice->month_current = advice_estimate_month(advice, &(struct advise_variant){0});
     advice->month_recommended =

@@ -1,250 +1,249 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+//
+// How the options of the advice are chosen: propose, veto, tune.
+//
+// PROPOSE. The catalogue (flink/hazards/) derives fixes from the job, the configuration and the
+// rates, until no rule asks for another one. A rule needs no run that shows its problem, because a
+// few dozen runs miss rare failures. Three inputs are measured instead of estimated, since luck
+// hardly changes them: the heap and the duration of the run without a failure, and which timeouts
+// a pause of the stated length exceeds (timeouts.h).
+//
+// VETO. A catalogue entry names the harm that its fix can do. Each is tested where it would be:
+//
+//   Harm           Failures                       The fix is withheld if
+//   slower         none                           every run takes over 5% longer
+//   delay          crashes at any time            it adds 5% to the delay, or gains nothing
+//   early hang     aimed at the first 2 s         0.3% more of all such failures end badly
+//   wrong output   the entry's type, before any   0.3% more of them give wrong output
+//                  commit
+//   failures       the entry's type, at any time  5% more of them fail or hang
+//   second commit  every type, aimed at the time  0.3% of all failures of one type duplicate rows
+//                  from the first commit on       instead of failing, unless the user accepts it
+//
+// An aimed run counts with the share of the job that its window takes. A test adds blocks of 40
+// paired runs until its confidence interval excludes the limit, so "not seen" does not count as
+// safe. After 320 runs the mean decides.
+//
+// A second commit differs from the other harms in two ways. Almost any fix can cause it, by letting
+// a run continue that would have failed. So the entries that name it go first, and all others if
+// that is not enough. And it is a trade and not a defect, so these fixes are "held", and the user
+// sees both sides (duplicates.c).
+//
+// TUNE. The default sweep then chooses the snapshot pause, the flush interval and the buffer size
+// for the remaining fixes (tuning.c, results/recommend/tradeoff.h).
+//
+// All three stages have their own seeds and number of runs, so --seed and --runs change only the
+// reported figures. Other such seeds (--choice-seed) can change a fix only for a job that is close
+// to one of the limits above.
 #include "advisor/advise/plan.h"
-
-#include <string.h>
 
 #include "advisor/advise/timeouts.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
 
 #define NONE SCENARIO_FAILURE_NONE
+#define NO_TYPE SCENARIO_FAILURE_COUNT
 
-static const struct advise_trial *try_one(struct advice *advice, const struct advice_choice *choice,
-                                          enum scenario_failure_type type)
+struct chooser {
+    struct advice *advice;
+    struct advice_choice choice;
+    // What a fix must not make worse. Anything is better than a job that Flink rejects, so such a
+    // job is measured with only that error fixed.
+    struct advise_variant current;
+    struct hazard_finding rejection;
+};
+
+static const struct advise_trial *try_usual(struct chooser *c, const struct advice_choice *choice)
 {
-    return advice_try(advice, choice, ADVISE_ONLY(type)).of[type];
+    return advice_try(c->advice, choice, ADVISE_ONLY(NONE)).of[NONE];
 }
 
-// What a fix must not make worse. Anything is better than a job that Flink rejects, so such a job
-// is measured with only that error fixed.
-static const struct advise_trial *current(struct advice *advice, enum scenario_failure_type type)
+static double slowdown_of(struct chooser *c, const struct advice_choice *choice)
 {
-    const struct hazard *rejection = hazard_of_root(advice->job.scenario.config.rejection);
-    struct advise_variant variant = {0};
-    struct hazard_finding finding;
-    if (rejection != NULL) {
-        hazard_remedy(&advice->job.context, rejection, &finding);
-        variant.extra = &finding.fix;
-    }
-    return advise_simulate(&advice->job, &variant, ADVISE_ONLY(type)).of[type];
+    struct advise_job *job = &c->advice->job;
+    const struct advise_trial *before =
+        advise_simulate(job, &c->current, ADVISE_ONLY(NONE)).of[NONE];
+    return advise_slowdown(job, before, try_usual(c, choice));
 }
 
-static bool plans(struct advice *advice, const struct advice_choice *choice,
-                  const struct hazard *hazard)
+// Returns whether a choice has the fix of a hazard, and copies it.
+static bool find_fix(struct chooser *c, const struct advice_choice *choice,
+                     const struct hazard *hazard, struct hazard_finding *finding)
 {
     struct hazard_report plan = {0};
-    advice_build_plan(advice, choice, &plan);
-    bool is_planned = hazard_report_find(&plan, hazard) != NULL;
+    advice_build_plan(c->advice, choice, &plan);
+    const struct hazard_finding *found = hazard_report_find(&plan, hazard);
+    if (found != NULL) {
+        *finding = *found;
+    }
     hazard_report_release(&plan);
-    return is_planned;
+    return found != NULL;
 }
 
-// --- fixes that depend on the results ------------------------------------------------------------
+// --- propose -------------------------------------------------------------------------------------
 
 // The catalogue only estimates the heap, and knows nothing of snapshots that wait for the storage.
 // What the runs need corrects the estimate, until the plan fits or no longer changes.
-static void fit_heap(struct advice *advice, const struct advice_choice *choice)
+static void fit_heap(struct chooser *c)
 {
-    struct hazard_job *described = &advice->job.context.job;
+    struct advise_job *job = &c->advice->job;
     struct hazard_report plan = {0};
-    struct hazard_context context = advice->job.context;
+    struct hazard_context context = job->context;
     context.applied = &plan;
     for (uint32_t round = 0; round < HAZARD_PAUSES; round++) {
-        const struct advise_trial *trial = try_one(advice, choice, NONE);
-        struct results_spread heap = advise_summarize(&advice->job, trial).costs[RESULTS_COST_HEAP];
-        advice_build_plan(advice, choice, &plan);
+        struct results_spread heap =
+            advise_summarize(job, try_usual(c, &c->choice)).costs[RESULTS_COST_HEAP];
+        advice_build_plan(c->advice, &c->choice, &plan);
         int64_t pause_ns = hazard_lookup(&context, CONFIG_MASTER, KEY_MIN_PAUSE).number;
         if (heap.n == 0 || (uint64_t)heap.max <= hazard_heap_limit_bytes(&context) ||
-            (uint64_t)heap.max <= hazard_job_heap_bytes(described, pause_ns)) {
+            (uint64_t)heap.max <= hazard_job_heap_bytes(&job->context.job, pause_ns)) {
             break;
         }
-        hazard_job_observe_heap(described, pause_ns, (uint64_t)heap.max);
+        hazard_job_observe_heap(&job->context.job, pause_ns, (uint64_t)heap.max);
     }
     hazard_report_release(&plan);
 }
 
-static void decide_on_recovery(struct advice *advice, struct advice_choice *choice)
+static void propose(struct chooser *c)
 {
-    const enum scenario_failure_type crash = SCENARIO_FAILURE_KILLED;
+    struct advise_job *job = &c->advice->job;
+    const struct advise_exposure hour =
+        advise_exposure_of(&job->input.rates, NS_PER_HOUR, job->context.job.workers);
+    job->context.job.losses_per_hour =
+        hour.total - hour.of[SCENARIO_FAILURE_KILLED] - hour.of[SCENARIO_FAILURE_STOPPED];
+    fit_heap(c);
+    c->choice.raises_parallelism = slowdown_of(c, &c->choice) > RESULTS_SLOWDOWN_MAX;
+    advice_choose_timeouts(c->advice, &c->choice);
+}
+
+// --- veto ----------------------------------------------------------------------------------------
+
+// Fills in the harm that the finding of `veto` does. Its `failure` is NO_TYPE if there is none.
+static void test_fix(struct chooser *c, enum hazard_harm harm, struct advice_withheld *veto)
+{
+    const struct hazard *hazard = veto->finding.hazard;
+    const struct advice_choice without = advice_choice_without(c->choice, hazard);
+    struct advise_test test = {.harm = ADVISE_HARM_FAILURES, .types = ADVISE_ONLY(hazard->failure)};
+    if (harm == HAZARD_HARM_SLOWER) {
+        veto->harm = ADVISE_HARM_SLOWER;
+        veto->slowdown = slowdown_of(c, &c->choice);
+        bool is_cause = veto->slowdown > RESULTS_SLOWDOWN_MAX &&
+                        slowdown_of(c, &without) < fmax(RESULTS_SLOWDOWN_MAX, veto->slowdown / 2);
+        veto->failure = is_cause ? NONE : NO_TYPE;
+        return;
+    }
+    if (harm == HAZARD_HARM_DELAY) {
+        test.harm = ADVISE_HARM_DELAY;
+        test.needs_gain = true;
+    } else if (harm == HAZARD_HARM_EARLY_HANG) {
+        test.window = advise_start_window(&c->advice->job.context.job);
+    } else {
+        test.types = ADVISE_ONLY(hazard->harmed_failure);
+    }
+    if (harm == HAZARD_HARM_WRONG_OUTPUT) {
+        test.harm = ADVISE_HARM_WRONG_OUTPUT;
+        test.window = advise_work_window(&c->advice->job.context.job);
+    }
+    veto->harm = test.harm;
+    veto->failure = advice_test(c->advice, &without, &c->choice, test);
+}
+
+static void veto_fixes(struct chooser *c, enum hazard_harm harm)
+{
     const struct hazard *recovery = hazard_find("RECOVERY-OFF");
-    struct advise_job *job = &advice->job;
-    if (!plans(advice, choice, recovery)) {
-        return;
-    }
-    struct advice_choice disabled = advice_choice_without(*choice, recovery);
-    choice->shortens_flush =
-        advise_summarize(job, try_one(advice, choice, crash)).outcomes.counts[MODEL_OUTCOME_HUNG] >
-        0;
-    const struct advise_trial *baseline = try_one(advice, &disabled, crash);
-    const struct advise_trial *enabled = try_one(advice, choice, crash);
-    struct results_comparison change = advise_compare(job, baseline, enabled);
-    // A few runs can hide even a large gain, so they must show harm to overrule the catalogue.
-    bool is_rejected = advice_has_few_runs(advice)
-                           ? advise_does_harm(job, ADVISE_HARM_DELAY, baseline, enabled)
-                           : !advise_is_worthwhile(&change);
-    if (is_rejected && job->status == ADVISE_OK) {
-        *choice = disabled;
-    }
-}
-
-static uint32_t count_outcomes(struct advice *advice, const struct advise_trials *trials,
-                               enum model_outcome outcome)
-{
-    uint32_t n = 0;
-    for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        n += advise_summarize(&advice->job, trials->of[type]).outcomes.counts[outcome];
-    }
-    return n;
-}
-
-// A limit on restarts that satisfies the rule can still be too low for this job.
-static void decide_on_restarts(struct advice *advice, struct advice_choice *choice)
-{
-    struct advise_trials trials = advice_try(advice, choice, ADVISE_ALL_TYPES);
-    uint32_t failed = count_outcomes(advice, &trials, MODEL_OUTCOME_FAILED);
-    if (failed == 0 || plans(advice, choice, hazard_find("NO-RESTART"))) {
-        return;
-    }
-    choice->replaces_restart_strategy = true;
-    trials = advice_try(advice, choice, ADVISE_ALL_TYPES);
-    choice->replaces_restart_strategy =
-        count_outcomes(advice, &trials, MODEL_OUTCOME_FAILED) < failed &&
-        advice->job.status == ADVISE_OK;
-}
-
-// --- harm ----------------------------------------------------------------------------------------
-
-static double slowdown_of(struct advice *advice, const struct advice_choice *choice)
-{
-    const struct advise_trial *baseline = current(advice, NONE);
-    return advise_slowdown(&advice->job, baseline, try_one(advice, choice, NONE));
-}
-
-// `baseline` is NULL for the current configuration.
-static bool does_harm(struct advice *advice, enum advise_harm harm,
-                      const struct advice_choice *baseline, const struct advice_choice *candidate,
-                      enum scenario_failure_type type)
-{
-    const struct advise_trial *before =
-        baseline != NULL ? try_one(advice, baseline, type) : current(advice, type);
-    return advise_does_harm(&advice->job, harm, before, try_one(advice, candidate, type));
-}
-
-// Whether the harm of a choice disappears in the reduced one, and no worse harm takes its place.
-static bool removes_harm(struct advice *advice, const struct advice_choice *choice,
-                         const struct advice_choice *reduced, const struct advice_withheld *harm)
-{
-    if (harm->harm == ADVISE_HARM_SLOWER) {
-        return !does_harm(advice, harm->harm, NULL, reduced, NONE) ||
-               slowdown_of(advice, reduced) < harm->slowdown / 2;
-    }
-    if (harm->harm == ADVISE_HARM_WRONG_OUTPUT) {
-        return does_harm(advice, harm->harm, reduced, choice, harm->failure);
-    }
-    bool is_removed = !does_harm(advice, ADVISE_HARM_FAILURES, NULL, reduced, harm->failure);
-    for (enum scenario_failure_type type = 0; is_removed && type < SCENARIO_FAILURE_COUNT; type++) {
-        is_removed = !does_harm(advice, ADVISE_HARM_FAILURES, choice, reduced, type);
-    }
-    return is_removed;
-}
-
-// Skips the fix that removes a harm and takes the fewest other fixes with it. Returns false if
-// there is none. Fixes of errors stay unless they slow the job down: they prevent failures that may
-// be too rare to show in these runs.
-static bool withhold_cause(struct advice *advice, struct advice_choice *choice,
-                           struct advice_withheld *harm)
-{
-    struct hazard_report plan = {0};
-    struct hazard_report rest = {0};
-    uint32_t kept = 0;
-    advice_build_plan(advice, choice, &plan);
-    harm->finding.hazard = NULL;
-    for (uint32_t i = 0; i < plan.n_findings; i++) {
-        const struct hazard_finding *finding = &plan.findings[i];
-        struct advice_choice reduced = advice_choice_without(*choice, finding->hazard);
-        advice_build_plan(advice, &reduced, &rest);
-        if ((harm->finding.hazard == NULL || rest.n_findings > kept) &&
-            (finding->severity != HAZARD_ERROR || harm->harm == ADVISE_HARM_SLOWER) &&
-            removes_harm(advice, choice, &reduced, harm)) {
-            harm->finding = *finding;
-            kept = rest.n_findings;
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        const struct hazard *hazard = hazard_at(i);
+        struct advice_withheld veto = {0};
+        if ((hazard->harms & harm) == 0 || !find_fix(c, &c->choice, hazard, &veto.finding)) {
+            continue;
         }
-    }
-    hazard_report_release(&plan);
-    hazard_report_release(&rest);
-    if (harm->finding.hazard == NULL || advice->job.status != ADVISE_OK) {
-        return false;
-    }
-    advice_withhold(advice, harm);
-    *choice = advice_choice_without(*choice, harm->finding.hazard);
-    return true;
-}
-
-// Job recovery is not enabled without the fix of an error that it brings in.
-static void withhold_slow_fixes(struct advice *advice, struct advice_choice *choice)
-{
-    struct advice_withheld harm = {.harm = ADVISE_HARM_SLOWER, .failure = NONE};
-    choice->raises_parallelism = does_harm(advice, harm.harm, NULL, choice, NONE);
-    for (;;) {
-        struct advice_choice disabled = advice_choice_without(*choice, hazard_find("RECOVERY-OFF"));
-        harm.slowdown = slowdown_of(advice, choice);
-        if (!does_harm(advice, harm.harm, NULL, choice, NONE) ||
-            !withhold_cause(advice, choice, &harm)) {
-            return;
+        test_fix(c, harm, &veto);
+        if (veto.failure == NO_TYPE || c->advice->job.status != ADVISE_OK) {
+            continue;
         }
-        if (harm.finding.severity == HAZARD_ERROR &&
-            !plans(advice, &disabled, harm.finding.hazard)) {
-            *choice = advice_choice_without(disabled, harm.finding.hazard);
-        }
+        advice_withhold(c->advice, &veto);
+        // Job recovery is not enabled without the fix of an error that it brings in.
+        const struct advice_choice disabled = advice_choice_without(c->choice, recovery);
+        bool needs_recovery =
+            veto.finding.severity == HAZARD_ERROR && !find_fix(c, &disabled, hazard, &veto.finding);
+        c->choice = advice_choice_without(needs_recovery ? disabled : c->choice, hazard);
     }
 }
 
-static bool withhold_one_harmful_fix(struct advice *advice, struct advice_choice *choice)
+// Skips the next fix that names a second commit as its harm, or else all fixes but those without
+// which the job does not start or duplicates rows anyway. Returns whether it skipped any.
+static bool hold_more(struct chooser *c)
 {
-    struct advise_trials trials = advice_try(advice, choice, ADVISE_ALL_TYPES);
-    struct advice_withheld harm = {.harm = ADVISE_HARM_WRONG_OUTPUT};
-    for (harm.failure = 0; harm.failure < SCENARIO_FAILURE_COUNT; harm.failure++) {
-        struct results_outcomes outcomes =
-            advise_summarize(&advice->job, trials.of[harm.failure]).outcomes;
-        if (outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0 &&
-            withhold_cause(advice, choice, &harm)) {
+    struct hazard_finding finding;
+    bool has_skipped = false;
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        if ((hazard_at(i)->harms & HAZARD_HARM_SECOND_COMMIT) != 0 &&
+            find_fix(c, &c->choice, hazard_at(i), &finding)) {
+            c->choice = advice_choice_without(c->choice, hazard_at(i));
             return true;
         }
     }
-    harm.harm = ADVISE_HARM_FAILURES;
-    for (harm.failure = 0; harm.failure < SCENARIO_FAILURE_COUNT; harm.failure++) {
-        if (does_harm(advice, ADVISE_HARM_FAILURES, NULL, choice, harm.failure) &&
-            withhold_cause(advice, choice, &harm)) {
-            return true;
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        const struct hazard *hazard = hazard_at(i);
+        if (hazard->benefit != NULL && !hazard->prevents_start &&
+            hazard != hazard_find("INPUT-TWICE") && hazard != c->rejection.hazard) {
+            has_skipped = has_skipped || find_fix(c, &c->choice, hazard, &finding);
+            c->choice = advice_choice_without(c->choice, hazard);
         }
     }
-    return false;
+    return has_skipped;
+}
+
+static void veto_second_commits(struct chooser *c)
+{
+    struct advice *advice = c->advice;
+    const struct advise_test test = {.baseline = c->current,
+                                     .harm = ADVISE_HARM_SECOND_COMMIT,
+                                     .types = (ADVISE_ONLY(SCENARIO_FAILURE_COUNT) - 1) &
+                                              ~ADVISE_ONLY(NONE),
+                                     .window = advise_commit_window(&advice->job.context.job)};
+    struct advice_withheld veto = {.harm = test.harm,
+                                   .failure = advice_test(advice, NULL, &c->choice, test)};
+    if (veto.failure == NO_TYPE) {
+        return;
+    }
+    advice_build_plan(advice, &c->choice, &advice->with_held);
+    while (hold_more(c) && advice_test(advice, NULL, &c->choice, test) != NO_TYPE) {
+        // Each round skips another fix, so this ends.
+    }
+    for (uint32_t i = 0; i < advice->with_held.n_findings; i++) {
+        struct hazard_finding kept;
+        veto.finding = advice->with_held.findings[i];
+        if (!find_fix(c, &c->choice, veto.finding.hazard, &kept)) {
+            advice_withhold(advice, &veto);
+        }
+    }
 }
 
 // --- the whole -----------------------------------------------------------------------------------
 
 void advice_choose_plan(struct advice *advice)
 {
-    struct advice_choice choice = {.shortens_flush = false};
+    struct advise_job *job = &advice->job;
+    const struct hazard *rejection = hazard_of_root(job->scenario.config.rejection);
+    struct chooser c = {.advice = advice};
+    if (rejection != NULL) {
+        hazard_remedy(&job->context, rejection, &c.rejection);
+        c.current.extra = &c.rejection.fix;
+    }
     // Together, the types share their fault-free runs. An interruption then leaves a result, too.
-    (void)advise_simulate(&advice->job, &(struct advise_variant){0}, ADVISE_ALL_TYPES);
-    fit_heap(advice, &choice);
-    withhold_slow_fixes(advice, &choice);
-    const struct advice_choice undecided = choice;
-    decide_on_recovery(advice, &choice);
-    advice_choose_timeouts(advice, &choice);
-    // Longer timeouts also delay a job without recovery, so recovery may pay off with them.
-    if (choice.timeouts.raised_for_ns > 0 &&
-        advice_choice_skips(&choice, hazard_find("RECOVERY-OFF"))) {
-        memcpy((void *)choice.skipped, (const void *)undecided.skipped, sizeof(choice.skipped));
-        decide_on_recovery(advice, &choice);
+    (void)advise_simulate(job, &(struct advise_variant){0}, ADVISE_ALL_TYPES);
+    job->is_choosing = true;
+    propose(&c);
+    for (unsigned harm = HAZARD_HARM_SLOWER; harm < HAZARD_HARM_SECOND_COMMIT; harm <<= 1) {
+        veto_fixes(&c, (enum hazard_harm)harm);
     }
-    decide_on_restarts(advice, &choice);
-    while (withhold_one_harmful_fix(advice, &choice)) {
-        // Each round skips another fix, so this ends.
+    if (hazard_forbids_duplicates(&job->context)) {
+        veto_second_commits(&c);
     }
+    job->is_choosing = false;
     // Options that were not tested for harm must not be printed.
-    if (advice->job.status == ADVISE_OK) {
-        advice_build_plan(advice, &choice, &advice->plan);
+    if (job->status == ADVISE_OK) {
+        advice_build_plan(advice, &c.choice, &advice->plan);
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Selects the fixes to recommend, for one job or for a fleet. Each choice is made by comparing
-// trials.
+// Selects the fixes to recommend, for one job or for a fleet. plan.c describes the
+// algorithm.
 #ifndef RECOUP_ADVISOR_ADVISE_PLAN_H
 #define RECOUP_ADVISOR_ADVISE_PLAN_H
 

@@ -33,19 +33,16 @@ static struct advice_remedy *add(struct advice *advice, const struct advice_reme
 // The most that a TaskManager holds in any run without a failure.
 static uint64_t shuffle_peak_bytes(struct advice *advice, const char *set)
 {
-    const struct scenario_failure none = {.type = SCENARIO_FAILURE_NONE};
-    const struct advise_request request = {.failures = &none, .n_failures = 1};
-    struct campaign_many campaign;
+    const struct advise_trial *trial =
+        advise_simulate(&advice->job, &(struct advise_variant){.plan = &advice->plan, .set = set},
+                        ADVISE_ONLY(SCENARIO_FAILURE_NONE))
+            .of[SCENARIO_FAILURE_NONE];
     int64_t peak = 0;
-    bool ok =
-        advise_job_run(&advice->job, &(struct advise_variant){.plan = &advice->plan, .set = set},
-                       &request, &campaign);
-    for (uint32_t i = 0; ok && i < campaign.n_seeds; i++) {
-        const struct results_value *values = campaign.runs[i].record.facts.values;
+    for (uint64_t i = 0; i < advise_trial_runs(trial, 0)->n; i++) {
+        const struct results_value *values = trial->records[i].facts.values;
         int64_t bytes = values[RESULTS_COLUMN_taskmanager_shuffle_peak_bytes].value;
-        peak = campaign.runs[i].ended && bytes > peak ? bytes : peak;
+        peak = bytes > peak ? bytes : peak;
     }
-    campaign_many_release(&campaign);
     return (uint64_t)peak;
 }
 
@@ -89,6 +86,7 @@ static void use_stable_nodes(struct advice *advice)
     const struct advice_remedy remedy = {
         .name = "stable-nodes",
         .title = "On-demand nodes",
+        .note = "a higher price",
         .details = "This assumes that every TaskManager loss is a reclaimed node. The price at "
                    "which they pay off counts slot time only, not deadlines."};
     struct advice_remedy *added = add(advice, &remedy, (struct advise_variant){0}, 0);
@@ -97,9 +95,6 @@ static void use_stable_nodes(struct advice *advice)
     double lost_ns = added->month.totals[ADVISE_TOTAL_LOST_NS];
     added->break_even =
         fmax(0, (now->totals[ADVISE_TOTAL_LOST_NS] - lost_ns) / (usual_ns + lost_ns));
-    (void)snprintf(added->note, sizeof(added->note),
-                   added->break_even < 0.1 ? "price below +%.2g%%" : "price below +%.0f%%",
-                   100 * added->break_even);
 }
 
 // A fault that names or counts TaskManagers may not fit another number of them.

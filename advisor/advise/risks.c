@@ -13,17 +13,20 @@ static void explain_omission(struct advice *advice, struct hazard_finding *findi
 {
     const struct advice_withheld *withheld = advice_find_withheld(advice, finding->hazard);
     struct results_text text = {0};
-    if (withheld != NULL) {
+    if (withheld != NULL && withheld->harm == ADVISE_HARM_DELAY &&
+        finding->hazard == hazard_find("RECOVERY-OFF")) {
+        results_text_add(&text, "Job recovery stays disabled, because it was not clearly better in "
+                                "the simulation.");
+    } else if (withheld != NULL) {
         results_text_format(&text, "%s Its fix is not among the changes, because ",
                             finding->message);
         advice_explain_withheld(withheld, &text);
         results_text_char(&text, '.');
-    } else if (finding->hazard == hazard_find("RECOVERY-OFF") && finding->fix.n_options > 0) {
-        bool lacks_fix = advice->n_withheld > 0 && advice->withheld[0].harm == ADVISE_HARM_SLOWER;
-        results_text_format(&text, "Job recovery stays disabled, because it %s%s.",
-                            lacks_fix ? "would need the fix for "
-                                      : "was not clearly better in the simulation",
-                            lacks_fix ? advice->withheld[0].finding.hazard->name : "");
+    } else if (finding->hazard == hazard_find("RECOVERY-OFF") && finding->fix.n_options > 0 &&
+               advice->n_withheld > 0 && advice->withheld[0].harm == ADVISE_HARM_SLOWER) {
+        results_text_format(&text,
+                            "Job recovery stays disabled, because it would need the fix for %s.",
+                            advice->withheld[0].finding.hazard->name);
     }
     if (text.size > 0) {
         (void)snprintf(finding->message, sizeof(finding->message), "%s",

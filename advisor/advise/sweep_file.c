@@ -281,8 +281,12 @@ static void write_flush_intervals(const struct advice *advice, struct results_te
     static const int64_t intervals_ns[] = {100 * NS_PER_MS, NS_PER_S, 10 * NS_PER_S, NS_PER_MIN};
     int64_t current_ns = current_value(advice, KEY_FLUSH_INTERVAL);
     struct axis_values values = {0};
-    uint32_t n_above = 0;
-    for (size_t i = 0; i < sizeof(intervals_ns) / sizeof(intervals_ns[0]); i++) {
+    // Nobody sees the tables of `advise`, so it spares those rows.
+    bool has_table = !advice->job.is_choosing;
+    uint32_t n_above = has_table ? 0 : 2;
+    for (size_t i = 0; i < sizeof(intervals_ns) / sizeof(intervals_ns[0]) &&
+                       (has_table || intervals_ns[i] <= NS_PER_S);
+         i++) {
         add_value(&values, intervals_ns[i], false);
         n_above += intervals_ns[i] > current_ns ? 1 : 0;
     }
@@ -360,6 +364,7 @@ void advice_write_sweep(struct advice *advice, const char *path, bool has_timeou
                         struct results_text *text)
 {
     struct advise_job *job = &advice->job;
+    const struct advise_sample sample = advise_variant_sample(job, &(struct advise_variant){0});
     uint32_t n_vary = job->input.n_vary;
     struct results_text axes = {0};
     struct results_text about = {0};
@@ -384,8 +389,7 @@ void advice_write_sweep(struct advice *advice, const char *path, bool has_timeou
     write_plan(advice, text);
     results_text_format(
         text, "%s%sreplications: %" PRIu32 "\nrandom-numbers: stratified\nseed: %" PRIu64 "\n",
-        axes.size > 0 ? "axes:\n" : "", results_text_string(&axes), job->input.seeds,
-        job->scenario.config.seed);
+        axes.size > 0 ? "axes:\n" : "", results_text_string(&axes), sample.runs, sample.seed);
     if (has_timeouts && n_vary == 0) {
         advice_write_timeout_sweeps(advice, text);
     }

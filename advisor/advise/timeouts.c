@@ -60,9 +60,19 @@ static void accept(struct search *s, const struct advice_choice *candidate)
 static enum scenario_failure_type find_harm(struct search *s, const struct advice_choice *candidate,
                                             unsigned types)
 {
-    struct advise_trials before = advice_try(s->advice, s->choice, types);
-    struct advise_trials after = advice_try(s->advice, candidate, types);
-    return advise_find_harm(&s->advice->job, ADVISE_HARM_DELAY, &before, &after);
+    const struct advise_test test = {.harm = ADVISE_HARM_DELAY,
+                                     .types = types & ~ADVISE_ONLY(SCENARIO_FAILURE_NONE)};
+    return advice_test(s->advice, s->choice, candidate, test);
+}
+
+// `change` is what try_setting has returned.
+static bool gains(struct search *s, const struct advice_choice *candidate,
+                  const struct results_comparison *change, enum scenario_failure_type type)
+{
+    const struct advise_test test = {
+        .harm = ADVISE_HARM_DELAY, .needs_gain = true, .types = ADVISE_ONLY(type)};
+    return change->pairs > 0 &&
+           advice_test(s->advice, s->choice, candidate, test) == SCENARIO_FAILURE_COUNT;
 }
 
 static int64_t tolerance_ns(const struct advice *advice)
@@ -82,7 +92,7 @@ static void raise_timeouts(struct search *s)
         candidate.timeouts.raised_for_ns =
             advice_timeout_round_up(tolerance_ns(s->advice) / 100 * percents[i]);
         struct results_comparison change = try_setting(s, &candidate, SCENARIO_FAILURE_PAUSED);
-        if (!advise_is_worthwhile(&change)) {
+        if (!gains(s, &candidate, &change, SCENARIO_FAILURE_PAUSED)) {
             continue;
         }
         bool is_needed = s->advice->job.input.failure.pause_ns > 0 ||
@@ -127,7 +137,7 @@ static void tune_worker_wait(struct search *s)
     if (s->choice->timeouts.worker_wait_ns == 0 && wait_ns < LONG_WORKER_WAIT_NS) {
         candidate.timeouts.worker_wait_ns = LONG_WORKER_WAIT_NS;
         struct results_comparison change = try_setting(s, &candidate, SCENARIO_FAILURE_NODE_LOST);
-        if (advise_is_worthwhile(&change)) {
+        if (gains(s, &candidate, &change, SCENARIO_FAILURE_NODE_LOST)) {
             accept(s, &candidate);
         }
     }

@@ -16,11 +16,16 @@ static enum scenario_failure_type find_harm(struct advice *advice,
                                             const struct hazard_report *tuned)
 {
     struct advise_job *job = &advice->job;
+    bool was_choosing = job->is_choosing;
+    job->is_choosing = true;
     struct advise_trials before =
         advise_simulate(job, &(struct advise_variant){.plan = &advice->plan}, ADVISE_ALL_TYPES);
     struct advise_trials after =
         advise_simulate(job, &(struct advise_variant){.plan = tuned}, ADVISE_ALL_TYPES);
-    return advise_find_harm(job, ADVISE_HARM_FAILURES, &before, &after);
+    enum scenario_failure_type harmed =
+        advise_find_harm(job, ADVISE_HARM_FAILURES, &before, &after);
+    job->is_choosing = was_choosing;
+    return harmed;
 }
 
 static void note_good_pauses(struct advice *advice, const struct tradeoff *tradeoff)
@@ -86,6 +91,7 @@ void advice_tune(struct advice *advice)
         !hazard_recovers(&(struct hazard_check){.context = &context})) {
         return;
     }
+    job->is_choosing = true;
     advice_write_sweep(advice, job->input.path, false, &text);
     if (job->status == ADVISE_OK) {
         (void)scenario_or_exit(scenario_sweep_import(
@@ -95,6 +101,7 @@ void advice_tune(struct advice *advice)
         // The test for harm can have failed in the meantime.
         job->status = status > job->status ? status : job->status;
     }
+    job->is_choosing = false;
     scenario_sweep_release(&sweep);
     results_text_release(&text);
 }

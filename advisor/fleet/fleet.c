@@ -10,8 +10,6 @@
 #include "advisor/fleet/parts.h"
 #include "util/allocate.h"
 
-#define SEEDS_OF_SEVERAL_JOBS 20u
-
 // --- the plan ------------------------------------------------------------------------------------
 
 struct simulation {
@@ -244,7 +242,7 @@ bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_flee
         return false;
     }
     if (!options->has_given_seeds && fleet->n_jobs > 1) {
-        fleet->options.input.seeds = SEEDS_OF_SEVERAL_JOBS;
+        fleet->options.input.seeds = ADVISE_FLEET_RUNS;
     }
     answer->runs = fleet->options.input.seeds;
     answer->jobs = fleet->jobs;

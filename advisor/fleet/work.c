@@ -209,7 +209,7 @@ void fleet_work_simulate(const struct campaign_fleet *fleet, uint32_t index,
     for (uint32_t i = 0; i < request->n_trials; i++) {
         types |= ADVISE_ONLY(request->trials[i]->type);
     }
-    variant.durations_ns = variant.durations_ns != NULL ? &variant.durations_ns[index] : NULL;
+    variant.job_index = index;
     variant.usual = advise_trial_runs(request->trials[0]->usual, index);
     if (fleet_job_open(fleet, job, &source, &opened) == ADVISE_OK && has_changed(&opened, job)) {
         (void)snprintf(source.failure, sizeof(source.failure), "it changed during the simulation");

@@ -32,6 +32,16 @@ enum hazard_severity {
 // The processes that must see an option, as a bit set.
 enum hazard_process { HAZARD_JOBMANAGER = 1, HAZARD_TASKMANAGER = 2, HAZARD_CLIENT = 4 };
 
+// What a fix can make worse. The advisor tests it before it recommends the fix.
+enum hazard_harm {
+    HAZARD_HARM_SLOWER = 1,        // the run without a failure
+    HAZARD_HARM_DELAY = 2,         // a crash can cost as much as before, or more
+    HAZARD_HARM_EARLY_HANG = 4,    // a failure in the job's first second hangs it
+    HAZARD_HARM_WRONG_OUTPUT = 8,  // rows are lost or read twice after `harmed_failure`
+    HAZARD_HARM_FAILURES = 16,     // more runs fail after `harmed_failure`
+    HAZARD_HARM_SECOND_COMMIT = 32 // a run that continues instead of failing commits rows twice
+};
+
 struct hazard_check;
 
 struct hazard {
@@ -46,6 +56,7 @@ struct hazard {
     const char *evidence;
     const char *remedy;         // in general terms; `fix` computes the values
     const char *last_resort;    // what is left to do when `fix` has nothing to add; may be NULL
+    const char *benefit;        // of the fix, as one short sentence; NULL if it has no fix
     const char *cost;           // of the remedy, in general terms; may be NULL
     const char *caveat;         // may be NULL
     const char *residual;       // how it can still occur with job recovery and all fixes; or NULL
@@ -54,6 +65,8 @@ struct hazard {
     const char *estimate;       // the scenario key on which its simulated rate rests; may be NULL
     const char *estimate_event; // of which that key is the probability, as a clause
     const char *estimate_overrides; // keys ("a|b") with which a scenario replaces that estimate
+    unsigned harms;                 // a set of enum hazard_harm
+    enum scenario_failure_type harmed_failure;
     bool is_verified;               // the fix was seen to work on real Flink
     bool is_partial;                // the fix only makes it rarer or less harmful
     bool is_manual;                 // the user must decide on the fix, so no plan includes it
@@ -152,6 +165,15 @@ const struct hazard *hazard_of_root(enum model_root_cause root);
 enum model_root_cause hazard_root_of_number(const char *number);
 // Whether the configuration has the hazard's condition, and the job is not exempt.
 bool hazard_applies(const struct hazard_context *context, const struct hazard *hazard);
+
+// Whether a restart limit that satisfies lint can still be too low for this job's cluster or rates.
+bool hazard_restart_limit_is_low(const struct hazard_context *context);
+// Whether the job has a committer, and no comment accepts the risk of duplicate rows. A fix that
+// turns failed runs into such runs is then the user's decision, for the reason below.
+bool hazard_forbids_duplicates(const struct hazard_context *context);
+#define HAZARD_DUPLICATES_DECISION                                                                 \
+    "A run that continues instead of failing can commit rows twice (SINK-TWICE), so that is "      \
+    "your decision."
 
 // The remedy for a hazard that occurred. It has no options if none helps or all are set.
 void hazard_remedy(const struct hazard_context *context, const struct hazard *hazard,

@@ -2,6 +2,7 @@
 //
 // Describes a plan as text to paste. Each snippet follows an instruction that names a place, and
 // has the syntax and indentation of that place.
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,6 +14,7 @@
 #include "util/shown.h"
 
 #define COMMENT_COLUMNS 80u
+#define SEPARATORS " \t\r\n"
 
 struct printer {
     const struct hazard_context *context;
@@ -199,16 +201,67 @@ static bool describe_replaced_lines(const struct printer *p, const struct config
     return true;
 }
 
-void hazard_print_cost(const struct hazard_finding *finding, struct results_text *text)
+static void print_first_sentence(const char *sentences, struct results_text *text)
 {
+    const char *end = strstr(sentences, ". ");
+    results_text_bytes(text, sentences,
+                       end != NULL ? (size_t)(end + 1 - sentences) : strlen(sentences));
+}
+
+void hazard_print_purpose(const struct hazard_finding *finding, struct results_text *text)
+{
+    const struct hazard *hazard = finding->hazard;
     const char *cost = finding->fix.cost;
-    const char *end = strstr(cost, ". ");
-    results_text_format(text, "%s%s", finding->hazard->name, cost[0] != '\0' ? ": " : "");
-    results_text_bytes(text, cost, end != NULL ? (size_t)(end + 1 - cost) : strlen(cost));
-    // The rule's name does not explain that option.
-    if (end != NULL && strstr(end, HAZARD_SHORT_FLUSH_COST) != NULL) {
+    const char *rest = strstr(cost, ". ");
+    // A sweep measures the benefit of its choice, and begins the cost with it.
+    if (hazard->benefit == NULL || (hazard == hazard_find("TUNING") && cost[0] != '\0')) {
+        print_first_sentence(cost, text);
+        cost = rest != NULL && strncmp(rest + 2, HAZARD_COST_LABEL, strlen(HAZARD_COST_LABEL)) == 0
+                   ? rest + 2 + strlen(HAZARD_COST_LABEL)
+                   : "";
+    } else {
+        results_text_add(text, hazard->benefit);
+    }
+    if (cost[0] != '\0') {
+        bool is_name =
+            strncmp(cost, "Flink", strlen("Flink")) == 0 || (cost[1] >= 'A' && cost[1] <= 'Z');
+        results_text_format(text, "\n" HAZARD_COST_LABEL "%c",
+                            is_name ? cost[0] : tolower((unsigned char)cost[0]));
+        print_first_sentence(cost + 1, text);
+    }
+    // The benefit does not explain that option.
+    if (rest != NULL && strstr(rest, HAZARD_SHORT_FLUSH_COST) != NULL) {
         results_text_add(text, " " HAZARD_SHORT_FLUSH_COST);
     }
+    results_text_format(text, "%s(%s)", text->size > 0 ? " " : "", hazard->name);
+}
+
+void hazard_print_comment(const struct hazard_finding *finding, uint32_t indent,
+                          struct results_text *text)
+{
+    struct results_text purpose = {0};
+    size_t column = COMMENT_COLUMNS;
+    hazard_print_purpose(finding, &purpose);
+    bool fits_one_line = indent + strlen("# ") + purpose.size <= COMMENT_COLUMNS;
+    const char *first = results_text_string(&purpose);
+    for (const char *word = first; *word != '\0';) {
+        size_t size = strcspn(word, SEPARATORS);
+        if (column + 1 + size > COMMENT_COLUMNS || (word[-1] != ' ' && !fits_one_line)) {
+            results_text_add(text, word > first ? "\n" : "");
+            results_text_repeat(text, " ", indent);
+            results_text_char(text, '#');
+            column = indent + 1;
+        }
+        results_text_char(text, ' ');
+        // A sweep file can bring its own text, which must not end the comment.
+        for (size_t i = 0; i < size; i++) {
+            results_text_char(text, (unsigned char)word[i] < ' ' ? '?' : word[i]);
+        }
+        column += 1 + size;
+        word += size + strspn(word + size, SEPARATORS);
+    }
+    results_text_char(text, '\n');
+    results_text_release(&purpose);
 }
 
 static bool can_comment(const struct config_block *block)
@@ -229,28 +282,6 @@ static const struct hazard_option *commented_option(const struct printer *p,
         }
     }
     return NULL;
-}
-
-static void print_cost_comment(const struct printer *p, uint32_t indent,
-                               const struct hazard_finding *finding)
-{
-    struct results_text cost = {0};
-    size_t column = COMMENT_COLUMNS;
-    hazard_print_cost(finding, &cost);
-    for (const char *word = results_text_string(&cost); *word != '\0';) {
-        size_t size = strcspn(word, " ");
-        if (column + 1 + size > COMMENT_COLUMNS) {
-            results_text_add(p->code, word > cost.data ? "\n" : "");
-            results_text_repeat(p->code, " ", indent);
-            results_text_char(p->code, '#');
-            column = indent + 1;
-        }
-        results_text_format(p->code, " %.*s", (int)size, word);
-        column += 1 + size;
-        word += size + strspn(word + size, " ");
-    }
-    results_text_char(p->code, '\n');
-    results_text_release(&cost);
 }
 
 static const char *instruction_for(const struct config_block *block)
@@ -335,7 +366,7 @@ static void print_additions(const struct printer *p, const struct config_block *
     for (struct cursor at = {0}; next_option(p->plan, &at);) {
         if (adds_to(&at, block)) {
             if (at.option == commented_option(p, at.finding)) {
-                print_cost_comment(p, form->indent, at.finding);
+                hazard_print_comment(at.finding, form->indent, p->code);
             }
             print_line(p, form->layout == CONFIG_LAYOUT_VARIABLE ? 0 : form->indent, at.text);
         }
@@ -421,7 +452,7 @@ static bool print_elsewhere(const struct printer *p, unsigned process, bool for_
             strcmp(at.option->key, previous) != 0) {
             previous = at.option->key;
             if (for_job && at.option == commented_option(p, at.finding)) {
-                print_cost_comment(p, 0, at.finding);
+                hazard_print_comment(at.finding, 0, p->code);
             }
             (void)config_line(NULL, at.option->key, at.option->value, at.text, sizeof(at.text));
             print_line(p, 0, at.text);
@@ -450,15 +481,18 @@ static void print_other_places(const struct printer *p)
     }
 }
 
-// The costs that no comment in a snippet has shown.
+// The purposes that no comment in a snippet has shown.
 static void print_other_costs(const struct printer *p)
 {
     for (uint32_t i = 0; i < p->plan->n_findings; i++) {
         const struct hazard_finding *finding = &p->plan->findings[i];
         struct results_text cost = {0};
         if (finding->exemption == NULL && hazard_plan_keeps(p->plan, &finding->fix) &&
-            finding->fix.cost[0] != '\0' && commented_option(p, finding) == NULL) {
-            hazard_print_cost(finding, &cost);
+            commented_option(p, finding) == NULL) {
+            hazard_print_purpose(finding, &cost);
+            for (size_t k = 0; k < cost.size; k++) {
+                cost.data[k] = cost.data[k] == '\n' ? ' ' : cost.data[k];
+            }
             p->sink(p->sink_context, HAZARD_PART_COST, NULL, results_text_string(&cost));
         }
         results_text_release(&cost);
@@ -575,7 +609,7 @@ static void print_part(void *context, enum hazard_part part, const char *label, 
         results_page_wrap(page, "", 0, RESULTS_PLAIN, text);
     } else if (part == HAZARD_PART_COST && !page->style.verbose) {
         results_text_add(page->text, is_first ? "\n" : "");
-        results_page_wrap(page, is_first ? "Costs" : "", HAZARD_COSTS_COLUMNS, RESULTS_PLAIN, text);
+        results_page_wrap(page, is_first ? "Why" : "", HAZARD_COSTS_COLUMNS, RESULTS_PLAIN, text);
     } else if (part == HAZARD_PART_REASON && page->style.verbose) {
         results_text_add(page->text, is_first ? "\n" HAZARD_REASONS_TITLE ":\n" : "");
         (void)snprintf(indented, sizeof(indented), "  %s", label);

@@ -87,7 +87,7 @@ void hazard_cost(struct hazard_fix *fix, const char *format, ...)
 #define HAZARD_SHORT_TCP_RETRIES 8u
 #define HAZARD_SHORT_TCP_RETRIES_SET "cluster.tcp-retries=8"
 // The cost of the short flush interval, where it is part of another rule's fix.
-#define HAZARD_SHORT_FLUSH_COST "Up to ten flushes per second keep FIRST-SECOND hangs rare."
+#define HAZARD_SHORT_FLUSH_COST "Up to ten flushes per second keep hangs rare."
 // Adds the short flush interval to the finding's fix if the job needs it for that.
 void hazard_limit_early_hangs(struct hazard_check *check);
 // The time that a timeout must tolerate for a pause of this length: a fifth more, rounded up.

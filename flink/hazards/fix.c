@@ -198,7 +198,9 @@ void hazard_cost(struct hazard_fix *fix, const char *format, ...)
 void hazard_limit_early_hangs(struct hazard_check *check)
 {
     const struct hazard_job *job = &check->context->job;
-    if (job->is_known && job->min_duration_ns < HAZARD_CRASHES_PER_HANG * NS_PER_S &&
+    // The job's start is one such second, and so is each decision on a stage's parallelism.
+    int64_t exposed_ns = (1 + (int64_t)job->adaptive_stages) * NS_PER_S;
+    if (job->is_known && job->min_duration_ns < HAZARD_CRASHES_PER_HANG * exposed_ns &&
         hazard_value(check, KEY_FLUSH_INTERVAL).number > HAZARD_SHORT_FLUSH_NS &&
         !hazard_is_object_store(check)) {
         hazard_set(check, HAZARD_JOBMANAGER, KEY_FLUSH_INTERVAL,

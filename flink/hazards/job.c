@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "flink/hazards/job.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "models/heap.h"
@@ -50,6 +51,7 @@ static double stage_bound_ns(const struct model_config *config, const struct mod
     double deploy_ns = (double)sim_law_mean_approximate(&config->cluster.deploy) +
                        (double)sim_law_mean_approximate(&config->scheduling_delay);
     double factor = work_factor(stage, subtasks) * (1 + (double)stage->variation_nano / 1e9) *
+                    (1 + (double)stage->run_variation_nano / 1e9) *
                     (1 + (double)config->variation_nano / 1e9);
     double mean_ns = deploy_ns + factor * (double)sim_law_mean_approximate(&stage->duration);
     double longest_ns = deploy_ns + factor * (double)high_value(&stage->duration);
@@ -60,24 +62,53 @@ static double stage_bound_ns(const struct model_config *config, const struct mod
     return longest_ns + (subtasks > slots ? (subtasks - 1) * mean_ns / slots : 0);
 }
 
+static double stage_time_ns(const struct model_config *config, uint32_t stage, uint32_t subtasks)
+{
+    double slots = (double)config->cluster.workers * config->cluster.slots;
+    return (subtasks > slots ? subtasks / slots : 1) *
+           work_factor(&config->stages[stage], subtasks) *
+           (double)sim_law_mean_approximate(&config->stages[stage].duration);
+}
+
+// A stage starts after the longest chain of all-to-all producers before it. The margin allows for
+// the job's variation.
+static double estimate_commits_from(const struct model_config *config, const uint32_t *parallelism)
+{
+    double starts_ns[MODEL_STAGES_MAX];
+    double first_ns = HUGE_VAL;
+    double total_ns = 0;
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        const struct model_stage *stage = &config->stages[i];
+        starts_ns[i] = 0;
+        for (uint32_t k = 0; k < stage->n_inputs; k++) {
+            uint32_t producer = stage->inputs[k].stage;
+            bool awaits_all = stage->inputs[k].exchange == RECOUP_ALL_TO_ALL;
+            starts_ns[i] =
+                fmax(starts_ns[i],
+                     starts_ns[producer] +
+                         (awaits_all ? stage_time_ns(config, producer, parallelism[producer]) : 0));
+        }
+        first_ns = stage->commits ? fmin(first_ns, starts_ns[i]) : first_ns;
+        total_ns += stage_time_ns(config, i, parallelism[i]);
+    }
+    return first_ns < total_ns ? 0.8 * first_ns / total_ns : 0;
+}
+
 static void estimate_durations(const struct model_config *config, const uint32_t *parallelism,
                                struct hazard_job *job)
 {
-    double slots = (double)config->cluster.workers * config->cluster.slots;
     uint32_t fallback = config->default_parallelism;
     double low_ns = 0;
     double high_ns = 0;
     double fixed_ns = 0;
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];
-        double waves = parallelism[i] > slots ? parallelism[i] / slots : 1;
         // The fix for STORE-HANG keeps the parallelism that Flink would have chosen.
         uint32_t fixed =
             fallback > 1 && (!config->auto_parallelism.enabled || fallback > job->auto_parallelism)
                 ? fallback
                 : job->auto_parallelism;
-        low_ns += waves * work_factor(stage, parallelism[i]) *
-                  (double)sim_law_mean_approximate(&stage->duration);
+        low_ns += stage_time_ns(config, i, parallelism[i]);
         high_ns += stage_bound_ns(config, stage, parallelism[i]);
         fixed_ns += stage_bound_ns(config, stage, stage->is_auto ? fixed : parallelism[i]);
     }
@@ -144,11 +175,13 @@ struct hazard_job hazard_job_describe(const struct model_config *config)
             job.auto_parallelism = parallelism[i];
         }
         job.max_parallelism = (uint32_t)larger(job.max_parallelism, parallelism[i]);
+        job.adaptive_stages += stage->parallelism == 0 && stage->n_inputs > 0 ? 1 : 0;
         job.has_committer = job.has_committer || stage->commits;
         job.has_input_format = job.has_input_format || stage->source.is_input_format;
         job.has_adaptive_join = job.has_adaptive_join || stage->adaptive_join;
     }
     estimate_durations(config, parallelism, &job);
+    job.commits_from = estimate_commits_from(config, parallelism);
     job.restart_ns = to_duration(
         (double)high_value(&config->master.restart) + (double)high_value(&config->master.boot) +
         (double)high_value(&config->master.start) + (double)config->preparation_ns);
@@ -184,6 +217,10 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     all->auto_parallelism = (uint32_t)larger(all->auto_parallelism, job->auto_parallelism);
     all->slots = (uint32_t)larger(all->slots, job->slots);
     all->changes_name = all->changes_name || job->changes_name;
+    all->adaptive_stages = (uint32_t)larger(all->adaptive_stages, job->adaptive_stages);
+    if (job->has_committer && (!all->has_committer || job->commits_from < all->commits_from)) {
+        all->commits_from = job->commits_from;
+    }
     all->has_committer = all->has_committer || job->has_committer;
     all->has_input_format = all->has_input_format || job->has_input_format;
     all->has_adaptive_join = all->has_adaptive_join || job->has_adaptive_join;

@@ -212,6 +212,9 @@ void hazard_print_finding(const struct hazard_context *context,
                         finding->hazard->name, finding->hazard->title);
     if (finding->accepted == NULL) {
         results_page_wrap(page, "", 2, RESULTS_PLAIN, finding->message);
+        if (finding->warning != NULL && strcmp(finding->warning, HAZARD_DUPLICATES_DECISION) == 0) {
+            results_page_wrap(page, "", 2, RESULTS_PLAIN, finding->warning);
+        }
         print_fix(context, finding, page);
     }
     if (finding->accepted == NULL && finding->alternative.n_options > 0) {

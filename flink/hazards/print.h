@@ -10,6 +10,7 @@
 
 #define HAZARD_LABEL_COLUMNS 18u // of a list whose labels are rule names
 #define HAZARD_COSTS_COLUMNS 9u  // of the label of the costs, and of the lines that follow them
+#define HAZARD_COST_LABEL "Cost: "
 #define HAZARD_REASONS_TITLE "Reasons and costs, by rule name"
 
 // "error", "warning" or "note".
@@ -25,8 +26,11 @@ void hazard_print_place(const struct hazard_context *context, const struct confi
 
 // Appends the options of a fix for use in a sentence: "a: 1 and b: 2 (JobManager)".
 void hazard_print_options(const struct hazard_fix *fix, struct results_text *text);
-// Appends the rule and the first sentence of its cost: "K8S-RACE: Adds 1 min to each failover."
-void hazard_print_cost(const struct hazard_finding *finding, struct results_text *text);
+// Appends what a fix prevents, a line feed, and the first sentence of its cost, with the rule last.
+void hazard_print_purpose(const struct hazard_finding *finding, struct results_text *text);
+// Appends the same as comment lines of 80 columns.
+void hazard_print_comment(const struct hazard_finding *finding, uint32_t indent,
+                          struct results_text *text);
 // Appends sentences with the remedy of a finding and its cost.
 void hazard_print_remedy(const struct hazard_finding *finding, struct results_text *text);
 // Appends a space and a sentence if the hazard's rate in this scenario rests on an estimate.
@@ -44,7 +48,7 @@ enum hazard_part {
     HAZARD_PART_INSTRUCTION, // where the following code goes; it ends with a colon
     HAZARD_PART_CODE,        // lines to paste, each with its indentation and line feed
     HAZARD_PART_REMARK,
-    HAZARD_PART_COST,  // of a rule, in one sentence, if no snippet has it as a comment
+    HAZARD_PART_COST,  // the purpose of a rule's fix, if no snippet has it as a comment
     HAZARD_PART_REASON // of the rule `label`
 };
 // Receives the parts of a plan's text in order. `label` is NULL except for a reason.

@@ -252,8 +252,12 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text
 {
     const struct survey *survey = tradeoff->survey;
     struct results_difference lost = lost_work_gain(tradeoff);
+    const struct results_difference *bytes = &tradeoff->change.costs[RESULTS_COST_BYTES];
+    bool has_cost = bytes->clear && bytes->mean > 0 && bytes->baseline_mean > 0;
     describe_briefly(&lost, "less", "lost work", text);
-    describe_briefly(&tradeoff->change.costs[RESULTS_COST_BYTES], "fewer", "bytes", text);
+    if (!has_cost) {
+        describe_briefly(bytes, "fewer", "bytes", text);
+    }
     for (uint32_t a = 0; text->size > 0 && a < survey->n_axes; a++) {
         struct results_text range = {0};
         if (tradeoff_changes_axis(tradeoff, a) &&
@@ -263,6 +267,10 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text
         results_text_release(&range);
     }
     results_text_add(text, text->size > 0 ? "." : "");
+    if (has_cost && text->size > 0) {
+        results_text_format(text, " " HAZARD_COST_LABEL "%.0f%% more bytes.",
+                            100 * bytes->mean / bytes->baseline_mean);
+    }
     describe_result(tradeoff, text);
     describe_heap(tradeoff, text);
 }

@@ -9,7 +9,7 @@
 
 // Appends a sentence if the time for which a stage reads partitions of TaskManagers is assumed.
 void results_describe_assumed_reading(const struct scenario *scenario, struct results_text *text);
-// Appends an empty line and one of text if event log bytes rest on an assumed number or size of
+// Appends a line feed and one sentence if event log bytes rest on an assumed number or size of
 // splits.
 void results_print_assumed_splits(const struct scenario *scenario, struct results_text *text);
 

@@ -57,6 +57,12 @@ struct results_observation results_observe(const struct results_record *record, 
     return run;
 }
 
+bool results_misses_deadline(const struct results_observation *run, int64_t deadline_ns)
+{
+    return deadline_ns > 0 && (!run->has_cost[RESULTS_COST_MAKESPAN] ||
+                               run->costs[RESULTS_COST_MAKESPAN] > deadline_ns);
+}
+
 // Runs without a position are not stratified.
 static const uint32_t *if_stratified(const uint32_t *positions)
 {
@@ -73,9 +79,7 @@ void results_summarize_runs(const struct results_observation *runs, size_t n, in
     summary->deadline_ns = deadline_ns;
     for (size_t i = 0; i < n; i++) {
         results_outcomes_add(&summary->outcomes, runs[i].outcome, runs[i].cause);
-        summary->deadline_missed +=
-            deadline_ns > 0 && (!runs[i].has_cost[RESULTS_COST_MAKESPAN] ||
-                                runs[i].costs[RESULTS_COST_MAKESPAN] > deadline_ns);
+        summary->deadline_missed += results_misses_deadline(&runs[i], deadline_ns);
     }
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         size_t known = 0;

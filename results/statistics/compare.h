@@ -25,6 +25,8 @@ struct results_observation {
 
 // Returns the observation of a recorded run. A failed or hung run has no duration and no outage.
 struct results_observation results_observe(const struct results_record *record, uint64_t seed);
+// Whether a run ends late or never. `deadline_ns` may be 0, which no run misses.
+bool results_misses_deadline(const struct results_observation *run, int64_t deadline_ns);
 
 // Describes the distribution of a sample.
 void results_sample_spread(const struct results_sample *sample, struct results_spread *spread);

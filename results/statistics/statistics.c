@@ -82,18 +82,17 @@ double results_t_half_width(double sd, size_t n, double confidence)
 
 // The successive difference estimator (Wolter, Introduction to Variance Estimation, section 8.2).
 // The degrees of freedom follow Satterthwaite, so the interval widens if a few runs dominate.
-static void stratified_half_width(const struct results_sample *sample, double confidence,
-                                  double *half)
+double results_stratified_half_width(const double *observed, const uint32_t *crash_positions,
+                                     size_t n, double confidence)
 {
-    size_t n = sample->n;
     double *positions = util_calloc(2 * n, sizeof(*positions));
     double sum = 0;
     double sum_of_squares = 0;
 
     double *values = positions + n;
     for (size_t i = 0; i < n; i++) {
-        positions[i] = sample->positions[i];
-        values[i] = sample->above[i];
+        positions[i] = crash_positions[i];
+        values[i] = observed[i];
     }
     gsl_sort2(positions, 1, values, 1, n);
     for (size_t i = 1; i < n; i++) {
@@ -105,12 +104,11 @@ static void stratified_half_width(const struct results_sample *sample, double co
         sum_of_squares += term * term;
     }
     free(positions);
-    *half = 0;
-    if (sum > 0) {
-        double freedom = fmin(2 * sum * sum / sum_of_squares, fmax(1, 2 * (double)(n - 1) / 3));
-
-        *half = gsl_cdf_tdist_Qinv((1.0 - confidence) / 2.0, freedom) * sqrt(sum / 2) / (double)n;
+    if (sum <= 0) {
+        return 0;
     }
+    double freedom = fmin(2 * sum * sum / sum_of_squares, fmax(1, 2 * (double)(n - 1) / 3));
+    return gsl_cdf_tdist_Qinv((1.0 - confidence) / 2.0, freedom) * sqrt(sum / 2) / (double)n;
 }
 
 void results_sample_mean_interval(const struct results_sample *sample, double confidence,
@@ -124,7 +122,8 @@ void results_sample_mean_interval(const struct results_sample *sample, double co
         double half = 0;
 
         if (sample->positions != NULL) {
-            stratified_half_width(sample, confidence, &half);
+            half = results_stratified_half_width(sample->above, sample->positions, sample->n,
+                                                 confidence);
         } else {
             half = results_t_half_width(moments.sd, sample->n, confidence);
         }

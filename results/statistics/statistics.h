@@ -54,6 +54,9 @@ void results_sample_moments(const struct results_sample *sample, struct results_
 // Half the width of Student's t interval of a mean: t(n - 1) sd / sqrt(n). n at least 2, confidence
 // in (0, 1).
 double results_t_half_width(double sd, size_t n, double confidence);
+// The same for n values of a stratified sample, with the model_crash_position of each. 0 if n is 1.
+double results_stratified_half_width(const double *observed, const uint32_t *crash_positions,
+                                     size_t n, double confidence);
 // Student's t interval of the mean: mean -+ t(n - 1) sd / sqrt(n). NAN when n < 2; of no width when
 // all values are equal. confidence in (0, 1). For a stratified sample, the variance is estimated
 // from the differences between runs with neighbouring crash times.

@@ -158,7 +158,7 @@ class Cases(unittest.TestCase):
     def test_a_long_heartbeat(self):
         name = self.config({**ON, 'heartbeat.timeout': '10 min'})
         screen = unwrapped(self.screen(name))
-        self.assertIn('Adds about 10 min 10 s to each failover', screen)
+        self.assertIn('each failover takes about 10 min 10 s longer', screen)
         self.assertLess(screen.index('heartbeat.timeout: 50 s'), screen.index(f'{LEASE}: 625 s'))
         self.assertNotIn('heartbeat.timeout', values(self.advice(name)['lines']))
 

@@ -102,10 +102,11 @@ class Restarts(Case):
                                           BACKOFF + 'attempts-before-reset-backoff': '30',
                                           BACKOFF + 'initial-backoff': '30 s'})
         screen = prose(self.screen())
-        self.assertRegex(screen,
-                         r'^job \(21 min\): \d+ of 20 runs failed after a (TaskManager|node drain)')
-        self.assertRegex(screen, r'Left \d+ ± \d min delay after a node loss')
-        self.assertIn('only if the sinks tolerate retries', screen)
+        self.assertRegex(screen, r'^job \(21 min\): the 3 changes below reduce failed runs from'
+                                 r' \d+ to 0 of 120\. No type of failure costs more\. 20 runs each')
+        self.assertRegex(screen, r'Slowest \d+ ± \d min of delay remain after a node loss')
+        self.assertIn('# Lets the job continue after it loses a TaskManager. # Cost: sinks must '
+                      'tolerate retries. (NO-RESTART)', screen)
 
     def test_a_costly_task_manager_loss_is_explained_by_its_runs(self):
         lead = 'A TaskManager loss costs more than a crash: '
@@ -141,11 +142,11 @@ class Restarts(Case):
         self.assertEqual(self.advice()['lines'], [])
         screen = prose(self.screen())
         self.assertNotIn('No change is recommended', screen)
-        self.assertRegex(screen, r'NO-RESTART: Caused \d+ .* Line 10 suppresses the fix')
+        self.assertRegex(screen, r'Caused \d+ .* Line 10 suppresses the fix.* \(NO-RESTART\)')
         self.configure(SAFE)
         self.assertIn('No change is recommended', self.screen())
 
-    def test_a_restart_that_duplicates_rows_is_only_an_alternative(self):
+    def test_a_restart_that_duplicates_rows_is_withheld(self):
         self.configure(CRASH_SAFE)
         self.user.write('job.yaml', JOB.replace('cluster:', '''\
     - {name: commit, parallelism: 24, duration: 10 min, commits: true,
@@ -155,7 +156,6 @@ cluster:'''))
         self.assertNotIn(RESTART, values(advice))
         self.assertIn(('NO-RESTART', 'wrong-output'),
                       [(each['rule'], each['harm']) for each in advice['withheld']])
-        self.assertIn('Apply the fix for NO-RESTART', [x['title'] for x in advice['alternatives']])
 
 
 class OtherFaults(Case):
@@ -228,7 +228,7 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
                  '--set=job.stages.join.duration=30s')
         self.assertTrue(death(self.advice(*lucky), 'killed')['clearly_worse'])
         self.assertRegex(prose(self.screen(*lucky).split('runs each')[0]),
-                         'The changes have a cost: .* more delay after a JobManager crash')
+                         'cost is .* more delay after a JobManager crash')
 
     def test_task_managers_keep_their_time_to_start(self):
         for timeout in '2 min', '20 min':
@@ -252,7 +252,8 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
         self.configure(SAFE)
         self.assertLessEqual({'FIRST-SECOND', 'TWICE', 'WRITE-ERROR'},
                              {risk['rule'] for risk in self.advice()['risks']})
-        self.assertRegex(self.screen(), 'Possible: FIRST-SECOND, WRITE-ERROR, TWICE')
+        self.assertRegex(self.screen(), r'Risks +5 rare risks remain')
+        self.assertRegex(prose(self.screen('--verbose')), r'A second failure [^.]*\. \(TWICE\)')
         self.assertIn('recoup fuzz', prose(self.screen('--verbose')))
 
 
@@ -281,7 +282,7 @@ class Timeouts(Case):
         self.assertEqual(death(advice, 'paused')['with_lines']['means']['lost_work_ns'], 0)
         self.assertEqual([each['death'] for each in advice['timeouts'] if each['chosen']],
                          ['killed', 'node-lost'])
-        self.user.run('sweep', 'job.yaml', *FLINK, '--runs', 20, *stated)
+        self.user.run('sweep', 'job.yaml', *FLINK, *stated)
         self.assertEqual(values(self.user.json('recommend', 'job.db')), lines)
         self.configure({**self.LONG, **lines})
         self.assertEqual(self.advice(*stated, tunes=True)['lines'], [])
@@ -359,8 +360,8 @@ class Deadlines(Case):
         advice = self.advice('--deadline', '10 h')
         for each in advice['deaths']:
             self.assertEqual(each['today']['deadline_missed'], each['today']['unfinished'])
-        self.assertIn('20 of 20 runs still miss the deadline',
-                      prose(self.screen('--deadline', '1 min').split('runs each')[0]))
+        self.assertIn('Remains 20 of 20 runs miss the deadline',
+                      prose(self.screen('--deadline', '1 min')))
         too_early = self.advice('--deadline', '1 min')
         self.assertEqual(too_early['no_failure']['today']['deadline_missed'], 20)
 
@@ -513,13 +514,13 @@ cluster:'''))
         self.assertEqual(self.options_for_a_pause('--longest-pause', '25s'), {
             'high-availability.zookeeper.client.tolerate-suspended-connections': 'true'})
 
-    def test_the_headline_names_the_type_that_ends_badly_most_often(self):
+    def test_the_screen_names_the_type_that_ends_badly_most_often(self):
         folder = pathlib.Path(__file__).parents[2] / 'validation/flink/blind/2026-12-26'
         arguments = ('advise', folder / 'primes-1.20.5.yaml', '--config', folder / 'config.yaml',
                      '--no-tune')
         most = max(bad(each['with_lines']) for each in self.user.json(*arguments)['deaths'])
-        headline = prose(self.user.run(*arguments).stdout.split('\n\n')[0])
-        self.assertRegex(headline, rf'Still, .* wrong output .*\. Also, {most} of 40 runs')
+        self.assertRegex(prose(self.user.run(*arguments).stdout),
+                         rf'Remains [^.]* wrong output [^.]*\. {most} of 40 runs')
 
     def test_the_limit_of_the_zookeeper_servers_is_named(self):
         self.configure(ZOOKEEPER)

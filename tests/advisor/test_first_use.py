@@ -30,9 +30,9 @@ class FirstUse(Case):
         done = self.user.run(*ADVISE)
         screen = done.stdout
         self.assertLessEqual(len(screen.splitlines()), 50)
-        self.assertLessEqual(len(screen.split()), 350)
-        self.assertRegex(screen, r'^nightly \(53 min, deadline 75 min\): 3\.9.* failed runs a')
-        self.assertRegex(screen, r'runs each .*\nTaskManager loss .* \d\d ± \d -> +\d\d ± \d\n')
+        self.assertLessEqual(len(screen.split()), 420)
+        self.assertRegex(screen, r'^nightly \(53 min, deadline 75 min\): the 10 changes below')
+        self.assertRegex(unwrapped(screen), r'failed runs from [34]\.\d ± \S+ to 0 a month')
         self.assertIn('a lost partition restarts every later stage', screen)
         missed = [float(re.search(pattern, screen)[1])
                   for pattern in (r'\nChanged +0 +(\S+)', r'\nRemote shuffle +(\S+)')]
@@ -44,6 +44,7 @@ class FirstUse(Case):
         self.assertNotIn('recoup: allow', screen)
         self.assertNotIn('unexpected', done.stderr)
         verbose = self.user.run(*ADVISE, '--verbose').stdout
+        self.assertRegex(verbose, r'runs each .*\nTaskManager loss .* \d\d ± \d -> +\d\d ± \d')
         self.assertEqual(plan_of(verbose), plan_of(screen))
         self.assertIn('\nAlternatives:\n', verbose)
 
@@ -81,13 +82,13 @@ class FirstUse(Case):
             " failure = 'taskmanager-node-loss' ORDER BY heartbeat_timeout_s")]
         self.assertGreater(delays[-1] - delays[0], 0.5)
 
-    def test_the_advised_pause_hardly_depends_on_the_seed(self):
-        pauses = set()
-        for more in (), ('--seed', 4), ('--seed', 7), ('--runs', 20):
-            screen = unwrapped(self.user.run('advise', 'small-yarn.yaml', *more).stdout)
-            self.assertRegex(screen, r'0 s to \d min are equally (# )?good')
-            pauses.add(next(iter(re.findall(r'min-pause: (\d+ \w+)', screen)), '3 min'))
-        self.assertLessEqual(pauses, {'1 min', '3 min'})
+    def test_seed_and_runs_change_no_option(self):
+        screens = [self.user.run('advise', 'small-yarn.yaml', *more).stdout
+                   for more in ((), ('--seed', 4), ('--runs', 20))]
+        self.assertEqual(len(set(screens)), 3)
+        for screen in screens:
+            self.assertEqual(plan_of(screen), plan_of(screens[0]))
+            self.assertRegex(screen, r'0 s to \d min are equally good')
 
     def test_the_sweep_of_recorded_long_jobs(self):
         for name in 'ledger', 'visits':

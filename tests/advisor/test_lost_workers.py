@@ -257,11 +257,11 @@ class Advice(Workers):
                  'taskmanager-loss=30', '--rate', 'taskmanager-node-loss=5')
         screen = self.user.run(*words).stdout
         verbose = self.user.run(*words, '--verbose').stdout
-        # Eleven options with their costs take 25 of these lines.
+        # Eleven options with their costs take 33 of these lines.
         self.assertLessEqual(screen.count('\n'), 50)
-        for part in 'Remote shuffle', 'more remedies', 'env.java.opts.jobmanager':
+        for part in 'more remedies', 'env.java.opts.jobmanager':
             self.assertIn(part, screen)
-        for part in '8 runs each', 'Keep partitions':
+        for part in '8 runs each', 'Remote shuffle', 'Keep partitions':
             self.assertNotIn(part, screen)
             self.assertIn(part, verbose)
 

@@ -76,6 +76,18 @@ class Monthly(unittest.TestCase):
             self.user.paste(self.user.run(*ADVISE).stdout, 'config.yaml')
             self.assert_agrees(advice['month_with_lines'], crashes, losses, runs)
 
+    def test_margins_match_the_spread_over_seeds(self):
+        self.user.paste(self.user.run(*ADVISE).stdout, 'config.yaml')
+        # About 0.02, 0.2 and 2 failures in a run.
+        for rate in 2, 20, 200:
+            months = [self.user.json(*ADVISE, '--crashes', 2 * rate, '--seed', seed,
+                                     '--rate', f'drained={rate}')['month_with_lines']
+                      for seed in range(1, 13)]
+            for key in 'delay_ns', 'lost_work_ns':
+                spread = 1.96 * statistics.stdev(month[key] for month in months)
+                margin = statistics.mean(month['margins'][key] for month in months)
+                self.assertTrue(0.55 < margin / spread < 2, (rate, key, margin / spread))
+
     def test_rare_failures_cost_their_number_times_the_mean(self):
         advice = self.user.json(*ADVISE, '--rate', 'drained=0.5', '--rate', 'worker-lost=0.1',
                                 '--period', '12 h', '--slot-price', '0.05 usd/h')

@@ -44,7 +44,7 @@ class OnePlan(Case):
             {**KUBERNETES, 'heartbeat.rpc-failure-threshold': '-1'}, '1.20'))
         plan = self.plan(name, '--longest-pause', '10min', runs=20)
         self.assertRegex(plan, 'attempts-before-reset-backoff: "?90')
-        self.assertIn('# K8S-RACE: Adds about 12 min 20 s to each failover.', plan)
+        self.assertIn('# Cost: each failover takes about 12 min 20 s longer. (K8S-RACE)', plan)
         self.assertEqual(self.stored(), plan)
         report = self.user.run('report', 'a.db', '--format', 'md').stdout
         self.assertIn(plan.rsplit('):\n', 1)[1], report)
@@ -96,7 +96,7 @@ class OnePlan(Case):
                              'min-pause=1min', '--print-sweep').stdout
         self.user.write('s.yaml', text.replace('initial-timeout: 10 s', 'initial-timeout: 20 s'))
         self.assertRegex(self.user.run('sweep', 's.yaml').stdout,
-                         r'# REG-TWICE: .*\ncluster.registration.initial-timeout: 20 s')
+                         r'\(REG-TWICE\)\ncluster.registration.initial-timeout: 20 s')
         for old, new, message in (
                 ('  config.cluster.registration.initial-timeout: 10 s\n', '', 'remove it here too'),
                 ('for: taskmanager', 'for: everyone', 'expected any of jobmanager'),
@@ -153,7 +153,7 @@ class Costs(Case):
         crash = self.user.json(*arguments)['deaths'][0]
         self.assertGreater(crash['today']['unfinished'], crash['with_lines']['unfinished'])
         self.assertRegex(unwrapped(self.user.run(*arguments).stdout.split('\n\n')[0]),
-                         r'have a cost: \d+ ± \d+ min more delay after a JobManager crash')
+                         r'largest cost is \d\d\S* (± \d+ )?min more delay after')
 
 
 if __name__ == '__main__':

@@ -120,7 +120,7 @@ class Support(Case):
     def test_few_runs_are_no_evidence_against_recovery(self):
         self.user.write('config.yaml', formats.flat(HA))
         advice = self.user.run('advise', 'job.yaml', '--config', 'config.yaml', '--runs', '2')
-        self.assertIn('too few runs to choose reliably; use --runs 20', unwrapped(advice.stdout))
+        self.assertIn('execution.batch.job-recovery.enabled: true', advice.stdout)
 
     def test_a_dataset_job_can_choose_the_scheduler(self):
         self.user.write('config.yaml', formats.flat(SAFE))

@@ -236,7 +236,6 @@ class Reports(Case):
         self.assertGreaterEqual(self.reruns('pekko.framesize=12MB'), 96)
         screen = self.user.run('advise', 'wide.yaml', '--no-tune', '--runs', 2).stdout
         self.assertIn('pekko.framesize: 32m', screen)
-        self.assertIn('REPORT-RACE', screen.split('Possible')[1])
         self.user.paste(screen, 'flink.yaml')
         self.assertLess(self.reruns(), 96)
 

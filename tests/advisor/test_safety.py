@@ -297,7 +297,7 @@ class RestartStrategy(Safety):
 class Withheld(Safety):
     def test_longer_timeouts_are_offered_with_their_lease(self):
         self.user.write('job.yaml', JOB.replace('parallelism: 4', 'parallelism: 16'))
-        for heartbeat in '20 s', '15 s':
+        for heartbeat in '15 s', '10 s':
             advice = self.advice(self.user.write('cluster.yaml', deployment({
                 'high-availability.storageDir': 'gs://b/h', RECOVERY: 'true',
                 'heartbeat.timeout': heartbeat,

@@ -303,7 +303,7 @@ class Tables(Case):
 
     def test_a_sweep_that_lacks_a_step_or_its_confirmation_is_incomplete(self):
         for lost in ("name = 'job/confirmation'", "name = 'job' AND label LIKE 'min-pause=0s%'"):
-            self.assertIn('# TUNING', self.sweep(SAFE, '--runs', 10))
+            self.assertIn('(TUNING)', self.sweep(SAFE, '--runs', 10))
             points = f'(SELECT point.id FROM point JOIN sweep ON sweep.id = sweep_id WHERE {lost})'
             for name in 'run', 'plan', 'axis_value':
                 self.user.sql('a.db', f'DELETE FROM {name} WHERE point_id IN {points}')

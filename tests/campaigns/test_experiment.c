@@ -149,7 +149,9 @@ static void a_sequence_equals_a_scenario_with_its_failures(void **state)
     struct campaign_strike strikes[] = {{SCENARIO_FAILURE_PAUSED, 200000000},
                                         {SCENARIO_FAILURE_DRAINED, 450000000},
                                         {SCENARIO_FAILURE_PAUSED, 1100000000}};
-    const struct campaign_sequence sequences[] = {{3, strikes + 1, 1}, {7, strikes, 3}};
+    const struct campaign_sequence sequences[] = {
+        {.seed = 3, .strikes = strikes + 1, .n_strikes = 1},
+        {.seed = 7, .strikes = strikes, .n_strikes = 3}};
     const struct scenario_failure last = {.type = SCENARIO_FAILURE_PAUSED, .at = "110%"};
     const struct scenario_failure drain = {
         .type = SCENARIO_FAILURE_DRAINED, .at = "45%", .next = &last};

@@ -11,7 +11,7 @@ set(release_tests
 # These simulate thousands of runs to check results, which takes minutes under the sanitizers.
 # Shorter tests run the same commands there.
 set(optimized_tests
-    advice.cases advice.failures advice.monthly advice.resources advice.tuning agreement.commands
+    advice.luck advice.cases advice.failures advice.monthly advice.resources advice.tuning agreement.commands
     cli.front_door cli.statistical fleet.folders flink.effects flink.rules import.sql_runs
     import.variation report.image)
 # These search thousands of randomly damaged inputs for memory errors.

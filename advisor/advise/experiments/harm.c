@@ -1,6 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/advise/experiments/harm.h"
 
+#include <stdio.h>
+
+#include "sim/random.h"
+
+#define BLOCKS_MAX 8u
+// The added share of all failures that may end badly: without an alarm, and as a failed job.
+#define SILENT_TOLERANCE 0.003
+#define TOLERANCE 0.05
+#define COST_TOLERANCE 0.05 // of the delay and the lost work
+#define START_WINDOW_S 2    // covers the default flush interval
+
 static enum results_preference judge(const struct results_comparison *change)
 {
     enum results_preference preference = results_prefer(change, RESULTS_COST_EFFECTIVE_DELAY);
@@ -32,27 +43,11 @@ double advise_slowdown(struct advise_job *job, const struct advise_trial *baseli
     return largest;
 }
 
-// Each job counts by itself, however short it is.
-static bool adds_wrong_output(struct advise_job *job, const struct advise_trial *baseline,
-                              const struct advise_trial *candidate)
-{
-    for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
-        struct results_shift wrong = advise_compare_job(baseline, candidate, i).wrong;
-        if (wrong.after > wrong.before && (wrong.before == 0 || wrong.share.clear)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 bool advise_does_harm(struct advise_job *job, enum advise_harm harm,
                       const struct advise_trial *baseline, const struct advise_trial *candidate)
 {
     if (harm == ADVISE_HARM_SLOWER) {
         return advise_slowdown(job, baseline, candidate) > RESULTS_SLOWDOWN_MAX;
-    }
-    if (harm == ADVISE_HARM_WRONG_OUTPUT) {
-        return adds_wrong_output(job, baseline, candidate);
     }
     struct results_comparison change = advise_compare(job, baseline, candidate);
     if (harm == ADVISE_HARM_ANY_BAD_RUN) {
@@ -72,4 +67,170 @@ enum scenario_failure_type advise_find_harm(struct advise_job *job, enum advise_
         type++;
     }
     return type;
+}
+
+// --- tests that end when they are decided --------------------------------------------------------
+
+static struct advise_window window_of(int from_percent, int to_percent)
+{
+    struct advise_window window = {.share = (to_percent - from_percent) / 100.0};
+    (void)snprintf(window.at, sizeof(window.at), "{uniform: {from: %d%%, to: %d%%}}", from_percent,
+                   to_percent);
+    return window;
+}
+
+struct advise_window advise_commit_window(const struct hazard_job *job)
+{
+    return window_of((int)(100 * job->commits_from), 100);
+}
+
+struct advise_window advise_work_window(const struct hazard_job *job)
+{
+    return job->has_committer ? window_of(0, (int)(100 * job->commits_from))
+                              : (struct advise_window){.share = 1};
+}
+
+struct advise_window advise_start_window(const struct hazard_job *job)
+{
+    struct advise_window window = {
+        .share = fmin(1, START_WINDOW_S * 1e9 / fmax(1, (double)job->min_duration_ns))};
+    (void)snprintf(window.at, sizeof(window.at), "{uniform: {from: 0 s, to: %d s}}",
+                   START_WINDOW_S);
+    return window;
+}
+
+struct tally { // of one type, over the blocks so far
+    double runs;
+    double added, removed; // bad runs, summed over the jobs
+    double turned;         // of the added wrong ones, those that had failed or hung
+    double baselines[2], changes[2], variances[2]; // the sums of the means of delay and lost work
+};
+
+static bool is_wrong_output(enum advise_harm harm)
+{
+    return harm == ADVISE_HARM_WRONG_OUTPUT || harm == ADVISE_HARM_SECOND_COMMIT;
+}
+
+static void add_block(struct tally *tally, const struct results_comparison *change,
+                      enum advise_harm harm)
+{
+    static const enum results_cost costs[] = {RESULTS_COST_EFFECTIVE_DELAY, RESULTS_COST_LOST_WORK};
+    const struct results_shift *shift = is_wrong_output(harm) ? &change->wrong : &change->bad;
+    tally->turned += fmax(0, (double)change->wrong.added - change->bad.added);
+    tally->runs += change->pairs;
+    if (harm == ADVISE_HARM_FAILURES) { // wrong output has its own tests
+        double more =
+            (double)shift->after - shift->before - change->wrong.after + change->wrong.before;
+        *(more > 0 ? &tally->added : &tally->removed) += fabs(more);
+    } else {
+        tally->added += shift->added;
+        tally->removed += shift->removed;
+    }
+    for (size_t i = 0; i < 2; i++) {
+        const struct results_difference *cost = &change->costs[costs[i]];
+        double margin = (cost->interval.high - cost->interval.low) / 2;
+        if (cost->n > 1) {
+            tally->baselines[i] += cost->baseline_mean;
+            tally->changes[i] += cost->mean;
+            tally->variances[i] += margin * margin;
+        }
+    }
+}
+
+// A change must prevent failures, or else add neither failures nor delay. If it needs a gain, it
+// must then also save delay or work.
+static double excess_cost(const struct tally *tally, bool needs_gain, double margins)
+{
+    double more_bad =
+        (tally->added - tally->removed + margins * 2 * sqrt(tally->added + tally->removed)) /
+        fmax(1, tally->runs);
+    double shares[2];
+    for (size_t i = 0; i < 2; i++) {
+        shares[i] = (tally->changes[i] + margins * sqrt(tally->variances[i])) /
+                    fmax(1, tally->baselines[i]);
+    }
+    double worse = fmax(more_bad - TOLERANCE, shares[0] - COST_TOLERANCE);
+    return fmin(more_bad + TOLERANCE,
+                needs_gain ? fmax(worse, fmin(shares[0], shares[1]) + COST_TOLERANCE) : worse);
+}
+
+static double excess_runs(const struct tally *tally, const struct advise_test *test, double margins)
+{
+    bool is_aimed = test->window.at[0] != '\0';
+    double error = sqrt(tally->added + tally->removed);
+    double more = tally->added - tally->removed + margins * 2 * error;
+    // A change can also shift which runs commit twice. Only a clear rise counts then.
+    if (test->harm == ADVISE_HARM_SECOND_COMMIT) {
+        more = fmax(fmin(more, tally->turned + margins * 2 * sqrt(tally->turned)),
+                    tally->added - tally->removed - 3 * error);
+    }
+    // What no run has shown can still occur in three of that many (the rule of three).
+    more += margins > 0 ? 3 : 0;
+    return (is_aimed ? test->window.share : 1) * more / fmax(1, tally->runs) -
+           (is_aimed || is_wrong_output(test->harm) ? SILENT_TOLERANCE : TOLERANCE);
+}
+
+// The harm beyond its tolerance: its mean, or with `margins` of -1 and 1, its confidence interval.
+static double excess_of(const struct tally *tally, const struct advise_test *test, double margins)
+{
+    return test->harm == ADVISE_HARM_DELAY ? excess_cost(tally, test->needs_gain, margins)
+                                           : excess_runs(tally, test, margins);
+}
+
+static struct advise_trials simulate_block(struct advise_job *job, struct advise_variant variant,
+                                           const struct advise_test *test, uint32_t block,
+                                           unsigned types)
+{
+    variant.at = test->window.at[0] != '\0' ? test->window.at : NULL;
+    variant.sample = advise_variant_sample(job, &variant);
+    if (block > 0) {
+        sim_seed_derive(variant.sample.seed, block, &variant.sample.seed);
+    }
+    return advise_simulate(job, &variant, types);
+}
+
+// The types whose runs have the harm at all. The others need no baseline.
+static unsigned find_suspects(struct advise_job *job, const struct advise_trials *trials,
+                              enum advise_harm harm)
+{
+    unsigned types = 0;
+    for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        struct results_outcomes outcomes = advise_summarize(job, trials->of[type]).outcomes;
+        uint32_t n = harm == ADVISE_HARM_DELAY ? outcomes.runs
+                     : is_wrong_output(harm)   ? outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT]
+                                               : outcomes.bad;
+        types |= n > 0 ? ADVISE_ONLY(type) : 0;
+    }
+    return types;
+}
+
+enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct advise_test *test)
+{
+    struct tally tallies[SCENARIO_FAILURE_COUNT] = {{0}};
+    enum scenario_failure_type harmed = SCENARIO_FAILURE_COUNT;
+    // A short window cannot hold enough harm, even if every failure in it ends badly.
+    unsigned open =
+        test->window.at[0] == '\0' || test->window.share > SILENT_TOLERANCE ? test->types : 0;
+    double largest = 0;
+    for (uint32_t block = 0; open != 0 && largest <= 0 && job->status == ADVISE_OK; block++) {
+        struct advise_trials after = simulate_block(job, test->candidate, test, block, open);
+        unsigned suspect = find_suspects(job, &after, test->harm);
+        struct advise_trials before = simulate_block(job, test->baseline, test, block, suspect);
+        bool is_last = block + 1 == BLOCKS_MAX;
+        for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+            if ((open & ADVISE_ONLY(type)) == 0) {
+                continue;
+            }
+            struct results_comparison change = advise_compare(
+                job, before.of[type] != NULL ? before.of[type] : after.of[type], after.of[type]);
+            add_block(&tallies[type], &change, test->harm);
+            double excess = excess_of(&tallies[type], test, 0);
+            if ((is_last || excess_of(&tallies[type], test, -1) > 0) && excess > largest) {
+                largest = excess;
+                harmed = type;
+            }
+            open &= is_last || excess_of(&tallies[type], test, 1) < 0 ? ~ADVISE_ONLY(type) : ~0u;
+        }
+    }
+    return job->status == ADVISE_OK ? harmed : SCENARIO_FAILURE_COUNT;
 }

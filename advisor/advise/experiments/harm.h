@@ -8,14 +8,40 @@
 #include "advisor/advise/experiments/trial.h"
 
 enum advise_harm {
-    ADVISE_HARM_SLOWER,       // every run of some job takes over 5% longer
-    ADVISE_HARM_WRONG_OUTPUT, // some job writes wrong output more often
-    ADVISE_HARM_FAILURES,     // clearly more runs fail, hang or write wrong output
-    ADVISE_HARM_DELAY,        // the same, or else clearly more delay or lost work
-    ADVISE_HARM_ANY_BAD_RUN   // one more such run, even if chance could explain it
+    ADVISE_HARM_SLOWER,        // every run of some job takes over 5% longer
+    ADVISE_HARM_WRONG_OUTPUT,  // some job writes wrong output more often
+    ADVISE_HARM_FAILURES,      // clearly more runs fail, hang or write wrong output
+    ADVISE_HARM_DELAY,         // the same, or else clearly more delay or lost work
+    ADVISE_HARM_SECOND_COMMIT, // runs that had failed or hung now write wrong output
+    ADVISE_HARM_ANY_BAD_RUN    // one more such run, even if chance could explain it
 };
 
-// Whether the candidate does this harm, compared with the baseline.
+#define ADVISE_WINDOW_SIZE 64u
+
+// The part of the job at which failures are aimed. Zeroed, it is the whole job.
+struct advise_window {
+    char at[ADVISE_WINDOW_SIZE]; // as in struct scenario_failure
+    double share;                // of the job's duration, if `at` is given
+};
+
+// The time from a job's first commit to its end, the time before that, and its first seconds.
+struct advise_window advise_commit_window(const struct hazard_job *job);
+struct advise_window advise_work_window(const struct hazard_job *job);
+struct advise_window advise_start_window(const struct hazard_job *job);
+
+struct advise_test {
+    struct advise_variant baseline, candidate;
+    enum advise_harm harm; // not SLOWER or ANY_BAD_RUN
+    bool needs_gain;       // DELAY: it is also a harm if the candidate gains nothing
+    unsigned types;        // of failure
+    struct advise_window window;
+};
+
+// Adds blocks of paired runs until the harm is clear or ruled out, up to 320 runs. Returns the
+// type with the largest harm, or SCENARIO_FAILURE_COUNT.
+enum scenario_failure_type advise_test_harm(struct advise_job *job, const struct advise_test *test);
+
+// Whether two trials show this harm, which is not one of wrong output.
 bool advise_does_harm(struct advise_job *job, enum advise_harm harm,
                       const struct advise_trial *baseline, const struct advise_trial *candidate);
 // The first failure type for which it does, or SCENARIO_FAILURE_COUNT.

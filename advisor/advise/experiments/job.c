@@ -130,6 +130,29 @@ static bool omits_needed_lease(const struct advise_variant *variant)
            hazard_plan_option(variant->plan, KEY_RENEW_DEADLINE) != NULL;
 }
 
+// By default both samples are the same, so that the choice and the figures share their trials.
+struct advise_sample advise_variant_sample(const struct advise_job *job,
+                                           const struct advise_variant *variant)
+{
+    if (variant->sample.runs > 0) {
+        return variant->sample;
+    }
+    return job->is_choosing
+               ? (struct advise_sample){job->fleet.n_jobs > 1 ? ADVISE_FLEET_RUNS : ADVISE_RUNS,
+                                        job->input.choice_seed}
+               : (struct advise_sample){job->input.seeds, job->scenario.config.seed};
+}
+
+static void add_compaction(const struct model_config *config, struct hazard_overrides *overrides)
+{
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        for (uint32_t k = 0; config->stages[i].commits && k < config->stages[i].n_inputs; k++) {
+            hazard_overrides_add(
+                overrides, "job.stages.%" PRIu32 ".inputs.%" PRIu32 ".exchange=all-to-all", i, k);
+        }
+    }
+}
+
 const struct advise_rates *advise_variant_rates(const struct advise_job *job,
                                                 const struct advise_variant *variant)
 {
@@ -161,6 +184,9 @@ void advise_variant_overrides(const struct advise_job *job, const struct advise_
         hazard_overrides_add(overrides, "cluster.workers=%" PRIu32,
                              cluster->workers * cluster->slots / variant->slots);
     }
+    if (variant->compacts) {
+        add_compaction(&job->scenario.config, overrides);
+    }
     if (variant->set != NULL) {
         hazard_overrides_add(overrides, "%s", variant->set);
     }
@@ -171,7 +197,11 @@ bool advise_job_run(struct advise_job *job, const struct advise_variant *variant
 {
     struct campaign_trial *trials = util_calloc(request->n_failures, sizeof(*trials));
     struct hazard_overrides sets = {0};
+    const struct advise_sample sample = advise_variant_sample(job, variant);
+    struct scenario_overrides overrides = *job->input.overrides;
     struct scenario *invalid = NULL;
+    overrides.seed_given = true;
+    overrides.seed = sample.seed;
     memset(campaign, 0, sizeof(*campaign));
     advise_variant_overrides(job, variant, &sets);
     bool ok = job->status == ADVISE_OK;
@@ -180,10 +210,10 @@ bool advise_job_run(struct advise_job *job, const struct advise_variant *variant
     }
     if (ok) {
         const struct campaign_experiment experiment = {.path = job->input.path,
-                                                       .overrides = job->input.overrides,
+                                                       .overrides = &overrides,
                                                        .trials = trials,
                                                        .n_trials = request->n_failures,
-                                                       .runs = job->input.seeds,
+                                                       .runs = sample.runs,
                                                        .sequences = request->sequences,
                                                        .n_sequences = request->n_sequences,
                                                        .checks_invariants =

@@ -10,6 +10,9 @@
 #include "results/survey/survey.h"
 #include "scenarios/loader/sweep/sweep.h"
 
+#define ADVISE_RUNS 40u       // of a trial, unless the user asks for another number
+#define ADVISE_FLEET_RUNS 20u // the same for each of several jobs
+
 enum advise_status {
     ADVISE_OK,
     ADVISE_INTERRUPTED, // the runs made so far are valid
@@ -18,6 +21,7 @@ enum advise_status {
 };
 
 struct advise_job;
+struct advise_trials;
 
 struct advise_input { // everything is borrowed
     const char *path; // of the job's scenario; NULL: there is no job
@@ -25,7 +29,8 @@ struct advise_input { // everything is borrowed
     const struct config *config; // replaces the scenario's configuration; may be NULL
     const char *config_path;     // how a scenario refers to it: "FILE" or "FILE#NAME"
     const char *today;           // as in struct hazard_context
-    uint32_t seeds;
+    uint32_t seeds;              // the runs of each trial whose figures are reported
+    uint64_t choice_seed;        // of the runs that choose the options
     struct scenario_failure failure; // that the sweep tunes for; its pause applies to all trials
     int64_t deadline_ns;             // of the job's duration; 0: none
     struct advise_rates rates;
@@ -52,18 +57,27 @@ struct advise_runs { // plain data: it is copied between processes
     struct results_observation runs[];
 };
 
+struct advise_sample { // the seeds of a trial
+    uint32_t runs;
+    uint64_t seed; // from which they derive
+};
+
 // What distinguishes the configuration of a trial. Zeroed, it is the current one.
 struct advise_variant {
     const struct hazard_report *plan; // fixes to apply; may be NULL
     const struct hazard *omitted;     // except this one; may be NULL
     const struct hazard_fix *extra;   // and this one; may be NULL
     uint32_t slots;                   // per TaskManager, with the same total; 0: unchanged
+    bool compacts;                    // each committer waits for all its writers
+    struct advise_sample sample;      // without runs: that of the job
     const char *set;                  // a last override; may be NULL
     const char *at;                   // as in struct scenario_failure
     const struct advise_rates *rates; // replace those of the input; may be NULL
     // By job, or NULL. Further failures then follow the first one, at the rates, for a job of this
     // duration.
     const int64_t *durations_ns;
+    const struct advise_trials *singles; // with `durations_ns`: the runs that those continue
+    uint32_t job_index;                  // in both, if another process keeps the trials
     // Its runs without a failure, if another process keeps the trials. May be NULL or empty.
     const struct advise_runs *usual;
 };
@@ -87,6 +101,7 @@ struct advise_job {
     struct scenario scenario;     // with its own faults
     struct hazard_context context;
     char note[160]; // where the configuration contradicts the scenario, or ""
+    bool is_choosing; // trials have the seeds of the choice, and not those of the figures
     enum advise_status status;
     struct scenario rejected;
     struct advise_fleet fleet;   // n_jobs is 1 and `simulate` is NULL for a single job
@@ -116,6 +131,9 @@ struct advise_request {
 // the campaign was started. It must be released in any case.
 bool advise_job_run(struct advise_job *job, const struct advise_variant *variant,
                     const struct advise_request *request, struct campaign_many *campaign);
+// The seeds of a variant's trials.
+struct advise_sample advise_variant_sample(const struct advise_job *job,
+                                           const struct advise_variant *variant);
 // The rates of failures that apply to a variant.
 const struct advise_rates *advise_variant_rates(const struct advise_job *job,
                                                 const struct advise_variant *variant);

@@ -1,87 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The mean of a run is a mixture: of the run without a failure, and for each type, of the runs
-// whose first failure has that type.
+// whose first failure has that type. All trials have the same seeds, so each seed gives one value
+// of that mixture, and these values are a stratified sample.
 #include "advisor/advise/experiments/monthly.h"
 
-#include <string.h>
+#include <stdlib.h>
 
 #include "advisor/advise/experiments/sequence.h"
+#include "models/strata.h"
 #include "sim/det_math.h"
-
-#define NORMAL_95 1.96
-
-double advise_monthly_margin(const struct advise_monthly *month, enum advise_total total)
-{
-    return NORMAL_95 * sqrt(month->variances[total]);
-}
+#include "util/allocate.h"
 
 int64_t advise_whole(double value)
 {
     return value < -9e18 ? -INT64_MAX : value < 9e18 ? (int64_t)value : INT64_MAX;
-}
-
-static void add_mean(struct advise_monthly *month, enum advise_total total, double runs,
-                     double mean, double variance_of_mean)
-{
-    month->totals[total] += runs * mean;
-    month->variances[total] += runs * runs * variance_of_mean;
-}
-
-static void add_share(struct advise_monthly *month, enum advise_total total, double runs,
-                      uint32_t count, uint32_t n)
-{
-    double share = (double)count / n;
-    add_mean(month, total, runs, share, share * (1 - share) / n);
-}
-
-static void add_cost(struct advise_monthly *month, enum advise_total total, double runs,
-                     const struct results_spread *cost)
-{
-    if (cost->n > 0) {
-        add_mean(month, total, runs, cost->mean,
-                 cost->n > 1 ? cost->sd * cost->sd / (double)cost->n : 0);
-    }
-}
-
-// Adds `runs` runs per month that are like those of a summary. Returns false if it is empty.
-static bool add_runs(struct advise_monthly *month, double runs, const struct results_summary *like)
-{
-    const struct results_outcomes *outcomes = &like->outcomes;
-    uint32_t wrong = outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT];
-    if (outcomes->runs == 0) {
-        return false;
-    }
-    add_share(month, ADVISE_TOTAL_UNFINISHED, runs, outcomes->bad - wrong, outcomes->runs);
-    add_share(month, ADVISE_TOTAL_WRONG_OUTPUT, runs, wrong, outcomes->runs);
-    add_share(month, ADVISE_TOTAL_DEADLINE_MISSED, runs, like->deadline_missed, outcomes->runs);
-    add_cost(month, ADVISE_TOTAL_LOST_NS, runs, &like->costs[RESULTS_COST_LOST_WORK]);
-    add_cost(month, ADVISE_TOTAL_DELAY_NS, runs, &like->costs[RESULTS_COST_EFFECTIVE_DELAY]);
-    add_cost(month, ADVISE_TOTAL_LOG_NANOUSD, runs, &like->costs[RESULTS_COST_PRICE]);
-    return true;
-}
-
-// A job that fails or hangs is submitted again, and that run meets the same failures. The counts
-// of unfinished runs and missed deadlines remain those of the first submissions.
-static void add_resubmissions(struct advise_monthly *month)
-{
-    static const enum advise_total repeated[] = {ADVISE_TOTAL_WRONG_OUTPUT, ADVISE_TOTAL_LOST_NS,
-                                                 ADVISE_TOTAL_DELAY_NS, ADVISE_TOTAL_LOG_NANOUSD};
-    double share = fmin(1, month->totals[ADVISE_TOTAL_UNFINISHED] / month->runs);
-    double share_sd = sqrt(month->variances[ADVISE_TOTAL_UNFINISHED]) / month->runs;
-    double submissions = 1, slope = 0; // 1 + share + share^2 + ..., and its derivative
-    for (int i = 1; i < ADVISE_SUBMISSIONS_MAX; i++) {
-        slope = submissions + share * slope;
-        submissions = 1 + share * submissions;
-    }
-    for (size_t i = 0; i < sizeof(repeated) / sizeof(repeated[0]); i++) {
-        double *total = &month->totals[repeated[i]];
-        // The same runs give both estimates, so their errors are taken to add up in full.
-        double sd =
-            submissions * sqrt(month->variances[repeated[i]]) + slope * share_sd * fabs(*total);
-        month->variances[repeated[i]] = sd * sd;
-        *total *= submissions;
-    }
 }
 
 struct estimation {
@@ -90,6 +23,99 @@ struct estimation {
     const struct advise_rates *rates;
     struct advise_trials current, single, sequences;
 };
+
+struct seed_totals { // of one scheduled run
+    double of[ADVISE_TOTALS];
+};
+
+static double cost_of(const struct results_observation *run, enum results_cost cost)
+{
+    return run->has_cost[cost] ? (double)run->costs[cost] : 0;
+}
+
+static void add_run(const struct estimation *e, struct seed_totals *sum, double weight,
+                    const struct results_observation *run)
+{
+    struct results_outcomes outcomes = {0};
+    results_outcomes_add(&outcomes, run->outcome, run->cause);
+    uint32_t wrong = outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT];
+    bool is_late = results_misses_deadline(run, e->job->input.deadline_ns);
+    sum->of[ADVISE_TOTAL_UNFINISHED] += weight * (outcomes.bad - wrong);
+    sum->of[ADVISE_TOTAL_WRONG_OUTPUT] += weight * wrong;
+    sum->of[ADVISE_TOTAL_DEADLINE_MISSED] += is_late ? weight : 0;
+    sum->of[ADVISE_TOTAL_LOST_NS] += weight * cost_of(run, RESULTS_COST_LOST_WORK);
+    sum->of[ADVISE_TOTAL_DELAY_NS] += weight * cost_of(run, RESULTS_COST_EFFECTIVE_DELAY);
+    sum->of[ADVISE_TOTAL_LOG_NANOUSD] += weight * cost_of(run, RESULTS_COST_PRICE);
+}
+
+// Adds the runs whose first failure has one type to n seeds. Returns false if some are missing.
+static bool add_type(const struct estimation *e, uint32_t index,
+                     const struct advise_exposure *exposure, enum scenario_failure_type type,
+                     struct seed_totals *seeds, uint64_t n)
+{
+    const struct advise_runs *singles = advise_trial_runs(e->single.of[type], index);
+    const struct advise_runs *sequences = advise_trial_runs(e->sequences.of[type], index);
+    double share = exposure->of[type] / exposure->total;
+    if (singles->n != n || (advise_needs_sequences(exposure) && sequences->n == 0)) {
+        return false;
+    }
+    for (uint64_t i = 0; i < n; i++) {
+        struct advise_weights weights = advise_weigh_run(exposure, &singles->runs[i]);
+        add_run(e, &seeds[i], share * weights.single, &singles->runs[i]);
+        for (uint64_t k = i; k < sequences->n; k += n) {
+            add_run(e, &seeds[i], share * weights.sequence * (double)n / (double)sequences->n,
+                    &sequences->runs[k]);
+        }
+    }
+    return true;
+}
+
+static double mean_of(const struct seed_totals *seeds, uint64_t n, enum advise_total total)
+{
+    double sum = 0;
+    for (uint64_t i = 0; i < n; i++) {
+        sum += seeds[i].of[total];
+    }
+    return sum / (double)n;
+}
+
+// A job that fails or hangs is submitted again, and that run meets the same failures. The counts
+// of unfinished runs and missed deadlines remain those of the first submissions.
+static void add_resubmissions(struct seed_totals *seeds, uint64_t n)
+{
+    static const enum advise_total repeated[] = {ADVISE_TOTAL_WRONG_OUTPUT, ADVISE_TOTAL_LOST_NS,
+                                                 ADVISE_TOTAL_DELAY_NS, ADVISE_TOTAL_LOG_NANOUSD};
+    double share = mean_of(seeds, n, ADVISE_TOTAL_UNFINISHED);
+    double submissions = 1, slope = 0; // 1 + share + share^2 + ..., and its derivative
+    for (int i = 1; i < ADVISE_SUBMISSIONS_MAX; i++) {
+        slope = submissions + fmin(1, share) * slope;
+        submissions = 1 + fmin(1, share) * submissions;
+    }
+    for (size_t r = 0; r < sizeof(repeated) / sizeof(repeated[0]); r++) {
+        double mean = mean_of(seeds, n, repeated[r]);
+        // The second term has a mean of 0. It carries the error of `share` (the delta method).
+        for (uint64_t i = 0; i < n; i++) {
+            seeds[i].of[repeated[r]] =
+                submissions * seeds[i].of[repeated[r]] +
+                slope * mean * (seeds[i].of[ADVISE_TOTAL_UNFINISHED] - share);
+        }
+    }
+}
+
+static double margin_of(const struct seed_totals *seeds, const struct advise_runs *usual,
+                        enum advise_total total)
+{
+    double *values = util_calloc(usual->n, sizeof(*values));
+    uint32_t *positions = util_calloc(usual->n, sizeof(*positions));
+    for (uint64_t i = 0; i < usual->n; i++) {
+        values[i] = seeds[i].of[total];
+        positions[i] = model_crash_position(usual->runs[i].seed);
+    }
+    double margin = results_stratified_half_width(values, positions, usual->n, RESULTS_CONFIDENCE);
+    free(values);
+    free(positions);
+    return margin;
+}
 
 // A speed-up is not credited, because the model divides work among more subtasks without overhead.
 static void add_slowdown(const struct estimation *e, uint32_t index, struct advise_monthly *month)
@@ -112,28 +138,33 @@ static struct advise_exposure exposure_of(const struct estimation *e, uint32_t i
 static struct advise_monthly estimate_job(const struct estimation *e, uint32_t index)
 {
     struct advise_exposure exposure = exposure_of(e, index);
-    bool has_sequences = advise_needs_sequences(&exposure);
-    // Without sequences, a second failure in a run counts like the first one of another run.
-    double hit = has_sequences ? 1 - det_exp(-exposure.total) : exposure.total;
+    const struct advise_runs *usual = advise_trial_runs(e->single.of[SCENARIO_FAILURE_NONE], index);
+    double spared =
+        advise_needs_sequences(&exposure) ? det_exp(-exposure.total) : 1 - exposure.total;
     struct advise_monthly month = {.runs = (double)ADVISE_NS_PER_MONTH /
                                            (double)e->schedule->period_ns};
-    struct results_summary summary =
-        advise_summarize_job(e->job, e->single.of[SCENARIO_FAILURE_NONE], index);
-    bool is_complete = exposure.total <= ADVISE_SEQUENCE_EXPOSURE_MAX &&
-                       add_runs(&month, month.runs * (1 - hit), &summary);
-    for (int type = 0; is_complete && type < SCENARIO_FAILURE_COUNT; type++) {
-        if (exposure.of[type] > 0) {
-            summary = advise_summarize_job(
-                e->job, (has_sequences ? &e->sequences : &e->single)->of[type], index);
-            is_complete =
-                add_runs(&month, month.runs * hit * exposure.of[type] / exposure.total, &summary);
-        }
+    struct seed_totals *seeds = util_calloc(usual->n + 1, sizeof(*seeds));
+    bool is_complete = exposure.total <= ADVISE_SEQUENCE_EXPOSURE_MAX && usual->n > 0;
+    for (uint64_t i = 0; i < usual->n; i++) {
+        add_run(e, &seeds[i], spared, &usual->runs[i]);
     }
+    for (enum scenario_failure_type type = 0; is_complete && type < SCENARIO_FAILURE_COUNT;
+         type++) {
+        is_complete =
+            exposure.of[type] <= 0 || add_type(e, index, &exposure, type, seeds, usual->n);
+    }
+    if (is_complete) {
+        add_resubmissions(seeds, usual->n);
+    }
+    for (enum advise_total total = 0; is_complete && total < ADVISE_TOTALS; total++) {
+        month.totals[total] = month.runs * mean_of(seeds, usual->n, total);
+        month.margins[total] = month.runs * margin_of(seeds, usual, total);
+    }
+    free(seeds);
     month.failures = month.runs * exposure.total;
     for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         month.failures_of[type] = month.runs * exposure.of[type];
     }
-    add_resubmissions(&month);
     add_slowdown(e, index, &month);
     return is_complete ? month : (struct advise_monthly){.runs = 0};
 }
@@ -146,16 +177,14 @@ void advise_monthly_estimate(struct advise_job *job, const struct advise_variant
         .job = job, .schedule = schedule, .rates = advise_variant_rates(job, variant)};
     struct advise_variant sequences = *variant;
     bool has_sequences = false;
-    bool has_single_failures = false;
     for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
         struct advise_exposure exposure = exposure_of(&e, i);
         has_sequences = has_sequences || advise_needs_sequences(&exposure);
-        has_single_failures = has_single_failures || !advise_needs_sequences(&exposure);
     }
     sequences.durations_ns = schedule->durations_ns;
+    sequences.singles = &e.single;
     e.current = advise_simulate(job, &(struct advise_variant){0}, none);
-    e.single =
-        advise_simulate(job, variant, (has_single_failures ? job->input.rates.types : 0) | none);
+    e.single = advise_simulate(job, variant, job->input.rates.types | none);
     e.sequences = advise_simulate(job, &sequences, has_sequences ? job->input.rates.types : 0);
     for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
         by_job[i] = estimate_job(&e, i);
@@ -172,9 +201,8 @@ void advise_monthly_add(struct advise_monthly *sum, const struct advise_monthly 
     sum->added_slot_ns += month->added_slot_ns;
     for (int i = 0; i < ADVISE_TOTALS; i++) {
         // Jobs share their seeds, so their errors are taken to add up in full.
-        double sd = sqrt(sum->variances[i]) + sqrt(month->variances[i]);
         sum->totals[i] += month->totals[i];
-        sum->variances[i] = sd * sd;
+        sum->margins[i] += month->margins[i];
     }
 }
 

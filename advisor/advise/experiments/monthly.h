@@ -23,8 +23,8 @@ struct advise_monthly {
     double runs;
     double failures, failures_of[SCENARIO_FAILURE_COUNT]; // of all types, and by type
     double totals[ADVISE_TOTALS];
-    double variances[ADVISE_TOTALS]; // of these estimates
-    double added_slot_ns;            // that the options cost in runs without a failure
+    double margins[ADVISE_TOTALS]; // half the widths of their 95% confidence intervals
+    double added_slot_ns;          // that the options cost in runs without a failure
 };
 
 // What the estimate needs to know about each job of the advisor's fleet.
@@ -43,8 +43,6 @@ void advise_monthly_estimate(struct advise_job *job, const struct advise_variant
 void advise_monthly_add(struct advise_monthly *sum, const struct advise_monthly *month);
 // The price of lost work, of added slot time and of the event log.
 double advise_monthly_usd(const struct advise_monthly *month, const struct advise_rates *rates);
-// Half the width of the 95% confidence interval of a total.
-double advise_monthly_margin(const struct advise_monthly *month, enum advise_total total);
 // Converts an estimate to an integer, saturating at the limits.
 int64_t advise_whole(double value);
 

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/advise/experiments/sequence.h"
 
+#include "models/strata.h"
 #include "sim/det_math.h"
 #include "sim/random.h"
 #include "util/allocate.h"
 #include "util/array.h"
 
-// Of all types together, as a multiple of the runs of a trial. A sequence varies far more than a
-// single failure does.
-#define RUNS_FACTOR 10
+#define REUSE_EXPOSURE_MAX 1.0
+#define SEQUENCES_PER_RUN_MAX 10 // of all types together; they vary far more than single failures
+#define RARE_SHARE 0.05          // of all failures
 #define BATCH_RUNS 500u // limits the memory of their faults and records
 #define HORIZON 20.0    // fault-free durations, after which no failure is injected
 
@@ -23,7 +24,7 @@ struct process {
     const struct advise_job *job;
     struct advise_exposure exposure;
     enum scenario_failure_type first;
-    uint32_t runs;
+    const struct advise_runs *singles;
 };
 
 bool advise_needs_sequences(const struct advise_exposure *exposure)
@@ -51,25 +52,59 @@ static enum scenario_failure_type draw_type(const struct advise_exposure *exposu
     return found;
 }
 
-// Times are shares of the fault-free duration. Each run has its first failure in another stratum.
-// Returns the time of the first failure that is left out.
-static double draw_sequence(const struct process *p, uint32_t run,
+static double position_of(const struct results_observation *run)
+{
+    return model_crash_position(run->seed) * 0x1p-32;
+}
+
+// The probability that another failure occurs before a run with one failure ends.
+static double chance_of_second(double rate, const struct results_observation *run)
+{
+    if (rate > REUSE_EXPOSURE_MAX || run->outcome == MODEL_OUTCOME_HUNG ||
+        run->costs[RESULTS_COST_MAKESPAN] <= 0 || run->costs[RESULTS_COST_FAULTLESS] <= 0) {
+        return 1; // an end that is taken too late costs only precision
+    }
+    double end =
+        (double)run->costs[RESULTS_COST_MAKESPAN] / (double)run->costs[RESULTS_COST_FAULTLESS];
+    return 1 - det_exp(-rate * fmax(0, end - position_of(run)));
+}
+
+struct advise_weights advise_weigh_run(const struct advise_exposure *exposure,
+                                       const struct results_observation *run)
+{
+    double rate = exposure->total;
+    if (!advise_needs_sequences(exposure)) { // a second failure counts like another run's first
+        return (struct advise_weights){rate, 0};
+    }
+    double first =
+        rate > REUSE_EXPOSURE_MAX ? 1 - det_exp(-rate) : rate * det_exp(-rate * position_of(run));
+    double second = chance_of_second(rate, run);
+    return (struct advise_weights){first * (1 - second), first * second};
+}
+
+// Times are shares of the fault-free duration. Returns that of the first failure that is left out.
+static double draw_sequence(const struct process *p, uint32_t index,
                             struct campaign_sequence *sequence)
 {
     const struct model_config *config = &p->job->scenario.config;
+    const struct results_observation *run = &p->singles->runs[index % p->singles->n];
     double rate = p->exposure.total;
+    bool repeats_run = rate <= REUSE_EXPOSURE_MAX;
     uint32_t capacity = 0;
     uint64_t seed;
-    sim_seed_derive(config->seed, (uint64_t)(p->first + 1) << 32 | run, &seed);
-    double quantile = (run + draw(seed, STREAM_GAP, 0)) / p->runs;
-    double share = -det_log(1 - quantile * (1 - det_exp(-rate))) / rate;
+    sim_seed_derive(run->seed, (uint64_t)(p->first + 1) << 32 | index, &seed);
+    double share = repeats_run ? position_of(run)
+                               : -det_log(1 - position_of(run) * (1 - det_exp(-rate))) / rate;
     enum scenario_failure_type type = p->first;
-    *sequence = (struct campaign_sequence){.seed = seed};
+    *sequence = (struct campaign_sequence){.seed = run->seed,
+                                           .faultless_ns = run->costs[RESULTS_COST_FAULTLESS],
+                                           .repeats_trial = repeats_run};
     for (uint32_t i = 0;; i++) {
         UTIL_ARRAY_RESERVE(sequence->strikes, capacity, i + 1);
         sequence->strikes[sequence->n_strikes++] =
             (struct campaign_strike){type, 10 * llround(share * 1e8)};
-        share -= det_log(1 - draw(seed, STREAM_GAP, i + 1)) / rate;
+        double quantile = draw(seed, STREAM_GAP, i) * (i == 0 ? chance_of_second(rate, run) : 1);
+        share -= det_log(1 - quantile) / rate;
         if (share > HORIZON || i + 1 + config->n_faults >= MODEL_FAULTS_MAX) {
             return share;
         }
@@ -109,30 +144,40 @@ static void end_with_failures(const struct results_record *record, double end,
     run->has_cost[RESULTS_COST_OUTAGE] = false;
 }
 
+// The number grows with the weight of the sequences. Any first part of a trial is spread evenly.
+static uint32_t count_sequences(const struct process *p)
+{
+    double share = p->exposure.of[p->first] / p->exposure.total;
+    uint32_t n = (uint32_t)p->singles->n;
+    if (share < RARE_SHARE && p->exposure.total <= REUSE_EXPOSURE_MAX) {
+        return (n + 3) / 4;
+    }
+    return n * (uint32_t)fmax(1, SEQUENCES_PER_RUN_MAX * share * (1 - det_exp(-p->exposure.total)));
+}
+
 struct advise_runs *advise_simulate_sequences(struct advise_job *job,
                                               const struct advise_variant *variant,
                                               enum scenario_failure_type first)
 {
     struct process p = {job,
                         advise_exposure_of(advise_variant_rates(job, variant),
-                                           variant->durations_ns[0],
+                                           variant->durations_ns[variant->job_index],
                                            job->scenario.config.cluster.workers),
-                        first, job->input.seeds};
+                        first, advise_trial_runs(variant->singles->of[first], variant->job_index)};
     if (!advise_needs_sequences(&p.exposure) || p.exposure.of[first] <= 0) {
         return NULL;
     }
-    p.runs =
-        (uint32_t)fmax(p.runs, RUNS_FACTOR * (p.exposure.of[first] / p.exposure.total) * p.runs);
-    struct advise_runs *runs = util_calloc(1, advise_runs_size(p.runs));
+    uint32_t n = count_sequences(&p);
+    struct advise_runs *runs = util_calloc(1, advise_runs_size(n));
     struct batch *batch = util_malloc(sizeof(*batch));
     struct scenario_failure failures[SCENARIO_FAILURE_COUNT];
     bool ok = true;
-    for (uint32_t done = 0; ok && done < p.runs; done += BATCH_RUNS) {
-        const struct advise_request request = {
-            .failures = list_failures(&p, failures),
-            .n_failures = 1,
-            .sequences = batch->sequences,
-            .n_sequences = p.runs - done < BATCH_RUNS ? p.runs - done : BATCH_RUNS};
+    for (uint32_t done = 0; ok && done < n; done += BATCH_RUNS) {
+        const struct advise_request request = {.failures = list_failures(&p, failures),
+                                               .n_failures = 1,
+                                               .sequences = batch->sequences,
+                                               .n_sequences =
+                                                   n - done < BATCH_RUNS ? n - done : BATCH_RUNS};
         struct campaign_many campaign;
         for (uint32_t i = 0; i < request.n_sequences; i++) {
             batch->ends[i] = draw_sequence(&p, done + i, &batch->sequences[i]);
@@ -147,7 +192,7 @@ struct advise_runs *advise_simulate_sequences(struct advise_job *job,
         campaign_many_release(&campaign);
     }
     free(batch);
-    if (!ok) { // the runs so far have only early failures
+    if (runs->n < n) { // the others would be matched with the wrong runs
         free(runs);
         return NULL;
     }

@@ -30,6 +30,9 @@ static void add_fix_key(const struct hazard_fix *fix, struct results_text *key)
 void advise_variant_key(const struct advise_job *job, const struct advise_variant *variant,
                         struct results_text *key)
 {
+    const struct advise_sample sample = advise_variant_sample(job, variant);
+    results_text_format(key, "%" PRIu32 " %" PRIu64 " %d ", sample.runs, sample.seed,
+                        variant->compacts);
     results_text_format(key, "%" PRId64 " %" PRIu32 " %s %s", job->input.failure.pause_ns,
                         variant->slots, variant->at != NULL ? variant->at : "",
                         variant->set != NULL ? variant->set : "");
@@ -94,10 +97,12 @@ static void simulate_job(struct advise_job *job, const struct advise_variant *va
         struct advise_runs *runs = util_calloc(1, advise_runs_size(campaign.n_seeds));
         runs->n = campaign_experiment_observe(&campaign, i, runs->runs);
         trials[i]->jobs[0] = runs;
-        // The tuning takes the runs of its type, and the advice reads where the others lose work.
-        if (job->input.stores_records || trials[i]->type == job->input.failure.type ||
-            trials[i]->type == SCENARIO_FAILURE_KILLED ||
-            trials[i]->type == SCENARIO_FAILURE_WORKER_LOST) {
+        // The tuning takes the runs of its type. The advice reads lost work and disk use.
+        if (variant->at == NULL &&
+            (job->input.stores_records || trials[i]->type == job->input.failure.type ||
+             trials[i]->type == SCENARIO_FAILURE_KILLED ||
+             (trials[i]->type == SCENARIO_FAILURE_NONE && variant->set != NULL) ||
+             trials[i]->type == SCENARIO_FAILURE_WORKER_LOST)) {
             keep_records(&campaign, i, trials[i]);
         }
     }
@@ -158,7 +163,9 @@ struct advise_trials advise_simulate(struct advise_job *job, const struct advise
     }
     results_text_release(&key);
     if (n > 0 && job->fleet.simulate != NULL) {
-        job->fleet.simulate(job->fleet.context, variant, missing, n);
+        struct advise_variant resolved = *variant; // each job of the fleet is opened separately
+        resolved.sample = advise_variant_sample(job, variant);
+        job->fleet.simulate(job->fleet.context, &resolved, missing, n);
     } else if (n > 0 && variant->durations_ns == NULL) {
         simulate_job(job, variant, missing, n);
     } else {

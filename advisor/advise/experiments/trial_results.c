@@ -62,6 +62,7 @@ struct weighting {
     const struct advise_trial *trials[2]; // the baseline and the candidate
     int64_t *values[2];
     uint32_t *positions;
+    uint32_t n_seeds;
 };
 
 // A cost, or with `least` above FINISHED the outcomes that are at least as severe.
@@ -110,7 +111,7 @@ static struct results_difference weigh(const struct weighting *w, struct measure
 {
     struct results_difference difference = {0};
     size_t n = 0;
-    for (uint32_t seed = 0; seed < w->job->input.seeds; seed++) {
+    for (uint32_t seed = 0; seed < w->n_seeds; seed++) {
         n += weigh_seed(w, measure, seed, n);
     }
     results_difference_of(w->values[0], w->values[1], w->positions, n, &difference);
@@ -158,11 +159,11 @@ struct results_comparison advise_compare(struct advise_job *job,
     if (count_jobs(job, baseline, &only) <= 1) {
         return advise_compare_job(baseline, candidate, only);
     }
-    uint32_t n = job->input.seeds;
+    uint32_t n = advise_variant_sample(job, &(struct advise_variant){0}).runs;
     int64_t *values = util_calloc(2 * (size_t)n, sizeof(*values));
     uint32_t *positions = util_calloc(n, sizeof(*positions));
     struct results_comparison comparison = {.pairs = n, .is_paired = true};
-    const struct weighting w = {job, {baseline, candidate}, {values, values + n}, positions};
+    const struct weighting w = {job, {baseline, candidate}, {values, values + n}, positions, n};
     comparison.bad = weigh_outcomes(&w, MODEL_OUTCOME_FAILED);
     comparison.hung = weigh_outcomes(&w, MODEL_OUTCOME_HUNG);
     comparison.wrong = weigh_outcomes(&w, MODEL_OUTCOME_WRONG_OUTPUT);

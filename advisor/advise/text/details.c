@@ -26,16 +26,32 @@ void advice_describe_alternative(const struct advice_alternative *alternative, b
     const struct results_summary *before = &alternative->before;
     const struct results_summary *after = &alternative->summary;
     results_text_add(text, alternative->title);
+    if (!has_details) {
+        for (uint32_t i = 0; i < alternative->fix.n_options; i++) {
+            const struct hazard_option *option = &alternative->fix.options[i];
+            if (i == 0 || option->key != option[-1].key) {
+                results_text_format(text, "%s%s: %s", i == 0 ? " (" : ", ", option->key,
+                                    option->value);
+            }
+        }
+        if (alternative->set != NULL) {
+            results_text_format(text, "%s--set %s", alternative->fix.n_options > 0 ? ", " : " (",
+                                alternative->set);
+        }
+        results_text_add(text,
+                         alternative->set != NULL || alternative->fix.n_options > 0 ? "): " : ": ");
+    }
     if (!has_details && after->outcomes.bad < before->outcomes.bad) {
-        results_text_format(text, ": bad outcomes %s fall from %" PRIu32 " to %" PRIu32 ".",
+        results_text_format(text, "bad outcomes %s fall from %" PRIu32 " to %" PRIu32 ".",
                             scenario_failure_occasion(alternative->failure).text,
                             before->outcomes.bad, after->outcomes.bad);
         return;
     }
     if (!has_details) {
-        results_text_format(text, ": %s costs %s.",
+        results_text_format(text, "%s costs %s instead of %s.",
                             scenario_failure_info(alternative->failure)->phrase,
-                            results_mean(style, costs[0], &after->costs[costs[0]]).text);
+                            results_mean(style, costs[0], &after->costs[costs[0]]).text,
+                            results_mean(style, costs[0], &before->costs[costs[0]]).text);
         return;
     }
     if (alternative->instead_of != NULL) {

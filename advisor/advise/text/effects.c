@@ -2,6 +2,7 @@
 //
 // The table of the failure types, with the current and the recommended options.
 #include <inttypes.h>
+#include <string.h>
 #include <stdio.h>
 
 #include "advisor/advise/text/month.h"
@@ -10,6 +11,8 @@
 #include "util/table.h"
 
 #define NONE SCENARIO_FAILURE_NONE
+
+#define WIDTH 80u
 
 enum column { COLUMN_RATE, COLUMN_BAD, COLUMN_DEADLINE, COLUMN_DELAY, COLUMN_LOST, COLUMNS };
 
@@ -168,21 +171,33 @@ static void add_headings(const struct layout *layout, struct util_table *table)
     }
 }
 
-void advice_print_effects(const struct advice *advice, struct results_page *page)
+static void print_table(const struct layout *layout, struct results_text *text)
 {
-    const struct layout layout = lay_out(advice, &page->style);
     char alignment[COLUMNS + 2] = "l";
     struct util_table table;
     for (uint32_t column = 0, n = 1; column < COLUMNS; column++) {
-        if (layout.is_shown[column]) {
+        if (layout->is_shown[column]) {
             alignment[n++] = 'r';
         }
     }
     util_table_init(&table, alignment);
-    add_headings(&layout, &table);
-    for (uint32_t r = 0; r < layout.n_rows; r++) {
-        add_row(&layout, layout.rows[r], &table);
+    add_headings(layout, &table);
+    for (uint32_t r = 0; r < layout->n_rows; r++) {
+        add_row(layout, layout->rows[r], &table);
     }
+    util_table_finish(&table, 0, text);
+}
+
+void advice_print_effects(const struct advice *advice, struct results_page *page)
+{
+    struct layout layout = lay_out(advice, &page->style);
     results_page_line(page);
-    util_table_finish(&table, 0, page->text);
+    size_t start = page->text->size;
+    print_table(&layout, page->text);
+    // The heading is in ASCII, and as wide as the table.
+    if (strcspn(results_text_string(page->text) + start, "\n") > WIDTH && !page->style.verbose) {
+        page->text->size = start;
+        layout.is_shown[COLUMN_LOST] = false;
+        print_table(&layout, page->text);
+    }
 }

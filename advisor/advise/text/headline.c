@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The first lines of the advice: what failures cost now, what the changes gain, and what they cost.
+// The first lines of the advice: one sentence for the gain of the changes, and one for their cost.
 #include <inttypes.h>
 
 #include "advisor/advise/text/month.h"
@@ -22,11 +22,11 @@ static struct util_estimate mean_of(const struct headline *h, const struct resul
     return results_mean(h->style, cost, &summary->costs[cost]);
 }
 
-static void describe_outcomes(struct headline *h, const struct results_summary *summary,
-                              enum scenario_failure_type type)
+static void describe_outcomes(const struct results_summary *summary,
+                              enum scenario_failure_type type, struct results_text *text)
 {
-    results_outcomes_describe(&summary->outcomes, &h->text);
-    results_text_format(&h->text, " %s.", scenario_failure_occasion(type).text);
+    results_outcomes_describe(&summary->outcomes, text);
+    results_text_format(text, " %s.", scenario_failure_occasion(type).text);
 }
 
 // The job of a fleet's advice is only one of its jobs, so its duration is not named.
@@ -48,132 +48,118 @@ static void describe_subject(struct headline *h, const char *subject)
     results_text_add(&h->text, ": ");
 }
 
-// --- with rates ----------------------------------------------------------------------------------
+// --- the present ---------------------------------------------------------------------------------
 
-// Names the most severe total that is large enough to be printed. Returns false if none is, because
-// the cost of one failure then says more.
-static bool describe_month(struct headline *h, uint32_t n_changes)
+// By severity.
+static const struct {
+    enum advise_total total;
+    const char *noun;
+} totals[] = {{ADVISE_TOTAL_UNFINISHED, "failed runs"},
+              {ADVISE_TOTAL_WRONG_OUTPUT, "runs with wrong output"},
+              {ADVISE_TOTAL_DEADLINE_MISSED, "missed deadlines"},
+              {ADVISE_TOTAL_DELAY_NS, "h of delay"}};
+
+// The most severe monthly total that is large enough to be printed and, if `must_fall`, that the
+// changes reduce. -1 if there is none, and the cost of one failure then says more.
+static int find_total(const struct advice *advice, bool must_fall)
 {
-    static const struct {
-        enum advise_total total;
-        const char *noun;
-    } totals[] = {{ADVISE_TOTAL_WRONG_OUTPUT, "runs with wrong output"},
-                  {ADVISE_TOTAL_UNFINISHED, "failed runs"},
-                  {ADVISE_TOTAL_DEADLINE_MISSED, "missed deadlines"},
-                  {ADVISE_TOTAL_DELAY_NS, "h of delay"}};
-    const struct advise_monthly *before = &h->advice->month_current;
-    const struct advise_monthly *after = &h->advice->month_recommended;
-    size_t i = 0;
-    while (before->totals[totals[i].total] <= 0 ||
-           advise_monthly_is_tiny(before, totals[i].total)) {
-        if (++i == sizeof(totals) / sizeof(totals[0])) {
-            return false;
+    const struct advise_monthly *before = &advice->month_current;
+    const struct advise_monthly *after = &advice->month_recommended;
+    for (int i = 0; before->runs > 0 && i < (int)(sizeof(totals) / sizeof(totals[0])); i++) {
+        enum advise_total total = totals[i].total;
+        if (before->totals[total] > 0 && !advise_monthly_is_tiny(before, total) &&
+            (!must_fall ||
+             after->totals[total] < (1 - RESULTS_CLEAR_SHARE) * before->totals[total])) {
+            return i;
         }
     }
-    enum advise_total total = totals[i].total;
-    results_text_format(&h->text, "%s %s a month.",
-                        advise_monthly_total(h->style, before, total).text, totals[i].noun);
-    if (n_changes > 0) {
-        results_text_format(
-            &h->text, " With the %" PRIu32 " change%s below: %s.", n_changes,
-            n_changes == 1 ? "" : "s",
-            after->totals[total] > 0 ? advise_monthly_total(h->style, after, total).text : "none");
-    }
-    return true;
+    return -1;
 }
-
-// --- per failure ---------------------------------------------------------------------------------
 
 static void describe_current(struct headline *h)
 {
     enum scenario_failure_type worst = advice_worst_type(h->advice, false);
     const struct results_summary *summary = &h->advice->effects[worst].current;
     const char *rejection = model_root_cause_name(h->advice->job.scenario.config.rejection);
+    int total = h->advice->job.status == ADVISE_OK ? find_total(h->advice, false) : -1;
     if (rejection != NULL) {
         results_text_format(&h->text, "Flink rejects the job at its submission (%s).", rejection);
+    } else if (total >= 0) {
+        results_text_format(
+            &h->text, "%s %s a month.",
+            advise_monthly_total(h->style, &h->advice->month_current, totals[total].total).text,
+            totals[total].noun);
     } else if (summary->outcomes.bad > 0) {
-        describe_outcomes(h, summary, worst);
+        describe_outcomes(summary, worst, &h->text);
     } else {
         results_text_format(&h->text, "no run failed or hung. The longest delay is %s, %s.",
                             mean_of(h, summary, DELAY).text, scenario_failure_occasion(worst).text);
     }
 }
 
-static void describe_gain(struct headline *h)
+// --- the gain ------------------------------------------------------------------------------------
+
+// Returns whether the changes prevent bad outcomes.
+static bool describe_fewer_failures(struct headline *h)
 {
-    const struct advice_effect *crash = &h->advice->effects[SCENARIO_FAILURE_KILLED];
-    const struct advice_effect *usual = &h->advice->effects[NONE];
-    uint32_t bad_before = 0;
-    uint32_t bad_after = 0;
-    for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        bad_before += h->advice->effects[type].current.outcomes.bad;
-        bad_after += h->advice->effects[type].recommended.outcomes.bad;
+    uint32_t runs = 0, before = 0, after = 0, silent = 0;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct results_comparison *change = &h->advice->effects[type].change;
+        if (advice_has_type(h->advice, type)) {
+            runs += h->advice->effects[type].current.outcomes.runs;
+            before += change->bad.before;
+            after += change->bad.after;
+            silent += change->hung.before + change->hung.after;
+        }
     }
+    if (after < before) {
+        results_text_format(&h->text, "%s from %" PRIu32 " to %" PRIu32 " of %" PRIu32,
+                            silent > 0 ? "failed, hung or wrong runs" : "failed runs", before,
+                            after, runs);
+    }
+    return after < before;
+}
+
+static void describe_gain(struct headline *h, uint32_t n)
+{
+    const struct advice *advice = h->advice;
+    const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
     enum results_cost cost = crash->change.costs[DELAY].clear ? DELAY : RESULTS_COST_LOST_WORK;
     bool is_cheaper =
         crash->change.costs[cost].clear && crash->change.costs[cost].mean < 0 && !crash->has_cost;
-    bool is_safe = bad_before > 0 && bad_after == 0;
-    if (is_safe) {
-        results_text_format(&h->text, "all runs finish%s", is_cheaper ? ", and " : "");
+    int i = find_total(advice, true);
+    results_text_format(&h->text, n == 1 ? "the change below " : "the %" PRIu32 " changes below ",
+                        n);
+    size_t verb = h->text.size;
+    results_text_add(&h->text, n == 1 ? "reduces " : "reduce ");
+    if (i >= 0) {
+        enum advise_total total = totals[i].total;
+        bool is_delay = total == ADVISE_TOTAL_DELAY_NS;
+        results_text_format(&h->text, "%s from %s to %s%s a month.",
+                            is_delay ? "the delay" : totals[i].noun,
+                            advise_monthly_total(h->style, &advice->month_current, total).text,
+                            advise_monthly_total(h->style, &advice->month_recommended, total).text,
+                            is_delay ? " h" : "");
+        return;
     }
+    bool is_safer = describe_fewer_failures(h);
     if (is_cheaper) {
-        results_text_format(&h->text, "a crash costs %s instead of %s",
-                            mean_of(h, &crash->recommended, cost).text,
-                            mean_of(h, &crash->current, cost).text);
-    } else if (!is_safe && bad_after < bad_before) {
-        results_text_format(&h->text,
-                            "the runs with a bad outcome fall from %" PRIu32 " to %" PRIu32,
-                            bad_before, bad_after);
-    } else if (!is_safe) {
-        bool writes_less =
-            results_prefer(&usual->change, RESULTS_COST_BYTES) == RESULTS_CLEARLY_BETTER;
-        results_text_add(&h->text, writes_less ? "every run writes less"
-                                               : "the job avoids the known issues listed there");
+        results_text_format(&h->text, "%sthe %s of a crash from %s to %s", is_safer ? ", and " : "",
+                            cost == DELAY ? "delay" : "lost work",
+                            mean_of(h, &crash->current, cost).text,
+                            mean_of(h, &crash->recommended, cost).text);
+    } else if (!is_safer && results_prefer(&advice->effects[NONE].change, RESULTS_COST_BYTES) ==
+                                RESULTS_CLEARLY_BETTER) {
+        results_text_add(&h->text, "the bytes that every run writes");
+    } else if (!is_safer) {
+        h->text.size = verb;
+        results_text_format(&h->text, "prevent%s known issues that these runs did not meet",
+                            n == 1 ? "s" : "");
     }
     results_text_char(&h->text, '.');
 }
 
-// The month hides the types without a rate, and a gain hides what remains.
-static void describe_remaining_failures(struct headline *h)
-{
-    const struct advice_effect *effects = h->advice->effects;
-    enum scenario_failure_type worst = advice_worst_type(h->advice, true);
-    // The types are ranked by severity, so another one can end badly far more often.
-    enum scenario_failure_type frequent = worst;
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        if (effects[type].recommended.outcomes.bad > effects[frequent].recommended.outcomes.bad) {
-            frequent = type;
-        }
-    }
-    if (effects[worst].recommended.outcomes.bad > 0) {
-        results_text_add(&h->text, " Still, ");
-        describe_outcomes(h, &effects[worst].recommended, worst);
-    }
-    if (frequent != worst) {
-        results_text_add(&h->text, " Also, ");
-        describe_outcomes(h, &effects[frequent].recommended, frequent);
-    }
-}
-
-// Runs that all finish can all be late.
-static void describe_late_runs(struct headline *h)
-{
-    const struct advice_effect *effects = h->advice->effects;
-    enum scenario_failure_type latest = NONE;
-    for (enum scenario_failure_type type = 0; type < NONE; type++) {
-        if (effects[type].recommended.deadline_missed >
-            effects[latest].recommended.deadline_missed) {
-            latest = type;
-        }
-    }
-    const struct results_summary *summary = &effects[latest].recommended;
-    if (summary->deadline_missed > summary->outcomes.bad) {
-        results_text_format(&h->text,
-                            " %" PRIu32 " of %" PRIu32 " runs still miss the deadline %s.",
-                            summary->deadline_missed, summary->outcomes.runs,
-                            scenario_failure_occasion(latest).text);
-    }
-}
+// --- the cost ------------------------------------------------------------------------------------
 
 static void describe_cost(struct headline *h, const struct results_comparison *change)
 {
@@ -198,17 +184,70 @@ static void describe_cost(struct headline *h, const struct results_comparison *c
     }
 }
 
+static int severity_of(const struct advice_effect *effect)
+{
+    const struct results_comparison *change = &effect->change;
+    return !effect->has_cost                            ? 0
+           : change->wrong.after > change->wrong.before ? 3
+           : change->bad.after > change->bad.before     ? 2
+                                                        : 1;
+}
+
+// Names the most severe cost, and counts the others, which the table shows.
 static void describe_costs(struct headline *h)
 {
+    const struct advice_effect *effects = h->advice->effects;
+    enum scenario_failure_type worst = 0;
     uint32_t n = 0;
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        if (h->advice->effects[type].has_cost) {
-            results_text_add(&h->text, n++ == 0 ? " The changes have a cost: " : ", ");
-            describe_cost(h, &h->advice->effects[type].change);
-            results_text_format(&h->text, " %s", scenario_failure_occasion(type).text);
+        int excess = severity_of(&effects[type]) - severity_of(&effects[worst]);
+        n += effects[type].has_cost ? 1 : 0;
+        if (excess > 0 || (excess == 0 && effects[type].change.costs[DELAY].mean >
+                                              effects[worst].change.costs[DELAY].mean)) {
+            worst = type;
         }
     }
-    results_text_add(&h->text, n > 0 ? "." : "");
+    if (n == 0) {
+        results_text_add(&h->text, " No type of failure costs more.");
+        return;
+    }
+    results_text_add(&h->text, n == 1 ? " The cost is " : " The largest cost is ");
+    describe_cost(h, &effects[worst].change);
+    results_text_format(&h->text, " %s.", scenario_failure_occasion(worst).text);
+}
+
+// --- what remains --------------------------------------------------------------------------------
+
+void advice_describe_remaining(const struct advice *advice, struct results_text *text)
+{
+    const struct advice_effect *effects = advice->effects;
+    enum scenario_failure_type worst = advice_worst_type(advice, true);
+    // The types are ranked by severity, so another one can end badly far more often.
+    enum scenario_failure_type frequent = worst;
+    enum scenario_failure_type latest = NONE;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct results_summary *summary = &effects[type].recommended;
+        frequent =
+            summary->outcomes.bad > effects[frequent].recommended.outcomes.bad ? type : frequent;
+        latest =
+            summary->deadline_missed > effects[latest].recommended.deadline_missed ? type : latest;
+    }
+    // Without changes and rates, the headline has said the same.
+    if (effects[worst].recommended.outcomes.bad > 0 &&
+        (advice->plan.n_findings > 0 || advice->month_current.runs > 0)) {
+        describe_outcomes(&effects[worst].recommended, worst, text);
+    }
+    if (frequent != worst) {
+        results_text_add(text, text->size > 0 ? " " : "");
+        describe_outcomes(&effects[frequent].recommended, frequent, text);
+    }
+    // Runs that all finish can all be late.
+    const struct results_summary *late = &effects[latest].recommended;
+    if (advice->month_current.runs <= 0 && late->deadline_missed > late->outcomes.bad) {
+        results_text_format(text, "%s%" PRIu32 " of %" PRIu32 " runs miss the deadline %s.",
+                            text->size > 0 ? " " : "", late->deadline_missed, late->outcomes.runs,
+                            scenario_failure_occasion(latest).text);
+    }
 }
 
 void advice_print_headline(const struct advice *advice, const char *subject,
@@ -217,38 +256,29 @@ void advice_print_headline(const struct advice *advice, const char *subject,
     struct headline h = {.advice = advice, .style = &page->style};
     uint32_t n = advice_count_options(advice);
     describe_subject(&h, subject);
-    bool has_month =
-        advice->month_current.runs > 0 && advice->job.status == ADVISE_OK && describe_month(&h, n);
-    if (!has_month) {
+    bool is_interrupted = advice->job.status == ADVISE_INTERRUPTED;
+    if (n == 0 || is_interrupted || advice->job.scenario.config.rejection != MODEL_ROOT_UNKNOWN) {
         describe_current(&h);
+        results_text_char(&h.text, ' ');
     }
-    if (advice->job.status == ADVISE_INTERRUPTED) {
+    size_t start = h.text.size;
+    if (is_interrupted) {
         results_text_format(&h.text,
-                            " The simulation was interrupted, so this advice is incomplete.%s",
+                            "The simulation was interrupted, so this advice is incomplete.%s",
                             n == 0 ? " No change had been tested yet." : "");
     } else if (n > 0) {
-        if (!has_month) {
-            results_text_format(&h.text, " With the %" PRIu32 " change%s below, ", n,
-                                n == 1 ? "" : "s");
-            describe_gain(&h);
-        }
-        describe_remaining_failures(&h);
+        describe_gain(&h, n);
         describe_costs(&h);
+        h.text.data[start] = h.text.data[start - 2] == '.' ? 'T' : 't';
+    } else if (advice->with_held.n_findings > 0) {
+        results_text_add(&h.text, "The fixes can duplicate rows, so they are your decision.");
     } else if (advice->effects[advice_worst_type(advice, false)].current.outcomes.bad > 0) {
-        results_text_add(&h.text, " Recoup found no safe option that prevents the failures. The "
+        results_text_add(&h.text, "Recoup found no safe option that prevents the failures. The "
                                   "warnings below name the causes.");
     } else if (advice->n_remedies > 0) {
-        results_text_add(&h.text, " The remedies below make TaskManager losses cheaper.");
+        results_text_add(&h.text, "The remedies below make TaskManager losses cheaper.");
     } else {
-        results_text_add(&h.text, " No change is recommended.");
-    }
-    if (!has_month && advice->job.status == ADVISE_OK) {
-        describe_late_runs(&h);
-    }
-    if (advice_has_few_runs(advice)) {
-        results_text_format(&h.text,
-                            " These are too few runs to choose reliably; use --runs %u or more.",
-                            RESULTS_CHOICE_RUNS);
+        results_text_add(&h.text, "No change is recommended.");
     }
     hazard_print_incomplete(advice->job.scenario.missing, &h.text);
     results_page_paragraph(page, "", 0, RESULTS_BOLD, &h.text);

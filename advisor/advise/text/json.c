@@ -111,8 +111,10 @@ static void put_withheld(struct results_json *json, const struct advice *advice)
 {
     static const char *const harms[] = {[ADVISE_HARM_SLOWER] = "slower",
                                         [ADVISE_HARM_WRONG_OUTPUT] = "wrong-output",
+                                        [ADVISE_HARM_SECOND_COMMIT] = "wrong-output",
                                         [ADVISE_HARM_FAILURES] = "failures",
                                         [ADVISE_HARM_DELAY] = "delay"};
+    advice_duplicates_json(advice, json);
     results_json_put_array(json, "withheld");
     for (uint32_t i = 0; i < advice->n_withheld; i++) {
         const struct advice_withheld *withheld = &advice->withheld[i];

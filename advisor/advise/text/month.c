@@ -35,15 +35,14 @@ struct util_estimate advise_monthly_total(const struct results_style *style,
     if (advise_monthly_is_tiny(month, total)) {
         return (struct util_estimate){"<0.001"};
     }
-    return util_estimate(style, unit_of(total), month->totals[total],
-                         advise_monthly_margin(month, total));
+    return util_estimate(style, unit_of(total), month->totals[total], month->margins[total]);
 }
 
 static void add_price(const struct advise_input *input, const struct advise_monthly *month,
                       const struct results_style *style, struct util_table *table)
 {
-    double margin_usd = advise_monthly_margin(month, ADVISE_TOTAL_LOST_NS) / (double)NS_PER_HOUR *
-                        input->rates.slot_hour_usd;
+    double margin_usd =
+        month->margins[ADVISE_TOTAL_LOST_NS] / (double)NS_PER_HOUR * input->rates.slot_hour_usd;
     util_table_add(table, util_estimate(style, (struct util_unit){1, "USD"},
                                         advise_monthly_usd(month, &input->rates), margin_usd)
                               .text);
@@ -151,9 +150,9 @@ void advise_monthly_json(const struct advise_input *input, const char *key,
             results_json_put_object(json, "margins");
         }
         for (enum advise_total i = 0; i < ADVISE_TOTALS; i++) {
-            put_scaled(
-                json, totals[i].name, i != ADVISE_TOTAL_DEADLINE_MISSED || input->deadline_ns > 0,
-                totals[i].scale * (pass == 0 ? month->totals[i] : advise_monthly_margin(month, i)));
+            put_scaled(json, totals[i].name,
+                       i != ADVISE_TOTAL_DEADLINE_MISSED || input->deadline_ns > 0,
+                       totals[i].scale * (pass == 0 ? month->totals[i] : month->margins[i]));
         }
     }
     results_json_end_object(json);

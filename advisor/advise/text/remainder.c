@@ -12,6 +12,7 @@
 #include "util/shown.h"
 #include "util/units.h"
 
+#define GAIN_MIN 0.2 // of the delay, for an alternative on the short screen
 #define DELAY RESULTS_COST_EFFECTIVE_DELAY
 
 // Prints the text unless it is empty, and releases it.
@@ -44,26 +45,40 @@ static void describe_exemption(const struct advice *advice, const struct hazard_
     }
 }
 
+// The decision on duplicate rows has already named these.
+static bool is_decided_above(const struct advice *advice, const struct hazard *hazard)
+{
+    return advice_holds(advice, hazard) ||
+           (hazard == hazard_find("SINK-TWICE") &&
+            (advice->with_held.n_findings > 0 ||
+             advice->duplicates.rows[ADVICE_SINK_COMPACT].is_known));
+}
+
 static void print_risks(const struct advice *advice, struct results_page *page)
 {
-    struct results_text names = {0};
+    struct results_text text = {0};
+    uint32_t n_notes = 0;
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
         const struct hazard_finding *risk = &advice->risks.findings[i];
         bool is_note = risk->severity == HAZARD_NOTE;
-        struct results_text text = {0};
         if (risk->exemption != NULL) {
             describe_exemption(advice, risk, page->style.verbose, &text);
             print_line(page, "Check", RESULTS_YELLOW, &text);
         } else if (is_note && !page->style.verbose) {
-            results_text_format(&names, "%s%s",
-                                names.size > 0 ? ", " : "Possible: ", risk->hazard->name);
-        } else if (!advice_is_blocking(advice, risk)) { // those open the screen
-            results_text_format(&text, "%s: %s", risk->hazard->name, risk->message);
+            n_notes++;
+        } else if (!advice_is_blocking(advice, risk) && // those open the screen
+                   (page->style.verbose || !is_decided_above(advice, risk->hazard))) {
+            results_text_format(&text, "%s (%s)", risk->message, risk->hazard->name);
             print_line(page, is_note ? "Risk" : "Warning", is_note ? RESULTS_PLAIN : RESULTS_YELLOW,
                        &text);
         }
     }
-    print_line(page, "Risks", RESULTS_PLAIN, &names);
+    if (n_notes > 0) {
+        results_text_format(&text,
+                            "%" PRIu32 " rare risk%s that these figures omit; see --verbose.",
+                            n_notes, n_notes == 1 ? " remains" : "s remain");
+    }
+    print_line(page, "Risks", RESULTS_PLAIN, &text);
 }
 
 static void print_not_modelled(const struct advice *advice, struct results_page *page)
@@ -160,7 +175,8 @@ static void print_largest_delay(const struct advice *advice, bool is_brief,
     bool names_reason = is_new && scenario_failure_is_of_workers(largest);
     if (is_new) {
         const struct results_spread *delay = &advice->effects[largest].recommended.costs[DELAY];
-        results_text_format(&text, "%s delay %s", results_mean(&page->style, DELAY, delay).text,
+        results_text_format(&text, "%s of delay remain %s",
+                            results_mean(&page->style, DELAY, delay).text,
                             scenario_failure_occasion(largest).text);
         if (names_reason) {
             results_text_format(&text, ": %s. --rate compares the remedies",
@@ -171,7 +187,7 @@ static void print_largest_delay(const struct advice *advice, bool is_brief,
     if (!is_brief && !names_reason) {
         explain_costly_worker_loss(advice, &text);
     }
-    print_line(page, "Left", RESULTS_PLAIN, &text);
+    print_line(page, "Slowest", RESULTS_PLAIN, &text);
 }
 
 // The alternative that clearly prevents the most bad outcomes, or else saves the most delay.
@@ -189,7 +205,12 @@ static void print_best_alternative(const struct advice *advice, struct results_p
                                  ? bad->before - bad->after
                                  : 0;
         double saved_ns = advice_weigh_delay(advice, one->failure, -one->change.costs[DELAY].mean);
-        if (!one->is_preferred && !one->is_withheld &&
+        // Paired runs can prove a gain that is small beside the spread that the user sees.
+        const struct results_spread *before = &one->before.costs[DELAY];
+        const struct results_spread *after = &one->summary.costs[DELAY];
+        bool is_clear = prevented > 0 || (after->high_95 < before->low_95 &&
+                                          after->mean < (1 - GAIN_MIN) * before->mean);
+        if (!one->is_preferred && !one->is_withheld && is_clear &&
             (prevented > best_prevented || (prevented == best_prevented && saved_ns > best_ns)) &&
             results_prefer(&one->change, DELAY) == RESULTS_CLEARLY_BETTER) {
             best = one;
@@ -199,7 +220,7 @@ static void print_best_alternative(const struct advice *advice, struct results_p
     }
     if (best != NULL && !page->style.verbose) {
         advice_describe_alternative(best, false, &page->style, &text);
-        print_line(page, "Option", RESULTS_PLAIN, &text);
+        print_line(page, "Consider", RESULTS_PLAIN, &text);
     }
 }
 
@@ -254,10 +275,13 @@ void advice_print_remainder(const struct advice *advice, bool offers_write, uint
 {
     bool is_brief = remedies_max < ADVICE_REMEDIES_MAX; // the screen is too long otherwise
     struct results_text next = {0};
+    advice_print_duplicates(advice, page);
     results_page_line(page);
-    if (advice->n_remedies > 0) {
+    if (advice->n_remedies > 0 && remedies_max > 0) {
         advice_print_remedies(advice, remedies_max, page);
     }
+    advice_describe_remaining(advice, &next);
+    print_line(page, "Remains", RESULTS_YELLOW, &next);
     print_not_modelled(advice, page);
     print_risks(advice, page);
     if (advice->job.input.path != NULL) {

@@ -38,6 +38,16 @@ static bool is_shown(const struct advice *advice, enum advise_total total)
     return is_needed;
 }
 
+static void print_break_even(const struct advice_remedy *remedy, struct results_page *page)
+{
+    char percent[RESULTS_UNITS_SIZE];
+    if (remedy->break_even > 0) {
+        results_text_format(
+            page->text, "%s save money if they cost at most %s%% more than your nodes.\n",
+            remedy->title, advise_expected_count(percent, 100 * remedy->break_even));
+    }
+}
+
 void advice_print_remedies(const struct advice *advice, uint32_t rows_max,
                            struct results_page *page)
 {
@@ -70,6 +80,9 @@ void advice_print_remedies(const struct advice *advice, uint32_t rows_max,
         util_table_add(&table, remedy->note);
     }
     util_table_finish(&table, 0, page->text);
+    for (uint32_t i = 0; i < advice->n_remedies && i < rows_max; i++) {
+        print_break_even(&advice->remedies[i], page);
+    }
     for (uint32_t i = 0; page->style.verbose && i < advice->n_remedies; i++) {
         struct results_text text = {0};
         results_text_format(&text, "%s: %s", advice->remedies[i].title,

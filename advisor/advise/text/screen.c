@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The screen of `recoup advise`: the result, the options to paste, and what remains.
+#include <string.h>
+
 #include "advisor/advise/experiments/sequence.h"
 #include "advisor/advise/text/month.h"
 #include "advisor/advise/text/text.h"
@@ -12,7 +14,7 @@
 
 // What a screen leaves to --verbose, in the order in which it is given up. The options, their costs
 // and all warnings stay.
-enum omission { OMIT_NOTHING, OMIT_FAILURE_TYPES, OMIT_WEAKER_REMEDIES };
+enum omission { OMIT_NOTHING, OMIT_FAILURE_TYPES, OMIT_WEAKER_REMEDIES, OMIT_REMEDIES };
 
 void advice_print_warnings(const struct advice *advice, struct results_page *page)
 {
@@ -36,7 +38,7 @@ void advice_print_warnings(const struct advice *advice, struct results_page *pag
                                         : &advice->risks.findings[i - advice->plan.n_findings];
         struct results_text text = {0};
         hazard_print_refuted(finding, &text);
-        if (finding->warning != NULL) {
+        if (finding->warning != NULL && strcmp(finding->warning, HAZARD_DUPLICATES_DECISION) != 0) {
             results_text_format(&text, "%s%s", text.size > 0 ? " " : "", finding->warning);
         }
         if (text.size > 0) {
@@ -132,7 +134,9 @@ static void print_screen(const struct advice *advice, const struct advice_write 
         advice_print_details(advice, page);
     }
     advice_print_remainder(advice, write == NULL && can_write(advice),
-                           omission < OMIT_WEAKER_REMEDIES ? ADVICE_REMEDIES_MAX : FEW_REMEDIES,
+                           omission < OMIT_WEAKER_REMEDIES ? ADVICE_REMEDIES_MAX
+                           : omission < OMIT_REMEDIES      ? FEW_REMEDIES
+                                                           : 0,
                            page);
 }
 
@@ -147,7 +151,7 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
         for (size_t i = start; i < page->text->size; i++) {
             lines += page->text->data[i] == '\n';
         }
-        if (lines <= SCREEN_LINES || page->style.verbose || omission == OMIT_WEAKER_REMEDIES) {
+        if (lines <= SCREEN_LINES || page->style.verbose || omission == OMIT_REMEDIES) {
             return;
         }
     }

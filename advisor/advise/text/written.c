@@ -100,11 +100,9 @@ static void print_options(const struct advice *advice, struct results_page *page
     uint32_t finding = UINT32_MAX;
     for (const struct hazard_option *option = advice_next_option(advice, &at); option != NULL;
          previous = option, option = advice_next_option(advice, &at)) {
-        struct results_text cost = {0};
         if (at.finding != finding) {
             finding = at.finding;
-            hazard_print_cost(&advice->changes.findings[finding], &cost);
-            results_page_paragraph(page, "", 2, RESULTS_PLAIN, &cost);
+            hazard_print_comment(&advice->changes.findings[finding], 4, page->text);
         }
         if (advice_is_for_file(option) &&
             (previous == NULL || strcmp(previous->key, option->key) != 0)) {

@@ -74,6 +74,7 @@ static const struct hazard storage_dir = {
     .name = "STORAGE-DIR",
     .severity = HAZARD_ERROR,
     .title = "no job can start",
+    .benefit = "Gives high availability its storage, so that jobs can start.",
     .description =
         "High availability and job recovery store their files in high-availability.storageDir. "
         "Without this option, every job fails at submission.",
@@ -105,6 +106,7 @@ static const struct hazard quorum = {
     .name = "ZK-QUORUM",
     .severity = HAZARD_ERROR,
     .title = "the JobManager cannot start",
+    .benefit = "Lets the JobManager find ZooKeeper, so that it can start.",
     .description =
         "ZooKeeper's addresses have no default, and the JobManager exits without them. The rule "
         "skips -D arguments, because the cluster's own file may have the addresses.",
@@ -145,6 +147,7 @@ static const struct hazard cluster_id = {
     .name = "CLUSTER-ID",
     .severity = HAZARD_WARNING,
     .title = "the JobManager cannot start",
+    .benefit = "Names the cluster, so that the JobManager can start.",
     .description = "Kubernetes high availability needs kubernetes.cluster-id. The Kubernetes "
                    "operator sets it, but containers that you define yourself do not have it.",
     .evidence = "Read in Flink's source.",
@@ -203,6 +206,7 @@ static const struct hazard no_ha = {
     .name = "NO-HA",
     .severity = HAZARD_ERROR,
     .title = "a JobManager crash ends or restarts the job",
+    .benefit = "Lets a new JobManager take over the job after a crash.",
     .description =
         "High availability is disabled by default. The jobs of a session cluster are then lost "
         "with their JobManager. An application restarts from the beginning if the platform "
@@ -258,6 +262,7 @@ static const struct hazard workers_ha = {
     .name = "WORKERS-HA",
     .severity = HAZARD_ERROR,
     .title = "the TaskManagers cannot find the JobManager",
+    .benefit = "Lets the TaskManagers find the JobManager.",
     .description = "TaskManagers get the leader's address and fencing token from the "
                    "high-availability service. They cannot register unless they have the same "
                    "high-availability options as the JobManager.",
@@ -286,6 +291,7 @@ static const struct hazard yarn_once = {
     .name = "YARN-ONCE",
     .severity = HAZARD_ERROR,
     .title = "YARN starts no further JobManager, so a crash ends the job",
+    .benefit = "Lets YARN start a new JobManager after a crash.",
     .description =
         "yarn.application-attempts includes the first start, so a value of 1 permits no restart.",
     .evidence = "Flink's documentation; simulated.",

@@ -49,7 +49,7 @@ static void default_parallelism_fix(struct hazard_check *check)
         hazard_set(check, HAZARD_CLIENT, KEY_DEFAULT_PARALLELISM, text);
     }
     hazard_cost(&check->finding->fix,
-                "Stages without their own parallelism always get %" PRId64
+                "Stages without a parallelism always get %" PRId64
                 " subtasks. Their input size no longer counts.",
                 subtasks);
 }
@@ -78,6 +78,7 @@ static const struct hazard store_hang = {
     .numbers = "H24 H7 H18",
     .severity = HAZARD_ERROR,
     .title = "the job can hang after a failover",
+    .benefit = "Prevents a hang after a failover.",
     .description = "S3, GCS, OSS and Azure Blob Storage make a file readable only when it is "
                    "closed. Flink closes an event file at the end of a stage, so a crash loses the "
                    "parallelism that it chose for the next stage. The new JobManager never chooses "
@@ -96,6 +97,7 @@ static const struct hazard store_hang = {
               "true`.",
     .is_verified = true,
     .has_policy = true,
+    .harms = HAZARD_HARM_SLOWER,
     .applies = store_hang_applies,
     .exemption = store_hang_exemption,
     .fix = store_hang_fix,
@@ -115,6 +117,7 @@ static const struct hazard no_parallelism = {
     .name = "NO-PARALLELISM",
     .severity = HAZARD_WARNING,
     .title = "stages run with a single subtask",
+    .benefit = "Keeps stages from running with a single subtask.",
     .description = "With auto-parallelism disabled, a stage without its own parallelism uses "
                    "parallelism.default, which is 1 unless it is set.",
     .evidence = "Flink's documentation.",
@@ -159,6 +162,7 @@ static const struct hazard flush_long = {
     .numbers = "H24 H7 H18",
     .severity = HAZARD_ERROR,
     .title = "a long flush interval can hang the job",
+    .benefit = "Prevents a hang after a crash that loses unflushed events.",
     .description = "The window of FIRST-SECOND lasts as long as " KEY_FLUSH_INTERVAL
                    ". Any value above the default of 1 s is a warning. From 10 s on it is an "
                    "error, except on an object store, where a flush has no effect.",
@@ -190,6 +194,7 @@ static const struct hazard first_second = {
     .numbers = "H24 H7 H18",
     .severity = HAZARD_NOTE,
     .title = "a crash just after the start of a job or stage hangs the job",
+    .benefit = "Makes a hang after a crash at the start of a stage rarer.",
     .description =
         "The start of a stage is buffered until the next flush (1 s by default). If the JobManager "
         "crashes in that time, the job stays RUNNING with nothing to run. This concerns the first "
@@ -221,6 +226,7 @@ static const struct hazard not_flushed = {
     .numbers = "H23 H14",
     .severity = HAZARD_NOTE,
     .title = "a crash loses the events that are not yet flushed",
+    .benefit = "Keeps more of the recent events in a crash.",
     .description =
         "A task-finished event stays in the write buffer until the next flush. A record that is "
         "larger than the buffer can stay longer, and a lost start of a stage hangs the job. Flink "
@@ -312,6 +318,7 @@ static const struct hazard tuning = {
     .name = "TUNING",
     .severity = HAZARD_NOTE,
     .title = "the job loses more work or writes more than necessary",
+    .benefit = "Balances lost work against I/O.",
     .description = "Frequent snapshots and flushes reduce the work that a crash loses, but make "
                    "the event log larger in every run. The best values depend on the job.",
     .evidence = "The values are selected by simulation. See SNAPSHOT-PAUSE and NOT-FLUSHED for the "
@@ -325,6 +332,7 @@ static const struct hazard timeouts = {
     .failure = SCENARIO_FAILURE_PAUSED,
     .severity = HAZARD_NOTE,
     .title = "a pause counts as a failure, or a failover takes longer than necessary",
+    .benefit = "Fits the timeouts to the longest pause of a process.",
     .description =
         "A JobManager that pauses for longer than heartbeat.timeout fails all running tasks. One "
         "that pauses for longer than renew-deadline, or than a third of its ZooKeeper session, can "

@@ -22,6 +22,7 @@ static const struct hazard input_twice = {
     .numbers = "H39",
     .severity = HAZARD_ERROR,
     .title = "a recovered job can finish with duplicate rows",
+    .benefit = "Prevents duplicate rows from an InputFormat source.",
     .description = "An InputFormat source has no operator coordinator. The new JobManager keeps "
                    "its finished subtasks, but assigns all splits again to the remaining ones. The "
                    "job ends as FINISHED. The SQL source of the JDBC connector is an InputFormat "
@@ -86,17 +87,25 @@ static const struct hazard sink_twice = {
     .numbers = "H38",
     .severity = HAZARD_WARNING,
     .title = "a FileSink can commit rows twice",
+    .benefit = "Makes duplicate rows after a crash rarer.",
     .description = "A FileSink commits the files of one writer while other writers still run. A "
                    "writer that runs again after that writes the same rows under new file names, "
                    "and the job ends as FINISHED. This happens with and without job recovery. The "
                    "SQL filesystem sink was not affected.",
-    .evidence = "Flink 1.20 and 2.3, for 15,000 rows: about 23,450 in 3 of 3 crashes with the "
-                "default snapshot pause or without recovery, 15,892 with a pause of 0 s, and "
-                "15,000 with a flush interval of 10 ms as well (one run each).",
-    .remedy = "After a failover, check the output, or delete it and run the job again. With the "
-              "event log on replicated HDFS, a snapshot pause of 0 s and a short flush interval "
-              "narrow the window, if the heap is large enough for that pause (HEAP).",
-    .last_resort = "After a failover, check the output, or delete it and run the job again.",
+    .evidence =
+        "Flink 1.20 and 2.3, for 15,000 rows: about 23,450 in 3 of 3 crashes with the "
+        "default snapshot pause or without recovery, 15,892 with a pause of 0 s, and "
+        "15,000 with a flush interval of 10 ms as well (one run each). With enableCompact, "
+        "0 of 6 failures before the commit duplicated rows, on both versions. During the "
+        "commit on 2.3.0, 2 of 2 TaskManager losses did, and 3 of 3 crashes failed the job.",
+    .remedy = "Call enableCompact on the FileSink's builder, with a size threshold of 1 byte and a "
+              "ConcatFileCompactor for row formats. No file is then committed before all writers "
+              "have finished. With the event log on replicated HDFS, a snapshot pause of 0 s and a "
+              "short flush interval also narrow the window, if the heap allows it (HEAP).",
+    .caveat = "Compaction copies every file: for 600 MB on a local disk, it doubled the bytes and "
+              "added 0.9 s. A failure during its commit still duplicates rows or fails the job, so "
+              "check the output after a failover.",
+    .last_resort = "Use FileSink's enableCompact, or check the output after a failover.",
     .cost = "Every finished subtask then writes a snapshot of all sources.",
     .example = "scenarios/file-sink-commits-twice.yaml",
     .example_result = "WRONG OUTPUT",
@@ -105,5 +114,14 @@ static const struct hazard sink_twice = {
     .applies = sink_twice_applies,
     .fix = sink_twice_fix,
 };
+
+bool hazard_forbids_duplicates(const struct hazard_context *context)
+{
+    struct hazard_finding finding = {0};
+    if (context->job.has_committer) {
+        hazard_remedy(context, &sink_twice, &finding);
+    }
+    return context->job.has_committer && finding.accepted == NULL;
+}
 
 const struct hazard *const hazards_of_output[] = {&input_twice, &sink_twice, NULL};

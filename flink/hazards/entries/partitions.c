@@ -71,7 +71,7 @@ static void race_fix(struct hazard_check *check)
     int64_t lease_ns = heartbeat_ns + margin_ns;
     char added[RESULTS_UNITS_SIZE];
     hazard_raise(check, HAZARD_JOBMANAGER, KEY_LEASE, lease_ns);
-    hazard_cost(&check->finding->fix, "Adds about %s to each failover.",
+    hazard_cost(&check->finding->fix, "Each failover takes about %s longer.",
                 results_duration(added, lease_ns - hazard_value(check, KEY_LEASE).number));
     offer_shorter_heartbeat(check, heartbeat_ns, margin_ns);
 }
@@ -81,6 +81,7 @@ static const struct hazard race = {
     .numbers = "H35",
     .severity = HAZARD_ERROR,
     .title = "a JobManager crash can fail the job",
+    .benefit = "Keeps a JobManager crash from failing the job.",
     .description = "With Kubernetes high availability, a TaskManager can find the new leader "
                    "before it has noticed the crash. It then releases its partitions, and the job "
                    "fails on the first missing one. This is possible if heartbeat.timeout is "
@@ -137,6 +138,7 @@ static const struct hazard registration = {
     .numbers = "H30",
     .severity = HAZARD_ERROR,
     .title = "recovered partitions can be deleted",
+    .benefit = "Keeps a new JobManager from deleting recovered partitions.",
     .description =
         "A TaskManager repeats its registration if the JobManager does not reply within "
         "cluster.registration.initial-timeout (100 ms). The JobManager then asks for its "
@@ -214,7 +216,7 @@ static void timer_fix(struct hazard_check *check)
     }
     hazard_raise(check, HAZARD_TASKMANAGER, KEY_RETENTION, timeout_ns);
     keep_start_timeout(check);
-    hazard_cost(&check->finding->fix, "Unused partitions and orphaned pods stay for up to %s.",
+    hazard_cost(&check->finding->fix, "Unused partitions and TaskManagers can stay for %s.",
                 hazard_duration(timeout_ns).text);
 }
 
@@ -223,6 +225,7 @@ static const struct hazard timer = {
     .numbers = "H36",
     .severity = HAZARD_ERROR,
     .title = "the job can fail after it has recovered",
+    .benefit = "Keeps TaskManagers from dropping partitions after a recovery.",
     .description =
         "At a crash, each TaskManager starts a timer of taskmanager.registration.timeout (5 min). "
         "A new JobManager that recovers no partition never cancels it. When the timer expires, the "
@@ -256,6 +259,7 @@ static const struct hazard stuck_worker = {
     .name = "STUCK-WORKER",
     .severity = HAZARD_WARNING,
     .title = "a TaskManager that fails to start is replaced late",
+    .benefit = "Replaces a TaskManager that fails to start sooner.",
     .description =
         "On native Kubernetes and YARN, Flink replaces a TaskManager that never registers, for "
         "example after a failed image pull. The timeout for this falls back to " KEY_RETENTION
@@ -309,6 +313,7 @@ static const struct hazard wait_short = {
     .numbers = "H32",
     .severity = HAZARD_WARNING,
     .title = "TaskManagers report their partitions too late",
+    .benefit = "Gives the TaskManagers time to report their partitions.",
     .description = "A new JobManager waits for the previous TaskManagers until " KEY_WORKER_WAIT
                    " expires. Subtasks whose partitions are reported later run again.",
     .evidence = "Flink 1.20.5: 6 of 8 finished subtasks ran again with 5 s, and none with 60 s.",
@@ -423,6 +428,7 @@ static const struct hazard gc_pause = {
     .name = "GC-PAUSE",
     .severity = HAZARD_NOTE,
     .title = "a GC pause can fail a TaskManager or the whole job",
+    .benefit = "Keeps a GC pause from counting as a failure.",
     .description = "Flink treats a process as failed when heartbeat.timeout expires, whatever the "
                    "cause. A TaskManager's tasks fail, and its finished subtasks run again. A "
                    "stall of the JobManager's main thread, which sends the heartbeats, fails every "
@@ -474,6 +480,7 @@ static const struct hazard zookeeper_break = {
     .failure = SCENARIO_FAILURE_PAUSED,
     .severity = HAZARD_NOTE,
     .title = "a short ZooKeeper outage ends the JobManager's leadership",
+    .benefit = "Keeps the leadership through a short loss of ZooKeeper.",
     .description = "The JobManager gives up its leadership when its connection to ZooKeeper is "
                    "suspended, for example during a server restart. It then recovers the job and "
                    "keeps the finished subtasks. On YARN, it stops the TaskManagers and exits, "
@@ -487,6 +494,8 @@ static const struct hazard zookeeper_break = {
     .example = "scenarios/tpcds/q72-faultless.yaml --set preset=standalone-zookeeper --fault '{at: "
                "50%, restart: zookeeper, for: 2 s}'",
     .example_result = "Recovered 1,057 of 1,057 finished subtasks",
+    .harms = HAZARD_HARM_FAILURES,
+    .harmed_failure = SCENARIO_FAILURE_PAUSED,
     .applies = zookeeper_break_applies,
     .fix = zookeeper_break_fix,
 };

@@ -71,6 +71,7 @@ static const struct hazard recovery_off = {
     .name = "RECOVERY-OFF",
     .severity = HAZARD_WARNING,
     .title = "a JobManager crash loses all finished work",
+    .benefit = "Keeps finished work when the JobManager crashes.",
     .description = "Job recovery is disabled by default, and does not exist before Flink 1.20. A "
                    "new JobManager then restarts a batch job from the beginning.",
     .evidence = "Observed on Flink 1.20.5. The cost for joins was measured on 2.3.0.",
@@ -81,6 +82,7 @@ static const struct hazard recovery_off = {
     .caveat = DUPLICATES_WARNING " Streaming jobs use checkpoints instead.",
     .example = "scenarios/recovery-off.yaml",
     .example_result = "Recovered 0 of 80 finished subtasks",
+    .harms = HAZARD_HARM_DELAY | HAZARD_HARM_EARLY_HANG,
     .applies = recovery_off_applies,
     .exemption = recovery_off_exemption,
     .fix = recovery_off_fix,
@@ -118,6 +120,7 @@ static const struct hazard workers_off = {
     .numbers = "H37",
     .severity = HAZARD_ERROR,
     .title = "the TaskManagers do not keep their partitions",
+    .benefit = "Lets the TaskManagers keep their partitions in a failover.",
     .description = "A TaskManager keeps its partitions for a new JobManager only if job recovery "
                    "is enabled in its own configuration.",
     .evidence = "Read in Flink's source; simulated.",
@@ -156,6 +159,7 @@ static const struct hazard client_off = {
     .name = "CLIENT-OFF",
     .severity = HAZARD_ERROR,
     .title = "SQL joins fail unless the client enables job recovery too",
+    .benefit = "Keeps SQL joins from failing with job recovery.",
     .description = "On Flink 2.x, a client without job recovery plans adaptive joins, which a "
                    "cluster with job recovery cannot run. The job fails without any crash. This "
                    "concerns the SQL client, the SQL gateway and `flink run`, but not application "
@@ -206,6 +210,7 @@ static const struct hazard scheduler = {
     .name = "SCHEDULER",
     .severity = HAZARD_ERROR,
     .title = "this scheduler does not support job recovery",
+    .benefit = "Selects a scheduler that supports job recovery.",
     .description = "Only AdaptiveBatch, the default scheduler for batch jobs, records events. The "
                    "value Default disables job recovery without a message, whether it is set in "
                    "the cluster or in the client. It is also the default for DataSet jobs.",
@@ -216,6 +221,7 @@ static const struct hazard scheduler = {
             "this configuration, remove the option instead.",
     .example = "scenarios/defaults.yaml --set jobmanager.scheduler=Default",
     .example_result = "Recovered 0 of 88 finished subtasks",
+    .harms = HAZARD_HARM_SLOWER,
     .applies = scheduler_applies,
     .fix = scheduler_fix,
 };
@@ -294,6 +300,7 @@ static const struct hazard shuffle = {
     .numbers = "H40",
     .severity = HAZARD_ERROR,
     .title = "this shuffle mode does not work with job recovery or the scheduler",
+    .benefit = "Selects a shuffle mode that supports job recovery.",
     .description =
         "Pipelined exchanges leave no partitions to recover, and Flink rejects a batch job "
         "that has them unless " KEY_SCHEDULER " is Default. With hybrid exchanges, "

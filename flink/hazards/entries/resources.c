@@ -88,6 +88,7 @@ static const struct hazard heap = {
     .numbers = "H41",
     .severity = HAZARD_ERROR,
     .title = "the JobManager can run out of heap",
+    .benefit = "Keeps the JobManager from running out of heap.",
     .description =
         "Each snapshot contains all splits of a source. A new JobManager keeps every snapshot of "
         "the event log in its heap, and 8 bytes for each subpartition. If they do not fit, the job "
@@ -160,6 +161,7 @@ static const struct hazard frame_size = {
     .numbers = "H42",
     .severity = HAZARD_WARNING,
     .title = "a partition report is too large, so finished work runs again",
+    .benefit = "Lets large partition reports reach a new JobManager.",
     .description =
         "A TaskManager reports all its partitions to a new JobManager in one message, with 8 bytes "
         "for each subpartition. The default limit of 10 MiB holds 260 partitions with 5,000 "

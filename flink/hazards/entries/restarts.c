@@ -2,6 +2,7 @@
 //
 // Restart strategies that allow too few restarts, or too many.
 #include <inttypes.h>
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -60,6 +61,9 @@ static bool no_restart_applies(struct hazard_check *check)
     if (hazard_is_streaming(check)) {
         return false;
     }
+    if (hazard_forbids_duplicates(check->context)) {
+        check->finding->warning = HAZARD_DUPLICATES_DECISION;
+    }
     if (!hazard_has_restart_strategy(check)) {
         hazard_describe(check, KEY_RESTART,
                         "There is no restart strategy, so the first task failure ends the job.");
@@ -97,12 +101,30 @@ static int64_t round_to_step(int64_t attempts)
     return (attempts + ATTEMPTS_STEP - 1) / ATTEMPTS_STEP * ATTEMPTS_STEP;
 }
 
+// The count starts again when the job ends or has a quiet hour. A loss can restart the whole job,
+// so each loss is followed by another with the same probability. The limit lasts in 999 of 1,000
+// runs, and has coarse steps so that it does not follow small changes of the job.
+static int64_t attempts_for_rates(const struct hazard_job *job)
+{
+    static const int64_t steps[] = {30, 100, 300, 1000};
+    double hours = fmin(1, (double)job->min_duration_ns / (double)NS_PER_HOUR);
+    double another = -expm1(-job->losses_per_hour * hours);
+    size_t i = 0;
+    while (i + 1 < sizeof(steps) / sizeof(steps[0]) &&
+           pow(another, (double)steps[i] / RESTARTS_PER_LOSS) > 0.001) {
+        i++;
+    }
+    return steps[i];
+}
+
 static int64_t needed_attempts(struct hazard_check *check)
 {
     int64_t of_slots = FAILURES_PER_SLOT * slots_per_worker(check);
     int64_t of_losses = (int64_t)LOSSES_SURVIVED * RESTARTS_PER_LOSS;
-    return round_to_step((of_slots > of_losses ? of_slots : of_losses) +
-                         LOSSES_SURVIVED * attempts_until_noticed(check));
+    int64_t attempts = round_to_step((of_slots > of_losses ? of_slots : of_losses) +
+                                     LOSSES_SURVIVED * attempts_until_noticed(check));
+    int64_t of_rates = attempts_for_rates(&check->context->job);
+    return attempts > of_rates ? attempts : of_rates;
 }
 
 // Before Flink 1.19, exponential-delay has no limit, so a permanent error would never end the job.
@@ -170,6 +192,21 @@ static void restart_limit_fix(struct hazard_check *check)
     }
 }
 
+bool hazard_restart_limit_is_low(const struct hazard_context *context)
+{
+    struct hazard_check check = {.context = context};
+    const char *key = limit_key(&check);
+    int64_t failures = FAILURES_PER_SLOT * (int64_t)context->job.workers * context->job.slots;
+    if (!context->job.is_known || hazard_is_streaming(&check)) {
+        return false;
+    }
+    return key != NULL ? hazard_value(&check, key).number < failures
+                       : is_exponential(&check) &&
+                             hazard_value(&check, KEY_BACKOFF_ATTEMPTS).number <
+                                 (context->job.losses_per_hour > 0 ? needed_attempts(&check)
+                                                                   : RESTARTS_PER_LOSS);
+}
+
 // No fixed limit is safe, because any task in the cluster may read from the lost TaskManager.
 // exponential-delay counts failures that occur together once. The user's limit and delay carry
 // over.
@@ -213,6 +250,7 @@ static const struct hazard no_restart = {
     .failure = SCENARIO_FAILURE_WORKER_LOST,
     .severity = HAZARD_WARNING,
     .title = "a lost TaskManager or partition fails the job",
+    .benefit = "Lets the job continue after it loses a TaskManager.",
     .description = "Batch jobs have no restart strategy by default. fixed-delay and failure-rate "
                    "count each failed task: those of a lost TaskManager, and those that read its "
                    "partitions. The rule applies if they permit fewer than two restarts per slot "
@@ -228,11 +266,12 @@ static const struct hazard no_restart = {
     .last_resort =
         "The job had more failures than the restart strategy allows. Raise " KEY_BACKOFF_ATTEMPTS
         " further, or find out why so many tasks fail.",
-    .cost = "Use it only if the sinks tolerate retries. A job with a permanent error fails later.",
+    .cost = "Sinks must tolerate retries. A job with a permanent error fails later.",
     .caveat = "Sinks that are neither transactional nor idempotent can write results twice.",
     .example = "scenarios/tpcds/q72-faultless.yaml --fault '{at: 50%, kill: worker}'",
     .example_result = "FAILED after",
     .is_verified = true,
+    .harms = HAZARD_HARM_SECOND_COMMIT,
     .applies = no_restart_applies,
     .fix = no_restart_fix,
 };
@@ -248,6 +287,7 @@ static const struct hazard restart_limit = {
     .name = "RESTART-LIMIT",
     .severity = HAZARD_NOTE,
     .title = "a job with a permanent error never ends",
+    .benefit = "Ends a job that has a permanent error.",
     .description = "The strategy exponential-delay is unlimited by default. One bad record then "
                    "restarts a batch job indefinitely.",
     .evidence = "Read in Flink's source.",

@@ -118,6 +118,7 @@ static const struct hazard stop = {
     .numbers = "H35 H17",
     .severity = HAZARD_WARNING,
     .title = "a graceful shutdown discards finished work",
+    .benefit = "Keeps finished work when the JobManager is shut down.",
     .description = "A JobManager that receives SIGTERM disconnects from its TaskManagers, which "
                    "then release all partitions within half a second. On YARN it also stops their "
                    "containers. A node drain, an eviction, an upgrade and `kubectl delete` all "
@@ -146,6 +147,9 @@ static const struct hazard stop = {
     .is_verified = true,
     .is_advice_only = true,
     .has_policy = true,
+    .harms = HAZARD_HARM_EARLY_HANG | HAZARD_HARM_FAILURES | HAZARD_HARM_WRONG_OUTPUT |
+             HAZARD_HARM_SECOND_COMMIT,
+    .harmed_failure = SCENARIO_FAILURE_DRAINED,
     .applies = stop_applies,
     .fix = stop_fix,
 };

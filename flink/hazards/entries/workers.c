@@ -40,6 +40,7 @@ static const struct hazard silent_host = {
     .failure = SCENARIO_FAILURE_WORKER_NODE_LOST,
     .severity = HAZARD_NOTE,
     .title = "a node that vanishes stalls the job for up to 16 minutes",
+    .benefit = "Shortens the stall after a node vanishes.",
     .description =
         "A node that is lost without closing its connections misses its heartbeats, but that "
         "restarts only its own subtasks. Readers on other TaskManagers keep waiting. A new "

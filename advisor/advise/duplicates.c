@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Both sides of the fixes that can duplicate the rows of a FileSink, and what compaction changes.
+#include "advisor/advise/advice.h"
+
+#define AIMED_RUNS_FACTOR 4u // because the commit is often a small part of its estimated window
+
+static bool can_compact(const struct model_config *config)
+{
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        for (uint32_t k = 0; config->stages[i].commits && k < config->stages[i].n_inputs; k++) {
+            if (config->stages[i].inputs[k].exchange == RECOUP_POINTWISE) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static struct results_outcomes simulate(struct advise_job *job,
+                                        const struct advise_variant *variant,
+                                        enum scenario_failure_type type)
+{
+    return advise_summarize(job, advise_simulate(job, variant, ADVISE_ONLY(type)).of[type])
+        .outcomes;
+}
+
+static void measure(struct advice *advice, enum advice_sink_row row, struct advise_variant variant)
+{
+    struct advise_job *job = &advice->job;
+    struct advice_duplicates *duplicates = &advice->duplicates;
+    const struct advise_window window = advise_commit_window(&job->context.job);
+    struct results_outcomes all = simulate(job, &variant, duplicates->failure);
+    variant.at = window.at;
+    variant.sample = advise_variant_sample(job, &variant);
+    variant.sample.runs = (uint32_t)fmax(variant.sample.runs, AIMED_RUNS_FACTOR * ADVISE_RUNS);
+    struct results_outcomes aimed = simulate(job, &variant, duplicates->failure);
+    if (job->status == ADVISE_OK && all.runs > 0 && aimed.runs > 0) {
+        duplicates->rows[row].is_known = true;
+        duplicates->rows[row].unfinished =
+            (double)(all.bad - all.counts[MODEL_OUTCOME_WRONG_OUTPUT]) / all.runs;
+        duplicates->rows[row].wrong =
+            window.share * aimed.counts[MODEL_OUTCOME_WRONG_OUTPUT] / aimed.runs;
+    }
+}
+
+void advice_weigh_duplicates(struct advice *advice)
+{
+    const struct hazard_finding *tuning = hazard_report_find(&advice->plan, hazard_find("TUNING"));
+    struct advise_variant variant = {.plan = &advice->plan};
+    if (!advice->job.context.job.has_committer) {
+        return;
+    }
+    // Without a held fix, the type is the one that still duplicates rows most often.
+    advice->duplicates.failure = advice_worst_type(advice, true);
+    for (uint32_t i = 0; i < advice->n_withheld; i++) {
+        if (advice->withheld[i].harm == ADVISE_HARM_SECOND_COMMIT) {
+            advice->duplicates.failure = advice->withheld[i].failure;
+        }
+    }
+    measure(advice, ADVICE_SINK_PLAN, variant);
+    if (advice->with_held.n_findings > 0) {
+        variant = (struct advise_variant){.plan = &advice->with_held,
+                                          .extra = tuning != NULL ? &tuning->fix : NULL};
+        measure(advice, ADVICE_SINK_HELD, variant);
+    }
+    if (can_compact(&advice->job.scenario.config)) {
+        variant.compacts = true;
+        measure(advice, ADVICE_SINK_COMPACT, variant);
+    }
+}

@@ -1,0 +1,127 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Stability, safety and cost of `advise`. Prints JSON.
+
+    advise.py --recoup BINARY [--beside BINARY] [--job FILE --config FILE] [--first-job N]
+              [--jobs 100] [--runs 1000] [--quick] [PART]...
+
+stability  The generated jobs whose fixes differ between five values of --choice-seed, or when all
+           durations are 2% shorter or longer. Every other job has a committer.
+safety     Those for which `check` finds more bad outcomes after --write, or 0.5% more wrong
+           output of one type, and those for which a
+           second `advise` wants another change.
+cost       CPU time with and without rates, in turns with the program of --beside. The job has 1,600
+           subtasks, unless --job names another.
+"""
+import argparse
+import concurrent.futures
+import json
+import pathlib
+import statistics
+import subprocess
+import tempfile
+from typing import Any
+
+from check import SCENARIO, time_command
+from generated_jobs import generate_case
+
+RATES = ['--deadline', '75min', '--rate', 'crash=0.5', '--rate', 'taskmanager-loss=3', '--rate',
+         'drain=1', '--slot-price', '0.02 usd/h']
+
+
+class Case:
+    """A generated job in a folder of its own."""
+
+    def __init__(self, recoup: str, root: pathlib.Path, number: int) -> None:
+        self.recoup, self.number = recoup, number
+        self.folder = pathlib.Path(tempfile.mkdtemp(dir=root))
+
+    def write(self, scale: float = 1) -> None:
+        for name, text in zip(('job.yaml', 'config.yaml'), generate_case(self.number, scale)):
+            (self.folder / name).write_text(text)
+
+    def call(self, command: str, *options: str) -> Any:
+        done = subprocess.run([self.recoup, command, 'job.yaml', '-j', '1', *options],
+                              cwd=self.folder, capture_output=True, text=True, check=False)
+        if done.returncode > 1:
+            raise SystemExit(f'job {self.number}: {done.stderr}')
+        return json.loads(done.stdout) if 'json' in options else done.stdout
+
+    def options(self, *more: str) -> list[str]:
+        advice = self.call('advise', '--format', 'json', *more)
+        return sorted({f'{line["key"]}: {line["value"]}' for line in advice['lines']})
+
+    def fixes(self, seed: int = 1, scale: float = 1) -> list[str]:
+        self.write(scale)
+        return self.options('--no-tune', '--seed', str(seed), '--choice-seed', str(seed))
+
+    def stability(self) -> dict[str, list[str]]:
+        usual = set(self.fixes())
+        others = {'seeds': [self.fixes(seed=seed) for seed in range(2, 6)],
+                  'durations': [self.fixes(scale=scale) for scale in (0.98, 1.02)]}
+        return {name: sorted({option for each in found for option in usual ^ set(each)})
+                for name, found in others.items()}
+
+    def safety(self, runs: int) -> dict[str, list[str]]:
+        self.write()
+        self.call('bless', '--runs', str(runs), '--why', 'Before the advice.')
+        self.call('advise', '--write')
+        (result,) = self.call('check', '--format', 'json')['scenarios']
+        failures = result['comparison']['failures']
+        return {'worse': [f'{name}: {each["outcomes"]}' for name, each in failures.items()
+                          if each['failed_runs']['rating'] == 'worse' or each['outcomes'][
+                              'wrong-output']['after'] > each['outcomes']['wrong-output']['before']
+                          + runs / 200],
+                'second-advice': self.options()}
+
+
+def for_all_jobs(given: argparse.Namespace, root: pathlib.Path, part: str) -> dict[str, Any]:
+    def measure(number: int) -> dict[str, list[str]]:
+        case = Case(given.recoup, root, number)
+        return case.stability() if part == 'stability' else case.safety(given.runs)
+
+    numbers = range(given.first_job, given.first_job + given.jobs)
+    with concurrent.futures.ThreadPoolExecutor(2) as pool:
+        found = dict(zip(numbers, pool.map(measure, numbers)))
+    return {'jobs': len(found), **{
+        name: {number: each[name] for number, each in found.items() if each[name]}
+        for name in found[given.first_job]}}
+
+
+def cost(given: argparse.Namespace, root: pathlib.Path) -> dict[str, Any]:
+    job = [given.job, '--config', given.config] if given.job else [str(root / 'job.yaml')]
+    size = 1 if given.quick else 80
+    (root / 'job.yaml').write_text(SCENARIO % {'wide': 8 * size, 'narrow': 4 * size,
+                                               'workers': 1 + size // 2})
+    programs = [given.recoup, given.beside or given.recoup]
+    results = {}
+    for name, more in ('with-rates', RATES), ('without-rates', []):
+        rounds = [{k: time_command([programs[k], 'advise', *job, '-j', '2', *more], 2)['cpu_s']
+                   for k in ((0, 1) if i % 2 == 0 else (1, 0))}
+                  for i in range(1 if given.quick else 3)]
+        results[name] = {'cpu_s': statistics.median(each[0] for each in rounds), 'cpu_ratio':
+                         round(statistics.median(each[0] / each[1] for each in rounds), 2)}
+    return results
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=(__doc__ or '').split('\n', maxsplit=1)[0])
+    parser.add_argument('--recoup', required=True, type=lambda p: str(pathlib.Path(p).resolve()))
+    for name in '--beside', '--job', '--config':
+        parser.add_argument(name)
+    parser.add_argument('--first-job', type=int, default=1001)
+    parser.add_argument('--jobs', type=int, default=100)
+    parser.add_argument('--runs', type=int, default=1000)
+    parser.add_argument('--quick', action='store_true')
+    parser.add_argument('parts', nargs='*', default=['stability', 'safety', 'cost'])
+    given = parser.parse_args()
+    if given.quick:
+        given.jobs, given.runs = 1, 10
+    with tempfile.TemporaryDirectory() as folder:
+        root = pathlib.Path(folder)
+        print(json.dumps({part: cost(given, root) if part == 'cost'
+                          else for_all_jobs(given, root, part) for part in given.parts}, indent=1))
+
+
+if __name__ == '__main__':
+    main()
