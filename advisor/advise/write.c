@@ -169,10 +169,14 @@ static bool add_edit(struct advice_write *write, const struct hazard_context *co
 }
 
 static bool add_option(struct advice_write *write, const struct hazard_context *context,
-                       const struct hazard_option *option)
+                       const struct hazard_option *option, const char *comment)
 {
-    struct config_edit edit = {CONFIG_EDIT_CHANGE, option->block, option->replaces, option->key,
-                               option->value};
+    struct config_edit edit = {.kind = CONFIG_EDIT_CHANGE,
+                               .block = option->block,
+                               .old = option->replaces,
+                               .key = option->key,
+                               .value = option->value,
+                               .comment = comment};
     char text[HAZARD_TEXT_SIZE];
     if (hazard_option_text(option, text) != 0) {
         // The file may have the value already, if only the scenario overrides it.
@@ -211,7 +215,8 @@ static bool add_finding(struct advice_write *write, const struct hazard_context 
         const struct config_block *block = hazard_superseded_block(context, old);
         ok = block->wrapper == CONFIG_WRAPPER_SCENARIO || has_edit(write, old) ||
              add_edit(write, context,
-                      (struct config_edit){CONFIG_EDIT_REMOVE, block, old, old->key, NULL});
+                      (struct config_edit){
+                          .kind = CONFIG_EDIT_REMOVE, .block = block, .old = old, .key = old->key});
     }
     SIM_ALWAYS(write->n_comments < HAZARD_OPTIONS_MAX);
     char *comment = write->comments[write->n_comments];
@@ -220,8 +225,24 @@ static bool add_finding(struct advice_write *write, const struct hazard_context 
     }
     write->n_comments++;
     const struct config_block *block = config_target(hazard_file(context), CONFIG_MASTER);
-    return add_edit(write, context,
-                    (struct config_edit){CONFIG_EDIT_COMMENT, block, NULL, NULL, comment});
+    return add_edit(
+        write, context,
+        (struct config_edit){.kind = CONFIG_EDIT_COMMENT, .block = block, .value = comment});
+}
+
+// The comment of the finding at a cursor, wrapped for the option's place.
+static const char *purpose_of(struct advice_write *write, const struct advice *advice,
+                              struct advice_cursor at, const struct config_block *block)
+{
+    if (write->purposes == NULL) {
+        write->n_purposes = advice->changes.n_findings;
+        write->purposes = util_calloc(write->n_purposes, sizeof(*write->purposes));
+    }
+    struct results_text *purpose = &write->purposes[at.finding];
+    if (purpose->size == 0) {
+        hazard_print_comment(&advice->changes.findings[at.finding], block->indent, purpose);
+    }
+    return results_text_string(purpose);
 }
 
 static bool collect_edits(struct advice_write *write, const struct advice *advice)
@@ -235,7 +256,8 @@ static bool collect_edits(struct advice_write *write, const struct advice *advic
         if (strstr(option->value, "YOUR-") != NULL) {
             results_text_format(&unknown, "%s%s", unknown.size > 0 ? " and " : "", option->key);
         }
-        ok = !advice_is_for_file(option) || add_option(write, context, option);
+        ok = !advice_is_for_file(option) ||
+             add_option(write, context, option, purpose_of(write, advice, at, option->block));
     }
     if (unknown.size > 0) {
         ok = fail(write, ADVICE_WRITE_REFUSED, context->config_path, 0,
@@ -312,7 +334,8 @@ static bool check_editable(struct advice_write *write, const struct hazard_conte
         return fail(write, ADVICE_WRITE_REFUSED, context->config_path, 0,
                     "Flink may not read its options from this file; " NAME_THE_FILE);
     }
-    const struct config_edit edit = {CONFIG_EDIT_ADD, block, NULL, KEY_RECOVERY, "true"};
+    struct config_edit edit = {
+        .kind = CONFIG_EDIT_ADD, .block = block, .key = KEY_RECOVERY, .value = "true"};
     bool ok = add_edit(write, context, edit) && edit_files(write) && stage(write);
     for (uint32_t i = 0; i < write->n_files; i++) {
         util_staged_release(&write->files[i].staged);
@@ -400,6 +423,10 @@ void advice_write_apply(struct advice_write *write, const struct advice *advice,
 
 void advice_write_release(struct advice_write *write)
 {
+    for (uint32_t i = 0; i < write->n_purposes; i++) {
+        results_text_release(&write->purposes[i]);
+    }
+    free(write->purposes);
     for (uint32_t i = 0; i < write->n_files; i++) {
         free(write->files[i].path);
         free(write->files[i].edits);

@@ -38,6 +38,8 @@ struct advice_write { // starts zeroed
     uint32_t n_files;
     char comments[HAZARD_OPTIONS_MAX][HAZARD_TEXT_SIZE]; // that the edits point to
     uint32_t n_comments;
+    struct results_text *purposes; // the comment of each finding among the changes
+    uint32_t n_purposes;
 };
 
 // Reads the files before the simulation. Returns false if they are known to be impossible to edit.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "scenarios/config/edit.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,6 +13,7 @@
 #define WHITE_SPACE " \t\r\n"
 #define OPTION_SIZE 512u
 #define INDENT_STEP 2u
+#define COST_LINES_MAX 3u
 #define NO_LINE UINT32_MAX
 
 #define IN_BRACES "these options are in braces, not one per line"
@@ -20,6 +22,8 @@
 struct line {
     const char *start, *end; // without the line end
     bool is_removed;
+    const char *key; // of an option or a map of the block, with the keys above it; or NULL
+    bool is_map;
 };
 
 // Replaces a part of the text.
@@ -66,10 +70,11 @@ static void split_lines(struct editor *e)
     const char *at = e->text;
     for (uint32_t i = 0; i < e->n_lines; i++) {
         const char *feed = at + strcspn(at, "\n");
-        e->lines[i] = (struct line){at, feed > at && feed[-1] == '\r' ? feed - 1 : feed, false};
+        e->lines[i] =
+            (struct line){.start = at, .end = feed > at && feed[-1] == '\r' ? feed - 1 : feed};
         at = feed + 1;
     }
-    e->lines[e->n_lines] = (struct line){at, at, false};
+    e->lines[e->n_lines] = (struct line){.start = at, .end = at};
 }
 
 static const char *skip_blanks(const char *at)
@@ -139,6 +144,67 @@ static bool check_anchors(struct editor *e, uint32_t line)
         }
     }
     return true;
+}
+
+// Inserts one line before another one.
+static void insert_line(struct editor *e, uint32_t before, size_t indent, const char *text)
+{
+    const struct line *near = &e->lines[before < e->n_lines ? before : before - 1];
+    splice(e, e->lines[before].start, e->lines[before].start,
+           scenario_print(&e->memory, "%*s%s%s", (int)indent, "", text,
+                          *near->end == '\r' ? "\r\n" : "\n"));
+}
+
+// --- comments ------------------------------------------------------------------------------------
+
+static void insert_comment(struct editor *e, uint32_t before, size_t indent, const char *comment)
+{
+    for (const char *at = comment; at != NULL && *at != '\0';) {
+        at = skip_blanks(at);
+        size_t size = strcspn(at, "\n");
+        insert_line(e, before, indent, scenario_print(&e->memory, "%.*s", (int)size, at));
+        at += size + (at[size] == '\n' ? 1 : 0);
+    }
+}
+
+static bool is_comment(const struct editor *e, uint32_t line)
+{
+    return line < e->n_lines && *skip_blanks(e->lines[line].start) == '#';
+}
+
+// The first line of an earlier version of `comment` directly above a line; that line without one.
+// Such a comment ends with the same name, and may have a cost that follows its first line.
+static uint32_t find_earlier_comment(const struct editor *e, uint32_t line, const char *comment)
+{
+    const char *name = comment != NULL ? strrchr(comment, '(') : NULL;
+    size_t size = name != NULL ? strcspn(name, "\n") : 0;
+    if (name == NULL || !is_comment(e, line - 1) ||
+        (size_t)(e->lines[line - 1].end - e->lines[line - 1].start) < size ||
+        strncmp(e->lines[line - 1].end - size, name, size) != 0) {
+        return line;
+    }
+    for (uint32_t i = line - 1; line - i <= COST_LINES_MAX && is_comment(e, i); i--) {
+        if (util_starts_with(skip_blanks(e->lines[i].start), "# Cost: ") && is_comment(e, i - 1)) {
+            return i - 1;
+        }
+    }
+    return line - 1;
+}
+
+// Whether an edit continues the lines of a change in its group, and so needs no comment.
+static bool follows_change(const struct editor *e, const struct config_edit *edits, uint32_t n,
+                           const struct config_edit *edit, uint32_t line)
+{
+    while (line > 0 && e->lines[line - 1].is_removed) {
+        line--;
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        if (edits[i].kind == CONFIG_EDIT_CHANGE && edits[i].comment == edit->comment &&
+            edits[i].old->line == line) {
+            return true;
+        }
+    }
+    return false;
 }
 
 // --- existing options ----------------------------------------------------------------------------
@@ -213,7 +279,22 @@ static bool find_place(struct editor *e, const struct config_edit *edit, struct 
     return true;
 }
 
-static bool change(struct editor *e, const struct config_edit *edit)
+static void describe_field(const struct editor *e, const struct place *place, const char *value,
+                           struct config_edit *edit)
+{
+    const struct line *line = &e->lines[place->line];
+    bool is_in_braces = skip_blanks(line->start) < place->key - 1;
+    uint32_t parent = is_in_braces ? place->line : parent_of(e, place->line);
+    const char *outer = parent != NO_LINE ? skip_blanks(e->lines[parent].start) : "";
+    int size = (int)strcspn(outer, ":\n");
+    (void)snprintf(edit->field.name, CONFIG_FIELD_SIZE, "%.*s%s%s", size, outer,
+                   size > 0 ? "." : "", edit->old->field);
+    (void)snprintf(edit->field.before, CONFIG_FIELD_SIZE, "%.*s",
+                   (int)(place->value_end - place->value), place->value);
+    (void)snprintf(edit->field.after, CONFIG_FIELD_SIZE, "%s", value);
+}
+
+static bool change(struct editor *e, struct config_edit *edit)
 {
     const struct config_setting *old = edit->old;
     struct place place;
@@ -234,6 +315,9 @@ static bool change(struct editor *e, const struct config_edit *edit)
         splice(e, place.value_end, place.value_end, value + strlen(old->value));
     } else {
         splice(e, place.value, place.value_end, value);
+    }
+    if (old->field != NULL) {
+        describe_field(e, &place, value, edit);
     }
     return true;
 }
@@ -277,7 +361,7 @@ static void remove_empty_parents(struct editor *e, uint32_t child, size_t outer)
     }
 }
 
-static bool remove_option(struct editor *e, const struct config_edit *edit)
+static bool remove_option(struct editor *e, struct config_edit *edit)
 {
     struct place place;
     if (!find_place(e, edit, &place)) {
@@ -291,6 +375,7 @@ static bool remove_option(struct editor *e, const struct config_edit *edit)
     for (uint32_t i = place.line; e->lines[i].start < end; i++) {
         remove_line(e, i, end < e->lines[i].end ? end : e->lines[i].end);
     }
+    edit->has_user_comment = is_comment(e, place.line - 1);
     remove_empty_parents(e, place.line, edit->old->outer);
     return true;
 }
@@ -299,7 +384,8 @@ static bool remove_option(struct editor *e, const struct config_edit *edit)
 
 // Where a block's new lines go.
 struct tail {
-    uint32_t line; // they follow it
+    uint32_t first; // of the block's lines
+    uint32_t line;  // they follow it
     size_t indent;
     const char *braces; // "{}" of an empty map, or NULL
 };
@@ -403,17 +489,211 @@ static bool find_tail(struct editor *e, const struct config_block *block, struct
               : has_key ? check_anchors(e, tail->line) && start_below_key(e, block, tail)
                         : start_at_first_key(e, block, tail);
     if (ok) {
+        tail->first = tail->line + (has_key ? 1 : 0);
         extend(e, block, tail);
     }
     return ok;
 }
 
-static void append_line(struct editor *e, const struct tail *tail, const char *text)
+// Gives the lines of a block their keys. Returns whether most of its options are nested.
+static bool name_lines(struct editor *e, const struct config_block *block, const struct tail *tail)
 {
-    const struct line *last = &e->lines[tail->line];
-    splice(e, last[1].start, last[1].start,
-           scenario_print(&e->memory, "%*s%s%s", (int)tail->indent, "", text,
-                          *last->end == '\r' ? "\r\n" : "\n"));
+    int nested = 0;
+    for (uint32_t i = 0; i < e->n_lines; i++) {
+        struct line *line = &e->lines[i];
+        const char *key = skip_blanks(line->start);
+        const char *rest = has_content(line) ? after_key(line, key) : NULL;
+        uint32_t parent = indent_of(line) > tail->indent ? parent_of(e, i) : NO_LINE;
+        const struct line *outer = parent != NO_LINE ? &e->lines[parent] : NULL;
+        line->key = NULL;
+        if (i < tail->first || i > tail->line || block->layout == CONFIG_LAYOUT_ABSENT ||
+            rest == NULL || *key == '-' || indent_of(line) < tail->indent ||
+            (outer != NULL && (outer->key == NULL || !outer->is_map))) {
+            continue;
+        }
+        key += strspn(key, "\"'");
+        line->key = scenario_print(&e->memory, "%s%s%.*s", outer != NULL ? outer->key : "",
+                                   outer != NULL ? "." : "", (int)strcspn(key, "\"': "), key);
+        const struct line *next = next_content(e, i + 1);
+        line->is_map = block->style != CONFIG_STYLE_LINES && is_at_end(rest) &&
+                       indent_of(next) > indent_of(line) && *skip_blanks(next->start) != '-' &&
+                       after_key(next, skip_blanks(next->start)) != NULL;
+        nested += line->is_map ? 0 : outer != NULL ? 1 : -1;
+    }
+    return nested > 0;
+}
+
+// The length of the parts of two keys that are the same from their start.
+static size_t shared_size(const char *a, const char *b)
+{
+    size_t size = 0;
+    for (size_t i = 0; i == 0 || (a[i - 1] == b[i - 1] && a[i - 1] != '\0'); i++) {
+        size = (a[i] == '.' || a[i] == '\0') && (b[i] == '.' || b[i] == '\0') ? i : size;
+    }
+    return size;
+}
+
+// The last line of the value or map that begins in a line.
+static uint32_t end_of(const struct editor *e, const struct tail *tail, uint32_t first)
+{
+    size_t indent = indent_of(&e->lines[first]);
+    uint32_t last = first;
+    for (uint32_t i = first + 1; i <= tail->line; i++) {
+        const struct line *line = &e->lines[i];
+        if (has_content(line) && indent_of(line) <= indent &&
+            (indent_of(line) < indent || *skip_blanks(line->start) != '-')) {
+            break;
+        }
+        last = has_content(line) ? i : last;
+    }
+    return last;
+}
+
+// Where a new option goes.
+struct spot {
+    uint32_t before; // line
+    size_t indent, step;
+    size_t outer;   // the bytes of its key that the maps above it give, with their dot
+    bool is_at_end; // it has no relative
+};
+
+// After the last of the options and maps that share most of the key.
+static struct spot find_spot(const struct editor *e, const struct tail *tail, const char *key)
+{
+    struct spot spot = {tail->line + 1, tail->indent, INDENT_STEP, 0, true};
+    uint32_t map = NO_LINE;
+    size_t best = 0;
+    for (uint32_t i = tail->first; i <= tail->line; i++) {
+        const struct line *line = &e->lines[i];
+        size_t size = line->key != NULL && !line->is_removed ? shared_size(line->key, key) : 0;
+        if (size > 0 && line->is_map && line->key[size] == '\0' && key[size] == '.' &&
+            size >= spot.outer) {
+            map = i;
+            spot.outer = size + 1;
+        } else if (size > 0 && size >= best && indent_of(line) == tail->indent) {
+            best = size;
+            spot.before = end_of(e, tail, i) + 1;
+            spot.is_at_end = false;
+        }
+    }
+    if (map != NO_LINE) {
+        size_t indent = indent_of(next_content(e, map + 1));
+        spot = (struct spot){end_of(e, tail, map) + 1, indent, indent - indent_of(&e->lines[map]),
+                             spot.outer, false};
+    }
+    return spot;
+}
+
+struct addition {
+    const struct config_edit *edit;
+    struct spot spot;
+    bool has_comment; // from the changed line above it
+};
+
+// Whether a map for the first `size` bytes of a key would repeat a key of the file or of an earlier
+// addition.
+static bool is_taken(const struct editor *e, const struct addition *additions, uint32_t n,
+                     const char *key, size_t size)
+{
+    for (uint32_t i = 0; i < e->n_lines; i++) {
+        const struct line *line = &e->lines[i];
+        if (line->key != NULL && !line->is_removed && strlen(line->key) == size &&
+            shared_size(line->key, key) == size) {
+            return true;
+        }
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        if (shared_size(additions[i].edit->key, key) >= size) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Writes additions[n] as nested maps, continuing those that the addition before it has opened.
+// `open` is the part of that one's key that is maps. Returns the same for this one.
+static size_t add_option(struct editor *e, const struct addition *additions, uint32_t n,
+                         bool is_nested, size_t open)
+{
+    const struct config_edit *edit = additions[n].edit;
+    const struct addition *previous = n > 0 ? &additions[n - 1] : NULL;
+    struct spot spot = additions[n].spot;
+    bool follows = previous != NULL && previous->spot.before == spot.before &&
+                   previous->spot.outer == spot.outer;
+    size_t shared = follows ? shared_size(previous->edit->key, edit->key) : 0;
+    bool needs_comment =
+        follows ? previous->edit->comment != edit->comment : !additions[n].has_comment;
+    char option[OPTION_SIZE];
+    for (const char *dot; is_nested && (dot = strchr(edit->key + spot.outer, '.')) != NULL;) {
+        size_t size = (size_t)(dot - edit->key);
+        bool is_open = size <= shared && size < open;
+        if (!is_open && is_taken(e, additions, n, edit->key, size)) {
+            break;
+        }
+        if (!is_open) {
+            insert_comment(e, spot.before, spot.indent, needs_comment ? edit->comment : NULL);
+            needs_comment = false;
+            insert_line(e, spot.before, spot.indent,
+                        scenario_print(&e->memory, "%.*s:", (int)(size - spot.outer),
+                                       edit->key + spot.outer));
+        }
+        spot.outer = size + 1;
+        spot.indent += spot.step;
+    }
+    insert_comment(e, spot.before, spot.indent, needs_comment ? edit->comment : NULL);
+    (void)config_line(edit->block, edit->key + spot.outer, edit->value, option, sizeof(option));
+    insert_line(e, spot.before, spot.indent, option);
+    return spot.outer;
+}
+
+// Maps that end in the same line must be extended from the innermost one.
+static void insert_addition(struct addition *additions, uint32_t n, struct addition added)
+{
+    for (; n > 0 && (additions[n - 1].spot.before > added.spot.before ||
+                     (additions[n - 1].spot.before == added.spot.before &&
+                      (additions[n - 1].spot.outer < added.spot.outer ||
+                       (additions[n - 1].spot.outer == added.spot.outer &&
+                        additions[n - 1].spot.is_at_end > added.spot.is_at_end))));
+         n--) {
+        additions[n] = additions[n - 1];
+    }
+    additions[n] = added;
+}
+
+static void add_options(struct editor *e, const struct config_edit *edits, uint32_t n_edits,
+                        const struct config_block *block, const struct tail *tail)
+{
+    struct addition *additions = scenario_allocate_array(&e->memory, n_edits, sizeof(*additions));
+    bool is_nested = name_lines(e, block, tail);
+    bool has_headings = false;
+    struct addition last = {0};
+    uint32_t n = 0;
+    for (uint32_t i = tail->first + 1; i <= tail->line; i++) {
+        has_headings = has_headings || is_comment(e, i);
+    }
+    for (uint32_t i = 0; i < n_edits; i++) {
+        if (edits[i].block != block || edits[i].kind != CONFIG_EDIT_ADD) {
+            continue;
+        }
+        struct addition added = {&edits[i], find_spot(e, tail, edits[i].key), false};
+        // A group stays together, unless maps decide the place of its options.
+        if (last.edit != NULL && last.edit->comment == edits[i].comment && !is_nested &&
+            last.spot.outer == 0 && added.spot.outer == 0) {
+            added.spot = last.spot;
+        }
+        added.has_comment = follows_change(e, edits, n_edits, &edits[i], added.spot.before);
+        insert_addition(additions, n++, added);
+        last = added;
+    }
+    for (size_t i = 0, open = 0; i < n; i++) {
+        // Otherwise the option would seem to belong to the last heading.
+        if (additions[i].spot.is_at_end && has_headings) {
+            insert_line(e, tail->line + 1, 0, "");
+            has_headings = false;
+        }
+        open =
+            add_option(e, additions, (uint32_t)i, is_nested || additions[i].spot.outer > 0, open);
+    }
 }
 
 static bool appends_to(const struct config_edit *edit, const struct config_block *block)
@@ -422,13 +702,12 @@ static bool appends_to(const struct config_edit *edit, const struct config_block
            (edit->kind == CONFIG_EDIT_ADD || edit->kind == CONFIG_EDIT_COMMENT);
 }
 
-// Appends all new lines of the block of edits[first], unless an earlier edit has done so.
+// Adds all new lines of the block of edits[first], unless an earlier edit has done so.
 static bool append(struct editor *e, const struct config_edit *edits, uint32_t n, uint32_t first)
 {
     const struct config_block *block = edits[first].block;
     bool has_options = false;
     struct tail tail;
-    char option[OPTION_SIZE];
     for (uint32_t i = 0; i < n; i++) {
         if (i < first && appends_to(&edits[i], block)) {
             return true;
@@ -442,15 +721,13 @@ static bool append(struct editor *e, const struct config_edit *edits, uint32_t n
         splice(e, tail.braces - 1, tail.braces + 2, "");
     }
     if (has_options && block->layout == CONFIG_LAYOUT_ABSENT) {
-        append_line(e, &tail, "flinkConfiguration:");
+        insert_line(e, tail.line + 1, tail.indent, "flinkConfiguration:");
         tail.indent += INDENT_STEP;
     }
+    add_options(e, edits, n, block, &tail);
     for (uint32_t i = first; i < n; i++) {
-        if (appends_to(&edits[i], block) && edits[i].kind == CONFIG_EDIT_ADD) {
-            (void)config_line(block, edits[i].key, edits[i].value, option, sizeof(option));
-            append_line(e, &tail, option);
-        } else if (appends_to(&edits[i], block)) {
-            append_line(e, &tail, edits[i].value);
+        if (edits[i].block == block && edits[i].kind == CONFIG_EDIT_COMMENT) {
+            insert_line(e, tail.line + 1, tail.indent, edits[i].value);
         }
     }
     return true;
@@ -476,7 +753,33 @@ const char *config_edit_unsupported(const struct config_block *block)
                : "these options are in a script, a command or a list of properties";
 }
 
-static bool apply(struct editor *e, const struct config_edit *edits, uint32_t n)
+// The Kubernetes operator's ingress has these two variables of its own.
+static bool is_template(const struct line *line)
+{
+    struct line rest = *line;
+    while ((rest.start = find(&rest, "{{")) != NULL) {
+        if (!util_starts_with(rest.start, "{{name}}") &&
+            !util_starts_with(rest.start, "{{namespace}}")) {
+            return true;
+        }
+        rest.start += strlen("{{");
+    }
+    return false;
+}
+
+// Puts the comment of a group above a changed line, in the place of an earlier version of it.
+static void comment_change(struct editor *e, struct config_edit *edit, bool is_first)
+{
+    uint32_t line = edit->old->line - 1;
+    uint32_t first = find_earlier_comment(e, line, edit->comment);
+    edit->has_user_comment = is_comment(e, first - 1);
+    if (is_first || first < line) {
+        splice(e, e->lines[first].start, e->lines[line].start, "");
+        insert_comment(e, line, indent_of(&e->lines[line]), edit->comment);
+    }
+}
+
+static bool apply(struct editor *e, struct config_edit *edits, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++) {
         const char *reason = config_edit_unsupported(edits[i].block);
@@ -486,15 +789,25 @@ static bool apply(struct editor *e, const struct config_edit *edits, uint32_t n)
         }
     }
     for (uint32_t i = 0; i < e->n_lines; i++) {
-        if (find(&e->lines[i], "{{") != NULL) {
+        if (is_template(&e->lines[i])) {
             return refuse(e, i, "the file is a template");
         }
     }
+    // New options go beside the lines that remain, and before the comment of the next line.
     bool ok = true;
     for (uint32_t i = 0; ok && i < n; i++) {
         ok = edits[i].kind == CONFIG_EDIT_CHANGE   ? change(e, &edits[i])
              : edits[i].kind == CONFIG_EDIT_REMOVE ? remove_option(e, &edits[i])
-                                                   : append(e, edits, n, i);
+                                                   : true;
+    }
+    for (uint32_t i = 0; ok && i < n; i++) {
+        ok = !appends_to(&edits[i], edits[i].block) || append(e, edits, n, i);
+    }
+    for (uint32_t i = 0; ok && i < n; i++) {
+        if (edits[i].kind == CONFIG_EDIT_CHANGE) {
+            comment_change(e, &edits[i],
+                           !follows_change(e, edits, n, &edits[i], edits[i].old->line - 1));
+        }
     }
     return ok;
 }
@@ -523,8 +836,8 @@ static bool is_same(const struct results_text *a, const struct results_text *b)
     return a->size == b->size && (a->size == 0 || memcmp(a->data, b->data, a->size) == 0);
 }
 
-static int edit_text(struct editor *e, const struct results_text *bytes,
-                     const struct config_edit *edits, uint32_t n, struct results_text *result)
+static int edit_text(struct editor *e, const struct results_text *bytes, struct config_edit *edits,
+                     uint32_t n, struct results_text *result)
 {
     struct util_decoder decoder = {0};
     struct scenario_buffer joined = {0};
@@ -556,7 +869,7 @@ static int edit_text(struct editor *e, const struct results_text *bytes,
     return CONFIG_OK;
 }
 
-int config_edit(const struct results_text *bytes, const struct config_edit *edits, uint32_t n_edits,
+int config_edit(const struct results_text *bytes, struct config_edit *edits, uint32_t n_edits,
                 struct results_text *result, struct config_refusal *refusal)
 {
     struct editor *e = calloc(1, sizeof(*e));

@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`advise --write`, on files as people save them."""
+import functools
 import gzip
 import http.server
 import json
 import os
 import pathlib
+import re
 import resource
 import signal
 import subprocess
@@ -50,7 +52,19 @@ def flatten(node, prefix=''):
             for key, value in flatten(child, f'{prefix}{name}.').items()}
 
 
+def without_purposes(content):
+    """Drops the comments that --write puts above its options, from a text or from bytes."""
+    if isinstance(content, str):
+        return re.sub(r'(?s) *# (Lets|Keeps|Prevents) .*?\([A-Z8-]+\)(\r\n|\r|\n)', '', content)
+    codec = next((each for each in ('utf-16-be', 'utf-16-le') if len(content) % 2 == 0 and
+                  'restart' in content.decode(each, 'replace')), 'latin-1')
+    return without_purposes(content.decode(codec)).encode(codec)
+
+
 class WriteCase(Case):
+    def read(self, name):
+        return without_purposes(self.user.read(name))
+
     def put(self, name, content):
         path = self.user.folder / name
         path.write_bytes(content.encode() if isinstance(content, str) else content)
@@ -67,7 +81,8 @@ class WriteCase(Case):
         """The bytes after one call, and that a second one leaves the folder alone."""
         path = self.put(name.split('#')[0], before)
         screen = self.write(name, *arguments).stdout
-        self.assertEqual(path.read_bytes(), after.encode() if isinstance(after, str) else after)
+        self.assertEqual(without_purposes(path.read_bytes()),
+                         after.encode() if isinstance(after, str) else after)
         files = self.snapshot()
         self.assertEqual([each for each in files if each.endswith('.tmp')], [])
         self.assertIn('Nothing to change in', self.write(name, *arguments).stdout)
@@ -103,14 +118,14 @@ class Forms(WriteCase):
         self.check('config.yaml',
                    'restart-strategy:\n  fixed-delay:\n    attempts: 1  # enough\n'
                    "  type: 'fixed-delay'   # ours\n  failure-rate:\n    delay: 1 s\n" + HEAD,
-                   "restart-strategy:\n    # enough\n  type: 'exponential-delay'   # ours\n" +
-                   HEAD + ADDED)
+                   "restart-strategy:\n    # enough\n  type: 'exponential-delay'   # ours\n"
+                   '  exponential-delay:\n    attempts-before-reset-backoff: 30\n' + HEAD)
         self.check('config.yaml',
                    f'{TYPE}: none\nrestart-strategy:\n  fixed-delay:\n    attempts: 1\n' + HEAD,
-                   f'{TYPE}: exponential-delay\n' + HEAD + ADDED)
+                   f'{TYPE}: exponential-delay\n' + ADDED + HEAD)
 
     def test_deprecated_and_repeated_keys(self):
-        new = f'{TYPE}: exponential-delay\n' + HEAD + ADDED
+        new = f'{TYPE}: exponential-delay\n' + ADDED + HEAD
         self.check('flink-conf.yaml', 'restart-strategy: none\n' + HEAD, new)
         self.check('flink-conf.yaml', f'{TYPE}: off\nrestart-strategy: off\n{TYPE}: none\n' + HEAD,
                    new)
@@ -140,7 +155,7 @@ class Forms(WriteCase):
             with self.subTest(before=before):
                 self.put('prod.yaml', head + before)
                 self.write('base.yaml', '--overlay', 'prod.yaml')
-                self.assertEqual(self.user.read('prod.yaml'), head + after)
+                self.assertEqual(self.read('prod.yaml'), head + after)
 
     def test_the_fields_of_a_manifest(self):
         options = {**GOOD, 'high-availability.storageDir': 's3://b/ha',
@@ -159,7 +174,7 @@ class Forms(WriteCase):
         self.put('flink.yaml', manifest(GOOD, resource % '704m'))
         lines = json.loads(self.write('flink.yaml', *WITH_JOB, '--format', 'json').stdout)['lines']
         size, = (line['value'] for line in lines if line['key'].endswith('process.size'))
-        self.assertTrue(self.user.read('flink.yaml').endswith(resource % (size[:-1] + 'Mi')))
+        self.assertTrue(self.read('flink.yaml').endswith(resource % (size[:-1] + 'Mi')))
 
     def test_a_session_job_gets_its_own_options(self):
         job = ('---\napiVersion: flink.apache.org/v1beta1\nkind: FlinkSessionJob\nspec:\n'
@@ -192,7 +207,7 @@ class Forms(WriteCase):
         self.put('prod.yaml', 'rest.port: 1\n')
         screen = self.check('config.yaml', formats.flat(OLD), HEAD + f'{TYPE}: exponential-delay\n',
                             '--overlay', 'prod.yaml', *WITH_JOB)
-        self.assertEqual(self.user.read('prod.yaml'), 'rest.port: 1\n' + ADDED)
+        self.assertEqual(self.read('prod.yaml'), 'rest.port: 1\n' + ADDED)
         self.assertIn('Wrote config.yaml: 1 option set, 1 removed. Wrote prod.yaml: 1 option set.',
                       screen)
 
@@ -204,7 +219,7 @@ class Forms(WriteCase):
         self.put('config.yaml', formats.flat(OLD))
         for _ in range(2):
             screen = self.user.run('advise', 'jobs/job.yaml', '--write', *WITH_JOB[1:]).stdout
-            self.assertEqual(self.user.read('config.yaml'), formats.flat(GOOD))
+            self.assertEqual(self.read('config.yaml'), formats.flat(GOOD))
             self.assertEqual(self.user.read('jobs/job.yaml'), scenario)
             self.assertIn("Still to set in the scenario's config, which overrides the file: "
                           f'{TYPE}: exponential-delay The advice assumes values from the scenario '
@@ -217,9 +232,10 @@ class Forms(WriteCase):
         self.assertEqual(json.loads(done.stdout)['written'], {
             'ok': True, 'by_hand': [], 'only_simulated': [],
             'files': [{'file': 'config.yaml', 'changed': [TYPE], 'added': [ATTEMPTS],
-                       'removed': ['restart-strategy.fixed-delay.attempts'], 'comments': []}]})
+                       'removed': ['restart-strategy.fixed-delay.attempts'], 'comments': [],
+                       'fields': []}]})
         self.assertNotIn('hunter2', done.stdout + done.stderr)
-        self.assertEqual(self.user.read('config.yaml'),
+        self.assertEqual(self.read('config.yaml'),
                          's3.secret-key: hunter2\n' + formats.flat(GOOD))
 
     @unittest.skipIf(yaml is None, 'python3-yaml is not installed')
@@ -266,7 +282,7 @@ class Saved(WriteCase):
 
     def test_a_byte_order_mark_before_the_option(self):
         self.check('config.yaml', f'\ufeff{TYPE}: none\n{HEAD}',
-                   f'\ufeff{TYPE}: exponential-delay\n{HEAD}{ADDED}', *WITH_JOB)
+                   f'\ufeff{TYPE}: exponential-delay\n{ADDED}{HEAD}', *WITH_JOB)
 
     def test_a_code_page(self):
         self.check('flink-conf.yaml', b'# \xfc\n' + formats.flat(OLD).encode(),
@@ -442,6 +458,69 @@ class Refusals(WriteCase):
         code, _ = self.during_the_simulation(lambda run: run.send_signal(signal.SIGINT))
         self.assertEqual(code, 130)
         self.assertEqual(self.user.read('config.yaml'), formats.flat(OLD))
+
+
+class Diff(WriteCase):
+    PURPOSE = ('# Lets the job continue after it loses a TaskManager.\n'
+               '# Cost: sinks must tolerate retries. (NO-RESTART)\n')
+
+    def test_options_stand_beside_their_relatives_under_their_purpose(self):
+        rest = formats.flat(without(REST, 'taskmanager.registration.timeout', JVM))
+        self.put('config.yaml', f'taskmanager.numberOfTaskSlots: 2\n# Retry once\n{TYPE}: none\n'
+                                f'{rest}# Metrics\nmetrics.reporters: prom\n')
+        screen = self.write('config.yaml').stdout
+        text = self.user.read('config.yaml')
+        self.assertRegex(text, r'^taskmanager.numberOfTaskSlots: 2\n# Keeps .*\n.*WORKER-TIMER.\n'
+                               r'taskmanager.registration.timeout: 1 d\n')
+        self.assertIn(f'# Retry once\n{self.PURPOSE}{TYPE}: exponential-delay\n{ADDED}', text)
+        self.assertRegex(text, r'prom\n\n# Keeps .*\n.*\(STOP\)\nenv.java.opts.jobmanager: -Xrs\n$')
+        for line in re.findall(r'(?m)^# (?!Retry|Metrics).*', text):
+            self.assertIn(line, screen)
+        self.assertIn(f'{TYPE}: exponential-delay (was none)', screen)
+        self.assertIn(f'Check your comments above {TYPE}.', screen)
+
+    @unittest.skipUnless(yaml, 'PyYAML is not installed')
+    def test_a_nested_file_stays_nested(self):
+        tree = {}
+        for key, value in without(OLD, JVM, 'taskmanager.registration.timeout').items():
+            *parents, last = key.split('.')
+            node = functools.reduce(lambda outer, name: outer.setdefault(name, {}), parents, tree)
+            node[last] = value
+        for indent in 2, 4:
+            self.put('config.yaml', yaml.safe_dump(tree, indent=indent))
+            self.assertNotIn('Check your', self.write('config.yaml').stdout)
+            text = self.user.read('config.yaml')
+            self.assertNotRegex(text, r'(?m)^ *[\w-]+\.[\w.-]+:')
+            self.assertEqual(flatten(yaml.safe_load(text))[ATTEMPTS], 30)
+            self.assertIn('Nothing to change', self.write('config.yaml').stdout)
+
+    def test_an_earlier_comment_of_the_same_rule_is_replaced(self):
+        self.put('config.yaml', f'{HEAD}# Ours\n# Old.\n# Cost: old. (NO-RESTART)\n{TYPE}: none\n')
+        self.write('config.yaml')
+        self.assertEqual(self.user.read('config.yaml'),
+                         f'{HEAD}# Ours\n{self.PURPOSE}{TYPE}: exponential-delay\n{ADDED}')
+
+    def test_a_changed_field_is_reported_with_both_values(self):
+        options = {**GOOD, 'high-availability.storageDir': 's3://b/ha',
+                   'execution.batch.adaptive.auto-parallelism.max-parallelism': '4'}
+        self.user.write('job.yaml', JOB.replace('parallelism: 4', 'parallelism: auto'))
+        for job in (APPLICATION + '    parallelism: 1\n',
+                    '  job: {jarURI: "local:///a.jar", parallelism: 1}\n'):
+            self.put('flink.yaml', manifest(options, job))
+            screen = self.write('flink.yaml', *WITH_JOB).stdout
+            self.assertIn('    job.parallelism: 4 (was 1)\n', screen)
+            self.put('flink.yaml', manifest(options, job))
+            written = json.loads(self.write('flink.yaml', *WITH_JOB, '--format', 'json').stdout)
+            self.assertEqual(written['written']['files'][0]['fields'],
+                             [{'field': 'job.parallelism', 'before': '1', 'after': '4'}])
+
+    def test_the_variables_of_an_ingress_are_no_template(self):
+        ingress = APPLICATION + '  ingress:\n    template: "%s.example.org"\n'
+        for host in '{{name}}.{{namespace}}', 'flink/{{name}}':
+            self.check('flink.yaml', manifest(OLD, ingress % host), manifest(GOOD, ingress % host),
+                       *WITH_JOB)
+        self.put('flink.yaml', manifest(OLD, ingress % '{{name}}.{{ .Values.host }}'))
+        self.assertIn('is a template', self.write('flink.yaml', codes=(2,)).stderr)
 
 
 if __name__ == '__main__':

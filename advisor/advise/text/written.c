@@ -10,6 +10,8 @@
 #include "util/shown.h"
 
 // Where the user must set an option.
+#define PLAIN_VALUE_MAX 24u
+
 enum place { CLUSTER, JOBMANAGER, TASKMANAGER, CLIENT, JOB, SCENARIO, PLACE_COUNT };
 
 static const struct {
@@ -92,8 +94,51 @@ static void describe_file(const struct advice_file *file, struct results_text *t
     results_text_char(text, '.');
 }
 
-// The options are in the file now, so only their values and costs are of interest.
-static void print_options(const struct advice *advice, struct results_page *page)
+static const struct config_edit *find_change(const struct advice_write *write,
+                                             const struct config_setting *old)
+{
+    for (uint32_t i = 0; old != NULL && i < write->n_files; i++) {
+        for (uint32_t k = 0; k < write->files[i].n_edits; k++) {
+            const struct config_edit *edit = &write->files[i].edits[k];
+            if (edit->kind == CONFIG_EDIT_CHANGE && edit->old == old) {
+                return edit;
+            }
+        }
+    }
+    return NULL;
+}
+
+// Any other value, such as a path, could hold a secret.
+static bool is_plain_value(const struct config_edit *edit)
+{
+    const char *value = edit->old->value;
+    return strlen(value) <= PLAIN_VALUE_MAX &&
+           value[strspn(value, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+                               "0123456789._- ")] == '\0';
+}
+
+static void print_option(const struct advice_write *write, const struct hazard_option *option,
+                         struct results_text *text)
+{
+    const struct config_edit *edit = find_change(write, option->replaces);
+    if (edit != NULL && edit->old->field != NULL) {
+        results_text_add(text, "    ");
+        results_shown(text, edit->field.name);
+        results_text_format(text, ": %s (was ", edit->field.after);
+        results_shown(text, edit->field.before);
+        results_text_add(text, ")\n");
+        return;
+    }
+    results_text_format(text, "    %s: %s", option->key, option->value);
+    if (edit != NULL && is_plain_value(edit)) {
+        results_text_format(text, " (was %s)", edit->old->value);
+    }
+    results_text_char(text, '\n');
+}
+
+// The options are in the file now, so this reports them and is not for pasting.
+static void print_options(const struct advice *advice, const struct advice_write *write,
+                          struct results_page *page)
 {
     struct advice_cursor at = {0};
     const struct hazard_option *previous = NULL;
@@ -106,8 +151,27 @@ static void print_options(const struct advice *advice, struct results_page *page
         }
         if (advice_is_for_file(option) &&
             (previous == NULL || strcmp(previous->key, option->key) != 0)) {
-            results_text_format(page->text, "    %s: %s\n", option->key, option->value);
+            print_option(write, option, page->text);
         }
+    }
+}
+
+static void print_user_comments(const struct advice_write *write, struct results_page *page)
+{
+    struct results_text text = {0};
+    for (uint32_t i = 0; i < write->n_files; i++) {
+        for (uint32_t k = 0; k < write->files[i].n_edits; k++) {
+            const struct config_edit *edit = &write->files[i].edits[k];
+            if (edit->has_user_comment) {
+                results_text_add(&text, text.size > 0 ? ", " : "Check your comments above ");
+                results_shown(&text, edit->old->field != NULL ? edit->field.name : edit->old->key);
+                results_text_add(&text, edit->kind == CONFIG_EDIT_REMOVE ? " (removed)" : "");
+            }
+        }
+    }
+    if (text.size > 0) {
+        results_text_add(&text, ". They are unchanged, and may no longer be true.");
+        results_page_paragraph(page, "", 0, RESULTS_YELLOW, &text);
     }
 }
 
@@ -173,7 +237,8 @@ void advice_print_written(const struct advice *advice, const struct advice_write
         results_text_char(&text, '.');
         results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
     }
-    print_options(advice, page);
+    print_options(advice, write, page);
+    print_user_comments(write, page);
     for (enum place place = 0; place < PLACE_COUNT; place++) {
         print_by_hand(advice, place, page);
     }
@@ -192,6 +257,22 @@ static void put_keys(struct results_json *json, const char *name, const struct a
             results_json_string(json, kind == CONFIG_EDIT_COMMENT  ? edit->value
                                       : kind == CONFIG_EDIT_REMOVE ? edit->old->key
                                                                    : edit->key);
+        }
+    }
+    results_json_end_array(json);
+}
+
+static void put_fields(struct results_json *json, const struct advice_file *file)
+{
+    results_json_put_array(json, "fields");
+    for (uint32_t i = 0; i < file->n_edits; i++) {
+        const struct config_edit *edit = &file->edits[i];
+        if (edit->field.name[0] != '\0') {
+            results_json_object(json);
+            results_json_put_string(json, "field", edit->field.name);
+            results_json_put_string(json, "before", edit->field.before);
+            results_json_put_string(json, "after", edit->field.after);
+            results_json_end_object(json);
         }
     }
     results_json_end_array(json);
@@ -237,6 +318,7 @@ void advice_written_json(const struct advice *advice, const struct advice_write 
             put_keys(json, "added", file, CONFIG_EDIT_ADD);
             put_keys(json, "removed", file, CONFIG_EDIT_REMOVE);
             put_keys(json, "comments", file, CONFIG_EDIT_COMMENT);
+            put_fields(json, file);
             results_json_end_object(json);
         }
     }
