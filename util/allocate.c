@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "util/replace_file.h"
 #include "util/text.h"
 
 #define DESCRIPTORS_MAX 1024
@@ -17,10 +18,10 @@
 // same output is written again.
 static void delete_temporary_files(void)
 {
-    char suffix[32];
+    char suffix[48];
     char link[32];
     char path[PATH_MAX];
-    int length = snprintf(suffix, sizeof(suffix), ".%ld.tmp", (long)getpid());
+    int length = snprintf(suffix, sizeof(suffix), UTIL_TEMPORARY_MARK "%ld.tmp", (long)getpid());
 
     for (int fd = STDERR_FILENO + 1; fd < DESCRIPTORS_MAX; fd++) {
         (void)snprintf(link, sizeof(link), "/proc/self/fd/%d", fd);

@@ -17,18 +17,24 @@
 #endif
 
 #include "util/allocate.h"
+#include "util/names.h"
 
-// Whether `name` is TARGET.PID.tmp, and that process has ended.
+#define SUFFIX_FORMAT UTIL_TEMPORARY_MARK "%" PRIu64 ".tmp"
+
+// Whether `name` is that of a temporary file for `target`, and its process has ended.
 static bool is_abandoned(const char *name, const char *target)
 {
-    size_t size = strlen(target);
     char *end;
 
-    if (strncmp(name, target, size) != 0 || name[size] != '.' || name[size + 1] < '1' ||
-        name[size + 1] > '9') {
+    if (!util_starts_with(name, target) ||
+        !util_starts_with(name + strlen(target), UTIL_TEMPORARY_MARK)) {
         return false;
     }
-    long long pid = strtoll(name + size + 1, &end, 10);
+    const char *digits = name + strlen(target) + strlen(UTIL_TEMPORARY_MARK);
+    if (digits[0] < '1' || digits[0] > '9') {
+        return false;
+    }
+    long long pid = strtoll(digits, &end, 10);
     return strcmp(end, ".tmp") == 0 && pid <= INT32_MAX && kill((pid_t)pid, 0) != 0 &&
            errno == ESRCH;
 }
@@ -111,7 +117,7 @@ int util_staged_open(struct util_staged_file *staged, const char *path, uint64_t
         return errno;
     }
     remove_abandoned(staged->target);
-    staged->temporary = util_format("%s.%" PRIu64 ".tmp", staged->target, unique);
+    staged->temporary = util_format("%s" SUFFIX_FORMAT, staged->target, unique);
     return create_temporary(staged, exists ? &status : NULL);
 }
 
@@ -154,9 +160,9 @@ void util_staged_release(struct util_staged_file *staged)
 
 int util_temporary_open(const char *folder, const char *stem, uint64_t unique, char **path)
 {
-    int length = snprintf(NULL, 0, ".%" PRIu64 ".tmp", unique);
+    int length = snprintf(NULL, 0, SUFFIX_FORMAT, unique);
 
-    *path = util_format("%s/%s-XXXXXX.%" PRIu64 ".tmp",
+    *path = util_format("%s/%s-XXXXXX" SUFFIX_FORMAT,
                         folder != NULL && folder[0] != '\0' ? folder : "/tmp", stem, unique);
     return mkstemps(*path, length);
 }

@@ -7,6 +7,10 @@
 
 #include "util/text.h"
 
+// A temporary file's name ends with this mark, a process ID and ".tmp". Recoup deletes such files,
+// so the mark must be one that nobody would choose for a copy of their own.
+#define UTIL_TEMPORARY_MARK ".recoup-partial-"
+
 // Returns 0 or an errno value; then what was there before is untouched. `unique` makes the
 // temporary name one's own (a process id). A path that is no regular file (a pipe, a device) is
 // written directly. Temporary files of this path whose process has ended are removed.

@@ -631,7 +631,7 @@ static void signals_before_the_run(void **state)
         content = support_content(path);
         assert_text(content, old);
         free(content);
-        (void)snprintf(temporary, sizeof(temporary), "%s.%d.tmp", path, process);
+        (void)snprintf(temporary, sizeof(temporary), "%s.recoup-partial-%d.tmp", path, process);
         assert_false(support_exists(temporary));
         support_program_release(&p);
     }

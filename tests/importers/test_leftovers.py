@@ -121,11 +121,11 @@ class Leftovers(unittest.TestCase):
                          {"订单", "用户", "x", "x-2"})
 
     def test_only_abandoned_temporary_files_are_removed(self):
-        for name in ("t.yaml.2147483647.tmp", "t.yaml.1.tmp", "t.yaml.old.tmp"):
+        kept = {"t.yaml.2147483647.tmp", "t.yaml.recoup-partial-1.tmp", "t.yaml.old.tmp"}
+        for name in (*kept, "t.yaml.recoup-partial-2147483647.tmp"):
             self.save(name, "")
         self.recoup("import", self.save("t", TABLE))
-        self.assertEqual({path.name for path in self.folder.glob("*.tmp")},
-                         {"t.yaml.1.tmp", "t.yaml.old.tmp"})
+        self.assertEqual({path.name for path in self.folder.glob("*.tmp")}, kept)
 
     def test_damaged_json(self):
         for text, message in (('{"archive":[{"a":' + SECRET, "invalid JSON:"),

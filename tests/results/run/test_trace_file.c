@@ -157,7 +157,7 @@ static void an_existing_file_is_only_replaced_by_a_complete_one(void **state)
     (void)state;
     support_run_init(&s);
     put(support_path(path, "kept.json"), "old");
-    (void)snprintf(temporary, sizeof(temporary), "%s.99.tmp", path);
+    (void)snprintf(temporary, sizeof(temporary), "%s.recoup-partial-99.tmp", path);
     assert_i64(results_trace_file_open(&file, path, &s.scenario.config, 99), 0);
     emit_all(&file.observer, 20000);
     assert_content(path, "old");
