@@ -203,6 +203,27 @@ static void bind_count(const struct fault_binding *b)
     record(b, "count", text, node);
 }
 
+// A fault may refer to every TaskManager of the scenario, even if a slot limit leaves fewer.
+static uint32_t workers_max(const struct fault_binding *b)
+{
+    const struct scenario_draft *draft = &b->loader->draft;
+    uint32_t workers = draft->config.cluster.workers;
+    return draft->workers_before_limit > workers ? draft->workers_before_limit : workers;
+}
+
+static uint32_t remaining_target(const struct fault_binding *b, uint32_t worker)
+{
+    uint32_t workers = b->loader->draft.config.cluster.workers;
+    if (worker < workers || workers == 0) {
+        return worker;
+    }
+    scenario_warning(b->loader, field(b, "target")->place,
+                     "the slot limit leaves no TaskManager %" PRIu32
+                     ", so this fault hits TaskManager %" PRIu32,
+                     worker, worker % workers);
+    return worker % workers;
+}
+
 static void bind_target(const struct fault_binding *b)
 {
     const struct scenario_node *node = field(b, "target");
@@ -219,14 +240,14 @@ static void bind_target(const struct fault_binding *b)
                        "target must be random, each or a TaskManager's index, not '%s'",
                        scenario_quote(b->loader, text));
         return;
-    } else if (number >= (int64_t)b->loader->draft.config.cluster.workers) {
+    } else if (number >= (int64_t)workers_max(b)) {
         scenario_error(b->loader, node->place,
                        "there is no TaskManager %s; indices start at 0, and there are %u", text,
-                       (unsigned)b->loader->draft.config.cluster.workers);
+                       (unsigned)workers_max(b));
         return;
     } else {
         b->fault->target = MODEL_TARGET_NUMBER;
-        b->fault->worker = (uint32_t)number;
+        b->fault->worker = remaining_target(b, (uint32_t)number);
     }
     record(b, "target", text, node);
 }
@@ -296,6 +317,25 @@ static void refuse(const struct fault_binding *b, const char *key, bool allowed,
     }
 }
 
+static void limit_node_workers(const struct fault_binding *b)
+{
+    const struct scenario_node *node = field(b, "workers");
+    uint32_t workers = b->loader->draft.config.cluster.workers;
+    if (node == NULL || b->fault->node_workers <= workers) {
+        return;
+    }
+    if (b->fault->node_workers > workers_max(b)) {
+        scenario_error(b->loader, node->place,
+                       "workers must be at most cluster.workers (%" PRIu32 ")", workers_max(b));
+        return;
+    }
+    scenario_warning(b->loader, node->place,
+                     "the slot limit leaves fewer TaskManagers, so this fault hits %" PRIu32
+                     " instead of %" PRIu32,
+                     workers, b->fault->node_workers);
+    b->fault->node_workers = workers;
+}
+
 static void check_combination(const struct fault_binding *b)
 {
     bool on = field(b, "on") != NULL;
@@ -314,12 +354,7 @@ static void check_combination(const struct fault_binding *b)
            "it requires 'freeze', 'restart', or 'partition' without 'heals-after'");
     refuse(b, "workers", b->fault->loses_node || b->fault->drains_node,
            "it requires 'drain', 'node-loss' or 'power-loss'");
-    if (field(b, "workers") != NULL &&
-        b->fault->node_workers > b->loader->draft.config.cluster.workers) {
-        scenario_error(b->loader, field(b, "workers")->place,
-                       "workers must be at most cluster.workers (%" PRIu32 ")",
-                       b->loader->draft.config.cluster.workers);
-    }
+    limit_node_workers(b);
     if (field(b, "workers") != NULL && worker && b->fault->node_workers == 0) {
         scenario_error(b->loader, field(b, "workers")->place,
                        "workers must be at least 1 for a TaskManager's node");

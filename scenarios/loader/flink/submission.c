@@ -124,6 +124,7 @@ void scenario_limit_slots(struct scenario_loader *loader)
                        slots);
         return;
     }
+    loader->draft.workers_before_limit = cluster->workers;
     // Flink starts only whole TaskManagers, of the size that its own configuration states.
     cluster->slots = is_stated ? (uint32_t)slots : cluster->slots < limit ? cluster->slots : limit;
     cluster->workers = limit / cluster->slots;
