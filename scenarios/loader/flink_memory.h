@@ -9,6 +9,7 @@
 #define SCENARIO_MEMORY_PREFIX "jobmanager.memory."
 #define SCENARIO_OLD_MEMORY_KEY "jobmanager.heap.size"
 #define SCENARIO_FRAME_KEY "pekko.framesize"
+#define SCENARIO_MEMORY_PROBLEM_SIZE 256
 
 // The first three each determine the heap, and Flink prefers them in this order.
 enum scenario_memory_option {
@@ -32,6 +33,11 @@ enum scenario_memory_option scenario_memory_of_old_key(const struct config *conf
 // Derives the heap in bytes from the values of all options. It is 0 if none determines it, and
 // negative if the other parts leave no room for it.
 int64_t scenario_memory_heap(const struct scenario_flink_value values[SCENARIO_MEMORY_OPTIONS]);
+// Whether these values keep the JobManager from starting. If so, `problem` says why and how to fix
+// it, without a full stop. `key` is the name under which the first option that is set was given.
+bool scenario_memory_prevents_start(
+    const struct scenario_flink_value values[SCENARIO_MEMORY_OPTIONS], const char *key,
+    char problem[SCENARIO_MEMORY_PROBLEM_SIZE]);
 // Reads a size as Pekko does: "20971520b", "20m" or "20 MiB", but not "20 mb". False: it is none.
 bool scenario_frame_size_read(const char *text, int64_t *bytes);
 

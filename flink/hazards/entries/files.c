@@ -6,7 +6,10 @@
 #include <string.h>
 
 #include "flink/hazards/check.h"
+#include "scenarios/loader/flink_memory.h"
 #include "scenarios/loader/loader.h"
+
+#define KEY_WORKER_SLOTS "taskmanager.numberOfTaskSlots"
 
 static bool has_problem(struct hazard_check *check, const struct config_setting *setting)
 {
@@ -83,6 +86,62 @@ static bool bad_value_applies_to(struct hazard_check *check, const struct config
     return scenario_flink_keys_find(setting->key) != NULL && has_problem(check, setting);
 }
 
+// The name under which the JobManager reads a memory option.
+static const char *memory_key(const struct hazard_check *check, enum scenario_memory_option option)
+{
+    const struct hazard_context *context = check->context;
+    const char *key = scenario_memory_key(option);
+    const char *preset = context->scenario != NULL ? context->scenario->preset : "";
+    bool has_old_name = hazard_version(check) < 200 &&
+                        option == scenario_memory_of_old_key(hazard_file(context), preset) &&
+                        !hazard_lookup(context, CONFIG_MASTER, key).is_set &&
+                        !scenario_flink_is_later(context->config, key);
+    return has_old_name ? SCENARIO_OLD_MEMORY_KEY : key;
+}
+
+static bool jobmanager_lacks_memory(struct hazard_check *check)
+{
+    struct scenario_flink_value values[SCENARIO_MEMORY_OPTIONS];
+    char problem[SCENARIO_MEMORY_PROBLEM_SIZE];
+    const char *first = NULL;
+    for (enum scenario_memory_option i = 0; i < SCENARIO_MEMORY_OPTIONS; i++) {
+        const char *key = memory_key(check, i);
+        values[i] = hazard_lookup(check->context, CONFIG_MASTER, key);
+        if (values[i].is_wrong || scenario_flink_is_later(check->context->config, key)) {
+            return false;
+        }
+        first = first == NULL && values[i].is_set ? key : first;
+    }
+    if (first == NULL || !scenario_memory_prevents_start(values, first, problem)) {
+        return false;
+    }
+    hazard_describe(check, first, "%s.", problem);
+    hazard_locate(check, CONFIG_MASTER, first);
+    // The rest of an incomplete configuration may shrink the other parts of the memory.
+    if (config_missing(check->context->config) != NULL) {
+        check->finding->severity = HAZARD_WARNING;
+    }
+    return true;
+}
+
+static bool slot_limit_allows_no_worker(struct hazard_check *check)
+{
+    const struct hazard_context *context = check->context;
+    struct scenario_flink_value limit =
+        hazard_lookup(context, CONFIG_MASTER, SCENARIO_SLOT_LIMIT_KEY);
+    struct scenario_flink_value stated = hazard_lookup(context, CONFIG_WORKERS, KEY_WORKER_SLOTS);
+    int64_t slots = 0;
+    if (!limit.is_set || limit.is_wrong ||
+        scenario_units_integer(stated.text, &slots) != SCENARIO_UNITS_OK || slots <= limit.number) {
+        return false;
+    }
+    hazard_describe(check, SCENARIO_SLOT_LIMIT_KEY,
+                    "Flink can start no TaskManager, because " SCENARIO_SLOT_LIMIT_KEY
+                    " (%s) is below " KEY_WORKER_SLOTS " (%s). Raise the limit.",
+                    limit.text, stated.text);
+    return true;
+}
+
 static bool bad_value_applies(struct hazard_check *check)
 {
     const struct config *config = check->context->config;
@@ -91,6 +150,9 @@ static bool bad_value_applies(struct hazard_check *check)
                         "%.100s has no value. Flink rejects a config.yaml with such a key.",
                         config->empty_key);
         check->finding->line = config->empty_line;
+        return true;
+    }
+    if (jobmanager_lacks_memory(check) || slot_limit_allows_no_worker(check)) {
         return true;
     }
     struct scenario_flink_value interval = hazard_value(check, KEY_HEARTBEAT_INTERVAL);
@@ -111,7 +173,8 @@ static const struct hazard bad_value = {
     .description =
         "The process does not start, or the job fails at submission. Examples are a misspelled "
         "choice, the unit MiB (Flink's units are b, kb, mb, gb and tb), a heartbeat.timeout below "
-        "heartbeat.interval, and a key of config.yaml without a value.",
+        "heartbeat.interval, JobManager memory that leaves no heap, a slot limit that allows no "
+        "TaskManager, and a key of config.yaml without a value.",
     .evidence = "Tested with the configuration classes of Flink 1.20.1.",
     .remedy = "Correct the value. `recoup list options` shows the valid ones.",
     .prevents_start = true,

@@ -2,6 +2,7 @@
 #include "scenarios/loader/flink_memory.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "models/wide.h"
@@ -146,6 +147,26 @@ static const char *exceeded_total(const struct scenario_flink_value values[SCENA
                : NULL;
 }
 
+bool scenario_memory_prevents_start(
+    const struct scenario_flink_value values[SCENARIO_MEMORY_OPTIONS], const char *key,
+    char problem[SCENARIO_MEMORY_PROBLEM_SIZE])
+{
+    int64_t heap = scenario_memory_heap(values);
+    const char *total = heap > 0 ? exceeded_total(values, heap) : NULL;
+    if (heap < 0) {
+        (void)snprintf(problem, SCENARIO_MEMORY_PROBLEM_SIZE,
+                       "%s leaves no heap after the off-heap memory, metaspace and JVM overhead, "
+                       "so the JobManager does not start; raise it, for example to 1600m",
+                       key);
+    } else if (total != NULL) {
+        (void)snprintf(problem, SCENARIO_MEMORY_PROBLEM_SIZE,
+                       "%s does not fit into %s, so the JobManager does not start; lower the "
+                       "first or raise the second",
+                       key, total);
+    }
+    return heap < 0 || total != NULL;
+}
+
 void scenario_memory_bind_heap(struct scenario_loader *loader)
 {
     struct scenario_flink_value values[SCENARIO_MEMORY_OPTIONS] = {{0}};
@@ -159,17 +180,9 @@ void scenario_memory_bind_heap(struct scenario_loader *loader)
         total = total == NULL && !values[i].is_wrong ? node : total;
     }
     int64_t heap = scenario_memory_heap(values);
-    if (heap < 0 && total != NULL) {
-        scenario_warning(loader, total->place,
-                         "%s leaves no heap after the off-heap memory, metaspace and JVM overhead, "
-                         "so the JobManager does not start; raise it, for example to 1600m",
-                         total->key);
-    }
-    if (heap > 0 && total != NULL && exceeded_total(values, heap) != NULL) {
-        scenario_warning(loader, total->place,
-                         "%s does not fit into %s, so the JobManager does not start; lower the "
-                         "first or raise the second",
-                         total->key, exceeded_total(values, heap));
+    char problem[SCENARIO_MEMORY_PROBLEM_SIZE];
+    if (total != NULL && scenario_memory_prevents_start(values, total->key, problem)) {
+        scenario_warning(loader, total->place, "%s", problem);
     }
     loader->draft.config.master.heap_bytes = heap > 0 ? (uint64_t)heap : 0;
 }
