@@ -199,12 +199,13 @@ static void tell_what_does_not_count(const struct check_command *c)
     }
 }
 
-// If the search is incomplete, --strict cannot pass.
+// If the search is incomplete, --strict cannot pass. Baselines that may be in use never fail.
 static int find_orphans(struct check_command *c)
 {
-    bool is_strict = c->check.options.strict;
+    bool is_complete = campaign_orphans_find(&c->orphans, &c->check);
+    bool is_strict = c->check.options.strict && !c->orphans.may_be_in_use;
 
-    if (!campaign_orphans_find(&c->orphans, &c->check)) {
+    if (!is_complete) {
         cli_complain("%scannot tell whether every baseline has a scenario: %s",
                      is_strict ? "" : "warning: ", c->orphans.message);
         if (is_strict) {
@@ -234,7 +235,7 @@ static void complain_of_no_scenario(const struct check_command *c)
     cli_complain("found no scenario; a scenario has the key 'version' and either 'job' or "
                  "'base' (other YAML or JSON files: %u)",
                  (unsigned)c->check.files.n_other);
-    for (uint32_t i = 0; i < c->orphans.count; i++) {
+    for (uint32_t i = 0; !c->orphans.may_be_in_use && i < c->orphans.count; i++) {
         cli_complain("the baseline %s has lost its scenario", c->orphans.list[i].path);
     }
 }
@@ -425,7 +426,7 @@ const struct cli_command cli_check = {
         "The exit code is 1 if a scenario fails.\n\n"
         "check also names what it cannot compare: a scenario with no baseline, a changed option "
         "that is not simulated and, for a folder, a baseline that has lost its scenario. These "
-        "fail only with --strict.\n\n",
+        "fail only with --strict, and the last one never with --baselines.\n\n",
     .options = check_options,
     .n_options = sizeof(check_options) / sizeof(check_options[0]),
     .words_min = 1,

@@ -281,6 +281,9 @@ static bool path_before(const void *left, const void *right, const void *context
 // Keeps the baselines that are selected and have no owner, and completes their details.
 static void conclude(struct campaign_orphans *orphans, const char *glob, bool is_complete)
 {
+    const char *advice = orphans->may_be_in_use
+                             ? "keep this baseline if another folder has that scenario"
+                             : "restore the scenario, or delete the baseline";
     uint32_t kept = 0;
 
     for (uint32_t i = 0; i < orphans->count; i++) {
@@ -292,10 +295,11 @@ static void conclude(struct campaign_orphans *orphans, const char *glob, bool is
             release_one(&orphan);
             continue;
         }
-        results_text_add(&details, "this baseline has lost its scenario '");
+        results_text_add(&details, orphans->may_be_in_use
+                                       ? "no checked scenario is named '"
+                                       : "this baseline has lost its scenario '");
         results_shown(&details, orphan.name);
-        results_text_format(&details, "'; restore the scenario, or delete the baseline\n%s",
-                            results_text_string(&orphan.details));
+        results_text_format(&details, "'; %s\n%s", advice, results_text_string(&orphan.details));
         results_text_release(&orphan.details);
         orphan.details = details;
         orphans->list[kept++] = orphan;
@@ -311,7 +315,7 @@ bool campaign_orphans_find(struct campaign_orphans *orphans, const struct campai
     const struct campaign_check_options *options = &check->options;
     bool ok = true;
 
-    *orphans = (struct campaign_orphans){0};
+    *orphans = (struct campaign_orphans){.may_be_in_use = options->baselines != NULL};
     if (options->overrides.text != NULL) { // a recorded job, which can be a folder
         return true;
     }

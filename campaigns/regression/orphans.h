@@ -21,6 +21,8 @@ struct campaign_orphan {
 struct campaign_orphans {
     struct campaign_orphan *list;
     uint32_t count, capacity;
+    // A baseline does not record its scenario's path, and --baselines can serve any folder.
+    bool may_be_in_use;
     char message[512]; // after a failure
 };
 

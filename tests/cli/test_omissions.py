@@ -139,6 +139,18 @@ class NoScenario(Case):
                          ['results/baselines/job.yaml', 'ci/team/baselines/other.yaml'])
         self.assertEqual(self.lost('ci', '--baselines', 'apart'), ['apart/job.yaml'])
 
+    def test_a_folder_of_baselines_can_serve_several_checks(self):
+        (self.folder / 'all').mkdir()
+        self.write('team/job.yaml', JOB % 'theirs')
+        self.bless('ci', 'team', '--baselines', 'all', '--runs', '2')
+        for folder, others in ('ci', ['theirs']), ('team', ['job', 'other']):
+            words = (folder, '--baselines', 'all', '--strict')
+            said = self.recoup('check', *words)
+            self.assertIn(f"no checked scenario is named '{others[0]}'", said)
+            self.assertNotIn('delete', said)
+            self.assertEqual(self.lost(*words), [f'all/{name}.yaml' for name in others])
+            self.assertEqual(self.junit(*words).get('failures'), '0')
+
     def test_no_false_alarm(self):
         self.write('ci/past.csv', 'stage,index,launch_ms,finish_ms\na,0,0,60000\n')
         self.bless('ci')
