@@ -146,6 +146,10 @@ static int answer(struct fleet_command *c)
         cli_complain("%s contains no job that can be simulated", c->answer.folder);
         return cli_worse(code, c->campaign.lacks_memory ? CLI_OUTSIDE : CLI_USAGE);
     }
+    if (c->campaign.lacks_memory) {
+        cli_complain("out of memory; the advice does not cover the skipped jobs");
+        code = cli_worse(code, CLI_OUTSIDE);
+    }
     code = cli_worse(code, c->answer.interrupted ? CLI_INCOMPLETE : CLI_DONE);
     return cli_worse(code, cli_signals_exit(&c->shared->signals));
 }

@@ -132,8 +132,9 @@ static bool end_item(void *context, uint64_t item, const struct campaign_outcome
     }
     if (outcome->end == CAMPAIGN_LIMITED) {
         pass->fleet->lacks_memory = pass->fleet->lacks_memory || outcome->out_of_memory;
-        skip(job, outcome->out_of_memory ? "out of memory; try fewer processes (-j 1)"
-                                         : "the simulation took longer than 15 min");
+        skip(job, !outcome->out_of_memory            ? "the simulation took longer than 15 min"
+                  : pass->fleet->options.workers > 1 ? "out of memory; try fewer processes (-j 1)"
+                                                     : "out of memory; provide more memory");
         return true;
     }
     char reason[FLEET_MESSAGE_SIZE];

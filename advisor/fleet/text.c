@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <inttypes.h>
-#include <stdio.h>
 
 #include "advisor/advise/text/month.h"
 #include "advisor/advise/text/text.h"
@@ -13,10 +12,18 @@
 static void print_headline(const struct fleet_answer *a, struct results_page *page)
 {
     char count[RESULTS_UNITS_SIZE];
-    char subject[RESULTS_UNITS_SIZE + 8];
-    (void)snprintf(subject, sizeof(subject), "%s job%s", results_count(count, a->n_order),
-                   a->n_order == 1 ? "" : "s");
-    advice_print_headline(a->advice, subject, page);
+    struct results_text subject = {0};
+    uint32_t n_skipped = 0;
+    for (uint32_t i = 0; i < a->n_jobs; i++) {
+        n_skipped += a->jobs[i].facts.state == FLEET_OUT;
+    }
+    results_text_format(&subject, "%s job%s", results_count(count, a->n_order),
+                        a->n_order == 1 ? "" : "s");
+    if (n_skipped > 0) {
+        results_text_format(&subject, " (%s more skipped)", results_count(count, n_skipped));
+    }
+    advice_print_headline(a->advice, results_text_string(&subject), page);
+    results_text_release(&subject);
 }
 
 static void add_headings(struct util_table *table, const char *first)
