@@ -220,6 +220,16 @@ static const char *exception_remedy(const struct inquiry *q, bool is_fatal)
     return is_fatal ? "Fix the cause of the exception." : NULL;
 }
 
+static const char *startup_remedy(const struct story_event *fatal)
+{
+    if (strstr(fatal->trace->exception, "UnsupportedFileSystemSchemeException") != NULL) {
+        return "Flink has no file system for a configured path. Check the scheme of "
+               "high-availability.storageDir and of the other paths. If it is right, install the "
+               "file system's plugin, or set HADOOP_CLASSPATH for HDFS.";
+    }
+    return "Fix the cause of the exception.";
+}
+
 // Whether the JobManager notices a failure of this kind only some time after it began.
 static bool is_out_of_contact(enum log_failure kind)
 {
@@ -282,8 +292,7 @@ static void add_failure(struct inquiry *q, uint32_t event, bool is_fatal)
     bool follows_loss =
         kind == LOG_FAILURE_PARTITION_LOST && q->run != NULL && count_worker_losses(q->run) > 0;
     if (kind == LOG_FAILURE_EXCEPTION && shown == kind && !is_imposed) {
-        advise(q->outcome,
-               q->run != NULL ? exception_remedy(q, is_fatal) : "Fix the cause of the exception.");
+        advise(q->outcome, q->run != NULL ? exception_remedy(q, is_fatal) : startup_remedy(e));
     } else if (!follows_loss && (is_fatal || kind != LOG_FAILURE_UNKNOWN)) {
         advise(q->outcome, about.remedy);
     }

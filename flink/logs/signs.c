@@ -46,6 +46,8 @@ static const struct sign_row rows[] = {
     {SIGN_OUT_OF_MEMORY, "java.lang.OutOfMemoryError", NULL, "1.20"},
     {SIGN_FATAL, "Fatal error occurred ", NULL, "1.20"},
     {SIGN_FATAL, "FATAL: Thread '", "Stopping the process", "1.20"},
+    {SIGN_FATAL, "Could not start cluster entrypoint ", NULL, "1.20"},
+    {SIGN_FATAL, "Could not create application program", NULL, "1.20"},
     {SIGN_JOB_ENDS, "Job ", " reached terminal state ", "1.20"},
     {SIGN_GRAPH, "Created execution graph ", " for job ", "1.20"},
     {SIGN_PARALLELISM, "Parallelism of JobVertex: ", " is decided to be ", "1.20"},

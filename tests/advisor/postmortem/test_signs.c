@@ -55,6 +55,8 @@ static const struct example examples[] = {
     {SIGN_OUT_OF_MEMORY, "java.lang.OutOfMemoryError: Java heap space"},
     {SIGN_FATAL, "Fatal error occurred in the cluster entrypoint."},
     {SIGN_FATAL, "FATAL: Thread 'a' produced an uncaught exception. Stopping the process..."},
+    {SIGN_FATAL, "Could not start cluster entrypoint YarnApplicationClusterEntryPoint."},
+    {SIGN_FATAL, "Could not create application program."},
     {SIGN_JOB_CREATED, "Initializing job 'a' (" JOB ")."},
     {SIGN_JOB_ENDS, "Job " JOB " reached terminal state FAILED."},
     {SIGN_GRAPH, "Created execution graph " GRAPH " for job " JOB "."},
