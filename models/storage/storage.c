@@ -414,7 +414,11 @@ static int do_remove(struct model_world *w, const struct model_storage_operation
     }
     if (file != NULL) {
         if (!operation->is_opening) {
-            invariants_file_harmed(w, file, MODEL_FILE_COMPACTED);
+            // The checkpoint of a deposed master lacks the records of its successor.
+            bool is_of_successor = file->incarnation > operation->incarnation;
+
+            invariants_file_harmed(w, file,
+                                   is_of_successor ? MODEL_FILE_REPLACED : MODEL_FILE_COMPACTED);
         }
         storage_name_remove(w, file);
     }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "flink/hazards/keys.h"
 #include "flink/hazards/print.h"
 #include "sim/assert.h"
 #include "util/sort.h"
@@ -120,6 +121,10 @@ const char *results_root_title(enum model_root_cause root)
     const struct hazard *rule = hazard_of_root(root);
 
     SIM_ASSERT(root != MODEL_ROOT_UNKNOWN);
+    // The rule's title is about a failover, but any lost connection starts the timer.
+    if (root == MODEL_ROOT_WORKER_TIMER) {
+        return "a TaskManager released its partitions because " KEY_RETENTION " is too short";
+    }
     return rule != NULL ? rule->title : settings[root].title;
 }
 

@@ -332,6 +332,13 @@ static void describe_violation(const struct model_finding *f, uint32_t count,
     results_text_char(words, '.');
 }
 
+// Flink has no fencing, so only the users of librecoup can turn it on.
+static bool lacks_fencing(const struct results_run *run, const struct model_finding *f)
+{
+    return f->hazard != NULL && strcmp(f->hazard, "H16") == 0 &&
+           run->scenario->config.profile != RECOUP_PROFILE_FLINK_1_20;
+}
+
 // `f` is NULL for a cause that violates no invariant, such as a setting.
 static void print_problem(struct results_page *page, const struct results_run *run,
                           enum model_root_cause root, const struct model_finding *f, uint32_t count,
@@ -353,6 +360,10 @@ static void print_problem(struct results_page *page, const struct results_run *r
     results_report_paragraph(page, is_cause ? "Cause" : "Problem",
                              is_known ? RESULTS_YELLOW : RESULTS_RED, words);
     if (is_known) {
+        if (f != NULL && lacks_fencing(run, f)) {
+            results_text_add(words, "A deposed JobManager still used the log; set "
+                                    "recoup.event-store.fencing to true. ");
+        }
         results_violation_remedy(&context, root, invariant, words);
         results_report_paragraph(page, "", RESULTS_PLAIN, words);
     }
