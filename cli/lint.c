@@ -73,7 +73,7 @@ static void print_hazards(const struct scenario *scenario, uint32_t *n_issues)
     results_text_release(&shown);
 }
 
-static int print_summary(const char *path, uint32_t n_issues)
+static int print_summary(const char *path, uint32_t n_issues, bool is_strict)
 {
     struct results_text text = {0};
 
@@ -81,8 +81,11 @@ static int print_summary(const char *path, uint32_t n_issues)
     if (n_issues == 0) {
         results_text_add(&text, " is valid, and no known issue affects it.\n");
     } else {
-        results_text_format(&text, " is valid, but %u known issue%s it.\n", (unsigned)n_issues,
-                            n_issues == 1 ? " affects" : "s affect");
+        results_text_format(&text, " can be simulated, but %u known issue%s it.\n",
+                            (unsigned)n_issues, n_issues == 1 ? " affects" : "s affect");
+    }
+    if (n_issues > 0 && !is_strict) {
+        results_text_add(&text, "To exit with 1 for a known issue, add --strict.\n");
     }
     results_text_add(&text, "To see every value with its origin, add --verbose.\n");
     int code = cli_output_page(&text);
@@ -96,6 +99,7 @@ static int lint_file(const struct cli_arguments *arguments,
                      const struct scenario_overrides *overrides, const char *path, bool is_alone)
 {
     bool json = cli_arguments_is(arguments, "format", "json");
+    bool is_strict = cli_arguments_value(arguments, "strict") != NULL;
     bool values = is_alone && (json || asks_for_values(arguments));
     struct scenario scenario;
     int error = scenario_load(&scenario, path, overrides);
@@ -109,9 +113,9 @@ static int lint_file(const struct cli_arguments *arguments,
         print_hazards(&scenario, &n_issues);
     }
     if (code == CLI_DONE && is_alone && !values) {
-        code = print_summary(path, n_issues);
+        code = print_summary(path, n_issues, is_strict);
     }
-    if (n_issues > 0 && cli_arguments_value(arguments, "strict") != NULL) {
+    if (n_issues > 0 && is_strict) {
         code = cli_worse(code, CLI_FAILED);
     }
     scenario_release(&scenario);
