@@ -91,7 +91,10 @@ static bool read_rate(struct advise_rates *rates, const char *option,
     }
     if (!advise_rates_read(rates, type, text)) {
         cli_complain("--%s: expected the failures of each %s, as in '0.2 a month', found '%s'",
-                     option, type == SCENARIO_FAILURE_WORKER_LOST ? "TaskManager" : "JobManager",
+                     option,
+                     type == SCENARIO_FAILURE_WORKER_LOST        ? "TaskManager"
+                     : type == SCENARIO_FAILURE_WORKER_NODE_LOST ? "node"
+                                                                 : "JobManager",
                      text);
         return false;
     }

@@ -48,14 +48,25 @@ static void prepare(struct survey *survey, struct results_statement *s)
 
 // --- CSV -----------------------------------------------------------------------------------------
 
+// Whether a spreadsheet would evaluate the cell. A number with a sign is harmless.
+static bool is_formula(const char *value)
+{
+    if (value[0] == '+' || value[0] == '-') {
+        return value[1 + strspn(value + 1, "0123456789.")] != '\0';
+    }
+    return value[0] != '\0' && strchr("=@\t\r", value[0]) != NULL;
+}
+
 static void csv_text(struct results_text *text, const char *value)
 {
     value = value != NULL ? value : "";
+    const char *text_mark = is_formula(value) ? "'" : "";
+
     if (strpbrk(value, ",\"\r\n") == NULL) {
-        results_text_add(text, value);
+        results_text_format(text, "%s%s", text_mark, value);
         return;
     }
-    results_text_char(text, '"');
+    results_text_format(text, "\"%s", text_mark);
     for (; *value != '\0'; value++) {
         results_text_add(text, *value == '"' ? "\"" : "");
         results_text_char(text, *value);

@@ -307,7 +307,7 @@ static void read_metric(struct reader *r, const struct scenario_node *node,
                        "tolerance must be a percentage such as '2.5%%' of the accepted value");
     }
     if (gate != NULL) {
-        int choice = scenario_choice_index("false|true", scalar(r, node, "gate"), false);
+        int choice = scenario_choice_index("false|true", scalar(r, node, "gate"), true);
         if (choice < 0) {
             scenario_error(r->loader, gate->place, "gate must be true or false");
         }

@@ -279,7 +279,7 @@ static enum scenario_units units_read(const struct scenario_option *row, const c
     case SCENARIO_COUNT64:
         return scenario_units_integer(text, value);
     case SCENARIO_BOOLEAN:
-        *value = scenario_choice_index("false|true", text, flink);
+        *value = scenario_choice_index("false|true", text, true);
         return *value < 0 ? SCENARIO_UNITS_NO_NUMBER : SCENARIO_UNITS_OK;
     case SCENARIO_CHOICE:
         *value = scenario_choice_index(row->choices, text, flink);
