@@ -290,7 +290,8 @@ static void note_failures(const struct table_builder *b, uint32_t axis, uint32_t
         }
     }
     // The default sweep tries harmful values on purpose, and its tables mark them.
-    if (all.bad > 0 && fails_more(b->center, &shown) && text->size < WARNINGS_MAX && !survey->is_stepwise) {
+    if (all.bad > 0 && fails_more(b->center, &shown) && text->size < WARNINGS_MAX &&
+        !survey->is_stepwise) {
         table_begin_sentence(text);
         results_text_add(text, "With ");
         results_shown(text, survey_axis_title(&survey->axes[axis]));

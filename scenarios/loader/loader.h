@@ -117,7 +117,7 @@ struct scenario_draft {
     int ha_type;                       // high-availability.type, when given
     const char *storage_dir;
     uint32_t slot_limit; // 0: none
-    uint32_t workers_before_limit;     // 0: the slot limit has not changed the cluster
+    uint32_t workers_before_limit; // 0: the slot limit has not changed the cluster
     int restart_kind;
     uint32_t fixed_attempts, rate_failures, exponential_attempts;
     int64_t fixed_delay_ns, rate_interval_ns, rate_delay_ns;

@@ -246,7 +246,7 @@ static void people_read_where_what_and_the_line(void **state)
     assert_non_null(strstr(screen,
                            "  Fix, for the JobManager:\n"
                            "    high-availability.kubernetes.leader-election.lease-duration: 75 s\n"
-                           "  Adds about 1 min to each failover.\n"));
+                           "  Each failover takes about 1 min longer.\n"));
     assert_non_null(strstr(screen, "s3.yaml: 4 errors, 1 warning, "));
     results_text_release(&text);
     config_release(&file);
