@@ -267,7 +267,8 @@ static bool collect_edits(struct advice_write *write, const struct advice *advic
     }
     results_text_release(&unknown);
     for (uint32_t i = 0; ok && i < advice->changes.n_findings; i++) {
-        ok = add_finding(write, context, &advice->changes.findings[i]);
+        ok = advice_is_held_back(&advice->changes.findings[i].fix) ||
+             add_finding(write, context, &advice->changes.findings[i]);
     }
     return ok;
 }
@@ -329,6 +330,9 @@ static bool check_editable(struct advice_write *write, const struct hazard_conte
     block = block != NULL ? block : config_job_target(config);
     for (uint32_t i = 0; block == NULL && i < config->n_blocks; i++) {
         block = config->blocks[i].is_unprinted ? &config->blocks[i] : NULL; // the editor says why
+    }
+    if (config->unmounted != NULL) {
+        return fail(write, ADVICE_WRITE_REFUSED, context->config_path, 0, "%s", config->unmounted);
     }
     if (block == NULL) {
         return fail(write, ADVICE_WRITE_REFUSED, context->config_path, 0,
@@ -400,12 +404,15 @@ static void commit(struct advice_write *write)
     }
 }
 
-void advice_write_apply(struct advice_write *write, const struct advice *advice,
+void advice_write_apply(struct advice_write *write, struct advice *advice,
                         bool (*is_interrupted)(void *context), void *context)
 {
     if (write->n_files == 0 || hazard_file(&advice->job.context) == NULL) {
         (void)fail_as_changed(write, NULL); // the job differs from the one that was prepared
         return;
+    }
+    if (advice->job.status == ADVISE_OK) {
+        advice_hold_back(advice);
     }
     bool is_ready = advice->job.status == ADVISE_OK && check_unchanged(write) &&
                     collect_edits(write, advice) && edit_files(write) && verify(write, advice) &&

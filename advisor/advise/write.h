@@ -47,7 +47,7 @@ struct advice_write { // starts zeroed
 bool advice_write_prepare(struct advice_write *write, const struct advise_input *input,
                           uint64_t unique);
 // Makes the changes of the advice, which must outlive `write`, and sets the status.
-void advice_write_apply(struct advice_write *write, const struct advice *advice,
+void advice_write_apply(struct advice_write *write, struct advice *advice,
                         bool (*is_interrupted)(void *context), void *context);
 // Frees the files. Accepts a zeroed one.
 void advice_write_release(struct advice_write *write);
@@ -63,6 +63,11 @@ const struct hazard_option *advice_next_option(const struct advice *advice,
                                                struct advice_cursor *cursor);
 // Whether an option belongs in the configuration file or one of its overlays.
 bool advice_is_for_file(const struct hazard_option *option);
+// Marks the changes that are unsafe or pointless until the user has set the options that are not
+// for the file. advice_is_for_file is false for them from then on.
+void advice_hold_back(struct advice *advice);
+// Whether that has marked a fix.
+bool advice_is_held_back(const struct hazard_fix *fix);
 // Whether two texts mean the same value of an option, as "1 min" and "60 s" do.
 bool advice_is_same_value(const char *key, const char *a, const char *b);
 // The number of a file's edits of one kind.

@@ -26,7 +26,7 @@ const struct hazard_option *advice_next_option(const struct advice *advice,
 
 bool advice_is_for_file(const struct hazard_option *option)
 {
-    return option->block != NULL && option->block->writable &&
+    return option->block != NULL && option->block->writable && !option->is_held &&
            option->block->wrapper != CONFIG_WRAPPER_SCENARIO;
 }
 
@@ -142,6 +142,20 @@ static bool has_option(const struct config *config, const struct hazard_option *
     return true;
 }
 
+// Flink's image nests the keys of config.yaml, and a key with a value displaces those below it. A
+// file that had such a pair before cannot be meant for the image.
+static const struct config_setting *displacing(const struct config *before,
+                                               const struct config *after,
+                                               const struct hazard_option *option)
+{
+    const struct config_setting *above = config_find_above(after, option->key);
+    for (uint32_t i = 0; above != NULL && i < before->n_settings; i++) {
+        const struct config_setting *old = config_find_above(before, before->settings[i].key);
+        above = old != NULL && strcmp(old->key, above->key) == 0 ? NULL : above;
+    }
+    return option->block->wrapper == CONFIG_WRAPPER_YAML ? above : NULL;
+}
+
 static bool has_edits(const struct advice_write *write, const struct advice *advice,
                       const struct config *before, const struct config *after,
                       struct results_text *difference)
@@ -152,6 +166,15 @@ static bool has_edits(const struct advice_write *write, const struct advice *adv
          option = advice_next_option(advice, &at)) {
         if (advice_is_for_file(option) && !has_option(after, option)) {
             results_text_format(difference, "%s would not have the recommended value", option->key);
+            return false;
+        }
+        const struct config_setting *above =
+            advice_is_for_file(option) ? displacing(before, after, option) : NULL;
+        if (above != NULL) {
+            results_text_format(difference,
+                                "Flink's Docker image could not nest %s below the option %s, "
+                                "which needs its current name",
+                                option->key, above->key);
             return false;
         }
     }

@@ -94,6 +94,7 @@ struct hazard_option {
     const struct config_block *block;      // NULL: the file has no place for it
     const struct config_setting *replaces; // NULL: it is new
     bool is_for_job; // it would harm other jobs on the cluster, so only the batch job gets it
+    bool is_held;    // --write omits it, because it needs a step that only the user can make
 };
 
 struct hazard_fix {

@@ -82,9 +82,7 @@ bool hazard_suppression_text(const struct hazard_context *context,
                              const struct hazard_finding *finding, char text[HAZARD_TEXT_SIZE])
 {
     const struct config_block *block = main_block(context);
-    const char *reason = finding->exemption != NULL ? finding->exemption
-                         : is_for_job(finding)      ? "each batch job sets the fix itself"
-                                                    : NULL;
+    const char *reason = finding->exemption;
     if (reason == NULL || block == NULL || block->style == CONFIG_STYLE_JSON ||
         context->today == NULL) {
         return false;
@@ -474,10 +472,7 @@ static void print_other_places(const struct printer *p)
     if (print_elsewhere(
             p, HAZARD_CLIENT, true,
             "Set for the batch job alone (flink run -D, SQL SET), not for streaming jobs")) {
-        const struct config_block *block = main_block(p->context);
-        if (block == NULL || block->style == CONFIG_STYLE_JSON) {
-            remark(p, "lint still reports their rules, because this file cannot hold a comment.");
-        }
+        remark(p, "Set these first. lint still reports their rules, as it cannot see the jobs.");
     }
 }
 

@@ -133,6 +133,20 @@ void hazard_print_incomplete(const char *missing, struct results_text *text)
     }
 }
 
+void hazard_print_assumed_version(const struct hazard_context *context,
+                                  const struct hazard_report *plan, struct results_page *page)
+{
+    const struct config *file = hazard_file(context);
+    if (plan->n_findings == 0 || file == NULL || file->version[0] != '\0' ||
+        (context->scenario != NULL && !context->scenario->lacks_profile)) {
+        return;
+    }
+    results_page_line(page);
+    results_page_wrap(page, "", 0, RESULTS_YELLOW,
+                      "The changes need Flink 1.20 or later, and the file shows no version. To "
+                      "state yours, add --overlay FILE with a line such as `flinkVersion: v1_18`.");
+}
+
 void hazard_print_refuted(const struct hazard_finding *finding, struct results_text *text)
 {
     if (finding->refuted != NULL && finding->accepted == NULL) {

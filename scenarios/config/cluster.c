@@ -147,7 +147,8 @@ static void override(struct config_reader *reader, struct config_cluster *cluste
             continue;
         }
         if (block->wrapper == CONFIG_WRAPPER_VALUES && old->block != setting->block &&
-            role == block->role && strcmp(old->value, setting->value) != 0) {
+            role == block->role && setting->field == NULL &&
+            strcmp(old->value, setting->value) != 0) {
             config_complain(reader, true, setting->line, setting->column,
                             "'%s' is set here and at line %u, and the chart decides which applies; "
                             "keep one, or use the output of helm template",
@@ -287,6 +288,17 @@ const struct config_setting *config_find(const struct config *config, enum confi
         const struct config_setting *setting = &config->settings[i - 1];
         if (strcmp(setting->key, key) == 0 &&
             roles_meet(config->blocks[setting->block].role, role)) {
+            return setting;
+        }
+    }
+    return NULL;
+}
+
+const struct config_setting *config_find_above(const struct config *config, const char *key)
+{
+    for (uint32_t i = 0; i < config->n_settings; i++) {
+        const struct config_setting *setting = &config->settings[i];
+        if (util_starts_with(key, setting->key) && key[strlen(setting->key)] == '.') {
             return setting;
         }
     }

@@ -169,6 +169,7 @@ struct config {
     bool streams;        // its job goes on from savepoints, so that it is no batch job
     bool is_fragment;    // other files may set what it lacks
     const char *unread;  // a source of its options that cannot be read, as a phrase; or NULL
+    const char *unmounted; // why its pods do not read its ConfigMap, with the remedy; or NULL
     struct config_restart restart;
     bool is_unnamed;     // `name` is "" or was generated
     bool has_default_masters; // `masters` is the platform's default
@@ -256,6 +257,9 @@ int config_file_join(struct config_file *file, const struct config *session,
 // The setting of `key` that counts for `role`; NULL if there is none. Old names are other keys.
 const struct config_setting *config_find(const struct config *config, enum config_role role,
                                          const char *key);
+
+// A setting whose key is a parent of `key`, as env.java.opts is of env.java.opts.all; or NULL.
+const struct config_setting *config_find_above(const struct config *config, const char *key);
 
 // Whether the file has a place for one role alone, as a compose file has for each service.
 bool config_has_role(const struct config *config, enum config_role role);

@@ -232,6 +232,15 @@ static void emr_read(struct config_reader *reader, uint32_t cluster, uint32_t bl
     }
 }
 
+void config_fields_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                        const struct config_document *document, uint32_t spec)
+{
+    parallelism_read(reader, cluster, block, document, spec);
+    slot_limit_read(reader, cluster, block, document, spec);
+    memory_read(reader, cluster, block, document, spec);
+    emr_read(reader, cluster, block, document, spec);
+}
+
 bool config_deployment_read(struct config_reader *reader, const struct config_document *document,
                             uint32_t map)
 {
@@ -296,10 +305,7 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
     }
     uint32_t block = reader->clusters[cluster].config.n_blocks;
     settings_read(reader, cluster, document, spec, path, session_job);
-    parallelism_read(reader, cluster, block, document, spec);
-    slot_limit_read(reader, cluster, block, document, spec);
-    memory_read(reader, cluster, block, document, spec);
-    emr_read(reader, cluster, block, document, spec);
+    config_fields_read(reader, cluster, block, document, spec);
     return true;
 }
 

@@ -163,9 +163,9 @@ struct config config_merge(struct scenario_memory *memory, const struct config *
         all.jobmanager = over->jobmanager;
         all.taskmanager = over->taskmanager;
     }
-    // Helm values in layers are taken to be all values; patches still lack their manifest.
-    all.is_fragment = under->is_fragment && over->is_fragment && under->n_blocks > 0 &&
-                      under->blocks[0].wrapper != CONFIG_WRAPPER_VALUES;
+    // Helm values still lack their chart's templates, and patches their manifest.
+    all.is_fragment =
+        under->is_fragment && under->n_blocks > 0 && (over->is_fragment || over->n_blocks == 0);
     return all;
 }
 

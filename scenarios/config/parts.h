@@ -222,6 +222,9 @@ void config_objects_read(struct config_reader *reader, struct config_document *f
 // Each looks at one document and returns whether it is of its kind.
 bool config_deployment_read(struct config_reader *reader, const struct config_document *document,
                             uint32_t map); // FlinkDeployment, FlinkSessionJob
+// The fields of an operator's `spec` that override the options in `block`.
+void config_fields_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                        const struct config_document *document, uint32_t spec);
 bool config_config_map_read(struct config_reader *reader, const struct config_document *document,
                             uint32_t map);
 // Pods of Kubernetes and services of a compose file: FLINK_PROPERTIES, -D, and who is the master.

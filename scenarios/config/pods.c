@@ -290,6 +290,53 @@ static void mounts_read(struct config_reader *reader, uint32_t cluster,
     }
 }
 
+// Whether a document refers to a ConfigMap under `key`. A template may stand for any name.
+static bool refers_to(const struct config_document *document, const char *key, const char *name)
+{
+    for (uint32_t i = 0; i < document->n_nodes; i++) {
+        uint32_t reference = config_node_value(document, i, key);
+        const char *own =
+            reference != UINT32_MAX ? config_node_text(document, reference, "name") : NULL;
+        if (own != NULL &&
+            (strcmp(own, name) == 0 || own[0] == '\0' || strpbrk(own, "${") != NULL)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Without a reference to the file's ConfigMap, Flink reads the configuration of the image. Another
+// layer may add that reference.
+static void check_mounted(struct config_reader *reader, uint32_t cluster,
+                          const struct config_document *document, uint32_t container,
+                          const struct process *process)
+{
+    struct config *config = &reader->clusters[cluster].config;
+    const struct config_node *node = &document->nodes[container];
+    bool is_flink = has(config_node_text(document, container, "image"), "flink") ||
+                    config_command_role(&process->command) == process->role;
+    if ((process->role != CONFIG_MASTER && process->role != CONFIG_WORKERS) || !is_flink ||
+        reader->is_layer || !has_config_map(config) || config->name[0] == '\0') {
+        return;
+    }
+    reader->visits += document->n_nodes / 64;
+    if ((config_node_value(document, container, "volumeMounts") != UINT32_MAX &&
+         refers_to(document, "configMap", config->name)) ||
+        refers_to(document, "configMapRef", config->name) ||
+        refers_to(document, "configMapKeyRef", config->name)) {
+        return;
+    }
+    const char *reason = scenario_print(reader->memory,
+                                        "the pods of '%.100s' do not mount the ConfigMap '%.100s', "
+                                        "so Flink does not read it; mount it at /opt/flink/conf",
+                                        process->workload.name, config->name);
+    config_complain(reader, false, node->line, node->column, "%s", reason);
+    config->unmounted = config->unmounted != NULL ? config->unmounted : reason;
+    if (config->unread == NULL) {
+        config->unread = "the configuration of the pods that do not mount the ConfigMap";
+    }
+}
+
 // A process without settings of its own has those of the file that all share, or Flink's defaults.
 // Its place says that it is there.
 static void silent_process(struct config_reader *reader, uint32_t cluster,
@@ -376,6 +423,9 @@ static void process_read(struct config_reader *reader, const struct config_docum
     config_version_from_image(reader, config, image);
     uint32_t blocks = config->n_blocks;
     (process->kubernetes ? mounts_read : volumes_read)(reader, cluster, document, map, process);
+    if (process->kubernetes) {
+        check_mounted(reader, cluster, document, map, process);
+    }
     environment_read(reader, cluster, document, map, process);
     if (config->n_blocks == blocks && process->role != CONFIG_ALL && !process->has_unread_options) {
         silent_process(reader, cluster, process, &document->nodes[map]);

@@ -29,6 +29,8 @@ struct places {
     const char *name;     // of the object; "" where it has none
     uint32_t n_before;    // clusters that were there already
     bool is_object;       // of Kubernetes: what it says of itself is no configuration
+    uint32_t spec, spec_block; // the map that has flinkConfiguration, and the block of that
+    uint32_t job;              // a map `job` with a parallelism; like `spec`, UINT32_MAX if none
 };
 
 static uint32_t the_cluster(const struct places *places, uint32_t line)
@@ -41,10 +43,31 @@ static uint32_t the_cluster(const struct places *places, uint32_t line)
     return cluster;
 }
 
+// Whether a key (in lower case, between dots) names a file that Flink never loads.
+static bool is_other_file(const char *name)
+{
+    bool is_file = util_ends_with(name, ".yaml.") || util_ends_with(name, ".yml.") ||
+                   util_ends_with(name, ".json.") || util_ends_with(name, ".properties.");
+    return is_file && strcmp(name, ".config.yaml.") != 0 && strstr(name, "flink") == NULL;
+}
+
+// Whether a path (in lower case, between dots) leads through the application's own settings.
+static bool is_of_application(const char *path)
+{
+    static const char *const words[] = {".app.", ".application.", ".appconf", ".appprop",
+                                        ".applicationconf", ".jobconf", ".jobprop", ".files."};
+    bool found = false;
+    for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
+        found = found || strstr(path, words[i]) != NULL;
+    }
+    return found;
+}
+
 // Flink is known to read a place that is named as a configuration, if it is named as Flink's or
 // already has options of the cluster. Many tools also have sections for the options of one job,
 // such as `pipeline` or `table`.
-static void judge_place(const struct places *places, uint32_t cluster, uint32_t index)
+static void judge_place(const struct places *places, uint32_t cluster, uint32_t index,
+                        const char *key)
 {
     struct config_reader *reader = places->reader;
     struct config_cluster *to = &reader->clusters[cluster];
@@ -58,11 +81,14 @@ static void judge_place(const struct places *places, uint32_t cluster, uint32_t 
         has_cluster_options = has_cluster_options || (to->settings[i].block == index &&
                                                       config_is_of_processes(to->settings[i].key));
     }
-    bool is_flinks = strstr(path, "flink") != NULL || block->is_prefixed ||
-                     strstr(path, "config.yaml") != NULL || reader->is_classified;
+    const char *name = path + strlen(block->path) - strlen(key);
+    bool is_flinks = strstr(name, "flink") != NULL || block->is_prefixed || reader->is_classified ||
+                     (!is_of_application(path) &&
+                      (strstr(path, "flink") != NULL || strstr(path, "config.yaml") != NULL));
     block->writable = (strstr(path, "conf") != NULL || strstr(path, "propert") != NULL) &&
                       (is_flinks || has_cluster_options) && strstr(path, ".pipeline.") == NULL &&
-                      strstr(path, ".table.") == NULL && strstr(path, ".sql.") == NULL;
+                      strstr(path, ".table.") == NULL && strstr(path, ".sql.") == NULL &&
+                      !is_other_file(name);
     if (!block->writable && has_cluster_options) {
         config_unread(reader, cluster, block->line, 1,
                       "whether the options under '%.100s' reach the cluster", block->path);
@@ -122,11 +148,11 @@ static void text_read(const struct places *places, const struct config_node *nod
     uint32_t cluster = the_cluster(places, node->line);
     uint32_t index = reader->clusters[cluster].config.n_blocks;
     config_embedded_read(reader, cluster, &block, named ? "config.yaml" : "flink-conf.yaml", node);
-    judge_place(places, cluster, index);
+    judge_place(places, cluster, index, name);
 }
 
 static bool map_read(const struct places *places, const struct config_document *document,
-                     uint32_t map, const char *path)
+                     uint32_t map, const char *path, const char *name)
 {
     struct config_reader *reader = places->reader;
     const struct config_node *node = &document->nodes[map];
@@ -143,7 +169,7 @@ static bool map_read(const struct places *places, const struct config_document *
     uint32_t cluster = the_cluster(places, node->line);
     uint32_t index = config_block_add(reader, cluster, &block);
     config_map_read(reader, cluster, index, document, map, false);
-    judge_place(places, cluster, index);
+    judge_place(places, cluster, index, name);
     return true;
 }
 
@@ -191,13 +217,66 @@ static bool is_skipped(const struct places *places, uint32_t depth, const char *
            (strcmp(name, "metadata") == 0 || strcmp(name, "status") == 0);
 }
 
+// Notes where the fields are that override options. Call it before the child is read.
+static void note_fields(struct places *places, const struct config_document *document,
+                        uint32_t parent, uint32_t child, const char *key)
+{
+    const struct config_reader *reader = places->reader;
+    if (strcmp(key, "flinkConfiguration") == 0) {
+        places->spec = parent;
+        places->spec_block = reader->n_clusters > places->n_before
+                                 ? reader->clusters[reader->n_clusters - 1].config.n_blocks
+                                 : 0;
+    } else if (strcmp(key, "job") == 0 &&
+               config_count(config_node_text(document, child, "parallelism"), 0) > 0) {
+        places->job = child;
+    }
+}
+
+// A chart copies the neighbours of flinkConfiguration into the operator's spec. A job's parallelism
+// overrides parallelism.default in any other chart too, wherever the chart has its options.
+static void fields_read(const struct places *places, const struct config_document *document)
+{
+    struct config_reader *reader = places->reader;
+    if (reader->n_clusters == places->n_before &&
+        !(reader->is_layer && places->job != UINT32_MAX)) {
+        return;
+    }
+    uint32_t cluster = the_cluster(places, document->line);
+    bool has_spec = places->spec != UINT32_MAX &&
+                    places->spec_block < reader->clusters[cluster].config.n_blocks;
+    if (has_spec) {
+        config_fields_read(reader, cluster, places->spec_block, document, places->spec);
+    }
+    if (places->job == UINT32_MAX ||
+        (has_spec && config_node_value(document, places->spec, "job") != UINT32_MAX)) {
+        return;
+    }
+    const struct config_node *key = config_node_key(document, places->job, "parallelism");
+    const struct config_block block = {.wrapper = CONFIG_WRAPPER_VALUES,
+                                       .style = config_manifest_style(reader),
+                                       .path = "job",
+                                       .line = key->line,
+                                       .writable = true,
+                                       .is_unprinted = true};
+    config_setting_add(
+        reader, cluster,
+        &(struct config_setting){.key = "parallelism.default",
+                                 .value = config_node_text(document, places->job, "parallelism"),
+                                 .line = key->line,
+                                 .column = key->column,
+                                 .block = config_block_add(reader, cluster, &block),
+                                 .field = "parallelism"});
+}
+
 void config_values_read(struct config_reader *reader, const struct config_document *document,
                         uint32_t root, const char *name)
 {
     struct frame stack[CONFIG_DEPTH_MAX];
     uint32_t depth = 1;
     struct places places = {reader, name, reader->n_clusters,
-                            config_node_text(document, root, "apiVersion")[0] != '\0'};
+                            config_node_text(document, root, "apiVersion")[0] != '\0',
+                            UINT32_MAX, 0, UINT32_MAX};
     const char *version = "";
     bool is_complete = false; // a platform's own description of a cluster
     stack[0] = (struct frame){root, 0, ""};
@@ -216,6 +295,7 @@ void config_values_read(struct config_reader *reader, const struct config_docume
         if (is_skipped(&places, depth, key)) {
             continue;
         }
+        note_fields(&places, document, stack[depth - 1].node, child, key);
         if (node->kind == CONFIG_NODE_SCALAR) {
             version = strcmp(key, "flinkVersion") == 0 ? node->text : version;
             is_complete = is_complete || strcmp(node->text, "flink-conf") == 0 ||
@@ -223,12 +303,13 @@ void config_values_read(struct config_reader *reader, const struct config_docume
                           (places.is_object && version[0] != '\0');
             text_read(&places, node, path, key);
         } else if (node->kind == CONFIG_NODE_MAP && is_place(reader, document, child) &&
-                   map_read(&places, document, child, path)) {
+                   map_read(&places, document, child, path, key)) {
             continue;
         } else if (depth < CONFIG_DEPTH_MAX) {
             stack[depth++] = (struct frame){child, 0, path};
         }
     }
+    fields_read(&places, document);
     if (reader->is_layer && version[0] != '\0') {
         (void)the_cluster(&places, document->line);
     }

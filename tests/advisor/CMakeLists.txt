@@ -4,14 +4,14 @@
 add_test(NAME advice.cases COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_cases.py)
 add_test(NAME advice.tuning COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_tuning.py)
 foreach(name failures monthly resources files recoverable write one_plan tables safety
-        lost_workers luck)
+        lost_workers luck owners)
     add_test(NAME advice.${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
 endforeach()
 add_test(NAME advice.paste_property COMMAND ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/paste_property.py $<IF:$<BOOL:${RECOUP_SANITIZE}>,4,23>)
 set_tests_properties(advice.cases advice.tuning advice.failures advice.monthly
     advice.resources advice.files advice.recoverable advice.write advice.one_plan advice.tables
-    advice.safety advice.lost_workers advice.luck advice.paste_property
+    advice.safety advice.lost_workers advice.luck advice.owners advice.paste_property
     PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FILE:recoup>)
 
 # The screens for a job of 1,600 subtasks, which is too slow under the sanitizers.

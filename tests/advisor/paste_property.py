@@ -126,7 +126,7 @@ def apply(user, form, name, advise, screen):
     original = user.read(name)
     done = user.run(*advise, '--write', '--format', 'json', codes=(0, 2))
     # Only the user knows the value of a placeholder, so these cases are pasted too.
-    has_placeholder = 'YOUR-' in screen
+    has_placeholder = 'Replace each YOUR-' in screen
     if form not in WRITTEN or has_placeholder:
         reason = 'placeholder' if form in WRITTEN else 'not written'
         assert done.returncode == 2 and reason in done.stderr, f'--write: {done.stderr}'
@@ -135,6 +135,9 @@ def apply(user, form, name, advise, screen):
         return user.paste(screen, name) + user.job_options(screen)
     assert done.returncode == 0, f'--write: {done.stderr}'
     left = json.loads(done.stdout)['written']['by_hand']
+    if any(each['where'] == 'held' for each in left):  # the user makes all steps at once
+        user.write(name, original)
+        return user.paste(screen, name) + user.job_options(screen)
     assert {each['where'] for each in left} <= {'job', 'client'}, f'left to do: {left}'
     return [f'--set=config.{each["key"]}={each["value"]}'
             for each in left if each['where'] == 'job']
@@ -182,8 +185,9 @@ def check(seed, user, tunes):
         added = dict(each.removeprefix('--set=config.').split('=', 1) for each in sets)
         layers.insert(0, user.write('config.yaml', formats.flat({'rest.port': 8081, **added})))
     for rule, finding in user.lint(*layers).items():
-        # JSON cannot hold a suppression, and the screen says so.
-        is_named = (rule == 'STORE-HANG' and name.endswith('.json') and
+        # JSON cannot hold a suppression, and a fix for the job gets none. The screen says so.
+        is_named = (rule == 'STORE-HANG' and
+                    (name.endswith('.json') or user.job_options(screen)) and
                     'lint still reports' in ' '.join(screen.split()))
         is_named = is_named or re.search(
             rf'Warning {rule}: (?:(?!Warning).)*Its fix is not among', ' '.join(screen.split()))

@@ -99,7 +99,8 @@ class Cases(unittest.TestCase):
     def test_options_go_into_the_config_file_of_a_scenario(self):
         self.user.write('job.yaml', JOB + f'config-file: {self.config(ON)}\n')
         self.user.paste(self.user.run('advise', 'job.yaml').stdout, 'flink.yaml')
-        self.assertEqual(self.user.json('advise', 'job.yaml')['lines'], [])
+        left = self.user.json('advise', 'job.yaml')['lines']
+        self.assertEqual([line for line in left if not line['for_job']], [])
 
     def test_options_go_into_a_scenario_without_a_config_file(self):
         for own in ('', f'config: {{{RECOVERY}: false}}\n', f'config:\n    {RECOVERY}: false\n',

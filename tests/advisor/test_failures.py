@@ -246,7 +246,7 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
         self.assertEqual(self.text('lint', '--config', name).count('for the batch job alone'), 2)
         self.user.paste(self.user.run('advise', '--config', name).stdout, name)
         self.assertNotRegex(self.user.read(name), 'restart-strategy|parallelism')
-        self.user.run('lint', '--config', name)
+        self.assertEqual(set(self.user.lint(name)), {'STORE-HANG', 'NO-RESTART'})
 
     def test_rare_risks_are_listed(self):
         self.configure(SAFE)

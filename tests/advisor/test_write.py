@@ -187,12 +187,10 @@ class Forms(WriteCase):
         before = manifest(OLD, '')
         self.put('flink.yaml', before)
         screen = self.write('flink.yaml', *WITH_JOB).stdout
-        self.assertRegex(self.user.read('flink.yaml')[len(before):],
-                         r'^    # recoup: allow NO-RESTART until \S+, each batch job .*\n$')
-        self.assertTrue(self.user.read('flink.yaml').startswith(before))
+        self.assertEqual(self.user.read('flink.yaml'), before)
         self.assertIn('Still to set for the batch job alone (flink run -D, or SET in SQL):\n'
                       f'    {TYPE}: exponential-delay\n    {ATTEMPTS}: 30\n', screen)
-        self.assertNotIn('NO-RESTART', self.user.lint('flink.yaml'))
+        self.assertIn('NO-RESTART', self.user.lint('flink.yaml'))
 
     def test_several_documents(self):
         def text(options):

@@ -69,6 +69,9 @@ class Layers(unittest.TestCase):
         self.write('image.yaml', 'image: {tag: x}\n')
         self.assertEqual(self.findings('v.yaml')['NO-HA']['severity'], 'note')
         self.assertEqual(self.findings('v.yaml', '--overlay', 'image.yaml')['NO-HA']['severity'],
+                         'note')
+        self.write('config.yaml', 'rest.port: 8081\n')
+        self.assertEqual(self.findings('config.yaml', '--overlay', 'v.yaml')['NO-HA']['severity'],
                          'error')
 
     def test_session_job_joins_its_cluster(self):

@@ -16,7 +16,8 @@ import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / 'validation' / 'flink'))
 
-import syntax_recoup  # noqa: E402 - found through the line above
+import syntax_image  # noqa: E402 - found through the line above
+import syntax_recoup  # noqa: E402
 from syntax_inputs import FORMS  # noqa: E402
 from syntax_recoup import (STATES, Recoup, check, differences, listed, reported,  # noqa: E402
                            simulated)
@@ -56,6 +57,18 @@ class Syntax(unittest.TestCase):
 
     def test_advice_has_the_syntax_that_flink_accepted(self):
         self.assert_none(check_advice, [case for case in CASES if not case['invalid']][::2 * STEP])
+
+    def test_the_image_keeps_the_written_options(self):
+        cases = json.loads(syntax_image.OBSERVATIONS.read_text(encoding='utf-8'))
+        self.assertEqual(len(cases), 2 * (len(syntax_image.INPUTS) + 1))
+        for case in cases:
+            with self.subTest(case['flink'], input=case['input']):
+                is_control = case['input'] == syntax_image.CONTROL
+                self.assertEqual(bool(syntax_image.lost(case)), is_control)
+                if not is_control:
+                    today = syntax_image.flatten(syntax_image.written(RECOUP, case['input']))
+                    self.assertLessEqual(set(today), set(case['after']))
+                    self.assertIn('-Xrs', today.values())
 
     def test_coverage(self):
         started = collections.Counter(

@@ -14,6 +14,7 @@ from collections.abc import Iterator
 
 import install
 import page
+import syntax_image
 from services import Services
 from syntax_inputs import FORMS, Case, generate
 from syntax_judges import JobManager, Parsers
@@ -120,4 +121,6 @@ def validate(program: pathlib.Path, seed: int, saves: bool, lock: pathlib.Path |
     if saves:
         text = ''.join(json.dumps({'seed': seed, **case}) + '\n' for case in cases)
         OBSERVATIONS.write_bytes(gzip.compress(text.encode(), mtime=0))
-    return report(program, cases)
+    homes = {flink.version: flink.home for flink in releases}
+    keeps_options = syntax_image.validate(program, homes, saves)
+    return report(program, cases) and keeps_options

@@ -123,6 +123,7 @@ static void print_screen(const struct advice *advice, const struct advice_write 
     } else {
         print_without_job(advice, page);
     }
+    hazard_print_assumed_version(&advice->job.context, &advice->plan, page);
     print_preferred_alternatives(advice, page);
     if (write == NULL || write->status != ADVICE_WRITE_OK) {
         hazard_print_changes(&advice->job.context, &advice->changes, page);

@@ -9,10 +9,10 @@
 #include "flink/hazards/print.h"
 #include "util/shown.h"
 
-// Where the user must set an option.
 #define PLAIN_VALUE_MAX 24u
 
-enum place { CLUSTER, JOBMANAGER, TASKMANAGER, CLIENT, JOB, SCENARIO, PLACE_COUNT };
+// Where the user must set an option.
+enum place { CLUSTER, JOBMANAGER, TASKMANAGER, CLIENT, JOB, SCENARIO, HELD, PLACE_COUNT };
 
 static const struct {
     const char *name, *phrase;
@@ -23,12 +23,16 @@ static const struct {
     [CLIENT] = {"client", "in every client with its own configuration (flink run, SQL client)"},
     [JOB] = {"job", "for the batch job alone (flink run -D, or SET in SQL)"},
     [SCENARIO] = {"scenario", "in the scenario's config, which overrides the file"},
+    [HELD] = {"held", "in the file, but only after the steps above, which make it safe"},
 };
 
 static bool is_needed_in(const struct hazard_option *option, enum place place)
 {
     bool is_in_scenario =
         option->block != NULL && option->block->wrapper == CONFIG_WRAPPER_SCENARIO;
+    if (option->is_held) {
+        return place == HELD || (place == CLIENT && (option->elsewhere & HAZARD_CLIENT) != 0);
+    }
     if (option->is_for_job || is_in_scenario) {
         return place == (option->is_for_job ? JOB : SCENARIO);
     }
@@ -145,7 +149,7 @@ static void print_options(const struct advice *advice, const struct advice_write
     uint32_t finding = UINT32_MAX;
     for (const struct hazard_option *option = advice_next_option(advice, &at); option != NULL;
          previous = option, option = advice_next_option(advice, &at)) {
-        if (at.finding != finding) {
+        if (at.finding != finding && !option->is_held) {
             finding = at.finding;
             hazard_print_comment(&advice->changes.findings[finding], 4, page->text);
         }
@@ -185,9 +189,14 @@ static void print_by_hand(const struct advice *advice, enum place place, struct 
     }
     results_text_format(&text, "Still to set %s:", places[place].phrase);
     results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
-    for (; option != NULL; option = next_in(advice, place, &at, option)) {
+    for (uint32_t finding = UINT32_MAX; option != NULL;
+         finding = at.finding, option = next_in(advice, place, &at, option)) {
         char line[HAZARD_TEXT_SIZE];
-        (void)config_line(NULL, option->key, option->value, line, sizeof(line));
+        if (place == HELD && at.finding != finding) {
+            hazard_print_comment(&advice->changes.findings[at.finding], 4, page->text);
+        }
+        (void)config_line(place == HELD ? option->block : NULL, option->key, option->value, line,
+                          sizeof(line));
         results_text_add(page->text, "    ");
         results_page_color(page, RESULTS_GREEN, line);
         results_page_line(page);
@@ -232,7 +241,9 @@ void advice_print_written(const struct advice *advice, const struct advice_write
     if (!has_written) {
         struct results_text text = {0};
         results_page_line(page);
-        results_text_add(&text, "Nothing to change in ");
+        bool holds = next_in(advice, HELD, &(struct advice_cursor){0}, NULL) != NULL;
+        results_text_add(&text,
+                         holds ? "Nothing is safe to change yet in " : "Nothing to change in ");
         results_shown(&text, advice->job.context.config_path);
         results_text_char(&text, '.');
         results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);

@@ -6,6 +6,7 @@
 
 #include "flink/hazards/check.h"
 #include "scenarios/loader/storage_profiles.h"
+#include "util/names.h"
 
 #define KEY_YARN_ATTEMPTS "yarn.application-attempts"
 
@@ -48,6 +49,28 @@ static bool storage_dir_applies(struct hazard_check *check)
     return hazard_ha(check) > MODEL_HA_NONE || hazard_value(check, KEY_RECOVERY).number != 0;
 }
 
+// A placeholder on the kind of storage that the file shows, or else that the platform usually has.
+// The kind decides which other fixes are needed.
+static void storage_placeholder(const struct hazard_context *context, char text[HAZARD_VALUE_SIZE])
+{
+    const char *uri = runs_on_kubernetes(context) ? "s3:" : "hdfs:";
+    for (uint32_t i = 0; i < context->config->n_settings; i++) {
+        const struct config_setting *setting = &context->config->settings[i];
+        const struct scenario_storage_scheme *scheme = scenario_storage_scheme_of(setting->value);
+        if (scheme != NULL && scheme->kind != MODEL_STORAGE_POSIX &&
+            strstr(setting->value, "://") != NULL) {
+            uri = setting->value;
+            break;
+        }
+        if (util_starts_with(setting->key, "s3.") || util_starts_with(setting->key, "fs.s3a.")) {
+            uri = "s3:";
+        }
+    }
+    bool is_hdfs = util_starts_with(uri, "hdfs:") || util_starts_with(uri, "viewfs:");
+    (void)snprintf(text, HAZARD_VALUE_SIZE, "%.*s://YOUR-%s/flink-ha", (int)strcspn(uri, ":"), uri,
+                   is_hdfs ? "NAMENODE" : "BUCKET");
+}
+
 // Prefers the file system that holds the cluster's checkpoints.
 static void storage_dir_fix(struct hazard_check *check)
 {
@@ -58,15 +81,13 @@ static void storage_dir_fix(struct hazard_check *check)
     const struct scenario_storage_scheme *scheme = scenario_storage_scheme_of(checkpoints);
     const char *host = strstr(checkpoints, "://");
     size_t root = host != NULL ? (size_t)(host + 3 - checkpoints) + strcspn(host + 3, "/") : 0;
+    char directory[HAZARD_VALUE_SIZE];
     if (root == 0 || scheme == NULL || scheme->kind == MODEL_STORAGE_POSIX ||
         !is_printable(checkpoints, root)) {
-        share(check, KEY_STORAGE_DIR,
-              runs_on_kubernetes(check->context) ? "s3://YOUR-BUCKET/flink-ha"
-                                                 : "hdfs:///flink-ha");
-        return;
+        storage_placeholder(check->context, directory);
+    } else {
+        (void)snprintf(directory, sizeof(directory), "%.*s/flink-ha", (int)root, checkpoints);
     }
-    char directory[HAZARD_VALUE_SIZE];
-    (void)snprintf(directory, sizeof(directory), "%.*s/flink-ha", (int)root, checkpoints);
     share(check, KEY_STORAGE_DIR, directory);
 }
 

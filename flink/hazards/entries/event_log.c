@@ -3,6 +3,7 @@
 // Hazards by which the event log lacks events or misleads the next JobManager.
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "flink/hazards/check.h"
 
@@ -17,6 +18,35 @@ static const char *fixed_parallelism_exemption(const struct hazard_job *job)
 static const char *store_hang_exemption(const struct hazard_job *job)
 {
     return job->has_fixed_parallelism ? fixed_parallelism_exemption(job) : NULL;
+}
+
+// The slots of one TaskManager if the operator derives their number from this setting; otherwise 0.
+static int64_t operator_slots(struct hazard_check *check, const struct config_setting *setting)
+{
+    const struct config *file = hazard_file(check->context);
+    if (setting != NULL && setting->field_unit > 0) {
+        return (int64_t)setting->field_unit;
+    }
+    int64_t slots = strtoll(hazard_value(check, "taskmanager.numberOfTaskSlots").text, NULL, 10);
+    return file == NULL || !file->is_standalone ? 0 : slots > 0 && slots < INT32_MAX ? slots : 1;
+}
+
+// Screens show only the first sentence, so that must name a larger cluster.
+static void parallelism_cost(struct hazard_check *check, struct scenario_flink_value current,
+                             int64_t subtasks)
+{
+    int64_t slots = operator_slots(check, current.setting);
+    int64_t before = slots > 0 && current.number > 0 ? (current.number + slots - 1) / slots : 1;
+    int64_t after = slots > 0 ? (subtasks + slots - 1) / slots : 1;
+    char growth[96] = "";
+    if (after > before) {
+        (void)snprintf(growth, sizeof(growth), ", on %" PRId64 " TaskManagers instead of %" PRId64,
+                       after, before);
+    }
+    hazard_cost(&check->finding->fix,
+                "Stages without a parallelism always get %" PRId64
+                " subtasks%s. Their input size no longer counts.",
+                subtasks, growth);
 }
 
 static void default_parallelism_fix(struct hazard_check *check)
@@ -42,16 +72,16 @@ static void default_parallelism_fix(struct hazard_check *check)
                     "parallelism, which is 1 unless the client sets it.");
         return;
     }
-    if (current.number > 1 && (!is_too_low || current.number >= subtasks)) {
+    // In standalone mode, taskManager.replicas is the size of the cluster, which its owner chose.
+    bool fills_cluster = current.setting != NULL && current.setting->field_unit > 0 &&
+                         hazard_file(check->context)->is_standalone;
+    if (fills_cluster || (current.number > 1 && (!is_too_low || current.number >= subtasks))) {
         subtasks = current.number;
     } else {
         (void)snprintf(text, sizeof(text), "%" PRId64, subtasks);
         hazard_set(check, HAZARD_CLIENT, KEY_DEFAULT_PARALLELISM, text);
     }
-    hazard_cost(&check->finding->fix,
-                "Stages without a parallelism always get %" PRId64
-                " subtasks. Their input size no longer counts.",
-                subtasks);
+    parallelism_cost(check, current, subtasks);
 }
 
 static bool store_hang_applies(struct hazard_check *check)
@@ -69,7 +99,7 @@ static void store_hang_fix(struct hazard_check *check)
     hazard_set(check, HAZARD_CLIENT, KEY_AUTO_PARALLELISM, "false");
     default_parallelism_fix(check);
     hazard_fix_set(check->context, &check->finding->alternative, HAZARD_CLUSTER, KEY_STORAGE_DIR,
-                   "hdfs:///flink-ha");
+                   "hdfs://YOUR-NAMENODE/flink-ha");
     hazard_cost(&check->finding->alternative, "Needs replicated HDFS, without erasure coding.");
 }
 

@@ -72,11 +72,19 @@ static bool needs_restart_strategy(struct hazard_check *check)
     return is_pid_1(check) && !hazard_has_restart_strategy(check);
 }
 
+// Flink's image nests the keys, so the old key env.java.opts would displace one below it.
+static bool is_displaced(const struct hazard_check *check, const char *key)
+{
+    return config_find_above(check->context->config, key) != NULL;
+}
+
 static bool stop_applies(struct hazard_check *check)
 {
     hazard_describe(check, KEY_JVM_OPTIONS,
                     "A node drain or upgrade discards finished work. To keep it, append -Xrs "
-                    "to " KEY_JVM_OPTIONS "%s.",
+                    "to %s%s.",
+                    is_displaced(check, KEY_JVM_OPTIONS) ? KEY_DEFAULT_JVM_OPTIONS
+                                                         : KEY_JVM_OPTIONS,
                     needs_restart_strategy(check)
                         ? ", together with a restart strategy or shareProcessNamespace: true"
                         : "");
@@ -90,7 +98,7 @@ static bool stop_applies(struct hazard_check *check)
 static bool can_append(struct hazard_check *check, const char *key)
 {
     struct scenario_flink_value current = hazard_value(check, key);
-    return can_repeat(current.text) &&
+    return can_repeat(current.text) && !is_displaced(check, key) &&
            (current.setting == NULL ||
             config_keeps_spaces(&check->context->config->blocks[current.setting->block]));
 }
