@@ -72,4 +72,4 @@ class User:
 def plan_of(screen):
     """The paragraphs of a screen that say what to change, with the rules and their costs."""
     return [paragraph.rstrip('\n') for paragraph in screen.split('\n\n')
-            if re.match(r'(Add|Replace|Change|Create|Set|Also set) .*:\n|Costs  ', paragraph)]
+            if re.match(r'(Add|Replace|Change|Create|Set|Also set) .*:\n|Why  ', paragraph)]

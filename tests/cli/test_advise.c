@@ -151,7 +151,7 @@ static void the_page_fits_a_screen_and_says_where_to_write(void **state)
     support_program_call(
         &p, CALL("advise", "--no-tune", "--config", write_manifest(path, "true"), "--job", JOB));
     assert_code(&p, 0);
-    assert_has(p.out, "With the 8 changes");
+    assert_has(p.out, "the 8 changes below");
     assert_has(p.out, "Add to spec.flinkConfiguration (");
     assert_has(p.out, "\n    " LEASE ": 75 s\n");
     assert_has(p.out, "\n    # STOP: ");
@@ -289,7 +289,7 @@ static void yarn_and_newer_versions_are_simulated_as_such(void **state)
                   "high-availability.storageDir: hdfs:///ha\n" ENABLED ": true\n");
     support_program_call(&p, CALL("advise", "--no-tune", "--config", path, "--job", JOB));
     assert_code(&p, 0);
-    assert_has(p.out, "40 of 40 runs failed");
+    assert_has(p.out, " 40 -> 0 ");
     assert_has(p.out, "flink-conf.yaml:1 with:\n");
     assert_has(p.out, "\nyarn.application-attempts: 10\n");
     support_program_release(&p);
