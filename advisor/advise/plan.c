@@ -148,7 +148,8 @@ static void test_fix(struct chooser *c, enum hazard_harm harm, struct advice_wit
     veto->failure = advice_test(c->advice, &without, &c->choice, test);
 }
 
-static void veto_fixes(struct chooser *c, enum hazard_harm harm)
+// A fix that `is_held` is skipped without a reason of its own, and shown with the held ones.
+static void veto_fixes(struct chooser *c, enum hazard_harm harm, bool is_held)
 {
     const struct hazard *recovery = hazard_find("RECOVERY-OFF");
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
@@ -161,7 +162,9 @@ static void veto_fixes(struct chooser *c, enum hazard_harm harm)
         if (veto.failure == NO_TYPE || c->advice->job.status != ADVISE_OK) {
             continue;
         }
-        advice_withhold(c->advice, &veto);
+        if (!is_held) {
+            advice_withhold(c->advice, &veto);
+        }
         // Job recovery is not enabled without the fix of an error that it brings in.
         const struct advice_choice disabled = advice_choice_without(c->choice, recovery);
         bool needs_recovery =
@@ -208,8 +211,10 @@ static void veto_second_commits(struct chooser *c)
         return;
     }
     advice_build_plan(advice, &c->choice, &advice->with_held);
-    while (hold_more(c) && advice_test(advice, NULL, &c->choice, test) != NO_TYPE) {
-        // Each round skips another fix, so this ends.
+    for (bool is_safe = false; !is_safe && hold_more(c);) {
+        // A fix may have been harmless only together with a restart strategy that is now held.
+        veto_fixes(c, HAZARD_HARM_FAILURES, true);
+        is_safe = advice_test(advice, NULL, &c->choice, test) == NO_TYPE;
     }
     for (uint32_t i = 0; i < advice->with_held.n_findings; i++) {
         struct hazard_finding kept;
@@ -236,7 +241,7 @@ void advice_choose_plan(struct advice *advice)
     job->is_choosing = true;
     propose(&c);
     for (unsigned harm = HAZARD_HARM_SLOWER; harm < HAZARD_HARM_SECOND_COMMIT; harm <<= 1) {
-        veto_fixes(&c, (enum hazard_harm)harm);
+        veto_fixes(&c, (enum hazard_harm)harm, false);
     }
     if (hazard_forbids_duplicates(&job->context)) {
         veto_second_commits(&c);

@@ -54,8 +54,9 @@ static bool is_other_file(const char *name)
 // Whether a path (in lower case, between dots) leads through the application's own settings.
 static bool is_of_application(const char *path)
 {
-    static const char *const words[] = {".app.", ".application.", ".appconf", ".appprop",
-                                        ".applicationconf", ".jobconf", ".jobprop", ".files."};
+    static const char *const words[] = {".app.",    ".application.",    ".appconf",
+                                        ".appprop", ".applicationconf", ".jobconf",
+                                        ".jobprop", ".files."};
     bool found = false;
     for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
         found = found || strstr(path, words[i]) != NULL;
@@ -274,9 +275,13 @@ void config_values_read(struct config_reader *reader, const struct config_docume
 {
     struct frame stack[CONFIG_DEPTH_MAX];
     uint32_t depth = 1;
-    struct places places = {reader, name, reader->n_clusters,
+    struct places places = {reader,
+                            name,
+                            reader->n_clusters,
                             config_node_text(document, root, "apiVersion")[0] != '\0',
-                            UINT32_MAX, 0, UINT32_MAX};
+                            UINT32_MAX,
+                            0,
+                            UINT32_MAX};
     const char *version = "";
     bool is_complete = false; // a platform's own description of a cluster
     stack[0] = (struct frame){root, 0, ""};

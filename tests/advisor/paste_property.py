@@ -5,7 +5,7 @@
     RECOUP=PROGRAM paste_property.py CASES [FIRST_SEED]
 
 --write applies it to the forms that it supports. For the others, the screen is pasted literally.
-Tuning takes most of the time, so only one case in eight is tuned in full.
+Tuning takes most of the time, so only one case in eight applies tuned advice.
 Every case also requires that advise, sweep and recommend print the same plan.
 """
 import difflib
@@ -20,9 +20,7 @@ import tempfile
 import formats
 from user import User, plan_of
 
-TYPES = {'killed': 'a JobManager crash', 'stopped': 'a graceful shutdown',
-         'node-lost': 'a node loss', 'drained': 'a node drain', 'worker-lost': 'a TaskManager loss',
-         'paused': 'a JobManager pause', 'none': 'a failure'}
+TYPES = ('killed', 'stopped', 'node-lost', 'drained', 'worker-lost', 'paused', 'none')
 RUNS = 40
 WRITTEN = {formats.config_yaml, formats.nested_yaml, formats.legacy_yaml, formats.session,
            formats.application, formats.session_with_job, formats.bare_manifest, formats.config_map,
@@ -110,10 +108,11 @@ def is_worse(before, after):
         for key in ('effective_delay_ns', 'job_lost_work_ns')))
 
 
-def check_harm(screen, before, after):
-    costs = ' '.join(screen.split('runs each')[0].split()).partition('The changes have a cost')[2]
-    for failure, phrase in TYPES.items():
-        assert phrase in costs or not is_worse(before[failure], after[failure]), f'harms {failure}'
+def check_harm(advice, before, after):
+    effects = {**{each['death']: each for each in advice['deaths']}, 'none': advice['no_failure']}
+    for failure in TYPES:
+        assert effects[failure]['cost_in_headline'] or not is_worse(
+            before[failure], after[failure]), f'harms {failure}'
     old, new = (statistics.mean(run['metrics']['job_makespan_ns'] for run in runs['none'])
                 for runs in (before, after))
     is_rejected = before['none'][0]['outcome'] == 'failed'
@@ -172,10 +171,9 @@ def check(seed, user, tunes):
     pause = ('--longest-pause', draw.choice(['5s', '45s', '2min'])) if draw.random() < 0.3 else ()
     advise = ('advise', user.write('job.yaml', job), '--config', name, '-j', 1, *pause,
               *(() if tunes else ('--no-tune',)))
-    check_one_plan(user, ('job.yaml', '--config', name, '-j', 1, *pause,
-                          *(() if tunes else ('--runs', 4))), seed % 3 == 0)
+    check_one_plan(user, ('job.yaml', '--config', name, '-j', 1, *pause), seed % 3 == 0)
     before = simulate(user, name, pause)
-    screen = user.run(*advise).stdout
+    screen, advice = user.run(*advise).stdout, user.json(*advise)
     sets = apply(user, form, name, advise, screen)
     if name.endswith('.json'):
         json.loads(user.read(name))
@@ -194,7 +192,7 @@ def check(seed, user, tunes):
         assert finding['severity'] != 'error' or is_named, f'lint reports {rule}'
     again = user.json(*advise, *sets)
     assert again['lines'] + again['suppressions'] == [], f'asks again: {again["lines"]}'
-    check_harm(screen, before, simulate(user, name, pause, sets))
+    check_harm(advice, before, simulate(user, name, pause, sets))
 
 
 def main():

@@ -48,6 +48,14 @@ class Generated(Case):
             self.assertEqual(bench.Case(RECOUP, self.user.folder, number).safety(200),
                              {'worse': [], 'second-advice': []}, number)
 
+    def test_a_fix_that_is_safe_only_with_restarts_is_held_with_them(self):
+        case = bench.Case(RECOUP, self.user.folder, 1029)
+        fixes = str(case.fixes())
+        self.assertIn('job-recovery.enabled', fixes)
+        self.assertNotIn('tolerate-suspended-connections', fixes)
+        self.assertIn('\n- high-availability.zookeeper.client.tolerate-suspended-connections',
+                      case.call('advise', '--no-tune'))
+
 
 class Vetoes(Case):
     def test_no_seed_advises_a_fix_that_rarely_gives_wrong_output(self):

@@ -199,7 +199,8 @@ class Play(unittest.TestCase):
         self.assertCountEqual({line.strip() for line in self.code()
                                if line != 'config:' and '# ' not in line},
                               [x['text'] for x in advice['lines']])
-        self.assertIn('# Cost: each failover takes about 1 min longer. (K8S-RACE)', self.text('lines'))
+        self.assertIn('# Cost: each failover takes about 1 min longer. (K8S-RACE)',
+                      self.text('lines'))
         self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
         runs = native(['scenarios/node-loss.yaml', *sets, '--runs', '40'])['summary']
         self.assertRegex(self.text('verdict'), f'^{runs["outcomes"]["failed"]} of 40 .*, 0 of 40')
