@@ -256,6 +256,12 @@ static bool collect_edits(struct advice_write *write, const struct advice *advic
         if (strstr(option->value, "YOUR-") != NULL) {
             results_text_format(&unknown, "%s%s", unknown.size > 0 ? " and " : "", option->key);
         }
+        if (advice_is_for_file(option) && strstr(option->value, "-Xrs") != NULL &&
+            hazard_file(context)->loses_jvm_options) {
+            (void)fail(write, ADVICE_WRITE_REFUSED, context->config_path, 0,
+                       "Flink would ignore -Xrs; remove the double quotes from the JVM options, "
+                       "then repeat the command");
+        }
         ok = !advice_is_for_file(option) ||
              add_option(write, context, option, purpose_of(write, advice, at, option->block));
     }
@@ -266,6 +272,7 @@ static bool collect_edits(struct advice_write *write, const struct advice *advic
                   results_text_string(&unknown));
     }
     results_text_release(&unknown);
+    ok = ok && write->status == ADVICE_WRITE_OK;
     for (uint32_t i = 0; ok && i < advice->changes.n_findings; i++) {
         ok = advice_is_held_back(&advice->changes.findings[i].fix) ||
              add_finding(write, context, &advice->changes.findings[i]);

@@ -196,6 +196,7 @@ bool hazard_is_streaming(struct hazard_check *check)
     }
     return check->context->config->streams ||
            hazard_value_is(check, "execution.runtime-mode", "streaming") ||
+           hazard_value_is(check, "scheduler-mode", "reactive") ||
            hazard_value(check, "execution.checkpointing.interval").is_set;
 }
 
@@ -205,7 +206,8 @@ bool hazard_is_shared(const struct hazard_context *context)
     if (file == NULL || file->mode != CONFIG_MODE_UNKNOWN) {
         return file != NULL && file->mode == CONFIG_MODE_SESSION;
     }
-    return scenario_flink_value(file, CONFIG_MASTER, "execution.checkpointing.interval").is_set;
+    return scenario_flink_value(file, CONFIG_MASTER, "execution.checkpointing.interval").is_set ||
+           scenario_flink_value(file, CONFIG_MASTER, "scheduler-mode").is_set;
 }
 
 bool hazard_lacks_worker_options(const struct hazard_context *context)

@@ -60,7 +60,7 @@ bool hazard_recovers(struct hazard_check *check);
 bool hazard_is_object_store(struct hazard_check *check);
 // Whether there is no job and the configuration looks like that of a streaming job.
 bool hazard_is_streaming(struct hazard_check *check);
-// Whether other jobs run on the cluster: it is a session cluster, or is set up for checkpoints.
+// Whether other jobs run on the cluster: it is a session cluster, or is set up for streaming.
 bool hazard_is_shared(const struct hazard_context *context);
 // Whether a failed task is restarted.
 bool hazard_has_restart_strategy(struct hazard_check *check);

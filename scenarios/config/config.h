@@ -169,7 +169,8 @@ struct config {
     bool streams;        // its job goes on from savepoints, so that it is no batch job
     bool is_fragment;    // other files may set what it lacks
     const char *unread;  // a source of its options that cannot be read, as a phrase; or NULL
-    const char *unmounted; // why its pods do not read its ConfigMap, with the remedy; or NULL
+    bool loses_jvm_options; // because of a quote that the start scripts remove
+    const char *unmounted;  // why its pods do not read its ConfigMap, with the remedy; or NULL
     struct config_restart restart;
     bool is_unnamed;     // `name` is "" or was generated
     bool has_default_masters; // `masters` is the platform's default

@@ -348,7 +348,7 @@ static void version_from_options(struct config_reader *reader, struct config *co
 
 // config.sh joins the default and the other JVM options, and removes a double quote from either
 // end of the result. The shell then fails on the remaining quote.
-static void check_jvm_quotes(struct config_reader *reader, const struct config *config)
+static void check_jvm_quotes(struct config_reader *reader, struct config *config)
 {
     for (uint32_t i = 0; i < config->n_settings; i++) {
         const struct config_setting *setting = &config->settings[i];
@@ -362,6 +362,7 @@ static void check_jvm_quotes(struct config_reader *reader, const struct config *
         if (loses_quote && !setting->overridden && block->wrapper != CONFIG_WRAPPER_DYNAMIC &&
             block->wrapper != CONFIG_WRAPPER_ANSWER && !block->is_included &&
             !config_is_for_yarn(config)) {
+            config->loses_jvm_options = true;
             config_complain(reader, false, setting->line, setting->column,
                             "the start scripts of Flink 1.20 and later remove one quote of '%s', "
                             "and the JobManager then gets no JVM options, not even -Xrs; remove "

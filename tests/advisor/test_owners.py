@@ -52,6 +52,12 @@ class Invented(WriteCase):
             self.assertIn('The changes need Flink 1.20 or later, and the file shows no version. To '
                           'state yours, add --overlay', unwrapped(self.write(name).stdout))
 
+    def test_kubernetes_ha_has_the_name_that_the_version_knows(self):
+        for version, value in ('v1_13', 'KubernetesHaServicesFactory'), ('v1_16', ' kubernetes'):
+            self.put('flink.yaml', manifest({STORAGE: 's3://b/ha'}).replace('v1_20', version))
+            self.write('flink.yaml')
+            self.assertRegex(self.user.read('flink.yaml'), f'high-availability[.:].*{value}"?\n')
+
 
 class Steps(WriteCase):
     def held(self, name, text, *arguments):
@@ -149,7 +155,8 @@ class Place(WriteCase):
             with self.subTest(head=head):
                 self.put('values.yaml', head + spec)
                 self.write('values.yaml')
-                self.assertIn('  job:\n    parallelism: 12\n', self.user.read('values.yaml'))
+                self.assertRegex(self.user.read('values.yaml'),
+                                 r'  job:\n(    #.*\n)+    parallelism: 12\n')
                 self.assertNotIn('parallelism.default', self.user.read('values.yaml'))
 
     def test_a_parallelism_elsewhere_is_changed(self):
@@ -161,7 +168,7 @@ class Place(WriteCase):
             with self.subTest(name=name):
                 self.put('values.yaml', text)
                 self.write('values.yaml', *arguments)
-                self.assertIn('job:\n  parallelism: 12\n', self.user.read(name))
+                self.assertRegex(self.user.read(name), r'job:\n(  #.*\n)+  parallelism: 12\n')
                 self.assertNotIn('parallelism.default', self.user.read('values.yaml'))
 
     def test_a_config_map_that_no_pod_mounts(self):
@@ -174,11 +181,24 @@ class Place(WriteCase):
         self.put('pods.yaml', pods('conf'))
         self.assertIn('Wrote', self.write('pods.yaml').stdout)
 
+    def test_no_jvm_option_is_added_to_those_that_flink_drops(self):
+        self.refused('flink-conf.yaml', formats.flat(HA) + f'{JVM}: "-Da=1 -Db=2"\n',
+                     'remove the double quotes from the JVM options', is_early=False)
+
+    def test_a_cluster_in_reactive_mode_keeps_its_parallelism(self):
+        self.put('config.yaml', formats.flat({**HA, STORAGE: 's3://b', 'parallelism.default': '4',
+                                              'scheduler-mode': 'reactive'}))
+        screen = self.write('config.yaml', *WITH_JOB).stdout
+        self.assertIn('parallelism.default: 4\n', self.user.read('config.yaml'))
+        self.assertNotIn(RECOVERY, self.user.read('config.yaml'))
+        self.assertNotRegex(screen, r'\([A-Z-]+\)\n(    # |Still)', 'a comment without options')
+
     def test_no_key_goes_below_one_with_a_value(self):
         for old in ('env.java.opts: -Xmn1g\n', 'env:\n  java.opts: -Xmn1g\n'):
             self.put('config.yaml', old + formats.flat(without(GOOD, JVM)))
             self.write('config.yaml')
-            self.assertIn('default-opts.jobmanager: -Xrs', self.user.read('config.yaml'))
+            self.assertRegex(self.user.read('config.yaml'),
+                             r'default-opts(\.|:\s+)jobmanager: -Xrs')
         old = {'high-availability': 'zookeeper', 'recovery.zookeeper.quorum': 'zk:2181',
                'state.checkpoints.dir': 'hdfs://nn/c'}
         self.refused('config.yaml', formats.flat(old), 'below the option high-availability',

@@ -149,7 +149,7 @@ static void print_options(const struct advice *advice, const struct advice_write
     uint32_t finding = UINT32_MAX;
     for (const struct hazard_option *option = advice_next_option(advice, &at); option != NULL;
          previous = option, option = advice_next_option(advice, &at)) {
-        if (at.finding != finding && !option->is_held) {
+        if (at.finding != finding && advice_is_for_file(option)) {
             finding = at.finding;
             hazard_print_comment(&advice->changes.findings[finding], 4, page->text);
         }

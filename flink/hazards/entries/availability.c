@@ -16,6 +16,15 @@ static bool runs_on_kubernetes(const struct hazard_context *context)
                                         : strncmp(context->scenario->preset, "kubernetes", 10) == 0;
 }
 
+// Before 1.16, Flink knows the services for Kubernetes only by the name of their factory.
+static const char *ha_type_name(const struct hazard_check *check, bool kubernetes)
+{
+    if (kubernetes && hazard_version(check) > 0 && hazard_version(check) < 116) {
+        return "org.apache.flink.kubernetes.highavailability.KubernetesHaServicesFactory";
+    }
+    return kubernetes ? "kubernetes" : "zookeeper";
+}
+
 // Whether a value can be repeated in a fix: it holds no credentials and needs no quotes.
 static bool is_printable(const char *value, size_t size)
 {
@@ -207,7 +216,7 @@ static void no_ha_fix(struct hazard_check *check)
 {
     const struct config *file = hazard_file(check->context);
     bool kubernetes = runs_on_kubernetes(check->context);
-    hazard_set(check, HAZARD_CLUSTER, KEY_HA_TYPE, kubernetes ? "kubernetes" : "zookeeper");
+    hazard_set(check, HAZARD_CLUSTER, KEY_HA_TYPE, ha_type_name(check, kubernetes));
     hazard_cost(&check->finding->fix, "Needs shared storage and %s.",
                 kubernetes ? "a service account that may create, edit and delete ConfigMaps"
                            : "a ZooKeeper ensemble");
@@ -254,7 +263,7 @@ static void workers_ha_fix(struct hazard_check *check)
 {
     bool kubernetes = hazard_ha(check) == MODEL_HA_KUBERNETES;
     if (!workers_have_same_type(check)) {
-        hazard_set(check, HAZARD_TASKMANAGER, KEY_HA_TYPE, kubernetes ? "kubernetes" : "zookeeper");
+        hazard_set(check, HAZARD_TASKMANAGER, KEY_HA_TYPE, ha_type_name(check, kubernetes));
     }
     share(check, KEY_STORAGE_DIR, NULL);
     share(check, kubernetes ? KEY_CLUSTER_ID : KEY_QUORUM, NULL);
