@@ -267,7 +267,7 @@ class Advice(Workers):
 
     def test_failed_runs_of_a_remedy_are_shown_beside_missed_deadlines(self):
         words = ('advise', 'chain.yaml', '--no-tune', '--runs', 8, '--deadline', '10min', '--set',
-                 'restart-strategy.type=none', '--rate')
+                 'restart-strategy.type=none', '--verbose', '--rate')
         for rate, headings in (30, 'Missed'), (6000, 'Failed +Missed'):
             self.assertRegex(self.user.run(*words, f'taskmanager-loss={rate}').stdout,
                              f'Remedy, monthly +{headings} +Delay')

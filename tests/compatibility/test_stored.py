@@ -214,7 +214,7 @@ class Stored(unittest.TestCase):
         if not os.path.exists(self.path('tuned-sweep.yaml')):
             self.skipTest('there is no sample of a printed sweep file')
         self.expect(0, 'sweep', 'tuned-sweep.yaml', '--db', 'new.db',
-                    words=['heartbeat.timeout', '# K8S-RACE', 'snapshot.min-pause: '])
+                    words=['heartbeat.timeout', '(K8S-RACE)', 'snapshot.min-pause: '])
         points = 'SELECT DISTINCT sweep, point FROM v_run ORDER BY 1, 2'
         self.assertEqual(self.ask(points, 'new.db'), self.ask(points, 'tuned.db'))
 

@@ -47,7 +47,7 @@ class Scoring(unittest.TestCase):
                                        run(outcomes=risky, outcome='hung')))
         self.assertIn('predicted safe, 1 of 2 failed', text)
         self.assertIn('right in 33% of the runs', text)
-        self.assertIn('held 83% of the real values', text)
+        self.assertIn('held 83% of the real ones', text)
 
     def test_logs_are_compared_for_finished_jobs_if_they_were_predicted_so(self):
         runs = [run(), run(outcome='failed', log_bytes=200)]

@@ -11,7 +11,8 @@ set(release_tests
 # These simulate thousands of runs to check results, which takes minutes under the sanitizers.
 # Shorter tests run the same commands there.
 set(optimized_tests
-    advice.luck advice.cases advice.failures advice.monthly advice.resources advice.tuning agreement.commands
+    advice.luck advice.cases advice.failures advice.monthly advice.resources advice.tuning
+    advice.one_plan advice.tables agreement.commands
     cli.front_door cli.statistical fleet.folders flink.effects flink.rules import.sql_runs
     import.variation report.image)
 # These search thousands of randomly damaged inputs for memory errors.
@@ -21,13 +22,14 @@ set(sanitized_tests advice.files cli.first_scenario cli.fuzz cli.one_screen cli.
     import.archives import.urls inputs.secrets report.command)
 # These start first, roughly longest first, so that no core idles at the end of a run.
 set(slow_tests
+    advice.paste_property advice.resources advice.first_use advice.tables advice.luck flink.syntax
     play.page lint.c "packages\\..*" docs.commands install.release_of_gcc validation.targets
     validation.closed_forms sweep.command format.read_alike campaign.purpose
     "determinism\\..*" models.test_properties compatibility.fuzz_database report.page
     campaign.tpcds flink.observations campaign.upstream report.command fleet.folders
     advice.failures advice.monthly agreement.commands cli.test_signals cli.test_advise
     scenarios.loader.test_mutation inputs.secrets import.urls advice.files cli.fuzz
-    advice.paste_property advice.tuning cli.statistical
+    advice.tuning cli.statistical
     host.test_calls sim.test_queue_oracle recovery.job.test_random_host
     testing.test_two_masters testing.test_power_loss cli.test_check_command)
 
