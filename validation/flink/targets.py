@@ -123,8 +123,8 @@ def headline(scored: Scored) -> str:
     return ('In a blind test on real Flink, the most likely outcome was right in '
             f'{right:.0%} of the runs.\nOf the runs that were predicted safe, '
             f'{sum(run.ended_badly for run in safe)} of {len(safe)} failed, hung or wrote wrong '
-            f'output.\nThe predicted ranges held {held:.0%} of the real values of delay and '
-            'lost work.')
+            'output.\nThe ranges that held 90% of the simulated delays and lost work held '
+            f'{held:.0%} of the real ones.')
 
 
 def target_table(scored: Scored) -> str:
