@@ -95,7 +95,7 @@ def cost(given: argparse.Namespace, root: pathlib.Path) -> dict[str, Any]:
                                                'workers': 1 + size // 2})
     programs = [given.recoup, given.beside or given.recoup]
     results = {}
-    for name, more in ('with-rates', RATES), ('without-rates', []):
+    for name, more in ('with-rates', RATES), ('without-rates', list[str]()):
         rounds = [{k: time_command([programs[k], 'advise', *job, '-j', '2', *more], 2)['cpu_s']
                    for k in ((0, 1) if i % 2 == 0 else (1, 0))}
                   for i in range(1 if given.quick else 3)]
