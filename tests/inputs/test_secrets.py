@@ -4,6 +4,7 @@
 import json
 import pathlib
 import re
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -69,9 +70,16 @@ class Secrets(unittest.TestCase):
         self.search(' '.join(map(str, arguments))[:60], done.stdout + done.stderr)
 
     def play(self, *arguments):
-        done = subprocess.run([RECOUP, 'play', *arguments, '--no-tune', '-o', 'page.html'],
-                              cwd=self.user.folder, text=True, capture_output=True, check=False)
-        self.assertTrue(done.returncode == 0 or 'no browser simulator' in done.stderr, done.stderr)
+        """Uses a stand-in for the browser simulator, which few builds have. It holds no input."""
+        with tempfile.TemporaryDirectory() as folder:
+            module = pathlib.Path(folder, 'share', 'recoup', 'play', 'recoup-play.js')
+            module.parent.mkdir(parents=True)
+            module.write_text('// stand-in\n')
+            done = subprocess.run([shutil.copy(RECOUP, folder), 'play', *arguments, '--no-tune',
+                                   '-o', 'page.html'],
+                                  cwd=self.user.folder, text=True, capture_output=True, check=False)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn('// stand-in', self.user.read('page.html'))
         self.search('play', done.stdout + done.stderr)
 
     def simulate(self, *job):

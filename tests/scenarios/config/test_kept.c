@@ -195,7 +195,9 @@ static void aliases_do_not_multiply(void **state)
         (void)snprintf(line, sizeof(line), "a%d: &a%d {x: *a%d, y: *a%d}\n", i, i, i - 1, i - 1);
         strcat(text, line);
     }
-    (void)config_parse(&file, "values.yaml", text, strlen(text));
+    assert_int_equal(config_parse(&file, "values.yaml", text, strlen(text)), CONFIG_INVALID);
+    assert_int_equal(file.n_problems, 1);
+    assert_non_null(strstr(file.problems[0].text, "expand to too many values"));
     config_release(&file);
 }
 
