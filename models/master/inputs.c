@@ -205,8 +205,10 @@ static void fail_at(struct model_world *w, uint32_t index, int64_t at_ns)
 static int64_t reading_end_ns(const struct model_world *w, const struct model_attempt *attempt)
 {
     const struct model_stage *stage = &w->config->stages[attempt->stage];
-    int64_t share_ns = (int64_t)wide_muldiv((uint64_t)(attempt->end_ns - attempt->start_ns),
-                                            (uint64_t)stage->reading_share_nano, SIM_LAW_NANO);
+    // An attempt that fails during its deployment ends before its start.
+    int64_t runs_ns = attempt->end_ns > attempt->start_ns ? attempt->end_ns - attempt->start_ns : 0;
+    int64_t share_ns =
+        (int64_t)wide_muldiv((uint64_t)runs_ns, (uint64_t)stage->reading_share_nano, SIM_LAW_NANO);
 
     return attempt->start_ns + (share_ns > stage->reading_ns ? share_ns : stage->reading_ns);
 }
