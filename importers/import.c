@@ -246,7 +246,8 @@ static void write_record(struct importing *m, struct record *record)
 // Writes and releases the records.
 static void write_records(struct importing *m)
 {
-    const struct import_job **jobs = util_calloc((size_t)m->n_records + 1, sizeof *jobs);
+    const struct import_job **jobs =
+        util_calloc((size_t)m->n_records + 1, sizeof(const struct import_job *));
     bool fits = m->request->output == NULL || m->n_records <= 1;
 
     if (!fits) {

@@ -27,7 +27,7 @@
 // A second commit differs from the other harms in two ways. Almost any fix can cause it, by letting
 // a run continue that would have failed. So the entries that name it go first, and all others if
 // that is not enough. And it is a trade and not a defect, so these fixes are "held", and the user
-// sees both sides (duplicates.c).
+// sees both sides (duplicates.c). A fix that causes failures without the held ones is held too.
 //
 // TUNE. The default sweep then chooses the snapshot pause, the flush interval and the buffer size
 // for the remaining fixes (tuning.c, results/recommend/tradeoff.h).
