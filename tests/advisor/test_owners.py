@@ -78,6 +78,13 @@ class Steps(WriteCase):
                     self.assertRegex(unwrapped(self.write(name, *job).stdout),
                                      f'{AUTO}: false .* only after the steps above.* {RECOVERY}')
 
+    def test_the_headline_says_that_its_figures_include_held_changes(self):
+        for storage, is_held in ('s3://b', True), ('hdfs://nn/ha', False):
+            self.put('config.yaml', formats.flat({**HA, **(CHECKPOINTS if is_held else {}),
+                                                  STORAGE: storage}))
+            screen = unwrapped(self.write('config.yaml', *WITH_JOB).stdout)
+            self.assertEqual('include changes that were not written' in screen, is_held)
+
     def test_the_owner_can_vouch_for_the_jobs(self):
         self.put('config.yaml', formats.flat({**HA, **CHECKPOINTS, STORAGE: 's3://b'}) +
                  '# recoup: allow STORE-HANG until 2999-01-01, our jobs set it\n')

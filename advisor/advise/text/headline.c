@@ -5,6 +5,7 @@
 
 #include "advisor/advise/text/month.h"
 #include "advisor/advise/text/text.h"
+#include "advisor/advise/write.h"
 #include "flink/hazards/print.h"
 
 #define NONE SCENARIO_FAILURE_NONE
@@ -250,6 +251,18 @@ void advice_describe_remaining(const struct advice *advice, struct results_text 
     }
 }
 
+// The figures are those of all changes, of which --write may have made only some.
+static void describe_held_back(struct headline *h)
+{
+    const struct hazard_report *changes = &h->advice->changes;
+    for (uint32_t i = 0; i < changes->n_findings; i++) {
+        if (advice_is_held_back(&changes->findings[i].fix)) {
+            results_text_add(&h->text, " These figures include changes that were not written.");
+            return;
+        }
+    }
+}
+
 void advice_print_headline(const struct advice *advice, const char *subject,
                            struct results_page *page)
 {
@@ -269,6 +282,7 @@ void advice_print_headline(const struct advice *advice, const char *subject,
     } else if (n > 0) {
         describe_gain(&h, n);
         describe_costs(&h);
+        describe_held_back(&h);
         h.text.data[start] = h.text.data[start - 2] == '.' ? 'T' : 't';
     } else if (advice->with_held.n_findings > 0) {
         results_text_add(&h.text, "The fixes can duplicate rows, so they are your decision.");
