@@ -19,8 +19,9 @@ import blind  # noqa: E402 - found through the line above
 import fitted  # noqa: E402
 import ledger  # noqa: E402
 import page  # noqa: E402
+import published  # noqa: E402
 import replay  # noqa: E402
-import targets  # noqa: E402
+import sweep_targets  # noqa: E402
 
 
 def filled(name, **blocks):
@@ -38,17 +39,17 @@ def main():
     found = replay.complaints(replay.seen_differences(replayed, outages), known)
     found += ledger.check(replay.HERE, arguments.update)
     scores = fitted.score_all(arguments.recoup, [one.observation for one in replayed])
-    campaigns, controls = targets.figures(blind.CAMPAIGNS), targets.figures(blind.CONTROLS)
+    campaigns, controls = published.figures(blind.CAMPAIGNS), published.figures(blind.CONTROLS)
     for folder, complete in ((blind.CAMPAIGNS, campaigns), (blind.CONTROLS, controls)):
-        found += [line for campaign in complete.values() for line in campaign.complaints]
+        found += [f'{folder / name}: {line}' for name, campaign in complete.items()
+                  for line in campaign.complaints]
         found += [f'{path}: is incomplete; resume it with scripts/validate-flink --blind'
                   for path in folder.iterdir() if path.name not in complete]
-    newest = list(campaigns.values())[-1]
-    tables = {f'Blind campaign {name}': campaign.runs for name, campaign in campaigns.items()}
-    tables |= {f'Control {name}': f'{control.runs}\n\n{control.summary}'
-               for name, control in controls.items()}
-    pages = {'README.md': filled('README.md', accuracy=newest.headline),
-             'docs/accuracy.md': filled('docs/accuracy.md', blind=newest.summary),
+    sweep = list(campaigns.values())[-1].sweep
+    tables = {f'Blind campaign {name}': campaign.results for name, campaign in campaigns.items()}
+    tables |= {f'Control {name}': control.results for name, control in controls.items()}
+    pages = {'README.md': filled('README.md', accuracy=sweep_targets.headline(sweep)),
+             'docs/accuracy.md': filled('docs/accuracy.md', blind=sweep_targets.summary(sweep)),
              'validation/experiments.md': filled(
                  'validation/experiments.md',
                  fitted=page.fitted_summary(scores, replayed, outages)),

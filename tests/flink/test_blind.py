@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The blind campaign of the advice, on made-up logs and records. It starts no cluster."""
+"""The blind campaigns, on made-up logs and records. It starts no cluster."""
 import collections
 import importlib.util
 import json
@@ -11,6 +11,8 @@ import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / 'validation' / 'flink'))
 
+import published  # noqa: E402
+import sweep_targets  # noqa: E402
 import targets  # noqa: E402
 from attempts import JobHistory  # noqa: E402
 
@@ -43,11 +45,10 @@ class Scoring(unittest.TestCase):
 
     def test_only_a_run_without_a_bad_seed_is_predicted_safe(self):
         risky = {'finished': 199, 'hung': 1}
-        text = targets.headline(scored(run(), run(outcome='wrong-output'),
-                                       run(outcomes=risky, outcome='hung')))
-        self.assertIn('predicted safe, 1 of 2 failed', text)
-        self.assertIn('right in 33% of the runs', text)
-        self.assertIn('held 83% of the real ones', text)
+        text = targets.target_table(scored(run(), run(outcome='wrong-output'),
+                                           run(outcomes=risky, outcome='hung')))
+        self.assertIn('ended badly | **1 of 2** |', text)
+        self.assertIn('is right | **1 of 3 (33%)** |', text)
 
     def test_logs_are_compared_for_finished_jobs_if_they_were_predicted_so(self):
         runs = [run(), run(outcome='failed', log_bytes=200)]
@@ -98,7 +99,56 @@ class Scoring(unittest.TestCase):
                 for stem, records in files.items():
                     pathlib.Path(home, name, f'{stem}.jsonl').write_text(
                         '\n'.join(map(json.dumps, records)), encoding='utf-8')
-            self.assertEqual(list(targets.figures(pathlib.Path(home))), ['b', 'a'])
+            self.assertEqual(list(published.figures(pathlib.Path(home))), ['b', 'a'])
+
+
+def swept(setting, predicted_s, **seen):
+    """A run of a sweep with one crash, whose lost work is as predicted unless `seen` has one."""
+    predicted = {'outcomes': {'finished': 200},
+                 'lost_work_s': {'mean': predicted_s, 'range': [0, 1000]},
+                 'duration_s': {'mean': 700, 'range': [650, 750]},
+                 'log_bytes': {'mean': 1000, 'range': [900, 1100]}}
+    return ({'written': '2027-01-01', 'job': 'a', 'setting': setting, 'predicted': predicted,
+             'failures': [{'type': 'killed', 'at_s': 9}]},
+            {'written': '2027-01-02', 'outcome': 'finished', 'failures_s': [9], 'duration_s': 700,
+             'lost_work_s': predicted_s, 'log_bytes': 1000} | seen)
+
+
+class SweepScoring(unittest.TestCase):
+    def read(self, *runs):
+        files = {'setup': [{'jobs': {'a': 'A job'}, 'pauses': ['0 s', '1 min']}],
+                 'fault-free': [{'job': 'a', 'flink': '2.3.0', 'attempts': 9, 'duration_s': 600}],
+                 'predictions': [case | {'run': n} for n, (case, _) in enumerate(runs)],
+                 'runs': [seen | {'run': n} for n, (_, seen) in enumerate(runs)]}
+        with tempfile.TemporaryDirectory() as folder:
+            for stem, records in files.items():
+                pathlib.Path(folder, f'{stem}.jsonl').write_text(
+                    '\n'.join(map(json.dumps, records)), encoding='utf-8')
+            return published.read(pathlib.Path(folder)).sweep
+
+    def test_pauses_in_the_wrong_order_miss_although_each_mean_is_close(self):
+        self.assertEqual(self.read(swept('0 s', 100), swept('1 min', 110)).misses(), [])
+        self.assertEqual(self.read(swept('0 s', 100, lost_work_s=111),
+                                   swept('1 min', 110)).misses(), ['order of the pauses of a'])
+
+    def test_the_mean_duration_must_be_within_5_percent(self):
+        for duration_s, misses in ((667, []), (666, ['duration of a, 0 s'])):
+            self.assertEqual(self.read(swept('0 s', 100, duration_s=duration_s),
+                                       swept('1 min', 200)).misses(), misses)
+
+    def test_a_run_that_ended_before_its_failure_is_reported_separately(self):
+        sweep = self.read(swept('0 s', 100), swept('1 min', 200),
+                          swept('1 min', 200, failures_s=[], lost_work_s=0))
+        self.assertEqual((len(sweep.runs), len(sweep.early), sweep.misses()), (2, 1, []))
+        self.assertIn('not scored | 1 |', sweep_targets.summary(sweep))
+        self.assertIn('ended before their last failure', sweep_targets.run_tables(sweep))
+
+    def test_a_job_that_fails_before_its_failure_is_scored(self):
+        sweep = self.read(swept('0 s', 100), swept('1 min', 200),
+                          swept('1 min', 200, failures_s=[], outcome='failed'))
+        self.assertEqual(sweep.misses(), ['outcome of run 2', 'ranges of duration'])
+        self.assertIn('Of the 3 runs that it predicted safe, 1 ended badly',
+                      sweep_targets.headline(sweep))
 
 
 class LostWork(unittest.TestCase):
@@ -149,26 +199,27 @@ class LostWork(unittest.TestCase):
 
 class Design(unittest.TestCase):
     @needs_yaml
-    def test_most_runs_use_the_advice_and_many_lose_taskmanagers(self):
-        from campaign import DEFAULTS, VERSIONS, draw_cases
-        durations = dict.fromkeys(VERSIONS, 60)
-        cases = draw_cases(1, durations)
-        types = collections.Counter(one['failure']['type'] for one in cases)
-        self.assertEqual((len(cases), len(types)), (DEFAULTS['runs'], 7))
-        self.assertGreaterEqual(sum(one['advised'] for one in cases), len(cases) * 3 / 4)
-        self.assertGreaterEqual(types['worker-lost'], len(cases) / 3)
-        self.assertEqual([one['tcp_retries'] for one in cases if 'silent-host' in one['config']],
-                         [8] * types['worker-node-lost'])
-        self.assertEqual(cases, draw_cases(1, durations))
-        self.assertNotEqual(cases, draw_cases(2, durations))
+    def test_each_pause_gets_the_same_crashes_across_the_job(self):
+        from campaign import PAUSES, draw_cases
+        cases = draw_cases(1, {'sensors': 600, 'tolls': 900})
+        for job, sixth_s in (('sensors', 100), ('tolls', 150)):
+            times = [sorted(case['failures'][0]['at_s'] for case in cases
+                            if (case['job'], case['setting']) == (job, pause)) for pause in PAUSES]
+            self.assertEqual(times, [times[0]] * 3)
+            self.assertEqual([at_s // sixth_s for at_s in times[0]], list(range(6)))
 
     @needs_yaml
-    def test_a_step_that_dies_is_an_error(self):
-        from campaign import in_processes
-        self.assertEqual(list(in_processes(lambda item: {'item': item}, range(3))),
-                         [{'item': item} for item in range(3)])
-        with self.assertRaises(RuntimeError):
-            list(in_processes(sys.exit, [0]))
+    def test_twelve_runs_use_the_advice(self):
+        from campaign import draw_cases
+        durations = {'sensors': 600, 'tolls': 600}
+        cases = draw_cases(1, durations)
+        self.assertEqual([case['run'] for case in cases], list(range(1, 49)))
+        self.assertEqual(collections.Counter(' '.join(one['type'] for one in case['failures'])
+                                             for case in cases if case['setting'] == 'advised'),
+                         {'worker-lost': 4, 'drained': 4, 'worker-lost killed': 2,
+                          'killed worker-lost': 2})
+        self.assertEqual(cases, draw_cases(1, durations))
+        self.assertNotEqual(cases, draw_cases(2, durations))
 
 
 if __name__ == '__main__':

@@ -5,35 +5,35 @@ from __future__ import annotations
 import collections
 import json
 import pathlib
+import re
 import shutil
 import statistics
 import subprocess
+from collections.abc import Iterable
 
 import yaml  # type: ignore[import]
 
-from blind import Record
+from blind import COMPLETED, Record
 from plan import flattened
 from simulator import SimulationError
 
 SEEDS = 200
 # The faults of `recoup run --failure`, which has no option for the time.
-FAULTS = {'killed': 'kill: master', 'stopped': 'terminate: master, grace: {grace_s} s',
-          'node-lost': 'node-loss: master, workers: 1',
-          'drained': 'drain: master, grace: {grace_s} s, workers: 1',
-          'worker-lost': 'kill: worker', 'worker-node-lost': 'node-loss: worker',
-          'paused': 'freeze: master, for: {pause_s} s'}
-# Failures per process and month on spot nodes.
-RATES = {'taskmanager-loss': 3, 'taskmanager-node-loss': 0.3, 'crash': 0.5, 'drain': 1}
-# The remedy SILENT-HOST, which `advise` offers but does not write: an option and a sysctl.
-SILENT_HOST_OPTION = 'taskmanager.network.netty.client.connectTimeoutSec: 20\n'
-TCP_RETRIES = 8
+FAULTS = {'killed': 'kill: master', 'drained': 'drain: master, grace: {grace_s} s, workers: 1',
+          'worker-lost': 'kill: worker'}
+PAUSE_OPTION = 'execution.batch.job-recovery.snapshot.min-pause'
 # The name in a prediction: Recoup's metric and its divisor.
-METRICS = {'lost_work_s': ('job_lost_work_ns', 1e9), 'delay_s': ('effective_delay_ns', 1e9),
+METRICS = {'lost_work_s': ('job_lost_work_ns', 1e9), 'duration_s': ('job_makespan_ns', 1e9),
            'log_bytes': ('io_event_store_bytes', 1)}
 
 
 def read_config(path: pathlib.Path) -> dict[str, str]:
     return flattened(yaml.load(path.read_text(encoding='utf-8'), yaml.BaseLoader))
+
+
+def config_name(job: str, setting: str) -> str:
+    """The file of a setting, which is `unchanged`, `advised` or a snapshot pause."""
+    return f'{job}-{setting.replace(" ", "")}.yaml'
 
 
 def settings(environment: Record) -> dict[str, str]:
@@ -45,7 +45,6 @@ def settings(environment: Record) -> dict[str, str]:
     return {'storage': 'posix', 'master.standby': 'false',
             'master.pid-1': 'false', 'master.boot': boot(0),
             'master.restart': f'{environment["master_restart_s"]} s',
-            'master.replace': f'{environment["master_replace_s"]} s',
             'cluster.restart': boot(environment['worker_restart_s']),
             'cluster.worker-id': str(len('worker-1'))}
 
@@ -73,32 +72,35 @@ class Recoup:
                                   f'{done.returncode}\n{done.stderr.strip()}')
         return done.stdout
 
-    def advise(self, job: str) -> None:
-        """Writes JOB-advice.txt (the screen), JOB-advised.yaml and JOB-silent-host.yaml."""
-        config = f'{job}-advised.yaml'
-        shutil.copyfile(self.folder / f'{job}-unchanged.yaml', self.folder / config)
-        screen = self.call('advise', f'{job}.yaml', '--config', config, '--write', *self.sets,
-                           *(f'--rate={name}={rate}' for name, rate in RATES.items()),
-                           '--longest-pause', f'{self.environment["pause_s"]} s')
+    def advise(self, job: str, pauses: Iterable[str]) -> None:
+        """Writes JOB-advice.txt (the screen), JOB-advised.yaml, and a copy for each pause."""
+        config = self.folder / config_name(job, 'advised')
+        shutil.copyfile(self.folder / config_name(job, 'unchanged'), config)
+        screen = self.call('advise', f'{job}.yaml', '--config', config.name, '--write', *self.sets)
         (self.folder / f'{job}-advice.txt').write_text(screen, encoding='utf-8')
-        advised = (self.folder / config).read_text(encoding='utf-8')
-        (self.folder / f'{job}-silent-host.yaml').write_text(advised + SILENT_HOST_OPTION,
-                                                             encoding='utf-8')
+        # The comment above the advised pause gives its reason, which holds for no other pause.
+        others = re.sub(rf'(?m)^(#.*\n)*{re.escape(PAUSE_OPTION)}:.*\n', '',
+                        config.read_text(encoding='utf-8'))
+        for pause in pauses:
+            (self.folder / config_name(job, pause)).write_text(
+                f'{others}{PAUSE_OPTION}: {pause}\n', encoding='utf-8')
 
     def predict(self, case: Record) -> Record:
         """The count of each outcome, and the distribution of each metric over the seeds."""
-        failure = case['failure']
-        effect = FAULTS[failure['type']].format(**self.environment)
-        fault = f'{{at: {round(failure["at_s"] * 1000)} ms, {effect}}}'
-        sysctl = [f'--set=cluster.tcp-retries={case["tcp_retries"]}'] \
-            if 'tcp_retries' in case else []
+        faults = ', '.join(f'{{at: {round(failure["at_s"] * 1000)} ms, '
+                           f'{FAULTS[failure["type"]].format(**self.environment)}}}'
+                           for failure in case['failures'])
         runs = json.loads(self.call('run', f'{case["job"]}.yaml', '--config', case['config'],
-                                    *self.sets, *sysctl, f'--set=faults=[{fault}]',
+                                    *self.sets, f'--set=faults=[{faults}]',
                                     '--runs', SEEDS, '--format', 'json'))['runs']
+        # A real run that ends before its last failure is not scored, so neither is such a seed.
+        last_ns = case['failures'][-1]['at_s'] * 1e9
+        runs = [run for run in runs if run['outcome'] != 'finished'
+                or run['metrics']['job_makespan_ns'] > last_ns]
         outcomes = dict(collections.Counter(run['outcome'] for run in runs).most_common())
-        # Only the logs of finished jobs are compared, because the others end at arbitrary times.
-        finished = [run for run in runs if run['outcome'] == 'finished'] or runs
-        return {'fault': fault, 'outcomes': outcomes, 'safe': set(outcomes) == {'finished'},
+        # A job that fails or hangs ends at an arbitrary time, with an arbitrary part of its log.
+        completed = [run for run in runs if run['outcome'] in COMPLETED] or runs
+        return {'faults': faults, 'outcomes': outcomes,
                 **{key: distribution([run['metrics'][metric] / divisor
-                                      for run in (finished if key == 'log_bytes' else runs)])
+                                      for run in (runs if key == 'lost_work_s' else completed)])
                    for key, (metric, divisor) in METRICS.items()}}

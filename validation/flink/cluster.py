@@ -20,7 +20,7 @@ import signal
 import subprocess
 import time
 import zipfile
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from typing import IO, Any
 
 import install
@@ -163,12 +163,11 @@ class Cluster:
                 f'-Dlog4j.configurationFile={self.work}/conf/log4j-console.properties',
                 *(f'-Drecoup.store.{key}={value}' for key, value in self.plan.store().items())]
 
-    def java(self, name: str, main: str, *arguments: str, heap_mb: int,
-             wrapper: Sequence[str] = ()) -> Process:
+    def java(self, name: str, main: str, *arguments: str, heap_mb: int) -> Process:
         """Starts a class with the configured JVM options, as Flink's scripts do."""
         role = {'master': 'jobmanager', 'worker': 'taskmanager'}.get(name.partition('-')[0], name)
         configured = ' '.join(self.config.get(f'env.java.opts.{key}', '') for key in ('all', role))
-        return self.spawn(name, [*wrapper, 'java', f'-Xmx{heap_mb}m', *self.jvm_options(name),
+        return self.spawn(name, ['java', f'-Xmx{heap_mb}m', *self.jvm_options(name),
                                  *shlex.split(configured), '-cp',
                                  ':'.join([f'{self.flink.home}/lib/*', *self.libraries]), main,
                                  *arguments])
@@ -340,12 +339,11 @@ class Processes(Cluster):
     def worker_names(self) -> list[str]:
         return [worker.name for worker in self.workers]
 
-    def start_worker(self, *arguments: str, wrapper: Sequence[str] = ()) -> None:
+    def start_worker(self) -> None:
         name = f'worker-{len(self.workers) + 1}'
         self.workers.append(self.java(
             name, 'org.apache.flink.runtime.taskexecutor.TaskManagerRunner', '--configDir',
-            str(self.work / 'conf'), '-D', f'taskmanager.resource-id={name}', *arguments,
-            heap_mb=256, wrapper=wrapper))
+            str(self.work / 'conf'), '-D', f'taskmanager.resource-id={name}', heap_mb=256))
 
     @staticmethod
     def rest(master: Process, path: str) -> dict[str, Any]:

@@ -1,27 +1,31 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs a SQL or DataStream job on a new cluster, optionally with a failure."""
+"""Runs a SQL or DataStream job on a new cluster, optionally with failures."""
 from __future__ import annotations
 
 import pathlib
 import signal
+import threading
 import time
 from collections.abc import Sequence
 
 from attempts import ENDS, JobHistory
 from blind import Record
 from cluster import Process, Processes, now_ms
-from hosts import FAR, FarHost
 from jobs import JOBS, check_output, write_input
 from observe import RECOVERY_TIMEOUT, EventLog
 from plan import Plan, seconds
 from services import START_LIMIT_S, Services
 
-POLL_S = 0.02
+POLL_S = 0.1
 HANG_S = 45  # beyond the recovery timeout, in state RUNNING without a scheduled or running subtask
-LIMIT_S = 600  # longer than the job, Flink's slot request timeout and the longest restart delay
+LIMIT_S = 2400  # a job that starts over twice still ends within it
 ADDRESSES = ('high-availability.storageDir', 'high-availability.zookeeper.quorum',
              'kubernetes.cluster-id')
 ROLES = ('master', 'worker', 'client')
+# A job with few rows, and one subtask of each stage for each slot.
+WARM_UP_SIZE, WARM_UP_SPLITS = 0, 12
+WARM_UP_OPTIONS = ('-Dparallelism.default=12',
+                   '-Dexecution.batch.adaptive.auto-parallelism.max-parallelism=12')
 
 
 class JobCluster(Processes):
@@ -34,8 +38,7 @@ class JobCluster(Processes):
                   'cluster.slots': config['taskmanager.numberOfTaskSlots'],
                   'ha': config['high-availability.type'], 'storage.profile': 'posix'}
         super().__init__(Plan(work, {}, config, (), values), work, services)
-        self.far_host: FarHost | None = None
-        self.far_worker = 0  # the index of the TaskManager on that host
+        self.size = size
         self.dump_classes = False
         self.config |= {'high-availability.storageDir': f'file://{work}/ha',
                         'jobmanager.archive.fs.dir': f'file://{work}/archive',
@@ -45,8 +48,6 @@ class JobCluster(Processes):
                         'taskmanager.load-balance.mode': 'NONE'}
         self.config |= {key: value for key, value in config.items() if key not in ADDRESSES}
         self.libraries.clear()  # the client uploads the job's jar
-        tables, self.expected = self.program.data(size)
-        write_input(work / 'input', tables, self.program.splits)
 
     def jvm_options(self, name: str) -> list[str]:
         archive = self.flink.class_data(name.partition('-')[0])
@@ -54,23 +55,37 @@ class JobCluster(Processes):
         return [*super().jvm_options(name), f'-XX:{option}={archive}', '-Xlog:disable', '-Xms256m',
                 '-Dlog4j.shutdownHookEnabled=false']  # otherwise the log ends at SIGTERM
 
-    def write_configuration(self) -> None:
-        """Also starts the client, which prepares the job while the cluster starts."""
-        super().write_configuration()
+    def start_client(self, folder: pathlib.Path, size: float, splits: int, *options: str) -> None:
+        """Writes the input, and starts a client that prepares the job and waits for `submit`."""
+        tables, self.expected = self.program.data(size)
+        self.output = folder / 'output'
+        write_input(folder / 'input', tables, splits)
         self.client = self.java(
-            'client', 'org.apache.flink.client.cli.CliFrontend', 'run', '-d', '-c',
+            'client', 'org.apache.flink.client.cli.CliFrontend', 'run', '-d', *options, '-c',
             f'recoup.flink.{self.program.main}', str(self.flink.jar), self.program.argument,
-            f'file://{self.work}/input', f'file://{self.work}/output', heap_mb=384)
-
-    def start_worker(self, *arguments: str, wrapper: Sequence[str] = ()) -> None:
-        if self.far_host and len(self.workers) == self.far_worker:
-            arguments += (f'-Dtaskmanager.host={FAR}', f'-Dtaskmanager.bind-host={FAR}')
-            wrapper = self.far_host.wrapper
-        super().start_worker(*arguments, wrapper=wrapper)
+            f'file://{folder}/input', f'file://{self.output}', heap_mb=384)
 
     def submit(self) -> None:
         assert self.client.popen.stdin is not None
         self.client.popen.stdin.close()
+
+    def warm_up(self) -> None:
+        """Runs a small version of the job, so that the JVMs have loaded their classes."""
+        self.start_client(self.work / 'warm-up', WARM_UP_SIZE, WARM_UP_SPLITS, *WARM_UP_OPTIONS)
+        self.submit()
+        if (outcome := JobRun(self).observe()['outcome']) != 'finished':
+            raise RuntimeError(f'the warm-up ended as {outcome}; see {self.work / "log"}')
+        self.client.popen.wait(START_LIMIT_S)
+        self.processes.remove(self.client)
+        self.archive().unlink()
+        # A JobManager that crashed before the clean-up would leave this job to its successor.
+        self.await_that(lambda: not self.event_files(), 'the clean-up of the warm-up')
+        self.await_slots(self.masters[0], self.program.workers * self.plan.count('cluster.slots'))
+        self.new_lines()
+
+    def start_job(self) -> None:
+        self.start_client(self.work, self.size, self.program.splits)
+        self.submit()
 
     def dump(self) -> None:
         """Lets one JVM of each kind exit normally, which writes its class data archive."""
@@ -80,11 +95,11 @@ class JobCluster(Processes):
             process.popen.wait(START_LIMIT_S)
 
     def archive(self) -> pathlib.Path:
-        """Waits for the history server archive of the finished job."""
-        job = self.rest(self.masters[0], '/jobs')['jobs'][0]['id']
+        """Waits for the history server archive of a finished job."""
+        jobs = [job['id'] for job in self.rest(self.masters[0], '/jobs')['jobs']]
 
         def written() -> list[pathlib.Path]:
-            return [path for path in (self.work / 'archive').rglob(job)
+            return [path for job in jobs for path in (self.work / 'archive').rglob(job)
                     if path.is_file() and path.read_bytes().endswith(b'}]}')]
 
         self.services.await_ready('The archiver', lambda: bool(written()))
@@ -92,70 +107,50 @@ class JobCluster(Processes):
 
 
 class Platform:
-    """Injects a failure, and replaces each process that ends, as a container platform does."""
+    """Injects failures, and replaces each process that ends, as a container platform does."""
 
     def __init__(self, cluster: JobCluster, history: JobHistory, environment: Record) -> None:
         self.cluster, self.history, self.environment = cluster, history, environment
 
     def inject(self, failure: Record) -> None:
-        cluster, kind = self.cluster, failure['type']
-        master, worker = cluster.masters[0], cluster.workers[failure['worker']]
-        if kind == 'paused':
-            master.send(signal.SIGSTOP)
-            cluster.later(self.environment['pause_s'], lambda: self.resume(master))
-        elif kind == 'node-lost':
-            self.lose_node(master, worker)
-        elif kind == 'worker-node-lost':
-            assert cluster.far_host is not None
-            cluster.far_host.vanish()
-            self.lose_node(worker)
-        elif kind in ('killed', 'worker-lost'):
-            process = master if kind == 'killed' else worker
-            process.send(signal.SIGKILL)
-            # Its attempts end now. Waiting for the exit would add a tenth of a second to each.
-            self.replace(process, self.environment['master_restart_s'],
-                         self.environment['worker_restart_s'])
-        else:
-            for process in {'stopped': [master], 'drained': [master, worker]}[kind]:
+        cluster = self.cluster
+        workers = [worker for worker in cluster.workers if worker.alive]
+        master, worker = cluster.masters[-1], workers[failure['worker'] % len(workers)]
+        if failure['type'] == 'drained':
+            for process in (master, worker):
                 process.send(signal.SIGTERM)
                 cluster.later(self.environment['grace_s'], process.end)
+        else:
+            process = {'killed': master, 'worker-lost': worker}[failure['type']]
+            process.send(signal.SIGKILL)
+            # Its attempts end now. Waiting for the exit would add a tenth of a second to each.
+            self.replace(process)
 
-    def resume(self, master: Process) -> None:
-        master.send(signal.SIGCONT)
-        self.history.changed_ms = now_ms()  # the pause is not a hang
-
-    def lose_node(self, *processes: Process) -> None:
-        """Stops the processes without ending them, because an exit would close connections."""
-        heartbeat_s = seconds(self.cluster.config.get('heartbeat.timeout', '50 s'))
-        for process in processes:
-            process.send(signal.SIGSTOP)
-            self.replace(process, self.environment['master_replace_s'],
-                         heartbeat_s + self.environment['worker_restart_s'])
-
-    def replace(self, process: Process, master_after_s: float, worker_after_s: float) -> None:
+    def replace(self, process: Process) -> None:
         self.history.exited(process.name, now_ms())
         if process in self.cluster.workers:
-            self.cluster.later(worker_after_s, self.cluster.start_worker)
+            self.cluster.later(self.environment['worker_restart_s'], self.cluster.start_worker)
         else:
-            self.cluster.later(master_after_s, self.cluster.start_master)
+            self.cluster.later(self.environment['master_restart_s'], self.cluster.start_master)
 
     def replace_ended(self) -> None:
         for process in (*self.cluster.masters, *self.cluster.workers):
             if not process.alive and process.name not in self.history.exits_ms:
-                self.replace(process, self.environment['master_restart_s'],
-                             self.environment['worker_restart_s'])
+                self.replace(process)
 
 
 class JobRun:
     """One run. Times are in seconds since the first deployment."""
 
-    def __init__(self, cluster: JobCluster) -> None:
+    def __init__(self, cluster: JobCluster, cancelled: threading.Event | None = None) -> None:
         self.cluster, self.history = cluster, JobHistory()
+        self.cancelled = cancelled or threading.Event()
         timeout = cluster.config.get(RECOVERY_TIMEOUT.removeprefix('config.'), '30 s')
         self.hang_ms = 1000 * (seconds(timeout) + HANG_S)
 
     def follow(self) -> None:
-        time.sleep(POLL_S)
+        if self.cancelled.wait(POLL_S):
+            raise InterruptedError('interrupted')
         for line in self.cluster.new_lines():
             self.history.read(line.at_ms, line.process, line.logger, line.text)
 
@@ -176,38 +171,37 @@ class JobRun:
                 raise RuntimeError(f'the job did not start; see {self.cluster.work / "log"}')
             self.follow()
 
-    def await_end(self, failure: Record | None, environment: Record | None) -> Record:
-        """Returns the time of the failure, which is absent if the job ended before it."""
-        platform = Platform(self.cluster, self.history, environment) if environment else None
-        found: Record = {}
+    def await_end(self, failures: Sequence[Record], environment: Record | None) -> Record:
+        """Returns the outcome, and the times of the failures that came before the job's end."""
+        cluster, history = self.cluster, self.history
+        platform = Platform(cluster, history, environment) if environment else None
+        injected_s: list[float] = []
         while not self.is_over():
-            if platform and failure and not found and self.seconds(now_ms()) >= failure['at_s']:
-                found['failure_s'] = self.seconds(now_ms())
-                platform.inject(failure)
+            pending = failures[len(injected_s):]
+            if platform and pending and self.seconds(now_ms()) >= pending[0]['at_s']:
+                injected_s.append(self.seconds(now_ms()))
+                platform.inject(pending[0])
             self.follow()
             if platform:
                 platform.replace_ended()
-            elif not all(one.alive for one in (*self.cluster.masters, *self.cluster.workers)):
-                raise RuntimeError(f'a process exited; see {self.cluster.work / "log"}')
-        return found
-
-    def run(self, failure: Record | None = None, environment: Record | None = None) -> Record:
-        """Returns the observation. The caller closes the cluster."""
-        cluster, history = self.cluster, self.history
-        cluster.start()
-        cluster.submit()
-        log = EventLog(cluster, cluster.work / 'events', POLL_S)
-        log.start()
-        try:
-            self.await_start()
-            found = self.await_end(failure, environment)
-        finally:
-            sizes = log.sizes()
-        rows = check_output(cluster.work / 'output', cluster.expected)
+            elif not all(one.alive for one in (*cluster.masters, *cluster.workers)):
+                raise RuntimeError(f'a process exited; see {cluster.work / "log"}')
+        rows = check_output(cluster.output, cluster.expected)
         outcome = history.state.lower() if history.state in ENDS else 'hung'
         if outcome == 'finished' and (rows['missing'] or rows['extra']):
             outcome = 'wrong-output'
-        return {'outcome': outcome, 'state': history.state, **found,
-                'duration_s': self.seconds(history.changed_ms), **history.work(),
-                'log_bytes': sizes['bytes'], 'rows': rows,
+        return {'outcome': outcome, 'state': history.state, 'failures_s': injected_s,
+                'duration_s': self.seconds(history.changed_ms), **history.work(), 'rows': rows,
                 'exits_s': {name: self.seconds(at_ms) for name, at_ms in history.exits_ms.items()}}
+
+    def observe(self, failures: Sequence[Record] = (), environment: Record | None = None) -> Record:
+        """Follows the job that was submitted last to its end. The caller closes the cluster."""
+        folder = self.cluster.output.with_name('events')
+        log = EventLog(self.cluster, folder, POLL_S)
+        log.start()
+        try:
+            self.await_start()
+            found = self.await_end(failures, environment)
+        finally:
+            sizes = log.sizes()
+        return found | {'log_bytes': sizes['bytes']}

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The SQL and DataStream jobs: their generated input and the rows that they must produce.
 
-A job of size 1 takes a little over a minute.
+At size 1, `tolls` and `sensors` take a little over ten minutes.
 """
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ import pathlib
 from collections.abc import Callable, Iterable
 
 HERE = pathlib.Path(__file__).resolve().parent
-DIRECTORS, STUDIOS, COUNTRIES = 1500, 1100, 700  # as in RatingsJob.java
-PORTS, COASTS = 1900, 700
+SITES, REGIONS = 2400, 1200  # as in SensorsJob.java
+DISTRICTS = 1200  # as in tolls.sql
 Rows = list[tuple[int, ...]]
 Data = tuple[dict[str, Rows], list[str]]  # the input tables by name, and the expected output
 
@@ -26,7 +26,7 @@ def sums(rows: Iterable[tuple[int, int]]) -> list[str]:
 
 def amounts(keys: float) -> Rows:
     """Four rows of key and amount for each key."""
-    count = max(64, round(keys))
+    count = max(24, round(keys))
     return [(row % count, 10 + row * 37 % 89) for row in range(4 * count)]
 
 
@@ -38,18 +38,16 @@ def invoices(size: float) -> Data:
         + [(region, -discount) for _, region, discount in customers])
 
 
-def freight(size: float) -> Data:
-    parcels = amounts(4000 * size)
-    ships: Rows = [(one, one * 7 % PORTS, 1 + one % 9)
-                   for one in sorted({row[0] for row in parcels})]
-    return {'parcels': parcels, 'ships': ships}, sums(
-        (ships[ship][1] % COASTS, weight * ships[ship][2]) for ship, weight in parcels)
+def tolls(size: float) -> Data:
+    passages = amounts(6300 * size)
+    vehicles: Rows = [(one, one // 2, 2 + one % 4) for one in sorted({row[0] for row in passages})]
+    return {'passages': passages, 'vehicles': vehicles}, sums(
+        (vehicles[one][1] % DISTRICTS, fee * vehicles[one][2]) for one, fee in passages)
 
 
-def ratings(size: float) -> Data:
-    rows = amounts(4500 * size)
-    return {'ratings': rows}, sums((film % groups % COUNTRIES, stars) for film, stars in rows
-                                   for groups in (DIRECTORS, STUDIOS))
+def sensors(size: float) -> Data:
+    rows = amounts(6300 * size)
+    return {'readings': rows}, sums((sensor % SITES % REGIONS, value) for sensor, value in rows)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -67,10 +65,11 @@ class Job:
 JOBS = {
     'invoices': Job('SqlJob', str(HERE / 'invoices.sql'), invoices, 16, 2,
                     'SQL: two file scans, a join, two aggregations and a filesystem sink'),
-    'freight': Job('SqlJob', str(HERE / 'freight.sql'), freight, 250, 4,
-                   'SQL with adaptive parallelism: two file scans, a join and three aggregations'),
-    'ratings': Job('RatingsJob', 'ratings', ratings, 500, 4,
-                   'DataStream with fixed parallelism: FileSource, four keyed sums and FileSink'),
+    'tolls': Job('SqlJob', str(HERE / 'tolls.sql'), tolls, 300, 4,
+                 'SQL with adaptive parallelism: two file scans, a join and two aggregations'),
+    'sensors': Job('SensorsJob', 'sensors', sensors, 500, 4,
+                   'DataStream with fixed parallelism: FileSource, a rebalanced map, three keyed '
+                   'sums and FileSink'),
 }
 
 

@@ -1,22 +1,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Scores a blind campaign of the advice against its targets, and generates its figures."""
+"""Scores a blind campaign against its targets. The defaults are those of the short campaigns."""
 from __future__ import annotations
 
 import dataclasses
 import json
 import pathlib
 import statistics
-from collections.abc import Sequence
+from collections.abc import Iterable
+from typing import ClassVar
 
-import page
-from blind import BlindRun, Record, is_complete, read_campaign, read_records
+from blind import BlindRun, Record, read_campaign, read_records
 from page import marked, share, table
 
 SETTINGS = {True: 'advised', False: 'unchanged'}
-NAMES = {'lost_work_s': 'lost work', 'delay_s': 'delay', 'log_bytes': 'log bytes'}
-TOLERANCES = {'lost_work_s': 0.2, 'delay_s': 0.2, 'log_bytes': 0.1}
-RANGES = ('lost_work_s', 'delay_s')
-OUTCOME_TARGET, RANGE_TARGET = 0.9, 0.8
+NAMES = {'lost_work_s': 'lost work', 'delay_s': 'delay', 'duration_s': 'duration',
+         'log_bytes': 'log bytes'}
+RANGE_TARGET = 0.8
 CAUSES = 'causes.json'
 
 
@@ -26,6 +25,10 @@ class AdviceRun(BlindRun):
     @property
     def measured(self) -> bool:
         return bool(self.seen['outcome'] != 'harness-error')
+
+    @property
+    def group(self) -> str:
+        return f'{self.case["job"]}, {SETTINGS[self.case["advised"]]}'
 
     def value(self, name: str) -> float:
         """The delay is the effective delay, against the recording's duration."""
@@ -40,6 +43,19 @@ class AdviceRun(BlindRun):
         low, high = self.case['predicted'][name]['range']
         return self.measured and bool(low <= self.value(name) <= high)
 
+    def compared(self, name: str) -> str:
+        low, high = self.case['predicted'][name]['range']
+        value = f'{self.value(name):.1f}' if self.measured else '-'
+        return marked(f'{value} ({low:.1f} to {high:.1f})', self.in_range(name))
+
+    def cells(self, ranges: Iterable[str]) -> list[str]:
+        """The outcome and each quantity, with their predictions."""
+        predicted = self.case['predicted']
+        return [marked(self.seen['outcome'], self.most_likely),
+                ', '.join(f'{count} {name}' for name, count in predicted['outcomes'].items()),
+                *map(self.compared, ranges),
+                f'{self.seen.get("log_bytes", "-")} ({predicted["log_bytes"]["mean"]:.0f})']
+
 
 @dataclasses.dataclass(frozen=True)
 class Mean:
@@ -50,10 +66,11 @@ class Mean:
     runs: int
     observed: float
     predicted: float
+    tolerance: float
 
     @property
     def hit(self) -> bool:
-        return abs(self.predicted - self.observed) <= TOLERANCES[self.name] * abs(self.observed)
+        return abs(self.predicted - self.observed) <= self.tolerance * abs(self.observed)
 
     def text(self) -> str:
         scale = 1024 if self.name == 'log_bytes' else 1
@@ -64,19 +81,26 @@ class Mean:
 class Scored:
     """A complete campaign. Each entry of `causes` has a list of `misses` and their `cause`."""
 
+    TOLERANCES: ClassVar[dict[str, float]] = {'lost_work_s': 0.2, 'delay_s': 0.2, 'log_bytes': 0.1}
+    RANGES: ClassVar[tuple[str, str]] = ('lost_work_s', 'delay_s')
+    OUTCOME_TARGET: ClassVar[float] = 0.9
+
     setup: Record
     runs: list[AdviceRun]
     causes: list[Record]
 
+    def needs_completion(self, name: str) -> bool:
+        """Whether only the jobs that completed count for the mean of a quantity."""
+        return name == 'log_bytes' and self.setup.get('logs_of') == 'finished'
+
     def means(self, name: str) -> list[Mean]:
         groups: dict[str, list[AdviceRun]] = {}
-        finished_only = name == 'log_bytes' and self.setup.get('logs_of') == 'finished'
         for run in self.runs:
-            if run.measured and (run.completed or not finished_only):
-                group = f'{run.case["job"]}, {SETTINGS[run.case["advised"]]}'
-                groups.setdefault(group, []).append(run)
+            if run.measured and (run.completed or not self.needs_completion(name)):
+                groups.setdefault(run.group, []).append(run)
         return [Mean(group, name, len(runs), statistics.mean(run.value(name) for run in runs),
-                     statistics.mean(run.case['predicted'][name]['mean'] for run in runs))
+                     statistics.mean(run.case['predicted'][name]['mean'] for run in runs),
+                     self.TOLERANCES[name])
                 for group, runs in sorted(groups.items())]
 
     def median_width(self, name: str) -> float:
@@ -86,9 +110,9 @@ class Scored:
     def misses(self) -> list[str]:
         """What needs a cause. Single runs are expected outside their ranges, and need none."""
         found = [f'outcome of run {run.case["run"]}' for run in self.runs if not run.most_likely]
-        found += [f'{NAMES[name]} of {mean.group}' for name in NAMES for mean in self.means(name)
-                  if not mean.hit]
-        return found + [f'ranges of {NAMES[name]}' for name in RANGES
+        found += [f'{NAMES[name]} of {mean.group}' for name in self.TOLERANCES
+                  for mean in self.means(name) if not mean.hit]
+        return found + [f'ranges of {NAMES[name]}' for name in self.RANGES
                         if statistics.mean(run.in_range(name) for run in self.runs) < RANGE_TARGET]
 
     def unexplained(self) -> list[str]:
@@ -102,56 +126,52 @@ class Scored:
                    for miss in entry['misses'] if miss not in misses])
 
 
-def tests_advice(folder: pathlib.Path) -> bool:
-    """The first campaign only crashed the JobManager. It has no setup, and page.py lists it."""
-    return (folder / 'setup.jsonl').exists()
+def read_causes(folder: pathlib.Path) -> list[Record]:
+    path = folder / CAUSES
+    return list(json.loads(path.read_text(encoding='utf-8'))) if path.exists() else []
 
 
 def read(folder: pathlib.Path) -> Scored:
-    causes = folder / CAUSES
     return Scored(read_records(folder / 'setup.jsonl')[0],
                   [AdviceRun(run.case, run.seen) for run in read_campaign(folder)],
-                  json.loads(causes.read_text(encoding='utf-8')) if causes.exists() else [])
+                  read_causes(folder))
 
 
-def headline(scored: Scored) -> str:
-    """Three figures for the README."""
+def rate(label: str, hits: list[bool], target: float) -> tuple[str, str, str]:
+    return (label, marked(share(hits), bool(hits) and statistics.mean(hits) >= target),
+            f'{target:.0%}')
+
+
+def target_table(scored: Scored, *more: tuple[str, object, str]) -> str:
     runs = scored.runs
-    right = statistics.mean(run.most_likely for run in runs)
-    safe = [run for run in runs if run.predicted_safe]
-    held = statistics.mean(run.in_range(name) for run in runs for name in RANGES)
-    return ('In a blind test on real Flink, the most likely outcome was right in '
-            f'{right:.0%} of the runs.\nOf the runs that were predicted safe, '
-            f'{sum(run.ended_badly for run in safe)} of {len(safe)} failed, hung or wrote wrong '
-            'output.\nThe ranges that held 90% of the simulated delays and lost work held '
-            f'{held:.0%} of the real ones.')
-
-
-def target_table(scored: Scored) -> str:
-    runs = scored.runs
-
-    def rate(label: str, hits: list[bool], target: float) -> tuple[str, str, str]:
-        return (label, marked(share(hits), bool(hits) and statistics.mean(hits) >= target),
-                f'{target:.0%}')
-
     safe = [run.ended_badly for run in runs if run.predicted_safe]
+    work_s, time_s = map(scored.median_width, scored.RANGES)
     return table('Measure | Result | Target', [
-        rate('Most likely outcome is right', [run.most_likely for run in runs], OUTCOME_TARGET),
+        rate('Most likely outcome is right', [run.most_likely for run in runs],
+             scored.OUTCOME_TARGET),
         ('Predicted safe, but ended badly', marked(f'{sum(safe)} of {len(safe)}', not any(safe)),
          0),
         *(rate(f'Mean {NAMES[name]} within {tolerance:.0%}, per job and configuration',
                [mean.hit for mean in scored.means(name)], 1)
-          for name, tolerance in TOLERANCES.items()),
+          for name, tolerance in scored.TOLERANCES.items()),
         *(rate(f'{NAMES[name].capitalize()} inside the 90% range',
-               [run.in_range(name) for run in runs], RANGE_TARGET) for name in RANGES),
-        ('Median width of these ranges', f'{scored.median_width("lost_work_s"):.0f} slot-s; '
-         f'{scored.median_width("delay_s"):.0f} s', ''),
+               [run.in_range(name) for run in runs], RANGE_TARGET) for name in scored.RANGES),
+        ('Median width of these ranges', f'{work_s:.0f} slot-s; {time_s:.0f} s', ''),
+        *more,
         ('Harness errors, counted as wrong outcomes and ranges',
          sum(not run.measured for run in runs), '')])
 
 
+def mean_table(scored: Scored, head: str) -> str:
+    """A group without a completed job has no duration and no log."""
+    columns = [{mean.group: mean for mean in scored.means(name)} for name in scored.TOLERANCES]
+    return table(head, [
+        (group, first.runs, *(column[group].text() if group in column else '-'
+                              for column in columns)) for group, first in columns[0].items()])
+
+
 def summary(scored: Scored) -> str:
-    """The block of the manual: jobs, targets and means."""
+    """The jobs, targets and means of a short campaign."""
     versions = ' and '.join(sorted({run.case['flink'] for run in scored.runs}))
     durations = [run.case['fault_free_s'] for run in scored.runs]
     parts = [
@@ -165,9 +185,8 @@ def summary(scored: Scored) -> str:
         target_table(scored),
         'These are the observed means, with the predicted means in parentheses. The log is that '
         'of finished jobs.',
-        table('Job and configuration | Runs | Lost work, slot-s | Effective delay, s | Log, KiB',
-              [(means[0].group, means[0].runs, *(mean.text() for mean in means))
-               for means in zip(*map(scored.means, NAMES), strict=True)])]
+        mean_table(scored, 'Job and configuration | Runs | Lost work, slot-s | '
+                   'Effective delay, s | Log, KiB')]
     return '\n\n'.join(parts)
 
 
@@ -179,50 +198,13 @@ def miss_table(scored: Scored) -> str:
 
 
 def run_row(run: AdviceRun) -> list[object]:
-    case, predicted = run.case, run.case['predicted']
-
-    def compared(name: str) -> str:
-        low, high = predicted[name]['range']
-        value = f'{run.value(name):.1f}' if run.measured else '-'
-        return marked(f'{value} ({low:.1f} to {high:.1f})', run.in_range(name))
-
+    case = run.case
     return [case['run'], case['job'], case['flink'], SETTINGS[case['advised']],
             f'{case["failure"]["type"]} at {case["failure"]["at_s"]:.1f} s',
-            marked(run.seen['outcome'], run.most_likely),
-            ', '.join(f'{count} {name}' for name, count in predicted['outcomes'].items()),
-            *map(compared, RANGES),
-            f'{run.seen.get("log_bytes", "-")} ({predicted["log_bytes"]["mean"]:.0f})',
-            run.seen.get('other_cores', '-')]
+            *run.cells(Scored.RANGES), run.seen.get('other_cores', '-')]
 
 
 def run_table(scored: Scored) -> str:
     return table('Run | Job | Flink | Configuration | Failure | Outcome | Predicted | '
                  'Lost work, slot-s | Effective delay, s | Log bytes (predicted mean) | '
                  'Other load, cores', map(run_row, scored.runs))
-
-
-@dataclasses.dataclass(frozen=True)
-class Figures:
-    """What is published about a campaign. The first campaign only has its table of runs."""
-
-    runs: str
-    headline: str = ''
-    summary: str = ''
-    complaints: Sequence[str] = ()
-
-
-def figures(campaigns: pathlib.Path) -> dict[str, Figures]:
-    """The figures of each complete campaign by name, in the order in which they were predicted."""
-    def predicted_at(folder: pathlib.Path) -> str:
-        return str(read_records(folder / 'predictions.jsonl')[0]['written'])
-
-    found = {}
-    for folder in sorted(filter(is_complete, campaigns.iterdir()), key=predicted_at):
-        if tests_advice(folder):
-            scored = read(folder)
-            found[folder.name] = Figures(run_table(scored) + miss_table(scored), headline(scored),
-                                         summary(scored),
-                                         [f'{folder}: {one}' for one in scored.complaints()])
-        else:
-            found[folder.name] = Figures(page.blind_table(read_campaign(folder)))
-    return found

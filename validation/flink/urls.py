@@ -107,7 +107,9 @@ def validate(recoup: pathlib.Path, services: Services, saves: bool) -> bool:
     config = read_config(CONFIG) | OPTIONS
     work = services.flink.folder / 'runs' / 'urls'
     with contextlib.closing(JobCluster('invoices', JOB_SIZE, config, work, services)) as cluster:
-        if (outcome := JobRun(cluster).run()['outcome']) != 'finished':
+        cluster.start()
+        cluster.start_job()
+        if (outcome := JobRun(cluster).observe()['outcome']) != 'finished':
             raise RuntimeError(f'the job ended as {outcome}; see {work / "log"}')
         cluster.client.popen.wait()
         cluster.processes.remove(cluster.client)

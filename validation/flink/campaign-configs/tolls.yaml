@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The user's configuration of the job `freight`. The harness replaces the cluster ID and the folder.
+# The user's configuration of the job `tolls`. The harness replaces the quorum and the folder.
 execution.runtime-mode: BATCH
 execution.batch.job-recovery.enabled: true
 taskmanager.numberOfTaskSlots: 3
-high-availability.type: kubernetes
-kubernetes.cluster-id: freight
+taskmanager.memory.managed.size: 128m
+high-availability.type: zookeeper
+high-availability.zookeeper.quorum: 127.0.0.1:2181
 high-availability.storageDir: file:///flink/ha
 restart-strategy.type: fixed-delay
 restart-strategy.fixed-delay.attempts: 3

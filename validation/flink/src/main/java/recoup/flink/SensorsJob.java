@@ -12,25 +12,24 @@ import org.apache.flink.core.fs.Path;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
-/** Sums "film,stars" by film, then by director and by studio, and then both by country. */
-public final class RatingsJob {
-    private static final int DIRECTORS = 1500;
-    private static final int STUDIOS = 1100;
-    private static final int COUNTRIES = 700;
+/** Redistributes rows of "sensor,value", and sums them by sensor, by site and by region. */
+public final class SensorsJob {
+    private static final int SITES = 2400;
+    private static final int REGIONS = 1200;
 
-    private RatingsJob() {}
+    private SensorsJob() {}
 
     /** Arguments: name, input folder, output folder. Submits when standard input is closed. */
     public static void main(String[] args) throws Exception {
         StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment();
         FileSource<String> files = FileSource
                 .forRecordStreamFormat(new TextLineInputFormat(), new Path(args[1])).build();
-        DataStream<String> films = sums(env.fromSource(files, WatermarkStrategy.noWatermarks(),
-                "ratings").map(slow(10)), "films").map(slow(36));
-        DataStream<String> directors = sums(films.map(group(DIRECTORS)), "directors").map(slow(60));
-        DataStream<String> studios = sums(films.map(group(STUDIOS)), "studios").map(slow(80));
-        sums(directors.map(group(COUNTRIES)).union(studios.map(group(COUNTRIES))), "countries")
-                .map(slow(130))
+        DataStream<String> readings = env
+                .fromSource(files, WatermarkStrategy.noWatermarks(), "readings").map(slow(37))
+                .rebalance().map(slow(80)).name("calibrate");
+        DataStream<String> sensors = sums(readings, "sensors").map(slow(310));
+        DataStream<String> sites = sums(sensors.map(group(SITES)), "sites").map(slow(500));
+        sums(sites.map(group(REGIONS)), "regions").map(slow(700))
                 .sinkTo(FileSink.forRowFormat(new Path(args[2]), new SimpleStringEncoder<String>())
                         .build());
         System.in.readAllBytes();

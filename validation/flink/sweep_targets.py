@@ -1,0 +1,130 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Scores a blind campaign that sweeps the snapshot pause of long jobs."""
+from __future__ import annotations
+
+import dataclasses
+import itertools
+import pathlib
+import statistics
+from collections.abc import Sequence
+from typing import ClassVar
+
+import targets
+from blind import Record, read_campaign, read_records
+from page import table
+from targets import AdviceRun, Mean
+
+
+class SweepRun(AdviceRun):
+    """A run with one or two failures. Its setting is a snapshot pause, or `advised`."""
+
+    @property
+    def group(self) -> str:
+        return f'{self.case["job"]}, {self.case["setting"]}'
+
+    @property
+    def ended_early(self) -> bool:
+        """Whether the job finished correctly before its last failure. A bad end is always scored."""
+        return bool(self.seen['outcome'] == 'finished'
+                    and len(self.seen['failures_s']) < len(self.case['failures']))
+
+    def in_range(self, name: str) -> bool:
+        """The predicted duration is that of a job that completes."""
+        return (self.completed or name != 'duration_s') and super().in_range(name)
+
+
+@dataclasses.dataclass(frozen=True)
+class Sweep(targets.Scored):
+    """`runs` are those that met their failures, and `early` are the others."""
+
+    TOLERANCES: ClassVar[dict[str, float]] = {'lost_work_s': 0.2, 'duration_s': 0.05,
+                                              'log_bytes': 0.1}
+    RANGES: ClassVar[tuple[str, str]] = ('lost_work_s', 'duration_s')
+    OUTCOME_TARGET: ClassVar[float] = 0.95
+
+    early: Sequence[AdviceRun] = ()
+    recordings: Sequence[Record] = ()
+
+    def needs_completion(self, name: str) -> bool:
+        return name != 'lost_work_s'
+
+    def curve(self, job: str, name: str) -> list[Mean]:
+        """The means of a job over the pauses, from the shortest to the longest."""
+        means = {mean.group: mean for mean in self.means(name)}
+        return [means[group] for pause in self.setup['pauses']
+                if (group := f'{job}, {pause}') in means]
+
+    def is_ordered(self, job: str) -> bool:
+        """Whether each pair of pauses is ranked by lost work as predicted."""
+        curve = self.curve(job, 'lost_work_s')
+        return len(curve) == len(self.setup['pauses']) and all(
+            (a.observed - b.observed) * (a.predicted - b.predicted) > 0
+            for a, b in itertools.combinations(curve, 2))
+
+    def misses(self) -> list[str]:
+        return super().misses() + [f'order of the pauses of {job}' for job in self.setup['jobs']
+                                   if not self.is_ordered(job)]
+
+
+def read(folder: pathlib.Path) -> Sweep:
+    runs = [SweepRun(run.case, run.seen) for run in read_campaign(folder)]
+    return Sweep(read_records(folder / 'setup.jsonl')[0],
+                 [run for run in runs if not run.ended_early], targets.read_causes(folder),
+                 [run for run in runs if run.ended_early],
+                 read_records(folder / 'fault-free.jsonl'))
+
+
+def headline(sweep: Sweep) -> str:
+    """The figures of the README."""
+    runs = sweep.runs
+    safe = [run for run in runs if run.predicted_safe]
+    errors = {name: max(abs(mean.predicted / mean.observed - 1) for mean in sweep.means(name))
+              for name in sweep.TOLERANCES}
+    return '\n'.join([
+        f'- Recoup predicted whether the job would finish, fail, hang or write wrong output in '
+        f'{sum(run.most_likely for run in runs)} of {len(runs)} runs.',
+        f'- Of the {len(safe)} runs that it predicted safe, '
+        f'{sum(run.ended_badly for run in safe)} ended badly.',
+        f'- For each job and setting, the mean duration was off by at most '
+        f'{errors["duration_s"]:.0%}, the lost work by {errors["lost_work_s"]:.0%} and the bytes '
+        f'by {errors["log_bytes"]:.0%}.'])
+
+
+def job_row(sweep: Sweep, job: str) -> tuple[object, ...]:
+    recordings = [one for one in sweep.recordings if one['job'] == job]
+    durations_s = [one['duration_s'] for one in recordings]
+    return (f'`{job}`', sweep.setup['jobs'][job], recordings[0]['flink'],
+            statistics.median_low(one['attempts'] for one in recordings),
+            f'{min(durations_s):.0f} to {max(durations_s):.0f}')
+
+
+def summary(sweep: Sweep) -> str:
+    """The block of the manual: jobs, targets and means."""
+    jobs = sweep.setup['jobs']
+    return '\n\n'.join([
+        table('Job | Description | Flink | Subtasks | Recorded duration, s',
+              [job_row(sweep, job) for job in jobs]),
+        'A run is predicted safe if every seed finishes with the right output. The 90% range '
+        'contains 90% of the seeds. Misses are bold.',
+        targets.target_table(
+            sweep, targets.rate('Jobs whose pauses are in the right order of lost work',
+                                list(map(sweep.is_ordered, jobs)), 1),
+            ('Runs that ended before their failure, not scored', len(sweep.early), '')),
+        'These are the measured means, with the predicted means in parentheses. The duration and '
+        'the log are those of completed jobs.',
+        targets.mean_table(sweep, 'Job and configuration | Runs | Lost work, slot-s | '
+                           'Duration, s | Log, KiB')])
+
+
+def run_table(runs: Sequence[AdviceRun]) -> str:
+    return table(
+        'Run | Job and configuration | Failures | Outcome | Predicted | Lost work, slot-s | '
+        'Duration, s | Log bytes (predicted mean) | Load, cores',
+        [(run.case['run'], run.group,
+          ', '.join(f'{one["type"]} at {one["at_s"]:.0f} s' for one in run.case['failures']),
+          *run.cells(Sweep.RANGES), run.seen.get('busy_cores', '-')) for run in runs])
+
+
+def run_tables(sweep: Sweep) -> str:
+    early = f'\n\nThese runs ended before their last failure:\n\n{run_table(sweep.early)}'
+    return run_table(sweep.runs) + (early if sweep.early else '') + targets.miss_table(sweep)
