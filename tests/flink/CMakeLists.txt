@@ -8,6 +8,8 @@ if(NOT RECOUP_SANITIZE AND NOT RECOUP_COVERAGE)
     set_tests_properties(flink.observations PROPERTIES TIMEOUT 900)
     add_test(NAME flink.large_jobs COMMAND Python3::Interpreter
         ${CMAKE_CURRENT_SOURCE_DIR}/large_jobs.py --recoup $<TARGET_FILE:recoup>)
+    add_test(NAME flink.blind_sweep COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TARGET_FILE:recoup>
+        ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_blind_sweep.py)
 endif()
 add_test(NAME flink.fails_when_it_should COMMAND Python3::Interpreter
     ${CMAKE_CURRENT_SOURCE_DIR}/test_replay.py)

@@ -16,6 +16,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / 'validation' / 'flink'))
 
 import blind  # noqa: E402 - found through the line above
+import figure  # noqa: E402
 import fitted  # noqa: E402
 import ledger  # noqa: E402
 import page  # noqa: E402
@@ -59,6 +60,12 @@ def main():
             (ROOT / name).write_text(text, encoding='utf-8')
         elif (ROOT / name).read_text(encoding='utf-8') != text:
             found.append(f'{name}: is outdated; run this with --update')
+    image = ROOT / 'docs' / 'images' / 'blind-sweep.svg'
+    if not figure.is_current(sweep, image):
+        if arguments.update:
+            figure.draw(sweep, image)
+        else:
+            found.append(f'{image}: is outdated; run this with --update, which needs Matplotlib')
     for line in found:
         print(line, file=sys.stderr)
     print(f'{sum(len(one.answers) for one in replayed)} runs of {len(replayed)} experiments, '

@@ -147,7 +147,7 @@ class SweepScoring(unittest.TestCase):
         sweep = self.read(swept('0 s', 100), swept('1 min', 200),
                           swept('1 min', 200, failures_s=[], outcome='failed'))
         self.assertEqual(sweep.misses(), ['outcome of run 2', 'ranges of duration'])
-        self.assertIn('Of the 3 runs that it predicted safe, 1 ended badly',
+        self.assertIn('Of the 3 runs that were predicted safe, 1 failed',
                       sweep_targets.headline(sweep))
 
 

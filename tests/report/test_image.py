@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks that the trade-off chart in the README is current. With --update, redraws it."""
+"""Checks that the trade-off chart in docs/tuning.md is current. With --update, redraws it."""
 import argparse
 import pathlib
 import subprocess

@@ -11,10 +11,7 @@ import statistics
 import subprocess
 from collections.abc import Iterable
 
-import yaml  # type: ignore[import]
-
 from blind import COMPLETED, Record
-from plan import flattened
 from simulator import SimulationError
 
 SEEDS = 200
@@ -25,10 +22,6 @@ PAUSE_OPTION = 'execution.batch.job-recovery.snapshot.min-pause'
 # The name in a prediction: Recoup's metric and its divisor.
 METRICS = {'lost_work_s': ('job_lost_work_ns', 1e9), 'duration_s': ('job_makespan_ns', 1e9),
            'log_bytes': ('io_event_store_bytes', 1)}
-
-
-def read_config(path: pathlib.Path) -> dict[str, str]:
-    return flattened(yaml.load(path.read_text(encoding='utf-8'), yaml.BaseLoader))
 
 
 def config_name(job: str, setting: str) -> str:

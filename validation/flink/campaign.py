@@ -20,10 +20,11 @@ from collections.abc import Callable, Iterator, Sequence
 
 import install
 import sweep_targets
-from advice import Recoup, config_name, read_config, settings
+from advice import Recoup, config_name, settings
 from blind import CAMPAIGNS, Record, is_complete, read_records
 from job_run import ROLES, JobCluster, JobRun
 from jobs import JOBS
+from plan import read_config
 from services import Services
 
 SPDX = '# SPDX-License-Identifier: GPL-3.0-or-later\n'
@@ -189,7 +190,7 @@ class Campaign:
         table = next(iter(JOBS[job].data(0)[0]))
         example = self.work / 'run-01' / 'input' / table / f'{JOBS[job].splits // 2}.csv'
         archives = [self.archive(job, one['recording'])
-                    for one in sorted(recordings, key=lambda one: one['duration_s'])]
+                    for one in sorted(recordings, key=lambda one: float(one['duration_s']))]
         with tempfile.TemporaryDirectory() as folder:
             self.recoup.call('import', *archives, '--splits', JOBS[job].splits,
                              '--split-path', example.as_uri(), '-o', folder)

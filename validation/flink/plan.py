@@ -133,6 +133,11 @@ def flattened(options: dict[str, Any], prefix: str = '') -> dict[str, str]:
     return found
 
 
+def read_config(path: pathlib.Path) -> dict[str, str]:
+    """The options of a Flink configuration file."""
+    return flattened(yaml.load(path.read_text(encoding='utf-8'), yaml.BaseLoader))
+
+
 def written_config(scenario: pathlib.Path) -> dict[str, str]:
     """The Flink options of a scenario and its bases, including those that Recoup ignores."""
     document = yaml.load(scenario.read_text(encoding='utf-8'), yaml.BaseLoader)

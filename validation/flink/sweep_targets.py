@@ -24,7 +24,7 @@ class SweepRun(AdviceRun):
 
     @property
     def ended_early(self) -> bool:
-        """Whether the job finished correctly before its last failure. A bad end is always scored."""
+        """Whether the job finished correctly before its last failure. Bad ends are scored."""
         return bool(self.seen['outcome'] == 'finished'
                     and len(self.seen['failures_s']) < len(self.case['failures']))
 
@@ -81,10 +81,9 @@ def headline(sweep: Sweep) -> str:
     errors = {name: max(abs(mean.predicted / mean.observed - 1) for mean in sweep.means(name))
               for name in sweep.TOLERANCES}
     return '\n'.join([
-        f'- Recoup predicted whether the job would finish, fail, hang or write wrong output in '
-        f'{sum(run.most_likely for run in runs)} of {len(runs)} runs.',
-        f'- Of the {len(safe)} runs that it predicted safe, '
-        f'{sum(run.ended_badly for run in safe)} ended badly.',
+        f'- The most likely outcome was right in {sum(run.most_likely for run in runs)} of '
+        f'{len(runs)} runs. Of the {len(safe)} runs that were predicted safe, '
+        f'{sum(run.ended_badly for run in safe)} failed, hung or wrote wrong output.',
         f'- For each job and setting, the mean duration was off by at most '
         f'{errors["duration_s"]:.0%}, the lost work by {errors["lost_work_s"]:.0%} and the bytes '
         f'by {errors["log_bytes"]:.0%}.'])

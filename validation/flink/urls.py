@@ -11,8 +11,8 @@ import urllib.error
 from typing import Any
 
 import install
-from advice import read_config
 from job_run import JobCluster, JobRun
+from plan import read_config
 from services import LOCAL, Services, environment, fetch, free_port
 
 CONFIG = install.HERE / 'config.yaml'
