@@ -14,10 +14,9 @@ set_tests_properties(advice.cases advice.tuning advice.failures advice.monthly
     advice.safety advice.lost_workers advice.luck advice.owners advice.paste_property
     PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FILE:recoup>)
 
-# The screens for a job of 1,600 subtasks, which is too slow under the sanitizers.
+# The screens for large and long jobs.
 add_test(NAME advice.first_use COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_first_use.py)
-set_tests_properties(advice.first_use PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FILE:recoup>
-    LABELS optimized SKIP_RETURN_CODE 77)
+set_tests_properties(advice.first_use PROPERTIES ENVIRONMENT RECOUP=$<TARGET_FILE:recoup>)
 
 # Folders of jobs, by the built program.
 add_test(NAME fleet.folders COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/test_fleet.py

@@ -1,17 +1,18 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The screens for a large job that mostly loses TaskManagers. Skips without the job's files."""
+"""The screens for large and long jobs. FirstUse skips without the files of its job."""
 import pathlib
 import re
 import shutil
-import sys
 import unittest
 
 from support import Case, unwrapped
 from test_tables import assert_screen_equals_sql, table
 from user import plan_of
 
-CASES = pathlib.Path(__file__).resolve().parents[3] / 'shared' / 'cases' / 'first-use'
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+RECORDED = ROOT / 'validation' / 'flink' / 'blind' / '2026-12-29'
+CASES = ROOT.parent / 'shared' / 'cases' / 'first-use'
 JOB = ('nightly.yaml', '--config', 'nightly-before.yaml')
 ADVISE = ('advise', *JOB, '--deadline', '75min', '--rate', 'killed=0.5', '--rate', 'worker-lost=3',
           '--rate', 'drained=1', '--slot-price', '0.02 usd/h')
@@ -20,6 +21,58 @@ VARY = ('sweep', 'nightly.yaml', '--vary', 'min-pause=10s,3min', '--vary',
         'recovery-timeout=30s,2min', '--runs', 20)
 
 
+class OwnJobs(Case):
+    """The example on spot nodes and S3, and the jobs that were recorded for the blind sweep."""
+
+    def setUp(self):
+        super().setUp()
+        self.user.run('examples', 'demo')
+        for path in RECORDED.glob('*.yaml'):
+            shutil.copyfile(path, self.user.folder / path.name)
+
+    def test_advice_with_rates_fits_one_screen_and_settles(self):
+        advise = ('advise', 'demo/etl.yaml', '--rate', 'taskmanager-loss=3', '--period', '1 h',
+                  '--deadline', '45 min')
+        screen = self.user.run(*advise).stdout
+        self.assertLessEqual(len(screen.splitlines()), 50)
+        self.assertLessEqual(max(map(len, screen.splitlines())), 80)
+        missed = [float(re.search(pattern, screen)[1])
+                  for pattern in (r'\nChanged +0 +(\S+)', r'\nRemote shuffle +(\S+)')]
+        self.assertLess(missed[1], missed[0] / 2)
+        self.user.run(*advise, '--write')
+        self.assertEqual(plan_of(self.user.run(*advise).stdout), [])
+
+    def test_check_fails_when_the_cluster_shrinks(self):
+        self.user.run('bless', 'demo/etl.yaml', '--runs', 20, '--why', 'First.')
+        self.user.run('check', 'demo/etl.yaml', '--strict')
+        self.user.write('small.yaml', self.user.read('demo/etl-deployment.yaml').replace(
+            'Slots: "4"', 'Slots: "4"\n    slotmanager.number-of-slots.max: "8"'))
+        self.user.run('check', 'demo/etl.yaml', '--config', 'small.yaml', codes=(1,))
+
+    def test_the_sweep_says_why_the_pause_saves_nothing_on_s3(self):
+        screen = self.user.run('sweep', 'demo/etl.yaml', '--vary', 'min-pause=10s,3min').stdout
+        self.assertIn("only a stage's end is durable", unwrapped(screen))
+
+    def test_the_sweep_of_recorded_long_jobs(self):
+        for name in 'sensors', 'tolls':
+            job = (f'{name}.yaml', '--config', f'{name}-3min.yaml')
+            screen = self.user.run('sweep', *job, '--db', f'{name}.db').stdout
+            assert_screen_equals_sql(self, screen, f'{name}.db')
+            self.assertEqual(plan_of(screen), plan_of(self.user.run('advise', *job).stdout))
+            self.assertRegex(screen, r'\n\d+ s recommended .* -[5-8]\d ± ')
+            self.assertIn('live TaskManagers report too late', unwrapped(screen))
+
+    def test_seed_and_runs_change_no_option(self):
+        job = ('advise', 'tolls.yaml', '--config', 'tolls-unchanged.yaml')
+        screens = [self.user.run(*job, *more).stdout
+                   for more in ((), ('--seed', 4), ('--runs', 20))]
+        self.assertEqual(len(set(screens)), 3)
+        for screen in screens:
+            self.assertEqual(plan_of(screen), plan_of(screens[0]))
+            self.assertIn('are equally good', screen)
+
+
+@unittest.skipUnless(CASES.is_dir(), f'{CASES} is absent')
 class FirstUse(Case):
     def setUp(self):
         super().setUp()
@@ -68,7 +121,7 @@ class FirstUse(Case):
         screen = self.user.run('sweep', *JOB).stdout
         self.assertLessEqual(len(screen.splitlines()), 85)
         self.assertEqual(plan_of(screen), plan_of(self.user.run('advise', *JOB).stdout))
-        manual = (pathlib.Path(__file__).resolve().parents[2] / 'docs' / 'results.md').read_text()
+        manual = (ROOT / 'docs' / 'results.md').read_text()
         rows = self.user.sql('nightly.db', re.search(r'(?s)```sql\n(.*?;)', manual)[1])
         self.assertIn(40, rows[0], 'the first row has all its runs, and says so')
 
@@ -125,7 +178,4 @@ class FirstUse(Case):
 
 
 if __name__ == '__main__':
-    if not CASES.is_dir():
-        print(f'skipped: {CASES} is absent')
-        sys.exit(77)
     unittest.main()

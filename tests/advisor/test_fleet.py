@@ -187,12 +187,23 @@ class Fleet(unittest.TestCase):
             answers.append(answer)
 
     def test_folders_streaming_jobs_and_inexact_imports(self):
-        cases = os.path.join(ROOT, '..', 'shared', 'cases', 'inputs')
-        if not os.path.isdir(cases):
-            self.skipTest('the shared inputs are absent')
         shutil.rmtree(self.path('jobs'))
-        shutil.copytree(os.path.join(cases, 'p04-archives'), self.path('jobs'))
-        shutil.copytree(os.path.join(cases, 'p11-rolling'), self.path('jobs', 'spark'))
+        os.makedirs(self.path('jobs/spark/eventlog_v2_app-1'))
+        times = {'start-time': 1700000000000, 'end-time': 1700000060000, 'duration': 60000}
+        job = {'jid': 'a' * 32, 'state': 'FINISHED', **times, 'vertices': [
+            {'id': 'b' * 32, 'name': 'Map', 'parallelism': 4, 'status': 'FINISHED', **times}]}
+        self.write('jobs/batch.json', json.dumps(job))
+        self.write('jobs/stream.json', json.dumps({**job, 'job-type': 'STREAMING'}))
+        for stage in 0, 1:
+            events = [{'Event': 'SparkListenerTaskEnd', 'Stage ID': stage,
+                       'Task End Reason': {'Reason': 'Success'},
+                       'Task Info': {'Index': 0, 'Executor ID': '1', 'Launch Time': 60000 * stage,
+                                     'Finish Time': 60000 * (stage + 1)}},
+                      {'Event': 'SparkListenerStageCompleted',
+                       'Stage Info': {'Stage ID': stage, 'Number of Tasks': 1,
+                                      'Parent IDs': list(range(stage))}}]
+            self.write(f'jobs/spark/eventlog_v2_app-1/events_{stage + 1}_app-1',
+                       ''.join(json.dumps(event) + '\n' for event in events))
         self.write('jobs/idle.csv', 'stage,index,launch_ms,finish_ms\na,0,0,9000\n'
                                     'a,1,5000,9000\na,2,600000,609000\n')
         answer = self.answer('--period', '1 day')

@@ -160,6 +160,11 @@ class Archives(Case):
         self.assertEqual(simulate(scenario, crash='at: 150 s')['job']['outcome'], 'wrong-output')
         self.assertIn('publish: 5000 ms', scenario.read_text())
 
+    def test_an_adaptive_join_is_marked(self):
+        for name, is_marked in ('AdaptiveJoin[2]', True), ('HashJoin[2]', False):
+            text = self.scenario(SCAN, vertex(name, [30, 60])).read_text()
+            self.assertEqual('adaptive-join: true' in text, is_marked)
+
     def test_connectors(self):
         for catalog, jar, rerun, outcome in (
                 ('default_catalog', 'flink-connector-files-1.20.1.jar', 0, 'finished'),

@@ -521,6 +521,21 @@ class Outcomes(Case):
         self.assertEqual(self.rules(), [])
         self.assertIn('Recovered 1 of 1 finished subtasks Unknown', self.text)
 
+    def test_the_options_name_the_cause_of_lost_events(self):
+        pause = 'execution.batch.job-recovery.snapshot.min-pause'
+        for options, rule in (({}, 'SNAPSHOT-PAUSE'), ({pause: '0 s'}, 'NOT-FLUSHED'),
+                              ({'high-availability.storageDir': 's3://b/ha'}, 'OPEN-FILE')):
+            with self.subTest(rule):
+                old, worker, new = crashed({**HA, **options})
+                new.log.add(132, 'Replay all job events successfully.')
+                new.state(133, 'RUNNING')
+                for index in 0, 1:
+                    new.run(140, 190, index, 1)
+                new.state(190, 'FINISHED')
+                self.check(self.report(old, worker, new.log)[0], 'FINISHED', 100, [])
+                self.assertEqual(self.rules(), [rule])
+                self.assertEqual(pause in self.text, rule == 'SNAPSHOT-PAUSE')
+
     def test_the_age_of_the_stage_names_the_hang(self):
         slow = {**HA, 'job-event.store.write-buffer.flush-interval': '20 s'}
         for options, at, rules in ((slow, 99.5, ['FIRST-SECOND']), (slow, 90, ['FLUSH-LONG']),

@@ -8,6 +8,22 @@ import unittest
 from command import Case, as_json, main, recoup
 
 DATA = pathlib.Path(__file__).resolve().parents[3] / 'shared/data/flink-runs/tuning'
+# The crash comes just after Flink has chosen the parallelism of the second stage.
+TWO_STAGES = '''version: 1
+name: job
+profile: flink-1.20
+storage: hdfs
+config:
+  execution.batch.job-recovery.enabled: true
+  job-event.store.write-buffer.flush-interval: 1 ms
+cluster: {workers: 1, slots: 4}
+job:
+  stages:
+    - {name: scan, parallelism: 4, duration: 10 s, output: 16 mb}
+    - {name: sum, parallelism: auto, recorded-parallelism: 4, duration: 10 s,
+       inputs: [{from: scan}]}
+faults: [{at: {uniform: {from: 10 s, to: 11 s}}, kill: jobmanager}]
+'''
 
 
 def response(name, duration_ms):
@@ -60,6 +76,13 @@ class Records(Case):
         self.assertEqual(self.variations(*[('etl', 100000 + i) for i in range(7)]), [4] * 7)
         self.assertEqual(self.variations(*[('etl', 100000)] * 3), [10] * 3)
 
+    def test_a_slow_close_on_hdfs_hangs_a_job_despite_any_flush_interval(self):
+        scenario = self.new_folder() / 'job.yaml'
+        scenario.write_text(TWO_STAGES)
+        slow, fast = (sum(run['outcome'] == 'hung' for run in runs_of(scenario, *more, runs=1000))
+                      for more in ([], ['--set', 'storage.close=9 ms']))
+        self.assertGreater(slow, fast + 5)
+
 
 @unittest.skipUnless(DATA.is_dir(), 'the recordings are not in ../shared/data')
 class RealRuns(Case):
@@ -80,16 +103,6 @@ class RealRuns(Case):
         self.assertEqual(len(held), 11)
         self.assertGreaterEqual(min(map(sum, zip(*held))), 9)
         self.assertLess(sum(widths), 0.75 * sum(losses))
-
-    def test_a_slow_close_on_hdfs_hangs_a_job_despite_any_flush_interval(self):
-        scenario = self.import_job(DATA / 'scores.json.gz', '--splits', 30)
-        options = ['--config', DATA / 'a.yaml', '--set', 'job.variation=0%',
-                   '--set', 'config.job-event.store.write-buffer.flush-interval=1 ms', '--set',
-                   'faults=[{at: {uniform: {from: 14 s, to: 15 s}}, kill: jobmanager}]']
-        slow, fast = (
-            sum(run['outcome'] == 'hung' for run in runs_of(scenario, *options, *more, runs=1000))
-            for more in ([], ['--set', 'storage.close=9 ms']))
-        self.assertGreater(slow, fast + 5)
 
 
 if __name__ == '__main__':

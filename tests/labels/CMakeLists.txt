@@ -12,7 +12,7 @@ set(release_tests
 # Shorter tests run the same commands there.
 set(optimized_tests
     advice.luck advice.cases advice.failures advice.monthly advice.resources advice.tuning
-    advice.one_plan advice.tables agreement.commands
+    advice.one_plan advice.tables advice.first_use agreement.commands
     cli.front_door cli.statistical fleet.folders flink.effects flink.rules import.sql_runs
     import.variation report.image)
 # These search thousands of randomly damaged inputs for memory errors.
