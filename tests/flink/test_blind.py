@@ -149,6 +149,7 @@ class SweepScoring(unittest.TestCase):
         self.assertEqual(sweep.misses(), ['outcome of run 2', 'ranges of duration'])
         self.assertIn('Of the 3 runs that were predicted safe, 1 failed',
                       sweep_targets.headline(sweep))
+        self.assertIn('duration of 67% and the lost work of 100%', sweep_targets.headline(sweep))
 
 
 class LostWork(unittest.TestCase):

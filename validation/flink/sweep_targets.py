@@ -80,13 +80,16 @@ def headline(sweep: Sweep) -> str:
     safe = [run for run in runs if run.predicted_safe]
     errors = {name: max(abs(mean.predicted / mean.observed - 1) for mean in sweep.means(name))
               for name in sweep.TOLERANCES}
+    held = {name: statistics.mean(run.in_range(name) for run in runs) for name in sweep.RANGES}
     return '\n'.join([
         f'- The most likely outcome was right in {sum(run.most_likely for run in runs)} of '
         f'{len(runs)} runs. Of the {len(safe)} runs that were predicted safe, '
         f'{sum(run.ended_badly for run in safe)} failed, hung or wrote wrong output.',
         f'- For each job and setting, the mean duration was off by at most '
         f'{errors["duration_s"]:.0%}, the lost work by {errors["lost_work_s"]:.0%} and the bytes '
-        f'by {errors["log_bytes"]:.0%}.'])
+        f'by {errors["log_bytes"]:.0%}.',
+        f'- The range that should contain 90% of the runs contained the duration of '
+        f'{held["duration_s"]:.0%} and the lost work of {held["lost_work_s"]:.0%}.'])
 
 
 def job_row(sweep: Sweep, job: str) -> tuple[object, ...]:
