@@ -28,7 +28,8 @@ class OwnJobs(Case):
         super().setUp()
         self.user.run('examples', 'demo')
         for path in RECORDED.glob('*.yaml'):
-            shutil.copyfile(path, self.user.folder / path.name)
+            # A suppression in these files would expire.
+            self.user.write(path.name, re.sub(r'until \d{4}', 'until 2999', path.read_text()))
 
     def test_advice_with_rates_fits_one_screen_and_settles(self):
         advise = ('advise', 'demo/etl.yaml', '--rate', 'taskmanager-loss=3', '--period', '1 h',

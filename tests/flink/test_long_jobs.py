@@ -23,7 +23,7 @@ FAULTS = {'killed': 'kill: master', 'node-lost': 'node-loss: master', 'drained':
 METRICS = {'lost_slot_s': ('job_lost_work_ns', 1e9), 'duration_s': ('job_makespan_ns', 1e9),
            'log_bytes': ('io_event_store_bytes', 1)}
 
-# The targets are 10% and 4 misses. docs/accuracy.md explains the two figures that exceed them.
+# The targets are 10% and 4 misses. validation/experiments.md explains the two that exceed them.
 BYTES_ERRORS = {('ledger', 'advised.yaml'): 0.13}
 MISSES = {'lost_slot_s': 7, 'duration_s': 4}
 
