@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/assert.h"
 #include "sim/time_units.h"
 
 #define DECIMALS_MAX 9
@@ -38,6 +39,7 @@ static void three_digits(char *out, size_t size, uint64_t value, uint64_t diviso
         scale /= 10;
         decimals--;
     }
+    SIM_ASSERT(decimals <= DECIMALS_MAX);
     length = snprintf(out, size, "%" PRIu64, scaled / scale);
     if (decimals > 0 && length > 0 && (size_t)length < size) {
         (void)snprintf(out + length, size - (size_t)length, ".%0*" PRIu64, decimals,
