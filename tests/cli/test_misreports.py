@@ -133,6 +133,12 @@ class Start(Case):
 
 
 class Causes(Case):
+    def test_missing_fencing_is_named(self):
+        for fencing, named in ('false', True), ('true', False):
+            done = self.recoup('run', 'zombie-master-fenced', '--set',
+                               f'recoup.event-store.fencing={fencing}', codes=(int(named),))
+            self.assertEqual('set recoup.event-store.fencing to true' in prose(done.stdout), named)
+
     def test_a_deposed_jobmanager_removes_the_log_of_its_successor(self):
         scenario = self.shared('reliability/mixed-policies.yaml')
         for flags in (), ('--set', 'job.stages.s0.duration={uniform: {from: 0 s, to: 420 s}}'):
