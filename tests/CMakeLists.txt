@@ -1,5 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
+# Instrumented builds are too slow for the full samples.
+if(RECOUP_SANITIZE OR RECOUP_COVERAGE)
+    set(RECOUP_SMALL_SAMPLES ON)
+endif()
 recoup_test_folder(recovery librecoup)
 if(TARGET recoup_host)
     recoup_test_folder(host recoup_host)

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Every committed scenario meets its expectations for seeds 1 to 50 (optimized builds), or for
-# seeds 1 to 2 where sanitizers make a run slow. One test per folder of scenarios.
-if(RECOUP_SANITIZE OR RECOUP_COVERAGE)
+# Every committed scenario meets its expectations for seeds 1 to 50, or 1 to 2 with small samples.
+# One test per folder of scenarios.
+if(RECOUP_SMALL_SAMPLES)
     set(seeds 1-2)
 else()
     set(seeds 1-50)

@@ -17,4 +17,4 @@ target_include_directories(fuzz_database PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(fuzz_database PRIVATE recoup_flags results)
 add_test(NAME compatibility.fuzz_database COMMAND ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/run_fuzz.py $<TARGET_FILE:fuzz_database>
-    ${CMAKE_CURRENT_SOURCE_DIR}/release-0.1.0/finished.db.gz $<IF:$<BOOL:${RECOUP_SANITIZE}>,40,200>)
+    ${CMAKE_CURRENT_SOURCE_DIR}/release-0.1.0/finished.db.gz $<IF:$<BOOL:${RECOUP_SMALL_SAMPLES}>,40,200>)

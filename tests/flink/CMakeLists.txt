@@ -20,5 +20,5 @@ foreach(name rules hazards bugs effects options long_rules long_jobs)
 endforeach()
 set_tests_properties(flink.long_jobs PROPERTIES SKIP_RETURN_CODE 77)
 add_test(NAME flink.syntax COMMAND ${CMAKE_COMMAND} -E env RECOUP=$<TARGET_FILE:recoup>
-    STEP=$<IF:$<BOOL:${RECOUP_SANITIZE}>,7,1> ${Python3_EXECUTABLE}
+    STEP=$<IF:$<BOOL:${RECOUP_SMALL_SAMPLES}>,7,1> ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/test_syntax.py)

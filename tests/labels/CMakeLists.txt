@@ -13,11 +13,12 @@ set(release_tests
 set(optimized_tests
     advice.luck advice.cases advice.failures advice.monthly advice.resources advice.tuning
     advice.one_plan advice.tables advice.first_use agreement.commands
-    cli.front_door cli.statistical fleet.folders flink.effects flink.rules import.sql_runs
-    import.variation report.image)
+    cli.front_door cli.statistical docs.commands fleet.folders flink.blind_sweep flink.effects
+    flink.large_jobs flink.observations flink.rules import.sql_runs import.variation report.image
+    validation.targets)
 # These search thousands of randomly damaged inputs for memory errors.
 set(damaged_tests scenarios.loader.test_mutation compatibility.fuzz_database)
-# These do the same in every build, and are too long to run twice.
+# These do the same in every build, and are too long to run in both builds of --all.
 set(sanitized_tests advice.files cli.first_scenario cli.fuzz cli.one_screen cli.test_advise
     import.archives import.urls inputs.secrets report.command)
 # These start first, roughly longest first, so that no core idles at the end of a run.

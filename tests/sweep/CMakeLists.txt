@@ -2,7 +2,7 @@
 #
 # recoup sweep and recoup merge, from outside; and one sweep made in many ways. The full size of the
 # latter is scripts/sweep-campaign without --runs.
-if(RECOUP_SANITIZE OR RECOUP_COVERAGE)
+if(RECOUP_SMALL_SAMPLES)
     set(tasks 2000)
     set(small 100)
     set(killed 400)

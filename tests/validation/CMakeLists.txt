@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The committed sweeps against closed forms. Under sanitizers a run takes twenty times as long, so
-# only the quickest curves are drawn there, with fewer runs.
+# The committed sweeps against closed forms. Small samples have only the quickest curves, with
+# fewer runs.
 set(options)
-if(RECOUP_SANITIZE OR RECOUP_COVERAGE)
+if(RECOUP_SMALL_SAMPLES)
     set(options --replications 60 --only fl --only le --only rc)
 endif()
 add_test(NAME validation.closed_forms
@@ -26,8 +26,8 @@ endfunction()
 validation_program(simulate models_support)
 validation_program(queues sim_support)
 
-# All runs and the page in the documentation where runs are quick, a twelfth of them elsewhere.
-if(RECOUP_SANITIZE OR RECOUP_COVERAGE)
+# The page in the documentation has the results of all runs. Small samples have a twelfth of them.
+if(RECOUP_SMALL_SAMPLES)
     set(runs --share 12)
 else()
     set(runs --check ${PROJECT_SOURCE_DIR}/validation/closed-forms.md)
