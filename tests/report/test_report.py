@@ -380,8 +380,9 @@ class Report(unittest.TestCase):
         page, text = self.page(path)
         sections = {part.split()[0]: part.split('</section>')[0] for part in text.split('<h3>')[1:]}
         for axis, values in ('min-pause', 3), ('flush-interval', 3):
-            plot = json.loads(re.search(r'class="plot">(.*?)</script>', sections[axis], re.S)[1])
-            self.assertEqual([len(series['points']) for series in plot['series']], [values])
+            chart = sections[axis].split('</svg>')[0]
+            curves = re.findall(r'<polyline class="s\d+ line" points="([^"]*)"', chart)
+            self.assertEqual([len(points.split()) for points in curves], [values])
         self.assertIn('Simulated with min-pause=1 h.', sections['flush-interval'])
         self.assertIn('requests against flush-interval', sections['flush-interval'])
         self.assertIn('bytes against min-pause', sections['min-pause'])
