@@ -643,8 +643,10 @@ static bool add_sensitivities(struct table_builder *b)
         ok = survey->n_axes == 0 || add_sensitivity(b, survey);
     }
     if (b->out->n > first) {
+        bool has_fixes = b->survey->fixed != b->survey->current;
         results_text_format(&b->out->tables[first].caption,
-                            "With the fixes%s (lost work in %s, delay in %s):",
+                            "With %s%s (lost work in %s, delay in %s):",
+                            has_fixes ? "the fixes" : "your settings",
                             b->tradeoff->balanced != b->survey->fixed ? ", before tuning" : "",
                             b->work_unit.name, b->delay_unit.name);
     }

@@ -173,6 +173,13 @@ class Tables(Case):
                 self.assertEqual(self.user.sql('a.db', f'SELECT DISTINCT sweep FROM {view}'),
                                  [('job',)])
 
+    def test_fixes_are_mentioned_only_if_there_are_some(self):
+        self.assertRegex(self.sweep(KUBERNETES, '--runs', 4), r'With the fixes.* \(lost work in')
+        self.user.run('advise', 'job.yaml', '--config', 'config.yaml', '--write')
+        screen = self.user.run('sweep', 'job.yaml', '--config', 'config.yaml', '--runs', 4).stdout
+        self.assertIn('With your settings', screen)
+        self.assertNotIn('With the fixes', screen)
+
     def test_a_short_timeout_turns_a_pause_into_lost_work(self):
         self.sweep(KUBERNETES, '--runs', 8)
         lost = dict(self.user.sql('a.db', 'SELECT heartbeat_timeout_s, lost_slot_hours FROM'
