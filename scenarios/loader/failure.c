@@ -229,6 +229,17 @@ int scenario_load_with(struct scenario *scenario, const char *path,
     return status;
 }
 
+// The faults of --fault are the last `n_added` of the scenario.
+static bool replaces_added_fault(const struct model_config *config, uint32_t n_added)
+{
+    for (uint32_t i = 0; i < n_added && i < config->n_faults; i++) {
+        if (scenario_failure_replaces(&config->faults[config->n_faults - 1 - i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // The scenario is loaded as written first, so that errors in the replaced faults are reported too.
 int scenario_parse_with_failure(struct scenario *scenario, const char *file, const char *text,
                                 size_t size, const struct scenario_overrides *overrides)
@@ -238,6 +249,7 @@ int scenario_parse_with_failure(struct scenario *scenario, const char *file, con
         return status;
     }
     struct scenario_overrides all = *overrides;
+    all.warns_of_replaced_fault = replaces_added_fault(&scenario->config, overrides->n_faults);
     struct results_text set = {0};
     results_text_add(&set, "faults=");
     scenario_failure_faults(scenario, overrides->failure, &set);

@@ -330,6 +330,11 @@ bool scenario_override(struct scenario_loader *loader, const struct scenario_fil
     for (uint32_t i = 0; i < overrides->n_faults; i++) {
         fault_apply(loader, file->folder, overrides->faults[i]);
     }
+    if (overrides->warns_of_replaced_fault) {
+        scenario_warning(loader, scenario_no_place(),
+                         "--failure also replaces the JobManager fault of --fault. To inject that "
+                         "fault, omit --failure and list every fault in --set 'faults=[...]'");
+    }
     if (overrides->seed_given) {
         seed_apply(loader, overrides->seed);
     }

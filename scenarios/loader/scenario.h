@@ -115,6 +115,7 @@ struct scenario_overrides {
     const struct results_text *text; // replaces the content of the file; may be NULL
     const struct scenario_failure *failure; // replaces the JobManager faults; may be NULL
     const struct util_held *held;           // read instead of files of these names; may be NULL
+    bool warns_of_replaced_fault;           // set by the loader: `failure` replaced one of `faults`
 };
 
 // Loads the scenario file at `path`. Returns 0; SCENARIO_INVALID: `scenario->errors` says why (exit

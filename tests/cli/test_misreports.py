@@ -133,6 +133,14 @@ class Start(Case):
 
 
 class Causes(Case):
+    def test_a_fault_that_the_failure_replaces_gets_a_warning(self):
+        for command in ('run',), ('run', '--runs', 2), ('explain',):
+            for target, count in ('jobmanager', 1), ('taskmanager', 0):
+                done = self.recoup(*command, 'job.yaml', '--failure', 'crash', '--fault',
+                                   f'{{at: 20 s, kill: {target}}}', '--set',
+                                   'faults=[{at: 5 s, kill: jobmanager}]', codes=(0, 1))
+                self.assertEqual(prose(done.stderr).count('--failure also replaces'), count)
+
     def test_missing_fencing_is_named(self):
         for fencing, named in ('false', True), ('true', False):
             done = self.recoup('run', 'zombie-master-fenced', '--set',
