@@ -15,7 +15,9 @@ function(recoup_check_requirements)
 
     set(missing "")
     find_program(compiler NAMES cc gcc clang NO_CACHE)
-    if(NOT compiler AND NOT CMAKE_C_COMPILER AND NOT DEFINED ENV{CC})
+    # pip's build sets CC to the compiler that built Python, even if it is not installed.
+    get_filename_component(named_compiler "$ENV{CC}" PROGRAM PROGRAM_ARGS arguments)
+    if(NOT compiler AND NOT CMAKE_C_COMPILER AND NOT named_compiler)
         list(APPEND missing build-essential)
     endif()
     find_package(PkgConfig QUIET)

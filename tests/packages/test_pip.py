@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""pip builds and installs Recoup from a git URL, and names missing system libraries."""
+"""pip builds and installs Recoup from a git URL, and names missing system packages."""
 import json
 import os
+import shutil
 import subprocess
 import sys
 
@@ -19,12 +20,24 @@ def missing_libraries(pip, source, folder):
            done.stdout + done.stderr)
 
 
+def missing_compiler(build, folder):
+    cmake = shutil.which('cmake')
+    compiler = build.variable('CMAKE_C_COMPILER')
+    for name, is_missing in ('absent-gcc -pthread', True), (shutil.which(compiler), False):
+        done = subprocess.run([cmake, '-P', build.source / 'cmake' / 'RecoupRequirements.cmake'],
+                              env={'PATH': str(folder), 'CC': name}, text=True,
+                              capture_output=True, check=False)
+        expect('apt-get install' in done.stderr, done.stderr)
+        expect(('build-essential' in done.stderr) == is_missing, done.stderr)
+
+
 def test(build, folder):
     source, programs = folder / 'recoup', folder / 'environment' / 'bin'
     repository(build, source)
     run([sys.executable, '-m', 'venv', programs.parent])
     pip = [programs / 'pip', 'install', '--disable-pip-version-check']
     missing_libraries(pip, source, folder)
+    missing_compiler(build, folder)
     # Other tests cover the optimized build, which takes twice as long.
     run([*pip, f'git+{source.as_uri()}'],
         extra={'SKBUILD_CMAKE_DEFINE': 'CMAKE_C_FLAGS_RELEASE=-O1 -DNDEBUG;RECOUP_LTO=OFF;'
