@@ -9,7 +9,9 @@ write-ahead log killed.db-wal.gz, baselines, finished.csv, and facts.json with t
 program gives. Samples of a release are made once, with the program as it was released.
 If FOLDER has guarded.yaml, that scenario gets a statistical baseline. If it has tuned.yaml, the
 default sweep of that job becomes tuned.db.xz, and its recommendation tuned.json and its sweep file
-tuned-sweep.yaml.
+tuned-sweep.yaml. If it has options.yaml, a sweep file of Flink options, that sweep becomes
+options.db.xz, and a default sweep with too few runs for a clear choice unclear.db.xz, each with its
+recommendation.
 
 FOLDER also gets fleet.db.gz from `advise --jobs`, and logs/ with the event logs and recordings of
 JOB, which is tests/host/release/job.c linked against the released library.
@@ -29,6 +31,7 @@ import time
 
 DONE_BEFORE_THE_KILL = 12
 TUNED_RUNS = '10'  # more than the 8 after which a point could stop early
+UNCLEAR_RUNS = '4'
 
 
 def runs_in(path: str) -> int:
@@ -69,22 +72,28 @@ def make_logs(job: str, folder: str) -> None:
                            stdout=subprocess.DEVNULL)
 
 
-def make_tuned(recoup: str, source: str, folder: str) -> None:
-    """The default sweep of a job, its sweep file, and what the program recommends from it."""
-    path = os.path.join(folder, 'tuned.db')
-    sweep = [recoup, 'sweep', 'tuned.yaml', '--runs', TUNED_RUNS]
-    subprocess.run([*sweep, '--db', path], cwd=source, check=True, stdout=subprocess.DEVNULL)
-    printed = subprocess.run([*sweep, '--print-sweep'], cwd=source, check=True, text=True,
-                             stdout=subprocess.PIPE).stdout
-    with open(os.path.join(source, 'tuned-sweep.yaml'), 'w', encoding='utf-8') as file:
-        file.write('# SPDX-License-Identifier: GPL-3.0-or-later\n')
-        file.write(re.sub(r'(?m)^scenario: .*', 'scenario: tuned.yaml', printed))
-    with open(os.path.join(source, 'tuned.json'), 'wb') as stream:
+def make_recommended(recoup: str, source: str, folder: str, name: str, *arguments: str) -> None:
+    """A sweep as NAME.db.xz, and what the program recommends from it as NAME.json."""
+    path = os.path.join(folder, name + '.db')
+    subprocess.run([recoup, 'sweep', *arguments, '--db', path], cwd=source, check=True,
+                   stdout=subprocess.DEVNULL)
+    with open(os.path.join(source, name + '.json'), 'wb') as stream:
         subprocess.run([recoup, 'recommend', path, '--format', 'json'], cwd=source, check=True,
                        stdout=stream)
     # With gzip, it would exceed the size limit for files in the repository.
-    with open(path, 'rb') as database, open(os.path.join(source, 'tuned.db.xz'), 'wb') as stream:
+    with open(path, 'rb') as database, open(os.path.join(source, name + '.db.xz'), 'wb') as stream:
         stream.write(lzma.compress(database.read(), preset=9 | lzma.PRESET_EXTREME))
+
+
+def make_tuned(recoup: str, source: str, folder: str) -> None:
+    """The default sweep of a job, its sweep file, and what the program recommends from it."""
+    arguments = ['tuned.yaml', '--runs', TUNED_RUNS]
+    make_recommended(recoup, source, folder, 'tuned', *arguments)
+    printed = subprocess.run([recoup, 'sweep', *arguments, '--print-sweep'], cwd=source,
+                             check=True, text=True, stdout=subprocess.PIPE).stdout
+    with open(os.path.join(source, 'tuned-sweep.yaml'), 'w', encoding='utf-8') as file:
+        file.write('# SPDX-License-Identifier: GPL-3.0-or-later\n')
+        file.write(re.sub(r'(?m)^scenario: .*', 'scenario: tuned.yaml', printed))
 
 
 def schema_of(path: str) -> int:
@@ -133,6 +142,10 @@ def main() -> None:
         run('bless', 'guarded.yaml', '--runs', '40', '--why', 'The first one.')
     if os.path.exists(os.path.join(source, 'tuned.yaml')):
         make_tuned(options.recoup, source, folder)
+    if os.path.exists(os.path.join(source, 'options.yaml')):
+        make_recommended(options.recoup, source, folder, 'options', 'options.yaml')
+        make_recommended(options.recoup, source, folder, 'unclear', 'tuned.yaml', '--runs',
+                         UNCLEAR_RUNS)
     with open(os.path.join(source, 'facts.json'), 'w', encoding='utf-8') as stream:
         json.dump({key: value.strip() if isinstance(value, str) else value
                    for key, value in facts.items()}, stream, indent=2)

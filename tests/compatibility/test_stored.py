@@ -20,7 +20,7 @@ import unittest
 
 NOBODY = 65534
 # Per release: --runs of its default sweep, and how many runs of the current point failed.
-TUNED = {'0.3.0': (5, 9), '0.4.0': (10, 19)}
+TUNED = {'0.3.0': (5, 9), '0.4.0': (10, 19), '0.5.0': (10, 19)}
 
 
 class Stored(unittest.TestCase):
@@ -85,7 +85,10 @@ class Stored(unittest.TestCase):
         for form in ('md', 'csv', 'json', 'html'):
             self.assertNotEqual(self.expect(0, 'report', name, '--format', form, '-o', '-',
                                             **options), '')
-        self.expect(0, 'recommend', name, '--minimize', 'lost-work', **options)
+        # From schema 7 on, a database knows that runs of a sweep are missing.
+        is_incomplete = name == 'killed.db' and self.facts['schema'] >= 7
+        self.expect(4 if is_incomplete else 0, 'recommend', name, '--minimize', 'lost-work',
+                    **options)
 
     def test_a_finished_sweep(self):
         before = self.bytes('finished.db')
@@ -188,16 +191,27 @@ class Stored(unittest.TestCase):
             self.assertEqual(self.ask("SELECT sum(n) FROM v_summary WHERE sweep = 'flush'"
                                       " AND metric = 'effective-delay'", name), [(12,)])
 
-    def test_a_default_sweep_keeps_its_recommendation(self):
-        if not os.path.exists(self.path('tuned.db')):
-            self.skipTest('there is no sample of a default sweep')
-        runs, failed = TUNED[self.facts['recoup']]
-        then = json.loads(self.bytes('tuned.json')[0])
-        now = json.loads(self.expect(0, 'recommend', 'tuned.db', '--format', 'json'))
+    def assert_same_recommendation(self, name):
+        """Checks that NAME.db gives the recommendation in NAME.json, and returns that."""
+        if not os.path.exists(self.path(name + '.db')):
+            self.skipTest('there is no such sample of this release')
+        then = json.loads(self.bytes(name + '.json')[0])
+        now = json.loads(self.expect(0, 'recommend', name + '.db', '--format', 'json'))
         for key in 'verdict', 'current', 'fixed', 'balanced':
-            self.assertEqual(now[key], then[key])
+            self.assertEqual(now.get(key), then.get(key))
         self.assertEqual(*({line['key']: line['value'] for line in result['lines']}
                            for result in (now, then)))
+        return then
+
+    def test_a_choice_that_fell_back_to_the_current_pause_stays(self):
+        self.assertEqual(self.assert_same_recommendation('unclear')['verdict'], 'unclear')
+
+    def test_a_sweep_of_options_keeps_its_recommendation(self):
+        self.assert_same_recommendation('options')
+
+    def test_a_default_sweep_keeps_its_recommendation(self):
+        then = self.assert_same_recommendation('tuned')
+        runs, failed = TUNED[self.facts['recoup']]
         self.expect(0, 'merge', 'merged.db', 'tuned.db')
         self.assertEqual(self.ask('SELECT fixes, runs, failed, min_pause_s FROM v_setting'
                                   " WHERE is_current AND sweep = 'tuned'", 'merged.db'),
@@ -206,15 +220,18 @@ class Stored(unittest.TestCase):
         self.assertEqual(self.ask("SELECT label FROM v_setting JOIN point ON id = point_id WHERE"
                                   " is_recommended AND sweep = 'tuned'", 'merged.db'),
                          [(then['balanced']['point'],)])
-        # Today's default sweep has other points, and must leave the stored one alone.
-        self.expect(2, 'sweep', 'tuned.yaml', '--runs', str(runs), '--db', 'tuned.db')
-        self.assert_old('tuned.db')
+        # Repeating the command must leave the stored sweep alone.
+        self.expect(0 if self.same_model else 2, 'sweep', 'tuned.yaml', '--runs', str(runs),
+                    '--db', 'tuned.db')
+        self.assert_same_recommendation('tuned')
+        if not self.same_model:
+            self.assert_old('tuned.db')
 
     def test_a_printed_sweep_file_runs(self):
         if not os.path.exists(self.path('tuned-sweep.yaml')):
             self.skipTest('there is no sample of a printed sweep file')
         self.expect(0, 'sweep', 'tuned-sweep.yaml', '--db', 'new.db',
-                    words=['heartbeat.timeout', '(K8S-RACE)', 'snapshot.min-pause: '])
+                    words=['heartbeat.timeout', '(K8S-RACE)', 'min-pause'])
         points = 'SELECT DISTINCT sweep, point FROM v_run ORDER BY 1, 2'
         self.assertEqual(self.ask(points, 'new.db'), self.ask(points, 'tuned.db'))
 
@@ -256,7 +273,7 @@ class Stored(unittest.TestCase):
     def test_statistical_baseline(self):
         if not os.path.exists(self.path('guarded.yaml')):
             self.skipTest('this release has no statistical baselines')
-        version = {4: 3, 5: 4, 6: 5}[self.facts['schema']]
+        version = {4: 3, 5: 4, 6: 5, 7: 5}[self.facts['schema']]
         self.assertIn(b'version: %d' % version, self.bytes('baselines/guarded.yaml')[0])
         self.expect(0, 'check', 'guarded.yaml')
         with open(self.path('guarded.yaml'), encoding='utf-8') as stream:
