@@ -108,16 +108,18 @@ bool results_point_is_in_step(const struct scenario_sweep *sweep, uint32_t cente
             return false;
         }
     }
-    return point == center || strcmp(varied->path, SCENARIO_SWEEP_FIXES_AXIS) != 0;
+    return point == center ||
+           (!varied->is_condition && strcmp(varied->path, SCENARIO_SWEEP_FIXES_AXIS) != 0);
 }
 
 bool results_point_is_in_first_path(const struct scenario_sweep *sweep, uint32_t point)
 {
-    bool is_included = !sweep->replications.is_stepwise || point == sweep->current_point ||
-                       point == sweep->fixed_point;
+    const struct scenario_condition *condition = &sweep->conditions[sweep->points[point].condition];
+    bool is_included = !sweep->replications.is_stepwise || point == condition->current_point ||
+                       point == condition->fixed_point;
 
     for (uint32_t a = 0; !is_included && a < sweep->n_axes; a++) {
-        is_included = results_point_is_in_step(sweep, sweep->fixed_point, a, point);
+        is_included = results_point_is_in_step(sweep, condition->fixed_point, a, point);
     }
     return is_included;
 }
@@ -127,7 +129,8 @@ uint32_t results_sweep_count_points(const struct scenario_sweep *sweep)
     uint32_t n = 0;
 
     if (sweep->replications.is_stepwise && sweep->parent != NULL) {
-        return 2; // a confirmation compares the choice with the current values
+        return 2; // a confirmation compares the choice with the current values, in each
+                  // condition that it confirms
     }
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         n += results_point_is_in_first_path(sweep, p) ? 1 : 0;

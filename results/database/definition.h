@@ -8,12 +8,15 @@
 // The rule by which a tuning sweep selects its setting. A definition without it has version 1.
 #define RESULTS_SELECTION_VERSION 2u
 
-// Whether a point belongs to the step of a stepwise sweep that varies `axis` around `center`.
+// Whether a point belongs to the step of a stepwise sweep that varies `axis` around `center`. A
+// step on a condition axis or on the fixes has only its center.
 bool results_point_is_in_step(const struct scenario_sweep *sweep, uint32_t center, uint32_t axis,
                               uint32_t point);
-// Whether a point runs if the sweep keeps all current values. Only a stepwise sweep omits some.
+// Whether a point runs if each condition keeps its current values. Only a stepwise sweep omits
+// some.
 bool results_point_is_in_first_path(const struct scenario_sweep *sweep, uint32_t point);
-// The number of points that a complete sweep has run. It does not depend on what is chosen.
+// The number of points that a complete sweep has run. It does not depend on what is chosen. For a
+// confirmation, it is the minimum.
 uint32_t results_sweep_count_points(const struct scenario_sweep *sweep);
 
 // What a sweep asks, as one JSON object: axes with their values, `where`, replications, random

@@ -31,12 +31,10 @@ static struct scenario_place segment_place(const struct path *path, uint32_t i)
     return place_at(path, path->offsets[i]);
 }
 
-// Whether a path is one of Flink's keys, and not a key of the scenario: cluster.workers is none,
-// cluster.io-pool.size is one.
-static bool is_flink_path(struct scenario_loader *loader, const char *text, size_t size)
+bool scenario_path_is_bare_option(const char *path)
 {
-    const char *path = scenario_copy(&loader->memory, text, size);
-    const char *first = scenario_copy(&loader->memory, text, strcspn(path, "."));
+    char first[SCENARIO_NAME_BYTES_MAX + 1];
+    (void)snprintf(first, sizeof(first), "%.*s", (int)strcspn(path, "."), path);
     return scenario_flink_keys_find(path) != NULL ||
            (scenario_options_find(SCENARIO_SECTION_ROOT, first) == NULL &&
             config_key_is_flink(path));
@@ -47,7 +45,8 @@ static bool is_flink_path(struct scenario_loader *loader, const char *text, size
 static bool path_split(struct path *path, const char *text, size_t size)
 {
     size_t from = 0;
-    if (size > 0 && is_flink_path(path->loader, text, size)) {
+    if (size > 0 &&
+        scenario_path_is_bare_option(scenario_copy(&path->loader->memory, text, size))) {
         path->segments[path->count++] = "config";
     }
     for (size_t i = 0; i <= size; i++) {

@@ -417,6 +417,7 @@ static struct sweep_axis *axis_add(struct sweep_reader *reader, const struct sce
     axis->sampled = sampled;
     axis->files = strcmp(path->text, "scenario") == 0;
     read_axis_name(reader, axis);
+    sweep_read_role(reader, axis);
     return axis;
 }
 
@@ -605,21 +606,35 @@ static void check_label(struct sweep_reader *reader, const struct sweep_axis *ax
 
 // The value as the scenario understands it, on its own; what is wrong with it is reported when the
 // points are resolved.
-static const char *canonical_text(struct sweep_reader *reader, const struct sweep_value *value)
+static const char *canonical_text(struct sweep_reader *reader, const struct scenario_change *change)
 {
     struct scenario scenario;
-    if (sweep_load_change(reader, 0, value->changes[0], &scenario) == SCENARIO_ENOMEM) {
+    if (sweep_load_change(reader, 0, change, &scenario) == SCENARIO_ENOMEM) {
         scenario_release(&scenario);
         scenario_out_of_memory(&reader->loader.memory);
     }
     reader->loader.memory.cleanup = sweep_release_scenario;
     reader->loader.memory.cleanup_context = &scenario;
-    const char *found = recorded(&scenario, value->node->place);
-    const char *text =
-        found != NULL ? scenario_copy_text(&reader->loader.memory, found) : value->written;
+    const char *found = recorded(&scenario, change->value->place);
+    const char *text = found != NULL ? scenario_copy_text(&reader->loader.memory, found)
+                                     : scenario_node_text(&reader->loader, change->value);
     reader->loader.memory.cleanup = NULL;
     scenario_release(&scenario);
     return text;
+}
+
+static void type_with(struct sweep_reader *reader, const struct sweep_axis *axis,
+                      struct sweep_value *value)
+{
+    struct scenario_memory *memory = &reader->loader.memory;
+    const char **texts = scenario_allocate_array(memory, axis->n_with, sizeof(*texts));
+    for (uint32_t i = 0; i < axis->n_with; i++) {
+        const struct scenario_change *change = value->changes[i + 1];
+        const char *set =
+            scenario_print(memory, "%s=%s", change->path, canonical_text(reader, change));
+        texts[i] = strchr(sweep_redact(memory, set), '=') + 1;
+    }
+    value->with_texts = texts;
 }
 
 static void type_value(struct sweep_reader *reader, struct sweep_axis *axis,
@@ -632,11 +647,15 @@ static void type_value(struct sweep_reader *reader, struct sweep_axis *axis,
         check_label(reader, axis, value);
         return;
     }
+    if (axis->n_with > 0) {
+        type_with(reader, axis, value);
+    }
     // A number with a unit is its own canonical text, when it was made here.
     value->quantity = sweep_quantity_parse(value->written);
     bool bare =
         value->quantity.unit == SWEEP_UNIT_COUNT || value->quantity.unit == SWEEP_UNIT_DECIMAL;
-    value->text = axis->sampled && !bare ? value->written : canonical_text(reader, value);
+    value->text =
+        axis->sampled && !bare ? value->written : canonical_text(reader, value->changes[0]);
     value->quantity = sweep_quantity_parse(value->text);
     if (value->label == NULL && value->quantity.unit == SWEEP_UNIT_NS) {
         char text[SCENARIO_UNITS_TEXT]; // 2.45 s rather than 2450 ms
@@ -699,6 +718,68 @@ void sweep_type_axes(struct sweep_reader *reader)
     }
 }
 
+static enum scenario_axis_kind kind_of(enum sweep_unit unit)
+{
+    switch (unit) {
+    case SWEEP_UNIT_TEXT:
+        return SCENARIO_AXIS_TEXT;
+    case SWEEP_UNIT_NS:
+        return SCENARIO_AXIS_NS;
+    case SWEEP_UNIT_BYTES:
+    case SWEEP_UNIT_RATE:
+        return SCENARIO_AXIS_BYTES;
+    case SWEEP_UNIT_PRICE:
+    case SWEEP_UNIT_COUNT:
+        return SCENARIO_AXIS_COUNT;
+    case SWEEP_UNIT_DECIMAL:
+    case SWEEP_UNIT_SHARE:
+        return SCENARIO_AXIS_NANO;
+    }
+    return SCENARIO_AXIS_TEXT;
+}
+
+static struct scenario_axis public_axis(struct scenario_memory *memory,
+                                        const struct sweep_axis *axis)
+{
+    static const char *const units[] = {"", "ns", "b", "b/s", "nano-usd", "", "", "%"};
+    struct scenario_axis_value *values =
+        scenario_allocate_array(memory, axis->n_values, sizeof(*values));
+    const char **with_paths = scenario_allocate_array(memory, axis->n_with + 1, sizeof(char *));
+    for (uint32_t i = 0; i < axis->n_values; i++) {
+        const struct sweep_value *value = &axis->values[i];
+        values[i] = (struct scenario_axis_value){.text = value->text,
+                                                 .label = value->label,
+                                                 .number = value->quantity.number,
+                                                 .line = value->node->place.line,
+                                                 .written = value->written,
+                                                 .with_texts = value->with_texts};
+    }
+    for (uint32_t i = 0; axis->n_values > 0 && i < axis->n_with; i++) {
+        with_paths[i] = axis->values[0].changes[i + 1]->path;
+    }
+    return (struct scenario_axis){.name = axis->name,
+                                  .path = axis->path,
+                                  .kind = kind_of(axis->unit),
+                                  .unit = units[axis->unit],
+                                  .sampled = axis->sampled,
+                                  .values = values,
+                                  .n_values = axis->n_values,
+                                  .is_condition = axis->is_condition,
+                                  .with_paths = with_paths,
+                                  .n_with = axis->n_with};
+}
+
+void sweep_publish_axes(struct sweep_reader *reader)
+{
+    struct scenario_memory *memory = &reader->loader.memory;
+    struct scenario_axis *axes = scenario_allocate_array(memory, reader->n_axes + 1, sizeof(*axes));
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        axes[a] = public_axis(memory, &reader->axes[a]);
+    }
+    reader->sweep->axes = axes;
+    reader->sweep->n_axes = reader->n_axes;
+}
+
 // --- single points -------------------------------------------------------------------------------
 
 uint32_t sweep_value_find(struct sweep_reader *reader, struct sweep_axis *axis,
@@ -741,7 +822,7 @@ uint32_t sweep_value_find(struct sweep_reader *reader, struct sweep_axis *axis,
     added->written = written;
     uint64_t errors = reader->loader.errors_total;
     for (uint32_t i = 0; !axis->files && i < index; i++) {
-        added->text = added->text != NULL ? added->text : canonical_text(reader, added);
+        added->text = added->text != NULL ? added->text : canonical_text(reader, added->changes[0]);
         if (label == NULL && strcmp(axis->values[i].text, added->text) == 0) {
             axis->n_values--;
             return i;

@@ -90,10 +90,15 @@ void sweep_read_settings(struct sweep_reader *reader)
 // --- the current values --------------------------------------------------------------------------
 
 // Returns whether the scenario is valid. It must be passed to `finish` in both cases.
-static bool load(struct sweep_reader *reader, bool with_fixes, struct scenario *scenario)
+static bool load(struct sweep_reader *reader, struct sweep_selection selection,
+                 struct scenario *scenario)
 {
-    const char *failure_set = sweep_failure_set(reader, NULL, with_fixes);
-    int status = sweep_load_current(reader, with_fixes, failure_set, scenario);
+    if (reader->n_trees == 0) { // only `points` names the files, and it is read later
+        *scenario = (struct scenario){0};
+        return false;
+    }
+    int status =
+        sweep_load(reader, selection, sweep_failure_set(reader, selection), NULL, scenario);
     if (status == SCENARIO_ENOMEM) {
         scenario_release(scenario);
         scenario_out_of_memory(&reader->loader.memory);
@@ -132,73 +137,178 @@ static const struct scenario_node *current_value(struct sweep_reader *reader,
     return NULL;
 }
 
-// Adds the scenario's values to the axes and stores their indices. Returns whether all were found.
-static bool add_values(struct sweep_reader *reader, bool with_fixes, uint32_t *indices)
+// Whether the selection leaves open which of several scenario files it means.
+static bool lacks_file(const struct sweep_reader *reader, struct sweep_selection selection)
+{
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        if (reader->axes[a].files && !sweep_selects(reader, selection, a)) {
+            return reader->n_trees > 1;
+        }
+    }
+    return false;
+}
+
+// Loads the selected scenario for its key. With `adds_values`, it also adds that scenario's values:
+// to the setting axes if the selection is a condition, and otherwise to the condition axes.
+static void load_start(struct sweep_reader *reader, struct sweep_selection selection,
+                       bool adds_values, struct sweep_start *start)
 {
     const struct scenario_node *nodes[SCENARIO_SWEEP_AXES_MAX] = {NULL};
     struct scenario scenario;
-    bool is_valid = load(reader, with_fixes, &scenario);
-    bool has_all = true;
-    for (uint32_t a = 0; is_valid && a < reader->n_axes; a++) {
+    bool is_valid = load(reader, selection, &scenario);
+    start->is_loaded = true;
+    if (is_valid && !lacks_file(reader, selection)) {
+        scenario_point_key(scenario.canonical, start->key);
+    }
+    for (uint32_t a = 0; is_valid && adds_values && a < reader->n_axes; a++) {
         const struct sweep_axis *axis = &reader->axes[a];
-        if (sweep_axis_changes(axis) == 1 && !axis->sampled) {
+        if (axis->is_condition != selection.only_conditions && sweep_axis_changes(axis) == 1 &&
+            !axis->sampled) {
             nodes[a] = current_value(reader, &scenario, axis);
         }
     }
     finish(reader, &scenario);
     for (uint32_t a = 0; a < reader->n_axes; a++) {
-        has_all = has_all && nodes[a] != NULL;
-        if (nodes[a] != NULL) {
-            indices[a] = sweep_value_find(reader, &reader->axes[a], nodes[a]);
-        }
+        struct sweep_axis *axis = &reader->axes[a];
+        start->values[a] = sweep_selects(reader, selection, a) ? selection.values[a]
+                           : axis->fixes      ? (selection.with_fixes ? FIXES_APPLIED : FIXES_NONE)
+                           : nodes[a] != NULL ? sweep_value_find(reader, axis, nodes[a])
+                                              : SWEEP_NO_VALUE;
     }
-    return has_all;
 }
 
-static void add_fixes_axis(struct sweep_reader *reader, bool has_unfixed)
+// Loads the starts that the conditions still lack, without or with the fixes.
+static void load_starts(struct sweep_reader *reader, bool with_fixes, bool adds_values)
 {
-    static const char *const labels[] = {[FIXES_APPLIED] = "applied", [FIXES_NONE] = "none"};
+    for (struct sweep_condition *at = reader->conditions.first;
+         at != NULL && reader->loader.errors_total == 0; at = at->next) {
+        struct sweep_start *start = with_fixes ? &at->fixed : &at->current;
+        if (start->is_loaded || (!adds_values && at->index == SCENARIO_SWEEP_NO_POINT)) {
+            continue;
+        }
+        if (reader->fixes.count == 0 && at->fixed.is_loaded) {
+            *start = at->fixed;
+        } else {
+            load_start(reader, (struct sweep_selection){at->values, true, with_fixes}, adds_values,
+                       start);
+        }
+    }
+}
+
+static bool has_axis(const struct sweep_reader *reader, bool is_condition)
+{
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        if (reader->axes[a].is_condition == is_condition) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// If the fixes change the path of a condition axis, both of its values become conditions.
+static void add_own_condition(struct sweep_reader *reader)
+{
+    struct sweep_start start = {0};
+    load_start(reader, (struct sweep_selection){.with_fixes = true}, true, &start);
+    if (reader->fixes.count > 0) {
+        load_start(reader, (struct sweep_selection){0}, true, &start);
+    }
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        reader->axes[a].n_listed = reader->axes[a].n_values;
+    }
+}
+
+static void add_listed_conditions(struct sweep_reader *reader)
+{
+    uint32_t values[SCENARIO_SWEEP_AXES_MAX] = {0};
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        if (reader->axes[a].is_condition && reader->axes[a].n_listed == 0) {
+            return;
+        }
+    }
+    for (bool more = sweep_product_fits(reader); more; more = sweep_product_next(reader, values)) {
+        (void)sweep_condition_of(reader, values);
+    }
+}
+
+static void add_fixes_value(struct sweep_reader *reader, struct sweep_axis *axis, const char *label)
+{
+    struct sweep_value *value = sweep_value_add(reader, axis, axis->map, label);
+    value->text = value->written = label;
+}
+
+static void add_fixes_axis(struct sweep_reader *reader)
+{
     const struct scenario_node *map = scenario_node_find(reader->root, "fixes");
     struct sweep_axis *axis = sweep_axis_append(reader, map->key_place);
-    if (axis == NULL) {
-        return;
+    if (axis != NULL) {
+        *axis = (struct sweep_axis){.map = map,
+                                    .name = SCENARIO_SWEEP_FIXES_AXIS,
+                                    .path = SCENARIO_SWEEP_FIXES_AXIS,
+                                    .fixes = true,
+                                    .n_listed = 1};
+        add_fixes_value(reader, axis, "applied");
     }
-    *axis = (struct sweep_axis){.map = map,
-                                .name = SCENARIO_SWEEP_FIXES_AXIS,
-                                .path = SCENARIO_SWEEP_FIXES_AXIS,
-                                .fixes = true,
-                                .n_listed = 1};
-    for (uint32_t i = 0; i < (has_unfixed ? 2 : 1); i++) {
-        struct sweep_value *value = sweep_value_add(reader, axis, map, labels[i]);
-        value->text = value->written = labels[i];
+}
+
+// Whether some condition has a point without the fixes.
+static bool has_unfixed(const struct sweep_reader *reader)
+{
+    for (const struct sweep_condition *at = reader->conditions.first; at != NULL; at = at->next) {
+        uint32_t a = 0;
+        while (a < reader->n_axes && at->current.values[a] != SWEEP_NO_VALUE) {
+            a++;
+        }
+        if (a == reader->n_axes) {
+            return true;
+        }
     }
+    return false;
 }
 
 void sweep_add_current(struct sweep_reader *reader)
 {
-    uint32_t *indices = scenario_allocate_array(&reader->loader.memory, SCENARIO_SWEEP_AXES_MAX + 1,
-                                                sizeof(*indices));
     sweep_type_axes(reader);
-    (void)add_values(reader, true, indices);
-    for (uint32_t a = 0; a < reader->n_axes; a++) {
-        reader->axes[a].n_listed = reader->axes[a].n_values;
+    if (has_axis(reader, true)) {
+        add_own_condition(reader);
+        sweep_type_axes(reader);
     }
-    if (reader->fixes.count == 0) {
+    if (reader->fixes.count > 0) {
+        add_fixes_axis(reader);
+    }
+    if (!has_axis(reader, false)) {
         return;
     }
-    if (add_values(reader, false, indices)) {
-        indices[reader->n_axes] = FIXES_NONE;
-        reader->unfixed = indices;
+    add_listed_conditions(reader);
+    load_starts(reader, true, true);
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        reader->axes[a].has_own_value = reader->axes[a].n_values > reader->axes[a].n_listed;
     }
-    add_fixes_axis(reader, reader->unfixed != NULL);
+    load_starts(reader, false, true);
+}
+
+void sweep_add_current_of_points(struct sweep_reader *reader)
+{
+    if (!has_axis(reader, false)) {
+        return;
+    }
+    for (uint32_t i = 0; i < reader->n_explicits; i++) {
+        (void)sweep_condition_of(reader, reader->explicits[i].values);
+    }
+    load_starts(reader, true, true);
+    load_starts(reader, false, true);
+    if (reader->fixes.count > 0 && has_unfixed(reader)) {
+        add_fixes_value(reader, &reader->axes[reader->n_axes - 1], "none");
+    }
+    sweep_type_axes(reader);
 }
 
 static const char *find_own_value(struct sweep_reader *reader, bool with_fixes)
 {
     const struct sweep_axis *axis = &reader->axes[0];
     struct scenario scenario;
-    const struct scenario_node *node =
-        load(reader, with_fixes, &scenario) ? current_value(reader, &scenario, axis) : NULL;
+    bool is_valid = load(reader, (struct sweep_selection){.with_fixes = with_fixes}, &scenario);
+    const struct scenario_node *node = is_valid ? current_value(reader, &scenario, axis) : NULL;
     finish(reader, &scenario);
     for (uint32_t i = 0; node != NULL && i < axis->n_values; i++) {
         const struct sweep_value *value = &axis->values[i];
@@ -220,16 +330,8 @@ void sweep_find_own_values(struct sweep_reader *reader)
 
 // --- the current points --------------------------------------------------------------------------
 
-static uint32_t find_point(struct sweep_reader *reader, bool with_fixes,
-                           char key[SCENARIO_SWEEP_KEY_SIZE])
+static uint32_t find_point(const struct scenario_sweep *sweep, const char *key)
 {
-    const struct scenario_sweep *sweep = reader->sweep;
-    struct scenario scenario;
-    key[0] = '\0';
-    if (load(reader, with_fixes, &scenario) && reader->n_trees == 1) {
-        scenario_point_key(scenario.canonical, key);
-    }
-    finish(reader, &scenario);
     for (uint32_t i = 0; i < sweep->n_points; i++) {
         if (strcmp(sweep->points[i].key, key) == 0) {
             return i;
@@ -238,25 +340,91 @@ static uint32_t find_point(struct sweep_reader *reader, bool with_fixes,
     return SCENARIO_SWEEP_NO_POINT;
 }
 
-void sweep_find_current(struct sweep_reader *reader)
+static void publish_conditions(struct sweep_reader *reader, uint32_t count)
 {
     struct scenario_sweep *sweep = reader->sweep;
-    char fixed_key[SCENARIO_SWEEP_KEY_SIZE];
+    struct scenario_condition *conditions =
+        scenario_allocate_array(&reader->loader.memory, count, sizeof(*conditions));
+    // Without settings and fixes, each point is a whole condition, so nothing is loaded again.
+    bool is_point = !has_axis(reader, false) && reader->fixes.count == 0;
+    if (!is_point) {
+        load_starts(reader, true, false);
+        load_starts(reader, false, false);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        conditions[i].current_point = conditions[i].fixed_point = SCENARIO_SWEEP_NO_POINT;
+    }
+    for (uint32_t i = 0; i < sweep->n_points; i++) {
+        const struct scenario_point *point = &sweep->points[i];
+        const struct sweep_condition *condition = sweep_condition_of(reader, point->values);
+        if (is_point || strcmp(point->key, condition->current.key) == 0) {
+            conditions[point->condition].current_point = i;
+        }
+        if (is_point || strcmp(point->key, condition->fixed.key) == 0) {
+            conditions[point->condition].fixed_point = i;
+        }
+    }
+    sweep->conditions = conditions;
+    sweep->n_conditions = count;
+}
+
+static uint32_t find_own_condition(const struct sweep_reader *reader)
+{
+    const struct scenario_sweep *sweep = reader->sweep;
+    if (!has_axis(reader, true)) {
+        return 0;
+    }
+    for (const struct sweep_condition *at = reader->conditions.first; at != NULL; at = at->next) {
+        if (at->index != SCENARIO_SWEEP_NO_POINT && sweep->current_key[0] != '\0' &&
+            strcmp(at->current.key, sweep->current_key) == 0) {
+            return at->index;
+        }
+    }
+    uint32_t point =
+        sweep->current_point != SCENARIO_SWEEP_NO_POINT ? sweep->current_point : sweep->fixed_point;
+    return point != SCENARIO_SWEEP_NO_POINT ? sweep->points[point].condition : point;
+}
+
+static void check_search_starts(struct sweep_reader *reader)
+{
+    const struct scenario_sweep *sweep = reader->sweep;
+    for (uint32_t i = 0; i < sweep->n_points; i++) {
+        const struct scenario_point *point = &sweep->points[i];
+        if (sweep->conditions[point->condition].fixed_point == SCENARIO_SWEEP_NO_POINT) {
+            scenario_error(
+                &reader->loader, scenario_node_find(reader->root, "one-at-a-time")->key_place,
+                "'one-at-a-time' starts from the scenario's own values, but an axis lacks its "
+                "value%s%s; add that value, or remove this key",
+                sweep->n_conditions > 1 ? " in the condition of the point " : "",
+                sweep->n_conditions > 1 ? point->label : "");
+            return;
+        }
+    }
+}
+
+void sweep_find_current(struct sweep_reader *reader, uint32_t n_conditions)
+{
+    struct scenario_sweep *sweep = reader->sweep;
+    struct sweep_start start = {0};
     sweep->sets = reader->settings.sets;
     sweep->n_sets = reader->settings.count;
-    const char *failure_set = sweep_failure_set(reader, NULL, false);
+    const char *failure_set = sweep_failure_set(reader, (struct sweep_selection){0});
     if (failure_set != NULL) {
         sweep->sets = sweep_sets_with(reader, sweep->sets, sweep->n_sets++, failure_set);
     }
     sweep->fixes = reader->fixes.sets;
     sweep->n_fixes = reader->fixes.count;
-    sweep->current_point = find_point(reader, false, sweep->current_key);
-    sweep->fixed_point =
-        sweep->n_fixes > 0 ? find_point(reader, true, fixed_key) : sweep->current_point;
-    if (sweep->replications.is_stepwise && sweep->fixed_point == SCENARIO_SWEEP_NO_POINT) {
-        scenario_error(&reader->loader,
-                       scenario_node_find(reader->root, "one-at-a-time")->key_place,
-                       "'one-at-a-time' starts from the scenario's own values, but an axis lacks "
-                       "its value; add that value, or remove this key");
+    load_start(reader, (struct sweep_selection){0}, false, &start);
+    memcpy(sweep->current_key, start.key, sizeof(start.key));
+    sweep->current_point = find_point(sweep, start.key);
+    if (sweep->n_fixes > 0) {
+        start.key[0] = '\0';
+        load_start(reader, (struct sweep_selection){.with_fixes = true}, false, &start);
+    }
+    sweep->fixed_point = find_point(sweep, start.key);
+    publish_conditions(reader, n_conditions);
+    sweep->own_condition = find_own_condition(reader);
+    if (sweep->replications.is_stepwise) {
+        check_search_starts(reader);
     }
 }

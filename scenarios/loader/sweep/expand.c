@@ -53,17 +53,6 @@ int sweep_load_change(const struct sweep_reader *reader, uint32_t tree,
     return scenario_load_source(scenario, &source);
 }
 
-int sweep_load_current(const struct sweep_reader *reader, bool with_fixes, const char *failure_set,
-                       struct scenario *scenario)
-{
-    const struct scenario_change *changes[CHANGES_MAX];
-    struct scenario_source source = source_of(reader, 0);
-    source.changes = changes;
-    source.n_changes = shared_changes(reader, with_fixes, changes);
-    source.last_set = failure_set;
-    return scenario_load_source(scenario, &source);
-}
-
 static bool has_fixes(const struct sweep_reader *reader, const uint32_t *values)
 {
     // Their axis is the last. A sensitivity sweep has none, and always applies them.
@@ -71,27 +60,39 @@ static bool has_fixes(const struct sweep_reader *reader, const uint32_t *values)
            (reader->sensitivity_index > 0 || values[reader->n_axes - 1] == 0);
 }
 
-static uint32_t tree_of(const struct sweep_reader *reader, const uint32_t *values)
+struct sweep_selection sweep_select_point(const struct sweep_reader *reader, const uint32_t *values)
+{
+    return (struct sweep_selection){.values = values, .with_fixes = has_fixes(reader, values)};
+}
+
+bool sweep_selects(const struct sweep_reader *reader, struct sweep_selection selection,
+                   uint32_t axis)
+{
+    return selection.values != NULL &&
+           (!selection.only_conditions || reader->axes[axis].is_condition);
+}
+
+static uint32_t tree_of(const struct sweep_reader *reader, struct sweep_selection selection)
 {
     for (uint32_t a = 0; a < reader->n_axes; a++) {
-        if (reader->axes[a].files) {
-            return reader->axes[a].values[values[a]].tree;
+        if (reader->axes[a].files && sweep_selects(reader, selection, a)) {
+            return reader->axes[a].values[selection.values[a]].tree;
         }
     }
     return 0;
 }
 
-int sweep_load_values(const struct sweep_reader *reader, const uint32_t *values,
-                      const char *failure_set, const uint64_t *seed, struct scenario *scenario)
+int sweep_load(const struct sweep_reader *reader, struct sweep_selection selection,
+               const char *failure_set, const uint64_t *seed, struct scenario *scenario)
 {
     const struct scenario_change *changes[CHANGES_MAX];
-    struct scenario_source source = source_of(reader, tree_of(reader, values));
-    source.n_changes = shared_changes(reader, has_fixes(reader, values), changes);
+    struct scenario_source source = source_of(reader, tree_of(reader, selection));
+    source.n_changes = shared_changes(reader, selection.with_fixes, changes);
     for (uint32_t a = 0; a < reader->n_axes; a++) {
         const struct sweep_axis *axis = &reader->axes[a];
-        const struct sweep_value *value = &axis->values[values[a]];
-        for (uint32_t i = 0; i < sweep_axis_changes(axis); i++) {
-            changes[source.n_changes++] = value->changes[i];
+        for (uint32_t i = 0; sweep_selects(reader, selection, a) && i < sweep_axis_changes(axis);
+             i++) {
+            changes[source.n_changes++] = axis->values[selection.values[a]].changes[i];
         }
     }
     source.changes = changes;
@@ -108,6 +109,9 @@ struct combinations {
     struct scenario_point *points, *excluded;
     uint32_t n_points, n_excluded, points_capacity, excluded_capacity;
     uint32_t n_bad;
+    uint32_t n_conditions;
+    uint32_t *buckets; // the points by their content, from 1
+    uint32_t n_buckets;
     bool has_faults; // at some point
 };
 
@@ -162,7 +166,8 @@ static void fill_sets(struct sweep_reader *reader, struct scenario_point *point)
         }
     }
     point->sets = sets;
-    point->scenario = reader->trees[tree_of(reader, point->values)].path;
+    point->scenario =
+        reader->trees[tree_of(reader, sweep_select_point(reader, point->values))].path;
 }
 
 // Adds a combination, to the points or to what `where` leaves out. False when there are too many.
@@ -170,7 +175,7 @@ static bool combination_add(struct combinations *c, const uint32_t *values, bool
 {
     struct sweep_reader *reader = c->reader;
     struct scenario_loader *loader = &reader->loader;
-    bool holds = reader->where == NULL || sweep_where_holds(reader->where, reader, values);
+    bool holds = reader->where == NULL || sweep_where_holds(reader->where, values);
     if (holds && c->n_points == SCENARIO_SWEEP_POINTS_MAX) {
         scenario_error(loader, scenario_file_place(reader->file), "more than %u points",
                        SCENARIO_SWEEP_POINTS_MAX);
@@ -192,6 +197,13 @@ static bool combination_add(struct combinations *c, const uint32_t *values, bool
     point->failure_set = NULL;
     point->n_sets = 0;
     fill_sets(reader, point);
+    if (holds) {
+        struct sweep_condition *condition = sweep_condition_of(reader, values);
+        if (condition->index == SCENARIO_SWEEP_NO_POINT) {
+            condition->index = c->n_conditions++;
+        }
+        point->condition = condition->index;
+    }
     return true;
 }
 
@@ -201,11 +213,16 @@ static bool follows(const struct sweep_reader *reader, uint32_t axis)
     return reader->axes[axis].sampled && axis > 0 && reader->axes[axis - 1].sampled;
 }
 
-static bool product_fits(struct sweep_reader *reader)
+static uint32_t count_choices(const struct sweep_axis *axis)
+{
+    return axis->n_listed + (axis->has_own_value ? 1 : 0);
+}
+
+bool sweep_product_fits(struct sweep_reader *reader)
 {
     uint64_t product = 1;
     for (uint32_t a = 0; a < reader->n_axes; a++) {
-        product *= follows(reader, a) ? 1 : reader->axes[a].n_listed;
+        product *= follows(reader, a) ? 1 : count_choices(&reader->axes[a]);
         if (product > SCENARIO_SWEEP_PRODUCT_MAX) {
             scenario_error(&reader->loader, scenario_file_place(reader->file),
                            "the axes have more than %u combinations", SCENARIO_SWEEP_PRODUCT_MAX);
@@ -215,28 +232,75 @@ static bool product_fits(struct sweep_reader *reader)
     return true;
 }
 
-// Counts through all combinations, the last axis fastest.
-static void add_product(struct combinations *c)
+bool sweep_product_next(const struct sweep_reader *reader, uint32_t *values)
 {
-    struct sweep_reader *reader = c->reader;
-    uint32_t values[SCENARIO_SWEEP_AXES_MAX] = {0};
-    bool more = product_fits(reader);
-    while (more) {
-        for (uint32_t a = 1; a < reader->n_axes; a++) {
-            values[a] = follows(reader, a) ? values[a - 1] : values[a];
-        }
-        if (!combination_add(c, values, false)) {
-            return;
-        }
-        more = false;
-        for (uint32_t a = reader->n_axes; a > 0 && !more; a--) {
-            if (!follows(reader, a - 1) && ++values[a - 1] < reader->axes[a - 1].n_listed) {
-                more = true;
-            } else {
-                values[a - 1] = 0;
+    bool more = false;
+    for (uint32_t a = reader->n_axes; a > 0 && !more; a--) {
+        more = !follows(reader, a - 1) && ++values[a - 1] < count_choices(&reader->axes[a - 1]);
+        values[a - 1] = more ? values[a - 1] : 0;
+    }
+    for (uint32_t a = 1; a < reader->n_axes; a++) {
+        values[a] = follows(reader, a) ? values[a - 1] : values[a];
+    }
+    return more;
+}
+
+// Replaces the choices that stand for own values. False if the condition has no such value, or if
+// that value is listed.
+static bool take_own_values(struct sweep_reader *reader, const uint32_t *choices, uint32_t *values)
+{
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        const struct sweep_axis *axis = &reader->axes[a];
+        values[a] = choices[a];
+        if (choices[a] == axis->n_listed) {
+            const struct sweep_start *fixed = &sweep_condition_of(reader, choices)->fixed;
+            values[a] = fixed->values[a];
+            if (!fixed->is_loaded || values[a] == SWEEP_NO_VALUE || values[a] < axis->n_listed) {
+                return false;
             }
         }
     }
+    return true;
+}
+
+static bool has_product(const struct sweep_reader *reader)
+{
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        if (count_choices(&reader->axes[a]) == 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void add_product(struct combinations *c)
+{
+    struct sweep_reader *reader = c->reader;
+    uint32_t choices[SCENARIO_SWEEP_AXES_MAX] = {0};
+    uint32_t values[SCENARIO_SWEEP_AXES_MAX] = {0};
+    for (bool more = has_product(reader) && sweep_product_fits(reader); more;
+         more = sweep_product_next(reader, choices)) {
+        if (take_own_values(reader, choices, values) && !combination_add(c, values, false)) {
+            return;
+        }
+    }
+}
+
+// Whether the product has this point only because `tune` adds an own value.
+static bool is_added_by_tune(struct sweep_reader *reader, const uint32_t *values)
+{
+    const struct sweep_start *fixed = &sweep_condition_of(reader, values)->fixed;
+    bool has_own = false;
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        const struct sweep_axis *axis = &reader->axes[a];
+        if (values[a] >= axis->n_listed) {
+            has_own = true;
+            if (!axis->has_own_value || values[a] != fixed->values[a]) {
+                return false;
+            }
+        }
+    }
+    return has_own;
 }
 
 static void add_explicit(struct combinations *c)
@@ -245,12 +309,15 @@ static void add_explicit(struct combinations *c)
     for (uint32_t i = 0; i < reader->n_explicits; i++) {
         const struct sweep_explicit *point = &reader->explicits[i];
         uint32_t before = c->n_points;
+        if (is_added_by_tune(reader, point->values)) {
+            continue;
+        }
         if (!combination_add(c, point->values, true)) {
             return;
         }
         if (c->n_points == before) {
             char why[512];
-            (void)sweep_where_explain(reader->where, reader, point->values, why, sizeof(why));
+            (void)sweep_where_explain(reader->where, point->values, why, sizeof(why));
             scenario_error(&reader->loader, point->map->place, "'where' excludes this point: %s",
                            why);
         }
@@ -303,7 +370,7 @@ static void forget_file_names(char *canonical)
 
 static void add_failure(struct sweep_reader *reader, struct scenario_point *point)
 {
-    point->failure_set = sweep_failure_set(reader, point->values, false);
+    point->failure_set = sweep_failure_set(reader, sweep_select_point(reader, point->values));
     if (point->failure_set != NULL) {
         point->sets = sweep_sets_with(reader, point->sets, point->n_sets++, point->failure_set);
     }
@@ -314,7 +381,8 @@ static void resolve(struct combinations *c, struct scenario_point *point)
     struct scenario_loader *loader = &c->reader->loader;
     struct scenario scenario;
     add_failure(c->reader, point);
-    int status = sweep_load_values(c->reader, point->values, point->failure_set, NULL, &scenario);
+    int status = sweep_load(c->reader, sweep_select_point(c->reader, point->values),
+                            point->failure_set, NULL, &scenario);
     if (status == SCENARIO_ENOMEM) {
         scenario_release(&scenario);
         scenario_out_of_memory(&loader->memory);
@@ -342,7 +410,7 @@ static void resolve(struct combinations *c, struct scenario_point *point)
 // Two points that are one scenario: some value changes nothing. Reported at the first value of the
 // later point in which they differ.
 static void report_equal(struct combinations *c, const struct scenario_point *first,
-                         const struct scenario_point *second, uint32_t index)
+                         const struct scenario_point *second)
 {
     struct sweep_reader *reader = c->reader;
     struct scenario_loader *loader = &reader->loader;
@@ -355,9 +423,12 @@ static void report_equal(struct combinations *c, const struct scenario_point *fi
         }
     }
     if (differ == 0) {
-        uint32_t from = c->n_points - reader->n_explicits;
-        scenario_error(loader, reader->explicits[index - from].map->place,
-                       "duplicate point %s", second->label);
+        const struct sweep_explicit *last = &reader->explicits[reader->n_explicits - 1];
+        while (last > reader->explicits &&
+               memcmp(last->values, second->values, reader->n_axes * sizeof(*last->values)) != 0) {
+            last--;
+        }
+        scenario_error(loader, last->map->place, "duplicate point %s", second->label);
         return;
     }
     const struct sweep_value *value = &reader->axes[axis].values[second->values[axis]];
@@ -366,90 +437,87 @@ static void report_equal(struct combinations *c, const struct scenario_point *fi
                    first->label);
 }
 
+// Returns an earlier point with the same content. If there is none, it enters the point in the
+// table and returns NULL.
+static const struct scenario_point *enter_content(struct combinations *c, uint32_t index)
+{
+    const char *content = c->points[index].content;
+    uint32_t at = 0;
+    for (uint32_t k = 0; k < 8; k++) {
+        at = at * 31 + (uint32_t)(unsigned char)content[k];
+    }
+    for (at %= c->n_buckets; c->buckets[at] != 0; at = (at + 1) % c->n_buckets) {
+        const struct scenario_point *other = &c->points[c->buckets[at] - 1];
+        if (strcmp(other->content, content) == 0) {
+            return other;
+        }
+    }
+    c->buckets[at] = index + 1;
+    return NULL;
+}
+
 static void find_equal(struct combinations *c)
 {
-    struct scenario_loader *loader = &c->reader->loader;
-    uint32_t buckets = 16;
-    bool reported = false;
-    while (buckets < 2 * c->n_points) {
-        buckets *= 2;
+    // Each condition can still get two points.
+    for (c->n_buckets = 16; c->n_buckets < 2 * (c->n_points + 2 * c->n_conditions);) {
+        c->n_buckets *= 2;
     }
-    uint32_t *table = scenario_allocate_array(&loader->memory, buckets, sizeof(*table));
-    for (uint32_t i = 0; i < c->n_points && !reported; i++) {
-        uint32_t at = 0;
-        for (uint32_t k = 0; k < 8; k++) {
-            at = at * 31 + (uint32_t)(unsigned char)c->points[i].content[k];
+    c->buckets =
+        scenario_allocate_array(&c->reader->loader.memory, c->n_buckets, sizeof(*c->buckets));
+    for (uint32_t i = 0; i < c->n_points; i++) {
+        const struct scenario_point *other = enter_content(c, i);
+        if (other != NULL) {
+            report_equal(c, other, &c->points[i]);
+            return;
         }
-        for (at %= buckets; table[at] != 0; at = (at + 1) % buckets) {
-            const struct scenario_point *other = &c->points[table[at] - 1];
-            if (strcmp(other->content, c->points[i].content) == 0) {
-                report_equal(c, other, &c->points[i], i);
-                reported = true;
-                break;
-            }
-        }
-        table[at] = reported ? table[at] : i + 1;
     }
 }
 
-// The fixes may change nothing that is simulated, or only what an axis changes too.
-static void add_unfixed(struct combinations *c)
+// The point may exist already. For example, the fixes may change nothing that is simulated, or only
+// what an axis changes too.
+static void add_start(struct combinations *c, const struct sweep_start *start)
 {
     uint32_t last = c->n_points;
-    if (!combination_add(c, c->reader->unfixed, true) || c->n_points == last) {
+    for (uint32_t a = 0; a < c->reader->n_axes; a++) {
+        if (start->values[a] == SWEEP_NO_VALUE) {
+            return;
+        }
+    }
+    if (!start->is_loaded || c->reader->loader.errors_total != 0 ||
+        !combination_add(c, start->values, true) || c->n_points == last) {
         return;
     }
     resolve(c, &c->points[last]);
-    for (uint32_t i = 0; i < last; i++) {
-        if (strcmp(c->points[i].content, c->points[last].content) == 0) {
-            c->n_points = last;
+    if (enter_content(c, last) != NULL) {
+        c->n_points = last;
+    }
+}
+
+static bool is_in_product(const struct sweep_reader *reader, const struct sweep_start *start)
+{
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        if (start->values[a] >= reader->axes[a].n_listed && !reader->axes[a].has_own_value) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// With `tune`, each condition runs its current values without and with the fixes.
+static void add_starts(struct combinations *c)
+{
+    struct sweep_reader *reader = c->reader;
+    for (const struct sweep_condition *at = reader->conditions.first; at != NULL; at = at->next) {
+        if (at->index != SCENARIO_SWEEP_NO_POINT && !is_in_product(reader, &at->fixed)) {
+            add_start(c, &at->fixed);
+        }
+        if (at->index != SCENARIO_SWEEP_NO_POINT && reader->fixes.count > 0) {
+            add_start(c, &at->current);
         }
     }
 }
 
 // --- what comes out ------------------------------------------------------------------------------
-
-static enum scenario_axis_kind kind_of(enum sweep_unit unit)
-{
-    switch (unit) {
-    case SWEEP_UNIT_TEXT:
-        return SCENARIO_AXIS_TEXT;
-    case SWEEP_UNIT_NS:
-        return SCENARIO_AXIS_NS;
-    case SWEEP_UNIT_BYTES:
-    case SWEEP_UNIT_RATE:
-        return SCENARIO_AXIS_BYTES;
-    case SWEEP_UNIT_PRICE:
-    case SWEEP_UNIT_COUNT:
-        return SCENARIO_AXIS_COUNT;
-    case SWEEP_UNIT_DECIMAL:
-    case SWEEP_UNIT_SHARE:
-        return SCENARIO_AXIS_NANO;
-    }
-    return SCENARIO_AXIS_TEXT;
-}
-
-static void publish_axes(struct sweep_reader *reader)
-{
-    static const char *const units[] = {"", "ns", "b", "b/s", "nano-usd", "", "", "%"};
-    struct scenario_memory *memory = &reader->loader.memory;
-    struct scenario_axis *axes = scenario_allocate_array(memory, reader->n_axes + 1, sizeof(*axes));
-    for (uint32_t a = 0; a < reader->n_axes; a++) {
-        const struct sweep_axis *from = &reader->axes[a];
-        struct scenario_axis_value *values =
-            scenario_allocate_array(memory, from->n_values, sizeof(*values));
-        for (uint32_t i = 0; i < from->n_values; i++) {
-            const struct sweep_value *value = &from->values[i];
-            values[i] = (struct scenario_axis_value){
-                value->text, value->label, value->quantity.number, value->node->place.line};
-        }
-        axes[a] = (struct scenario_axis){from->name,        from->path,    kind_of(from->unit),
-                                         units[from->unit], from->sampled, values,
-                                         from->n_values};
-    }
-    reader->sweep->axes = axes;
-    reader->sweep->n_axes = reader->n_axes;
-}
 
 static void check_runs(struct sweep_reader *reader, uint32_t n_points)
 {
@@ -468,10 +536,7 @@ void sweep_expand(struct sweep_reader *reader)
 {
     struct scenario_loader *loader = &reader->loader;
     struct combinations c = {.reader = reader};
-    bool product = reader->n_axes == 0 || reader->axes[0].n_listed > 0;
-    if (product) {
-        add_product(&c);
-    }
+    add_product(&c);
     add_explicit(&c);
     if (c.n_points == 0 && loader->errors_total == 0) {
         scenario_error(loader, scenario_node_find(reader->root, "where")->place,
@@ -488,16 +553,15 @@ void sweep_expand(struct sweep_reader *reader)
     if (loader->errors_total == 0) {
         find_equal(&c);
     }
-    if (loader->errors_total == 0 && reader->unfixed != NULL) {
-        add_unfixed(&c);
+    if (loader->errors_total == 0 && reader->sweep->replications.tuning > 0) {
+        add_starts(&c);
     }
-    publish_axes(reader);
     reader->sweep->points = c.points;
     reader->sweep->n_points = c.n_points;
     reader->sweep->excluded = c.excluded;
     reader->sweep->n_excluded = c.n_excluded;
     if (loader->errors_total == 0) {
-        sweep_find_current(reader);
+        sweep_find_current(reader, c.n_conditions);
     }
     if (loader->errors_total == 0 && !c.has_faults) {
         sweep_warn_of_no_failure(reader);

@@ -120,25 +120,24 @@ static void release_faults(void *context)
     results_text_release(&held->set);
 }
 
-const char *sweep_failure_set(struct sweep_reader *reader, const uint32_t *values, bool with_fixes)
+const char *sweep_failure_set(struct sweep_reader *reader, struct sweep_selection selection)
 {
     struct scenario_memory *memory = &reader->loader.memory;
     struct faults_memory held = {0};
     const struct scenario *scenario = &held.scenario;
     const char *set = NULL;
     if (reader->failure.type == SCENARIO_FAILURE_COUNT ||
-        (values != NULL && has_own_failures(reader))) {
+        (selection.values != NULL && has_own_failures(reader))) {
         return NULL;
     }
-    int status = values != NULL ? sweep_load_values(reader, values, NULL, NULL, &held.scenario)
-                                : sweep_load_current(reader, with_fixes, NULL, &held.scenario);
+    int status = sweep_load(reader, selection, NULL, NULL, &held.scenario);
     if (status == SCENARIO_ENOMEM) {
         scenario_out_of_memory(memory);
     }
     memory->cleanup = release_faults;
     memory->cleanup_context = &held;
-    if (status == SCENARIO_OK && values != NULL) {
-        check_changes(reader, scenario, values);
+    if (status == SCENARIO_OK && selection.values != NULL && !selection.only_conditions) {
+        check_changes(reader, scenario, selection.values);
     }
     // A `failure: none` that removes nothing leaves the sweep as it is, so that it can be resumed.
     if (status == SCENARIO_OK &&

@@ -37,28 +37,33 @@ static const struct sweep_key rows[] = {
     OTHER(SWEEP_ROOT, "set", SWEEP_SETTINGS, NONE, false,
           "Changes to the scenario at every point: a value for each path or short name."),
     SCALAR(SWEEP_ROOT, "tune", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
-           "Adds the current value to each axis, and confirms the choice with as many new seeds."),
+           "Adds the current value to each axis, and confirms the choice with as many new seeds. "
+           "Each condition gets its own current settings."),
     SCALAR(
         SWEEP_ROOT, "one-at-a-time", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
-        "With `tune`: varies one axis at a time, from the last to the first, and keeps the value "
-        "that it chose. Other combinations do not run. A close choice doubles the runs."),
+        "With `tune`: in each condition, varies one setting at a time, from the last to the first, "
+        "and keeps the value that it chose. Other combinations do not run. A close choice doubles "
+        "the runs."),
     SCALAR(SWEEP_ROOT, "stop-early", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
            "Has no effect, because every point runs in full."),
     OTHER(SWEEP_ROOT, "fixes", SWEEP_SETTINGS, NONE, false,
-          "With `tune`: further changes at every point. One extra point runs without them."),
+          "With `tune`: further changes at every point. In each condition, one extra point runs "
+          "without them."),
     OTHER(SWEEP_ROOT, "reasons", SWEEP_LIST, SWEEP_REASON, false,
           "The rules and costs that are printed with the fixes. They change no run."),
     OTHER(SWEEP_ROOT, "sensitivity", SWEEP_LIST, SWEEP_SENSITIVITY, false,
           "With `tune`: further sweeps, which are shown but select nothing. Their runs check no "
           "invariants, and --where skips them."),
     OTHER(SWEEP_ROOT, "axes", SWEEP_LIST, SWEEP_AXIS, false,
-          "The settings to vary. Every combination is a point, and the last axis varies fastest."),
+          "The settings and conditions to vary. Every combination is a point, and the last axis "
+          "varies fastest."),
     OTHER(SWEEP_ROOT, "points", SWEEP_POINTS, NONE, false,
           "Additional points, each a map from every axis to a value. If no axis has values, only "
           "these points run."),
     OTHER(SWEEP_ROOT, "sobol", SWEEP_MAP, SWEEP_SOBOL, false,
           "A sample over continuous axes, combined with `axes`."),
-    OTHER(SWEEP_ROOT, "where", SWEEP_CONDITION, NONE, false, "A condition that points must meet."),
+    OTHER(SWEEP_ROOT, "where", SWEEP_CONDITION, NONE, false,
+          "An expression that is true for the points to run."),
     OTHER(SWEEP_ROOT, "replications", SWEEP_REPEATS, SWEEP_REPLICATIONS, false,
           "Runs per point, each with another seed. The default is 1."),
     SCALAR(SWEEP_ROOT, "random-numbers", SCENARIO_CHOICE, "common|independent|stratified", 0, 0,
@@ -78,6 +83,9 @@ static const struct sweep_key rows[] = {
            "session-timeout."),
     SCALAR(SWEEP_AXIS, "name", SCENARIO_NAME, NULL, 0, 0, false, NULL,
            "Name of the axis. The default is the short name, or the path's last key."),
+    SCALAR(SWEEP_AXIS, "role", SCENARIO_CHOICE, "setting|condition", 0, 0, false, NULL,
+           "The value of a setting is chosen, separately for each combination of conditions. By "
+           "default, a Flink option or a policy is a setting, and any other path is a condition."),
     OTHER(SWEEP_AXIS, "values", SWEEP_VALUES, SWEEP_VALUE, false,
           "A list of values. An item may be {label: NAME, value: ...}."),
     OTHER(SWEEP_AXIS, "range", SWEEP_MAP, SWEEP_RANGE, false, "Values in equal steps."),
@@ -105,7 +113,7 @@ static const struct sweep_key rows[] = {
            "if they stay distinct."),
 
     SCALAR(SWEEP_VALUE, "label", SCENARIO_TEXT, NULL, 0, 0, true, NULL,
-           "The value's name in results and conditions: letters, digits and . _ + % -."),
+           "The value's name in results and in `where`: letters, digits and . _ + % -."),
     OTHER(SWEEP_VALUE, "value", SWEEP_ANY, NONE, true, "The value."),
 
     SCALAR(SWEEP_SOBOL, "points", SCENARIO_COUNT32, NULL, 1, SCENARIO_SWEEP_VALUES_MAX, true, NULL,
@@ -115,6 +123,8 @@ static const struct sweep_key rows[] = {
     SCALAR(SWEEP_SAMPLED, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL, "A path or short name."),
     SCALAR(SWEEP_SAMPLED, "name", SCENARIO_NAME, NULL, 0, 0, false, NULL,
            "Name of the axis. The default is the short name, or the path's last key."),
+    SCALAR(SWEEP_SAMPLED, "role", SCENARIO_CHOICE, "setting|condition", 0, 0, false, NULL,
+           "The same as for any other axis."),
     OTHER(SWEEP_SAMPLED, "from", SWEEP_QUANTITY, NONE, true, "The lower end."),
     OTHER(SWEEP_SAMPLED, "to", SWEEP_QUANTITY, NONE, true, "The upper end."),
     SCALAR(SWEEP_SAMPLED, "log", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",

@@ -101,6 +101,7 @@ struct sweep_value {
     struct sweep_quantity quantity;
     const struct scenario_change *const *changes; // of the axis and of what moves with it
     const char *const *sets;                      // the same as --set wants them
+    const char *const *with_texts;                // canonical, for the changes after the first
     uint32_t tree;                                // of an axis of files: which
 };
 
@@ -115,11 +116,13 @@ struct sweep_axis {
     bool files; // `path: scenario`
     bool fixes; // its first value applies the sweep's `fixes`
     bool sampled;
+    bool is_condition;
     enum sweep_unit unit;
     uint32_t n_with;
     struct sweep_value *values;
     uint32_t n_values, capacity;
     uint32_t n_listed; // those of the axis itself; the others are of single points
+    bool has_own_value; // `tune` adds a value that is not listed, in at least one condition
 };
 
 // The number of paths that a value of the axis changes.
@@ -148,6 +151,36 @@ struct sweep_explicit { // a map of `points`
     uint32_t *values;
 };
 
+// The scenario of a condition before any setting axis changes it.
+struct sweep_start {
+    char key[SCENARIO_SWEEP_KEY_SIZE]; // "" if that scenario is not valid
+    // With `tune`: the point that has its values. An axis without one has SWEEP_NO_VALUE.
+    uint32_t values[SCENARIO_SWEEP_AXES_MAX];
+    bool is_loaded;
+};
+
+#define SWEEP_NO_VALUE UINT32_MAX
+
+struct sweep_condition {
+    uint32_t values[SCENARIO_SWEEP_AXES_MAX]; // only those of the condition axes count
+    struct sweep_start current, fixed;        // without and with `fixes`
+    uint32_t index; // in the sweep's `conditions`; SCENARIO_SWEEP_NO_POINT while it has no point
+    struct sweep_condition *next;
+};
+
+struct sweep_conditions { // a hash table, and a list in the order of insertion
+    struct sweep_condition **buckets;
+    struct sweep_condition *first, *last;
+    uint32_t n_buckets, count;
+};
+
+// The changes that a load applies after those of `set`.
+struct sweep_selection {
+    const uint32_t *values; // the index of each axis's value; NULL: no axis applies
+    bool only_conditions;   // the setting axes do not apply
+    bool with_fixes;
+};
+
 struct sweep_reader {
     struct scenario_loader loader;
     struct scenario self; // takes the messages
@@ -164,7 +197,7 @@ struct sweep_reader {
     uint32_t n_explicits;
     struct sweep_settings settings; // `set` and `limits`
     struct sweep_settings fixes;
-    uint32_t *unfixed; // the values of the point without fixes; NULL: there is none
+    struct sweep_conditions conditions;
     struct scenario_failure given;   // by flags, as for scenario_sweep_import_with
     struct scenario_failure failure; // of the flags or the file; type COUNT: neither has one
     bool has_contradiction;          // between it and a path; reported once
@@ -201,6 +234,8 @@ void sweep_read_points(struct sweep_reader *reader, const struct scenario_node *
 uint32_t sweep_read_tree(struct sweep_reader *reader, const struct scenario_node *node);
 // Types every value and gives each axis its unit.
 void sweep_type_axes(struct sweep_reader *reader);
+// Fills the sweep's `axes`, once no value is added any more.
+void sweep_publish_axes(struct sweep_reader *reader);
 
 // Appends an axis without values; NULL after an error.
 struct sweep_axis *sweep_axis_append(struct sweep_reader *reader, struct scenario_place place);
@@ -223,13 +258,23 @@ const char *const *sweep_sets_with(struct sweep_reader *reader, const char *cons
                                    uint32_t count, const char *last);
 // Reads `set` and `fixes`.
 void sweep_read_settings(struct sweep_reader *reader);
-// For `tune`: adds the scenario's own value to each axis, and the axis and the point of `fixes`.
+// For `tune`: adds the scenario's own values to the condition axes, the own values of each
+// condition to the setting axes, and the axis of `fixes`.
 void sweep_add_current(struct sweep_reader *reader);
-// Sets the sweep's current_key, current_point and fixed_point, once its points are resolved.
-void sweep_find_current(struct sweep_reader *reader);
+// For `tune`: adds the own values of the conditions that only `points` has.
+void sweep_add_current_of_points(struct sweep_reader *reader);
+// Sets the current and fixed points of the sweep and of its conditions, once all are resolved.
+void sweep_find_current(struct sweep_reader *reader, uint32_t n_conditions);
 
 // For a sensitivity sweep: finds the scenario's own values on the first axis.
 void sweep_find_own_values(struct sweep_reader *reader);
+
+// --- conditions.c --------------------------------------------------------------------------------
+
+// Sets `is_condition` from the key `role`, or from the path.
+void sweep_read_role(struct sweep_reader *reader, struct sweep_axis *axis);
+// The condition of a combination of values. It is added if it is new.
+struct sweep_condition *sweep_condition_of(struct sweep_reader *reader, const uint32_t *values);
 
 // --- short_names.c -------------------------------------------------------------------------------
 
@@ -243,9 +288,9 @@ const char *sweep_full_path(struct sweep_reader *reader, const char *path,
 void sweep_read_failure(struct sweep_reader *reader);
 // Whether the sweep has a failure other than `none`.
 bool sweep_adds_failure(const struct sweep_reader *reader);
-// The override "faults=[...]" for the point of `values`, or without them for the current scenario.
+// The override "faults=[...]" for the selected scenario.
 // NULL if none is needed or the scenario is invalid. Reports the paths that it would override.
-const char *sweep_failure_set(struct sweep_reader *reader, const uint32_t *values, bool with_fixes);
+const char *sweep_failure_set(struct sweep_reader *reader, struct sweep_selection selection);
 // Warns that no point has a fault, unless that was asked for.
 void sweep_warn_of_no_failure(struct sweep_reader *reader);
 
@@ -284,13 +329,21 @@ void sweep_round(struct sweep_reader *reader, struct sweep_quantity from, int64_
 // --- expansion (sweep_expand.c) ------------------------------------------------------------------
 
 void sweep_expand(struct sweep_reader *reader);
-// The scenario of the values with these indices; `n_values` 0: with none of them changed.
-// `failure_set` is a result of sweep_failure_set, or NULL.
-int sweep_load_values(const struct sweep_reader *reader, const uint32_t *values,
-                      const char *failure_set, const uint64_t *seed, struct scenario *scenario);
-// The first scenario with the shared settings, and optionally the fixes, but no value of an axis.
-int sweep_load_current(const struct sweep_reader *reader, bool with_fixes, const char *failure_set,
-                       struct scenario *scenario);
+// Whether the listed values have few enough combinations. Reports it if not.
+bool sweep_product_fits(struct sweep_reader *reader);
+// Advances `values`, which starts with zeros, to the next combination of listed values. The last
+// axis varies fastest. The index `n_listed` stands for an own value. False after the last one.
+bool sweep_product_next(const struct sweep_reader *reader, uint32_t *values);
+// The selection of the point with these values.
+struct sweep_selection sweep_select_point(const struct sweep_reader *reader,
+                                          const uint32_t *values);
+// Whether a selection applies this axis.
+bool sweep_selects(const struct sweep_reader *reader, struct sweep_selection selection,
+                   uint32_t axis);
+// Loads the selected scenario. `failure_set` is a result of sweep_failure_set, or NULL. `seed` may
+// be NULL.
+int sweep_load(const struct sweep_reader *reader, struct sweep_selection selection,
+               const char *failure_set, const uint64_t *seed, struct scenario *scenario);
 // scenario_release, for memory's cleanup.
 void sweep_release_scenario(void *scenario);
 // A scenario in which one change has been made.
@@ -302,16 +355,18 @@ int sweep_load_change(const struct sweep_reader *reader, uint32_t tree,
 int sweep_load_counted(struct scenario_sweep *sweep, const char *path, const char *text,
                        size_t size, uint64_t fail_at, uint64_t *allocations);
 
-// --- conditions (sweep_where.c) ------------------------------------------------------------------
+// --- where.c -------------------------------------------------------------------------------------
 
-// Compiles a condition; NULL after an error. `node` is where it stands, for messages.
+// Compiles an expression over `axes`, which must outlive it; NULL after an error. `node` is where
+// it stands, for messages.
 const struct sweep_where_program *sweep_where_compile(struct scenario_loader *loader,
-                                                      const struct sweep_reader *reader,
+                                                      const struct scenario_axis *axes,
+                                                      uint32_t n_axes,
                                                       const struct scenario_node *node);
-bool sweep_where_holds(const struct sweep_where_program *program, const struct sweep_reader *reader,
-                       const uint32_t *values);
-size_t sweep_where_explain(const struct sweep_where_program *program,
-                           const struct sweep_reader *reader, const uint32_t *values, char *text,
-                           size_t size);
+// Evaluates it for the values with these indices.
+bool sweep_where_holds(const struct sweep_where_program *program, const uint32_t *values);
+// Writes the result of each comparison. Returns the length that was wanted, as snprintf does.
+size_t sweep_where_explain(const struct sweep_where_program *program, const uint32_t *values,
+                           char *text, size_t size);
 
 #endif

@@ -411,7 +411,8 @@ static void read_where(struct sweep_reader *reader)
     }
     if (sweep_text(reader, reader->root, "where") != NULL) {
         reader->sweep->where_text = node->text;
-        reader->where = sweep_where_compile(&reader->loader, reader, node);
+        reader->where =
+            sweep_where_compile(&reader->loader, reader->sweep->axes, reader->sweep->n_axes, node);
     }
 }
 
@@ -489,6 +490,7 @@ static void read_sensitivity(struct sweep_reader *reader)
     }
     if (reader->loader.errors_total == 0) {
         sweep_type_axes(reader);
+        sweep_publish_axes(reader);
         sweep_find_own_values(reader);
     }
 }
@@ -533,7 +535,11 @@ void sweep_read(struct sweep_reader *reader)
         sweep_read_points(reader, points);
     }
     sweep_type_axes(reader);
+    if (reader->loader.errors_total == 0 && sweep->replications.tuning > 0) {
+        sweep_add_current_of_points(reader);
+    }
     if (reader->loader.errors_total == 0) {
+        sweep_publish_axes(reader);
         read_where(reader);
     }
 }

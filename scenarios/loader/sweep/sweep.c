@@ -197,7 +197,8 @@ int scenario_point_load(const struct scenario_sweep *sweep, const struct scenari
 {
     const struct sweep_reader *reader = sweep->memory;
     char key[SCENARIO_SWEEP_KEY_SIZE];
-    int status = sweep_load_values(reader, point->values, point->failure_set, &seed, scenario);
+    int status = sweep_load(reader, sweep_select_point(reader, point->values), point->failure_set,
+                            &seed, scenario);
     if (status != SCENARIO_OK) {
         return status;
     }
@@ -212,12 +213,11 @@ size_t scenario_point_excluded_text(const struct scenario_sweep *sweep,
     if (size > 0) {
         text[0] = '\0';
     }
-    return reader->where == NULL
-               ? 0
-               : sweep_where_explain(reader->where, reader, point->values, text, size);
+    return reader->where == NULL ? 0
+                                 : sweep_where_explain(reader->where, point->values, text, size);
 }
 
-// --- conditions from elsewhere -------------------------------------------------------------------
+// --- filters from elsewhere ----------------------------------------------------------------------
 
 struct where_memory {
     struct scenario_loader loader;
@@ -225,8 +225,8 @@ struct where_memory {
     const struct sweep_where_program *program;
 };
 
-static void where_compile(struct where_memory *memory, const struct sweep_reader *reader,
-                          const char *name, const char *text)
+static void where_compile(struct where_memory *memory, const struct scenario_axis *axes,
+                          uint32_t n_axes, const char *name, const char *text)
 {
     struct scenario_loader *loader = &memory->loader;
     struct scenario_file *file = scenario_file_text(loader, name, "", text, strlen(text));
@@ -238,11 +238,17 @@ static void where_compile(struct where_memory *memory, const struct sweep_reader
                                                    (struct scenario_place){file, 1, 1});
     node->text = file->text;
     node->plain = true;
-    memory->program = sweep_where_compile(loader, reader, node);
+    memory->program = sweep_where_compile(loader, axes, n_axes, node);
 }
 
 int scenario_where_parse(struct scenario_where *where, const struct scenario_sweep *sweep,
                          const char *name, const char *text)
+{
+    return scenario_where_parse_axes(where, sweep->axes, sweep->n_axes, name, text);
+}
+
+int scenario_where_parse_axes(struct scenario_where *where, const struct scenario_axis *axes,
+                              uint32_t n_axes, const char *name, const char *text)
 {
     memset(where, 0, sizeof(*where));
     struct where_memory *memory = calloc(1, sizeof(*memory));
@@ -251,14 +257,13 @@ int scenario_where_parse(struct scenario_where *where, const struct scenario_swe
     }
     scenario_memory_init(&memory->loader.memory);
     memory->loader.scenario = &memory->self;
-    where->sweep = sweep;
     where->memory = memory;
     if (setjmp(memory->loader.memory.out) != 0) {
         scenario_where_release(where);
         return SCENARIO_ENOMEM;
     }
     memory->self.path = scenario_copy_text(&memory->loader.memory, name);
-    where_compile(memory, sweep->memory, memory->self.path, text);
+    where_compile(memory, axes, n_axes, memory->self.path, text);
     scenario_messages_publish(&memory->loader);
     where->errors = memory->self.errors;
     where->n_errors = memory->self.n_errors;
@@ -268,7 +273,7 @@ int scenario_where_parse(struct scenario_where *where, const struct scenario_swe
 bool scenario_where_holds(const struct scenario_where *where, const struct scenario_point *point)
 {
     const struct where_memory *memory = where->memory;
-    return sweep_where_holds(memory->program, where->sweep->memory, point->values);
+    return sweep_where_holds(memory->program, point->values);
 }
 
 void scenario_where_release(struct scenario_where *where)

@@ -40,6 +40,8 @@ struct scenario_axis_value {
     const char *label; // `label:` of the file, else the text without blanks: "30s"
     int64_t number;    // by the axis's kind; 0 for TEXT
     uint32_t line;     // where it stands in the sweep file, from 1
+    const char *written;           // as in the sweep file, which `where` accepts too; may be NULL
+    const char *const *with_texts; // the canonical value of each of the axis's `with_paths`
 };
 
 struct scenario_axis {
@@ -50,6 +52,16 @@ struct scenario_axis {
     bool sampled;     // an axis of `sobol`
     const struct scenario_axis_value *values;
     uint32_t n_values;
+    bool is_condition;             // its values are given, and never chosen; otherwise a setting
+    const char *const *with_paths; // the paths of `with`
+    uint32_t n_with;
+};
+
+// One combination of values of the condition axes. Each member is a point or
+// SCENARIO_SWEEP_NO_POINT.
+struct scenario_condition {
+    uint32_t current_point; // equals the scenario with only the condition's values applied
+    uint32_t fixed_point;   // the same with `fixes`
 };
 
 struct scenario_point {
@@ -63,6 +75,7 @@ struct scenario_point {
                                        // an excluded point, which is never resolved
     char content[SCENARIO_SWEEP_KEY_SIZE]; // the same, with traces by what they hold and not by
                                            // their names: equal ones run the same
+    uint32_t condition; // the index in the sweep's `conditions`; 0 for an excluded point
 };
 
 struct scenario_replications {
@@ -132,6 +145,11 @@ struct scenario_sweep {
     char current_key[SCENARIO_SWEEP_KEY_SIZE];
     uint32_t current_point; // has that key; or SCENARIO_SWEEP_NO_POINT
     uint32_t fixed_point;   // the same with `fixes`
+    // The conditions that have points, in the order of their first points. A sweep without
+    // condition axes has one.
+    const struct scenario_condition *conditions;
+    uint32_t n_conditions;
+    uint32_t own_condition; // equals the unchanged scenario; or SCENARIO_SWEEP_NO_POINT
     bool measure_delay;   // each run needs its twin without faults
     int64_t wall_time_ns; // limit of one run; 0: none. (Those of virtual time and events are
                           // part of each point: stop-at and events-max.)
@@ -172,6 +190,9 @@ void scenario_sweep_release(struct scenario_sweep *sweep); // accepts a zeroed s
 const char *scenario_axis_option(const char *path);
 // The short name of that option; NULL if it has none.
 const char *scenario_axis_short_name(const char *path);
+// Whether an axis with this path and without `role` is a setting: one Flink option, one policy, or
+// the axis of `fixes`. Any other axis is a condition.
+bool scenario_path_is_setting(const char *path);
 
 // --- runs ----------------------------------------------------------------------------------------
 
@@ -197,11 +218,10 @@ uint64_t scenario_seed_independent(uint64_t master, const char *point_key, uint3
 // The hash of a resolved scenario (struct scenario's `canonical`), its seed left out.
 void scenario_point_key(const char *canonical, char key[SCENARIO_SWEEP_KEY_SIZE]);
 
-// --- conditions (`where` and --where) ------------------------------------------------------------
+// --- filters (`where` and --where) ---------------------------------------------------------------
 
-// A condition over the axes of one sweep, parsed and typed.
+// An expression over the axes of one sweep, parsed and typed.
 struct scenario_where {
-    const struct scenario_sweep *sweep;
     const struct scenario_message *errors;
     uint32_t n_errors;
     void *memory;
@@ -211,6 +231,11 @@ struct scenario_where {
 // `where` is always to be released; `sweep` must outlive it.
 int scenario_where_parse(struct scenario_where *where, const struct scenario_sweep *sweep,
                          const char *name, const char *text);
+// The same for axes from elsewhere, which must outlive `where`. It reads their name, kind and unit,
+// and the text, label and number of their values.
+int scenario_where_parse_axes(struct scenario_where *where, const struct scenario_axis *axes,
+                              uint32_t n_axes, const char *name, const char *text);
+// Evaluates the expression. It reads only `point->values`.
 bool scenario_where_holds(const struct scenario_where *where, const struct scenario_point *point);
 void scenario_where_release(struct scenario_where *where); // accepts a zeroed one
 

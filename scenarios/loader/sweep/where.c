@@ -66,6 +66,8 @@ struct step {
 };
 
 struct sweep_where_program {
+    const struct scenario_axis *axes;
+    uint32_t n_axes;
     struct comparison comparisons[COMPARISONS_MAX];
     uint32_t n_comparisons;
     struct step steps[STEPS_MAX];
@@ -74,7 +76,6 @@ struct sweep_where_program {
 
 struct parser {
     struct scenario_loader *loader;
-    const struct sweep_reader *reader;
     const struct scenario_node *node;
     const char *text;
     size_t next;
@@ -221,8 +222,8 @@ static bool operand_read(struct parser *p, struct operand *operand)
         }
         return false;
     }
-    for (uint32_t i = 0; p->token.kind == TOKEN_WORD && i < p->reader->n_axes; i++) {
-        if (strcmp(p->reader->axes[i].name, p->token.text) == 0) {
+    for (uint32_t i = 0; p->token.kind == TOKEN_WORD && i < p->program->n_axes; i++) {
+        if (strcmp(p->program->axes[i].name, p->token.text) == 0) {
             operand->is_axis = true;
             operand->axis = i;
         }
@@ -233,15 +234,32 @@ static bool operand_read(struct parser *p, struct operand *operand)
     return true;
 }
 
-static enum sweep_unit unit_of(const struct parser *p, const struct operand *operand)
+static enum sweep_unit axis_unit(const struct scenario_axis *axis)
 {
-    return operand->is_axis ? p->reader->axes[operand->axis].unit : operand->quantity.unit;
+    switch (axis->kind) {
+    case SCENARIO_AXIS_TEXT:
+        break;
+    case SCENARIO_AXIS_NS:
+        return SWEEP_UNIT_NS;
+    case SCENARIO_AXIS_BYTES:
+        return strcmp(axis->unit, "b/s") == 0 ? SWEEP_UNIT_RATE : SWEEP_UNIT_BYTES;
+    case SCENARIO_AXIS_COUNT:
+        return strcmp(axis->unit, "nano-usd") == 0 ? SWEEP_UNIT_PRICE : SWEEP_UNIT_COUNT;
+    case SCENARIO_AXIS_NANO:
+        return strcmp(axis->unit, "%") == 0 ? SWEEP_UNIT_SHARE : SWEEP_UNIT_DECIMAL;
+    }
+    return SWEEP_UNIT_TEXT;
 }
 
-static bool value_is_called(const struct sweep_value *value, const char *text)
+static enum sweep_unit unit_of(const struct parser *p, const struct operand *operand)
+{
+    return operand->is_axis ? axis_unit(&p->program->axes[operand->axis]) : operand->quantity.unit;
+}
+
+static bool value_is_called(const struct scenario_axis_value *value, const char *text)
 {
     if (strcmp(value->label, text) == 0 || strcmp(value->text, text) == 0 ||
-        strcmp(value->written, text) == 0) {
+        (value->written != NULL && strcmp(value->written, text) == 0)) {
         return true;
     }
     const char *a = value->label; // "30 s" is the label "30s"
@@ -256,7 +274,7 @@ static bool value_is_called(const struct sweep_value *value, const char *text)
 // The other side of an axis without numbers is one of its values.
 static bool word_check(struct parser *p, const struct operand *axis, const struct operand *word)
 {
-    const struct sweep_axis *a = &p->reader->axes[axis->axis];
+    const struct scenario_axis *a = &p->program->axes[axis->axis];
     struct scenario_nearest nearest;
     struct scenario_buffer list = {0};
     scenario_nearest_init(&nearest, word->text);
@@ -282,15 +300,14 @@ static bool unknown_axis(struct parser *p, const struct operand *operand)
     struct scenario_nearest nearest;
     struct scenario_buffer list = {0};
     scenario_nearest_init(&nearest, operand->text);
-    for (uint32_t i = 0; i < p->reader->n_axes; i++) {
-        scenario_nearest_offer(&nearest, p->reader->axes[i].name);
+    for (uint32_t i = 0; i < p->program->n_axes; i++) {
+        scenario_nearest_offer(&nearest, p->program->axes[i].name);
         scenario_buffer_print(&p->loader->memory, &list, "%s%s", i == 0 ? "" : ", ",
-                              p->reader->axes[i].name);
+                              p->program->axes[i].name);
     }
     scenario_error(p->loader, sweep_place_inside(p->node, operand->at),
-                   "unknown axis '%s'; there %s %s%s",
-                   scenario_quote(p->loader, operand->text), p->reader->n_axes == 1 ? "is" : "are",
-                   list.text != NULL ? list.text : "none",
+                   "unknown axis '%s'; there %s %s%s", scenario_quote(p->loader, operand->text),
+                   p->program->n_axes == 1 ? "is" : "are", list.text != NULL ? list.text : "none",
                    scenario_nearest_text(p->loader, &nearest));
     return false;
 }
@@ -479,15 +496,17 @@ static bool parse(struct parser *p)
 }
 
 const struct sweep_where_program *sweep_where_compile(struct scenario_loader *loader,
-                                                      const struct sweep_reader *reader,
+                                                      const struct scenario_axis *axes,
+                                                      uint32_t n_axes,
                                                       const struct scenario_node *node)
 {
     struct parser *p = scenario_allocate(&loader->memory, sizeof(*p));
     p->loader = loader;
-    p->reader = reader;
     p->node = node;
     p->text = node->text;
     p->program = scenario_allocate(&loader->memory, sizeof(*p->program));
+    p->program->axes = axes;
+    p->program->n_axes = n_axes;
     if (strlen(node->text) > TEXT_MAX) {
         scenario_error(loader, node->place, "a condition has at most %u characters", TEXT_MAX);
         return NULL;
@@ -497,27 +516,31 @@ const struct sweep_where_program *sweep_where_compile(struct scenario_loader *lo
 
 // --- evaluation ----------------------------------------------------------------------------------
 
-static const struct sweep_value *value_at(const struct sweep_reader *reader,
-                                          const struct operand *operand, const uint32_t *values)
+static const struct scenario_axis_value *value_at(const struct sweep_where_program *program,
+                                                  const struct operand *operand,
+                                                  const uint32_t *values)
 {
-    return &reader->axes[operand->axis].values[values[operand->axis]];
+    return &program->axes[operand->axis].values[values[operand->axis]];
 }
 
 // -1, 0 or 1; 2 where two words differ.
-static int order(const struct sweep_reader *reader, const struct comparison *c,
+static int order(const struct sweep_where_program *program, const struct comparison *c,
                  const uint32_t *values)
 {
     const struct operand *sides[2] = {&c->left, &c->right};
     struct sweep_quantity q[2];
     const struct operand *axis = c->left.is_axis ? &c->left : &c->right;
     const struct operand *other = axis == &c->left ? &c->right : &c->left;
-    if (reader->axes[axis->axis].unit == SWEEP_UNIT_TEXT) {
-        const char *word = other->is_axis ? value_at(reader, other, values)->text : other->text;
-        return value_is_called(value_at(reader, axis, values), word) ? 0 : 2;
+    if (program->axes[axis->axis].kind == SCENARIO_AXIS_TEXT) {
+        const char *word = other->is_axis ? value_at(program, other, values)->text : other->text;
+        return value_is_called(value_at(program, axis, values), word) ? 0 : 2;
     }
     for (int i = 0; i < 2; i++) {
-        q[i] =
-            sides[i]->is_axis ? value_at(reader, sides[i], values)->quantity : sides[i]->quantity;
+        q[i] = sides[i]->quantity;
+        if (sides[i]->is_axis) {
+            q[i].unit = axis_unit(&program->axes[sides[i]->axis]);
+            q[i].number = value_at(program, sides[i], values)->number;
+        }
     }
     // 2 and 2.5: whole parts first, then what is behind the point.
     int64_t whole[2];
@@ -533,10 +556,10 @@ static int order(const struct sweep_reader *reader, const struct comparison *c,
     return rest[0] < rest[1] ? -1 : rest[0] > rest[1] ? 1 : 0;
 }
 
-static bool comparison_holds(const struct sweep_reader *reader, const struct comparison *c,
+static bool comparison_holds(const struct sweep_where_program *program, const struct comparison *c,
                              const uint32_t *values)
 {
-    int found = order(reader, c, values);
+    int found = order(program, c, values);
     switch (c->compare) {
     case EQUAL:
         return found == 0;
@@ -554,8 +577,7 @@ static bool comparison_holds(const struct sweep_reader *reader, const struct com
     return false;
 }
 
-bool sweep_where_holds(const struct sweep_where_program *program, const struct sweep_reader *reader,
-                       const uint32_t *values)
+bool sweep_where_holds(const struct sweep_where_program *program, const uint32_t *values)
 {
     bool stack[STEPS_MAX];
     uint32_t depth = 0;
@@ -564,7 +586,7 @@ bool sweep_where_holds(const struct sweep_where_program *program, const struct s
         switch (step->kind) {
         case STEP_COMPARE:
             stack[depth++] =
-                comparison_holds(reader, &program->comparisons[step->comparison], values);
+                comparison_holds(program, &program->comparisons[step->comparison], values);
             break;
         case STEP_NOT:
             stack[depth - 1] = !stack[depth - 1];
@@ -582,19 +604,18 @@ bool sweep_where_holds(const struct sweep_where_program *program, const struct s
     return depth == 1 && stack[0];
 }
 
-static const char *side_text(const struct sweep_reader *reader, const struct operand *operand,
-                             const uint32_t *values)
+static const char *side_text(const struct sweep_where_program *program,
+                             const struct operand *operand, const uint32_t *values)
 {
     if (!operand->is_axis) {
         return operand->text;
     }
-    const struct sweep_value *value = value_at(reader, operand, values);
-    return reader->axes[operand->axis].unit == SWEEP_UNIT_TEXT ? value->label : value->text;
+    const struct scenario_axis_value *value = value_at(program, operand, values);
+    return program->axes[operand->axis].kind == SCENARIO_AXIS_TEXT ? value->label : value->text;
 }
 
-size_t sweep_where_explain(const struct sweep_where_program *program,
-                           const struct sweep_reader *reader, const uint32_t *values, char *text,
-                           size_t size)
+size_t sweep_where_explain(const struct sweep_where_program *program, const uint32_t *values,
+                           char *text, size_t size)
 {
     size_t wanted = 0;
     for (uint32_t i = 0; i < program->n_comparisons; i++) {
@@ -603,9 +624,9 @@ size_t sweep_where_explain(const struct sweep_where_program *program,
         size_t room = wanted < size ? size - wanted : 0;
         int added = snprintf(room > 0 ? text + wanted : NULL, room, "%s%s %s %s is %s (%s %s %s)",
                              i == 0 ? "" : ", ", c->left.text, sign, c->right.text,
-                             comparison_holds(reader, c, values) ? "true" : "false",
-                             side_text(reader, &c->left, values), sign,
-                             side_text(reader, &c->right, values));
+                             comparison_holds(program, c, values) ? "true" : "false",
+                             side_text(program, &c->left, values), sign,
+                             side_text(program, &c->right, values));
         wanted += added > 0 ? (size_t)added : 0;
     }
     return wanted;
