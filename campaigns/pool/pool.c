@@ -23,6 +23,7 @@
 #define POOL_TICK_NS INT64_C(100000000)
 #define POOL_PAUSE_NS INT64_C(500000000)  // beyond the usual wait: a pause of the whole machine
 #define POOL_LEAVE_NS INT64_C(5000000000) // for end(), before it is killed
+#define POOL_NOTICE_NS INT64_C(200000000) // for a SIGTERM that reached a worker first
 #define POOL_READ_BYTES ((size_t)64 << 10)
 #define POOL_DEATHS_MAX 20u // of idle workers in a row, without an answer between
 
@@ -80,6 +81,15 @@ static void break_off(struct pool *pool, const char *what, const char *why)
                        why[0] != '\0' ? ": " : "", why);
     }
     pool->broken = true;
+}
+
+static bool is_draining(struct pool *pool)
+{
+    const struct campaign_many_events *events = &pool->tasks->range.events;
+
+    pool->draining = pool->draining || (events->drain != NULL && events->drain(events->context)) ||
+                     (pool->tasks->drain != NULL && pool->tasks->drain(pool->tasks->context));
+    return pool->draining;
 }
 
 // --- starting and ending workers -----------------------------------------------------------------
@@ -447,6 +457,21 @@ static void last_words(const struct pool_worker *worker, char text[CAMPAIGN_ERRO
 
 // --- the end of a worker -------------------------------------------------------------------------
 
+// Whether the worker died of a SIGTERM to the whole program, which says nothing about its item.
+// Service managers signal the processes one by one, so this one's turn may still be to come.
+static bool was_interrupted(struct pool *pool, int status)
+{
+    int64_t until_ns = campaign_clock_ns() + POOL_NOTICE_NS;
+
+    if (!WIFSIGNALED(status) || WTERMSIG(status) != SIGTERM) {
+        return false;
+    }
+    while (!is_draining(pool) && campaign_clock_ns() < until_ns) {
+        (void)poll(NULL, 0, 1);
+    }
+    return pool->draining;
+}
+
 static void report_start_failure(struct pool *pool, int status, const char *words)
 {
     char what[96];
@@ -514,7 +539,9 @@ static void bury(struct pool *pool, struct pool_worker *worker)
     status = wait_for(worker->process);
     (void)read_errors(worker);
     last_words(worker, words);
-    if (!worker->ready) {
+    if (was_interrupted(pool, status)) {
+        worker->n_hand = 0;
+    } else if (!worker->ready) {
         report_start_failure(pool, status, words);
     } else {
         settle_hand(pool, worker, status, words);
@@ -627,12 +654,8 @@ static void tick(struct pool *pool)
 
 static void loop(struct pool *pool)
 {
-    const struct campaign_many_events *events = &pool->tasks->range.events;
-
     while (!pool->stopped && !pool->broken) {
-        pool->draining = pool->draining ||
-                         (events->drain != NULL && events->drain(events->context)) ||
-                         (pool->tasks->drain != NULL && pool->tasks->drain(pool->tasks->context));
+        (void)is_draining(pool);
         if (hand_out_all(pool) == 0) {
             return;
         }
@@ -667,7 +690,8 @@ static void dismiss(struct pool *pool, struct pool_worker *worker, int64_t until
         (void)read_errors(worker);
     }
     last_words(worker, words);
-    if (words[0] == '\0' && status != 0 && !open && !pool->stopped && !pool->broken) {
+    if (words[0] == '\0' && status != 0 && !open && !pool->stopped && !pool->broken &&
+        !was_interrupted(pool, status)) {
         (void)snprintf(words, sizeof(words), "a child process crashed while exiting (status %d)\n",
                        status);
     }

@@ -35,6 +35,17 @@ static void die_with_parent(const struct pool_worker_setup *setup)
     }
 }
 
+// The parent can tell a SIGTERM to the whole group from one to a worker only by a `drain` that
+// reports its own. Without that, the worker's death would always count as a crash.
+static void prepare_for_sigterm(const struct campaign_tasks *tasks)
+{
+    struct sigaction inherited;
+    bool can_drain = tasks->drain != NULL || tasks->range.events.drain != NULL;
+    bool is_ignored = sigaction(SIGTERM, NULL, &inherited) == 0 && inherited.sa_handler == SIG_IGN;
+
+    (void)signal(SIGTERM, can_drain && !is_ignored ? SIG_DFL : SIG_IGN);
+}
+
 static void prepare(const struct pool_worker_setup *setup)
 {
     struct rlimit limit = {0, 0};
@@ -42,7 +53,7 @@ static void prepare(const struct pool_worker_setup *setup)
     die_with_parent(setup);
     (void)signal(SIGINT, SIG_IGN);
     (void)signal(SIGHUP, SIG_IGN); // a terminal sends it to the whole group, too
-    (void)signal(SIGTERM, SIG_DFL);
+    prepare_for_sigterm(setup->tasks);
     (void)sigprocmask(SIG_SETMASK, &setup->mask, NULL);
     // A crash is reported with its item, which can be repeated; thousands of cores help nobody.
     (void)setrlimit(RLIMIT_CORE, &limit);

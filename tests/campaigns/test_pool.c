@@ -42,6 +42,7 @@ struct campaign {
     int64_t wall_ns;
     uint64_t culprit;
     uint64_t ticks;
+    bool drains_on_sigterm; // which the test has blocked
     bool start_fails;
     bool end_waits;
     void (*work)(uint64_t item, struct campaign_reply *reply);
@@ -128,7 +129,11 @@ static void tick(void *context, int64_t now_ns)
 static bool drain(void *context)
 {
     const struct campaign *c = context;
+    sigset_t pending;
 
+    if (c->drains_on_sigterm) {
+        return sigpending(&pending) == 0 && sigismember(&pending, SIGTERM) == 1;
+    }
     return c->drain_at > 0 && c->ended >= c->drain_at;
 }
 
@@ -571,6 +576,96 @@ static void workers_are_on_their_own(void **state)
     assert_u64(c.answered, 300);
 }
 
+static void terminate_self(void)
+{
+    sigset_t none;
+
+    (void)sigemptyset(&none);
+    (void)sigprocmask(SIG_SETMASK, &none, NULL);
+    (void)raise(SIGTERM);
+}
+
+static void terminate_worker(uint64_t item, struct campaign_reply *reply)
+{
+    if (item == 3) {
+        terminate_self();
+    }
+    triple(item, reply);
+}
+
+static void terminate_all(uint64_t item, struct campaign_reply *reply)
+{
+    if (item == 3) {
+        (void)kill(getppid(), SIGTERM);
+    }
+    terminate_worker(item, reply);
+}
+
+static int fork_and_terminate_all(void)
+{
+    int process = (int)fork();
+
+    if (process == 0) { // the pool has blocked the signal until the worker is prepared
+        (void)kill(getppid(), SIGTERM);
+        (void)signal(SIGTERM, SIG_DFL);
+        terminate_self();
+    }
+    return process;
+}
+
+static void sigterm_to_all_is_no_crash(void **state)
+{
+    sigset_t set;
+    int number;
+
+    (void)state;
+    (void)sigemptyset(&set);
+    (void)sigaddset(&set, SIGTERM);
+    for (int at_start = 0; at_start < 2; at_start++) {
+        struct campaign c = {.items = 10, .work = terminate_all, .drains_on_sigterm = true};
+        struct campaign_pool_options options = {
+            .workers = 1, .ahead = 1, .fork_process = at_start ? fork_and_terminate_all : NULL};
+
+        (void)sigprocmask(SIG_BLOCK, &set, NULL);
+        assert_u64(run(&c, &options), CAMPAIGN_DRAINED);
+        assert_i64(sigwait(&set, &number), 0);
+        (void)sigprocmask(SIG_UNBLOCK, &set, NULL);
+        assert_u64(c.crashed, 0);
+        assert_u64(c.ended, at_start ? 0 : 3);
+    }
+}
+
+static void sigterm_to_one_worker_is_a_crash(void **state)
+{
+    struct campaign c = {.items = 10, .work = terminate_worker};
+    struct campaign_pool_options options = {.workers = 1};
+
+    (void)state;
+    assert_u64(run(&c, &options), CAMPAIGN_COMPLETE);
+    assert_all_once(&c);
+    assert_u64(c.crashed, 1);
+    assert_u64(c.culprit, 3);
+    assert_i64(c.signal, SIGTERM);
+}
+
+static void workers_ignore_sigterm_if_the_parent_cannot_stop(void **state)
+{
+    struct campaign ignoring = {.items = 10, .work = terminate_worker};
+    struct campaign plain = ignoring;
+    struct campaign_pool_options options = {.workers = 1};
+    struct campaign_tasks without_drain = {
+        .context = &plain, .start = start, .work = work, .end = end, .next = next, .done = done};
+
+    (void)state;
+    (void)signal(SIGTERM, SIG_IGN);
+    assert_u64(run(&ignoring, &options), CAMPAIGN_COMPLETE);
+    (void)signal(SIGTERM, SIG_DFL);
+    assert_u64(ignoring.answered, 10);
+    assert_u64(campaign_pool_run(&options, &without_drain, plain.message, sizeof(plain.message)),
+               CAMPAIGN_COMPLETE);
+    assert_u64(plain.answered, 10);
+}
+
 #define KNOWN_FD 60
 
 static void show_life_and_hang(uint64_t item, struct campaign_reply *reply)
@@ -719,6 +814,9 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(stopping_stops_at_once),
     cmocka_unit_test(interrupted_calls_are_repeated),
     cmocka_unit_test(workers_are_on_their_own),
+    cmocka_unit_test(sigterm_to_all_is_no_crash),
+    cmocka_unit_test(sigterm_to_one_worker_is_a_crash),
+    cmocka_unit_test(workers_ignore_sigterm_if_the_parent_cannot_stop),
     cmocka_unit_test(workers_die_with_the_parent),
 #if !defined(SANITIZED)
     cmocka_unit_test(memory_is_limited),

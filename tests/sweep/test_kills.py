@@ -4,11 +4,13 @@
 random moments, its first process or a worker, and gone on with each time.
 
 What a reader has seen in the database before a kill stands there after it, unchanged; and in the
-end the content is that of a sweep that nobody disturbed. Exit 0, or 1 with what was lost.
+end the content is that of a sweep that nobody disturbed. A signal to the whole process group leaves
+no crashed runs. Exit 0, or 1 with what was lost.
 """
 import argparse
 import os
 import random
+import re
 import signal
 import sqlite3
 import subprocess
@@ -77,6 +79,27 @@ def disturb(sweep, database, draw):
     return seen, True
 
 
+def signal_group(command, folder, number):
+    """Signals all processes of a command while a worker is busy. Returns what it printed."""
+    with subprocess.Popen(command, cwd=folder, start_new_session=True, text=True,
+                          preexec_fn=lambda: signal.signal(number, signal.SIG_DFL),
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as process:
+        while process.poll() is None and not any(map(has_computed, children(process.pid))):
+            time.sleep(0.002)
+        if process.returncode is None:
+            os.killpg(process.pid, number)
+        return process.communicate()[0]
+
+
+def has_computed(process):
+    """Whether a process has used two clock ticks of CPU time."""
+    try:
+        with open('/proc/%d/stat' % process, encoding='ascii') as stream:
+            return int(stream.read().rsplit(')', 1)[1].split()[11]) >= 2
+    except OSError:
+        return False
+
+
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument('--recoup', required=True, type=os.path.abspath)
@@ -102,6 +125,18 @@ def main():
         subprocess.run(sweep('whole.db'), cwd=folder, check=True, stdout=subprocess.DEVNULL,
                        stderr=subprocess.DEVNULL)
         whole, kills, sweeps = digest('whole.db'), 0, 0
+        for number in signal.SIGTERM, signal.SIGINT, signal.SIGHUP:
+            database = number.name + '.db'
+            advise = [options.recoup, 'advise', 'slow.yaml', '--runs', '1000', '-j', '2']
+            for command in advise, sweep(database):
+                said = signal_group(command, folder, number)
+                if re.search(r'crashed|signal \d', said):
+                    print('%s to %s: %s' % (number.name, command[1], said))
+                    return 1
+            subprocess.run(sweep(database), cwd=folder, check=True, stdout=subprocess.DEVNULL)
+            if digest(database) != whole:
+                print('after %s the content differs' % number.name)
+                return 1
         while kills < options.kills:
             sweeps += 1
             database = os.path.join(folder, '%d.db' % sweeps)
