@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "results/figures/figures.h"
+#include "scenarios/loader/sweep/sweep.h"
 #include "util/allocate.h"
 
 #define SERIES_MAX 4u // more lines are hard to tell apart
@@ -46,9 +47,10 @@ double figure_axis_range(const struct figure_focus *focus, uint32_t axis, enum s
     *low = (double)INFINITY;
     *high = -(double)INFINITY;
     for (uint32_t v = 0; v < focus->survey->axes[axis].n_groups; v++) {
+        struct figure_cell cell = {axis, v, SURVEY_NONE, 0, focus->anchors[axis], false};
         struct survey_estimate e;
 
-        figure_average(focus, &(struct figure_cell){axis, v, SURVEY_NONE, 0}, metric, points, &e);
+        figure_average(focus, &cell, metric, points, &e);
         if (e.n > 0) {
             *low = fmin(*low, e.mean);
             *high = fmax(*high, e.mean);
@@ -64,16 +66,20 @@ void figure_axes(const struct figure_focus *focus, enum survey_metric metric, ui
     const struct survey *survey = focus->survey;
     double low;
     double high;
-    double most = -1;
-    double next = -1;
+    double most = -2;
+    double next = -2;
 
     *first = SURVEY_NONE;
     *second = SURVEY_NONE;
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         uint32_t n = survey->axes[a].n_groups;
-        double range = n > 1 && n <= 2 * FIGURE_VALUES_MAX
-                           ? figure_axis_range(focus, a, metric, &low, &high)
-                           : -1;
+        if (n < 2 || n > 2 * FIGURE_VALUES_MAX) {
+            continue;
+        }
+        // Only one point lacks the fixes, so their axis makes no grid.
+        double range = strcmp(survey->axes[a].path, SCENARIO_SWEEP_FIXES_AXIS) == 0
+                           ? -1
+                           : figure_axis_range(focus, a, metric, &low, &high);
 
         if (range > most) {
             next = most;
@@ -119,7 +125,8 @@ static bool estimate_all(struct curve *c)
     c->selected = util_malloc(((size_t)c->survey->n_points + 1) * sizeof(*c->selected));
     for (uint32_t i = 0; i < c->n_series * axis->n_groups; i++) {
         struct survey_estimate *e = &c->estimates[i];
-        struct figure_cell cell = {c->axis, i % axis->n_groups, c->series, i / axis->n_groups};
+        struct figure_cell cell = {c->axis, i % axis->n_groups, c->series, i / axis->n_groups,
+                                   c->focus->anchors[c->axis], false};
 
         figure_average(c->focus, &cell, c->metric, c->selected, e);
         if (e->n > 0) {

@@ -7,6 +7,7 @@
 #include "sim/assert.h"
 
 #define MARGIN_ALONE 10.0 // around a drawing that no page surrounds
+#define NOTE_ROW 16.0
 #define LEGEND_ROW 18.0
 #define LEGEND_MARK 16.0
 #define LEGEND_GAP 14.0
@@ -80,11 +81,52 @@ void drawing_begin_variant(struct drawing *drawing, double height)
     results_text_add(drawing->text, " preserveAspectRatio=\"xMinYMin\">\n");
 }
 
+// The size of the next row of a note, which ends after a word unless that fills the row.
+static size_t note_row(const struct drawing *drawing, const char *note)
+{
+    size_t room = (size_t)(drawing->width / DRAWING_CHARACTER);
+    size_t size = strcspn(note, "\n");
+    size_t end = room;
+
+    if (size <= room) {
+        return size;
+    }
+    while (end > 0 && note[end] != ' ') {
+        end--;
+    }
+    return end > 0 ? end : strcspn(note, " \n");
+}
+
+// Returns the height of the note. Draws it below `top` if `is_drawn`.
+static double place_note(struct drawing *drawing, double top, bool is_drawn)
+{
+    struct results_text row = {0};
+    double height = 0;
+
+    for (const char *note = drawing->note; note != NULL && *note != '\0';) {
+        size_t size = note_row(drawing, note);
+
+        height += NOTE_ROW;
+        if (is_drawn) {
+            results_text_clear(&row);
+            results_text_bytes(&row, note, size);
+            drawing_text_cut(drawing, "note", 0, top + height - 4, DRAWING_START,
+                             results_text_string(&row),
+                             (uint32_t)(drawing->width / DRAWING_CHARACTER));
+        }
+        note += size + (note[size] != '\0' ? 1 : 0);
+    }
+    results_text_release(&row);
+    return height;
+}
+
 void drawing_begin(struct drawing *drawing, double height, const char *label)
 {
     struct results_text *text = drawing->text;
     double margin = drawing->alone ? MARGIN_ALONE : 0;
+    double note_top = height;
 
+    height += place_note(drawing, note_top, false);
     results_text_add(text, "<svg");
     if (drawing->alone) {
         results_text_add(text, " xmlns=\"http://www.w3.org/2000/svg\"");
@@ -102,6 +144,7 @@ void drawing_begin(struct drawing *drawing, double height, const char *label)
         drawing_box(drawing, "paper", -margin, -margin, drawing->width + 2 * margin,
                     height + 2 * margin, NULL);
     }
+    (void)place_note(drawing, note_top, true);
 }
 
 void drawing_end(struct drawing *drawing)

@@ -16,7 +16,8 @@
 struct drawing {
     struct results_text *text; // borrowed
     double width;
-    bool alone; // with its style sheet and the namespace
+    bool alone;       // with its style sheet and the namespace
+    const char *note; // lines that drawing_begin puts below the drawing; may be NULL
 };
 
 struct drawing_legend { // one row of marks and words that wraps

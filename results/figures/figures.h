@@ -31,6 +31,8 @@ struct figure_focus { // what the figures emphasize; points are indices
 
 struct figure_cell { // a group of values on each of two axes; `other` may be SURVEY_NONE
     uint32_t axis, group, other, other_group;
+    uint32_t anchor;   // the point whose values the remaining axes have in a tuning sweep
+    bool with_stopped; // includes the points that stopped early
 };
 
 struct figure_scatter {
@@ -45,8 +47,12 @@ bool figure_is_drawn(const struct survey_point *point);
 void figure_choose_lines(struct figure_focus *focus);
 // Whether the sweep has a line along `axis` for each value of `other`.
 bool figure_is_crossed(const struct figure_focus *focus, uint32_t axis, uint32_t other);
-// Averages the points of a cell. In a tuning sweep, the other axes have the anchor's values or, for
-// a cell of two axes, the recommended ones. `points` is scratch space for all points' indices.
+// The anchor of a figure over two axes: of those with the most cells, the nearest to `center`.
+uint32_t figure_plane_anchor(const struct figure_focus *focus, uint32_t axis, uint32_t other);
+// Appends the values of an anchor that differ from the recommended ones, except on the two axes.
+void figure_name_held(const struct figure_focus *focus, uint32_t anchor, uint32_t axis,
+                      uint32_t other, struct results_text *text);
+// Averages the points of a cell. `points` is scratch space for all points' indices.
 void figure_average(const struct figure_focus *focus, const struct figure_cell *cell,
                     enum survey_metric metric, uint32_t *points, struct survey_estimate *estimate);
 // Appends the labels of a point's marks, or its number if it has none.
@@ -70,7 +76,7 @@ bool figure_axis(struct drawing *drawing, const struct figure_focus *focus, uint
                  uint32_t series, enum survey_metric metric);
 // The paired difference in lost work between each point and `least`, with intervals.
 bool figure_difference(struct drawing *drawing, const struct figure_focus *focus);
-// A metric over two axes.
+// A metric over two axes. A note explains the cells that are empty or stopped early.
 bool figure_heat(struct drawing *drawing, const struct figure_focus *focus, uint32_t across,
                  uint32_t down, enum survey_metric metric);
 // Mean lost work per run by cause, and mean outage per failover by phase, a bar per point.
@@ -86,7 +92,8 @@ bool figure_curve(struct drawing *drawing, const struct figure_focus *focus,
 // Gets the smallest and the largest mean among the values of an axis. Returns their difference.
 double figure_axis_range(const struct figure_focus *focus, uint32_t axis, enum survey_metric metric,
                          double *low, double *high);
-// The two axes that move the mean of a metric most (the second may be SURVEY_NONE).
+// The two axes that move the mean of a metric most (the second may be SURVEY_NONE). The axis of the
+// fixes comes last.
 void figure_axes(const struct figure_focus *focus, enum survey_metric metric, uint32_t *first,
                  uint32_t *second);
 // The other axis with the largest effect on lost work, if it has few values; or SURVEY_NONE.

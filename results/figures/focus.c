@@ -32,27 +32,31 @@ static uint32_t count_differences(const struct survey *survey, uint32_t a, uint3
     return n;
 }
 
-static uint32_t count_line(const struct survey *survey, uint32_t through, uint32_t axis)
+// The number of points along `axis`, or in its plane with `other`, through a point.
+static uint32_t count_through(const struct survey *survey, uint32_t through, uint32_t axis,
+                              uint32_t other)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         n += figure_is_drawn(&survey->points[i]) &&
-             count_differences(survey, i, through, axis, SURVEY_NONE) == 0;
+             count_differences(survey, i, through, axis, other) == 0;
     }
     return n;
 }
 
-// Of the longest lines, the one that is nearest to the recommended setting.
-static uint32_t find_anchor(const struct figure_focus *focus, uint32_t axis)
+// Of the lines or planes with the most points, the one that is nearest to `center`.
+static uint32_t find_anchor(const struct survey *survey, uint32_t center, uint32_t axis,
+                            uint32_t other)
 {
-    const struct survey *survey = focus->survey;
-    uint32_t anchor = focus->center;
-    uint32_t most = count_line(survey, anchor, axis);
+    uint32_t anchor = center;
+    uint32_t most = count_through(survey, anchor, axis, other);
     uint32_t nearest = 0;
-    bool is_complete = most >= survey->axes[axis].n_values;
+    bool is_complete = most >= (uint64_t)survey->axes[axis].n_values *
+                                   (other != SURVEY_NONE ? survey->axes[other].n_values : 1);
     for (uint32_t i = 0; !is_complete && i < survey->n_points; i++) {
-        uint32_t n = figure_is_drawn(&survey->points[i]) ? count_line(survey, i, axis) : 0;
-        uint32_t distance = count_differences(survey, i, focus->center, axis, SURVEY_NONE);
+        uint32_t n =
+            figure_is_drawn(&survey->points[i]) ? count_through(survey, i, axis, other) : 0;
+        uint32_t distance = count_differences(survey, i, center, axis, other);
         if (n > most || (n == most && distance < nearest)) {
             anchor = i;
             most = n;
@@ -66,8 +70,31 @@ void figure_choose_lines(struct figure_focus *focus)
 {
     const struct survey *survey = focus->survey;
     for (uint32_t a = 0; survey->tuning > 0 && a < survey->n_axes; a++) {
-        focus->anchors[a] = find_anchor(focus, a);
-        focus->is_shown[a] = focus->is_shown[a] && count_line(survey, focus->anchors[a], a) > 1;
+        focus->anchors[a] = find_anchor(survey, focus->center, a, SURVEY_NONE);
+        focus->is_shown[a] =
+            focus->is_shown[a] && count_through(survey, focus->anchors[a], a, SURVEY_NONE) > 1;
+    }
+}
+
+uint32_t figure_plane_anchor(const struct figure_focus *focus, uint32_t axis, uint32_t other)
+{
+    return focus->survey->tuning > 0 ? find_anchor(focus->survey, focus->center, axis, other)
+                                     : focus->center;
+}
+
+void figure_name_held(const struct figure_focus *focus, uint32_t anchor, uint32_t axis,
+                      uint32_t other, struct results_text *text)
+{
+    const struct survey *survey = focus->survey;
+    size_t start = text->size;
+    for (uint32_t a = 0; survey->tuning > 0 && a < survey->n_axes; a++) {
+        uint32_t value = survey->points[anchor].values[a];
+        char words[RESULTS_UNITS_SIZE];
+        if (a != axis && a != other && value != SURVEY_NONE &&
+            value != survey->points[focus->center].values[a]) {
+            results_text_format(text, "%s%s=%s", text->size > start ? ", " : "",
+                                survey->axes[a].name, survey_value(&survey->axes[a], value, words));
+        }
     }
 }
 
@@ -75,14 +102,14 @@ void figure_average(const struct figure_focus *focus, const struct figure_cell *
                     enum survey_metric metric, uint32_t *points, struct survey_estimate *estimate)
 {
     const struct survey *survey = focus->survey;
-    uint32_t anchor = cell->other == SURVEY_NONE ? focus->anchors[cell->axis] : focus->center;
     uint32_t n = 0;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        if (figure_is_drawn(point) && is_in_group(survey, point, cell->axis, cell->group) &&
+        if ((cell->with_stopped ? point->n_runs > 0 : figure_is_drawn(point)) &&
+            is_in_group(survey, point, cell->axis, cell->group) &&
             is_in_group(survey, point, cell->other, cell->other_group) &&
             (survey->tuning == 0 ||
-             count_differences(survey, i, anchor, cell->axis, cell->other) == 0)) {
+             count_differences(survey, i, cell->anchor, cell->axis, cell->other) == 0)) {
             points[n++] = i;
         }
     }
@@ -96,13 +123,13 @@ bool figure_is_crossed(const struct figure_focus *focus, uint32_t axis, uint32_t
         return true;
     }
     uint32_t *points = util_malloc(((size_t)survey->n_points + 1) * sizeof(*points));
-    bool is_crossed = focus->anchors[axis] == focus->center;
+    bool is_crossed = true;
     for (uint32_t line = 0; is_crossed && line < survey->axes[other].n_groups; line++) {
         uint32_t n = 0;
         for (uint32_t group = 0; group < survey->axes[axis].n_groups; group++) {
+            struct figure_cell cell = {axis, group, other, line, focus->anchors[axis], false};
             struct survey_estimate e;
-            figure_average(focus, &(struct figure_cell){axis, group, other, line}, SURVEY_LOST_WORK,
-                           points, &e);
+            figure_average(focus, &cell, SURVEY_LOST_WORK, points, &e);
             n += e.n > 0;
         }
         is_crossed = n > 1;

@@ -9,14 +9,20 @@
 
 #define SHADES 7u
 
+struct heat_cell {
+    struct survey_estimate estimate;
+    bool is_stopped; // its points have few runs
+};
+
 struct heat {
     struct drawing *drawing;
     const struct figure_focus *focus;
     const struct survey_axis *across;
     const struct survey_axis *down;
     enum survey_metric metric;
-    struct survey_estimate *cells; // [down * across->n_groups + across]
-    uint32_t best;
+    uint32_t anchor;
+    struct heat_cell *cells; // [down * across->n_groups + across]
+    uint32_t n_empty, n_stopped;
     double low;
     double high;
     double left;
@@ -33,17 +39,45 @@ static bool fill(struct heat *h, uint32_t across, uint32_t down)
     h->low = (double)INFINITY;
     h->high = -(double)INFINITY;
     for (uint32_t i = 0; i < n_cells; i++) {
-        struct figure_cell cell = {across, i % h->across->n_groups, down, i / h->across->n_groups};
+        struct figure_cell cell = {across, i % h->across->n_groups, down, i / h->across->n_groups,
+                                   h->anchor, false};
+        struct survey_estimate *e = &h->cells[i].estimate;
 
-        figure_average(h->focus, &cell, h->metric, points, &h->cells[i]);
-        if (h->cells[i].n > 0) {
-            h->best = h->cells[i].mean < h->low ? i : h->best;
-            h->low = fmin(h->low, h->cells[i].mean);
-            h->high = fmax(h->high, h->cells[i].mean);
+        figure_average(h->focus, &cell, h->metric, points, e);
+        if (e->n == 0) {
+            cell.with_stopped = true;
+            figure_average(h->focus, &cell, h->metric, points, e);
+            h->cells[i].is_stopped = e->n > 0;
+        }
+        h->n_empty += e->n == 0;
+        h->n_stopped += h->cells[i].is_stopped;
+        if (e->n > 0) {
+            h->low = fmin(h->low, e->mean);
+            h->high = fmax(h->high, e->mean);
         }
     }
     free(points);
     return isfinite(h->low);
+}
+
+static bool is_comparable(const struct heat_cell *cell)
+{
+    return cell->estimate.n > 0 && !cell->is_stopped;
+}
+
+// Whether no other cell has a smaller mean. Of equal ones, the first counts.
+static bool is_least(const struct heat *h, uint32_t cell)
+{
+    double mean = h->cells[cell].estimate.mean;
+
+    for (uint32_t i = 0; i < h->across->n_groups * h->down->n_groups; i++) {
+        double other = h->cells[i].estimate.mean;
+
+        if (is_comparable(&h->cells[i]) && (i < cell ? other <= mean : other < mean)) {
+            return false;
+        }
+    }
+    return is_comparable(&h->cells[cell]);
 }
 
 static uint32_t shade_of(const struct heat *h, double value)
@@ -56,14 +90,16 @@ static uint32_t shade_of(const struct heat *h, double value)
 
 static void draw_cell(const struct heat *h, uint32_t i, double x, double y)
 {
-    const struct survey_estimate *cell = &h->cells[i];
+    const struct survey_estimate *cell = &h->cells[i].estimate;
     enum results_quantity quantity = survey_metric_fact(h->metric)->quantity;
     uint32_t shade = shade_of(h, cell->mean);
     char class[16];
-    char value[RESULTS_UNITS_SIZE];
+    char mean[RESULTS_UNITS_SIZE];
+    char value[RESULTS_UNITS_SIZE + 1];
     struct results_text title;
 
-    (void)results_quantity(value, quantity, cell->mean);
+    (void)snprintf(value, sizeof(value), "%s%s", results_quantity(mean, quantity, cell->mean),
+                   h->cells[i].is_stopped ? "*" : "");
     results_text_init(&title);
     results_text_format(&title, "%s = %s, %s = %s: %s", h->across->name,
                         h->across->group_texts[i % h->across->n_groups], h->down->name,
@@ -87,7 +123,7 @@ static void draw_cells(const struct heat *h, double top)
         double x = h->left + (i % n) * h->cell_width;
         double y = top + (i / n) * h->cell_height;
 
-        if (h->cells[i].n > 0) {
+        if (h->cells[i].estimate.n > 0) {
             draw_cell(h, i, x, y);
         }
         if (i % n == 0) {
@@ -101,8 +137,12 @@ static void draw_cells(const struct heat *h, double top)
                              h->across->group_texts[i], columns);
         }
     }
-    drawing_box(h->drawing, "best", h->left + (h->best % n) * h->cell_width,
-                top + (h->best / n) * h->cell_height, h->cell_width, h->cell_height, NULL);
+    for (uint32_t i = 0; i < n * h->down->n_groups; i++) { // last, so that no cell covers a frame
+        if (is_least(h, i)) {
+            drawing_box(h->drawing, "best", h->left + (i % n) * h->cell_width,
+                        top + (i / n) * h->cell_height, h->cell_width, h->cell_height, NULL);
+        }
+    }
 }
 
 static void draw_legend(const struct heat *h)
@@ -165,11 +205,32 @@ static void draw(struct heat *h)
     drawing_end(h->drawing);
 }
 
+static void explain(const struct heat *h, uint32_t across, uint32_t down, struct results_text *note)
+{
+    struct results_text held = {0};
+
+    figure_name_held(h->focus, h->anchor, across, down, &held);
+    if (held.size > 0) {
+        results_text_format(note, "Simulated with %s.\n", results_text_string(&held));
+    }
+    if (h->n_empty > 0) {
+        results_text_format(note, "%u of %u cells are empty, because they have no runs.\n",
+                            h->n_empty, h->across->n_groups * h->down->n_groups);
+    }
+    if (h->n_stopped > 0) {
+        results_text_add(note, "* Stopped early, with fewer failure times. Do not compare these "
+                               "means with the others.\n");
+    }
+    results_text_release(&held);
+}
+
 bool figure_heat(struct drawing *drawing, const struct figure_focus *focus, uint32_t across,
                  uint32_t down, enum survey_metric metric)
 {
     const struct survey *survey = focus->survey;
-    struct heat h = {.drawing = drawing, .focus = focus, .metric = metric};
+    struct drawing noted = *drawing;
+    struct results_text note = {0};
+    struct heat h = {.drawing = &noted, .focus = focus, .metric = metric};
     bool drawn;
 
     if (across == SURVEY_NONE || down == SURVEY_NONE) {
@@ -184,10 +245,14 @@ bool figure_heat(struct drawing *drawing, const struct figure_focus *focus, uint
     }
     h.across = &survey->axes[across];
     h.down = &survey->axes[down];
+    h.anchor = figure_plane_anchor(focus, across, down);
     drawn = fill(&h, across, down);
     if (drawn) {
+        explain(&h, across, down, &note);
+        noted.note = results_text_string(&note);
         draw(&h);
     }
+    results_text_release(&note);
     free(h.cells);
     return drawn;
 }

@@ -207,7 +207,8 @@ static bool figure(struct html *page, const struct request *request, const char 
 {
     const struct figure_focus *focus = &page->overview->focus;
     struct results_text svg = {0};
-    struct drawing drawing = {&svg, request->width > 0 ? request->width : DRAWING_WIDE, false};
+    struct drawing drawing = {.text = &svg,
+                              .width = request->width > 0 ? request->width : DRAWING_WIDE};
     bool is_small = drawing.width <= DRAWING_NARROW;
 
     results_text_add(&svg, is_small ? "<div class=\"half\">" : "<div class=\"wide\">");
@@ -281,18 +282,9 @@ static void answer(struct html *page)
 static void held_values(struct html *page, uint32_t axis)
 {
     const struct figure_focus *focus = &page->overview->focus;
-    const struct survey *survey = page->survey;
     struct results_text line = {0};
 
-    for (uint32_t a = 0; survey->tuning > 0 && a < survey->n_axes; a++) {
-        uint32_t value = survey->points[focus->anchors[axis]].values[a];
-        char words[RESULTS_UNITS_SIZE];
-
-        if (a != axis && value != SURVEY_NONE && value != survey->points[focus->center].values[a]) {
-            results_text_format(&line, "%s%s=%s", line.size > 0 ? ", " : "", survey->axes[a].name,
-                                survey_value(&survey->axes[a], value, words));
-        }
-    }
+    figure_name_held(focus, focus->anchors[axis], axis, SURVEY_NONE, &line);
     overview_lines(OVERVIEW_HTML, "<p class=\"aside\">Simulated with ", ".</p>\n", &line,
                    page->text);
 }

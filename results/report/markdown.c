@@ -137,10 +137,6 @@ static bool svg_of_axes(const struct figure_focus *focus, const struct overview_
                figure_axis(drawing, focus, first, figure_series(focus, first), choice->metric);
     }
     *why = "it needs two axes with at least two values each";
-    if (first != SURVEY_NONE && second != SURVEY_NONE && !figure_is_crossed(focus, first, second)) {
-        *why = "this sweep has too few combinations of two axes; use --figure axis";
-        return false;
-    }
     return figure_heat(drawing, focus, first, second, choice->metric);
 }
 
@@ -164,7 +160,7 @@ bool overview_svg(const struct overview *overview, const struct overview_choice 
                   struct results_text *text, const char **why)
 {
     const struct figure_focus *focus = &overview->focus;
-    struct drawing drawing = {text, DRAWING_WIDE, true};
+    struct drawing drawing = {.text = text, .width = DRAWING_WIDE, .alone = true};
 
     switch (choice->figure) {
     case OVERVIEW_PARETO:

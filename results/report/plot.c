@@ -140,9 +140,10 @@ static void put_axis_series(struct results_json *json, const struct figure_focus
     }
     begin_series(json, results_text_string(&label));
     for (uint32_t v = 0; v < survey->axes[axis].n_groups; v++) {
+        struct figure_cell cell = {axis, v, other, value, focus->anchors[axis], false};
         struct survey_estimate e;
 
-        figure_average(focus, &(struct figure_cell){axis, v, other, value}, metric, points, &e);
+        figure_average(focus, &cell, metric, points, &e);
         if (e.n > 0) {
             put_place(json, v, &e, survey->axes[axis].group_texts[v]);
         }

@@ -3,10 +3,12 @@
 """`recoup report` as a user calls it: pages, tables, figures, data, and what it refuses."""
 import argparse
 import csv
+import glob
 import gzip
 import html.parser
 import io
 import json
+import lzma
 import os
 import re
 import shlex
@@ -352,11 +354,42 @@ class Report(unittest.TestCase):
             self.assertIn('Recommended, with fixes', report)
         self.assertNotIn('<h3>fixes', text)
 
-    def test_points_that_stopped_early_are_measured_and_not_drawn(self):
-        path = os.path.join(self.folder, 'stopped.db')
-        stored = os.path.join(self.source, 'tests/compatibility/release-0.3.0/tuned.db.gz')
+    def stored(self, release):
+        """Unpacks the default sweep that a release stored."""
+        path = os.path.join(self.folder, 'tuned-%s.db' % release)
+        packed, = glob.glob('%s/tests/compatibility/release-%s/tuned.db.*' % (self.source, release))
         with open(path, 'wb') as stream:
-            stream.write(gzip.decompress(content(stored)))
+            stream.write((gzip if packed.endswith('.gz') else lzma).decompress(content(packed)))
+        return path
+
+    def heat(self, path, *arguments):
+        """The titles of a heat map's cells, and all its words."""
+        result = self.call('report', path, '--figure', 'heat', *arguments)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        svg = result.stdout.decode()
+        return re.findall(r' cell"[^>]*><title>([^<]*)', svg), Page(svg).text()
+
+    def test_heat_map_of_stored_default_sweeps(self):
+        for release, n, note in (('0.3.0', 18, 'Stopped early'), ('0.4.0', 18, 'Stopped early'),
+                                 ('0.5.0', 10, '18 of 28 cells are empty')):
+            with self.subTest(release):
+                cells, words = self.heat(self.stored(release))
+                self.assertEqual(len(cells), n)
+                self.assertTrue(all('min-pause' in c and 'flush-interval' in c for c in cells))
+                self.assertIn(note, words)
+
+    def test_heat_map_of_varied_options(self):
+        path = os.path.join(self.folder, 'varied.db')
+        self.call('sweep', self.source + '/tests/compatibility/release-0.5.0/tuned.yaml', '--vary',
+                  'min-pause=10s,3min', '--vary', 'flush-interval=100ms,1s', '--runs', '2',
+                  '--db', path)
+        for arguments in (), ('--axis', 'min-pause'), ('--axis', 'flush-interval'):
+            cells, words = self.heat(path, *arguments)
+            self.assertEqual(len(cells), 4)
+            self.assertNotRegex(words, 'empty|fixes')
+
+    def test_points_that_stopped_early_are_measured_and_not_drawn(self):
+        path = self.stored('0.3.0')
         page, text = self.page(path)
         table = text[text.index('id="points"'):text.index('id="about"')]
         rows = re.findall(r'<tr[^>]*><th scope="row" data-sort="(\d+)">(.*)', table)
@@ -389,7 +422,9 @@ class Report(unittest.TestCase):
         self.assertNotIn('Simulated with', sections['min-pause'])
         self.assertNotIn('stopped early', text)
         self.assertNotIn('two options with the largest effect', text)
-        self.refuse(2, 'too few combinations', path, '--figure', 'heat')
+        cells, words = self.heat(path)
+        self.assertEqual(len(cells), 5)
+        self.assertIn('4 of 9 cells are empty', words)
         query = html.unescape(re.search(r'SQL: pareto</summary><pre[^>]*>([^<]*)', text)[1])
         connection = sqlite3.connect(path)
         self.addCleanup(connection.close)

@@ -178,7 +178,7 @@ static void places_are_between_the_ends(void **state)
 static void drawings_escape_every_text(void **state)
 {
     struct results_text text;
-    struct drawing drawing = {&text, 100, false};
+    struct drawing drawing = {.text = &text, .width = 100};
     struct drawing_legend legend;
 
     (void)state;
