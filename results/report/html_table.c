@@ -108,7 +108,7 @@ static void axis_cells(const struct survey *survey, const struct survey_point *p
         results_text_add(text, "</td>");
     }
     if (survey->n_axes == 0) {
-        results_text_add(text, "<td>");
+        results_text_add(text, "<td class=\"text\">");
         results_markup(text, point->label);
         results_text_add(text, "</td>");
     }
@@ -172,7 +172,7 @@ static void command_cell(const struct overview *overview, uint32_t index, struct
     }
     results_text_init(&command);
     overview_command(survey, point, overview->program, &command);
-    results_text_add(text, "<td><details><summary>command</summary><code>");
+    results_text_add(text, "<td><details name=\"command\"><summary>command</summary><code>");
     results_markup(text, results_text_string(&command));
     results_text_add(text, "</code></details></td></tr>\n");
     results_text_release(&command);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The page is complete without this: it sorts the table, copies code and lets figures be explored.
+// The page is complete without this: it fits and sorts tables, copies code and lets figures be
+// explored.
 (function () {
   "use strict";
 
@@ -80,6 +81,7 @@
         row.hidden = !fits || (!all && found > shown);
       });
       count.textContent = found + " of " + rows.length + " settings";
+      fit(table.parentNode);
       more.hidden = found <= shown;
       more.textContent = all ? "Show " + shown : "Show all " + found;
     }
@@ -92,6 +94,37 @@
     window.addEventListener("beforeprint", function () { all = true; apply(); });
     apply();
   }
+
+  // Gives each cell the headings of its column, for the stacked layout.
+  function label(table) {
+    var titles = [];
+    Array.prototype.forEach.call(table.rows, function (row) {
+      var isHeading = row.querySelector("[scope^=col]") !== null;
+      var column = 0;
+      Array.prototype.forEach.call(row.cells, function (cell) {
+        if (!isHeading) { cell.setAttribute("data-label", titles[column] || ""); }
+        for (var i = 0; i < cell.colSpan; i++, column++) {
+          if (isHeading) {
+            titles[column] = (titles[column] ? titles[column] + ": " : "") + cell.textContent;
+          }
+        }
+      });
+    });
+  }
+
+  // A clipped table hides digits, and nothing shows that it can be scrolled.
+  function fit(box) {
+    function isClipped() { return box.scrollWidth > box.clientWidth; }
+    box.className = "scroll";
+    if (isClipped()) { box.className = "scroll compact"; }
+    if (isClipped()) {
+      if (!box.querySelector("[data-label]")) { label(box.querySelector("table")); }
+      box.className = "scroll stacked";
+    }
+    box.classList.add("fitted");
+  }
+
+  function fitAll() { Array.prototype.forEach.call(document.querySelectorAll(".scroll"), fit); }
 
   function copyable(pre) {
     var button = document.createElement("button");
@@ -116,6 +149,11 @@
   Array.prototype.forEach.call(document.querySelectorAll("pre"), copyable);
   Array.prototype.forEach.call(document.querySelectorAll("table.sortable"), sortable);
   Array.prototype.forEach.call(document.querySelectorAll("table.sortable"), findable);
+  fitAll();
+  window.addEventListener("resize", fitAll);
+  Array.prototype.forEach.call(document.querySelectorAll(".fold"), function (fold) {
+    fold.addEventListener("toggle", fitAll);
+  });
   if (typeof uPlot !== "function") { return; }
 
   var hint = "Drag to zoom. Double-click to reset. Click the legend to hide a series.";

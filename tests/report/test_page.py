@@ -6,13 +6,16 @@ Skipped (exit code 77) where Chromium is not installed: it is large, so CI need 
 With --keep DIR the screenshots stay there to be looked at: light, dark, phone, print.
 """
 import argparse
+import contextlib
 import html
 import itertools
 import json
+import lzma
 import math
 import os
 import re
 import shutil
+import sqlite3
 import subprocess
 import sys
 import tempfile
@@ -101,6 +104,40 @@ window.addEventListener("load", function () {
 </script>
 '''
 
+# Opens every fold and one command, and lists what is hidden or needs scrolling.
+CLIPPED = r'''
+<script>
+window.addEventListener("load", function () {
+  var $ = function (selector) { return Array.from(document.querySelectorAll(selector)); };
+  $("details.fold").concat($("td details").slice(-1)).forEach(function (d) { d.open = true; });
+  setTimeout(function () {
+    var seen = { width: window.innerWidth, tables: $("table").length, clipped: [] };
+    seen.stacked = $(".stacked").length;
+    seen.labels = $(".stacked tbody tr:last-child > *").map(function (cell) {
+      return getComputedStyle(cell, "::before").content;
+    });
+    $("table th, table td, td details[open] code").forEach(function (cell) {
+      var limit = cell.closest(".scroll").getBoundingClientRect();
+      var range = document.createRange();
+      range.selectNodeContents(cell.querySelector("summary") || cell);
+      var box = range.getBoundingClientRect();
+      if (box.width > 0 && (box.left < limit.left - 1 || box.right > limit.right + 1)) {
+        seen.clipped.push(cell.textContent);
+      }
+    });
+    seen.scrolling = $(".scroll, html").filter(function (box) {
+      return box.scrollWidth > box.clientWidth;
+    }).length;
+    var probe = window.parent.document.createElement("pre");
+    probe.className = "probe";
+    probe.textContent = JSON.stringify(seen);
+    window.parent.document.body.appendChild(probe);
+  }, 0);
+});
+</script>
+'''
+WIDTHS = [390, 800, 1200, 1920]
+
 
 def luminance(color):
     parts = [int(color[i:i + 2], 16) / 255 for i in (1, 3, 5)]
@@ -179,8 +216,9 @@ class Page(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = tempfile.mkdtemp()
         path = os.path.join(cls.folder, 'page.db')
-        databases.single_run(cls.recoup, os.path.join(cls.source, 'scenarios', 'ideal',
-                                                      'trim.yaml'), path)
+        scenario = os.path.join(cls.source, 'scenarios', 'ideal', 'trim.yaml')
+        shutil.copyfile(databases.single_run(cls.recoup, scenario,
+                                             os.path.join(cls.folder, 'one.db')), path)
         databases.grow(path, 24, 8, ('min-pause', 'flush-interval', 'store'))
         subprocess.run([cls.recoup, 'report', path], check=True, stderr=subprocess.DEVNULL)
         cls.page = os.path.join(cls.folder, 'page.html')
@@ -200,8 +238,10 @@ class Page(unittest.TestCase):
         return path
 
     def browse(self, path, *arguments, width=1280, height=1000):
-        command = [self.chromium, '--headless=new', '--no-sandbox', '--disable-gpu',
-                   '--disable-dev-shm-usage',
+        command = [self.chromium, '--headless=new', '--disable-gpu', '--disable-dev-shm-usage',
+                   *(['--no-sandbox'] if os.geteuid() == 0 else []), '--disable-quic',
+                   '--no-first-run', '--disable-background-networking',
+                   '--disable-component-update', '--disable-sync',
                    '--hide-scrollbars', '--allow-file-access-from-files',
                    '--user-data-dir=' + os.path.join(self.folder, 'profile'),
                    '--window-size=%d,%d' % (width, height), *arguments, 'file://' + path]
@@ -260,6 +300,46 @@ class Page(unittest.TestCase):
         self.assertLess(max(seen['answer'][:3]), 720, 'only the chart needs scrolling')
         self.assertTrue(seen['narrow'] and not seen['wide'])
         self.assertLess(seen['caption'], 390, 'the words above a wide table are read at once')
+
+    def assert_tables_fit(self, database):
+        """Checks the report of a database at all widths. Returns what was seen, by width."""
+        text = subprocess.run([self.recoup, 'report', database, '-o', '-'], check=True,
+                              stdout=subprocess.PIPE, text=True).stdout
+        self.write('fit.html', text.replace('</body>', CLIPPED + '</body>'))
+        frames = self.write('frames.html', '<!doctype html><body>' + ''.join(
+            '<iframe src="fit.html" style="width:%dpx;height:900px;border:0"></iframe>' % width
+            for width in WIDTHS))
+        dom = self.browse(frames, '--dump-dom', '--virtual-time-budget=5000', width=2000)
+        probes = [json.loads(html.unescape(found))
+                  for found in re.findall(r'<pre class="probe">(.*?)</pre>', dom, re.S)]
+        self.assertEqual(sorted(seen['width'] for seen in probes), WIDTHS)
+        for seen in probes:
+            self.assertGreater(seen['tables'], 1)
+            self.assertEqual((seen['clipped'], seen['scrolling']), ([], 0), seen['width'])
+        return {seen['width']: seen for seen in probes}
+
+    def test_tables_of_a_grid_fit(self):
+        path = os.path.join(self.folder, 'grid.db')
+        shutil.copyfile(os.path.join(self.folder, 'one.db'), path)
+        databases.grow(path, 12, 8, ('min-pause', 'flush-interval'))
+        seen = self.assert_tables_fit(path)
+        self.assertEqual([seen[width]['stacked'] for width in WIDTHS[1:]], [0, 0, 0])
+
+    def test_tables_of_a_default_sweep_fit(self):
+        path = os.path.join(self.folder, 'default.db')
+        stored = os.path.join(self.source, 'tests/compatibility/release-0.5.0/unclear.db.xz')
+        with lzma.open(stored) as packed, open(path, 'wb') as stream:
+            shutil.copyfileobj(packed, stream)
+        self.assert_tables_fit(path)
+
+    def test_a_table_that_cannot_fit_is_stacked(self):
+        path = os.path.join(self.folder, 'long.db')
+        shutil.copyfile(os.path.join(self.folder, 'page.db'), path)
+        with contextlib.closing(sqlite3.connect(path)) as connection, connection:
+            connection.execute("UPDATE axis SET name = replace(name, '-', '_') || ?", ('_x' * 20,))
+            connection.execute('UPDATE axis_value SET text = text || ?', ('_y' * 20,))
+        seen = self.assert_tables_fit(path)
+        self.assertIn('"lost work"', seen[800]['labels'])
 
     def test_screenshots(self):
         shots = {'light': (self.page, [], 1200), 'phone': (self.phone(self.page), [], 500),
