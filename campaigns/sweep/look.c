@@ -115,7 +115,8 @@ static int write_copies(struct results_database *database, const struct sweep_tr
 static bool measure_bytes(struct sweep_campaign *campaign, struct estimate *estimate)
 {
     static const char before_sql[] =
-        "BEGIN; INSERT INTO sweep VALUES(1, '', 'sweep', '', '', '', 1, NULL);"
+        "BEGIN; INSERT INTO sweep(id, sweep_key, kind, name, about, definition, model)"
+        " VALUES(1, '', 'sweep', '', '', '', 1);"
         "INSERT INTO point(id, point_key, sweep_id, label, profile, scenario)"
         " VALUES(1, '', 1, '', '', '')";
     static const char plan_sql[] =

@@ -183,9 +183,13 @@ static bool refuse(struct results_database *database, int64_t application, int64
 bool results_database_has_tables(struct results_database *database, int64_t version)
 {
     static const char *const tables[] = {
-        "sweep",  "point",   "run",  "lost_work", "failover", "finding",    "execution", "build",
-        "metric", "summary", "info", "plan",      "axis",     "axis_value", "point_role"};
-    uint32_t n = version == 1 ? 10 : version <= 5 ? 14 : sizeof(tables) / sizeof(tables[0]);
+        "sweep",     "point",      "run",        "lost_work",    "failover", "finding",
+        "execution", "build",      "metric",     "summary",      "info",     "plan",
+        "axis",      "axis_value", "point_role", "point_origin", "axis_with"};
+    uint32_t n = version == 1   ? 10
+                 : version <= 5 ? 14
+                 : version <= 7 ? 15
+                                : sizeof(tables) / sizeof(tables[0]);
 
     for (uint32_t i = 0; i < n; i++) {
         struct results_statement s;
@@ -301,4 +305,5 @@ void results_database_close(struct results_database *database)
         database->connection = NULL;
     }
     results_text_release(&database->message);
+    results_text_release(&database->reason);
 }

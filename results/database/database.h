@@ -13,7 +13,7 @@
 #include "util/text.h"
 
 #define RESULTS_DATABASE_APPLICATION_ID 0x52435550 // "RCUP"
-#define RESULTS_DATABASE_VERSION 7                 // PRAGMA user_version
+#define RESULTS_DATABASE_VERSION 8                 // PRAGMA user_version
 #define RESULTS_DATABASE_WAIT_MS 5000              // for another writer, by default
 #define RESULTS_KEY_SIZE 33u                       // 32 hex digits and a zero
 
@@ -31,6 +31,7 @@ struct results_database {
     struct sqlite3 *connection;
     const char *path;            // borrowed
     struct results_text message; // what went wrong and what to do
+    struct results_text reason;  // why results_plan_match refused: no path, and no advice
     bool refused;                // another program's or a later version's: not what was meant
     bool empty;                  // reading: refused because nothing is in it yet
     bool created;                // by results_database_open

@@ -5,8 +5,8 @@
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/text.h"
 
-// The rule by which a tuning sweep selects its setting. A definition without it has version 1.
-#define RESULTS_SELECTION_VERSION 2u
+// The rule by which a sweep selects its setting, as in column `selection` of table `sweep`.
+#define RESULTS_SELECTION_VERSION 3u
 
 // Whether a point belongs to the step of a stepwise sweep that varies `axis` around `center`. A
 // step on a condition axis or on the fixes has only its center.

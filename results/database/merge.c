@@ -7,9 +7,9 @@
 // Rows are matched by their keys; row numbers are given anew. `point_map`, `run_map`: row of the
 // source, row here.
 static const char *const copy_origin[] = {
-    "INSERT INTO sweep(sweep_key, kind, name, about, definition, model)"
-    " SELECT sweep_key, kind, name, about, definition, model FROM source.sweep WHERE true"
-    " ON CONFLICT DO NOTHING",
+    "INSERT INTO sweep(sweep_key, kind, name, about, definition, model, selection)"
+    " SELECT sweep_key, kind, name, about, definition, model, selection FROM source.sweep"
+    " WHERE true ON CONFLICT DO NOTHING",
     "INSERT INTO point(point_key, sweep_id, label, profile, scenario, n, command)"
     " SELECT p.point_key, main.sweep.id, p.label, p.profile, p.scenario, p.n, p.command"
     " FROM source.point AS p JOIN source.sweep AS s ON s.id = p.sweep_id"
@@ -17,8 +17,8 @@ static const char *const copy_origin[] = {
     "CREATE TEMP TABLE point_map AS SELECT p.id AS here, o.id AS there FROM main.point AS p"
     " JOIN source.point AS o ON o.point_key = p.point_key",
     "CREATE UNIQUE INDEX temp.point_map_there ON point_map(there)",
-    "INSERT INTO axis(sweep_id, n, name, path, kind, unit)"
-    " SELECT main.sweep.id, a.n, a.name, a.path, a.kind, a.unit FROM source.axis AS a"
+    "INSERT INTO axis(sweep_id, n, name, path, kind, unit, role)"
+    " SELECT main.sweep.id, a.n, a.name, a.path, a.kind, a.unit, a.role FROM source.axis AS a"
     " JOIN source.sweep AS s ON s.id = a.sweep_id"
     " JOIN main.sweep ON main.sweep.sweep_key = s.sweep_key WHERE true ON CONFLICT DO NOTHING",
     "INSERT INTO axis_value SELECT m.here, h.id, v.text, v.value FROM source.axis_value AS v"
@@ -29,6 +29,27 @@ static const char *const copy_origin[] = {
     "INSERT INTO build(build_key, recoup, compiler, target, optimized, sqlite, xxhash, gsl)"
     " SELECT build_key, recoup, compiler, target, optimized, sqlite, xxhash, gsl"
     " FROM source.build WHERE true ON CONFLICT DO NOTHING"};
+
+// A migrated part has only derived roles and origins, so those of a later release replace them.
+static const char *const copy_conditions[] = {
+    "CREATE TEMP TABLE newer AS SELECT h.id AS here, o.id AS there, o.selection, o.definition"
+    " FROM main.sweep AS h JOIN source.sweep AS o USING (sweep_key)"
+    " WHERE o.selection > h.selection",
+    "UPDATE main.axis SET role = o.role FROM newer JOIN source.axis AS o ON o.sweep_id = there"
+    " WHERE axis.sweep_id = here AND axis.n = o.n",
+    "INSERT INTO point_origin SELECT m.here, o.is_current, o.is_fixed, o.is_own_condition"
+    " FROM source.point_origin AS o JOIN point_map AS m ON m.there = o.point_id WHERE true"
+    " ON CONFLICT DO UPDATE SET is_current = excluded.is_current, is_fixed = excluded.is_fixed,"
+    " is_own_condition = excluded.is_own_condition WHERE (SELECT sweep_id FROM main.point"
+    " WHERE id = excluded.point_id) IN (SELECT here FROM newer)",
+    "INSERT INTO axis_with SELECT m.here, h.id, w.n, w.path, w.text FROM source.axis_with AS w"
+    " JOIN source.axis AS a ON a.id = w.axis_id JOIN point_map AS m ON m.there = w.point_id"
+    " JOIN main.point AS p ON p.id = m.here"
+    " JOIN main.axis AS h ON h.sweep_id = p.sweep_id AND h.n = a.n WHERE true"
+    " ON CONFLICT DO NOTHING",
+    "UPDATE main.sweep SET selection = newer.selection, definition = newer.definition FROM newer"
+    " WHERE id = here",
+    "DROP TABLE temp.newer"};
 
 static const char *const copy_details[] = {
     "CREATE UNIQUE INDEX temp.run_map_there ON run_map(there)",
@@ -117,12 +138,58 @@ static int copy_all(struct results_database *database, struct results_merge_coun
     int code = execute_all(database, copy_origin, sizeof(copy_origin) / sizeof(copy_origin[0]));
 
     if (code == SQLITE_OK) {
+        code = execute_all(database, copy_conditions,
+                           sizeof(copy_conditions) / sizeof(copy_conditions[0]));
+    }
+    if (code == SQLITE_OK) {
         code = copy_runs(database, counts);
     }
     return code == SQLITE_OK
                ? execute_all(database, copy_details, sizeof(copy_details) / sizeof(copy_details[0]))
                : code;
 }
+
+// The sweeps of the same name: `h` is here, and `o` is in the other file.
+#define BOTH_SQL " FROM source.sweep AS o JOIN main.sweep AS h USING (sweep_key)"
+#define NAMED_SQL "SELECT 'sweep ''' || min(o.name) || '''', count(*)" BOTH_SQL
+// Parts that differ only in these have the same runs: the rule selects among all of them, and the
+// path depends on the folder in which a part was started.
+#define IGNORED_SQL "'$.replications.selection', '$.origin.scenario'"
+#define DIFFERENT_SCENARIOS                                                                        \
+    "with different scenarios, because the scenario or its Flink configuration changed; nothing "  \
+    "was changed. " RESULTS_COMPARE_HINT
+
+// Why two sweeps of one name cannot be merged. The first reason that applies is reported.
+static const struct {
+    const char *sql, *sentence;
+} conflicts[] = {
+    {"SELECT 'sweep ''' || min(o.name) || ''' of model ' || min(h.model) || ' and ' ||"
+     " min(o.model), count(*)" BOTH_SQL " WHERE h.model <> o.model",
+     "of Recoup, which give different results; keep them in separate files; nothing was changed"},
+    {NAMED_SQL " WHERE o.kind = 'sweep'"
+               " AND h.definition ->> '$.origin.key' <> o.definition ->> '$.origin.key'",
+     DIFFERENT_SCENARIOS},
+    // The definition does not cover the files that an axis names.
+    {NAMED_SQL " JOIN source.point AS p ON p.sweep_id = o.id JOIN main.point AS q"
+               " ON q.sweep_id = h.id AND q.n = p.n AND q.label = p.label"
+               " WHERE o.kind = 'sweep' AND q.scenario <> p.scenario",
+     DIFFERENT_SCENARIOS},
+    {NAMED_SQL " WHERE o.kind = 'sweep' AND h.selection <> o.selection AND"
+               " (min(h.selection, o.selection) = 1 OR"
+               " o.definition ->> '$.replications.one_at_a_time')",
+     "of releases that choose its runs by different rules; run all shards with one release; "
+     "nothing was changed"},
+    {NAMED_SQL " WHERE o.kind = 'sweep' AND json_remove(h.definition, " IGNORED_SQL ") <>"
+               " json_remove(o.definition, " IGNORED_SQL ")",
+     "with different definitions, because their sweep files or options differ; nothing was "
+     "changed"},
+    {NAMED_SQL " JOIN source.axis AS a ON a.sweep_id = o.id JOIN main.axis AS b"
+               " ON b.sweep_id = h.id AND b.n = a.n"
+               " WHERE h.selection = o.selection AND a.role <> b.role",
+     "with different roles of an axis, because their sweep files differ; nothing was changed"},
+};
+
+#define CONFLICTS_COUNT (sizeof(conflicts) / sizeof(conflicts[0]))
 
 // A text that names a conflict, or nothing. `sql` yields one text and how many there are.
 static int find_conflict(struct results_database *database, const char *sql, const char *path,
@@ -157,26 +224,8 @@ static enum results_merge_status merge_in_transaction(struct results_database *d
     if (found) {
         return RESULTS_MERGE_DIFFERS;
     }
-    if (*code == SQLITE_OK) {
-        *code = find_conflict(database,
-                              "SELECT 'sweep ''' || min(o.name) || '''', count(*)"
-                              " FROM source.sweep AS o JOIN main.sweep AS h"
-                              " ON h.sweep_key = o.sweep_key WHERE h.definition <> o.definition",
-                              path,
-                              "with different definitions, because their sweep files differ; "
-                              "nothing was changed",
-                              &found);
-    }
-    if (*code == SQLITE_OK && !found) {
-        *code = find_conflict(database,
-                              "SELECT 'sweep ''' || min(o.name) || ''' of model ' || min(h.model)"
-                              " || ' and ' || min(o.model), count(*)"
-                              " FROM source.sweep AS o JOIN main.sweep AS h"
-                              " ON h.sweep_key = o.sweep_key WHERE h.model <> o.model",
-                              path,
-                              "of Recoup, which give different results; keep them in separate "
-                              "files; nothing was changed",
-                              &found);
+    for (size_t i = 0; *code == SQLITE_OK && !found && i < CONFLICTS_COUNT; i++) {
+        *code = find_conflict(database, conflicts[i].sql, path, conflicts[i].sentence, &found);
     }
     if (found) {
         return RESULTS_MERGE_REFUSED;

@@ -7,6 +7,11 @@
 
 #include "results/database/database.h"
 
+// The advice for a user who tries to compare two databases.
+#define RESULTS_COMPARE_HINT                                                                       \
+    "To compare two configurations, run one sweep with the axis config-file: recoup sweep JOB "    \
+    "--vary config-file=a.yaml,b.yaml"
+
 enum results_merge_status {
     RESULTS_MERGE_DONE,
     RESULTS_MERGE_DIFFERS, // both hold a run with different fingerprints; nothing was changed

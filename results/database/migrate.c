@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/database/schema.h"
 #include "results/database/statement.h"
@@ -134,11 +135,25 @@ static int from_version_6(struct results_database *database)
         return code;
     }
     results_schema_changes(&sql);
+    results_text_add(&sql, "ALTER TABLE sweep ADD COLUMN resume_command TEXT;");
+    return results_database_execute_text(database, &sql);
+}
+
+// Version 7 had no conditions, and only a tuning sweep recorded its rule, from the second one on.
+static int from_version_7(struct results_database *database)
+{
+    struct results_text sql = {0};
+
+    results_schema_conditions(&sql);
     results_text_format(&sql,
-                        "ALTER TABLE sweep ADD COLUMN resume_command TEXT;"
+                        "UPDATE sweep SET selection = iif(" RESULTS_SWEEP_TUNING_SQL
+                        " > 0 AND " RESULTS_SWEEP_DEFINITION_SQL
+                        " ->> '$.replications.selection' IS NULL, 1, 2);"
                         "UPDATE info SET schema = %d; PRAGMA user_version = %d;",
                         RESULTS_DATABASE_VERSION, RESULTS_DATABASE_VERSION);
-    return results_database_execute_text(database, &sql);
+    int code = results_database_execute_text(database, &sql);
+
+    return code == SQLITE_OK ? results_database_derive_conditions(database) : code;
 }
 
 int results_database_migrate(struct results_database *database, int64_t version)
@@ -160,13 +175,17 @@ int results_database_migrate(struct results_database *database, int64_t version)
     if (code == SQLITE_OK && version <= 6) {
         code = from_version_6(database);
     }
+    if (code == SQLITE_OK && version <= 7) {
+        code = from_version_7(database);
+    }
     if (code == SQLITE_OK) {
         code = results_database_metrics(database);
     }
     if (code == SQLITE_OK) {
         code = results_database_views(database);
     }
-    return code == SQLITE_OK ? results_database_summarize_all(database) : code;
+    // The summaries of version 7 are still valid, and computing them reads every run.
+    return code == SQLITE_OK && version < 7 ? results_database_summarize_all(database) : code;
 }
 
 int results_database_begin(struct results_database *database)

@@ -6,6 +6,8 @@
 
 #include "results/database/database.h"
 
+struct results_plan;
+
 // Puts a SQLite error code into words for the user.
 void results_database_fail(struct results_database *database, int code);
 // Executes statements without results. Returns a SQLite code.
@@ -35,5 +37,11 @@ int results_database_execute_text(struct results_database *database, struct resu
 int results_database_summarize_all(struct results_database *database);
 // The row of table `build` for this program, created if missing. Returns a SQLite code.
 int results_database_build(struct results_database *database, int64_t *build);
+// Writes axis.role, point_origin and axis_with for the stored points of a plan. Returns a SQLite
+// code.
+int results_database_write_conditions(struct results_database *database,
+                                      const struct results_plan *plan);
+// Derives axis.role and point_origin for the sweeps of an earlier version. Returns a SQLite code.
+int results_database_derive_conditions(struct results_database *database);
 
 #endif

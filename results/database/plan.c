@@ -120,14 +120,15 @@ static int write_sweep(struct results_plan *plan, struct results_database *datab
     results_statement_init(
         &s, database->connection,
         "INSERT INTO sweep(sweep_key, kind, name, about, definition,"
-        " model) VALUES(?1, 'sweep', ?2, ?3, ?4, ?5) ON CONFLICT(sweep_key) DO UPDATE"
-        " SET about = ?3, definition = ?4 WHERE about <> ?3 OR"
-        " definition <> ?4");
+        " model, selection) VALUES(?1, 'sweep', ?2, ?3, ?4, ?5, ?6) ON CONFLICT(sweep_key)"
+        " DO UPDATE SET about = ?3, definition = ?4, selection = ?6"
+        " WHERE about <> ?3 OR definition <> ?4 OR selection IS NOT ?6");
     results_statement_text(&s, key);
     results_statement_text(&s, sweep->name);
     results_statement_text(&s, sweep->about);
     results_statement_text(&s, results_text_string(&definition));
     results_statement_i64(&s, plan->options.model);
+    results_statement_i64(&s, RESULTS_SELECTION_VERSION);
     results_statement_execute(&s);
     *changed = sqlite3_changes(database->connection) > 0;
     code = results_statement_release(&s);
@@ -359,8 +360,18 @@ static bool write_all(struct results_plan *plan, struct results_database *databa
     if (*code == SQLITE_OK) {
         *code = write_points(plan, database, &changed);
     }
+    // The file can change `role` and `with` without changing the definition or any point.
+    if (*code == SQLITE_OK) {
+        *code = with_number(database,
+                            "DELETE FROM axis_with WHERE axis_id IN"
+                            " (SELECT id FROM axis WHERE sweep_id = ?)",
+                            plan->sweep_id);
+    }
     if (*code == SQLITE_OK && changed) {
         *code = write_axes(plan, database);
+    }
+    if (*code == SQLITE_OK) {
+        *code = results_database_write_conditions(database, plan);
     }
     for (uint32_t i = 0; *code == SQLITE_OK && i < plan->sweep->n_points; i++) {
         if (plan->point_ids[i] != 0) {

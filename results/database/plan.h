@@ -60,7 +60,8 @@ bool results_plan_write(struct results_plan *plan, struct results_database *data
 void results_plan_keys(struct results_plan *plan, const struct scenario_sweep *sweep,
                        const struct results_plan_options *options);
 // Finds the points of `plan`, whose keys are known, in a database. False where the database holds
-// another sweep of this name: `message` says what differs and what to do. `*code`: a SQLite code.
+// another sweep of this name: `message` says what differs and what to do, and `reason` only what
+// differs. `*code`: a SQLite code.
 bool results_plan_match(struct results_plan *plan, struct results_database *database, int *code);
 void results_plan_release(struct results_plan *plan); // accepts a zeroed one
 

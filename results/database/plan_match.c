@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/database/definition.h"
 #include "results/database/identity.h"
 #include "results/database/parts.h"
 #include "results/database/statement.h"
@@ -238,27 +239,55 @@ static int compare_axes(const struct results_plan *plan, struct results_database
     return results_statement_release(&s);
 }
 
+// Whether the sweep, or a sweep that belongs to it, has runs left to do.
+static int read_unfinished(struct results_database *database, const char *name, bool *is_unfinished)
+{
+    struct results_statement s;
+
+    results_statement_init(
+        &s, database->connection,
+        "SELECT 1 FROM sweep WHERE kind = 'sweep' AND ? IN (name, " RESULTS_SWEEP_PARENT_SQL
+        ") AND (resume_command IS NOT NULL OR EXISTS"
+        " (SELECT 1 FROM plan JOIN point ON point.id = point_id"
+        " WHERE sweep_id = sweep.id AND state IN ('planned', 'running')))");
+    results_statement_text(&s, name);
+    *is_unfinished = results_statement_row(&s);
+    return results_statement_release(&s);
+}
+
 static int refuse_model(const struct results_plan *plan, struct results_database *database,
                         const struct held *held)
 {
+    bool is_unfinished = false;
     struct results_text program;
     int code;
 
     results_text_init(&program);
     code = read_program(database, held->sweep_id, &program);
+    if (code == SQLITE_OK) {
+        code = read_unfinished(database, plan->sweep->name, &is_unfinished);
+    }
     // Two releases print 0.2.0, and differ in their model.
     if (held->model == 3 && strcmp(results_text_string(&program), "0.2.0") == 0) {
         results_text_add(&program, " (commit 93cd809)");
     } else if (held->model == 2 && strcmp(results_text_string(&program), "0.2.0") == 0) {
         results_text_add(&program, " (commit 89d3346)");
     }
-    results_text_format(&database->message,
-                        "%s: the sweep '%s' was started by Recoup %s with model version "
-                        "%" PRIu32 ", but this program has model version %" PRIu32 ", which gives "
-                        "different results. Finish it with Recoup %s, or run it again with another "
-                        "database or sweep name",
-                        database->path, plan->sweep->name, results_text_string(&program),
-                        held->model, plan->options.model, results_text_string(&program));
+    results_text_format(&database->reason,
+                        "the sweep '%s' was %s by Recoup %s with model version %" PRIu32
+                        ", but this program has model version %" PRIu32
+                        ", which gives different results",
+                        plan->sweep->name, is_unfinished ? "started" : "run",
+                        results_text_string(&program), held->model, plan->options.model);
+    results_text_format(&database->message, "%s: %s. ", database->path,
+                        results_text_string(&database->reason));
+    if (is_unfinished) {
+        results_text_format(&database->message, "Finish it with Recoup %s, or run",
+                            results_text_string(&program));
+    } else {
+        results_text_add(&database->message, "Run");
+    }
+    results_text_add(&database->message, " it again with another database or sweep name");
     results_text_release(&program);
     return code;
 }
@@ -268,30 +297,32 @@ static void refuse_points(const struct results_plan *plan, struct results_databa
                           struct results_text *axes)
 {
     const struct scenario_sweep *sweep = plan->sweep;
-    struct results_text *message = &database->message;
+    struct results_text *reason = &database->reason;
 
-    results_text_format(message,
-                        "%s: the database has a sweep '%s' with %" PRId64 " points that this file "
+    results_text_format(reason,
+                        "the database has a sweep '%s' with %" PRId64 " points that this file "
                         "no longer has: ",
-                        database->path, sweep->name, held->points);
+                        sweep->name, held->points);
     if (held->seed != sweep->seed) {
-        results_text_format(message, "its seed changed from %" PRIu64 " to %" PRIu64, held->seed,
+        results_text_format(reason, "its seed changed from %" PRIu64 " to %" PRIu64, held->seed,
                             sweep->seed);
     } else if (strcmp(held->random_numbers, scenario_sweep_random_numbers(sweep)) != 0) {
-        results_text_format(message, "its random-numbers changed from %s to %s",
+        results_text_format(reason, "its random-numbers changed from %s to %s",
                             held->random_numbers, scenario_sweep_random_numbers(sweep));
     } else if (held->measure_delay != sweep->measure_delay) {
-        results_text_format(message, "it %s 'measure: [delay]'",
+        results_text_format(reason, "it %s 'measure: [delay]'",
                             held->measure_delay ? "had" : "did not have");
     } else if (difference->size > 0) {
-        results_text_format(message, "the scenario has changed: %s",
+        results_text_format(reason, "the scenario has changed: %s",
                             results_text_string(difference));
     } else if (axes->size > 0) {
-        results_text_add(message, results_text_string(axes));
+        results_text_add(reason, results_text_string(axes));
     } else {
-        results_text_add(message, "values were removed");
+        results_text_add(reason, "values were removed");
     }
-    results_text_add(message, "; undo the change to resume, or use another database or sweep name");
+    results_text_format(&database->message,
+                        "%s: %s; undo the change to resume, or use another database or sweep name",
+                        database->path, results_text_string(reason));
 }
 
 bool results_plan_match(struct results_plan *plan, struct results_database *database, int *code)
@@ -300,6 +331,7 @@ bool results_plan_match(struct results_plan *plan, struct results_database *data
     struct results_text difference;
     struct results_text axes;
 
+    results_text_clear(&database->reason);
     *code = read_held(database, plan->sweep->name, &held);
     if (*code != SQLITE_OK || held.sweep_id == 0) {
         return true;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "results/database/definition.h"
 #include "results/database/identity.h"
 #include "results/database/parts.h"
 #include "results/database/statement.h"
@@ -32,11 +33,12 @@ static int upsert_sweep(struct results_database *database, const struct results_
 
     results_single_runs_key(run->scenario->name, key);
     results_statement_init(&s, database->connection,
-                           "INSERT INTO sweep(sweep_key, kind, name, about, definition)"
-                           " VALUES(?, 'run', ?, 'Single runs of this scenario.', '')"
+                           "INSERT INTO sweep(sweep_key, kind, name, about, definition, selection)"
+                           " VALUES(?, 'run', ?, 'Single runs of this scenario.', '', ?)"
                            " ON CONFLICT DO NOTHING");
     results_statement_text(&s, key);
     results_statement_text(&s, run->scenario->name);
+    results_statement_i64(&s, RESULTS_SELECTION_VERSION);
     results_statement_execute(&s);
     if (results_statement_release(&s) != SQLITE_OK) {
         return sqlite3_extended_errcode(database->connection);

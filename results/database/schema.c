@@ -194,6 +194,23 @@ void results_schema_changes(struct results_text *sql)
                           "ALTER TABLE point_role ADD COLUMN lost_change_margin_percent REAL;\n");
 }
 
+void results_schema_conditions(struct results_text *sql)
+{
+    results_text_add(
+        sql, "ALTER TABLE sweep ADD COLUMN selection INTEGER;"
+             "ALTER TABLE axis ADD COLUMN role TEXT CHECK(role IN ('setting', 'condition'));\n"
+             "CREATE TABLE point_origin("
+             "  point_id INTEGER PRIMARY KEY REFERENCES point(id),"
+             "  is_current INTEGER NOT NULL CHECK(is_current IN (0, 1)),"
+             "  is_fixed INTEGER NOT NULL CHECK(is_fixed IN (0, 1)),"
+             "  is_own_condition INTEGER NOT NULL CHECK(is_own_condition IN (0, 1))) STRICT;\n"
+             "CREATE TABLE axis_with("
+             "  point_id INTEGER NOT NULL REFERENCES point(id),"
+             "  axis_id INTEGER NOT NULL REFERENCES axis(id), n INTEGER NOT NULL,"
+             "  path TEXT NOT NULL, text TEXT NOT NULL, PRIMARY KEY(point_id, axis_id, n))"
+             "  STRICT, WITHOUT ROWID;\n");
+}
+
 // The screens show the I/O of the fault-free run for the same sweeps.
 void results_schema_settings(struct results_text *sql, const char *columns)
 {
@@ -244,7 +261,13 @@ void results_schema_views(struct results_text *sql, const char *columns, const c
         "CREATE VIEW v_pareto AS"
         "  WITH mean AS (SELECT point.sweep_id, run.point_id, count(*) AS n,"
         "      avg(run.job_lost_work_ns) AS lost_work_ns,"
-        "      avg(run.io_event_store_bytes) AS event_store_bytes"
+        "      avg(run.io_event_store_bytes) AS event_store_bytes,"
+        "      (SELECT group_concat(part, char(31)) FROM (SELECT text || coalesce("
+        "          (SELECT group_concat(char(30) || w.text, '') FROM axis_with AS w"
+        "            WHERE w.point_id = v.point_id AND w.axis_id = v.axis_id), '') AS part"
+        "        FROM axis_value AS v JOIN axis ON axis.id = v.axis_id"
+        "        WHERE v.point_id = run.point_id AND role = 'condition' ORDER BY axis.n))"
+        "        AS conditions"
         "    FROM run JOIN point ON point.id = run.point_id"
         "    GROUP BY point.sweep_id, run.point_id HAVING min(run.job_outcome = 'finished')"
         // The mean of a point with only some of a tuning sweep's runs is too rough.
@@ -254,7 +277,7 @@ void results_schema_views(struct results_text *sql, const char *columns, const c
         "    mean.event_store_bytes"
         "  FROM mean JOIN v_point ON v_point.point_id = mean.point_id"
         "  WHERE NOT EXISTS (SELECT 1 FROM mean AS other"
-        "    WHERE other.sweep_id = mean.sweep_id"
+        "    WHERE other.sweep_id = mean.sweep_id AND other.conditions IS mean.conditions"
         "      AND other.lost_work_ns <= mean.lost_work_ns"
         "      AND other.event_store_bytes <= mean.event_store_bytes"
         "      AND (other.lost_work_ns < mean.lost_work_ns"
@@ -275,4 +298,5 @@ void results_schema(struct results_text *sql)
     results_schema_summary(sql);
     results_schema_roles(sql);
     results_schema_changes(sql);
+    results_schema_conditions(sql);
 }

@@ -97,8 +97,8 @@ static void name_setting(sqlite3_context *context, int n_arguments, sqlite3_valu
     results_text_release(&name);
 }
 
-// Axes of different sweeps share a column if it has the same name. The axis `failure` of a
-// sensitivity sweep needs none, because every row has its failure type.
+// Axes of different sweeps share a column if it has the same name. The axis `failure` needs
+// none, because every row has its failure type.
 static int add_settings(struct results_database *database, struct results_text *columns)
 {
     struct results_statement s;
@@ -111,7 +111,7 @@ static int add_settings(struct results_database *database, struct results_text *
     results_statement_init(
         &s, database->connection,
         "WITH named AS (SELECT *, setting_column(name, path, kind, unit) AS title FROM axis"
-        "  WHERE name <> 'failure' OR path <> 'faults'),"
+        "  WHERE name <> 'failure' OR path NOT IN ('faults', 'failure')),"
         " ranked AS (SELECT *, row_number() OVER (PARTITION BY sweep_id, title ORDER BY n) AS k"
         "  FROM named)"
         " SELECT iif(title IN ('sweep', 'failure', 'runs', 'failed', 'lost_slot_hours',"

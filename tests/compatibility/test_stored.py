@@ -113,8 +113,10 @@ class Stored(unittest.TestCase):
             self.assertEqual(self.expect(0, 'sweep', '--hash', name), digest)
             return
         commit = {2: ' (commit 89d3346)', 3: ' (commit 93cd809)'}.get(self.facts['model'], '')
-        told = ['Finish it with Recoup %s%s,' % (self.facts['recoup'], commit),
-                'with model version %d' % self.facts['model']]
+        told = ['by Recoup %s%s with model version %d' % (self.facts['recoup'], commit,
+                                                          self.facts['model']),
+                'results. Run it again' if name == 'finished.db' else
+                'Finish it with Recoup %s%s,' % (self.facts['recoup'], commit)]
         self.expect(2, 'sweep', sweep, '--db', name, words=told)
         self.expect(2, 'sweep', sweep, '--db', name, '--dry-run', words=told)
         self.assertEqual(self.expect(0, 'sweep', '--hash', name), before)
@@ -190,6 +192,21 @@ class Stored(unittest.TestCase):
                                       name), [(12,)])
             self.assertEqual(self.ask("SELECT sum(n) FROM v_summary WHERE sweep = 'flush'"
                                       " AND metric = 'effective-delay'", name), [(12,)])
+
+    def test_migration_adds_the_rule_and_the_origins(self):
+        self.expect(0, 'merge', 'merged.db', 'finished.db')
+        self.assertEqual(self.ask('SELECT DISTINCT selection FROM sweep', 'merged.db'), [(2,)])
+        self.assertEqual(self.ask('SELECT count(*) FROM axis WHERE role IS NULL', 'merged.db'),
+                         [(0,)])
+        if not os.path.exists(self.path('tuned.db')):
+            return
+        self.expect(0, 'merge', 'merged.db', 'tuned.db')
+        origin = ("SELECT label = definition ->> '$.origin.%s', is_own_condition, selection"
+                  ' FROM point_origin JOIN point ON point.id = point_id JOIN sweep'
+                  " ON sweep.id = sweep_id WHERE name = 'tuned' AND is_%s")
+        for start in 'current', 'fixed':
+            self.assertEqual(self.ask(origin % (start, start), 'merged.db'),
+                             [(1, 1, 2 if self.facts['schema'] >= 7 else 1)])
 
     def assert_same_recommendation(self, name):
         """Checks that NAME.db gives the recommendation in NAME.json, and returns that."""
