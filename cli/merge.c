@@ -11,7 +11,7 @@
 #include "cli/output.h"
 #include "results/database/merge.h"
 #include "results/database/parts.h"
-#include "results/recommend/tradeoff.h"
+#include "results/recommend/study.h"
 #include "util/names.h"
 #include "util/output_file.h"
 
@@ -42,7 +42,7 @@ static bool store_roles(struct results_database *database)
 {
     int code = results_database_execute(database, "BEGIN IMMEDIATE");
 
-    code = code == 0 ? tradeoff_store_all_roles(database, false) : code;
+    code = code == 0 ? study_store_all_roles(database, false) : code;
     code = code == 0 ? results_database_execute(database, "COMMIT") : code;
     if (code != 0) {
         results_database_fail(database, code);

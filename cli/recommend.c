@@ -8,7 +8,6 @@
 #include "cli/output.h"
 #include "results/database/parts.h"
 #include "results/recommend/recommend.h"
-#include "results/recommend/tradeoff.h"
 #include "scenarios/loader/loader.h"
 
 static const struct cli_option recommend_options[] = {
@@ -16,6 +15,7 @@ static const struct cli_option recommend_options[] = {
      "upper bound on a metric, such as 'delay p95 5 min'"},
     {"minimize", "METRIC|PRICE", CLI_TEXT, false,
      "metric whose mean is minimized, or a weighted sum of metrics"},
+    {"where", "EXPR", CLI_TEXT, false, "consider only the points that match: 'size == 240'"},
     {"sweep", "NAME", CLI_TEXT, false, "sweep to use if the database contains several"},
     {"profile", "NAME", CLI_CHOICE(SCENARIO_PROFILES), false,
      "consider only the points with this profile"},
@@ -59,10 +59,32 @@ static bool parse(const struct cli_arguments *arguments, struct recommend_questi
     return ok;
 }
 
+static void complain(struct survey *survey, const struct scenario_where *where)
+{
+    if (where->n_errors > 0) {
+        cli_complain_input(where->errors, where->n_errors, NULL);
+    } else {
+        cli_complain("%s", results_text_string(&survey->database.message));
+    }
+}
+
+// It goes to standard error, so that a script which reads JSON shows it too.
+static void warn_of_old_model(const struct survey *survey)
+{
+    struct results_text text = {0};
+
+    study_describe_model(survey, &text);
+    if (text.size > 0) {
+        cli_complain("%s: warning: %s", survey->database.path, results_text_string(&text));
+    }
+    results_text_release(&text);
+}
+
 static int print(const struct recommendation *r, const struct cli_arguments *arguments)
 {
     struct cli_screen screen;
 
+    warn_of_old_model(r->survey);
     cli_screen_open(&screen, arguments);
     if (screen.is_json) {
         recommend_json(r, &screen.text);
@@ -85,11 +107,11 @@ static int answer(const struct cli_arguments *arguments, const struct recommend_
         code = cli_worse(CLI_FAILED, print(&r, arguments));
         break;
     case RECOMMEND_USAGE:
-        cli_complain("%s", results_text_string(&r.opened.database.message));
+        complain(&r.opened, &r.where);
         code = CLI_USAGE;
         break;
     case RECOMMEND_OUTSIDE:
-        cli_complain("%s", results_text_string(&r.opened.database.message));
+        complain(&r.opened, &r.where);
         break;
     }
     if (code <= CLI_FAILED && tradeoff_is_incomplete(&r.opened)) {
@@ -99,41 +121,50 @@ static int answer(const struct cli_arguments *arguments, const struct recommend_
     return code;
 }
 
-static int print_tradeoff(const struct cli_arguments *arguments, struct survey *survey)
+static int print_study(const struct cli_arguments *arguments, struct survey *survey)
 {
-    struct tradeoff tradeoff;
+    struct study study;
     struct tradeoff_changes changes = {0};
     struct cli_screen screen;
     char today[CLI_DATE_SIZE];
-    int error = tradeoff_find(&tradeoff, survey);
+    int error = study_init(&study, survey);
 
-    error = error == 0 ? tradeoff_changes_init(&changes, &tradeoff, NULL, cli_today(today)) : error;
+    error = error == 0 ? study_changes_init(&changes, &study, NULL, cli_today(today)) : error;
+    warn_of_old_model(survey);
     cli_screen_open(&screen, arguments);
     if (error != 0) {
         results_database_fail(&survey->database, error);
         cli_complain("%s", results_text_string(&survey->database.message));
     } else if (screen.is_json) {
-        tradeoff_json(&tradeoff, &changes, &screen.text);
+        study_json(&study, &changes, &screen.text);
     } else {
-        tradeoff_print(&tradeoff, &changes, &screen.page);
+        study_print(&study, &changes, &screen.page);
     }
     int code = error == 0 ? cli_screen_print(&screen) : CLI_OUTSIDE;
+    code = error == 0 && study_is_incomplete(&study) ? cli_worse(code, CLI_INCOMPLETE) : code;
     tradeoff_changes_release(&changes);
-    return error == 0 && tradeoff.verdict == TRADEOFF_INCOMPLETE ? cli_worse(code, CLI_INCOMPLETE)
-                                                                 : code;
+    study_release(&study);
+    return code;
 }
 
-static int answer_without_objective(const struct cli_arguments *arguments, const char *sweep)
+static int answer_without_objective(const struct cli_arguments *arguments,
+                                    const struct recommend_question *question)
 {
     struct survey survey;
-    enum survey_status status = survey_read_one(&survey, arguments->words[0], sweep);
+    struct scenario_where where = {0};
+    enum survey_status status = survey_read_one(&survey, arguments->words[0], question->sweep);
+
+    if (status == SURVEY_OK && question->where != NULL) {
+        status = survey_where(&survey, question->where, &where);
+    }
     int code = status == SURVEY_USAGE ? CLI_USAGE : CLI_OUTSIDE;
 
     if (status == SURVEY_OK) {
-        code = print_tradeoff(arguments, &survey);
+        code = print_study(arguments, &survey);
     } else {
-        cli_complain("%s", results_text_string(&survey.database.message));
+        complain(&survey, &where);
     }
+    scenario_where_release(&where);
     survey_release(&survey);
     return code;
 }
@@ -151,10 +182,11 @@ static int recommend_execute(const struct cli_program *program,
     results_text_init(&message);
     question.today = cli_today(today);
     question.sweep = cli_arguments_value(arguments, "sweep");
+    question.where = cli_arguments_value(arguments, "where");
     question.profile = cli_arguments_value(arguments, "profile");
     if (cli_arguments_value(arguments, "minimize") == NULL && question.profile == NULL &&
         cli_arguments_value(arguments, "at-most") == NULL) {
-        code = answer_without_objective(arguments, question.sweep);
+        code = answer_without_objective(arguments, &question);
     } else if (parse(arguments, &question, &message)) {
         code = answer(arguments, &question);
     }
@@ -168,8 +200,9 @@ const struct cli_command cli_recommend = {
     .summary = "Select the best configuration from sweep results",
     .about =
         "Without --minimize, it prints the sweep's tables again, and the options that balance lost "
-        "work and I/O.\n\n"
-        "With --minimize, it selects the point with the lowest mean among those in which every "
+        "work and I/O. Settings are compared within each condition, such as a job size.\n\n"
+        "With --minimize, it selects the point with the lowest mean, over all conditions, among "
+        "those in which every "
         "run finishes and every bound holds, but keeps a current value unless another is clearly "
         "better. A PRICE adds metrics: 'price + lost-work * 0.05 usd/h "
         "+ bytes * 0.02 usd/gb'. The exit code is 1 if no point qualifies. The database is only "

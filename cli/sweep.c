@@ -13,12 +13,13 @@
 #include "cli/sweep_input.h"
 #include "cli/sweeper.h"
 #include "results/database/hash.h"
-#include "results/recommend/tradeoff.h"
+#include "results/recommend/study.h"
 #include "results/run/assumptions.h"
 #include "util/names.h"
 #include "util/shell.h"
 
 #define DEFAULT_DATABASES_MAX 1000u
+#define ASSUMED_INDENT 9u
 
 static const struct cli_option sweep_options[] = {
     CLI_CONFIG_OPTION,
@@ -29,7 +30,7 @@ static const struct cli_option sweep_options[] = {
     CLI_FAILURE_OPTION,
     CLI_LONGEST_PAUSE_OPTION,
     {"runs", "N", CLI_NUMBER(1, CAMPAIGN_MANY_RUNS_MAX), false,
-     "runs per row (40); twice as many with --vary or in a close case"},
+     "runs per row (40); more with --vary or for a close choice"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"print-sweep", NULL, CLI_FLAG, false, "print the equivalent sweep file; run nothing"},
     {"db", "FILE", CLI_TEXT, false, "SQLite file for the results (the input's name with .db)"},
@@ -56,6 +57,7 @@ struct sweep_command {
     struct scenario_where where;
     struct cli_sweeper sweeper;
     struct results_text default_database;
+    struct results_text kept; // why the results are not in the first default database
     struct results_text resume_command;
     struct results_text screen;
 };
@@ -191,45 +193,56 @@ static int judge(const struct sweep_command *c)
     return cli_worse(code, outcome->drained ? CLI_INCOMPLETE : CLI_DONE);
 }
 
+static void describe_limits(const struct sweep_command *c, const struct scenario *scenario,
+                            struct results_page *page)
+{
+    struct results_text assumed = {0};
+
+    if (c->advice.ruled_out[0] != '\0') {
+        results_page_line(page);
+        results_page_wrap(page, "", 0, RESULTS_PLAIN, c->advice.ruled_out);
+    }
+    if (scenario != NULL) {
+        results_describe_assumed_assignment(scenario, &assumed);
+    }
+    if (assumed.size > 0) {
+        results_page_line(page);
+        results_page_paragraph(page, "Assumed", ASSUMED_INDENT, RESULTS_PLAIN, &assumed);
+    }
+    results_text_release(&assumed);
+    if (scenario != NULL) {
+        results_print_assumed_splits(scenario, page->text);
+    }
+}
+
 static int describe_results(void *context, struct survey *survey)
 {
     struct sweep_command *c = context;
     const struct advise_job *job = c->sweeper.job;
     struct results_style style;
     struct results_page page;
-    struct tradeoff tradeoff;
+    struct study study = {0};
     struct tradeoff_changes changes = {0};
     int code = job != NULL ? advice_adopt_tuning(&c->advice, survey) : 0;
 
     // Options that were not tested for harm must not be printed.
-    survey->is_interrupted = survey->is_interrupted || (job != NULL && job->status != ADVISE_OK);
-    if (code != 0) {
-        return code;
+    survey_set_interrupted(survey,
+                           survey->is_interrupted || (job != NULL && job->status != ADVISE_OK));
+    if (code == 0 && c->advice.with_held.n_findings > 0) {
+        code = survey_note_held_fixes(survey);
     }
     cli_style(&style, c->arguments);
     results_page_init(&page, &c->screen, &style);
-    code = tradeoff_find(&tradeoff, survey);
-    code = code == 0
-               ? tradeoff_changes_init(&changes, &tradeoff, job != NULL ? &job->context : NULL,
-                                       cli_today(c->advisor.today))
-               : code;
+    code = code == 0 ? study_init(&study, survey) : code;
+    code = code == 0 ? study_changes_init(&changes, &study, job != NULL ? &job->context : NULL,
+                                          cli_today(c->advisor.today))
+                     : code;
     if (code == 0) {
-        tradeoff_print(&tradeoff, &changes, &page);
-    }
-    if (code == 0 && c->advice.ruled_out[0] != '\0') {
-        results_page_line(&page);
-        results_page_wrap(&page, "", 0, RESULTS_PLAIN, c->advice.ruled_out);
-    }
-    if (code == 0 && c->advice.with_held.n_findings > 0) {
-        results_page_line(&page);
-        results_page_wrap(&page, "", 0, RESULTS_YELLOW,
-                          "Some fixes are left out. " HAZARD_DUPLICATES_DECISION
-                          " `recoup advise` shows both sides.");
-    }
-    if (code == 0 && changes.context.scenario != NULL) {
-        results_print_assumed_splits(changes.context.scenario, &c->screen);
+        study_print(&study, &changes, &page);
+        describe_limits(c, changes.context.scenario, &page);
     }
     tradeoff_changes_release(&changes);
+    study_release(&study);
     return code;
 }
 
@@ -277,15 +290,28 @@ static bool run_into_database(struct sweep_command *c)
     return cli_sweeper_run(&c->sweeper);
 }
 
-// After a change of the job or its configuration, the earlier results stay in their database.
+// After a change of the job or its configuration, the earlier results stay in their database. A
+// script may go on to read that one, so the change of name is a warning.
 static bool run_with_default_database(struct sweep_command *c)
 {
+    struct campaign_sweep_outcome *outcome = &c->sweeper.outcome;
+
     for (uint32_t attempt = 1;; attempt++) {
         name_database(c, attempt);
         bool succeeded = run_into_database(c);
 
-        if (succeeded || !c->sweeper.outcome.refused || attempt == DEFAULT_DATABASES_MAX) {
+        if (succeeded && attempt > 1) {
+            cli_complain("warning: %s. The new results are in %s; --db sets the name",
+                         results_text_string(&c->kept), c->sweeper.options.database);
+        }
+        if (succeeded || !outcome->refused || attempt == DEFAULT_DATABASES_MAX) {
             return succeeded;
+        }
+        if (attempt == 1) {
+            results_text_format(&c->kept, "kept %s as it is, because %s",
+                                c->sweeper.options.database,
+                                outcome->reason.size > 0 ? results_text_string(&outcome->reason)
+                                                         : "this release cannot add runs to it");
         }
     }
 }
@@ -360,6 +386,7 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     }
     campaign_sweep_outcome_release(&c.sweeper.outcome);
     results_text_release(&c.default_database);
+    results_text_release(&c.kept);
     results_text_release(&c.resume_command);
     results_text_release(&c.screen);
     advice_release(&c.advice);

@@ -15,7 +15,7 @@
 #include "sim/assert.h"
 #include "util/json.h"
 
-#define PAUSES_MAX 8u // besides 0 s and the current value
+#define PAUSES_MAX 9u // besides 0 s and the current value
 #define AXIS_VALUES_MAX (PAUSES_MAX + 2)
 #define FLUSH_INTERVAL_MAX_NS (24 * NS_PER_HOUR)
 #define BUFFER_BYTES_MAX (1 << 30) // Flink allocates the buffer as one array
@@ -252,9 +252,12 @@ static void write_pauses(struct advice *advice, struct results_text *text)
     int64_t current_ns = planned_value(advice, KEY_MIN_PAUSE);
     double shortest_ns = typical_subtask_ns(&advice->job.scenario.config) / 25;
     uint32_t step = 1;
-    while (step + PAUSES_MAX < HAZARD_PAUSES && (double)hazard_pause_ns(step) < shortest_ns) {
+    while (step + PAUSES_MAX <= HAZARD_PAUSES && (double)hazard_pause_ns(step) < shortest_ns) {
         step++;
     }
+    // Without one shorter pause, the only value below the first one would be 0 s, with its many
+    // bytes.
+    step -= step > 1 ? 1 : 0;
     if (!rule_out(advice, 0)) {
         add_value(&values, 0, false);
     }

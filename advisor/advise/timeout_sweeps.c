@@ -133,18 +133,6 @@ static void describe(const struct cluster *c, const struct ladder *ladder,
 {
     const struct advise_job *job = &c->advice->job;
     int64_t granted_ns = job->scenario.config.ha.session_granted_max_ns;
-    enum timeout other = ladder->timeout == LEASE ? HEARTBEAT : LEASE;
-    if (ladder->timeout == LEASE) {
-        results_text_add(about, "renew-deadline follows it.");
-    }
-    for (uint32_t i = 0; i < n; i++) {
-        if (settings[i].ns[other] != c->planned.ns[other]) {
-            results_text_format(about, "%s%s needs %s %s.", about->size > 0 ? " " : "",
-                                hazard_duration(settings[i].ns[ladder->timeout]).text,
-                                other == LEASE ? "lease-duration" : keys[other],
-                                hazard_duration(settings[i].ns[other]).text);
-        }
-    }
     if (ladder->timeout == SESSION && granted_ns > 0 && granted_ns < settings[n - 1].ns[SESSION]) {
         results_text_format(about, "ZooKeeper grants at most %s (ha.session-granted-max).",
                             hazard_duration(granted_ns).text);

@@ -8,7 +8,7 @@
 #include "advisor/advise/sweep_file.h"
 #include "flink/hazards/check.h"
 #include "importers/import.h"
-#include "results/recommend/tradeoff.h"
+#include "results/recommend/study.h"
 
 // The sweep has only one type of failure, so its choice is tested under the others. Returns one
 // that it makes fail more often, or SCENARIO_FAILURE_COUNT.
@@ -30,8 +30,7 @@ static enum scenario_failure_type find_harm(struct advice *advice,
 
 static void note_good_pauses(struct advice *advice, const struct tradeoff *tradeoff)
 {
-    bool is_best = tradeoff->verdict == TRADEOFF_KEEP;
-    if (tradeoff->verdict == TRADEOFF_CONFIRMED || tradeoff->verdict == TRADEOFF_UNCONFIRMED) {
+    if (tradeoff->verdict != TRADEOFF_KEEP) {
         return; // the comment on the changed option has the range
     }
     for (uint32_t a = 0; a < tradeoff->survey->n_axes; a++) {
@@ -39,40 +38,50 @@ static void note_good_pauses(struct advice *advice, const struct tradeoff *trade
         struct results_text range = {0};
         if (key != NULL && strcmp(key, KEY_MIN_PAUSE) == 0 &&
             tradeoff_describe_range(tradeoff, a, &range) > 1) {
-            (void)snprintf(advice->good_pauses, sizeof(advice->good_pauses),
-                           "%s are equally good%s", results_text_string(&range),
-                           is_best ? "" : ", but not clearly better");
+            (void)snprintf(advice->good_pauses, sizeof(advice->good_pauses), "%s are equally good",
+                           results_text_string(&range));
         }
         results_text_release(&range);
     }
 }
 
-int advice_adopt_tuning(struct advice *advice, struct survey *survey)
+static int adopt_choice(struct advice *advice, struct survey *survey,
+                        const struct tradeoff *tradeoff)
 {
     struct hazard_report tuned = {0};
-    struct tradeoff tradeoff;
-    int code = tradeoff_find(&tradeoff, survey);
-    advice->is_tuned = code == SQLITE_OK && tradeoff_is_conclusive(&tradeoff);
+    advice->is_tuned = tradeoff_is_conclusive(tradeoff);
     if (advice->is_tuned) {
-        note_good_pauses(advice, &tradeoff);
+        note_good_pauses(advice, tradeoff);
     }
-    for (uint32_t i = 0; code == SQLITE_OK && i < advice->plan.n_findings; i++) {
+    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
         hazard_report_add(&tuned, &advice->plan.findings[i]);
     }
-    code = code == SQLITE_OK ? tradeoff_add_options(&tradeoff, &advice->job.context, &tuned) : code;
+    int code = tradeoff_add_options(tradeoff, &advice->job.context, &tuned);
     const struct hazard_finding *tuning = hazard_report_find(&tuned, hazard_find("TUNING"));
     enum scenario_failure_type harmed =
         code == SQLITE_OK && tuning != NULL ? find_harm(advice, &tuned) : SCENARIO_FAILURE_COUNT;
     if (harmed != SCENARIO_FAILURE_COUNT && advice->job.status == ADVISE_OK) {
         advice_withhold(advice,
                         &(struct advice_withheld){*tuning, ADVISE_HARM_FAILURES, harmed, 0});
-        code = survey_reject(survey, tradeoff.balanced, harmed);
+        code = survey_reject(survey, tradeoff->balanced, harmed);
     } else if (code == SQLITE_OK && advice->job.status == ADVISE_OK) {
         struct hazard_report untuned = advice->plan;
         advice->plan = tuned;
         tuned = untuned;
     }
     hazard_report_release(&tuned);
+    return code;
+}
+
+int advice_adopt_tuning(struct advice *advice, struct survey *survey)
+{
+    struct study study;
+    int code = study_init(&study, survey);
+    if (code == SQLITE_OK && study_has_options(&study)) {
+        code = adopt_choice(advice, survey->conditions[study.shown].survey,
+                            &study.tradeoffs[study.shown]);
+    }
+    study_release(&study);
     return code;
 }
 

@@ -11,6 +11,7 @@
 #include "models/version.h"
 #include "results/database/definition.h"
 #include "results/database/parts.h"
+#include "results/recommend/tradeoff.h"
 #include "util/units.h"
 
 #define LOOK_TRIALS 24u
@@ -254,8 +255,9 @@ static void say_replications(const struct scenario_replications *r, struct resul
     char width[RESULTS_UNITS_SIZE];
 
     if (r->tuning > 0) {
-        results_text_format(text, "Runs per point: %" PRIu32 ", and as many %s\n", r->tuning,
-                            r->is_stepwise ? "more if the choice is close" : "to confirm");
+        results_text_format(text, "Runs per point: %" PRIu32 ", %s\n", r->tuning,
+                            r->is_stepwise ? "or up to four times as many if a choice is close"
+                                           : "and as many to confirm");
         return;
     }
     if (!r->until) {
@@ -279,7 +281,7 @@ static double growth(const struct scenario_sweep *sweep)
 {
     const struct scenario_replications *r = &sweep->replications;
 
-    return r->is_stepwise ? 2 : (double)r->at_most / r->at_least;
+    return r->is_stepwise ? TRADEOFF_CLOSE_RUNS_FACTOR : (double)r->at_most / r->at_least;
 }
 
 static void say_runs(const struct sweep_campaign *campaign, struct results_text *text)

@@ -34,6 +34,12 @@ struct sweep_point_runs {
     int64_t wall_ns; // that they took in their workers, together
 };
 
+struct sweep_step { // what the progress line says about a sweep of several parts
+    uint32_t number, total;
+    const char *name;   // NULL before the first step
+    const char *detail; // may be NULL
+};
+
 struct sweep_campaign {
     const struct campaign_sweep_options *options;
     const struct scenario_sweep *sweep;
@@ -60,6 +66,7 @@ struct sweep_campaign {
     uint64_t exhausted;          // runs that --retry means, but that were tried too often
     uint64_t total;              // runs wanted so far
     uint64_t ended;              // of these
+    struct sweep_step step;
     int64_t started_ns;
     int64_t said_ns;
     char started_at[32]; // UTC, of the second below
@@ -109,15 +116,17 @@ void sweep_queue_samples(struct sweep_campaign *campaign);
 // sweep_stop.c: after a point's runs have all ended, whether it needs more. False after an error.
 bool sweep_stop_decide(struct sweep_campaign *campaign, uint32_t point);
 
-// sweep.c: plans the `wanted` points of a sweep, or all if that is NULL, and makes their missing
-// runs. False after an error.
+// sweep.c: plans a sweep and makes its missing runs. `runs` has the replications of each point, 0
+// for one to leave out; NULL plans all points as the sweep defines. False after an error.
 bool sweep_run_one(struct sweep_campaign *campaign, const struct scenario_sweep *sweep,
-                   const bool *wanted);
+                   const uint32_t *runs);
 
 // search.c: runs the steps of a stepwise sweep, and then confirms its choice. False after an error.
 bool sweep_search(struct sweep_campaign *campaign);
-// Marks the points that such a sweep has before its first step.
-void sweep_search_mark_start(const struct scenario_sweep *sweep, bool *wanted);
+// Sets the runs of the points that such a sweep has before its first step.
+void sweep_search_mark_start(const struct scenario_sweep *sweep, uint32_t *runs);
+// The number of axes that such a sweep varies.
+uint32_t sweep_search_count_steps(const struct scenario_sweep *sweep);
 
 // sweep_record.c: what runs and what has ended, into the database. False after an error.
 bool sweep_record_prepare(struct sweep_campaign *campaign);
@@ -149,6 +158,8 @@ void sweep_work_workers(struct sweep_campaign *campaign, uint32_t workers);
 // what the runs of its point cost so far, or the mean of the other points where none has ended.
 // -1: nothing has ended yet.
 int64_t sweep_eta_ns(const struct sweep_point_runs *points, uint32_t n_points, int64_t elapsed_ns);
+// Names the next step in the progress line. `name` is borrowed.
+void sweep_progress_begin_step(struct sweep_campaign *campaign, const char *name);
 void sweep_progress_say(struct sweep_campaign *campaign, int64_t now_ns, bool last);
 // A remark with printf's format, at most about a thousand bytes.
 void sweep_remark(struct sweep_campaign *campaign, const char *format, ...)

@@ -80,6 +80,27 @@ static void say_eta(const struct sweep_campaign *campaign, int64_t elapsed_ns,
     }
 }
 
+void sweep_progress_begin_step(struct sweep_campaign *campaign, const char *name)
+{
+    campaign->step.number++;
+    campaign->step.name = name;
+    campaign->step.detail = NULL;
+}
+
+// Each step counts its own runs from 0, so the line says which one it is.
+static void say_step(const struct sweep_step *step, struct results_text *text)
+{
+    if (step->total < 2 || step->name == NULL) {
+        return;
+    }
+    results_text_format(text, "%" PRIu32 " of %" PRIu32 ": ", step->number, step->total);
+    for (const char *at = step->name; *at != '\0'; at++) {
+        results_text_bytes(text, *at == '-' ? " " : at, 1);
+    }
+    results_text_format(text, "%s%s ", step->detail != NULL ? ", " : "",
+                        step->detail != NULL ? step->detail : "");
+}
+
 void sweep_progress_say(struct sweep_campaign *campaign, int64_t now_ns, bool last)
 {
     const uint64_t *states = campaign->outcome->states;
@@ -92,6 +113,7 @@ void sweep_progress_say(struct sweep_campaign *campaign, int64_t now_ns, bool la
     }
     campaign->said_ns = now_ns;
     results_text_init(&text);
+    say_step(&campaign->step, &text);
     results_text_format(&text, "[%" PRIu64 "/%" PRIu64 "] %" PRIu64 " running", campaign->ended,
                         campaign->total, states[RESULTS_PLAN_RUNNING]);
     say_eta(campaign, now_ns - campaign->started_ns, &text);

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A sweep that varies one axis at a time, from the last to the first:
-//
-//   1. Each step runs all values of its axis, and keeps the one that results/recommend/ chooses.
-//   2. If the choice is close, all steps are repeated with twice the runs.
-//   3. New seeds compare the choice with the current values.
+// Makes the runs that a stepwise sweep needs, in all its conditions at once. The rule that chooses
+// the values and asks for more runs is in results/recommend/selection.c.
 //
 // Each decision uses only complete steps, so it does not depend on the number of workers, on shards
 // or on interruptions.
@@ -16,7 +13,14 @@
 #include "results/recommend/tradeoff.h"
 #include "util/allocate.h"
 
-// The sweep's point for one of the survey. SURVEY_NONE stands for the current values.
+struct search {
+    const struct scenario_sweep *sweep;
+    uint32_t *runs; // by point: the replications that it needs; 0 if it does not run
+    // By condition: the point that the last step has chosen, and the runs that this choice needs.
+    uint32_t *centers, *needed_runs;
+};
+
+// The sweep's point for one of a survey, or SCENARIO_SWEEP_NO_POINT.
 static uint32_t point_of(const struct sweep_campaign *campaign, const struct survey *survey,
                          uint32_t index)
 {
@@ -25,85 +29,123 @@ static uint32_t point_of(const struct sweep_campaign *campaign, const struct sur
             return p;
         }
     }
-    return campaign->sweep->fixed_point;
+    return SCENARIO_SWEEP_NO_POINT;
 }
 
-struct search {
-    bool *wanted;    // by point
-    uint32_t center; // the point that the last step has chosen
-    bool is_close;   // more runs could change that
-};
-
-static bool choose(struct sweep_campaign *campaign, uint32_t axis, struct search *search)
+// Reads the result of a step. `chosen` receives each condition's point.
+static bool choose(struct sweep_campaign *campaign, uint32_t axis, struct search *search,
+                   uint32_t *chosen)
 {
     struct survey survey;
-    struct tradeoff_path path;
     int code = survey_read_open(&survey, &campaign->database, campaign->plan.sweep_id);
-    code = code == SQLITE_OK ? tradeoff_follow_path(&survey, &path) : code;
-    code = code == SQLITE_OK ? tradeoff_is_close(&survey, &search->is_close) : code;
-    if (code == SQLITE_OK) {
-        search->center = point_of(campaign, &survey, axis > 0 ? path.centers[axis - 1] : path.end);
+    for (uint32_t c = 0; code == SQLITE_OK && c < survey.n_conditions; c++) {
+        const struct survey *part = survey.conditions[c].survey;
+        struct tradeoff_path path;
+        code = tradeoff_follow_path(part, &path);
+        uint32_t point = point_of(campaign, part, axis > 0 ? path.centers[axis - 1] : path.end);
+        if (code == SQLITE_OK && point != SCENARIO_SWEEP_NO_POINT) {
+            chosen[search->sweep->points[point].condition] = point;
+            search->needed_runs[search->sweep->points[point].condition] = path.runs[axis];
+        }
     }
     survey_release(&survey);
     return code == SQLITE_OK || sweep_failed(campaign, code);
 }
 
-// Marks the points of a step, and returns their number.
-static uint32_t mark_step(const struct scenario_sweep *sweep, uint32_t center, uint32_t axis,
-                          bool *wanted)
+static void raise_runs(struct search *search, uint32_t point, uint32_t runs)
+{
+    if (point != SCENARIO_SWEEP_NO_POINT && search->runs[point] < runs) {
+        search->runs[point] = runs;
+    }
+}
+
+// Gives so many runs to the points of a step, in each condition that needs them. The current points
+// get them too, because every row is compared with these. Returns whether there is such a
+// condition.
+static bool mark_step(struct search *search, uint32_t axis, uint32_t runs)
+{
+    const struct scenario_sweep *sweep = search->sweep;
+    bool has_any = false;
+    for (uint32_t p = 0; p < sweep->n_points; p++) {
+        uint32_t c = sweep->points[p].condition;
+        if (search->needed_runs[c] >= runs &&
+            results_point_is_in_step(sweep, search->centers[c], axis, p)) {
+            raise_runs(search, p, runs);
+            raise_runs(search, sweep->conditions[c].fixed_point, runs);
+            raise_runs(search, sweep->conditions[c].current_point, runs);
+            has_any = true;
+        }
+    }
+    return has_any;
+}
+
+static bool has_step(const struct scenario_sweep *sweep, uint32_t axis)
+{
+    for (uint32_t p = 0; p < sweep->n_points; p++) {
+        uint32_t fixed = sweep->conditions[sweep->points[p].condition].fixed_point;
+        if (p != fixed && results_point_is_in_step(sweep, fixed, axis, p)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+uint32_t sweep_search_count_steps(const struct scenario_sweep *sweep)
 {
     uint32_t n = 0;
-    for (uint32_t p = 0; p < sweep->n_points; p++) {
-        if (results_point_is_in_step(sweep, center, axis, p)) {
-            wanted[p] = true;
-            n++;
-        }
+    for (uint32_t axis = 0; axis < sweep->n_axes; axis++) {
+        n += has_step(sweep, axis) ? 1 : 0;
     }
     return n;
 }
 
-void sweep_search_mark_start(const struct scenario_sweep *sweep, bool *wanted)
+void sweep_search_mark_start(const struct scenario_sweep *sweep, uint32_t *runs)
 {
-    wanted[sweep->fixed_point] = true;
-    if (sweep->current_point != SCENARIO_SWEEP_NO_POINT) {
-        wanted[sweep->current_point] = true;
+    struct search search = {.sweep = sweep, .runs = runs};
+    for (uint32_t c = 0; c < sweep->n_conditions; c++) {
+        raise_runs(&search, sweep->conditions[c].fixed_point, sweep->replications.tuning);
+        raise_runs(&search, sweep->conditions[c].current_point, sweep->replications.tuning);
     }
 }
 
-static bool take_steps(struct sweep_campaign *campaign, const struct scenario_sweep *sweep,
-                       struct search *search)
+static bool take_step(struct sweep_campaign *campaign, uint32_t axis, struct search *search)
 {
+    const struct scenario_sweep *sweep = search->sweep;
     struct campaign_sweep_outcome *outcome = campaign->outcome;
-    bool has_run = false;
+    uint32_t *chosen = util_calloc(sweep->n_conditions, sizeof(*chosen));
+    uint32_t runs = sweep->replications.tuning;
     bool ok = true;
-    search->center = sweep->fixed_point;
-    for (uint32_t axis = sweep->n_axes; ok && !outcome->drained && axis-- > 0;) {
-        if (mark_step(sweep, search->center, axis, search->wanted) > 1) {
-            // Each step counts all runs of the sweep again.
-            memset(outcome->states, 0, sizeof(outcome->states));
-            outcome->bugs = 0;
-            has_run = true;
-            ok = sweep_run_one(campaign, sweep, search->wanted) && choose(campaign, axis, search);
-        }
+    for (uint32_t c = 0; c < sweep->n_conditions; c++) {
+        chosen[c] = search->centers[c];
+        search->needed_runs[c] = runs;
     }
-    return has_run ? ok : sweep_run_one(campaign, sweep, search->wanted);
+    sweep_progress_begin_step(campaign, sweep->axes[axis].name);
+    for (; ok && !outcome->drained && mark_step(search, axis, runs); runs *= 2) {
+        campaign->step.detail = runs > sweep->replications.tuning ? "more runs" : NULL;
+        // Each round counts all runs of the sweep again.
+        memset(outcome->states, 0, sizeof(outcome->states));
+        outcome->bugs = 0;
+        ok = sweep_run_one(campaign, sweep, search->runs) && choose(campaign, axis, search, chosen);
+    }
+    memcpy(search->centers, chosen, sweep->n_conditions * sizeof(*chosen));
+    free(chosen);
+    return ok;
 }
 
-// All rows get the further runs, so that they keep the same seeds.
-static bool take_steps_again(struct sweep_campaign *campaign, struct search *search)
-{
-    struct scenario_sweep *copy = &campaign->derived;
-    *copy = *campaign->options->sweep;
-    copy->replications.tuning *= 2;
-    copy->replications.at_least = copy->replications.at_most = copy->replications.tuning;
-    return take_steps(campaign, copy, search);
-}
-
-// The runs that confirm a choice are a sweep of their own, for the same reason.
+// The runs that test the choices are a sweep of their own, so that the rows keep their seeds.
 static bool confirm(struct sweep_campaign *campaign, struct search *search)
 {
     const struct scenario_sweep *sweep = campaign->options->sweep;
     struct scenario_sweep *copy = &campaign->derived;
+    bool has_change = false;
+    memset(search->runs, 0, sweep->n_points * sizeof(*search->runs));
+    for (uint32_t c = 0; c < sweep->n_conditions; c++) {
+        if (search->centers[c] != sweep->conditions[c].fixed_point) {
+            raise_runs(search, search->centers[c], sweep->replications.tuning);
+            raise_runs(search, sweep->conditions[c].fixed_point, sweep->replications.tuning);
+            has_change = true;
+        }
+    }
     results_text_format(&campaign->confirmation_name, "%s/" SCENARIO_SWEEP_CONFIRMATION,
                         sweep->name);
     *copy = *sweep;
@@ -114,24 +156,30 @@ static bool confirm(struct sweep_campaign *campaign, struct search *search)
     copy->seed = scenario_seed_common(sweep->seed, UINT32_MAX);
     copy->replications.tuning = 0;
     copy->n_reasons = copy->n_sensitivities = 0;
-    memset(search->wanted, 0, sweep->n_points * sizeof(*search->wanted));
-    search->wanted[sweep->fixed_point] = search->wanted[search->center] = true;
-    return sweep_run_one(campaign, copy, search->wanted);
+    campaign->step.detail = "new seeds";
+    return !has_change || sweep_run_one(campaign, copy, search->runs);
 }
 
 bool sweep_search(struct sweep_campaign *campaign)
 {
-    const struct scenario_sweep *sweep = campaign->options->sweep;
-    const bool *is_drained = &campaign->outcome->drained;
-    struct search search = {.wanted = util_calloc((size_t)sweep->n_points + 1, sizeof(bool))};
-    sweep_search_mark_start(sweep, search.wanted);
-    bool ok = take_steps(campaign, sweep, &search);
-    if (ok && !*is_drained && search.is_close) {
-        ok = take_steps_again(campaign, &search);
+    struct scenario_sweep *sweep = &campaign->derived;
+    *sweep = *campaign->options->sweep;
+    // Otherwise the further runs of an interrupted step would count as no longer wanted.
+    sweep->replications.at_most = TRADEOFF_CLOSE_RUNS_FACTOR * sweep->replications.tuning;
+    struct search search = {sweep, util_calloc((size_t)sweep->n_points + 1, sizeof(uint32_t)),
+                            util_calloc(sweep->n_conditions, sizeof(uint32_t)),
+                            util_calloc(sweep->n_conditions, sizeof(uint32_t))};
+    sweep_search_mark_start(sweep, search.runs);
+    for (uint32_t c = 0; c < sweep->n_conditions; c++) {
+        search.centers[c] = sweep->conditions[c].fixed_point;
     }
-    if (ok && !*is_drained && search.center != sweep->fixed_point) {
-        ok = confirm(campaign, &search);
+    bool ok = sweep_search_count_steps(sweep) > 0 || sweep_run_one(campaign, sweep, search.runs);
+    for (uint32_t axis = sweep->n_axes; ok && !campaign->outcome->drained && axis-- > 0;) {
+        ok = !has_step(sweep, axis) || take_step(campaign, axis, &search);
     }
-    free(search.wanted);
+    ok = ok && (campaign->outcome->drained || confirm(campaign, &search));
+    free(search.runs);
+    free(search.centers);
+    free(search.needed_runs);
     return ok;
 }

@@ -9,7 +9,7 @@
 #include "campaigns/sweep/parts.h"
 #include "models/version.h"
 #include "results/database/parts.h"
-#include "results/recommend/tradeoff.h"
+#include "results/recommend/study.h"
 #include "util/allocate.h"
 
 // --- what the pool asks for ----------------------------------------------------------------------
@@ -131,18 +131,42 @@ static bool open_database(struct sweep_campaign *campaign)
                              "PRAGMA wal_autocheckpoint = 16000");
 }
 
+// Plans the replications by which some points exceed the sweep's own number.
+static bool plan_further_runs(struct sweep_campaign *campaign, const uint32_t *runs)
+{
+    const struct scenario_sweep *sweep = campaign->sweep;
+    int code = results_database_execute(&campaign->database, "BEGIN IMMEDIATE");
+
+    for (uint32_t p = 0; code == SQLITE_OK && p < sweep->n_points; p++) {
+        if (runs[p] > sweep->replications.at_least) {
+            code = results_plan_add(&campaign->plan, &campaign->database, p,
+                                    sweep->replications.at_least, runs[p]);
+        }
+    }
+    return code == SQLITE_OK ? execute(campaign, "COMMIT") : sweep_failed(campaign, code);
+}
+
+// `runs` is as for sweep_run_one.
 static bool write_plan(struct sweep_campaign *campaign, const struct scenario_sweep *sweep,
-                       const bool *wanted)
+                       const uint32_t *runs)
 {
     const struct campaign_sweep_options *given = campaign->options;
+    bool *wanted = runs != NULL ? util_calloc((size_t)sweep->n_points + 1, sizeof(*wanted)) : NULL;
     struct results_plan_options options = {MODEL_VERSION, given->shard, given->shards, wanted,
                                            sweep == given->sweep ? given->command : NULL};
 
+    for (uint32_t p = 0; runs != NULL && p < sweep->n_points; p++) {
+        wanted[p] = runs[p] > 0;
+    }
     sweep_queue_release(campaign);
     results_plan_release(&campaign->plan);
     campaign->sweep = sweep;
-    if (results_plan_write(&campaign->plan, &campaign->database, campaign->sweep, &options)) {
-        return true;
+    bool is_written = results_plan_write(&campaign->plan, &campaign->database, sweep, &options);
+
+    campaign->plan.options.wanted = NULL;
+    free(wanted);
+    if (is_written) {
+        return runs == NULL || plan_further_runs(campaign, runs);
     }
     campaign->outcome->refused = campaign->plan.refused;
     campaign->outcome->failed = !campaign->plan.refused;
@@ -225,11 +249,12 @@ static int store_results(struct sweep_campaign *campaign, const struct survey *s
     struct results_database *database = &campaign->database;
     int code = results_database_execute(database, "BEGIN IMMEDIATE");
 
-    code = code == SQLITE_OK ? tradeoff_store_roles(survey) : code;
-    code = code == SQLITE_OK ? tradeoff_store_all_roles(database, true) : code;
+    // First, because a sweep that is read again must not seem interrupted.
     if (code == SQLITE_OK && !survey->is_interrupted) {
         code = results_plan_set_resume_command(database, sweep_id, "");
     }
+    code = code == SQLITE_OK ? study_store_roles(survey) : code;
+    code = code == SQLITE_OK ? study_store_all_roles(database, true) : code;
     return code == SQLITE_OK ? results_database_execute(database, "COMMIT") : code;
 }
 
@@ -239,7 +264,7 @@ static bool deliver(struct sweep_campaign *campaign, int64_t sweep_id)
     struct survey survey;
     int code = survey_read_open(&survey, &campaign->database, sweep_id);
 
-    survey.is_interrupted = campaign->outcome->drained;
+    survey_set_interrupted(&survey, campaign->outcome->drained);
     if (code == SQLITE_OK && survey.n_runs > 0 && campaign->options->finished != NULL) {
         code = campaign->options->finished(campaign->options->context, &survey);
     }
@@ -268,9 +293,9 @@ static void close_all(struct sweep_campaign *campaign)
 }
 
 bool sweep_run_one(struct sweep_campaign *campaign, const struct scenario_sweep *sweep,
-                   const bool *wanted)
+                   const uint32_t *runs)
 {
-    if (!write_plan(campaign, sweep, wanted) || !sweep_queue_load(campaign)) {
+    if (!write_plan(campaign, sweep, runs) || !sweep_queue_load(campaign)) {
         return false;
     }
     // Runs in memory have no fingerprint that a repetition could be compared with.
@@ -313,15 +338,15 @@ static bool match_sensitivities(struct sweep_campaign *campaign)
 static bool plan_all(struct sweep_campaign *campaign, int64_t *sweep_id)
 {
     const struct scenario_sweep *sweep = campaign->options->sweep;
-    bool *wanted = NULL;
+    uint32_t *runs = NULL;
 
     if (sweep->replications.is_stepwise) {
-        wanted = util_calloc((size_t)sweep->n_points + 1, sizeof(*wanted));
-        sweep_search_mark_start(sweep, wanted);
+        runs = util_calloc((size_t)sweep->n_points + 1, sizeof(*runs));
+        sweep_search_mark_start(sweep, runs);
     }
-    bool ok = match_sensitivities(campaign) && write_plan(campaign, sweep, wanted);
+    bool ok = match_sensitivities(campaign) && write_plan(campaign, sweep, runs);
 
-    free(wanted);
+    free(runs);
     *sweep_id = campaign->plan.sweep_id;
     for (uint32_t i = 0; ok && i < sweep_count_sensitivities(campaign->options); i++) {
         ok = write_plan(campaign, &sweep->sensitivities[i], NULL);
@@ -339,6 +364,11 @@ bool campaign_sweep_run(const struct campaign_sweep_options *options,
     int64_t sweep_id = 0;
 
     memset(outcome, 0, sizeof(*outcome));
+    campaign.step.total = sweep_count_sensitivities(options) +
+                          (sweep->replications.is_stepwise ? sweep_search_count_steps(sweep) : 1);
+    if (!sweep->replications.is_stepwise) {
+        sweep_progress_begin_step(&campaign, "settings");
+    }
     bool ok = open_database(&campaign) && (!is_planned_first || plan_all(&campaign, &sweep_id)) &&
               (sweep->replications.is_stepwise ? sweep_search(&campaign)
                                                : sweep_run_one(&campaign, sweep, NULL));
@@ -346,9 +376,12 @@ bool campaign_sweep_run(const struct campaign_sweep_options *options,
     sweep_id = is_planned_first ? sweep_id : campaign.plan.sweep_id;
     // After an interruption, this only counts the runs that are left.
     for (uint32_t i = 0; ok && i < sweep_count_sensitivities(options); i++) {
+        sweep_progress_begin_step(&campaign,
+                                  sweep->sensitivities[i].name + strlen(sweep->name) + 1);
         ok = sweep_run_one(&campaign, &sweep->sensitivities[i], NULL);
     }
     ok = ok && deliver(&campaign, sweep_id);
+    results_text_add(&outcome->reason, results_text_string(&campaign.database.reason));
     close_all(&campaign);
     return ok;
 }
@@ -356,4 +389,5 @@ bool campaign_sweep_run(const struct campaign_sweep_options *options,
 void campaign_sweep_outcome_release(struct campaign_sweep_outcome *outcome)
 {
     results_text_release(&outcome->message);
+    results_text_release(&outcome->reason);
 }

@@ -46,6 +46,7 @@ struct campaign_sweep_outcome {
     bool refused;                         // the database holds another sweep: nothing ran
     bool failed;                          // the outside world: see `message`
     struct results_text message;          // what went wrong and what to do
+    struct results_text reason;           // of a refusal, as in struct results_database
 };
 
 // Runs what is not done, including the sensitivity sweeps. True unless refused or failed; `outcome`

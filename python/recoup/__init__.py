@@ -34,7 +34,7 @@ __all__ = ['InvalidInput', 'RecoupError', 'Sweep', 'advise', 'frame', 'program',
            'sweep']
 
 # The first version of the result database that has the view v_setting.
-_SETTINGS_VERSION = 7
+_SETTINGS_VERSION = 8
 
 
 class Sweep(NamedTuple):

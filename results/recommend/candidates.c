@@ -84,7 +84,7 @@ static bool select_points(struct recommendation *r)
         if (failed) {
             return false;
         }
-        if ((source->is_stopped && !weighs_stopped) || !is_selected) {
+        if ((source->is_stopped && !weighs_stopped) || !is_selected || source->is_excluded) {
             continue;
         }
         if (source->n_runs == 0) {

@@ -26,18 +26,24 @@ static int find_settings(struct recommendation *r)
     if (!recommend_judge(r) || !recommend_find_neighbours(r)) {
         return SQLITE_NOMEM;
     }
-    code = survey_review_init(&r->review, r->survey, r->points[recommend_answer(r)].source);
-    code = code == SQLITE_OK ? tradeoff_find(&r->tradeoff, r->survey) : code;
-    if (code != SQLITE_OK || r->best == RECOMMEND_NONE ||
-        strcmp(r->points[r->best].source->profile, "hardened") == 0) {
-        return code;
-    }
-    const struct tradeoff chosen = {.survey = r->survey,
-                                    .balanced =
-                                        (uint32_t)(r->points[r->best].source - r->survey->points),
-                                    .verdict = TRADEOFF_CHOSEN};
+    const struct survey_point *answer = r->points[recommend_answer(r)].source;
 
-    return tradeoff_changes_init(&r->changes, &chosen, NULL, r->question->today);
+    code = survey_review_init(&r->review, r->survey, answer);
+    code = code == SQLITE_OK
+               ? tradeoff_find(&r->tradeoff, r->survey->conditions[answer->condition].survey)
+               : code;
+    code = code == SQLITE_OK
+               ? study_init_chosen(&r->study, r->survey, (uint32_t)(answer - r->survey->points))
+               : code;
+    if (code == SQLITE_OK && r->best != RECOMMEND_NONE &&
+        strcmp(answer->profile, "hardened") != 0) {
+        code = study_changes_init(&r->changes, &r->study, NULL, r->question->today);
+    }
+    // The options that are sound are printed, but the tables do not call such a point recommended.
+    if (code == SQLITE_OK && (r->best == RECOMMEND_NONE || answer->flagged != NULL)) {
+        r->study.tradeoffs[r->study.shown].verdict = TRADEOFF_ALL_FLAGGED;
+    }
+    return code;
 }
 
 // Returns false with a message if the sweep lacks what the question needs.
@@ -67,6 +73,9 @@ enum recommend_status recommend(struct recommendation *r, const char *path,
 
     begin(r, &r->opened, question);
     status = survey_read_one(&r->opened, path, question->sweep);
+    if (status == SURVEY_OK && question->where != NULL) {
+        status = survey_where(&r->opened, question->where, &r->where);
+    }
     if (status != SURVEY_OK) {
         return status == SURVEY_USAGE ? RECOMMEND_USAGE : RECOMMEND_OUTSIDE;
     }
@@ -90,6 +99,8 @@ void recommendation_release(struct recommendation *r)
 {
     survey_review_release(&r->review);
     tradeoff_changes_release(&r->changes);
+    study_release(&r->study);
+    scenario_where_release(&r->where);
     survey_release(&r->opened);
     sim_arena_release(&r->arena);
 }

@@ -7,7 +7,7 @@
 #define RECOUP_RESULTS_RECOMMEND_RECOMMEND_H
 
 #include "models/result.h"
-#include "results/recommend/tradeoff.h"
+#include "results/recommend/study.h"
 #include "results/database/database.h"
 #include "results/statistics/factorial.h"
 #include "results/statistics/sensitivity.h"
@@ -53,6 +53,7 @@ struct recommend_goal {
 struct recommend_question {
     const char *today;   // as in struct hazard_context
     const char *sweep;   // a name, or the beginning of a key; NULL: the only one
+    const char *where;   // selects points; NULL: all
     const char *profile; // points of this one alone; NULL: of all
     uint32_t n_bounds;
     struct recommend_bound bounds[RECOMMEND_BOUNDS_MAX];
@@ -136,7 +137,9 @@ struct recommendation {
     struct recommend_neighbour *neighbours;
     uint32_t n_neighbours;
     struct survey_review review;         // of the answer's point
-    struct tradeoff tradeoff;            // of the whole survey
+    struct scenario_where where;         // has the errors of the question's expression
+    struct tradeoff tradeoff;            // of the answer's condition, without the objective
+    struct study study;                  // with the answer as its choice
     struct tradeoff_changes changes;     // the options that give the best point, if Flink has it
     struct results_factorial effects;    // n_effects is 0 where there is nothing to tell
     bool too_large;                      // for an analysis of variance

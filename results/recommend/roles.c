@@ -6,7 +6,7 @@
 #include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/database/statement.h"
-#include "results/recommend/tradeoff.h"
+#include "results/recommend/study.h"
 
 static bool has_value(const struct survey *survey, const struct survey_point *point,
                       const char *value)
@@ -23,14 +23,14 @@ static int store(const struct survey *survey, uint32_t recommended)
                            "INSERT OR REPLACE INTO point_role VALUES(?, ?, ?, ?, ?, ?, ?)");
     for (uint32_t i = 0; s.code == SQLITE_OK && i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        struct survey_conditions conditions;
+        struct survey_setup setup;
         double percent = RESULTS_UNKNOWN; // SQLite stores this as NULL
         double margin_percent = RESULTS_UNKNOWN;
         (void)survey_lost_change(survey, i, &percent, &margin_percent);
-        s.code = survey_read_conditions(survey, point, &conditions);
+        s.code = survey_read_setup(survey, point, &setup);
         results_statement_i64(&s, point->id);
-        results_statement_text(&s, conditions.failure != SCENARIO_FAILURE_COUNT
-                                       ? scenario_failure_info(conditions.failure)->word
+        results_statement_text(&s, setup.failure != SCENARIO_FAILURE_COUNT
+                                       ? scenario_failure_info(setup.failure)->word
                                        : "other");
         results_statement_i64(&s, survey->is_sensitivity
                                       ? has_value(survey, point, survey->current_value)
@@ -46,13 +46,22 @@ static int store(const struct survey *survey, uint32_t recommended)
     return results_statement_release(&s);
 }
 
-int tradeoff_store_roles(const struct survey *survey)
+static int store_conditions(const struct survey *survey)
 {
-    struct tradeoff tradeoff = {.verdict = TRADEOFF_INCOMPLETE};
-    int code = survey->n_runs > 0 ? tradeoff_find(&tradeoff, survey) : SQLITE_OK;
-    if (code == SQLITE_OK) {
-        code = store(survey, tradeoff_is_conclusive(&tradeoff) ? tradeoff.balanced : SURVEY_NONE);
+    struct study study = {0};
+    int code = survey->n_runs > 0 ? study_init(&study, survey) : SQLITE_OK;
+    for (uint32_t c = 0; code == SQLITE_OK && c < survey->n_conditions; c++) {
+        bool recommends = survey->n_runs > 0 && tradeoff_is_conclusive(&study.tradeoffs[c]);
+        code = store(survey->conditions[c].survey,
+                     recommends ? study.tradeoffs[c].balanced : SURVEY_NONE);
     }
+    study_release(&study);
+    return code;
+}
+
+int study_store_roles(const struct survey *survey)
+{
+    int code = store_conditions(survey);
     for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_sensitivities; i++) {
         code = store(&survey->sensitivities[i], SURVEY_NONE);
     }
@@ -61,7 +70,7 @@ int tradeoff_store_roles(const struct survey *survey)
                : code;
 }
 
-int tradeoff_store_all_roles(struct results_database *database, bool is_missing_only)
+int study_store_all_roles(struct results_database *database, bool is_missing_only)
 {
     struct results_statement s;
     int64_t version = 0;
@@ -78,7 +87,7 @@ int tradeoff_store_all_roles(struct results_database *database, bool is_missing_
     while (results_statement_row(&s)) {
         struct survey survey;
         s.code = survey_read_open(&survey, database, sqlite3_column_int64(s.statement, 0));
-        s.code = s.code == SQLITE_OK ? tradeoff_store_roles(&survey) : s.code;
+        s.code = s.code == SQLITE_OK ? study_store_roles(&survey) : s.code;
         survey_release(&survey);
     }
     return results_statement_release(&s);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The choice among some points of a sweep, by the rule at the top of tradeoff.h. Internal to
+// The choice among the points of one condition, by the rule at the top of selection.c. Internal to
 // results/recommend/.
 #ifndef RECOUP_RESULTS_RECOMMEND_SELECTION_H
 #define RECOUP_RESULTS_RECOMMEND_SELECTION_H
@@ -17,17 +17,10 @@ struct selection_score { // means over the selecting runs
 struct selection {
     const struct survey *survey;
     uint32_t runs; // the replications below this number select
-    // The standard errors by which a good point may exceed the margin of lost work.
-    double allowance;
+    double shift;  // standard errors by which the margin of lost work is moved; normally 0
     struct selection_score *scores;
     const struct survey_point *fixed;  // may be NULL
     const struct survey_point *anchor; // has the values of the given axes
-};
-
-struct selection_choice { // both are SURVEY_NONE without a candidate
-    uint32_t best;        // the point with which the others are compared
-    uint32_t chosen;
-    double bad_max; // the share of bad outcomes that a good point may have
 };
 
 // Scores all points. A candidate has run in full and is comparable with the current setting.
@@ -43,22 +36,26 @@ struct results_comparison selection_compare(const struct selection *s, uint32_t 
 uint32_t selection_count_changes(const struct selection *s, uint32_t point);
 // Orders by bad outcomes, lost work, bytes and changes. `b` may be SURVEY_NONE.
 bool selection_ranks_before(const struct selection *s, uint32_t a, uint32_t b);
-// The first candidate in that order, or SURVEY_NONE.
-uint32_t selection_find_least(const struct selection *s);
 
-// Chooses among n points. `kept` is the one of them that stays if it is good enough, or
-// SURVEY_NONE. Flagged points cease to be candidates. Returns a SQLite code.
-int selection_choose(struct selection *s, const uint32_t *points, uint32_t n, uint32_t kept,
-                     struct selection_choice *choice);
-// Whether a point is as good as the best one of a choice.
-bool selection_is_good(const struct selection *s, const struct selection_choice *choice,
-                       uint32_t point);
-// Lists the points with runs that differ from `center` at most in one axis. Returns their number.
-uint32_t selection_list_row(const struct survey *survey, uint32_t center, uint32_t axis,
-                            uint32_t *points);
+// Sets `least`, `balanced` and the path. If every point is flagged, both are the best of these, and
+// the verdict says so. Returns a SQLite code.
+int selection_choose(struct selection *s, struct tradeoff *t);
+// Tests the choice, and sets the verdict and `change`.
+void selection_confirm(const struct selection *s, struct tradeoff *t);
+
+enum selection_grade { SELECTION_UNTRIED, SELECTION_POOR, SELECTION_GOOD };
+
+// Grades each value of an axis by the point that has it in the axis's table. Returns a SQLite code.
+int selection_grade_values(const struct tradeoff *t, uint32_t axis, enum selection_grade *grades);
+
+// --- earlier rules, which stored sweeps keep (selection_v1.c, selection_v2.c) --------------------
+
+#define SELECTION_VERSION_2_SHIFT 1.0
 
 // Sets the points and the verdict of a complete tuning sweep of Recoup 0.4.0 or earlier, as that
 // release did. Returns a SQLite code.
 int selection_repeat_version_1(struct selection *s, struct tradeoff *t);
+// Returns to the current values where Recoup 0.5.0 did, given the test of its choice.
+void selection_fall_back_version_2(const struct results_comparison *test, struct tradeoff *t);
 
 #endif

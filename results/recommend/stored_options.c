@@ -27,7 +27,7 @@ static void write_value(const struct scenario_option *row, const char *text, boo
     size_t size;
 
     (void)snprintf(value, RECOMMEND_TEXT, "%s", text);
-    if (!number_of(row, text, &number)) {
+    if (row == NULL || !number_of(row, text, &number)) {
         return;
     }
     if (row->type == SCENARIO_DURATION) {

@@ -2,12 +2,15 @@
 //
 // The sentences around the tables of a sweep.
 #include <inttypes.h>
+#include <sqlite3.h>
 #include <string.h>
 
 #include "flink/hazards/keys.h"
 #include "results/database/definition.h"
 #include "results/recommend/table_parts.h"
 #include "util/shown.h"
+
+#define SLOW_FAILURE_FACTOR 2.0 // of the job's normal duration
 
 void table_begin_sentence(struct results_text *text)
 {
@@ -33,11 +36,16 @@ static bool varies(const struct survey *survey, const char *prefix)
     return survey->n_axes == 0 && survey->n_points > 1;
 }
 
+static bool varies_failure(const struct survey *survey)
+{
+    return varies(survey, "faults") || varies(survey, "failure");
+}
+
 static void describe_failure(const struct table_builder *b, struct results_text *text)
 {
-    const struct survey_conditions *c = &b->conditions;
-    if (varies(b->survey, "faults")) {
-        results_text_add(text, "the faults of each row");
+    const struct survey_setup *c = &b->setup;
+    if (varies_failure(b->study->survey)) {
+        results_text_add(text, "the failure that each row names");
         return;
     }
     if (c->failure == SCENARIO_FAILURE_COUNT) {
@@ -59,12 +67,13 @@ static void describe_failure(const struct table_builder *b, struct results_text 
 
 void table_describe_conditions(const struct table_builder *b, struct results_text *text)
 {
-    const struct survey *survey = b->survey;
+    const struct survey *survey = b->study->survey;
     results_text_add(text, "Simulated: ");
     describe_failure(b, text);
-    if (b->conditions.storage[0] != '\0' && !varies(survey, "storage")) {
+    if (b->setup.storage[0] != '\0' && !varies(survey, "storage") &&
+        !varies(survey, "config-file")) {
         results_text_add(text, ", on ");
-        results_shown(text, b->conditions.storage);
+        results_shown(text, b->setup.storage);
     }
     results_text_add(text, ". Means with 95% CI");
     results_text_add(text, survey->has_usual_io ? "; I/O without a failure." : ".");
@@ -78,13 +87,15 @@ void table_describe_columns(const struct table_builder *b, enum sweep_table_kind
 {
     const struct survey *survey = b->survey;
     bool has_stopped = false;
+    bool has_more = false;
     if (kind == SWEEP_TABLE_CHANGES) {
         table_begin_sentence(text);
         results_text_format(text,
                             "%sost work in %s, delay in %s. Change compares the lost work with "
-                            "that of the current values.",
+                            "that of the current values%s.",
                             survey->fixed != survey->current ? "With the fixes; l" : "L",
-                            b->work_unit.name, b->delay_unit.name);
+                            b->work_unit.name, b->delay_unit.name,
+                            b->study->n_with_runs > 1 ? " in the same condition" : "");
     }
     if (holds_others && !survey->is_stepwise) {
         table_begin_sentence(text);
@@ -93,6 +104,10 @@ void table_describe_columns(const struct table_builder *b, enum sweep_table_kind
     }
     for (uint32_t i = 0; i < survey->n_points; i++) {
         has_stopped = has_stopped || survey->points[i].is_stopped;
+        has_more = has_more || survey->points[i].n_runs > survey->tuning;
+    }
+    if (has_more && survey->has_close_runs && kind == SWEEP_TABLE_CHANGES) {
+        results_text_add(text, " Close choices have more runs.");
     }
     if (has_stopped) {
         table_begin_sentence(text);
@@ -118,7 +133,7 @@ static const char *find_log_reason(const struct table_builder *b, bool is_pause,
                                    const struct table_losses *losses)
 {
     const double share = RESULTS_CLEAR_SHARE;
-    if (b->conditions.is_durable_at_close && losses->least[MODEL_CAUSE_NOT_RECORDED] >= share) {
+    if (b->setup.is_durable_at_close && losses->least[MODEL_CAUSE_NOT_RECORDED] >= share) {
         return "On this storage, only a stage's end is durable.";
     }
     // With a long pause, the same work counts as not snapshotted.
@@ -138,7 +153,7 @@ void table_explain_flat(const struct table_builder *b, const struct survey_axis 
                         const struct table_losses *losses, bool has_range,
                         struct results_text *text)
 {
-    const struct survey_conditions *c = &b->conditions;
+    const struct survey_setup *c = &b->setup;
     bool is_wait = is_option(axis, KEY_WORKER_WAIT);
     bool is_for_recovery = tradeoff_is_log_setting(axis) || is_wait;
     const char *reason = NULL;
@@ -215,10 +230,46 @@ void table_note_other_side(const struct table_builder *b, const struct survey_ax
 {
     bool is_timeout = is_option(axis, KEY_HEARTBEAT_TIMEOUT) || is_option(axis, KEY_LEASE) ||
                       is_option(axis, KEY_RENEW_DEADLINE) || is_option(axis, KEY_SESSION_TIMEOUT);
-    if (is_timeout && b->conditions.failure != SCENARIO_FAILURE_PAUSED &&
-        !varies(b->survey, "faults")) {
+    if (is_timeout && b->setup.failure != SCENARIO_FAILURE_PAUSED &&
+        !varies_failure(b->study->survey)) {
         table_begin_sentence(text);
         results_text_add(text,
                          "A short value also turns a pause into a failure (--failure pause).");
     }
+}
+
+void table_note_slow_failures(struct table_builder *b, struct row row, const char *value,
+                              struct results_text *text)
+{
+    const struct survey_point *point = row.n == 1 ? &row.survey->points[row.points[0]] : NULL;
+    // The delay of a failed run is the time until it failed.
+    double normal_ns = b->center->all[SURVEY_MAKESPAN].mean - b->center->all[SURVEY_DELAY].mean;
+    struct results_outcomes failed = {0};
+    double elapsed_ns = 0;
+    for (uint32_t i = 0; point != NULL && i < point->n_runs; i++) {
+        const struct survey_run *run = &point->runs[i];
+        if (row.runs == 0 || run->replication < row.runs) {
+            bool has_failed = run->outcome == MODEL_OUTCOME_FAILED;
+            results_outcomes_add(&failed, has_failed ? run->outcome : MODEL_OUTCOME_FINISHED,
+                                 run->cause);
+            elapsed_ns += has_failed ? run->values[SURVEY_DELAY] : 0;
+        }
+    }
+    if (failed.bad == 0 || b->center->outcomes.bad > 0 ||
+        !(elapsed_ns / failed.bad > SLOW_FAILURE_FACTOR * normal_ns)) {
+        return;
+    }
+    struct survey_setup setup;
+    int code = survey_read_setup(row.survey, point, &setup);
+    b->code = b->code == SQLITE_OK ? code : b->code;
+    table_begin_sentence(text);
+    results_text_add(text, "With ");
+    results_shown(text, value);
+    results_text_add(text, ", ");
+    results_outcomes_explain(&failed, text);
+    results_text_format(
+        text, " only after a mean of %s%s; the job takes %s.",
+        util_estimate_in(NULL, b->delay_unit, elapsed_ns / failed.bad, (double)NAN).text,
+        setup.restarts ? ", because the restart strategy kept retrying" : "",
+        util_estimate_in(NULL, b->delay_unit, normal_ns, (double)NAN).text);
 }

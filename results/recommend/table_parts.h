@@ -11,6 +11,7 @@ struct row { // the points that a row stands for
     const struct survey *survey;
     const uint32_t *points;
     uint32_t n;
+    uint32_t runs; // of a single point, only so many replications are shown; 0: all
 };
 
 // By cause: the least and the largest share of the lost work in any point of a table.
@@ -20,18 +21,53 @@ struct table_losses {
 };
 
 struct table_builder {
+    const struct study *study;
+    // Of the condition whose tables are being made:
     const struct tradeoff *tradeoff;
     const struct survey *survey;
     const struct survey_point *center; // the balanced point
-    struct tradeoff_path path;         // of a stepwise sweep
+    struct survey_setup setup;         // of the center
+    uint32_t condition;                // as in struct sweep_table
     const struct results_style *style;
     bool omits_margins[SWEEP_TABLE_KINDS];
-    struct survey_conditions conditions; // of the center
-    struct util_unit delay_unit, work_unit;
+    struct util_unit delay_unit, work_unit; // of all tables
     struct sweep_tables *out;
     uint32_t *selected; // the points of one row
     bool *is_accounted; // by point: a row shows that one of its values fails runs
+    int code;           // the first SQLite error
 };
+
+// --- cells (table_cells.c) -----------------------------------------------------------------------
+
+// Starts a table with `n_labels` columns of text. The caller adds their headings.
+struct sweep_table *table_begin(struct table_builder *b, uint32_t n_labels,
+                                enum sweep_table_kind kind);
+// Adds a user's text and `rest`, which can be NULL, as one cell, and releases `rest`.
+void table_add_label(struct util_table *cells, const char *value, struct results_text *rest);
+// Appends " current", " recommended" or both.
+void table_describe_marks(bool is_current, bool is_recommended, struct results_text *text);
+// Adds the headings of the cells of table_add_costs.
+void table_add_cost_headings(const struct table_builder *b, struct sweep_table *table);
+// Adds the failed runs, the lost work, its change if the table has that, and the delay.
+void table_add_losses(const struct table_builder *b, struct row row, struct sweep_table *table);
+// Adds the same, then the bytes and the requests.
+void table_add_costs(const struct table_builder *b, struct row row, struct sweep_table *table);
+// The outcomes of the runs that a row shows.
+struct results_outcomes table_count_outcomes(struct row row);
+// Whether the points of a survey can be compared with its current values.
+bool table_has_changes(const struct survey *survey);
+
+// --- tables (table_settings.c, table_conditions.c, table_timeouts.c) -----------------------------
+
+// Adds the tables of the builder's condition. Returns the index of the first one with settings.
+// `holds_others` tells whether these vary one of several settings at a time.
+uint32_t table_add_settings(struct table_builder *b, bool *holds_others);
+// Adds the table with the rows of all conditions, or only its caption if there are too many.
+struct sweep_table *table_add_conditions(struct table_builder *b);
+// Adds a table for each sensitivity sweep.
+void table_add_sensitivities(struct table_builder *b);
+
+// --- sentences (table_notes.c) -------------------------------------------------------------------
 
 // Appends a space unless the text is empty.
 void table_begin_sentence(struct results_text *text);
@@ -54,6 +90,16 @@ void table_note_earlier_steps(const struct table_builder *b, const struct survey
                               struct results_text *text);
 // Appends a sentence if a short value of a sensitivity sweep loses the work of live TaskManagers.
 void table_note_late_reports(const struct survey *survey, struct results_text *text);
+// The point with the scenario's own values, including the fixes; or NULL.
+const struct survey_point *table_own_point(const struct survey *survey);
+// Appends a sentence for each value of an axis that changes further paths, with those that differ
+// from the point `own`, which has the scenario's values or is NULL.
+void table_note_with(struct table_builder *b, const struct survey *survey, uint32_t axis,
+                     const struct survey_point *own, struct results_text *text);
+// Appends a sentence if the failed runs of a row took far longer than the job, which its delay
+// shows. `value` names the row.
+void table_note_slow_failures(struct table_builder *b, struct row row, const char *value,
+                              struct results_text *text);
 // Sets is_wide[kind] for each kind of table that exceeds the terminal. Returns whether one is new.
 bool sweep_tables_find_wide(struct sweep_tables *tables, const struct results_style *style,
                             bool is_wide[SWEEP_TABLE_KINDS]);

@@ -18,6 +18,8 @@ static void align_columns(struct sweep_tables *tables)
             const struct util_table *other = &tables->tables[k].cells;
             for (uint32_t c = 0;
                  tables->tables[i].kind == tables->tables[k].kind &&
+                 (tables->tables[i].condition == SURVEY_NONE) ==
+                     (tables->tables[k].condition == SURVEY_NONE) &&
                  strcmp(cells->alignment, other->alignment) == 0 && cells->alignment[c] != '\0';
                  c++) {
                 cells->widths[c] =
@@ -78,27 +80,84 @@ static void print_sides(struct sweep_table *table, struct results_page *page)
     results_page_line(page);
 }
 
-// Narrows the last column of labels until the table fits, but not below its heading.
-static void narrow_labels(struct sweep_table *table, const struct results_style *style)
+// Where a heading can be broken into two lines: after the '.' or '-' nearest to its middle; or 0.
+static size_t find_break(const char *heading)
+{
+    size_t size = strlen(heading);
+    size_t best = 0;
+    for (size_t at = 1; at < size; at++) {
+        size_t longer = at > size - at ? at : size - at;
+        if (strchr(".-", heading[at - 1]) != NULL &&
+            longer < (best > size - best ? best : size - best)) {
+            best = at;
+        }
+    }
+    return best;
+}
+
+// The widest value of a column, below its heading.
+static uint32_t measure_values(const struct util_table *cells, size_t column)
+{
+    size_t n = strlen(cells->alignment);
+    uint32_t width = 0;
+    for (size_t at = 0, i = 0; at < cells->cells.size; at += strlen(cells->cells.data + at) + 1) {
+        uint32_t own = i >= n && i % n == column ? results_columns_of(cells->cells.data + at) : 0;
+        width = own > width ? own : width;
+        i++;
+    }
+    return width;
+}
+
+// Narrows the columns of labels until the table fits. The last one has the marks, and its labels
+// may take a line of their own. Sets `breaks` to where each heading is broken, or 0.
+static void narrow_labels(struct sweep_table *table, const struct results_style *style,
+                          size_t breaks[UTIL_TABLE_COLUMNS_MAX])
 {
     size_t last = strspn(table->alignment, "l") - 1;
+    uint32_t *widths = table->cells.widths;
     const char *heading = table->cells.cells.data;
-    for (size_t c = 0; c < last; c++) {
+    for (size_t c = 0; c <= last; heading += strlen(heading) + 1, c++) {
+        uint32_t excess = find_excess(table, style);
+        uint32_t least = c < last ? measure_values(&table->cells, c) : 0;
+        uint32_t whole = results_columns_of(heading);
+        size_t at = last > 0 && widths[c] < whole + excess ? find_break(heading) : 0;
+        uint32_t needed = at == 0 ? whole : (uint32_t)(at > whole - at ? at : whole - at);
+        needed = needed > least ? needed : least;
+        if (excess > 0 && needed < widths[c]) {
+            widths[c] = widths[c] - needed > excess && c == last ? widths[c] - excess : needed;
+            breaks[c] = widths[c] < whole ? at : 0;
+        }
+    }
+}
+
+static void print_broken_headings(const struct util_table *cells, const size_t *breaks,
+                                  struct results_page *page)
+{
+    struct results_text line = {0};
+    const char *heading = cells->cells.data;
+    for (uint32_t c = 0, start = 0; cells->alignment[c] == 'l'; start += cells->widths[c++] + GAP) {
+        if (breaks[c] > 0) {
+            results_text_repeat(&line, " ", start - line.size);
+            results_text_bytes(&line, heading, breaks[c]);
+        }
         heading += strlen(heading) + 1;
     }
-    uint32_t spare = table->cells.widths[last] - results_columns_of(heading);
-    uint32_t excess = find_excess(table, style);
-    table->cells.widths[last] -= excess < spare ? excess : spare;
+    if (line.size > 0) {
+        results_page_color(page, RESULTS_BOLD, results_text_string(&line));
+        results_page_line(page);
+    }
+    results_text_release(&line);
 }
 
 // A label that is wider than its column ends its line, and the row continues on the next.
-static void print_cells(const struct util_table *cells, struct results_page *page)
+static void print_cells(const struct util_table *cells, const size_t *breaks,
+                        struct results_page *page)
 {
     size_t n = strlen(cells->alignment);
     struct results_text line = {0};
     uint32_t end = 0; // of the current column
     for (size_t at = 0, i = 0; at < cells->cells.size; at += strlen(cells->cells.data + at) + 1) {
-        const char *cell = cells->cells.data + at;
+        const char *cell = cells->cells.data + at + (i < n ? breaks[i] : 0);
         uint32_t c = (uint32_t)(i++ % n);
         uint32_t start = c > 0 ? end + GAP : 0;
         uint32_t used = results_columns_of(results_text_string(&line));
@@ -136,14 +195,17 @@ void sweep_tables_print(struct sweep_tables *tables, struct results_page *page)
         if (table->caption.size > 0) {
             results_page_wrap(page, "", 0, RESULTS_PLAIN, results_text_string(&table->caption));
         }
-        narrow_labels(table, &page->style);
+        size_t breaks[UTIL_TABLE_COLUMNS_MAX] = {0};
+        narrow_labels(table, &page->style, breaks);
+        print_broken_headings(&table->cells, breaks, page);
         if (has_sides) {
             print_sides(table, page);
         }
-        print_cells(&table->cells, page);
+        print_cells(&table->cells, breaks, page);
         // Adjacent tables share a note that they both have.
-        if (table->notes.size > 0 && (is_spaced || i + 1 == tables->n ||
-                                      strcmp(notes, results_text_string(&table[1].notes)) != 0)) {
+        if (table->notes.size > 0 &&
+            (is_spaced || i + 1 == tables->n || table[1].caption.size > 0 ||
+             strcmp(notes, results_text_string(&table[1].notes)) != 0)) {
             results_page_wrap(page, "", 2, RESULTS_DIM, notes);
         }
     }

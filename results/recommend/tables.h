@@ -4,11 +4,12 @@
 //
 // A small grid is one table. In a large one, each setting varies while the others stay at the
 // recommended point, and a last table has the failing points that no row accounts for. A stepwise
-// sweep has a table for each step.
+// sweep has a table for each step. With several conditions, a table with one row for each comes
+// first, and then the tables of each condition.
 #ifndef RECOUP_RESULTS_RECOMMEND_TABLES_H
 #define RECOUP_RESULTS_RECOMMEND_TABLES_H
 
-#include "results/recommend/tradeoff.h"
+#include "results/recommend/study.h"
 #include "util/table.h"
 
 #define SWEEP_TABLE_SIDE_COLUMNS 3u
@@ -22,6 +23,7 @@ enum sweep_table_kind {
 
 struct sweep_table { // must not be moved
     enum sweep_table_kind kind;
+    uint32_t condition; // whose settings it shows, if there are several; otherwise SURVEY_NONE
     struct results_text caption; // sentences before it; may be empty
     // The failure types of two groups of SWEEP_TABLE_SIDE_COLUMNS after the first column; or "".
     char sides[2][48];
@@ -36,9 +38,10 @@ struct sweep_tables {
     uint32_t n;
 };
 
-// Makes the tables around the balanced point. Tables that exceed the style's width, if it has one,
-// omit the margins of their means. Returns false when out of memory. To be released in both cases.
-bool sweep_tables_init(struct sweep_tables *tables, const struct tradeoff *tradeoff,
+// Makes the tables around the balanced points. Tables that exceed the style's width, if it has one,
+// omit the margins of their means. Of many conditions, only a verbose style gets all tables.
+// Returns false when out of memory. To be released in both cases.
+bool sweep_tables_init(struct sweep_tables *tables, const struct study *study,
                        const struct results_style *style);
 // Frees the tables. Accepts zeroed ones.
 void sweep_tables_release(struct sweep_tables *tables);

@@ -571,9 +571,10 @@ static void tell_exceptions(struct teller *t, bool has_options)
         if (axis->key != NULL && setting->flagged != NULL) {
             say(t, "", RESULTS_YELLOW, "Omitted: %s = %s, because of %s", axis->key, setting->text,
                 setting->flagged->name);
-        } else if (axis->key == NULL && has_options) {
-            say(t, "", RESULTS_PLAIN, "This also requires %s = %s, which is not a Flink option.",
-                axis->name, setting->text);
+        } else if (has_options &&
+                   (axis->is_condition || tradeoff_option_of(axis->path, setting->text) == NULL)) {
+            say(t, "", RESULTS_PLAIN, "This also requires %s = %s%s.", axis->name, setting->text,
+                scenario_path_is_setting(axis->path) ? "" : ", which is not a Flink option");
         }
     }
 }
@@ -595,7 +596,7 @@ static void tell_options(struct teller *t)
         return;
     }
     for (uint32_t a = 0; a < r->survey->n_axes; a++) {
-        has_flink_axis = has_flink_axis || r->survey->axes[a].key != NULL;
+        has_flink_axis = has_flink_axis || scenario_path_is_setting(r->survey->axes[a].path);
     }
     if (r->changes.plan.n_findings > 0) {
         hazard_print_changes(&r->changes.context, &r->changes.plan, &t->page);
@@ -613,16 +614,9 @@ static void tell_options(struct teller *t)
 // The objective ignores the other costs, so the tables show them around the answer.
 static void tell_tables(struct teller *t)
 {
-    const struct recommendation *r = t->r;
-    const struct survey_point *answer = r->points[recommend_answer(r)].source;
-    const struct tradeoff chosen = {.survey = r->survey,
-                                    .balanced = (uint32_t)(answer - r->survey->points),
-                                    .verdict = r->best != RECOMMEND_NONE && answer->flagged == NULL
-                                                   ? TRADEOFF_CHOSEN
-                                                   : TRADEOFF_ALL_FLAGGED};
     struct sweep_tables tables;
 
-    if (sweep_tables_init(&tables, &chosen, &t->page.style)) {
+    if (sweep_tables_init(&tables, &t->r->study, &t->page.style)) {
         sweep_tables_print(&tables, &t->page);
     } else {
         util_out_of_memory();

@@ -10,7 +10,9 @@
 #include "results/database/statement.h"
 #include "results/recommend/parts.h"
 #include "results/recommend/tradeoff.h"
+#include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/sweep/sweep.h"
+#include "util/names.h"
 
 #define PLACES_MAX 6u // that hazard_fix_set adds for one option
 
@@ -82,34 +84,76 @@ static int add_companions(const struct tradeoff *t, const struct hazard_context 
     return code;
 }
 
+const char *tradeoff_option_of(const char *path, const char *value)
+{
+    const char *key = scenario_flink_key_of_path(path);
+    if (key == NULL && scenario_path_is_setting(path)) {
+        key = util_starts_with(path, "config.") ? path + strlen("config.") : path;
+    }
+    return strlen(value) < RECOMMEND_TEXT ? key : NULL;
+}
+
+struct tuned_value {
+    const char *path, *text;
+    const char *current; // without the fixes; NULL if it is not known
+    bool is_sampled;
+};
+
+// Returns a SQLite code.
+static int add_tuned(const struct hazard_context *context, const struct tuned_value *value,
+                     const char *cost, struct hazard_report *plan)
+{
+    const char *key = tradeoff_option_of(value->path, value->text);
+    if (key == NULL) {
+        return SQLITE_OK;
+    }
+    struct hazard_option option = {.key = key, .processes = hazard_processes_of(key)};
+    remove_option(plan, key);
+    recommend_flink_value(key, value->text, value->is_sampled, option.value);
+    bool is_current = value->current != NULL && strcmp(value->current, value->text) == 0;
+    return is_current || add_option(context, plan, hazard_find("TUNING"), &option, cost)
+               ? SQLITE_OK
+               : SQLITE_NOMEM;
+}
+
+// The row was simulated with the values of `with`, so they belong to its option.
+static int add_axis(const struct tradeoff *t, uint32_t a, const struct hazard_context *context,
+                    const char *cost, struct hazard_report *plan)
+{
+    const struct survey *survey = t->survey;
+    const struct survey_setting *chosen = &survey->points[t->balanced].settings[a];
+    const struct survey_setting *current =
+        survey->current != SURVEY_NONE ? &survey->points[survey->current].settings[a] : NULL;
+    struct tuned_value value = {survey->axes[a].path, chosen->text,
+                                current != NULL ? current->text : NULL,
+                                survey->axes[a].n_values > SURVEY_GROUPS_MAX};
+    int code = add_tuned(context, &value, cost, plan);
+    for (uint32_t i = 0; code == SQLITE_OK && i < chosen->n_with; i++) {
+        bool has_current = current != NULL && i < current->n_with;
+        value = (struct tuned_value){chosen->with[i].path, chosen->with[i].text,
+                                     has_current ? current->with[i].text : NULL, false};
+        code = add_tuned(context, &value, cost, plan);
+    }
+    return code;
+}
+
 int tradeoff_add_options(const struct tradeoff *tradeoff, const struct hazard_context *context,
                          struct hazard_report *plan)
 {
     const struct survey *survey = tradeoff->survey;
     const struct survey_point *balanced = &survey->points[tradeoff->balanced];
     struct results_text cost = {0};
-    bool ok = true;
+    int code = SQLITE_OK;
     tradeoff_describe_cost(tradeoff, &cost);
-    for (uint32_t a = 0; ok && a < survey->n_axes; a++) {
-        const struct survey_axis *axis = &survey->axes[a];
-        if (axis->key == NULL || !tradeoff_changes_axis(tradeoff, a) ||
-            (tradeoff->verdict == TRADEOFF_CHOSEN &&
-             (balanced->settings[a].flagged != NULL || survey_exceeds_heap(balanced)))) {
-            continue;
-        }
-        struct hazard_option option = {.key = axis->key,
-                                       .processes = hazard_processes_of(axis->key)};
-        remove_option(plan, axis->key);
-        recommend_flink_value(axis->key, balanced->settings[a].text,
-                              axis->n_values > SURVEY_GROUPS_MAX, option.value);
-        if (survey->current == SURVEY_NONE ||
-            survey->points[survey->current].values[a] != balanced->values[a]) {
-            ok = add_option(context, plan, hazard_find("TUNING"), &option,
-                            results_text_string(&cost));
+    for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
+        bool is_rejected = tradeoff->verdict == TRADEOFF_CHOSEN &&
+                           (balanced->settings[a].flagged != NULL || survey_exceeds_heap(balanced));
+        if (tradeoff_changes_axis(tradeoff, a) && !is_rejected) {
+            code = add_axis(tradeoff, a, context, results_text_string(&cost), plan);
         }
     }
     results_text_release(&cost);
-    return ok ? add_companions(tradeoff, context, plan) : SQLITE_NOMEM;
+    return code == SQLITE_OK ? add_companions(tradeoff, context, plan) : code;
 }
 
 // --- the origin of the sweep ---------------------------------------------------------------------

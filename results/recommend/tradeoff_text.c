@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The screen of `recoup sweep JOB` and of `recoup recommend` without an objective.
+// The trade-off of one condition in sentences.
 #include <inttypes.h>
 #include <string.h>
 
 #include "flink/hazards/heap.h"
 #include "flink/hazards/print.h"
-#include "results/recommend/tables.h"
-#include "scenarios/loader/sweep/sweep.h"
-#include "util/allocate.h"
+#include "results/recommend/tradeoff.h"
 #include "util/shown.h"
 
 static void begin_sentence(struct results_text *text)
@@ -69,7 +67,7 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_
     if (balanced->outcomes.bad == 0) {
         return;
     }
-    if (tradeoff->balanced != survey->current) {
+    if (tradeoff->balanced != survey->current && tradeoff_is_conclusive(tradeoff)) {
         begin_sentence(text);
         results_text_add(text, survey->current != SURVEY_NONE &&
                                        survey->points[survey->current].outcomes.bad > 0
@@ -78,8 +76,10 @@ void tradeoff_describe_failures(const struct tradeoff *tradeoff, struct results_
         results_outcomes_explain(&balanced->outcomes, text);
         results_text_char(text, '.');
     }
-    results_text_add(text, survey->tuning > 0 ? " `recoup advise` lists the remaining risks."
-                                              : " Run `recoup advise` first.");
+    if (!survey->has_held_fixes) {
+        results_text_add(text, survey->tuning > 0 ? " `recoup advise` lists the remaining risks."
+                                                  : " Run `recoup advise` first.");
+    }
 }
 
 // --- the result ----------------------------------------------------------------------------------
@@ -91,6 +91,11 @@ static void describe_change(const struct results_difference *d, const char *less
     if (!d->clear || d->baseline_mean <= 0) {
         results_text_format(text, "about as %s %s", strcmp(less, "less") == 0 ? "much" : "many",
                             what);
+        return;
+    }
+    if (d->mean >= d->baseline_mean) {
+        results_text_format(text, "%.1f times as %s %s", 1 + d->mean / d->baseline_mean,
+                            strcmp(less, "less") == 0 ? "much" : "many", what);
         return;
     }
     double percent = (d->mean < 0 ? -100 : 100) / d->baseline_mean;
@@ -115,7 +120,10 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
 {
     const struct results_comparison *change = &t->change;
     if (change->pairs == 0) {
-        results_text_add(text, "The sweep does not include the current values.");
+        results_text_add(text, t->balanced == t->least
+                                   ? "It loses the least work of the swept values."
+                                   : "It has the least I/O of the equally good values.");
+        results_text_add(text, " The sweep does not include the current values.");
         return;
     }
     results_text_format(text, "Compared with the %s, the recommended setting loses ",
@@ -140,6 +148,23 @@ static void describe_gain(const struct tradeoff *t, struct results_text *text)
         results_text_format(text, " It prevents %" PRIu32 " failure%s in %" PRIu32 " runs.",
                             change->bad.removed - change->bad.added,
                             change->bad.removed - change->bad.added == 1 ? "" : "s", change->pairs);
+    }
+}
+
+// A change is recommended by the means, so the reader must learn if chance could explain them.
+static void describe_doubt(const struct tradeoff *t, struct results_text *text)
+{
+    const struct survey *survey = t->survey;
+    bool is_certain =
+        t->change.pairs == 0 || t->change.costs[RESULTS_COST_LOST_WORK].interval.high < 0 ||
+        results_judge_outcomes(&t->change) == RESULTS_CLEARLY_BETTER ||
+        survey->points[survey->fixed].flagged != NULL || survey->points[survey->fixed].is_excluded;
+    if (!is_certain) {
+        results_text_format(text, " With %" PRIu32 " run%s, that may be chance; add more.",
+                            t->change.pairs, t->change.pairs == 1 ? "" : "s");
+    } else if (t->n_new_seeds > 0) {
+        results_text_format(text, " A test with %" PRIu32 " new seeds was inconclusive.",
+                            t->n_new_seeds);
     }
 }
 
@@ -169,7 +194,8 @@ static void describe_refutation(const struct tradeoff *t, struct results_text *t
         results_text_format(text, "more runs then fail or hang %s",
                             scenario_failure_occasion(t->survey->rejected_after).text);
     } else {
-        results_text_format(text, "%" PRIu32 " new seeds did not confirm it", t->n_new_seeds);
+        results_text_format(text, "%" PRIu32 " new seeds %s", t->n_new_seeds,
+                            t->survey->selection < 3 ? "did not confirm it" : "showed it is worse");
     }
     results_text_add(text, ". No tuning is recommended.");
 }
@@ -196,7 +222,7 @@ static void describe_result(const struct tradeoff *tradeoff, struct results_text
         break;
     case TRADEOFF_UNCONFIRMED:
         describe_gain(tradeoff, text);
-        results_text_add(text, " The choice was not confirmed with new seeds.");
+        describe_doubt(tradeoff, text);
         break;
     case TRADEOFF_REFUTED:
         describe_refutation(tradeoff, text);
@@ -216,6 +242,9 @@ static void describe_result(const struct tradeoff *tradeoff, struct results_text
     case TRADEOFF_ALL_FLAGGED:
         results_text_add(text, "Every setting has a value that `recoup lint` rejects, so nothing "
                                "is recommended.");
+        break;
+    case TRADEOFF_NO_CHOICE:
+        results_text_add(text, "The sweep varies only conditions, so nothing is recommended.");
         break;
     }
 }
@@ -267,7 +296,10 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text
         results_text_release(&range);
     }
     results_text_add(text, text->size > 0 ? "." : "");
-    if (has_cost && text->size > 0) {
+    if (has_cost && text->size > 0 && bytes->mean >= bytes->baseline_mean) {
+        results_text_format(text, " " HAZARD_COST_LABEL "%.1f times the bytes.",
+                            1 + bytes->mean / bytes->baseline_mean);
+    } else if (has_cost && text->size > 0) {
         results_text_format(text, " " HAZARD_COST_LABEL "%.0f%% more bytes.",
                             100 * bytes->mean / bytes->baseline_mean);
     }
@@ -275,8 +307,29 @@ void tradeoff_describe_cost(const struct tradeoff *tradeoff, struct results_text
     describe_heap(tradeoff, text);
 }
 
+void tradeoff_describe_values(const struct tradeoff *tradeoff, struct results_text *text)
+{
+    const struct survey *survey = tradeoff->survey;
+    const struct survey_point *point = &survey->points[tradeoff->balanced];
+    size_t start = text->size;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        const struct survey_axis *axis = &survey->axes[a];
+        char words[RESULTS_UNITS_SIZE];
+        if (axis->is_varied && !tradeoff_is_given(axis) && point->values[a] != SURVEY_NONE) {
+            results_text_add(text, text->size > start ? ", " : "");
+            results_shown(text, survey_axis_title(axis));
+            results_text_char(text, '=');
+            results_shown(text, survey_value(axis, point->values[a], words));
+        }
+    }
+    if (text->size == start) {
+        results_shown(text, point->label);
+    }
+}
+
 void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_text *text)
 {
+    const struct survey *survey = tradeoff->survey;
     const struct results_comparison *overall = &tradeoff->overall;
     const struct results_difference *lost = &overall->costs[RESULTS_COST_LOST_WORK];
     const struct results_difference *bytes = &overall->costs[RESULTS_COST_BYTES];
@@ -294,8 +347,16 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
         }
         results_text_char(text, '.');
     }
+    if (survey->fixed == SURVEY_NONE && tradeoff->verdict == TRADEOFF_UNCONFIRMED) {
+        begin_sentence(text);
+        results_text_add(text, "Recommended: ");
+        tradeoff_describe_values(tradeoff, text);
+        results_text_char(text, '.');
+    }
     // Next to the gain of the fixes, the cost of the tuned options says enough about them.
-    if (!has_gain || tradeoff->verdict != TRADEOFF_CONFIRMED) {
+    bool is_tuned =
+        tradeoff->verdict == TRADEOFF_CONFIRMED || tradeoff->verdict == TRADEOFF_UNCONFIRMED;
+    if (!has_gain || !is_tuned) {
         describe_result(tradeoff, text);
     }
     if (tradeoff->verdict != TRADEOFF_INCOMPLETE) {
@@ -309,36 +370,31 @@ void tradeoff_describe_headline(const struct tradeoff *tradeoff, struct results_
 
 // --- notes ---------------------------------------------------------------------------------------
 
-static bool is_fixes_axis(const struct survey_axis *axis)
+static void describe_other_change(const char *path, const char *value, struct results_text *text)
 {
-    return strcmp(axis->path, SCENARIO_SWEEP_FIXES_AXIS) == 0;
+    if (tradeoff_option_of(path, value) == NULL) {
+        begin_sentence(text);
+        results_text_add(text, "The recommended setting also needs ");
+        results_shown(text, path);
+        results_text_char(text, '=');
+        results_shown(text, value);
+        results_text_add(text,
+                         scenario_path_is_setting(path) ? "." : ", which is not a Flink option.");
+    }
 }
 
-static bool is_held(const struct tradeoff *t, uint32_t a)
+static void describe_other_changes(const struct tradeoff *t, struct results_text *text)
 {
-    const struct survey_axis *axis = &t->survey->axes[a];
-    return tradeoff_is_given(axis) && !is_fixes_axis(axis) && axis->n_values > 1;
-}
-
-static bool is_outside_flink(const struct tradeoff *t, uint32_t a)
-{
-    return t->survey->axes[a].key == NULL && tradeoff_changes_axis(t, a);
-}
-
-static void list_axes(const struct tradeoff *t, bool (*selects)(const struct tradeoff *, uint32_t),
-                      const char *lead, struct results_text *text)
-{
-    uint32_t n = 0;
     for (uint32_t a = 0; a < t->survey->n_axes; a++) {
-        if (selects(t, a)) {
-            if (n++ == 0) {
-                begin_sentence(text);
-            }
-            results_text_add(text, n == 1 ? lead : ", ");
-            results_shown(text, survey_axis_title(&t->survey->axes[a]));
+        const struct survey_setting *setting = &t->survey->points[t->balanced].settings[a];
+        if (!tradeoff_changes_axis(t, a)) {
+            continue;
+        }
+        describe_other_change(t->survey->axes[a].path, setting->text, text);
+        for (uint32_t i = 0; i < setting->n_with; i++) {
+            describe_other_change(setting->with[i].path, setting->with[i].text, text);
         }
     }
-    results_text_add(text, n > 0 ? "." : "");
 }
 
 void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_text *text)
@@ -346,8 +402,7 @@ void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_tex
     const struct survey *survey = tradeoff->survey;
     const struct survey_point *balanced = &survey->points[tradeoff->balanced];
     struct results_text flags = {0};
-    list_axes(tradeoff, is_outside_flink, "Needed, but not a Flink option: ", text);
-    list_axes(tradeoff, is_held, "Settings are compared at only one value of: ", text);
+    describe_other_changes(tradeoff, text);
     // The tables mark the other points that a rule rejects.
     if (tradeoff->verdict == TRADEOFF_ALL_FLAGGED ||
         (balanced->flagged == NULL && balanced->unchecked && tradeoff->balanced != survey->fixed)) {
@@ -360,56 +415,4 @@ void tradeoff_describe_notes(const struct tradeoff *tradeoff, struct results_tex
         line += length + (line[length] == '\n' ? 1 : 0);
     }
     results_text_release(&flags);
-}
-
-// --- the screen ----------------------------------------------------------------------------------
-
-static void print_violations(const struct survey *survey, struct results_page *page)
-{
-    const struct survey_point *point = survey_most_affected(survey);
-    struct results_text lines = {0};
-    if (point == NULL) {
-        return;
-    }
-    results_text_add(&lines, "Known issues at the most affected point (");
-    results_shown(&lines, point->label);
-    results_text_add(&lines, "):");
-    results_page_line(page);
-    results_page_paragraph(page, "", 0, RESULTS_PLAIN, &lines);
-    survey_describe_violations(survey, point, &lines);
-    results_violations_print(page, "", 2, &lines);
-}
-
-void tradeoff_print(const struct tradeoff *tradeoff, const struct tradeoff_changes *changes,
-                    struct results_page *page)
-{
-    const struct survey *survey = tradeoff->survey;
-    struct results_text text = {0};
-    struct sweep_tables tables;
-    if (!sweep_tables_init(&tables, tradeoff, &page->style)) {
-        util_out_of_memory();
-    }
-    tradeoff_describe_failures(tradeoff, &text);
-    tradeoff_describe_headline(tradeoff, &text);
-    results_text_format(&text, "%s%s", tables.warnings.size > 0 ? " " : "",
-                        results_text_string(&tables.warnings));
-    results_page_paragraph(page, "", 0, RESULTS_BOLD, &text);
-    tradeoff_print_resume(survey, page);
-    sweep_tables_print(&tables, page);
-    sweep_tables_release(&tables);
-    tradeoff_describe_notes(tradeoff, &text);
-    if (text.size > 0) {
-        results_page_line(page);
-        results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
-    }
-    // A tuning sweep has fixed the known issues, and a violation can harm the output unnoticed.
-    if (page->style.verbose || survey->tuning == 0) {
-        print_violations(survey, page);
-    }
-    for (uint32_t i = 0; i < changes->plan.n_findings; i++) {
-        if (changes->plan.findings[i].warning != NULL) {
-            results_page_wrap(page, "", 0, RESULTS_YELLOW, changes->plan.findings[i].warning);
-        }
-    }
-    hazard_print_changes(&changes->context, &changes->plan, page);
 }

@@ -17,7 +17,8 @@ int overview_init(struct overview *overview, const struct survey *survey, const 
     struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
     _Static_assert(TRADEOFF_COLUMNS_MAX <= FIGURE_MARKS_MAX, "every column can be marked");
     *overview = (struct overview){.survey = survey, .program = program};
-    int code = tradeoff_find(tradeoff, survey);
+    int code = study_init(&overview->study, survey);
+    code = code == SQLITE_OK ? tradeoff_find(tradeoff, survey) : code;
     if (code != SQLITE_OK) {
         return code;
     }
@@ -46,16 +47,17 @@ int overview_init(struct overview *overview, const struct survey *survey, const 
     figure_choose_lines(focus);
     // The terminal's width decides how many digits a table has, and both must show the same.
     const struct results_style style = {.utf8 = true, .width = 80};
-    if (!sweep_tables_init(&overview->tables, tradeoff, &style)) {
+    if (!sweep_tables_init(&overview->tables, &overview->study, &style)) {
         return SQLITE_NOMEM;
     }
-    return tradeoff_changes_init(&overview->changes, tradeoff, NULL, today);
+    return study_changes_init(&overview->changes, &overview->study, NULL, today);
 }
 
 void overview_release(struct overview *overview)
 {
     sweep_tables_release(&overview->tables);
     tradeoff_changes_release(&overview->changes);
+    study_release(&overview->study);
 }
 
 // --- markup --------------------------------------------------------------------------------------
@@ -137,10 +139,10 @@ void overview_headline(const struct overview *overview, enum overview_markup mar
     bool html = markup == OVERVIEW_HTML;
     struct results_text lines = {0};
     if (survey->n_points > 1) {
-        tradeoff_describe_failures(&overview->tradeoff, &lines);
+        study_describe_failures(&overview->study, &lines);
         overview_lines(markup, html ? "<p class=\"verdict failures\">" : "**",
                        html ? "</p>\n" : "**\n\n", &lines, text);
-        tradeoff_describe_headline(&overview->tradeoff, &lines);
+        study_describe_headline(&overview->study, &lines);
         results_text_add(&lines, overview->tables.warnings.size > 0 ? " " : "");
         results_text_bytes(&lines, overview->tables.warnings.data, overview->tables.warnings.size);
     } else {

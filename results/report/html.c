@@ -238,7 +238,7 @@ static void notes(struct html *page)
 {
     struct results_text lines = {0};
 
-    tradeoff_describe_notes(&page->overview->tradeoff, &lines);
+    study_describe_notes(&page->overview->study, &lines);
     overview_lines(OVERVIEW_HTML, "<p>", "</p>\n", &lines, page->text);
 }
 

@@ -97,7 +97,7 @@ void overview_markdown(const struct overview *overview, struct results_text *tex
     if (survey->n_points > 1) {
         overview_tables(overview, OVERVIEW_MARKDOWN, 0, UINT32_MAX, text);
         overview_changes(overview, OVERVIEW_MARKDOWN, text);
-        tradeoff_describe_notes(&overview->tradeoff, &lines);
+        study_describe_notes(&overview->study, &lines);
         overview_lines(OVERVIEW_MARKDOWN, "", "\n\n", &lines, text);
     }
     results_text_format(text, "<details%s><summary>Settings and diagnostics</summary>\n\n",

@@ -32,6 +32,7 @@ const char *overview_figure_name(enum overview_figure figure);
 struct overview { // must not be moved
     const struct survey *survey;
     const char *program; // its name in the commands that are shown
+    struct study study;
     struct tradeoff tradeoff;
     struct tradeoff_changes changes;
     struct sweep_tables tables;

@@ -35,6 +35,35 @@ void results_describe_assumed_reading(const struct scenario *scenario, struct re
     }
 }
 
+static bool is_given(const struct scenario *scenario, const struct model_stage *stage)
+{
+    char path[sizeof("job.stages..source.assignment") + MODEL_NAME_MAX];
+    (void)snprintf(path, sizeof(path), "job.stages.%s.source.assignment", stage->name);
+    for (uint32_t i = 0; i < scenario->n_values; i++) {
+        if (strcmp(scenario->values[i].path, path) == 0) {
+            return scenario->values[i].origin != SCENARIO_DEFAULT;
+        }
+    }
+    return false;
+}
+
+void results_describe_assumed_assignment(const struct scenario *scenario, struct results_text *text)
+{
+    const struct model_config *config = &scenario->config;
+    uint64_t slots = (uint64_t)config->cluster.workers * config->cluster.slots;
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        const struct model_stage *stage = &config->stages[i];
+        // With a single wave, the subtasks run until the end of the stage in any case.
+        if (stage->source.present && stage->source.assignment == MODEL_ASSIGNMENT_PULL &&
+            stage->parallelism > slots && stage->source.splits > slots &&
+            !is_given(scenario, stage)) {
+            results_text_format(text, "%s" RESULTS_PULLED_SPLITS ".", text->size > 0 ? " " : "",
+                                stage->name);
+            return;
+        }
+    }
+}
+
 void results_print_assumed_splits(const struct scenario *scenario, struct results_text *text)
 {
     const struct model_config *config = &scenario->config;

@@ -13,4 +13,13 @@ void results_describe_assumed_reading(const struct scenario *scenario, struct re
 // splits.
 void results_print_assumed_splits(const struct scenario *scenario, struct results_text *text);
 
+// The consequence of pulled splits, as a format for the name of the stage.
+#define RESULTS_PULLED_SPLITS                                                                      \
+    "The subtasks of %s request splits until none is left, so all finish at the end of the stage " \
+    "(source.assignment: pull)"
+// Appends that sentence if a source with several waves pulls its splits by default. A failure then
+// loses far more work than its subtasks' duration suggests.
+void results_describe_assumed_assignment(const struct scenario *scenario,
+                                         struct results_text *text);
+
 #endif

@@ -166,6 +166,18 @@ void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome 
     outcomes->counts[outcome]++;
 }
 
+void results_outcomes_merge(struct results_outcomes *sum, const struct results_outcomes *outcomes)
+{
+    sum->runs += outcomes->runs;
+    sum->bad += outcomes->bad;
+    for (int i = 0; i < MODEL_OUTCOME_COUNT; i++) {
+        sum->counts[i] += outcomes->counts[i];
+    }
+    for (int root = 0; root < MODEL_ROOT_COUNT; root++) {
+        sum->causes.runs[root] += outcomes->causes.runs[root];
+    }
+}
+
 double results_outcomes_bad_share(const struct results_outcomes *outcomes)
 {
     return outcomes->runs > 0 ? (double)outcomes->bad / outcomes->runs : 0.0;

@@ -75,6 +75,8 @@ struct results_outcomes {
 // Counts one run. `root` is the cause of a bad outcome.
 void results_outcomes_add(struct results_outcomes *outcomes, enum model_outcome outcome,
                           enum model_root_cause root);
+// Adds all runs of `outcomes` to `sum`.
+void results_outcomes_merge(struct results_outcomes *sum, const struct results_outcomes *outcomes);
 // Returns the share of bad outcomes in [0, 1], or 0 without runs.
 double results_outcomes_bad_share(const struct results_outcomes *outcomes);
 // Appends "15 of 40 runs failed", "15 of 40 runs failed and 2 hung" or "0 of 40 runs failed or

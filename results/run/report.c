@@ -120,10 +120,7 @@ static void explain_pulled_splits(const struct results_run *run, struct results_
 
         if (stage->source.present && stage->source.assignment == MODEL_ASSIGNMENT_PULL &&
             readers > 0 && stage->source.splits > (readers < slots ? readers : slots)) {
-            results_text_format(words,
-                                ". The subtasks of %s request splits until none is left, so all "
-                                "finish at the end of the stage (source.assignment: pull)",
-                                stage->name);
+            results_text_format(words, ". " RESULTS_PULLED_SPLITS, stage->name);
             return;
         }
     }

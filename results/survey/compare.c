@@ -55,6 +55,32 @@ void survey_compare(const struct survey_point *baseline, const struct survey_poi
     free(runs);
 }
 
+uint32_t survey_count_ended(const struct survey_point *point)
+{
+    return point->n_runs + point->n_broken[SURVEY_CRASHED] + point->n_broken[SURVEY_CUT];
+}
+
+void survey_take_first_runs(const struct survey_point *point, uint32_t replications,
+                            struct survey_point *head)
+{
+    struct survey_run *runs = util_calloc((size_t)point->n_runs + 1, sizeof(*runs));
+    *head = *point;
+    head->runs = runs;
+    head->n_runs = 0;
+    head->outcomes = (struct results_outcomes){0};
+    for (uint32_t i = 0; i < point->n_runs; i++) {
+        if (point->runs[i].replication < replications) {
+            runs[head->n_runs++] = point->runs[i];
+            results_outcomes_add(&head->outcomes, point->runs[i].outcome, point->runs[i].cause);
+        }
+    }
+    for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
+        survey_estimate_runs(head, metric, 0, &head->all[metric]);
+    }
+    head->runs = NULL;
+    free(runs);
+}
+
 uint32_t survey_distance(const struct survey *survey, const struct survey_point *a,
                          const struct survey_point *b)
 {

@@ -11,6 +11,7 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include "results/database/definition.h"
 #include "results/survey/parts.h"
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/loader.h"
@@ -26,21 +27,19 @@ struct axis_value {
     const char *text;
 };
 
-static enum results_quantity quantity_of(const char *kind)
+static void read_kind(const char *name, struct survey_axis *axis)
 {
-    static const struct {
-        const char *kind;
-        enum results_quantity quantity;
-    } kinds[] = {{"ns", RESULTS_QUANTITY_DURATION},
-                 {"bytes", RESULTS_QUANTITY_SIZE},
-                 {"count", RESULTS_QUANTITY_COUNT}};
+    static const enum results_quantity quantities[] = {
+        [SCENARIO_AXIS_TEXT] = RESULTS_QUANTITY_PLAIN,
+        [SCENARIO_AXIS_NS] = RESULTS_QUANTITY_DURATION,
+        [SCENARIO_AXIS_BYTES] = RESULTS_QUANTITY_SIZE,
+        [SCENARIO_AXIS_COUNT] = RESULTS_QUANTITY_COUNT,
+        [SCENARIO_AXIS_NANO] = RESULTS_QUANTITY_PLAIN};
 
-    for (size_t i = 0; kind != NULL && i < sizeof(kinds) / sizeof(kinds[0]); i++) {
-        if (strcmp(kinds[i].kind, kind) == 0) {
-            return kinds[i].quantity;
-        }
+    for (enum scenario_axis_kind kind = 0; kind <= SCENARIO_AXIS_NANO; kind++) {
+        axis->kind = strcmp(results_axis_kind_name(kind), name) == 0 ? kind : axis->kind;
     }
-    return RESULTS_QUANTITY_PLAIN;
+    axis->quantity = quantities[axis->kind];
 }
 
 static int load_axis_names(struct survey *survey)
@@ -52,8 +51,9 @@ static int load_axis_names(struct survey *survey)
         return SQLITE_NOMEM;
     }
     survey_statement(survey, &s,
-                     "SELECT id, name, path, kind, unit FROM axis WHERE sweep_id IN"
-                     " (SELECT point.sweep_id FROM point WHERE %s) ORDER BY n, id");
+                     "SELECT id, name, path, kind, unit, role = 'condition' FROM axis"
+                     " WHERE sweep_id IN (SELECT point.sweep_id FROM point WHERE %s)"
+                     " ORDER BY n, id");
     while (results_statement_row(&s)) {
         struct survey_axis *axis = &survey->axes[survey->n_axes];
 
@@ -65,7 +65,8 @@ static int load_axis_names(struct survey *survey)
         axis->name = survey_column(survey, &s, 1);
         axis->path = survey_column(survey, &s, 2);
         axis->key = scenario_flink_key_of_path(axis->path);
-        axis->quantity = quantity_of(results_column_text(s.statement, 3));
+        read_kind(results_column_text(s.statement, 3), axis);
+        axis->is_condition = sqlite3_column_int(s.statement, 5) != 0;
         axis->unit = survey_column(survey, &s, 4);
         survey->n_axes++;
     }
@@ -180,8 +181,8 @@ static int read_axis_values(struct survey *survey, const struct survey_axis *axi
         // Decimal numbers are stored in 1e-9; other quantities know their unit.
         value->number /= axis->quantity == RESULTS_QUANTITY_PLAIN ? 1e9 : 1;
         if (value->point != SURVEY_NONE) {
-            survey->points[value->point].settings[axis - survey->axes] =
-                (struct survey_setting){value->text, sqlite3_column_int64(s.statement, 2), NULL};
+            survey->points[value->point].settings[axis - survey->axes] = (struct survey_setting){
+                .text = value->text, .number = sqlite3_column_int64(s.statement, 2)};
             value->text = value_label(survey, axis, survey->points[value->point].label, value);
             s.code = value->text == NULL ? SQLITE_NOMEM : s.code;
             *n += 1;
@@ -224,7 +225,18 @@ const char *survey_value(const struct survey_axis *axis, uint32_t value,
                : axis->texts[value];
 }
 
-static bool group_values(struct survey *survey, struct survey_axis *axis)
+const char *survey_stored_value(const struct survey *survey, uint32_t axis, uint32_t value)
+{
+    uint32_t i = 0;
+
+    while (survey->points[i].values[axis] != value) {
+        i++;
+        SIM_ASSERT(i < survey->n_points);
+    }
+    return survey->points[i].settings[axis].text;
+}
+
+bool survey_group_values(struct survey *survey, struct survey_axis *axis)
 {
     uint32_t n = axis->n_values;
     uint32_t groups = n <= SURVEY_GROUPS_MAX ? n : axis->numeric ? SURVEY_GROUPS : 0;
@@ -281,7 +293,8 @@ static int load_axis(struct survey *survey, uint32_t index, uint32_t *const *poi
     }
     if (code == SQLITE_OK) {
         index_values(axis, numbers, values, n, index, point_values);
-        code = group_values(survey, axis) ? SQLITE_OK : SQLITE_NOMEM;
+        axis->is_varied = axis->n_values > 1;
+        code = survey_group_values(survey, axis) ? SQLITE_OK : SQLITE_NOMEM;
     }
     free(values);
     return code;
@@ -300,7 +313,8 @@ static int label_point(struct survey *survey, struct survey_point *point)
             char words[RESULTS_UNITS_SIZE];
             const char *text = survey_value(axis, point->values[a], words);
 
-            results_text_format(&label, "%s%s=%s", label.size > 0 ? ", " : "", axis->name, text);
+            results_text_format(&label, "%s%s=%s", label.size > 0 ? ", " : "",
+                                survey_axis_title(axis), text);
         }
     }
     if (label.size > 0) {

@@ -441,6 +441,7 @@ static void count_points(struct survey *survey)
     const struct survey_point *first = NULL;
 
     survey->common_seeds = true;
+    survey->n_failover_runs = survey->n_bad_points = 0;
     survey->worst = SURVEY_NONE;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
@@ -465,6 +466,7 @@ static void count_points(struct survey *survey)
 static void find_seeds(struct survey *survey)
 {
     survey->seeds_min = UINT64_MAX;
+    survey->seeds_max = 0;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
 
@@ -507,6 +509,7 @@ static void rank_causes(struct survey *survey)
 {
     double sums[MODEL_CAUSE_COUNT] = {0};
 
+    survey->n_causes = 0;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
             sums[c] += survey->points[i].causes[c];
@@ -534,8 +537,11 @@ int survey_digest(struct survey *survey)
     find_seeds(survey);
     find_cost(survey);
     rank_causes(survey);
-    survey_mark_front(survey, SURVEY_BYTES);
-    survey_mark_front(survey, SURVEY_REQUESTS);
-    survey_mark_front(survey, SURVEY_COST);
+    // With several conditions, each has a front of its own.
+    if (survey->n_conditions <= 1) {
+        survey_mark_front(survey, SURVEY_BYTES);
+        survey_mark_front(survey, SURVEY_REQUESTS);
+        survey_mark_front(survey, SURVEY_COST);
+    }
     return code;
 }

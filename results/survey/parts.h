@@ -15,10 +15,17 @@ int survey_load(struct survey *survey);          // everything
 int survey_load_plan(struct survey *survey);     // what was planned and left no result
 int survey_load_warnings(struct survey *survey); // of the summaries
 int survey_load_axes(struct survey *survey);
+int survey_load_origins(struct survey *survey); // the current points, and `with`
 int survey_load_details(struct survey *survey); // causes, phases, crashes, findings, builds
 
 // Everything that follows from the runs. Returns a SQLite code.
 int survey_digest(struct survey *survey);
+// Finds the conditions and the current points, and digests them all. Returns a SQLite code.
+int survey_split(struct survey *survey);
+// Does what survey_where describes, for at least one selected point. Returns a SQLite code.
+int survey_select(struct survey *survey, const bool *is_selected);
+// Sets the groups of an axis from its values. Returns false when out of memory.
+bool survey_group_values(struct survey *survey, struct survey_axis *axis);
 
 // Prepares `format` with the survey's condition on `point` in place of its %s.
 void survey_statement(struct survey *survey, struct results_statement *s, const char *format);

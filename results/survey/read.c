@@ -171,6 +171,7 @@ static enum model_outcome outcome_named(const char *name)
 static void read_run(const struct survey *survey, struct survey_run *run, sqlite3_stmt *row)
 {
     run->outcome = outcome_named(results_column_text(row, 4));
+    run->cause = model_root_cause_named(results_column_text(row, 8));
     run->id = sqlite3_column_int64(row, 0);
     run->seed = sqlite3_column_int64(row, 2);
     run->replication = (uint32_t)sqlite3_column_int64(row, 7);
@@ -189,11 +190,10 @@ static void read_run(const struct survey *survey, struct survey_run *run, sqlite
 
 static void count_run(struct survey *survey, struct survey_point *point, sqlite3_stmt *row)
 {
-    enum model_outcome outcome = point->runs[point->n_runs].outcome;
-    enum model_root_cause root = model_root_cause_named(results_column_text(row, 8));
+    const struct survey_run *run = &point->runs[point->n_runs];
 
-    results_outcomes_add(&point->outcomes, outcome, root);
-    results_outcomes_add(&survey->outcomes, outcome, root);
+    results_outcomes_add(&point->outcomes, run->outcome, run->cause);
+    results_outcomes_add(&survey->outcomes, run->outcome, run->cause);
     point->n_runs++;
     point->n_unmet += sqlite3_column_int64(row, 5) == 0 ? 1 : 0;
     point->n_findings += sqlite3_column_int64(row, 6) > 0 ? 1 : 0;
@@ -357,43 +357,6 @@ static void estimate_point(struct survey_point *point)
     }
 }
 
-// Finds the points that the sweep's origin names, and those that it stopped early.
-static int find_special_points(struct survey *survey)
-{
-    struct results_statement s;
-    bool has_finalists = false;
-
-    survey->current = survey->fixed = survey->rejected = SURVEY_NONE;
-    survey_statement(survey, &s,
-                     "SELECT point.id, label = " RESULTS_SWEEP_DEFINITION_SQL
-                     " ->> '$.origin.current', label = " RESULTS_SWEEP_DEFINITION_SQL
-                     " ->> '$.origin.fixed', iif(label = " RESULTS_SWEEP_DEFINITION_SQL
-                     " ->> '$.origin.rejected', definition ->> '$.origin.rejected_after', '')"
-                     " FROM point JOIN sweep ON sweep.id = sweep_id WHERE %s");
-    while (results_statement_row(&s)) {
-        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
-        enum scenario_failure_type harmed =
-            scenario_failure_find(results_column_text(s.statement, 3));
-
-        if (harmed != SCENARIO_FAILURE_COUNT) {
-            survey->rejected = index;
-            survey->rejected_after = harmed;
-        }
-        if (index != SURVEY_NONE && survey->points[index].n_runs > 0) {
-            survey->current = sqlite3_column_int(s.statement, 1) != 0 ? index : survey->current;
-            survey->fixed = sqlite3_column_int(s.statement, 2) != 0 ? index : survey->fixed;
-            has_finalists = has_finalists || survey->points[index].n_runs > survey->tuning;
-        }
-    }
-    for (uint32_t i = 0; survey->selection == 1 && has_finalists && i < survey->n_points; i++) {
-        uint32_t runs = survey->points[i].n_runs;
-
-        survey->points[i].is_stopped =
-            runs > 0 && runs <= survey->tuning && i != survey->current && i != survey->fixed;
-    }
-    return results_statement_release(&s);
-}
-
 // Shards plan only their own runs, so the plan is compared with the definition.
 static int find_missing_runs(struct survey *survey)
 {
@@ -457,7 +420,6 @@ static int survey_load_points(struct survey *survey)
         estimate_point(&survey->points[i]);
     }
     code = code == SQLITE_OK ? load_heaps(survey) : code;
-    code = code == SQLITE_OK ? find_special_points(survey) : code;
     code = code == SQLITE_OK && survey->is_sweep ? find_missing_runs(survey) : code;
     return code == SQLITE_OK ? load_violations(survey) : code;
 }
@@ -469,6 +431,7 @@ int survey_load(struct survey *survey)
     if (code == SQLITE_OK) {
         code = survey_load_axes(survey);
     }
+    code = code == SQLITE_OK ? survey_load_origins(survey) : code;
     if (code == SQLITE_OK) {
         code = survey_flag_points(survey);
     }

@@ -85,8 +85,8 @@ static int take_sweep(struct survey *survey, int64_t id)
                            " " RESULTS_SWEEP_DEFINITION_SQL " ->> '$.origin.current_value',"
                            " " RESULTS_SWEEP_DEFINITION_SQL " ->> '$.origin.fixed_value',"
                            " " RESULTS_SWEEP_IS_STEPWISE_SQL ", resume_command,"
-                           " " RESULTS_SWEEP_DEFINITION_SQL " ->> '$.replications.selection'"
-                           " FROM sweep WHERE id = ?");
+                           " selection, model, " RESULTS_SWEEP_DEFINITION_SQL
+                           " ->> '$.origin.held' IS NOT NULL FROM sweep WHERE id = ?");
     results_statement_i64(&s, id);
     if (survey->where != NULL && results_statement_row(&s)) {
         survey->name = survey_column(survey, &s, 0);
@@ -102,10 +102,11 @@ static int take_sweep(struct survey *survey, int64_t id)
         survey->is_stepwise = sqlite3_column_int(s.statement, 10) != 0;
         survey->resume_command = survey_column(survey, &s, 11);
         survey->is_interrupted = survey->resume_command[0] != '\0';
-        survey->selection =
-            survey->tuning > 0 && sqlite3_column_type(s.statement, 12) == SQLITE_NULL
-                ? 1
-                : RESULTS_SELECTION_VERSION;
+        survey->selection = survey->is_sweep ? (uint32_t)sqlite3_column_int64(s.statement, 12)
+                                             : RESULTS_SELECTION_VERSION;
+        survey->has_close_runs = survey->is_stepwise && survey->selection >= 3;
+        survey->model = (uint32_t)sqlite3_column_int64(s.statement, 13);
+        survey->has_held_fixes = sqlite3_column_int(s.statement, 14) != 0;
     }
     return results_statement_release(&s);
 }
@@ -188,7 +189,7 @@ static int read_open(struct survey *survey, const struct results_database *datab
     int code = take_sweep(survey, sweep_id);
 
     code = code == SQLITE_OK ? survey_load(survey) : code;
-    return code == SQLITE_OK ? survey_digest(survey) : code;
+    return code == SQLITE_OK ? survey_split(survey) : code;
 }
 
 // Reads the sensitivity sweeps and the confirmation, as far as they have runs.
@@ -217,6 +218,9 @@ static int read_sensitivities(struct survey *survey)
                      ? SQLITE_TOOBIG
                      : read_open(next, &survey->database, sqlite3_column_int64(s.statement, 0));
     }
+    for (uint32_t c = 0; c < survey->n_conditions; c++) {
+        survey->conditions[c].survey->confirmation = survey->confirmation;
+    }
     return results_statement_release(&s);
 }
 
@@ -239,7 +243,7 @@ static enum survey_status read_all(struct survey *survey, const char *path, cons
     }
     code = survey_load(survey);
     if (code == SQLITE_OK) {
-        code = survey_digest(survey);
+        code = survey_split(survey);
     }
     if (code == SQLITE_OK && survey->tuning > 0) {
         code = read_sensitivities(survey);
@@ -266,22 +270,6 @@ enum survey_status survey_read(struct survey *survey, const char *path, const ch
 enum survey_status survey_read_one(struct survey *survey, const char *path, const char *sweep)
 {
     return read_all(survey, path, sweep, true);
-}
-
-int survey_reject(struct survey *survey, uint32_t point, enum scenario_failure_type failure)
-{
-    struct results_statement s;
-
-    survey->rejected = point;
-    survey->rejected_after = failure;
-    results_statement_init(&s, survey->database.connection,
-                           "UPDATE sweep SET definition = json_set(definition, '$.origin.rejected',"
-                           " ?, '$.origin.rejected_after', ?) WHERE sweep_key = ?");
-    results_statement_text(&s, survey->points[point].stored_label);
-    results_statement_text(&s, scenario_failure_info(failure)->name);
-    results_statement_text(&s, survey->key);
-    results_statement_execute(&s);
-    return results_statement_release(&s);
 }
 
 static void release_child(struct survey *child)

@@ -15,6 +15,7 @@
 #include "results/run/cost.h"
 #include "results/run/rules.h"
 #include "results/statistics/warnings.h"
+#include "scenarios/loader/sweep/sweep.h"
 #include "sim/arena.h"
 #include "util/scale.h"
 
@@ -77,6 +78,7 @@ struct survey_run {
     uint32_t position; // model_crash_position if the sweep is stratified; otherwise 0
     uint32_t failovers;
     enum model_outcome outcome;
+    enum model_root_cause cause; // of a bad outcome
 };
 
 enum survey_filter { // flags that select runs; 0 selects all
@@ -84,10 +86,16 @@ enum survey_filter { // flags that select runs; 0 selects all
     SURVEY_NOT_HUNG = 2
 };
 
+struct survey_with { // a path that changes together with an axis, and its value
+    const char *path, *text;
+};
+
 struct survey_setting { // a point's value on an axis, as stored
     const char *text;
     int64_t number;
     const struct hazard *flagged; // the rule that rejects the value, or NULL
+    const struct survey_with *with;
+    uint32_t n_with;
 };
 
 struct survey_point {
@@ -99,7 +107,12 @@ struct survey_point {
     const char *scenario;            // the name
     const uint32_t *values;          // per axis an index into its values; SURVEY_NONE: none
     struct survey_setting *settings; // per axis
-    const struct survey_run *runs;   // by seed
+    uint32_t condition;              // index in the whole survey's `conditions`
+    // It has the values that the scenario has under this condition, without and with the fixes.
+    bool is_current, is_fixed;
+    bool has_own_condition;
+    bool is_excluded;              // by survey_select; it stays only to be compared with
+    const struct survey_run *runs; // by seed
     uint32_t n_runs;
     uint32_t n_failover; // runs with a failover
     uint32_t n_findings; // runs with findings
@@ -122,8 +135,9 @@ struct survey_point {
     struct survey_estimate hit[SURVEY_METRICS]; // runs with a failover alone
     double causes[MODEL_CAUSE_COUNT];           // mean ns per run
     double phases[MODEL_PHASE_COUNT];           // mean ns per failover
-    bool front[SURVEY_METRICS];                 // every run finished, and no other such point
-                                                // dominates it in lost work against this metric
+    // Every run finished, and no other such point of its condition dominates it in lost work
+    // against this metric.
+    bool front[SURVEY_METRICS];
     bool near[SURVEY_METRICS];                  // dominated, but within noise
 };
 
@@ -137,6 +151,9 @@ struct survey_axis {
     const char *name;
     const char *path;
     const char *key; // the Flink option that it varies, or NULL
+    bool is_condition; // it describes the circumstances, and is not a setting to choose
+    bool is_varied;    // it has several values in the sweep, if not in this part of it
+    enum scenario_axis_kind kind;
     const char *unit;
     enum results_quantity quantity;
     bool numeric; // every value is a number
@@ -161,6 +178,16 @@ struct survey_crash { // the first failover of a run
     double lost_ns;
 };
 
+struct survey_condition {   // one combination of values of the axes that are conditions
+    const char *label;      // "size=240"; "" without such axes
+    const uint32_t *points; // ascending indices in the whole survey
+    uint32_t n_points;
+    bool is_own; // the scenario has these values
+    // These points alone, in the same order, with only their values on the axes. It has no crashes
+    // and no conditions, unless it is the only one and so the whole survey.
+    struct survey *survey;
+};
+
 struct survey {
     struct sim_arena arena; // owns everything below
     struct results_database database;
@@ -176,12 +203,15 @@ struct survey {
     bool has_usual_io;
     bool is_borrowed;    // the database's connection belongs to someone else
     bool is_stepwise;    // as in struct scenario_replications
+    bool has_close_runs; // the points of a close step have more runs than the others
     bool is_interrupted; // the process that made it has not reached its end
     // It has fewer points or runs than its definition, with its sensitivity sweeps and
     // confirmation.
     bool lacks_runs;
     const char *resume_command; // "" if it is not known
     uint32_t selection;         // RESULTS_SELECTION_VERSION when it was made
+    uint32_t model;             // the version that simulated a sweep; 0 for single runs
+    bool has_held_fixes;        // that the user must decide on, and that no point has
     uint32_t tuning;     // as in struct scenario_replications
     uint32_t current;    // the point with the scenario's own values; or SURVEY_NONE
     uint32_t fixed;      // the same with the sweep's fixes; `current` if it has none
@@ -194,6 +224,7 @@ struct survey {
     const char *current_value, *fixed_value;
     struct survey *sensitivities; // of this sweep; they share its connection
     uint32_t n_sensitivities;
+    bool hides_sensitivities;    // survey_select has excluded their condition
     struct survey *confirmation; // of a stepwise sweep, likewise; may be NULL
     uint32_t n_left_out; // single runs in the database that belong to no sweep
     uint32_t n_axes;
@@ -201,6 +232,8 @@ struct survey {
     uint32_t n_points;
     struct survey_point *points;
     struct survey_id *ids; // ascending
+    uint32_t n_conditions; // at least 1, in the order of their values
+    struct survey_condition *conditions;
     uint64_t n_runs;
     uint64_t n_failover_runs;
     uint64_t n_findings;
@@ -225,7 +258,7 @@ struct survey {
     uint32_t n_causes;
 };
 
-struct survey_conditions {
+struct survey_setup {                   // what a point was simulated with
     enum scenario_failure_type failure; // of the first fault; SCENARIO_FAILURE_COUNT: another one
     uint32_t n_faults;
     char failure_time[32]; // "" if it is random or follows from an event
@@ -233,6 +266,7 @@ struct survey_conditions {
     char storage[16];      // "S3"
     bool is_durable_at_close;
     bool recovers; // job recovery is enabled
+    bool restarts; // there is a restart strategy
 };
 
 enum survey_status {
@@ -262,8 +296,17 @@ int survey_read_metric(const struct survey *survey, const struct survey_point *p
 int survey_read_scenario(const struct survey *survey, const struct survey_point *point,
                          struct results_text *canonical);
 // Gets what a point's runs were simulated with. Returns a SQLite code.
-int survey_read_conditions(const struct survey *survey, const struct survey_point *point,
-                           struct survey_conditions *conditions);
+int survey_read_setup(const struct survey *survey, const struct survey_point *point,
+                      struct survey_setup *setup);
+// Reduces the survey to the points that a `where` expression selects, and to the current points of
+// their conditions. `where` must be zeroed, receives the errors of `text`, and is to be released.
+// Any other error is in `survey->database.message`.
+enum survey_status survey_where(struct survey *survey, const char *text,
+                                struct scenario_where *where);
+// Sets `is_interrupted` in a survey and its conditions.
+void survey_set_interrupted(struct survey *survey, bool is_interrupted);
+// Records in the survey and its database that fixes await a decision. Returns a SQLite code.
+int survey_note_held_fixes(struct survey *survey);
 // Records in the survey and its database that a point did harm. Returns a SQLite code.
 int survey_reject(struct survey *survey, uint32_t point, enum scenario_failure_type failure);
 void survey_release(struct survey *survey); // accepts a zeroed one
@@ -272,6 +315,9 @@ void survey_release(struct survey *survey); // accepts a zeroed one
 // nobody compares them one by one.
 const char *survey_value(const struct survey_axis *axis, uint32_t value,
                          char buffer[RESULTS_UNITS_SIZE]);
+
+// The same value as it is stored, which may differ from its label.
+const char *survey_stored_value(const struct survey *survey, uint32_t axis, uint32_t value);
 
 // Whether a run of the point needs more than the stated heap, or else than the assumed one.
 bool survey_exceeds_heap(const struct survey_point *point);
@@ -288,6 +334,13 @@ void survey_describe(const struct survey_point *point, const struct results_styl
 // Estimates a metric over the runs that `filter` selects.
 void survey_estimate_runs(const struct survey_point *point, enum survey_metric metric,
                           unsigned filter, struct survey_estimate *estimate);
+
+// The number of replications that a point has ended, with or without a result.
+uint32_t survey_count_ended(const struct survey_point *point);
+// Makes `head` a copy of a point with the outcomes and estimates of only its first replications. It
+// has no list of runs.
+void survey_take_first_runs(const struct survey_point *point, uint32_t replications,
+                            struct survey_point *head);
 
 // A copy in the survey's memory; NULL when out of memory.
 const char *survey_copy(struct survey *survey, const char *string);

@@ -252,6 +252,7 @@ static void print_assumptions(const struct advice *advice, struct results_page *
                             results_duration(time, config->ha.session_granted_max_ns));
     }
     results_describe_assumed_reading(&job->scenario, &text);
+    results_describe_assumed_assignment(&job->scenario, &text);
     if (hazard_lacks_worker_options(&job->context)) {
         results_text_add(&text, " The TaskManagers have the JobManager's options.");
     }

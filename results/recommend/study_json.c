@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The trade-off as JSON. docs/results.md describes the fields.
+// The result of a sweep as JSON. docs/results.md describes the fields.
 #include "flink/hazards/print.h"
-#include "results/recommend/tradeoff.h"
+#include "results/recommend/study.h"
 
 static void put_setting(struct results_json *json, const struct survey *survey,
                         const struct tradeoff_column *column)
@@ -55,8 +55,7 @@ static void put_lines(struct results_json *json, const struct tradeoff_changes *
     results_json_end_array(json);
 }
 
-void tradeoff_json(const struct tradeoff *tradeoff, const struct tradeoff_changes *changes,
-                   struct results_text *text)
+static void put_tradeoff(struct results_json *json, const struct tradeoff *tradeoff)
 {
     static const char *const verdicts[] = {[TRADEOFF_KEEP] = "keep",
                                            [TRADEOFF_UNCLEAR] = "unclear",
@@ -66,28 +65,75 @@ void tradeoff_json(const struct tradeoff *tradeoff, const struct tradeoff_change
                                            [TRADEOFF_CHOSEN] = "chosen",
                                            [TRADEOFF_INCOMPLETE] = "incomplete",
                                            [TRADEOFF_NO_FAILOVER] = "no-failover",
-                                           [TRADEOFF_ALL_FLAGGED] = "all-flagged"};
+                                           [TRADEOFF_ALL_FLAGGED] = "all-flagged",
+                                           [TRADEOFF_NO_CHOICE] = "no-settings"};
     const struct survey *survey = tradeoff->survey;
     struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
+    results_json_put_string(json, "verdict", verdicts[tradeoff->verdict]);
+    for (uint32_t c = 0, n = tradeoff_columns(tradeoff, columns); c < n; c++) {
+        put_setting(json, survey, &columns[c]);
+    }
+    results_json_put_array(json, "no_effect");
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        if (tradeoff->has_no_effect[a] && !tradeoff_is_given(&survey->axes[a])) {
+            results_json_string(json, survey->axes[a].name);
+        }
+    }
+    results_json_end_array(json);
+    results_json_put_object(json, "equally_good");
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        bool is_good[SURVEY_GROUPS_MAX];
+        if (tradeoff_find_good_values(tradeoff, a, is_good) == 0) {
+            continue;
+        }
+        results_json_put_array(json, survey->axes[a].name);
+        for (uint32_t v = 0; v < survey->axes[a].n_values; v++) {
+            if (is_good[v]) {
+                results_json_string(json, survey_stored_value(survey, a, v));
+            }
+        }
+        results_json_end_array(json);
+    }
+    results_json_end_object(json);
+}
+
+static void put_condition(struct results_json *json, const struct study *study, uint32_t index)
+{
+    const struct survey_condition *condition = &study->survey->conditions[index];
+    const struct survey *survey = condition->survey;
+    results_json_object(json);
+    results_json_put_object(json, "values");
+    for (uint32_t a = 0; !survey->is_sensitivity && a < survey->n_axes; a++) {
+        if (survey->axes[a].is_condition) {
+            results_json_put_string(json, survey->axes[a].name, survey->points[0].settings[a].text);
+        }
+    }
+    results_json_end_object(json);
+    results_json_put_bool(json, "is_own", condition->is_own);
+    put_tradeoff(json, &study->tradeoffs[index]);
+    results_json_end_object(json);
+}
+
+void study_json(const struct study *study, const struct tradeoff_changes *changes,
+                struct results_text *text)
+{
+    const struct survey *survey = study->survey;
     struct results_json json;
     results_json_init(&json, text);
     results_json_object(&json);
     results_json_put_u64(&json, "schema", 1);
     results_json_put_string(&json, "sweep", survey->name);
-    results_json_put_string(&json, "verdict", verdicts[tradeoff->verdict]);
-    for (uint32_t c = 0, n = tradeoff_columns(tradeoff, columns); c < n; c++) {
-        put_setting(&json, survey, &columns[c]);
-    }
-    results_json_key(&json, "no_effect");
-    results_json_array(&json);
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        if (tradeoff->has_no_effect[a] && !tradeoff_is_given(&survey->axes[a])) {
-            results_json_string(&json, survey->axes[a].name);
+    put_tradeoff(&json, &study->tradeoffs[study->shown]);
+    put_lines(&json, changes);
+    hazard_suppressions_json(&changes->context, &changes->plan, &json);
+    results_json_put_bool(&json, "depends_on_condition", !study->agrees);
+    results_json_put_array(&json, "conditions");
+    for (uint32_t c = 0; c < survey->n_conditions; c++) {
+        if (study_has_runs(study, c)) {
+            put_condition(&json, study, c);
         }
     }
     results_json_end_array(&json);
-    put_lines(&json, changes);
-    hazard_suppressions_json(&changes->context, &changes->plan, &json);
     results_json_end_object(&json);
     results_text_char(text, '\n');
 }

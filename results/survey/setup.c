@@ -44,42 +44,45 @@ static uint32_t find_faults(const char *lines, char first[MODEL_NAME_MAX + 16])
     return n;
 }
 
-static void read_failure(const char *lines, struct survey_conditions *conditions)
+static void read_failure(const char *lines, struct survey_setup *setup)
 {
     char fault[MODEL_NAME_MAX + 16] = "";
-    conditions->n_faults = find_faults(lines, fault);
-    conditions->failure = conditions->n_faults > 0 ? SCENARIO_FAILURE_COUNT : SCENARIO_FAILURE_NONE;
+    setup->n_faults = find_faults(lines, fault);
+    setup->failure = setup->n_faults > 0 ? SCENARIO_FAILURE_COUNT : SCENARIO_FAILURE_NONE;
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         const struct scenario_failure_info *info = scenario_failure_info(type);
-        if (conditions->n_faults > 0 && info->action != NULL &&
+        if (setup->n_faults > 0 && info->action != NULL &&
             is(lines, fault, info->action, info->process)) {
-            conditions->failure = type;
+            setup->failure = type;
         }
     }
-    (void)get(lines, fault, "for", conditions->pause, sizeof(conditions->pause));
-    (void)get(lines, fault, "at", conditions->failure_time, sizeof(conditions->failure_time));
-    if (conditions->failure_time[0] == '{') {
-        conditions->failure_time[0] = '\0';
+    (void)get(lines, fault, "for", setup->pause, sizeof(setup->pause));
+    (void)get(lines, fault, "at", setup->failure_time, sizeof(setup->failure_time));
+    if (setup->failure_time[0] == '{') {
+        setup->failure_time[0] = '\0';
     }
 }
 
-int survey_read_conditions(const struct survey *survey, const struct survey_point *point,
-                           struct survey_conditions *conditions)
+int survey_read_setup(const struct survey *survey, const struct survey_point *point,
+                      struct survey_setup *setup)
 {
     struct results_text text = {0};
     results_text_char(&text, '\n');
     int code = survey_read_scenario(survey, point, &text);
     const char *lines = results_text_string(&text);
-    *conditions = (struct survey_conditions){
+    *setup = (struct survey_setup){
         .is_durable_at_close = is(lines, "storage.", "durable-at", "close"),
-        .recovers = !is(lines, "config.", "execution.batch.job-recovery.enabled", "false")};
-    read_failure(lines, conditions);
-    (void)get(lines, "storage.", "profile", conditions->storage, sizeof(conditions->storage));
+        .recovers = !is(lines, "config.", "execution.batch.job-recovery.enabled", "false"),
+        .restarts = is(lines, "config.", "restart-strategy.type", "exponential-delay") ||
+                    is(lines, "config.", "restart-strategy.type", "fixed-delay") ||
+                    is(lines, "config.", "restart-strategy.type", "failure-rate")};
+    read_failure(lines, setup);
+    (void)get(lines, "storage.", "profile", setup->storage, sizeof(setup->storage));
     // All names but this one are acronyms.
-    if (strcmp(conditions->storage, "ideal") == 0) {
-        (void)snprintf(conditions->storage, sizeof(conditions->storage), "ideal storage");
+    if (strcmp(setup->storage, "ideal") == 0) {
+        (void)snprintf(setup->storage, sizeof(setup->storage), "ideal storage");
     } else {
-        for (char *at = conditions->storage; *at != '\0'; at++) {
+        for (char *at = setup->storage; *at != '\0'; at++) {
             *at = (char)toupper((unsigned char)*at);
         }
     }

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The result of a whole sweep: one trade-off for each condition, and what they have in common.
+// `sweep`, `recommend`, `report` and the view v_setting all take it from here.
+#ifndef RECOUP_RESULTS_RECOMMEND_STUDY_H
+#define RECOUP_RESULTS_RECOMMEND_STUDY_H
+
+#include "results/recommend/tradeoff.h"
+
+struct study {
+    const struct survey *survey; // borrowed
+    // By condition. Their points are indices in the condition's survey. One without runs has the
+    // verdict TRADEOFF_INCOMPLETE and no points, and must be skipped.
+    struct tradeoff *tradeoffs;
+    uint32_t n_with_runs;
+    uint32_t shown;  // the scenario's own condition if it has runs, or else the first that has
+    bool has_choice; // false if only conditions are varied, so that nothing is recommended
+    bool is_chosen;  // by an objective
+    bool agrees;     // all conditions that recommend a setting recommend the same one
+};
+
+// Finds the trade-offs of a survey with runs. Returns a SQLite code. To be released in all cases.
+int study_init(struct study *study, const struct survey *survey);
+// The same for the point of the survey that an objective has chosen. Its condition is the shown
+// one, and the others recommend nothing.
+int study_init_chosen(struct study *study, const struct survey *survey, uint32_t point);
+// Frees a study. Accepts a zeroed one.
+void study_release(struct study *study);
+
+// Whether a condition has runs, and so a trade-off.
+bool study_has_runs(const struct study *study, uint32_t condition);
+// Whether runs are missing, so that nothing is recommended.
+bool study_is_incomplete(const struct study *study);
+// Whether the shown condition's options may be pasted: it is the scenario's own, or all agree.
+bool study_has_options(const struct study *study);
+// Finds those options, as tradeoff_changes_init does. The plan is empty if there are none.
+int study_changes_init(struct tradeoff_changes *changes, const struct study *study,
+                       const struct hazard_context *known, const char *today);
+
+// --- the roles of the points (roles.c) -----------------------------------------------------------
+
+// Writes the table point_role for a survey and its sensitivity sweeps. Returns a SQLite code.
+int study_store_roles(const struct survey *survey);
+// The same for every sweep of a database or, with `is_missing_only`, for those that lack roles. It
+// does nothing in a file of an earlier version.
+int study_store_all_roles(struct results_database *database, bool is_missing_only);
+
+// --- output (study_text.c, study_json.c) ---------------------------------------------------------
+
+// Appends sentences on the bad outcomes of the shown condition, and on fixes that are held back.
+void study_describe_failures(const struct study *study, struct results_text *text);
+// Appends the result, beginning with whether it depends on the condition.
+void study_describe_headline(const struct study *study, struct results_text *text);
+// Appends sentences on what the tables do not show, such as why no options are printed.
+void study_describe_notes(const struct study *study, struct results_text *text);
+// Appends a sentence if the runs come from an earlier version of the model.
+void study_describe_model(const struct survey *survey, struct results_text *text);
+// Appends the whole screen.
+void study_print(const struct study *study, const struct tradeoff_changes *changes,
+                 struct results_page *page);
+// Appends the same as one JSON object; see docs/results.md.
+void study_json(const struct study *study, const struct tradeoff_changes *changes,
+                struct results_text *text);
+
+#endif

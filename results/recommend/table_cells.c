@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The cells that all tables of a sweep have.
+#include <inttypes.h>
+#include <string.h>
+
+#include "results/recommend/table_parts.h"
+#include "util/shown.h"
+
+#define COST_COLUMNS 5u
+
+static bool is_cut(struct row row)
+{
+    return row.n == 1 && row.runs > 0 && row.survey->points[row.points[0]].n_runs > row.runs;
+}
+
+static struct survey_estimate estimate_of(struct row row, enum survey_metric metric)
+{
+    struct survey_estimate estimate = {0};
+    if (is_cut(row)) {
+        struct survey_point head;
+        survey_take_first_runs(&row.survey->points[row.points[0]], row.runs, &head);
+        return head.all[metric];
+    }
+    if (row.n == 1) {
+        return row.survey->points[row.points[0]].all[metric];
+    }
+    if (row.n > 1) {
+        survey_average(row.survey, row.points, row.n, metric, &estimate);
+    }
+    return estimate;
+}
+
+struct results_outcomes table_count_outcomes(struct row row)
+{
+    struct results_outcomes sum = {0};
+    if (is_cut(row)) {
+        struct survey_point head;
+        survey_take_first_runs(&row.survey->points[row.points[0]], row.runs, &head);
+        return head.outcomes;
+    }
+    for (uint32_t i = 0; i < row.n; i++) {
+        results_outcomes_merge(&sum, &row.survey->points[row.points[i]].outcomes);
+    }
+    return sum;
+}
+
+static void add_change(const struct table_builder *b, struct row row, struct util_table *cells)
+{
+    double percent;
+    double margin;
+    if (row.n != 1 || row.points[0] == row.survey->fixed ||
+        !survey_lost_change(row.survey, row.points[0], &percent, &margin)) {
+        util_table_add(cells, "-");
+    } else if (margin >= 0.5) {
+        util_table_format(cells, "%s%lld %s %.0f%%", percent >= 0.5 ? "+" : "", llround(percent),
+                          b->style->utf8 ? "\xc2\xb1" : "+/-", margin);
+    } else {
+        util_table_format(cells, "%s%lld%%", percent >= 0.5 ? "+" : "", llround(percent));
+    }
+}
+
+void table_add_losses(const struct table_builder *b, struct row row, struct sweep_table *table)
+{
+    static const enum survey_metric metrics[] = {SURVEY_LOST_WORK, SURVEY_DELAY};
+    struct results_outcomes outcomes = table_count_outcomes(row);
+    util_table_format(&table->cells, "%" PRIu32 "/%" PRIu32, outcomes.bad, outcomes.runs);
+    for (size_t m = 0; m < sizeof(metrics) / sizeof(metrics[0]); m++) {
+        struct survey_estimate e = estimate_of(row, metrics[m]);
+        double margin = b->omits_margins[table->kind] ? (double)NAN : (e.high - e.low) / 2;
+        util_table_add(&table->cells,
+                       util_estimate(b->style,
+                                     metrics[m] == SURVEY_DELAY ? b->delay_unit : b->work_unit,
+                                     e.n > 0 ? e.mean : (double)NAN, margin)
+                           .text);
+        if (table->kind == SWEEP_TABLE_CHANGES && metrics[m] == SURVEY_LOST_WORK) {
+            add_change(b, row, &table->cells);
+        }
+    }
+}
+
+void table_add_costs(const struct table_builder *b, struct row row, struct sweep_table *table)
+{
+    static const struct {
+        enum survey_metric metric;
+        enum results_cost cost;
+    } columns[] = {{SURVEY_BYTES, RESULTS_COST_BYTES}, {SURVEY_REQUESTS, RESULTS_COST_REQUESTS}};
+    char value[RESULTS_PAGE_WIDTH_MIN];
+    table_add_losses(b, row, table);
+    for (size_t c = 0; c < sizeof(columns) / sizeof(columns[0]); c++) {
+        struct survey_estimate e = estimate_of(row, columns[c].metric);
+        util_table_add(&table->cells,
+                       e.n > 0 ? results_cost_format(value, columns[c].cost, llround(e.mean))
+                               : "-");
+    }
+}
+
+void table_add_label(struct util_table *cells, const char *value, struct results_text *rest)
+{
+    struct results_text label = {0};
+    results_shown(&label, value);
+    if (rest != NULL) {
+        results_text_add(&label, results_text_string(rest));
+        results_text_release(rest);
+    }
+    util_table_add(cells, results_text_string(&label));
+    results_text_release(&label);
+}
+
+void table_describe_marks(bool is_current, bool is_recommended, struct results_text *text)
+{
+    results_text_format(text, "%s%s%s", is_current ? " current" : "",
+                        is_current && is_recommended ? "," : "",
+                        is_recommended ? " recommended" : "");
+}
+
+struct sweep_table *table_begin(struct table_builder *b, uint32_t n_labels,
+                                enum sweep_table_kind kind)
+{
+    static const uint32_t numbers[SWEEP_TABLE_KINDS] = {[SWEEP_TABLE_COSTS] = COST_COLUMNS,
+                                                        [SWEEP_TABLE_CHANGES] = COST_COLUMNS + 1,
+                                                        [SWEEP_TABLE_SIDES] =
+                                                            2 * SWEEP_TABLE_SIDE_COLUMNS};
+    struct sweep_table *table = &b->out->tables[b->out->n++];
+    table->kind = kind;
+    table->condition = b->condition;
+    memset(table->alignment, 'r', n_labels + numbers[kind]);
+    memset(table->alignment, 'l', n_labels);
+    util_table_init(&table->cells, table->alignment);
+    return table;
+}
+
+bool table_has_changes(const struct survey *survey)
+{
+    double percent;
+    double margin;
+    return survey->n_points > 1 && survey_lost_change(survey, survey->fixed, &percent, &margin);
+}
+
+// Next to the change, the headings have no room for units, so the caption names them.
+void table_add_cost_headings(const struct table_builder *b, struct sweep_table *table)
+{
+    struct util_table *cells = &table->cells;
+    util_table_add(cells, "Failed");
+    if (table->kind == SWEEP_TABLE_CHANGES) {
+        util_table_add(cells, "Lost");
+        util_table_add(cells, "Change");
+        util_table_add(cells, "Delay");
+    } else {
+        util_table_format(cells, "Lost %s", b->work_unit.name);
+        util_table_format(cells, "Delay (%s)", b->delay_unit.name);
+    }
+    util_table_add(cells, "Written");
+    util_table_add(cells, "Requests");
+}

@@ -1,0 +1,439 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The tables that compare the settings of one condition.
+#include <inttypes.h>
+#include <sqlite3.h>
+#include <string.h>
+
+#include "flink/hazards/heap.h"
+#include "results/recommend/table_parts.h"
+#include "util/shown.h"
+#include "util/sort.h"
+
+#define GRID_POINTS_MAX 30u
+#define FAILING_POINTS_MAX 5u
+#define WARNINGS_MAX 160u // bytes, after which the headline names no further value
+
+// --- points and axes -----------------------------------------------------------------------------
+
+// Whether a point has runs, and is not the one without the sweep's fixes.
+static bool is_in_grid(const struct survey *survey, uint32_t point)
+{
+    return survey->points[point].n_runs > 0 &&
+           (point != survey->current || survey->fixed == survey->current ||
+            survey->fixed == SURVEY_NONE);
+}
+
+static bool is_varied(const struct survey *survey, uint32_t axis)
+{
+    const struct survey_point *first = NULL;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        if (is_in_grid(survey, i)) {
+            first = first != NULL ? first : &survey->points[i];
+            if (survey->points[i].values[axis] != first->values[axis]) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static enum sweep_table_kind setting_kind(const struct table_builder *b)
+{
+    return table_has_changes(b->survey) ? SWEEP_TABLE_CHANGES : SWEEP_TABLE_COSTS;
+}
+
+// Many numbers are shown in groups. Any other value is a group of its own.
+static uint32_t group_of(const struct survey_axis *axis, uint32_t value)
+{
+    return axis->n_groups > 0 && value != SURVEY_NONE ? axis->group_of[value] : value;
+}
+
+static bool is_grouped(const struct survey_axis *axis)
+{
+    return axis->n_groups > 0 && axis->n_groups < axis->n_values;
+}
+
+// The point around which an axis is varied.
+static const struct survey_point *center_of(const struct table_builder *b, uint32_t axis)
+{
+    return b->survey->is_stepwise && b->survey->fixed != SURVEY_NONE
+               ? &b->survey->points[b->tradeoff->path.centers[axis]]
+               : b->center;
+}
+
+// An axis with many values cannot be held at one of them, so rows average over it.
+static bool departs(const struct table_builder *b, const struct survey_point *point, uint32_t axis,
+                    uint32_t other)
+{
+    return other != axis && !is_grouped(&b->survey->axes[other]) &&
+           point->values[other] != center_of(b, axis)->values[other];
+}
+
+// Selects the points with a value that are the most similar to the center.
+static struct row select_row(const struct table_builder *b, uint32_t axis, uint32_t group)
+{
+    const struct survey *survey = b->survey;
+    struct row row = {survey, b->selected, 0, 0};
+    uint32_t least = UINT32_MAX;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        uint32_t distance = is_in_grid(survey, i) ? 0 : survey->n_axes;
+        if (point->n_runs == 0 || group_of(&survey->axes[axis], point->values[axis]) != group) {
+            continue;
+        }
+        for (uint32_t other = 0; other < survey->n_axes; other++) {
+            distance += departs(b, point, axis, other) ? 1 : 0;
+        }
+        // A label names the departures of one point, so such points are not averaged.
+        if (distance < least || distance == 0) {
+            row.n = distance < least ? 0 : row.n;
+            b->selected[row.n++] = i;
+            least = distance;
+        }
+    }
+    return row;
+}
+
+static bool fails_more(const struct results_outcomes *than, const struct results_outcomes *outcomes)
+{
+    return results_outcomes_bad_share(outcomes) >
+           (1 + RESULTS_CLEAR_SHARE) * results_outcomes_bad_share(than);
+}
+
+// A point of several steps can have more runs than the other rows of a table. Means over different
+// failure times cannot be compared, so the table shows only the runs that all its rows have.
+static uint32_t limit_runs(struct row row, uint32_t runs)
+{
+    for (uint32_t i = 0; row.survey->has_close_runs && i < row.n; i++) {
+        uint32_t ended = survey_count_ended(&row.survey->points[row.points[i]]);
+        runs = runs == 0 || ended < runs ? ended : runs;
+    }
+    return runs;
+}
+
+static bool is_alike(const struct survey_point *center, struct row row)
+{
+    struct results_comparison change;
+    for (uint32_t i = 0; i < row.n; i++) {
+        survey_compare(center, &row.survey->points[row.points[i]], 0, UINT32_MAX, &change);
+        // With few runs, even a large difference is not clear.
+        const struct results_difference *lost = &change.costs[RESULTS_COST_LOST_WORK];
+        if (change.bad.added + change.bad.removed > 0 ||
+            fabs(lost->mean) > RESULTS_CLEAR_SHARE * lost->baseline_mean ||
+            change.costs[RESULTS_COST_EFFECTIVE_DELAY].clear) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// --- one setting ---------------------------------------------------------------------------------
+
+static const char *group_text(const struct survey_axis *axis, uint32_t group)
+{
+    return axis->n_groups > 0 ? axis->group_texts[group] : axis->texts[group];
+}
+
+// Accounts for all points with a value whose row has failures, and warns if it is to blame.
+static void note_failures(const struct table_builder *b, uint32_t axis, uint32_t group,
+                          struct row row)
+{
+    const struct survey *survey = b->survey;
+    struct results_outcomes shown = table_count_outcomes(row);
+    struct results_outcomes all = {0};
+    struct results_text *text = &b->out->warnings;
+    for (uint32_t i = 0; shown.bad > 0 && i < survey->n_points; i++) {
+        if (is_in_grid(survey, i) &&
+            group_of(&survey->axes[axis], survey->points[i].values[axis]) == group) {
+            b->is_accounted[i] = true;
+            results_outcomes_merge(&all, &survey->points[i].outcomes);
+        }
+    }
+    // The default sweep tries harmful values on purpose, and its tables mark them.
+    // The headline is about one condition.
+    bool is_named =
+        b->condition == SURVEY_NONE || b->study->survey->conditions[b->condition].is_own;
+    if (all.bad > 0 && fails_more(&b->center->outcomes, &shown) && text->size < WARNINGS_MAX &&
+        !survey->is_stepwise && is_named) {
+        table_begin_sentence(text);
+        results_text_add(text, "With ");
+        results_shown(text, survey_axis_title(&survey->axes[axis]));
+        results_text_char(text, '=');
+        results_shown(text, group_text(&survey->axes[axis], group));
+        results_text_add(text, ", ");
+        results_outcomes_explain(&all, text);
+        results_text_char(text, '.');
+    }
+}
+
+// The rule that rejects a point's value of one axis, or of any if `axis` is SURVEY_NONE.
+static const struct hazard *flag_of(struct table_builder *b, const struct survey_point *point,
+                                    uint32_t axis)
+{
+    b->code = b->code == SQLITE_OK ? survey_flag_point(b->survey, point) : b->code;
+    for (uint32_t a = 0; a < b->survey->n_axes; a++) {
+        const struct hazard *rule = tradeoff_rejecting_rule(b->survey, point, a);
+        if (rule != NULL && (a == axis || axis == SURVEY_NONE)) {
+            return rule;
+        }
+    }
+    bool is_to_blame = axis == SURVEY_NONE || !survey_exceeds_heap(b->center);
+    return survey_exceeds_heap(point) && is_to_blame ? point->flagged : NULL;
+}
+
+static void note_rule(const struct hazard *rule, const struct survey_point *point,
+                      struct results_text *notes)
+{
+    if (rule == NULL || strstr(results_text_string(notes), rule->name) != NULL) {
+        return;
+    }
+    table_begin_sentence(notes);
+    results_text_format(notes, "Avoid: %s (%s).", rule->title, rule->name);
+    if (rule == point->flagged && survey_exceeds_heap(point)) {
+        results_text_format(
+            notes, " The first such row needs %s.",
+            hazard_heap_words(point->heap_needed_bytes, point->heap_stated_bytes).text);
+    }
+}
+
+static void describe_verdict(const struct survey_point *recommended, struct row row,
+                             const struct hazard *rule, struct results_text *text)
+{
+    const uint32_t index = (uint32_t)(recommended - row.survey->points);
+    struct results_outcomes usual =
+        table_count_outcomes((struct row){row.survey, &index, 1, row.runs});
+    struct results_outcomes outcomes = table_count_outcomes(row);
+    if (fails_more(&usual, &outcomes) || rule != NULL) {
+        results_text_format(text, "%s %s", text->size > 0 ? "," : "",
+                            fails_more(&usual, &outcomes) ? "fails" : "avoid");
+    }
+}
+
+static void add_value_row(struct table_builder *b, uint32_t a, uint32_t group, struct row row,
+                          const struct survey_point *recommended, struct sweep_table *table)
+{
+    const struct survey *survey = b->survey;
+    const struct survey_axis *axis = &survey->axes[a];
+    const struct survey_point *first = &survey->points[row.points[0]];
+    const struct hazard *rule = row.n == 1 ? flag_of(b, first, a) : NULL;
+    struct results_text rest = {0};
+    table_describe_marks(survey->current != SURVEY_NONE &&
+                             group_of(axis, survey->points[survey->current].values[a]) == group,
+                         tradeoff_is_conclusive(b->tradeoff) && !tradeoff_is_given(axis) &&
+                             group_of(axis, b->center->values[a]) == group,
+                         &rest);
+    describe_verdict(recommended, row, rule, &rest);
+    note_rule(rule, first, &table->notes);
+    for (uint32_t other = 0; is_in_grid(survey, row.points[0]) && other < survey->n_axes; other++) {
+        if (departs(b, first, a, other) && first->values[other] != SURVEY_NONE) {
+            results_text_format(&rest, ", %s=", survey_axis_title(&survey->axes[other]));
+            results_shown(&rest, survey->axes[other].texts[first->values[other]]);
+        }
+    }
+    results_text_add(&rest, is_in_grid(survey, row.points[0]) ? "" : ", no fixes");
+    table_add_label(&table->cells, group_text(axis, group), &rest);
+    table_add_costs(b, row, table);
+}
+
+// The row of an axis's table that has the recommended value. In a stepwise sweep, it lacks the
+// choices of the later steps.
+static const struct survey_point *find_recommended_row(const struct table_builder *b, uint32_t a)
+{
+    struct row row = {0};
+    if (b->survey->is_stepwise && b->center->values[a] != SURVEY_NONE) {
+        row = select_row(b, a, group_of(&b->survey->axes[a], b->center->values[a]));
+    }
+    return row.n == 1 ? &b->survey->points[row.points[0]] : b->center;
+}
+
+// Adds the notes on an axis to a table and, unless that is a whole grid, its rows.
+static void add_axis(struct table_builder *b, uint32_t a, bool is_grid, struct sweep_table *table)
+{
+    const struct survey_axis *axis = &b->survey->axes[a];
+    const struct survey_point *recommended = find_recommended_row(b, a);
+    struct results_text notes = {0};
+    struct table_losses losses = {0};
+    struct results_text details = {0};
+    uint32_t n_groups = axis->n_groups > 0 ? axis->n_groups : axis->n_values;
+    uint32_t runs = 0;
+    bool is_flat = true;
+    for (uint32_t g = 0; g < n_groups; g++) {
+        runs = limit_runs(select_row(b, a, g), runs);
+    }
+    for (uint32_t g = 0; g < n_groups; g++) {
+        struct row row = select_row(b, a, g);
+        if (row.n == 0) {
+            continue;
+        }
+        row.runs = runs;
+        table_note_slow_failures(b, row, group_text(axis, g), &details);
+        if (is_in_grid(b->survey, row.points[0])) {
+            is_flat = is_flat && is_alike(center_of(b, a), row);
+            table_losses_add(&losses, row);
+        }
+        note_failures(b, a, g, row);
+        if (!is_grid) {
+            add_value_row(b, a, g, row, recommended, table);
+        }
+    }
+    table_note_earlier_steps(b, center_of(b, a), &notes);
+    bool has_range = table_note_range(b, a, &notes);
+    // A value that a rule rejects has an effect, even if these runs do not show it.
+    if (is_flat && b->tradeoff->verdict != TRADEOFF_INCOMPLETE &&
+        (is_grid || table->notes.size == 0 || tradeoff_is_log_setting(axis))) {
+        table_explain_flat(b, axis, &losses, has_range, &notes);
+    }
+    table_note_other_side(b, axis, &notes);
+    // The first table has the further paths once for all conditions.
+    if (b->condition == SURVEY_NONE) {
+        table_note_with(b, b->survey, a, table_own_point(b->survey), &notes);
+    }
+    results_text_format(&notes, "%s%s", notes.size > 0 && details.size > 0 ? " " : "",
+                        results_text_string(&details));
+    results_text_release(&details);
+    if (notes.size > 0 && is_grid) {
+        table_begin_sentence(&table->notes);
+        results_text_format(&table->notes, "%s: %s", survey_axis_title(axis),
+                            results_text_string(&notes));
+    } else if (notes.size > 0) {
+        results_text_format(&notes, "%s%s", table->notes.size > 0 ? " " : "",
+                            results_text_string(&table->notes));
+        results_text_clear(&table->notes);
+        results_text_add(&table->notes, results_text_string(&notes));
+    }
+    results_text_release(&notes);
+}
+
+// --- whole points --------------------------------------------------------------------------------
+
+static bool has_lower_values(const void *a, const void *b, const void *context)
+{
+    const struct survey *survey = context;
+    const uint32_t *left = survey->points[*(const uint32_t *)a].values;
+    const uint32_t *right = survey->points[*(const uint32_t *)b].values;
+    uint32_t axis = 0;
+    while (axis < survey->n_axes && left[axis] == right[axis]) {
+        axis++;
+    }
+    return axis < survey->n_axes && left[axis] < right[axis];
+}
+
+static bool has_more_failures(const void *a, const void *b, const void *context)
+{
+    const struct survey *survey = context;
+    return results_outcomes_bad_share(&survey->points[*(const uint32_t *)a].outcomes) >
+           results_outcomes_bad_share(&survey->points[*(const uint32_t *)b].outcomes);
+}
+
+// A table of the first n selected points, with a column for each of the `n_axes` varied axes.
+static struct sweep_table *add_points(struct table_builder *b, uint32_t n, const uint32_t *axes,
+                                      uint32_t n_axes)
+{
+    const struct survey *survey = b->survey;
+    uint32_t runs = limit_runs((struct row){survey, b->selected, n, 0}, 0);
+    struct sweep_table *table = table_begin(b, n_axes > 0 ? n_axes : 1, setting_kind(b));
+    for (uint32_t c = 0; c < (n_axes > 0 ? n_axes : 1); c++) {
+        table_add_label(&table->cells,
+                        n_axes > 0 ? survey_axis_title(&survey->axes[axes[c]]) : "Setting", NULL);
+    }
+    table_add_cost_headings(b, table);
+    for (uint32_t i = 0; i < n; i++) {
+        const struct row row = {survey, &b->selected[i], 1, runs};
+        const struct survey_point *point = &survey->points[b->selected[i]];
+        const struct hazard *rule = flag_of(b, point, SURVEY_NONE);
+        const char *last = point->label;
+        struct results_text rest = {0};
+        char value[RESULTS_UNITS_SIZE];
+        table_describe_marks(b->selected[i] == survey->current,
+                             point == b->center && tradeoff_is_conclusive(b->tradeoff) && n > 1,
+                             &rest);
+        describe_verdict(b->center, row, rule, &rest);
+        note_rule(rule, point, &table->notes);
+        for (uint32_t c = 0; c < n_axes; c++) {
+            uint32_t index = point->values[axes[c]];
+            last = index != SURVEY_NONE ? survey_value(&survey->axes[axes[c]], index, value) : "-";
+            if (c + 1 < n_axes) {
+                table_add_label(&table->cells, last, NULL);
+            }
+        }
+        table_add_label(&table->cells, last, &rest);
+        table_add_costs(b, row, table);
+    }
+    return table;
+}
+
+static void add_failing_points(struct table_builder *b, const uint32_t *axes, uint32_t n_axes)
+{
+    const struct survey *survey = b->survey;
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        if (is_in_grid(survey, i) && survey->points[i].outcomes.bad > 0 && !b->is_accounted[i]) {
+            b->selected[n++] = i;
+        }
+    }
+    if (n == 0) {
+        return;
+    }
+    util_sort(b->selected, n, sizeof(*b->selected), has_more_failures, survey);
+    uint32_t shown = n > FAILING_POINTS_MAX && !b->style->verbose ? FAILING_POINTS_MAX : n;
+    struct sweep_table *table = add_points(b, shown, axes, n_axes);
+    results_text_add(&table->caption, "These combinations fail runs too:");
+    if (shown < n) {
+        table_begin_sentence(&table->notes);
+        results_text_format(&table->notes,
+                            "%" PRIu32 " more do; use --verbose, or query v_setting.", n - shown);
+    }
+}
+
+// The first table has the gain as a whole, which no single setting shows if fixes are part of it.
+static void add_comparison(struct table_builder *b)
+{
+    const struct survey *survey = b->survey;
+    const uint32_t points[] = {survey->current, b->tradeoff->balanced};
+    if (survey->current == SURVEY_NONE || is_in_grid(survey, survey->current)) {
+        return;
+    }
+    uint32_t runs = limit_runs((struct row){survey, points, 2, 0}, 0);
+    struct sweep_table *table = table_begin(b, 1, SWEEP_TABLE_COSTS);
+    util_table_add(&table->cells, "Configuration");
+    table_add_cost_headings(b, table);
+    for (uint32_t i = 0; i < (tradeoff_is_conclusive(b->tradeoff) ? 2 : 1); i++) {
+        util_table_add(&table->cells, i == 0 ? "current" : "recommended, with fixes");
+        table_add_costs(b, (struct row){survey, &points[i], 1, runs}, table);
+    }
+}
+
+uint32_t table_add_settings(struct table_builder *b, bool *holds_others)
+{
+    const struct survey *survey = b->survey;
+    uint32_t axes[SCENARIO_SWEEP_AXES_MAX];
+    uint32_t n_axes = 0;
+    uint32_t n = 0;
+    for (uint32_t a = 0; a < survey->n_axes && n_axes < SCENARIO_SWEEP_AXES_MAX; a++) {
+        axes[n_axes] = a;
+        n_axes += is_varied(survey, a) ? 1 : 0;
+    }
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        b->selected[n] = i;
+        n += is_in_grid(survey, i) ? 1 : 0;
+    }
+    bool is_whole = n_axes == 0 || (n_axes > 1 && n <= GRID_POINTS_MAX && !survey->is_stepwise);
+    add_comparison(b);
+    uint32_t first = b->out->n;
+    util_sort(b->selected, n, sizeof(*b->selected), has_lower_values, survey);
+    struct sweep_table *table = is_whole ? add_points(b, n, axes, n_axes) : NULL;
+    for (uint32_t c = 0; c < n_axes; c++) {
+        if (!is_whole) {
+            table = table_begin(b, 1, setting_kind(b));
+            table_add_label(&table->cells, survey_axis_title(&survey->axes[axes[c]]), NULL);
+            table_add_cost_headings(b, table);
+        }
+        add_axis(b, axes[c], is_whole, table);
+    }
+    if (!is_whole) {
+        add_failing_points(b, axes, n_axes);
+    }
+    *holds_others = !is_whole && n_axes > 1;
+    return first;
+}

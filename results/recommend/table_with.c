@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The further values that the rows of a table change: those of `with`, and the options in which
+// configuration files differ.
+#include <inttypes.h>
+#include <sqlite3.h>
+#include <string.h>
+
+#include "results/database/definition.h"
+#include "results/recommend/table_parts.h"
+#include "util/names.h"
+#include "util/shown.h"
+
+#define DIFFERENCES_MAX 8u // of one configuration file, unless the style is verbose
+
+const struct survey_point *table_own_point(const struct survey *survey)
+{
+    return survey->fixed != SURVEY_NONE ? &survey->points[survey->fixed] : NULL;
+}
+
+// Appends "PATH=VALUE" to a list, with a Flink option named as an axis would be.
+static void add_change(const char *path, const char *value, struct results_text *list)
+{
+    const char *name = scenario_axis_short_name(path);
+    if (name == NULL && scenario_path_is_setting(path)) {
+        const char *last = strrchr(path, '.');
+        name = results_axis_title(last != NULL ? last + 1 : path, path);
+    }
+    results_text_add(list, list->size > 0 ? ", " : "");
+    results_shown(list, name != NULL ? name : path);
+    results_text_char(list, '=');
+    results_shown(list, value);
+}
+
+static void list_with(const struct survey_setting *setting, const struct survey_setting *own,
+                      struct results_text *list)
+{
+    for (uint32_t i = 0; i < setting->n_with; i++) {
+        if (own == NULL || i >= own->n_with ||
+            strcmp(own->with[i].text, setting->with[i].text) != 0) {
+            add_change(setting->with[i].path, setting->with[i].text, list);
+        }
+    }
+}
+
+// Lists the options of a point's scenario that `base` does not have with the same value.
+static int list_differences(const struct table_builder *b, const struct survey *survey,
+                            const struct survey_point *point, const struct survey_point *base,
+                            struct results_text *list)
+{
+    struct results_text lines[2] = {{0}};
+    struct results_text line = {0};
+    uint32_t n = 0;
+    results_text_char(&lines[1], '\n');
+    int code = survey_read_scenario(survey, point, &lines[0]);
+    code = code == SQLITE_OK ? survey_read_scenario(survey, base, &lines[1]) : code;
+    for (const char *at = results_text_string(&lines[0]); code == SQLITE_OK && *at != '\0';) {
+        size_t size = strcspn(at, "\n");
+        results_text_clear(&line);
+        results_text_format(&line, "\n%.*s\n", (int)size, at);
+        at += size + (at[size] == '\n' ? 1 : 0);
+        char *equals = strstr(line.data, " = ");
+        if (util_starts_with(line.data, "\nconfig.") && equals != NULL &&
+            strstr(lines[1].data, line.data) == NULL &&
+            (++n <= DIFFERENCES_MAX || b->style->verbose)) {
+            *equals = line.data[line.size - 1] = '\0';
+            add_change(line.data + 1, equals + strlen(" = "), list);
+        }
+    }
+    if (n > DIFFERENCES_MAX && !b->style->verbose) {
+        results_text_format(list, " and %" PRIu32 " more (--verbose)", n - DIFFERENCES_MAX);
+    }
+    results_text_release(&lines[0]);
+    results_text_release(&lines[1]);
+    results_text_release(&line);
+    return code;
+}
+
+// The point with a value that differs least from `base` otherwise.
+static const struct survey_point *find_nearest(const struct survey *survey, uint32_t axis,
+                                               uint32_t value, const struct survey_point *base)
+{
+    const struct survey_point *nearest = NULL;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+        if (point->values[axis] == value &&
+            (nearest == NULL ||
+             survey_distance(survey, point, base) < survey_distance(survey, nearest, base))) {
+            nearest = point;
+        }
+    }
+    return nearest;
+}
+
+void table_note_with(struct table_builder *b, const struct survey *survey, uint32_t a,
+                     const struct survey_point *own, struct results_text *text)
+{
+    const struct survey_axis *axis = &survey->axes[a];
+    const struct survey_point *base = own != NULL ? own : &survey->points[0];
+    bool has_files = strcmp(axis->path, "config-file") == 0;
+    if (axis->n_values > SURVEY_GROUPS_MAX && base->settings[a].n_with > 0) {
+        table_begin_sentence(text);
+        results_text_add(text, "The table axis_with has the further values that each row sets.");
+    }
+    for (uint32_t v = 0; axis->n_values <= SURVEY_GROUPS_MAX && v < axis->n_values; v++) {
+        const struct survey_point *point = find_nearest(survey, a, v, base);
+        struct results_text list = {0};
+        list_with(&point->settings[a], own != NULL ? &own->settings[a] : NULL, &list);
+        if (has_files && point != base && b->code == SQLITE_OK) {
+            b->code = list_differences(b, survey, point, base, &list);
+        }
+        if (list.size > 0) {
+            table_begin_sentence(text);
+            results_shown(text, axis->texts[v]);
+            results_text_add(text, has_files ? " differs from " : " also sets");
+            results_shown(text, has_files ? axis->texts[base->values[a]] : "");
+            results_text_format(text, "%s %s.", has_files ? " in" : "", results_text_string(&list));
+        }
+        results_text_release(&list);
+    }
+}

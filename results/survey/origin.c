@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// How the points of a sweep relate to its scenario, and what was noted about them after their runs.
+#include "results/database/definition.h"
+#include "results/survey/parts.h"
+
+static int load_marks(struct survey *survey)
+{
+    struct results_statement s;
+    survey->rejected = SURVEY_NONE;
+    survey_statement(
+        survey, &s,
+        "WITH noted AS MATERIALIZED (SELECT id, " RESULTS_SWEEP_DEFINITION_SQL
+        " ->> '$.origin.rejected' AS rejected, " RESULTS_SWEEP_DEFINITION_SQL
+        " ->> '$.origin.rejected_after' AS failure FROM sweep)"
+        " SELECT point.id, is_current, is_fixed, coalesce(is_own_condition, 1),"
+        " iif(label = rejected, failure, '') FROM point JOIN noted ON noted.id = sweep_id"
+        " LEFT JOIN point_origin ON point_id = point.id WHERE %s");
+    while (results_statement_row(&s)) {
+        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
+        enum scenario_failure_type harmed =
+            scenario_failure_find(results_column_text(s.statement, 4));
+        if (index == SURVEY_NONE) {
+            continue;
+        }
+        survey->points[index].is_current = sqlite3_column_int(s.statement, 1) != 0;
+        survey->points[index].is_fixed = sqlite3_column_int(s.statement, 2) != 0;
+        survey->points[index].has_own_condition = sqlite3_column_int(s.statement, 3) != 0;
+        if (harmed != SCENARIO_FAILURE_COUNT) {
+            survey->rejected = index;
+            survey->rejected_after = harmed;
+        }
+    }
+    return results_statement_release(&s);
+}
+
+// Tuning sweeps of Recoup 0.4.0 and earlier gave only their finalists all runs.
+static void mark_stopped(struct survey *survey)
+{
+    bool has_finalists = false;
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        has_finalists = has_finalists || survey->points[i].n_runs > survey->tuning;
+    }
+    for (uint32_t i = 0; has_finalists && i < survey->n_points; i++) {
+        struct survey_point *point = &survey->points[i];
+        point->is_stopped = point->n_runs > 0 && point->n_runs <= survey->tuning &&
+                            !point->is_current && !point->is_fixed;
+    }
+}
+
+static int load_with(struct survey *survey, uint32_t axis)
+{
+    struct results_statement s;
+    struct survey_with *with = NULL;
+    uint32_t previous = SURVEY_NONE;
+    survey_statement(survey, &s,
+                     "SELECT point_id, path, text, count(*) OVER (PARTITION BY point_id)"
+                     " FROM axis_with JOIN point ON point.id = point_id WHERE %s AND axis_id = ?"
+                     " ORDER BY point_id, axis_with.n");
+    results_statement_i64(&s, survey->axes[axis].id);
+    while (results_statement_row(&s)) {
+        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
+        if (index != previous) {
+            with = SIM_ARENA_NEW(&survey->arena, struct survey_with,
+                                 (uint64_t)sqlite3_column_int64(s.statement, 3));
+            previous = index;
+        }
+        if (with == NULL || index == SURVEY_NONE) {
+            s.code = SQLITE_NOMEM;
+            break;
+        }
+        struct survey_setting *setting = &survey->points[index].settings[axis];
+        with[setting->n_with].path = survey_column(survey, &s, 1);
+        with[setting->n_with++].text = survey_column(survey, &s, 2);
+        setting->with = with;
+    }
+    return results_statement_release(&s);
+}
+
+int survey_load_origins(struct survey *survey)
+{
+    int code = load_marks(survey);
+    if (survey->selection == 1) {
+        mark_stopped(survey);
+    }
+    for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
+        code = load_with(survey, a);
+    }
+    return code;
+}
+
+// Stores a text in the sweep's origin, which is no part of the content hash.
+static int note(const struct survey *survey, const char *path, const char *text)
+{
+    struct results_statement s;
+    results_statement_init(
+        &s, survey->database.connection,
+        "UPDATE sweep SET definition = json_set(definition, ?, ?) WHERE sweep_key = ?");
+    results_statement_text(&s, path);
+    results_statement_text(&s, text);
+    results_statement_text(&s, survey->key);
+    results_statement_execute(&s);
+    return results_statement_release(&s);
+}
+
+int survey_reject(struct survey *survey, uint32_t point, enum scenario_failure_type failure)
+{
+    survey->rejected = point;
+    survey->rejected_after = failure;
+    int code = note(survey, "$.origin.rejected", survey->points[point].stored_label);
+    return code == SQLITE_OK
+               ? note(survey, "$.origin.rejected_after", scenario_failure_info(failure)->name)
+               : code;
+}
+
+int survey_note_held_fixes(struct survey *survey)
+{
+    survey->has_held_fixes = true;
+    for (uint32_t c = 0; c < survey->n_conditions; c++) {
+        survey->conditions[c].survey->has_held_fixes = true;
+    }
+    return note(survey, "$.origin.held", "SINK-TWICE");
+}
