@@ -16,6 +16,8 @@
 #include "scenarios/loader/flink_keys.h"
 #include "scenarios/loader/flink_memory.h"
 #include "scenarios/loader/loader.h"
+#include "util/allocate.h"
+#include "util/json.h"
 
 static int print_messages(const struct scenario_sweep *sweep, int status)
 {
@@ -24,11 +26,12 @@ static int print_messages(const struct scenario_sweep *sweep, int status)
     return code;
 }
 
-static int load_file(const struct cli_arguments *arguments, struct scenario_failure failure,
+static int load_file(const struct cli_arguments *arguments, const struct cli_overrides *overrides,
                      struct scenario_sweep *sweep)
 {
-    static const char *const options[] = {"config", "overlay", "vary",       "set",
-                                          "runs",   "seed",    "print-sweep"};
+    static const char *const options[] = {"vary", "set", "runs", "seed", "print-sweep"};
+    const struct cli_job *job = &overrides->job;
+    struct scenario_failure failure = overrides->failure;
     const char *path = arguments->words[0];
     // The loader reports a file that cannot be read, which matters more than the options.
     bool is_readable = cli_pipes_is(path) || access(path, R_OK) == 0;
@@ -43,8 +46,15 @@ static int load_file(const struct cli_arguments *arguments, struct scenario_fail
     if (cli_arguments_value(arguments, "failure") == NULL) {
         failure.type = SCENARIO_FAILURE_COUNT;
     }
-    return print_messages(
-        sweep, scenario_sweep_import_with(sweep, path, results_import_scenario, &failure));
+    uint32_t n_paths = job->config != NULL ? job->config->n_overlays + 1 : 0;
+    const char **paths = util_calloc((size_t)n_paths + 1, sizeof(*paths));
+    for (uint32_t i = 0; i < n_paths; i++) {
+        paths[i] = i == 0 ? job->config_path : job->config->overlays[i - 1];
+    }
+    const struct scenario_sweep_flags flags = {&failure, paths, n_paths, &arguments->held};
+    int status = scenario_sweep_import_with(sweep, path, results_import_scenario, &flags);
+    free((void *)paths);
+    return print_messages(sweep, status);
 }
 
 // Appends "1000 is 1 s" if the text is a whole number other than 0. The loader rejects fractions.
@@ -96,7 +106,43 @@ static void warn_of_bare_numbers(const char *vary, const char *equals)
     results_text_release(&readings);
 }
 
-static int collect_axes(const struct cli_arguments *arguments, struct hazard_overrides *vary)
+static bool is_axis(const char *vary, const char *path)
+{
+    return strncmp(vary, path, strlen(path)) == 0 && vary[strlen(path)] == '=';
+}
+
+static bool has_axis(const struct hazard_overrides *vary, const char *path)
+{
+    for (uint32_t i = 0; i < vary->n_sets; i++) {
+        if (is_axis(vary->sets[i], path)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// A printed sweep may be saved in any folder, so its configurations get absolute paths.
+static void add_absolute_configs(const char *list, struct hazard_overrides *vary)
+{
+    struct results_text values = {0};
+    char *folder = realpath(".", NULL);
+    for (const char *at = list; *at != '\0'; at += strspn(at, ", ")) {
+        int size = (int)strcspn(at, ",");
+        bool is_relative = at[0] != '/' && folder != NULL;
+        char *path =
+            util_format("%s%s%.*s", is_relative ? folder : "", is_relative ? "/" : "", size, at);
+        results_text_add(&values, values.size > 0 ? ", " : "");
+        util_yaml_scalar(&values, path);
+        free(path);
+        at += size;
+    }
+    hazard_overrides_add(vary, SCENARIO_SWEEP_CONFIG_AXIS "=%s", results_text_string(&values));
+    results_text_release(&values);
+    free(folder);
+}
+
+static int collect_axes(const struct cli_arguments *arguments, bool is_printed,
+                        struct hazard_overrides *vary)
 {
     for (uint32_t i = 0; i < arguments->n_given; i++) {
         const struct cli_given *given = &arguments->given[i];
@@ -115,9 +161,64 @@ static int collect_axes(const struct cli_arguments *arguments, struct hazard_ove
             return CLI_USAGE;
         }
         warn_of_bare_numbers(given->value, equals);
-        hazard_overrides_add(vary, "%s", given->value);
+        if (is_printed && is_axis(given->value, SCENARIO_SWEEP_CONFIG_AXIS) &&
+            strpbrk(equals, "[{'\"") == NULL) {
+            add_absolute_configs(equals + 1, vary);
+        } else {
+            hazard_overrides_add(vary, "%s", given->value);
+        }
     }
     return CLI_DONE;
+}
+
+// Moves the job's failure from the faults of `set` to the key `failure`. An axis replaces only
+// JobManager faults, so a TaskManager loss would otherwise remain in every run.
+static void name_failure(const struct advise_job *job, struct results_text *text)
+{
+    const struct scenario_failure *failure = &job->input.failure;
+    struct results_text faults = {0};
+    struct results_text changed = {0};
+    scenario_failure_faults(&job->scenario, failure, &faults);
+    const char *start = results_text_string(text);
+    const char *found = strstr(start, results_text_string(&faults));
+    if (found != NULL) {
+        results_text_bytes(&changed, start, (size_t)(found - start));
+        scenario_failure_faults(&job->scenario, NULL, &changed);
+        start = found + faults.size;
+    }
+    results_text_format(&changed, "%sfailure: %s\n", start,
+                        scenario_failure_info(failure->type)->word);
+    if (failure->pause_ns > 0) {
+        char pause[SCENARIO_UNITS_TEXT];
+        scenario_units_duration_text(failure->pause_ns, pause);
+        results_text_format(&changed, "longest-pause: %s\n", pause);
+    }
+    results_text_release(&faults);
+    results_text_release(text);
+    *text = changed;
+}
+
+static void write_sweep(struct advice *advice, const char *path,
+                        const struct hazard_overrides *vary, struct results_text *text)
+{
+    struct advise_job *job = &advice->job;
+    const struct hazard_overrides base = job->base;
+    uint32_t n_findings = advice->plan.n_findings;
+    bool has_configs = has_axis(vary, SCENARIO_SWEEP_CONFIG_AXIS);
+    // The fixes are for the job's own configuration, and would hide how the varied ones differ.
+    advice->plan.n_findings = has_configs ? 0 : n_findings;
+    // An assumed version of Flink must not override the version that each configuration states.
+    if (has_configs && base.n_sets > 0 &&
+        strncmp(base.sets[0], "profile=flink", strlen("profile=flink")) == 0) {
+        job->base.sets++;
+        job->base.n_sets--;
+    }
+    advice_write_sweep(advice, path, true, text);
+    job->base = base;
+    advice->plan.n_findings = n_findings;
+    if (has_axis(vary, SCENARIO_SWEEP_FAILURE_AXIS)) {
+        name_failure(job, text);
+    }
 }
 
 static int write_default_sweep(struct cli_advisor *advisor, struct advice *advice, bool is_printed,
@@ -127,7 +228,7 @@ static int write_default_sweep(struct cli_advisor *advisor, struct advice *advic
     struct hazard_overrides vary = {0};
     // The printed file may be saved in any folder.
     char *absolute = is_printed ? realpath(input.path, NULL) : NULL;
-    int code = collect_axes(advisor->shared.arguments, &vary);
+    int code = collect_axes(advisor->shared.arguments, is_printed, &vary);
     if (input.failure.type == SCENARIO_FAILURE_NONE) {
         cli_complain("--failure none leaves nothing to tune; every sweep includes that run's I/O");
         code = CLI_USAGE;
@@ -138,7 +239,7 @@ static int write_default_sweep(struct cli_advisor *advisor, struct advice *advic
     input.keeps_profile = true;
     input.stores_records = vary.n_sets == 0 && !is_printed;
     if (code == CLI_DONE && advice_find_plan(advice, &input) == ADVISE_OK) {
-        advice_write_sweep(advice, absolute != NULL ? absolute : input.path, true, text);
+        write_sweep(advice, absolute != NULL ? absolute : input.path, &vary, text);
     }
     code = code == CLI_DONE ? cli_advisor_check(advisor, &advice->job) : code;
     if (advice->job.note[0] != '\0') {
@@ -159,7 +260,7 @@ int cli_sweep_load(struct cli_advisor *advisor, struct advice *advice, struct sc
     struct results_text text = {0};
     if (job->imported.size == 0 &&
         (cli_pipes_is(job->path) || campaign_kind_of(job->path) != CAMPAIGN_KIND_SCENARIO)) {
-        return load_file(arguments, advisor->shared.overrides.failure, sweep);
+        return load_file(arguments, &advisor->shared.overrides, sweep);
     }
     int code = write_default_sweep(advisor, advice, is_printed, &text);
     if (code == CLI_DONE) {

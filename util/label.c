@@ -3,6 +3,22 @@
 
 #include <string.h>
 
+// The ", " before the next "NAME=", or the end of the label. A value can contain ',' and '='.
+static const char *value_end(const char *value)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+                                  "._-";
+
+    for (const char *at = strstr(value, ", "); at != NULL; at = strstr(at + 2, ", ")) {
+        size_t size = strspn(at + 2, letters);
+
+        if (size > 0 && at[2] != '-' && at[2 + size] == '=') {
+            return at;
+        }
+    }
+    return value + strlen(value);
+}
+
 const char *results_label_value(const char *label, const char *name, size_t *size)
 {
     size_t length = strlen(name);
@@ -19,7 +35,7 @@ const char *results_label_value(const char *label, const char *name, size_t *siz
     if (label[0] == '\0' || label[0] == ',' || label[0] == '{' || label[0] == '[') {
         return NULL;
     }
-    *size = strcspn(label, ",");
+    *size = (size_t)(value_end(label) - label);
     return label;
 }
 

@@ -35,6 +35,14 @@ OPTIONS = {
     'recovery-timeout': 'execution.batch.job-recovery.previous-worker.recovery.timeout',
     'lease-duration': 'high-availability.kubernetes.leader-election.lease-duration',
     'session-timeout': 'high-availability.zookeeper.client.session-timeout'}
+CONFIG = '''execution.batch.job-recovery.enabled: true
+execution.batch.job-recovery.snapshot.min-pause: %s
+high-availability.type: zookeeper
+high-availability.storageDir: %s/ha
+'''
+HDFS = CONFIG % ('20 s', 'hdfs://')
+S3 = CONFIG % ('40 s', 's3://b')
+HINT = '--vary config-file=a.yaml,b.yaml'
 WARNING = 'injects no failure'
 
 
@@ -57,6 +65,18 @@ class SweepFile(unittest.TestCase):
         (self.folder / 's.db').unlink(missing_ok=True)
         return self.recoup('sweep', 's.yaml', '--db', 's.db', '--exit-zero', '-j', '1', *flags,
                            codes=(code,))
+
+    def write(self, files):
+        for name, text in files.items():
+            (self.folder / name).parent.mkdir(exist_ok=True)
+            (self.folder / name).write_text(text)
+
+    def labels(self, condition='true', database='s.db'):
+        return self.column('SELECT label FROM point JOIN point_origin ON id = point_id'
+                           f' WHERE {condition} ORDER BY n', database)
+
+    def scenarios(self, condition='true', database='s.db'):
+        return self.column(f'SELECT scenario FROM point WHERE {condition} ORDER BY n', database)
 
     def column(self, sql, database='s.db'):
         with contextlib.closing(sqlite3.connect(self.folder / database)) as connection:
@@ -193,6 +213,182 @@ class SweepFile(unittest.TestCase):
                    '- {path: heartbeat.timeout, values: [1 min]}\nwhere: buffer-size > 1 kb\n')
         self.assertEqual([axis['name'] for axis in self.definition()['axes']],
                          ['buffer-size', 'recovery-timeout', 'timeout'])
+
+    def test_the_database_has_the_conditions(self):
+        axes = ('failure: none\ntune: true\nreplications: 2\nfixes: {flush-interval: 100 ms}\n'
+                'axes:\n- {path: min-pause, values: [10 s]}\n'
+                '- {path: job.stages.join.parallelism, %svalues: [8, 40],'
+                ' with: [{path: cluster.slots, values: [2, 3]}]}\n')
+        self.sweep(axes % '')
+        self.assertEqual(self.column('SELECT role FROM axis ORDER BY n'),
+                         ['setting', 'condition', 'setting'])
+        self.assertEqual(self.column('SELECT selection FROM sweep'), [3])
+        self.assertEqual(self.labels('is_current'),
+                         [f'min-pause=3min, parallelism={n}, fixes=none' for n in (8, 40)])
+        self.assertEqual(self.labels('is_fixed AND is_own_condition'),
+                         ['min-pause=3min, parallelism=8, fixes=applied'])
+        self.assertEqual(self.column("SELECT DISTINCT path || '=' || text FROM axis_with"),
+                         ['cluster.slots=2', 'cluster.slots=3'])
+        self.assertEqual(self.column('SELECT count(DISTINCT parallelism) FROM v_pareto'
+                                     ' JOIN v_point USING (point_id)'), [2])
+        self.recoup('merge', 'merged.db', 's.db')
+        for query in ('SELECT role FROM axis ORDER BY n', 'SELECT count(*) FROM axis_with'):
+            self.assertEqual(self.column(query, 'merged.db'), self.column(query))
+        self.assertEqual(self.labels('is_current', 'merged.db'), self.labels('is_current'))
+
+    def make_version_7(self, database):
+        with contextlib.closing(sqlite3.connect(self.folder / database)) as connection:
+            connection.executescript(
+                'DROP VIEW v_pareto; DROP TABLE point_origin; DROP TABLE axis_with;'
+                'ALTER TABLE axis DROP COLUMN role; ALTER TABLE sweep DROP COLUMN selection;'
+                "UPDATE sweep SET definition = json_replace(definition,"
+                " '$.replications.selection', 2); PRAGMA user_version = 7")
+
+    def test_the_migration_derives_the_conditions(self):
+        self.sweep('failure: crash\ntune: true\nreplications: 2\nfixes: {flush-interval: 100 ms}\n'
+                   'axes: [{path: min-pause, values: [10 s]},'
+                   ' {path: cluster.workers, values: [3]}]\n')
+        flags = 'is_current', 'is_fixed', 'is_own_condition'
+        wanted = [self.labels(flag) for flag in flags]
+        self.make_version_7('s.db')
+        self.recoup('merge', 'merged.db', 's.db')
+        self.assertEqual([self.labels(flag, 'merged.db') for flag in flags], wanted)
+        self.assertEqual(self.column('SELECT selection FROM sweep', 'merged.db'), [2])
+
+    def test_a_later_shard_gives_the_rule_and_the_roles(self):
+        self.sweep('failure: crash\ntune: true\nreplications: 2\n'
+                   'axes: [{path: cluster.workers, role: setting, values: [3]}]\n')
+        for shard in '12':
+            self.recoup('sweep', 's.yaml', '--db', shard + '.db', '--shard', shard + '/2',
+                        '--exit-zero')
+        self.make_version_7('1.db')
+        for merged, parts in ('a.db', ('1.db', '2.db')), ('b.db', ('2.db', '1.db')):
+            self.recoup('merge', merged, *parts)
+            self.assertEqual(self.column('SELECT selection FROM sweep', merged), [3])
+            self.assertEqual(self.column('SELECT role FROM axis', merged), ['setting'])
+            self.assertEqual(self.labels('is_current', merged), ['workers=2'])
+            self.assertEqual(*(self.recoup('sweep', '--hash', name).stdout
+                               for name in (merged, 's.db')))
+
+    def test_resuming_updates_a_role(self):
+        axes = 'failure: crash\naxes: [{path: cluster.workers, %svalues: [2, 3]}]\n'
+        self.sweep(axes % '')
+        self.recoup('merge', 'before.db', 's.db')
+        self.write({'s.yaml': 'version: 1\nname: s\nscenario: job.yaml\n'
+                              + axes % 'role: setting, '})
+        self.recoup('sweep', 's.yaml', '--db', 's.db', '--exit-zero')
+        self.assertEqual(self.column('SELECT role FROM axis'), ['setting'])
+        self.assertEqual(len(self.labels('is_own_condition')), 2)
+        self.assertIn('different roles',
+                      self.recoup('merge', 's.db', 'before.db', codes=(2,)).stderr)
+
+    def test_an_axis_of_failures_equals_the_key(self):
+        wanted = []
+        for word in (*TYPES, 'none'):
+            pause = 'longest-pause: 70 s\n' if word == 'pause' else ''
+            self.sweep(f'failure: {word}\n{pause}', scenario='faulty.yaml')
+            wanted += self.scenarios()
+        axis = 'axes: [{path: failure, values: [%s, none]}]\n' % ', '.join(TYPES)
+        self.sweep('longest-pause: 70 s\n' + axis, scenario='faulty.yaml')
+        self.assertEqual(self.scenarios(), wanted)
+        definition = self.definition()
+        self.assertEqual((definition['measure_delay'], definition['random_numbers']),
+                         (True, 'stratified'))
+        self.assertEqual(self.labels('is_own_condition'), ['failure=crash'])
+        self.assertNotIn('axis_failure',
+                         self.column("SELECT name FROM pragma_table_info('v_setting')"))
+        self.assert_commands_reproduce()
+        self.sweep('failure: pause\nset: {faults: [{at: 5%, kill: master}]}\n' + axis,
+                   '--failure', 'drain')
+        self.assertEqual(self.labels('is_own_condition'), ['failure=drain'])
+
+    def test_varied_failures_replace_that_of_the_flag(self):
+        self.recoup('sweep', 'faulty.yaml', '--failure', 'taskmanager-loss', '--runs', '2',
+                    '--vary', 'failure=crash,pause', '--longest-pause', '70s', '--db', 's.db',
+                    '--exit-zero')
+        for command in self.commands():
+            self.assertEqual(command.rsplit('faults=', 1)[1].count('uniform'), 1, command)
+            self.assertIn('name: other', command)
+        self.assertTrue(any('for: 70 s' in command for command in self.commands()))
+        self.assertRegex(self.labels('is_own_condition')[0], '^failure=taskmanager-loss')
+
+    def test_bad_axes_of_failures_and_configurations(self):
+        self.write({'a.yaml': HDFS, 'b.yaml': HDFS + 'rest.port: 1\n'})
+        crash = '{path: failure, values: [crash]}'
+        for text, wanted in (
+                ('axes: [{path: failure, values: [boom]}]', "4:33: .*unknown failure 'boom'"),
+                ('axes: [{path: failure, values: [crash, killed]}]', '4:40: .*already a value'),
+                (f'axes: [{crash}]\nlongest-pause: 5 s', '5:1: .*on the axis of failures'),
+                ('axes: [%s, {path: failure, name: f, values: [drain]}]' % crash,
+                 'already an axis'),
+                ('axes: [%s, {path: faults.0.at, values: [1 s]}]' % crash,
+                 "the axis 'failure' replaces"),
+                ('axes: [{path: profile, values: [hardened], with: [%s]}]' % crash,
+                 'cannot be varied here'),
+                ('axes: [{path: config-file, values: [c.yaml]}]', "4:37: .*cannot read 'c.yaml'"),
+                ('axes: [{path: config-file, values: [{a: b}]}]', '4:37: .*Flink configuration'),
+                ('axes: [{path: config-file, values: [a.yaml, b.yaml]}]',
+                 "4:45: .*'b.yaml' gives the same scenario as 'a.yaml'")):
+            self.assertRegex(self.sweep(text, scenario='faulty.yaml', code=2).stderr, wanted)
+
+    def test_an_axis_of_configurations_equals_the_flag(self):
+        head = ('version: 1\nname: s\nscenario: ../jobs/job.yaml\nfailure: crash\ntune: true\n'
+                'replications: 2\naxes:\n- {path: min-pause, values: [10 s]}\n')
+        self.write({'jobs/job.yaml': JOB, 'study/one.yaml': head, 'study/config.yaml': HDFS,
+                    'new/config.yaml': S3, 'study/more.yaml': 'heartbeat.timeout: 20 s\n',
+                    'study/s.yaml': head + '- {path: config-file, values: [config.yaml,'
+                                           ' ../new/config.yaml, [config.yaml, more.yaml]]}\n'})
+        self.recoup('sweep', 'study/s.yaml', '--db', 's.db', '--exit-zero')
+        self.assert_commands_reproduce()
+        for label, *flags in (('config', 'study/config.yaml'), ('new/config', 'new/config.yaml'),
+                              ('config+more', 'study/config.yaml', '--overlay', 'study/more.yaml')):
+            (self.folder / 'one.db').unlink(missing_ok=True)
+            self.recoup('sweep', 'study/one.yaml', '--db', 'one.db', '--exit-zero', '--config',
+                        *flags)
+            self.assertEqual(self.scenarios(f"label LIKE '%={label}'"),
+                             self.scenarios(database='one.db'))
+        self.assertEqual(self.labels('is_current'), ['min-pause=20s, config-file=config',
+                                                     'min-pause=40s, config-file=new/config',
+                                                     'min-pause=20s, config-file=config+more'])
+        origin = json.loads(self.column('SELECT definition FROM sweep', 'one.db')[0])['origin']
+        self.recoup('run', origin['scenario'], '--db', 'origin.db',
+                    *(word for item in origin['set'] for word in ('--set', item)), codes=(0, 1))
+        self.assertEqual(self.scenarios(database='origin.db'),
+                         self.scenarios("label = 'min-pause=20s'", 'one.db'))
+
+    def test_varied_configurations_are_in_the_current_folder(self):
+        self.write({'jobs/job.yaml': JOB, 'jobs/a.yaml': S3, 'a.yaml': HDFS, 'b.yaml': S3})
+        flags = 'jobs/job.yaml', '--vary', 'config-file=a.yaml,b.yaml', '--runs', '2'
+        self.recoup('sweep', *flags, '--db', 's.db', '--exit-zero')
+        self.assertIn('min-pause = 20 s', self.scenarios("label = 'config-file=a'")[0])
+        self.assertEqual(self.labels(), ['config-file=a', 'config-file=b'])
+        self.assert_commands_reproduce()
+        self.write({'saved/s.yaml': self.recoup('sweep', *flags, '--print-sweep').stdout})
+        self.recoup('sweep', 'saved/s.yaml', '--db', 'saved.db', '--exit-zero')
+        self.assertEqual(self.runs('saved.db'), self.runs())
+
+    def test_merge_and_diff_point_to_the_axis_of_configurations(self):
+        for text in PAUSES, 'axes: [{path: config-file, values: [c.yaml]}]\n':
+            for name, config in ('a.db', HDFS), ('b.db', S3):
+                self.write({'c.yaml': config})
+                self.sweep(text, *(('--config', 'c.yaml') if text == PAUSES else ()))
+                (self.folder / 's.db').replace(self.folder / name)
+            said = self.recoup('merge', 'a.db', 'b.db', codes=(2,)).stderr
+            self.assertIn('the scenario or its Flink configuration changed', said)
+            self.assertIn(HINT, said)
+        said = self.recoup('diff', 'a.db', 'b.db', codes=(2,)).stderr
+        self.assertIn(HINT, said)
+        self.assertEqual(said.count('\n'), 1)
+
+    def test_a_value_with_a_comma_is_reported_in_full(self):
+        self.sweep('axes:\n- {path: config.env.java.opts.jobmanager,'
+                   ' values: [-Xrs, "-Dy=a, b=c,d"]}\n- {path: min-pause, values: [1 s]}\n')
+        self.assertIn('-Dy=a, b=c,d', self.recoup('report', 's.db', '--format', 'csv').stdout)
+
+    def test_a_sensitivity_sweep_needs_a_scenario(self):
+        said = self.sweep('tune: true\naxes: [{path: scenario, values: [job.yaml]}]\nsensitivity:'
+                          ' [{name: x, %s}]\n' % PAUSES.strip(), scenario=None, code=2).stderr
+        self.assertIn('this sweep has no scenario', said)
 
     @unittest.skipUnless(FIRST_USE.is_dir(), 'the shared cases are absent')
     def test_a_first_sweep_file(self):

@@ -73,7 +73,6 @@ static bool path_may_vary(struct sweep_reader *reader, const struct scenario_nod
         {"name", "it does not affect the result"},
         {"about", "it does not affect the result"},
         {"base", "vary whole files with the path 'scenario'"},
-        {"config-file", "vary whole files with the path 'scenario'"},
         {"version", "it has only one value"},
     };
     for (size_t i = 0; i < sizeof(fixed) / sizeof(fixed[0]); i++) {
@@ -94,14 +93,22 @@ static bool path_may_vary(struct sweep_reader *reader, const struct scenario_nod
 
 // The path of an axis or of what moves with it, and no other one's; NULL after an error.
 static const struct scenario_node *read_path(struct sweep_reader *reader,
-                                             const struct scenario_node *map, bool files)
+                                             const struct scenario_node *map, bool is_listed)
 {
     const struct scenario_node *node = scenario_node_find(map, "path");
     if (node == NULL || sweep_text(reader, map, "path") == NULL) {
         return NULL;
     }
-    if (files && strcmp(node->text, "scenario") == 0) {
+    bool is_whole = strcmp(node->text, SCENARIO_SWEEP_CONFIG_AXIS) == 0 ||
+                    strcmp(node->text, SCENARIO_SWEEP_FAILURE_AXIS) == 0;
+    if (is_listed && (is_whole || strcmp(node->text, "scenario") == 0)) {
         return node;
+    }
+    if (is_whole) {
+        scenario_error(&reader->loader, node->place,
+                       "'%s' cannot be varied here; give it its own item in the top-level 'axes'",
+                       node->text);
+        return NULL;
     }
     const char *path = sweep_full_path(reader, node->text, node->place);
     if (path == NULL) {
@@ -242,11 +249,13 @@ static void value_changes(struct sweep_reader *reader, struct sweep_value *value
     const char **sets = scenario_allocate_array(memory, count, sizeof(*sets));
     for (uint32_t i = 0; i < count; i++) {
         struct scenario_change *change = scenario_allocate(memory, sizeof(*change));
-        *change =
-            (struct scenario_change){paths[i]->text, sweep_place_inside(paths[i], 0), nodes[i]};
+        const struct scenario_node *node = strcmp(paths[i]->text, SCENARIO_SWEEP_CONFIG_AXIS) == 0
+                                               ? sweep_config_node(reader, nodes[i])
+                                               : nodes[i];
+        *change = (struct scenario_change){paths[i]->text, sweep_place_inside(paths[i], 0), node};
         changes[i] = change;
         sets[i] = scenario_print(memory, "%s=%s", paths[i]->text,
-                                 scenario_node_text(&reader->loader, nodes[i]));
+                                 scenario_node_text(&reader->loader, node));
     }
     value->changes = changes;
     value->sets = sets;
@@ -416,6 +425,14 @@ static struct sweep_axis *axis_add(struct sweep_reader *reader, const struct sce
     axis->has_short_name = strcmp(path->text, scenario_node_find(map, "path")->text) != 0;
     axis->sampled = sampled;
     axis->files = strcmp(path->text, "scenario") == 0;
+    axis->failures = strcmp(path->text, SCENARIO_SWEEP_FAILURE_AXIS) == 0;
+    axis->configs = strcmp(path->text, SCENARIO_SWEEP_CONFIG_AXIS) == 0;
+    for (const struct sweep_axis *other = reader->axes; other < axis; other++) {
+        if (axis->failures && other->failures) {
+            scenario_error(&reader->loader, path->place, "this path is already an axis at line %u",
+                           (unsigned)other->path_place.line);
+        }
+    }
     read_axis_name(reader, axis);
     sweep_read_role(reader, axis);
     return axis;
@@ -436,12 +453,12 @@ static void read_axis(struct sweep_reader *reader, const struct scenario_node *m
     paths[0] = axis->path_node;
     uint32_t count = read_values(reader, map, paths[0], &columns[0], &labels);
     axis->n_listed = count;
+    const struct scenario_node *with = scenario_node_find(map, "with");
+    if (with != NULL && (axis->files || axis->failures)) {
+        scenario_error(&reader->loader, with->key_place, "'with' cannot be used on an axis of %s",
+                       axis->files ? "scenario files" : "failures");
+    }
     if (axis->files) {
-        const struct scenario_node *with = scenario_node_find(map, "with");
-        if (with != NULL) {
-            scenario_error(&reader->loader, with->key_place, "'with' cannot be used on an axis of "
-                                                             "scenario files");
-        }
         read_file_values(reader, axis, (const struct scenario_node *const *)columns[0],
                          (const char *const *)labels, count);
         return;
@@ -623,6 +640,19 @@ static const char *canonical_text(struct sweep_reader *reader, const struct scen
     return text;
 }
 
+static const char *value_text(struct sweep_reader *reader, const struct sweep_axis *axis,
+                              const struct sweep_value *value)
+{
+    if (value->text != NULL) {
+        return value->text;
+    }
+    if (axis->configs) {
+        return value->node->kind == SCENARIO_NODE_SCALAR ? value->node->text : value->written;
+    }
+    return axis->failures ? sweep_failure_word(reader, value->node)
+                          : canonical_text(reader, value->changes[0]);
+}
+
 static void type_with(struct sweep_reader *reader, const struct sweep_axis *axis,
                       struct sweep_value *value)
 {
@@ -649,6 +679,16 @@ static void type_value(struct sweep_reader *reader, struct sweep_axis *axis,
     }
     if (axis->n_with > 0) {
         type_with(reader, axis, value);
+    }
+    if (axis->configs || axis->failures) {
+        value->text = value_text(reader, axis, value);
+        if (value->label == NULL) {
+            value->label = axis->configs ? sweep_config_label(reader, axis, value) : value->text;
+        }
+        if (value->text[0] != '\0') {
+            check_label(reader, axis, value);
+        }
+        return;
     }
     // A number with a unit is its own canonical text, when it was made here.
     value->quantity = sweep_quantity_parse(value->written);
@@ -822,7 +862,7 @@ uint32_t sweep_value_find(struct sweep_reader *reader, struct sweep_axis *axis,
     added->written = written;
     uint64_t errors = reader->loader.errors_total;
     for (uint32_t i = 0; !axis->files && i < index; i++) {
-        added->text = added->text != NULL ? added->text : canonical_text(reader, added->changes[0]);
+        added->text = value_text(reader, axis, added);
         if (label == NULL && strcmp(axis->values[i].text, added->text) == 0) {
             axis->n_values--;
             return i;

@@ -114,6 +114,16 @@ static void finish(struct sweep_reader *reader, struct scenario *scenario)
     scenario_release(scenario);
 }
 
+static const struct scenario_node *value_node(struct sweep_reader *reader,
+                                              const struct sweep_axis *axis, const char *text)
+{
+    struct scenario_node *node = scenario_node_new(&reader->loader, SCENARIO_NODE_SCALAR,
+                                                   SCENARIO_OVERRIDE, axis->path_place);
+    node->text = scenario_copy_text(&reader->loader.memory, text);
+    node->plain = true;
+    return node;
+}
+
 // The scenario's value at the path of an axis, or NULL.
 static const struct scenario_node *current_value(struct sweep_reader *reader,
                                                  const struct scenario *scenario,
@@ -124,14 +134,13 @@ static const struct scenario_node *current_value(struct sweep_reader *reader,
     const char *path = key != NULL ? scenario_print(memory, "config.%s", key)
                        : strcmp(axis->path, "storage") == 0 ? "storage.profile"
                                                             : axis->path;
+    if (axis->failures && reader->failure.type != SCENARIO_FAILURE_COUNT) {
+        return value_node(reader, axis, scenario_failure_info(reader->failure.type)->word);
+    }
     for (uint32_t i = 0; i < scenario->n_values; i++) {
         const struct scenario_value *value = &scenario->values[i];
         if (strcmp(value->path, path) == 0 && strchr("{[", value->value[0]) == NULL) {
-            struct scenario_node *node = scenario_node_new(&reader->loader, SCENARIO_NODE_SCALAR,
-                                                           SCENARIO_OVERRIDE, axis->path_place);
-            node->text = scenario_copy_text(memory, value->value);
-            node->plain = true;
-            return node;
+            return value_node(reader, axis, value->value);
         }
     }
     return NULL;
@@ -162,8 +171,8 @@ static void load_start(struct sweep_reader *reader, struct sweep_selection selec
     }
     for (uint32_t a = 0; is_valid && adds_values && a < reader->n_axes; a++) {
         const struct sweep_axis *axis = &reader->axes[a];
-        if (axis->is_condition != selection.only_conditions && sweep_axis_changes(axis) == 1 &&
-            !axis->sampled) {
+        if (axis->is_condition != selection.only_conditions &&
+            (axis->failures || sweep_axis_changes(axis) == 1) && !axis->sampled) {
             nodes[a] = current_value(reader, &scenario, axis);
         }
     }

@@ -9,7 +9,7 @@
 #include "scenarios/loader/sweep/parts.h"
 
 #define CHANGES_MAX                                                                                \
-    (SWEEP_LIMITS_MAX + 2 * SCENARIO_SWEEP_SETTINGS_MAX +                                          \
+    (SWEEP_EXTRA_SETTINGS_MAX + 2 * SCENARIO_SWEEP_SETTINGS_MAX +                                  \
      SCENARIO_SWEEP_AXES_MAX * (SCENARIO_SWEEP_WITH_MAX + 1u))
 #define BAD_POINTS_MAX 64u // then no more are looked at
 #define RUNS_MAX UINT64_C(10000000)
@@ -28,28 +28,67 @@ static struct scenario_source source_of(const struct sweep_reader *reader, uint3
                                     .changes_file = reader->file};
 }
 
-// Appends the changes that precede those of the axes. Returns their number.
-static uint32_t shared_changes(const struct sweep_reader *reader, bool with_fixes,
-                               const struct scenario_change **changes)
+// The changes of one load, in order, and each of them as --set takes it.
+struct change_list {
+    const struct scenario_change *changes[CHANGES_MAX];
+    const char *sets[CHANGES_MAX];
+    uint32_t count;
+    bool has_config; // of an axis, which replaces that of `set`
+};
+
+static void list_add(struct change_list *list, const struct scenario_change *change,
+                     const char *set)
 {
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < reader->settings.count; i++) {
-        changes[n++] = reader->settings.changes[i];
+    list->changes[list->count] = change;
+    list->sets[list->count++] = set;
+}
+
+static void list_settings(struct change_list *list, const struct sweep_settings *settings)
+{
+    for (uint32_t i = 0; i < settings->count; i++) {
+        if (!list->has_config ||
+            strcmp(settings->changes[i]->path, SCENARIO_SWEEP_CONFIG_AXIS) != 0) {
+            list_add(list, settings->changes[i], settings->sets[i]);
+        }
     }
-    for (uint32_t i = 0; with_fixes && i < reader->fixes.count; i++) {
-        changes[n++] = reader->fixes.changes[i];
+}
+
+// A configuration comes first, as with --config, because it can replace the scenario's storage.
+static void list_changes(const struct sweep_reader *reader, struct sweep_selection selection,
+                         struct change_list *list)
+{
+    list->count = 0;
+    list->has_config = false;
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        if (reader->axes[a].configs && sweep_selects(reader, selection, a)) {
+            const struct sweep_value *value = &reader->axes[a].values[selection.values[a]];
+            list_add(list, value->changes[0], value->sets[0]);
+            list->has_config = true;
+        }
     }
-    return n;
+    list_settings(list, &reader->settings);
+    if (selection.with_fixes) {
+        list_settings(list, &reader->fixes);
+    }
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        const struct sweep_axis *axis = &reader->axes[a];
+        uint32_t count = sweep_selects(reader, selection, a) ? sweep_axis_changes(axis) : 0;
+        for (uint32_t i = axis->configs ? 1 : 0; i < count; i++) {
+            const struct sweep_value *value = &axis->values[selection.values[a]];
+            list_add(list, value->changes[i], value->sets[i]);
+        }
+    }
 }
 
 int sweep_load_change(const struct sweep_reader *reader, uint32_t tree,
                       const struct scenario_change *change, struct scenario *scenario)
 {
-    const struct scenario_change *changes[CHANGES_MAX];
+    struct change_list list;
     struct scenario_source source = source_of(reader, tree);
-    source.changes = changes;
-    source.n_changes = shared_changes(reader, true, changes);
-    changes[source.n_changes++] = change;
+    list_changes(reader, (struct sweep_selection){.with_fixes = true}, &list);
+    list_add(&list, change, NULL);
+    source.changes = list.changes;
+    source.n_changes = list.count;
     return scenario_load_source(scenario, &source);
 }
 
@@ -85,17 +124,11 @@ static uint32_t tree_of(const struct sweep_reader *reader, struct sweep_selectio
 int sweep_load(const struct sweep_reader *reader, struct sweep_selection selection,
                const char *failure_set, const uint64_t *seed, struct scenario *scenario)
 {
-    const struct scenario_change *changes[CHANGES_MAX];
+    struct change_list list;
     struct scenario_source source = source_of(reader, tree_of(reader, selection));
-    source.n_changes = shared_changes(reader, selection.with_fixes, changes);
-    for (uint32_t a = 0; a < reader->n_axes; a++) {
-        const struct sweep_axis *axis = &reader->axes[a];
-        for (uint32_t i = 0; sweep_selects(reader, selection, a) && i < sweep_axis_changes(axis);
-             i++) {
-            changes[source.n_changes++] = axis->values[selection.values[a]].changes[i];
-        }
-    }
-    source.changes = changes;
+    list_changes(reader, selection, &list);
+    source.changes = list.changes;
+    source.n_changes = list.count;
     source.last_set = failure_set;
     source.seed_given = seed != NULL;
     source.seed = seed != NULL ? *seed : 0;
@@ -148,26 +181,15 @@ static const char *label_of(struct sweep_reader *reader, const uint32_t *values)
 
 static void fill_sets(struct sweep_reader *reader, struct scenario_point *point)
 {
-    uint32_t count = reader->settings.count + reader->fixes.count;
-    for (uint32_t a = 0; a < reader->n_axes; a++) {
-        count += reader->axes[a].n_with + 1;
-    }
-    const char **sets = scenario_allocate_array(&reader->loader.memory, count, sizeof(*sets));
-    for (uint32_t i = 0; i < reader->settings.count; i++) {
-        sets[point->n_sets++] = reader->settings.sets[i];
-    }
-    for (uint32_t i = 0; has_fixes(reader, point->values) && i < reader->fixes.count; i++) {
-        sets[point->n_sets++] = reader->fixes.sets[i];
-    }
-    for (uint32_t a = 0; a < reader->n_axes; a++) {
-        const struct sweep_axis *axis = &reader->axes[a];
-        for (uint32_t i = 0; i < sweep_axis_changes(axis); i++) {
-            sets[point->n_sets++] = axis->values[point->values[a]].sets[i];
-        }
+    struct sweep_selection selection = sweep_select_point(reader, point->values);
+    struct change_list list;
+    list_changes(reader, selection, &list);
+    const char **sets = scenario_allocate_array(&reader->loader.memory, list.count, sizeof(*sets));
+    for (uint32_t i = 0; i < list.count; i++) {
+        sets[point->n_sets++] = list.sets[i];
     }
     point->sets = sets;
-    point->scenario =
-        reader->trees[tree_of(reader, sweep_select_point(reader, point->values))].path;
+    point->scenario = reader->trees[tree_of(reader, selection)].path;
 }
 
 // Adds a combination, to the points or to what `where` leaves out. False when there are too many.
@@ -432,6 +454,15 @@ static void report_equal(struct combinations *c, const struct scenario_point *fi
         return;
     }
     const struct sweep_value *value = &reader->axes[axis].values[second->values[axis]];
+    if (differ == 1 && reader->axes[axis].configs) {
+        const char *other = reader->axes[axis].values[first->values[axis]].text;
+        scenario_error(loader, value->node->place,
+                       "'%s' gives the same scenario as '%s', because they differ only in options "
+                       "that are not simulated or that this sweep sets; remove one of the files, "
+                       "or stop setting the option in which they differ",
+                       scenario_quote(loader, value->text), scenario_quote(loader, other));
+        return;
+    }
     scenario_error(loader, value->node->place,
                    "this value changes nothing: %s is the same scenario as %s", second->label,
                    first->label);

@@ -8,36 +8,79 @@
 
 #define FAULTS "faults"
 
-void sweep_read_failure(struct sweep_reader *reader)
+const char *sweep_failure_word(struct sweep_reader *reader, const struct scenario_node *node)
 {
     struct scenario_loader *loader = &reader->loader;
-    const struct scenario_node *pause = scenario_node_find(reader->root, "longest-pause");
-    const char *word = sweep_text(reader, reader->root, "failure");
-    enum scenario_failure_type written =
-        word != NULL ? scenario_failure_find(word) : SCENARIO_FAILURE_COUNT;
-    struct scenario_failure *failure = &reader->failure;
-    if (word != NULL && written == SCENARIO_FAILURE_COUNT) {
-        scenario_error(loader, scenario_node_find(reader->root, "failure")->place,
+    const char *word =
+        node->kind == SCENARIO_NODE_SCALAR ? node->text : scenario_node_text(loader, node);
+    enum scenario_failure_type type = scenario_failure_find(word);
+    if (type == SCENARIO_FAILURE_COUNT) {
+        scenario_error(loader, node->place,
                        "unknown failure '%s'; expected " SCENARIO_FAILURE_WORDS " or none",
                        scenario_quote(loader, word));
+        return "";
     }
-    failure->type = reader->given.type != SCENARIO_FAILURE_COUNT ? reader->given.type : written;
+    return scenario_failure_info(type)->word;
+}
+
+// NULL if the sweep has none, or if its axes have not been read yet.
+static const struct sweep_axis *failure_axis(const struct sweep_reader *reader)
+{
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        if (reader->axes[a].failures) {
+            return &reader->axes[a];
+        }
+    }
+    return NULL;
+}
+
+void sweep_check_pause(struct sweep_reader *reader)
+{
+    const struct scenario_node *pause = scenario_node_find(reader->root, "longest-pause");
+    const struct scenario_node *written = scenario_node_find(reader->root, "failure");
+    const struct sweep_axis *axis = failure_axis(reader);
+    const char *or_axis = axis != NULL ? ", or that value on the axis of failures" : "";
+    bool has_pause = reader->failure.type == SCENARIO_FAILURE_PAUSED;
+    for (uint32_t i = 0; axis != NULL && i < axis->n_values; i++) {
+        has_pause =
+            has_pause || scenario_failure_find(axis->values[i].text) == SCENARIO_FAILURE_PAUSED;
+    }
+    if (pause != NULL && !has_pause &&
+        (written == NULL || scenario_failure_find(written->text) != SCENARIO_FAILURE_PAUSED)) {
+        scenario_error(&reader->loader, pause->key_place,
+                       "'longest-pause' needs 'failure: pause'%s", or_axis);
+    }
+    if (reader->given.pause_ns > 0 && !has_pause) {
+        scenario_error(&reader->loader, scenario_file_place(reader->file),
+                       "--longest-pause needs --failure pause, or 'failure: pause' in this file%s",
+                       or_axis);
+    }
+}
+
+void sweep_read_failure(struct sweep_reader *reader)
+{
+    struct scenario_failure *failure = &reader->failure;
+    bool has_axis = sweep_lists_axis(reader, SCENARIO_SWEEP_FAILURE_AXIS);
+    failure->type = has_axis ? SCENARIO_FAILURE_KILLED : SCENARIO_FAILURE_COUNT;
+    if (sweep_text(reader, reader->root, "failure") != NULL) {
+        failure->type = scenario_failure_find(
+            sweep_failure_word(reader, scenario_node_find(reader->root, "failure")));
+    }
+    if (reader->given.type != SCENARIO_FAILURE_COUNT) {
+        failure->type = reader->given.type;
+    }
     (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "longest-pause", &failure->pause_ns);
-    if (pause != NULL && written != SCENARIO_FAILURE_PAUSED &&
-        failure->type != SCENARIO_FAILURE_PAUSED) {
-        scenario_error(loader, pause->key_place, "'longest-pause' needs 'failure: pause'");
-    }
-    if (reader->given.pause_ns > 0 && failure->type != SCENARIO_FAILURE_PAUSED) {
-        scenario_error(loader, scenario_file_place(reader->file),
-                       "--longest-pause needs --failure pause, or 'failure: pause' in this file");
-    }
     failure->pause_ns = reader->given.pause_ns > 0 ? reader->given.pause_ns : failure->pause_ns;
+    if (!has_axis) {
+        sweep_check_pause(reader);
+    }
 }
 
 bool sweep_adds_failure(const struct sweep_reader *reader)
 {
-    return reader->failure.type != SCENARIO_FAILURE_COUNT &&
-           reader->failure.type != SCENARIO_FAILURE_NONE;
+    return sweep_lists_axis(reader, SCENARIO_SWEEP_FAILURE_AXIS) ||
+           (reader->failure.type != SCENARIO_FAILURE_COUNT &&
+            reader->failure.type != SCENARIO_FAILURE_NONE);
 }
 
 // Whether `path` sets a fault of the scenario, or one of its keys, that the failure replaces.
@@ -71,6 +114,13 @@ static void check_change(struct sweep_reader *reader, const struct scenario *sce
         return;
     }
     reader->has_contradiction = true;
+    if (failure_axis(reader) != NULL) {
+        scenario_error(&reader->loader, change->place,
+                       "the axis '%s' replaces the JobManager faults that this path sets; remove "
+                       "one of the two",
+                       failure_axis(reader)->name);
+        return;
+    }
     scenario_error(&reader->loader, change->place,
                    "'%s %s' replaces the JobManager faults that this path sets; remove one of the "
                    "two",
@@ -78,12 +128,14 @@ static void check_change(struct sweep_reader *reader, const struct scenario *sce
                    scenario_failure_info(reader->failure.type)->word);
 }
 
-// --failure overrides the faults of `set`, as it overrides those of the scenario.
+// --failure and an axis override the faults of `set`, as they override those of the scenario.
 static void check_changes(struct sweep_reader *reader, const struct scenario *scenario,
                           const uint32_t *values)
 {
-    for (uint32_t i = 0; reader->given.type == SCENARIO_FAILURE_COUNT && i < reader->settings.count;
-         i++) {
+    bool overrides_set = reader->given.type != SCENARIO_FAILURE_COUNT ||
+                         failure_axis(reader) != NULL ||
+                         sweep_lists_axis(reader, SCENARIO_SWEEP_FAILURE_AXIS);
+    for (uint32_t i = 0; !overrides_set && i < reader->settings.count; i++) {
         check_change(reader, scenario, reader->settings.changes[i]);
     }
     for (uint32_t i = 0; i < reader->fixes.count; i++) {
@@ -120,13 +172,27 @@ static void release_faults(void *context)
     results_text_release(&held->set);
 }
 
+static struct scenario_failure selected_failure(const struct sweep_reader *reader,
+                                                struct sweep_selection selection)
+{
+    struct scenario_failure failure = reader->failure;
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        const struct sweep_axis *axis = &reader->axes[a];
+        if (axis->failures && sweep_selects(reader, selection, a)) {
+            failure.type = scenario_failure_find(axis->values[selection.values[a]].text);
+        }
+    }
+    return failure;
+}
+
 const char *sweep_failure_set(struct sweep_reader *reader, struct sweep_selection selection)
 {
     struct scenario_memory *memory = &reader->loader.memory;
     struct faults_memory held = {0};
     const struct scenario *scenario = &held.scenario;
+    const struct scenario_failure failure = selected_failure(reader, selection);
     const char *set = NULL;
-    if (reader->failure.type == SCENARIO_FAILURE_COUNT ||
+    if (failure.type == SCENARIO_FAILURE_COUNT ||
         (selection.values != NULL && has_own_failures(reader))) {
         return NULL;
     }
@@ -141,10 +207,10 @@ const char *sweep_failure_set(struct sweep_reader *reader, struct sweep_selectio
     }
     // A `failure: none` that removes nothing leaves the sweep as it is, so that it can be resumed.
     if (status == SCENARIO_OK &&
-        (sweep_adds_failure(reader) ||
+        (failure.type != SCENARIO_FAILURE_NONE ||
          scenario_count_kept_faults(scenario) < scenario->config.n_faults)) {
         results_text_add(&held.set, FAULTS "=");
-        scenario_failure_faults(scenario, &reader->failure, &held.set);
+        scenario_failure_faults(scenario, &failure, &held.set);
         set = scenario_copy_text(memory, results_text_string(&held.set));
     }
     memory->cleanup = NULL;

@@ -31,9 +31,10 @@ static const struct sweep_key rows[] = {
     SCALAR(SWEEP_ROOT, "failure", SCENARIO_CHOICE, SCENARIO_FAILURE_CHOICES, 0, 0, false, NULL,
            "The failure of every run, at times spread over the job. It replaces the scenario's "
            "JobManager faults. Except with none, `measure` then defaults to [delay] and "
-           "`random-numbers` to stratified."),
+           "`random-numbers` to stratified. With an axis `failure`, this key names the scenario's "
+           "own condition, and its default is crash."),
     SCALAR(SWEEP_ROOT, "longest-pause", SCENARIO_DURATION, NULL, 1, TIME_MAX, false, "30 s",
-           "With `failure: pause`: the length of the pause."),
+           "For the failure `pause`: the length of the pause."),
     OTHER(SWEEP_ROOT, "set", SWEEP_SETTINGS, NONE, false,
           "Changes to the scenario at every point: a value for each path or short name."),
     SCALAR(SWEEP_ROOT, "tune", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
@@ -78,9 +79,10 @@ static const struct sweep_key rows[] = {
     OTHER(SWEEP_ROOT, "limits", SWEEP_MAP, SWEEP_LIMITS, false, "Limits of one run."),
 
     SCALAR(SWEEP_AXIS, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL,
-           "A path of the scenario as for --set, `scenario` for whole files, or a short name: "
-           "min-pause, flush-interval, buffer-size, recovery-timeout, lease-duration or "
-           "session-timeout."),
+           "A path of the scenario as for --set, or a short name: min-pause, flush-interval, "
+           "buffer-size, recovery-timeout, lease-duration or session-timeout. `scenario` varies "
+           "whole files, `failure` the failure type, and `config-file` the Flink configuration, as "
+           "--config does. Files are relative to the sweep file."),
     SCALAR(SWEEP_AXIS, "name", SCENARIO_NAME, NULL, 0, 0, false, NULL,
            "Name of the axis. The default is the short name, or the path's last key."),
     SCALAR(SWEEP_AXIS, "role", SCENARIO_CHOICE, "setting|condition", 0, 0, false, NULL,

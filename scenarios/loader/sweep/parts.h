@@ -114,6 +114,8 @@ struct sweep_axis {
     const struct scenario_node *path_node; // with `path` as its text
     bool has_short_name;                   // the file gives its path by that
     bool files; // `path: scenario`
+    bool failures; // `path: failure`
+    bool configs;  // `path: config-file`
     bool fixes; // its first value applies the sweep's `fixes`
     bool sampled;
     bool is_condition;
@@ -128,14 +130,15 @@ struct sweep_axis {
 // The number of paths that a value of the axis changes.
 static inline uint32_t sweep_axis_changes(const struct sweep_axis *axis)
 {
-    return axis->files || axis->fixes ? 0 : axis->n_with + 1;
+    return axis->files || axis->failures || axis->fixes ? 0 : axis->n_with + 1;
 }
 
-#define SWEEP_LIMITS_MAX 2u // that are paths of the scenario
+// Besides the paths of `set`: the two limits that are paths of the scenario, and --config.
+#define SWEEP_EXTRA_SETTINGS_MAX 3u
 
 struct sweep_settings { // changes that several points share
-    const struct scenario_change *changes[SCENARIO_SWEEP_SETTINGS_MAX + SWEEP_LIMITS_MAX];
-    const char *sets[SCENARIO_SWEEP_SETTINGS_MAX + SWEEP_LIMITS_MAX]; // as --set wants them
+    const struct scenario_change *changes[SCENARIO_SWEEP_SETTINGS_MAX + SWEEP_EXTRA_SETTINGS_MAX];
+    const char *sets[SCENARIO_SWEEP_SETTINGS_MAX + SWEEP_EXTRA_SETTINGS_MAX]; // as --set wants them
     uint32_t count;
 };
 
@@ -201,6 +204,8 @@ struct sweep_reader {
     struct scenario_failure given;   // by flags, as for scenario_sweep_import_with
     struct scenario_failure failure; // of the flags or the file; type COUNT: neither has one
     bool has_contradiction;          // between it and a path; reported once
+    const char *const *config_paths; // of the flags; valid only while the sweep is loaded
+    uint32_t n_config_paths;
     scenario_importer *importer;
     uint32_t n_sensitivities;   // items of `sensitivity`
     uint32_t sensitivity_index; // of the item that is read, from 1; 0: the file's own sweep
@@ -221,6 +226,8 @@ const char *sweep_text(struct sweep_reader *reader, const struct scenario_node *
 // A list that is not empty; NULL after an error, or when the key is not there.
 const struct scenario_node *sweep_list(struct sweep_reader *reader, const struct scenario_node *map,
                                        const char *key);
+// Whether the file's own `axes` list this path. It can be asked before they are read.
+bool sweep_lists_axis(const struct sweep_reader *reader, const char *path);
 void sweep_read(struct sweep_reader *reader);
 // The place of the character `offset` bytes into a scalar, where it stands on one line.
 struct scenario_place sweep_place_inside(const struct scenario_node *node, size_t offset);
@@ -276,6 +283,18 @@ void sweep_read_role(struct sweep_reader *reader, struct sweep_axis *axis);
 // The condition of a combination of values. It is added if it is new.
 struct sweep_condition *sweep_condition_of(struct sweep_reader *reader, const uint32_t *values);
 
+// --- config_files.c ------------------------------------------------------------------------------
+
+// A copy of a value of `config-file` whose paths the scenario can resolve. The paths of `node` are
+// relative to the sweep file.
+const struct scenario_node *sweep_config_node(struct sweep_reader *reader,
+                                              const struct scenario_node *node);
+// Makes the configuration of the flags the first shared setting, in place of that in `set`.
+void sweep_add_given_config(struct sweep_reader *reader);
+// The shortest form of a value's file names that no other value of the axis has.
+const char *sweep_config_label(struct sweep_reader *reader, const struct sweep_axis *axis,
+                               const struct sweep_value *value);
+
 // --- short_names.c -------------------------------------------------------------------------------
 
 // The path that a short name stands for, or `path` itself. NULL after an error at `place`.
@@ -286,7 +305,11 @@ const char *sweep_full_path(struct sweep_reader *reader, const char *path,
 
 // Reads `failure` and `longest-pause`, before the keys whose defaults depend on them.
 void sweep_read_failure(struct sweep_reader *reader);
-// Whether the sweep has a failure other than `none`.
+// Reports a `longest-pause` that no failure uses. With an axis of failures, this needs its values.
+void sweep_check_pause(struct sweep_reader *reader);
+// The canonical word of the failure that a node names; "" after an error.
+const char *sweep_failure_word(struct sweep_reader *reader, const struct scenario_node *node);
+// Whether the sweep has a failure other than `none`, or an axis of failures.
 bool sweep_adds_failure(const struct sweep_reader *reader);
 // The override "faults=[...]" for the selected scenario.
 // NULL if none is needed or the scenario is invalid. Reports the paths that it would override.

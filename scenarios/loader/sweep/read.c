@@ -129,25 +129,25 @@ static void read_names(struct sweep_reader *reader)
     reader->sweep->about = about != NULL ? about : "";
 }
 
-// An axis `path: scenario` names the files, or `scenario` names the one.
-static bool has_axis_of_files(const struct sweep_reader *reader)
+bool sweep_lists_axis(const struct sweep_reader *reader, const char *path)
 {
     const struct scenario_node *axes = scenario_node_find(reader->root, "axes");
     const struct scenario_node *axis =
         axes != NULL && axes->kind == SCENARIO_NODE_LIST ? axes->first : NULL;
     for (; axis != NULL; axis = axis->next) {
-        const struct scenario_node *path = scenario_node_find(axis, "path");
-        if (path != NULL && strcmp(path->text, "scenario") == 0) {
+        const struct scenario_node *node = scenario_node_find(axis, "path");
+        if (node != NULL && strcmp(node->text, path) == 0) {
             return true;
         }
     }
     return false;
 }
 
+// An axis `path: scenario` names the files, or `scenario` names the one.
 static void read_scenario(struct sweep_reader *reader)
 {
     const struct scenario_node *node = scenario_node_find(reader->root, "scenario");
-    bool files = has_axis_of_files(reader);
+    bool files = sweep_lists_axis(reader, "scenario");
     if (node != NULL && files) {
         scenario_error(&reader->loader, node->key_place,
                        "an axis has the path 'scenario'; remove either this key or that axis");
@@ -488,6 +488,11 @@ static void read_sensitivity(struct sweep_reader *reader)
     if (axes != NULL) {
         sweep_read_axes(reader, axes);
     }
+    if (reader->loader.errors_total == 0 && reader->n_trees == 0) {
+        scenario_error(&reader->loader, map->place,
+                       "this sweep has no scenario, because the file's scenarios are an axis; add "
+                       "an axis with the path 'scenario' here too");
+    }
     if (reader->loader.errors_total == 0) {
         sweep_type_axes(reader);
         sweep_publish_axes(reader);
@@ -510,6 +515,7 @@ void sweep_read(struct sweep_reader *reader)
     sweep_read_settings(reader);
     read_limits(reader);
     read_scenario(reader);
+    sweep_add_given_config(reader);
     sweep_read_reasons(reader);
     if (reader->sensitivity_index > 0) {
         read_sensitivity(reader);
@@ -541,5 +547,8 @@ void sweep_read(struct sweep_reader *reader)
     if (reader->loader.errors_total == 0) {
         sweep_publish_axes(reader);
         read_where(reader);
+        if (sweep_lists_axis(reader, SCENARIO_SWEEP_FAILURE_AXIS)) {
+            sweep_check_pause(reader);
+        }
     }
 }

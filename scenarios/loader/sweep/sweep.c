@@ -13,7 +13,7 @@ struct sweep_source {
     scenario_importer *importer;
     const struct util_held *held;
     uint64_t fail_at;
-    const struct scenario_failure *failure; // may be NULL
+    const struct scenario_sweep_flags *flags; // may be NULL
 };
 
 // --- loading -------------------------------------------------------------------------------------
@@ -77,9 +77,12 @@ static int load_one(struct scenario_sweep *sweep, const struct sweep_source *sou
     reader->sweep = sweep;
     reader->importer = source->importer;
     reader->loader.held = source->held;
-    reader->given = source->failure != NULL
-                        ? *source->failure
-                        : (struct scenario_failure){.type = SCENARIO_FAILURE_COUNT};
+    reader->given.type = SCENARIO_FAILURE_COUNT;
+    if (source->flags != NULL) {
+        reader->given = *source->flags->failure;
+        reader->config_paths = source->flags->config_paths;
+        reader->n_config_paths = source->flags->n_config_paths;
+    }
     reader->sensitivity_index = sensitivity_index;
     sweep->memory = reader;
     if (setjmp(reader->loader.memory.out) != 0) {
@@ -138,9 +141,11 @@ int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
 }
 
 int scenario_sweep_import_with(struct scenario_sweep *sweep, const char *file,
-                               scenario_importer *importer, const struct scenario_failure *failure)
+                               scenario_importer *importer,
+                               const struct scenario_sweep_flags *flags)
 {
-    const struct sweep_source source = {.path = file, .importer = importer, .failure = failure};
+    const struct sweep_source source = {
+        .path = file, .importer = importer, .held = flags->held, .flags = flags};
     return load_sweep(sweep, source, NULL);
 }
 

@@ -24,6 +24,8 @@
 #define SCENARIO_SWEEP_SENSITIVITIES_MAX 16u
 #define SCENARIO_SWEEP_NO_POINT UINT32_MAX
 #define SCENARIO_SWEEP_FIXES_AXIS "fixes" // name and path of the axis that `fixes` adds
+#define SCENARIO_SWEEP_FAILURE_AXIS "failure"      // the path of an axis of failure types
+#define SCENARIO_SWEEP_CONFIG_AXIS "config-file"   // the path of an axis of Flink configurations
 #define SCENARIO_SWEEP_CONFIRMATION "confirmation" // follows the name of a stepwise sweep and a "/"
 #define SCENARIO_SWEEP_KEY_SIZE 33u // 32 hexadecimal digits and a zero
 
@@ -178,10 +180,19 @@ typedef bool scenario_importer(const char *path, struct results_text *scenario,
 int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
                           const struct results_text *text, scenario_importer *importer,
                           const struct util_held *held);
-// Loads such a sweep from its file. `failure` overrides the file's keys: its type unless that is
-// SCENARIO_FAILURE_COUNT, and its pause unless that is 0.
+// What the command line overrides in a sweep file.
+struct scenario_sweep_flags {
+    // Its type unless that is SCENARIO_FAILURE_COUNT, and its pause unless that is 0.
+    const struct scenario_failure *failure;
+    // A Flink configuration and its overlays, relative to the sweep file.
+    const char *const *config_paths;
+    uint32_t n_config_paths;
+    const struct util_held *held; // as above; may be NULL
+};
+// Loads such a sweep from its file.
 int scenario_sweep_import_with(struct scenario_sweep *sweep, const char *file,
-                               scenario_importer *importer, const struct scenario_failure *failure);
+                               scenario_importer *importer,
+                               const struct scenario_sweep_flags *flags);
 void scenario_sweep_release(struct scenario_sweep *sweep); // accepts a zeroed sweep
 
 // --- short names ---------------------------------------------------------------------------------
