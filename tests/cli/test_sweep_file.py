@@ -404,7 +404,7 @@ class SweepFile(unittest.TestCase):
                 OPTIONS['min-pause']: '0 s', OPTIONS['buffer-size']: '1 kb',
                 OPTIONS['flush-interval']: '100 ms'}
         flags = [word for item in sets.items() for word in ('--set', '='.join(item))]
-        for done in (self.sweep('replications: 2\nset: ' + json.dumps(sets)),
+        for done in (self.sweep('replications: 2\nset: ' + json.dumps(sets), '--verbose'),
                      self.recoup('run', 'job.yaml', *flags)):
             said = ' '.join(done.stdout.split())
             self.assertRegex(said, 'NOT-FLUSHED[^.]*was flushed late.*write-buffer.size above')
