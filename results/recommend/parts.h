@@ -26,6 +26,8 @@ bool recommend_resample(struct recommendation *r);
 bool recommend_find_neighbours(struct recommendation *r);
 // Which axis matters for the goal. False: out of memory.
 bool recommend_find_effects(struct recommendation *r);
+// Copies a stored YAML scalar without its quotes. Returns false if it does not fit.
+bool recommend_unquote(const char *text, char *value, size_t size);
 // Writes a stored value of a Flink option in Flink's syntax. A sampled value is rounded.
 void recommend_flink_value(const char *key, const char *text, bool is_sampled,
                            char value[RECOMMEND_TEXT]);

@@ -9,6 +9,24 @@
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/options.h"
 
+bool recommend_unquote(const char *text, char *value, size_t size)
+{
+    size_t length = strlen(text);
+    bool is_single = length >= 2 && text[0] == '\'' && text[length - 1] == '\'';
+    // Escapes need the quotes, and are rare enough to leave as they are.
+    bool is_double =
+        length >= 2 && text[0] == '"' && strpbrk(text + 1, "\"\\") == text + length - 1;
+    size_t quote = is_single || is_double ? 1 : 0;
+    size_t n = 0;
+
+    for (size_t i = quote; i < length - quote && n + 1 < size; i++) {
+        value[n++] = text[i];
+        i += is_single && text[i] == '\'' ? 1 : 0;
+    }
+    value[n] = '\0';
+    return length - 2 * quote < size;
+}
+
 // A duration or size as a number; false for all else.
 static bool number_of(const struct scenario_option *row, const char *text, int64_t *number)
 {
@@ -26,7 +44,7 @@ static void write_value(const struct scenario_option *row, const char *text, boo
     int64_t number;
     size_t size;
 
-    (void)snprintf(value, RECOMMEND_TEXT, "%s", text);
+    (void)recommend_unquote(text, value, RECOMMEND_TEXT);
     if (row == NULL || !number_of(row, text, &number)) {
         return;
     }

@@ -172,12 +172,7 @@ static int read_unexplained(struct reader *r, const char *set)
     }
     const struct hazard_finding finding = {.hazard = &unexplained, .severity = HAZARD_NOTE};
     struct hazard_option option = {.key = key, .processes = hazard_processes_of(key)};
-    const char *value = set + length + 1;
-    size_t size = strlen(value);
-    bool is_quoted = size >= 2 && (value[0] == '\'' || value[0] == '"') &&
-                     strchr(value + 1, value[0]) == value + size - 1 && strchr(value, '\\') == NULL;
-    if (snprintf(option.value, sizeof(option.value), "%.*s", (int)(is_quoted ? size - 2 : size),
-                 is_quoted ? value + 1 : value) >= (int)sizeof(option.value)) {
+    if (!recommend_unquote(set + length + 1, option.value, sizeof(option.value))) {
         return SQLITE_TOOBIG;
     }
     return add_option(r, -1, &finding, &option) ? SQLITE_OK : SQLITE_NOMEM;

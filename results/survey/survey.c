@@ -13,6 +13,7 @@
 #include "results/database/parts.h"
 #include "results/survey/parts.h"
 #include "sim/assert.h"
+#include "util/names.h"
 
 const char *survey_copy(struct survey *survey, const char *string)
 {
@@ -297,5 +298,12 @@ void survey_release(struct survey *survey)
 
 const char *survey_axis_title(const struct survey_axis *axis)
 {
+    const char *last = strrchr(axis->path, '.');
+
+    // The last word of an option that is not modelled, such as "jobmanager", says nothing.
+    if (axis->key == NULL && scenario_path_is_setting(axis->path) && last != NULL &&
+        strcmp(last + 1, axis->name) == 0) {
+        return axis->path + (util_starts_with(axis->path, "config.") ? strlen("config.") : 0);
+    }
     return results_axis_title(axis->name, axis->path);
 }
