@@ -203,10 +203,12 @@ static void write_sweep(struct advice *advice, const char *path,
 {
     struct advise_job *job = &advice->job;
     const struct hazard_overrides base = job->base;
-    uint32_t n_findings = advice->plan.n_findings;
     bool has_configs = has_axis(vary, SCENARIO_SWEEP_CONFIG_AXIS);
     // The fixes are for the job's own configuration, and would hide how the varied ones differ.
-    advice->plan.n_findings = has_configs ? 0 : n_findings;
+    if (has_configs) {
+        hazard_report_release(&advice->plan);
+        hazard_report_release(&advice->with_held);
+    }
     // An assumed version of Flink must not override the version that each configuration states.
     if (has_configs && base.n_sets > 0 &&
         strncmp(base.sets[0], "profile=flink", strlen("profile=flink")) == 0) {
@@ -215,7 +217,6 @@ static void write_sweep(struct advice *advice, const char *path,
     }
     advice_write_sweep(advice, path, true, text);
     job->base = base;
-    advice->plan.n_findings = n_findings;
     if (has_axis(vary, SCENARIO_SWEEP_FAILURE_AXIS)) {
         name_failure(job, text);
     }

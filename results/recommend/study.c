@@ -3,7 +3,6 @@
 
 #include <sqlite3.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/assert.h"
 #include "util/allocate.h"
@@ -47,15 +46,20 @@ static void begin(struct study *study, const struct survey *survey)
     SIM_ASSERT(study->shown != SURVEY_NONE);
 }
 
-static bool recommend_the_same(const struct tradeoff *a, const struct tradeoff *b)
+// The balanced point of a condition, with the values of the whole survey's axes.
+static const uint32_t *balanced_values(const struct study *study, uint32_t condition)
 {
-    const struct survey_point *left = &a->survey->points[a->balanced];
-    const struct survey_point *right = &b->survey->points[b->balanced];
-    for (uint32_t axis = 0; axis < a->survey->n_axes; axis++) {
-        const char *x = left->settings[axis].text;
-        const char *y = right->settings[axis].text;
-        if (!tradeoff_is_given(&a->survey->axes[axis]) &&
-            (x == NULL || y == NULL ? x != y : strcmp(x, y) != 0)) {
+    const struct survey *survey = study->survey;
+    return survey
+        ->points[survey->conditions[condition].points[study->tradeoffs[condition].balanced]]
+        .values;
+}
+
+static bool recommend_the_same(const struct study *study, uint32_t a, uint32_t b)
+{
+    for (uint32_t axis = 0; axis < study->survey->n_axes; axis++) {
+        if (!tradeoff_is_given(&study->survey->axes[axis]) &&
+            balanced_values(study, a)[axis] != balanced_values(study, b)[axis]) {
             return false;
         }
     }
@@ -72,7 +76,7 @@ static void withhold_choice(struct tradeoff *t)
 
 int study_init(struct study *study, const struct survey *survey)
 {
-    const struct tradeoff *first = NULL;
+    uint32_t first = SURVEY_NONE;
     int code = SQLITE_OK;
     begin(study, survey);
     for (uint32_t c = 0; code == SQLITE_OK && c < survey->n_conditions; c++) {
@@ -83,8 +87,8 @@ int study_init(struct study *study, const struct survey *survey)
             withhold_choice(t);
         }
         if (code == SQLITE_OK && tradeoff_is_conclusive(t)) {
-            first = first != NULL ? first : t;
-            study->agrees = study->agrees && recommend_the_same(first, t);
+            first = first != SURVEY_NONE ? first : c;
+            study->agrees = study->agrees && recommend_the_same(study, first, c);
         }
     }
     return code;
