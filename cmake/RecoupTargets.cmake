@@ -52,9 +52,11 @@ function(recoup_folder target)
     recoup_static_library(${target} ${patterns})
 endfunction()
 
-# recoup_room(TARGET ROOM): a static library of every C file of one folder in the current one.
+# recoup_room(TARGET ROOM): a static library of every C file of one folder in the current one,
+# and of its folder text/.
 function(recoup_room target room)
-    recoup_static_library(${target} ${CMAKE_CURRENT_SOURCE_DIR}/${room}/*.c)
+    recoup_static_library(${target} ${CMAKE_CURRENT_SOURCE_DIR}/${room}/*.c
+        ${CMAKE_CURRENT_SOURCE_DIR}/${room}/text/*.c)
 endfunction()
 
 function(recoup_static_library target)

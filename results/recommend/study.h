@@ -45,7 +45,7 @@ int study_store_roles(const struct survey *survey);
 // does nothing in a file of an earlier version.
 int study_store_all_roles(struct results_database *database, bool is_missing_only);
 
-// --- output (study_text.c, study_json.c) ---------------------------------------------------------
+// --- output (text/study.c, study_json.c) ---------------------------------------------------------
 
 // Appends sentences on the bad outcomes of the shown condition, and on fixes that are held back.
 void study_describe_failures(const struct study *study, struct results_text *text);

@@ -7,7 +7,7 @@
 #define RECOUP_RESULTS_REPORT_OVERVIEW_H
 
 #include "results/figures/figures.h"
-#include "results/recommend/tables.h"
+#include "results/recommend/text/tables.h"
 #include "util/text.h"
 
 enum overview_figure {

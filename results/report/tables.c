@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The tables of results/recommend/tables.h in HTML and Markdown.
+// The tables of results/recommend/text/tables.h in HTML and Markdown.
 #include <string.h>
 
 #include "results/report/parts.h"

@@ -3,9 +3,9 @@
 // The tables of a sweep on a terminal.
 #include <string.h>
 
-#include "results/recommend/table_parts.h"
+#include "results/recommend/text/parts.h"
 
-#define GAP 2u // between columns
+#define GAP 2u    // between columns
 #define WIDTH 80u // that tables may use even on a narrower terminal
 #define SPACED_TABLES_MAX 5u
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What the files of the sweep's tables share.
-#ifndef RECOUP_RESULTS_RECOMMEND_TABLE_PARTS_H
-#define RECOUP_RESULTS_RECOMMEND_TABLE_PARTS_H
+#ifndef RECOUP_RESULTS_RECOMMEND_TEXT_PARTS_H
+#define RECOUP_RESULTS_RECOMMEND_TEXT_PARTS_H
 
-#include "results/recommend/tables.h"
+#include "results/recommend/text/tables.h"
 #include "util/estimate.h"
 
 struct row { // the points that a row stands for
@@ -37,7 +37,7 @@ struct table_builder {
     int code;           // the first SQLite error
 };
 
-// --- cells (table_cells.c) -----------------------------------------------------------------------
+// --- cells (cells.c) -----------------------------------------------------------------------------
 
 // Starts a table with `n_labels` columns of text. The caller adds their headings.
 struct sweep_table *table_begin(struct table_builder *b, uint32_t n_labels,
@@ -57,7 +57,7 @@ struct results_outcomes table_count_outcomes(struct row row);
 // Whether the points of a survey can be compared with its current values.
 bool table_has_changes(const struct survey *survey);
 
-// --- tables (table_settings.c, table_conditions.c, table_timeouts.c) -----------------------------
+// --- tables (settings.c, conditions.c, timeouts.c) -----------------------------------------------
 
 // Adds the tables of the builder's condition. Returns the index of the first one with settings.
 // `holds_others` tells whether these vary one of several settings at a time.
@@ -67,7 +67,7 @@ struct sweep_table *table_add_conditions(struct table_builder *b);
 // Adds a table for each sensitivity sweep.
 void table_add_sensitivities(struct table_builder *b);
 
-// --- sentences (table_notes.c) -------------------------------------------------------------------
+// --- sentences (notes.c, with.c) -----------------------------------------------------------------
 
 // Appends a space unless the text is empty.
 void table_begin_sentence(struct results_text *text);

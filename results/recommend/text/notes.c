@@ -7,7 +7,7 @@
 
 #include "flink/hazards/keys.h"
 #include "results/database/definition.h"
-#include "results/recommend/table_parts.h"
+#include "results/recommend/text/parts.h"
 #include "util/shown.h"
 
 #define SLOW_FAILURE_FACTOR 2.0 // of the job's normal duration

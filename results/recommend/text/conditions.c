@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "results/recommend/table_parts.h"
+#include "results/recommend/text/parts.h"
 
 #define ROWS_MAX 64u // unless the style is verbose
 

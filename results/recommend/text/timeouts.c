@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "results/recommend/table_parts.h"
+#include "results/recommend/text/parts.h"
 #include "util/shown.h"
 
 // Names a side by its failure type, or else by its value.

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "results/database/definition.h"
-#include "results/recommend/table_parts.h"
+#include "results/recommend/text/parts.h"
 #include "util/names.h"
 #include "util/shown.h"
 

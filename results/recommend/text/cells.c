@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "results/recommend/table_parts.h"
+#include "results/recommend/text/parts.h"
 #include "util/shown.h"
 
 #define COST_COLUMNS 5u

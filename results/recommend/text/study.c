@@ -8,7 +8,7 @@
 
 #include "flink/hazards/print.h"
 #include "models/version.h"
-#include "results/recommend/table_parts.h"
+#include "results/recommend/text/parts.h"
 #include "util/allocate.h"
 #include "util/shown.h"
 

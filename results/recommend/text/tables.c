@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "results/recommend/tables.h"
+#include "results/recommend/text/tables.h"
 
 #include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/recommend/table_parts.h"
+#include "results/recommend/text/parts.h"
 #include "util/allocate.h"
 #include "util/shown.h"
 

@@ -11,7 +11,7 @@
 #include "flink/hazards/print.h"
 #include "results/database/definition.h"
 #include "results/recommend/parts.h"
-#include "results/recommend/tables.h"
+#include "results/recommend/text/tables.h"
 #include "scenarios/loader/flink_keys.h"
 #include "results/run/report_parts.h"
 #include "results/statistics/warnings.h"

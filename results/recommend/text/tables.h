@@ -6,8 +6,8 @@
 // recommended point, and a last table has the failing points that no row accounts for. A stepwise
 // sweep has a table for each step. With several conditions, a table with one row for each comes
 // first, and then the tables of each condition.
-#ifndef RECOUP_RESULTS_RECOMMEND_TABLES_H
-#define RECOUP_RESULTS_RECOMMEND_TABLES_H
+#ifndef RECOUP_RESULTS_RECOMMEND_TEXT_TABLES_H
+#define RECOUP_RESULTS_RECOMMEND_TEXT_TABLES_H
 
 #include "results/recommend/study.h"
 #include "util/table.h"
