@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A metric against the values of an axis: one line, or one per value of a second axis.
+// A metric against the values of an axis: the lines that lines.c has chosen.
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,14 +10,15 @@
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/allocate.h"
 
-#define SERIES_MAX 4u // more lines are hard to tell apart
+#define NAME_ROWS_MAX 4u // below the axis
+#define NAME_ROW 14.0
+#define LOG_RATIO_MIN 8.0 // between conditions, from which a linear scale flattens the lowest line
 
 struct curve {
     struct drawing *drawing;
-    const struct figure_focus *focus;
+    const struct figure_lines *lines;
     const struct survey *survey;
     uint32_t axis;
-    uint32_t series;
     enum survey_metric metric;
     uint32_t n_series;
     struct survey_estimate *estimates; // [series * n_values + value]
@@ -39,79 +40,103 @@ enum survey_metric figure_time_metric(const struct survey *survey)
     return SURVEY_MAKESPAN;
 }
 
-double figure_axis_range(const struct figure_focus *focus, uint32_t axis, enum survey_metric metric,
-                         double *low, double *high)
+void figure_line_range(const struct survey *survey, const struct figure_cell *line,
+                       enum survey_metric metric, double *low, double *high)
 {
-    uint32_t *points = util_malloc(((size_t)focus->survey->n_points + 1) * sizeof(*points));
+    uint32_t *points = util_malloc(((size_t)survey->n_points + 1) * sizeof(*points));
+    struct figure_cell cell = *line;
 
     *low = (double)INFINITY;
     *high = -(double)INFINITY;
-    for (uint32_t v = 0; v < focus->survey->axes[axis].n_groups; v++) {
-        struct figure_cell cell = {axis, v, SURVEY_NONE, 0, focus->anchors[axis], false};
+    for (cell.group = 0; cell.group < survey->axes[cell.axis].n_groups; cell.group++) {
         struct survey_estimate e;
 
-        figure_average(focus, &cell, metric, points, &e);
+        figure_average(survey, &cell, metric, points, &e);
         if (e.n > 0) {
             *low = fmin(*low, e.mean);
             *high = fmax(*high, e.mean);
         }
     }
     free(points);
-    return *high >= *low ? *high - *low : 0;
+}
+
+double figure_axis_range(const struct figure_focus *focus, uint32_t axis, enum survey_metric metric)
+{
+    struct figure_cell line = {
+        .axis = axis, .other = SURVEY_NONE, .anchor = focus->anchors[axis], .like = SURVEY_NONE};
+    double low;
+    double high;
+
+    figure_line_range(focus->survey, &line, metric, &low, &high);
+    return high >= low ? high - low : 0;
+}
+
+// Only one point of a condition lacks the fixes, so their axis makes no grid.
+static uint32_t rank_of(const struct survey *survey, uint32_t axis)
+{
+    if (strcmp(survey->axes[axis].path, SCENARIO_SWEEP_FIXES_AXIS) == 0) {
+        return 2;
+    }
+    return figure_is_condition(survey, axis) ? 1 : 0;
 }
 
 void figure_axes(const struct figure_focus *focus, enum survey_metric metric, uint32_t *first,
                  uint32_t *second)
 {
     const struct survey *survey = focus->survey;
-    double low;
-    double high;
-    double most = -2;
-    double next = -2;
+    uint32_t *chosen[] = {first, second};
+    double ranges[SURVEY_AXES_MAX]; // negative if the axis cannot be drawn, or is chosen
 
-    *first = SURVEY_NONE;
-    *second = SURVEY_NONE;
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         uint32_t n = survey->axes[a].n_groups;
-        if (n < 2 || n > 2 * FIGURE_VALUES_MAX) {
-            continue;
-        }
-        // Only one point lacks the fixes, so their axis makes no grid.
-        double range = strcmp(survey->axes[a].path, SCENARIO_SWEEP_FIXES_AXIS) == 0
-                           ? -1
-                           : figure_axis_range(focus, a, metric, &low, &high);
 
-        if (range > most) {
-            next = most;
-            *second = *first;
-            most = range;
-            *first = a;
-        } else if (range > next) {
-            next = range;
-            *second = a;
+        ranges[a] = n > 1 && n <= 2 * FIGURE_VALUES_MAX ? figure_axis_range(focus, a, metric) : -1;
+    }
+    for (size_t i = 0; i < 2; i++) {
+        uint32_t best = SURVEY_NONE;
+
+        for (uint32_t a = 0; a < survey->n_axes; a++) {
+            if (ranges[a] >= 0 &&
+                (best == SURVEY_NONE || rank_of(survey, a) < rank_of(survey, best) ||
+                 (rank_of(survey, a) == rank_of(survey, best) && ranges[a] > ranges[best]))) {
+                best = a;
+            }
+        }
+        *chosen[i] = best;
+        if (best != SURVEY_NONE) {
+            ranges[best] = -1;
         }
     }
 }
 
-uint32_t figure_series(const struct figure_focus *focus, uint32_t axis)
+// `low` and `high` include zero and the intervals.
+static void scale_y(struct curve *c, double low, double high)
 {
-    uint32_t best = SURVEY_NONE;
-    double most = -1;
+    enum results_quantity quantity = survey_metric_fact(c->metric)->quantity;
+    uint32_t n_groups = c->survey->axes[c->axis].n_groups;
+    double least = (double)INFINITY;
+    double lowest_top = (double)INFINITY;
+    double highest_top = 0;
 
-    for (uint32_t a = 0; a < focus->survey->n_axes; a++) {
-        uint32_t n = focus->survey->axes[a].n_groups;
-        double low;
-        double high;
-        bool is_series = a != axis && focus->is_shown[a] && n > 1 && n <= SERIES_MAX &&
-                         figure_is_crossed(focus, axis, a);
-        double range = is_series ? figure_axis_range(focus, a, SURVEY_LOST_WORK, &low, &high) : -1;
+    for (uint32_t s = 0; s < c->n_series; s++) {
+        double top = 0;
 
-        if (range > most) {
-            best = a;
-            most = range;
+        for (uint32_t i = s * n_groups; i < (s + 1) * n_groups; i++) {
+            least = c->estimates[i].n > 0 ? fmin(least, c->estimates[i].mean) : least;
+            top = c->estimates[i].n > 0 ? fmax(top, c->estimates[i].mean) : top;
+        }
+        lowest_top = top > 0 ? fmin(lowest_top, top) : lowest_top;
+        highest_top = fmax(highest_top, top);
+    }
+    if (c->lines->are_conditions && least > 0 && highest_top >= LOG_RATIO_MIN * lowest_top) {
+        if (!figure_scale_logarithmic(&c->y, quantity, least, high)) {
+            results_scale_init(&c->y, quantity, least / 1.3, high * 1.3, true, 6);
+        }
+        if (c->y.logarithmic) {
+            return;
         }
     }
-    return best;
+    results_scale_init(&c->y, quantity, low, high, false, 6);
 }
 
 static bool estimate_all(struct curve *c)
@@ -120,15 +145,14 @@ static bool estimate_all(struct curve *c)
     double high = -(double)INFINITY;
     double low = 0;
 
-    c->n_series = c->series == SURVEY_NONE ? 1 : c->survey->axes[c->series].n_groups;
     c->estimates = util_calloc((size_t)c->n_series * axis->n_groups + 1, sizeof(*c->estimates));
     c->selected = util_malloc(((size_t)c->survey->n_points + 1) * sizeof(*c->selected));
     for (uint32_t i = 0; i < c->n_series * axis->n_groups; i++) {
         struct survey_estimate *e = &c->estimates[i];
-        struct figure_cell cell = {c->axis, i % axis->n_groups, c->series, i / axis->n_groups,
-                                   c->focus->anchors[c->axis], false};
+        struct figure_cell cell = c->lines->cells[i / axis->n_groups];
 
-        figure_average(c->focus, &cell, c->metric, c->selected, e);
+        cell.group = i % axis->n_groups;
+        figure_average(c->survey, &cell, c->metric, c->selected, e);
         if (e->n > 0) {
             bool below = e->mean < 0;
 
@@ -136,9 +160,13 @@ static bool estimate_all(struct curve *c)
             low = fmin(low, isfinite(e->low) && below ? e->low : e->mean);
         }
     }
-    results_scale_init(&c->y, survey_metric_fact(c->metric)->quantity, low, fmax(high, 0), false,
-                       6);
+    scale_y(c, low, fmax(high, 0));
     return isfinite(high);
+}
+
+static bool has_legend(const struct curve *c)
+{
+    return c->lines->are_conditions || c->lines->cells[0].other != SURVEY_NONE;
 }
 
 static bool by_number(const struct curve *c)
@@ -172,11 +200,41 @@ static double label_room(const struct survey_axis *axis)
     return room < 52 ? room : 52;
 }
 
+// A number can be guessed from its neighbours, but a name cannot. So names alternate between rows.
+static uint32_t count_name_rows(const struct curve *c)
+{
+    const struct survey_axis *axis = &c->survey->axes[c->axis];
+    double step = (c->drawing->width - 18 - c->left) / axis->n_groups;
+    uint32_t rows = 1;
+
+    for (uint32_t v = 0; !axis->numeric && v < axis->n_groups; v++) {
+        double width = (double)(strlen(axis->group_texts[v]) + 1) * DRAWING_CHARACTER;
+
+        while (rows * step < width && rows < NAME_ROWS_MAX && rows < axis->n_groups) {
+            rows++;
+        }
+    }
+    return rows;
+}
+
+// `room` is the distance to the next label in its row.
+static void draw_value(struct curve *c, uint32_t value, uint32_t row, double room)
+{
+    const char *text = c->survey->axes[c->axis].group_texts[value];
+    uint32_t columns = (uint32_t)(room / DRAWING_CHARACTER);
+    double half = fmin((double)strlen(text), columns) * DRAWING_CHARACTER / 2;
+    double x = fmax(fmin(place_x(c, value), c->drawing->width - half), half);
+
+    drawing_text_cut(c->drawing, "tick", x, c->bottom + 16 + row * NAME_ROW, DRAWING_MIDDLE, text,
+                     columns);
+}
+
 static void draw_values(struct curve *c)
 {
     const struct survey_axis *axis = &c->survey->axes[c->axis];
     double right = c->drawing->width - 18;
     double step = (right - c->left) / axis->n_groups;
+    uint32_t rows = count_name_rows(c);
     uint32_t every = 1;
 
     if (by_number(c)) {
@@ -187,18 +245,18 @@ static void draw_values(struct curve *c)
         drawing_axis_x(c->drawing, &c->x, c->top, c->bottom, survey_axis_title(axis));
         return;
     }
-    while (step * every < label_room(axis) && every < axis->n_groups) {
+    while (step * every * rows < label_room(axis) && every < axis->n_groups) {
         every++;
     }
     for (uint32_t v = 0; v < axis->n_groups; v++) {
         drawing_line(c->drawing, "grid", place_x(c, v), c->top, place_x(c, v), c->bottom);
         if (v % every == 0) {
-            drawing_text_cut(c->drawing, "tick", place_x(c, v), c->bottom + 16, DRAWING_MIDDLE,
-                             axis->group_texts[v], (uint32_t)(step * every / DRAWING_CHARACTER));
+            draw_value(c, v, v / every % rows, step * every * rows);
         }
     }
     drawing_line(c->drawing, "axis", c->left, c->bottom, right, c->bottom);
-    drawing_text_cut(c->drawing, "name", (c->left + right) / 2, c->bottom + 36, DRAWING_MIDDLE,
+    drawing_text_cut(c->drawing, "name", (c->left + right) / 2,
+                     c->bottom + 36 + (rows - 1) * NAME_ROW, DRAWING_MIDDLE,
                      survey_axis_title(axis), (uint32_t)((right - c->left) / DRAWING_CHARACTER));
 }
 
@@ -212,11 +270,9 @@ static void explain(const struct curve *c, uint32_t series, uint32_t value,
     char low[RESULTS_UNITS_SIZE];
     char high[RESULTS_UNITS_SIZE];
 
-    results_text_format(title, "%s = %s", survey_axis_title(axis), axis->group_texts[value]);
-    if (c->series != SURVEY_NONE) {
-        results_text_format(title, ", %s = %s", survey_axis_title(&c->survey->axes[c->series]),
-                            c->survey->axes[c->series].group_texts[series]);
-    }
+    results_text_format(title, "%s=%s", survey_axis_title(axis), axis->group_texts[value]);
+    results_text_add(title, has_legend(c) ? ", " : "");
+    figure_name_line(c->lines, series, title);
     results_text_format(title, ": %s", results_quantity(mean, quantity, e->mean));
     if (isfinite(e->low)) {
         results_text_format(title, " (95%% CI %s to %s)",
@@ -275,10 +331,8 @@ static void draw_series(struct curve *c, uint32_t series)
 
 static void label_series(const struct curve *c, uint32_t series, struct results_text *word)
 {
-    const struct survey_axis *axis = &c->survey->axes[c->series];
-
     results_text_clear(word);
-    results_text_format(word, "%s = %s", survey_axis_title(axis), axis->group_texts[series]);
+    figure_name_line(c->lines, series, word);
 }
 
 static double legend_height(const struct curve *c)
@@ -288,7 +342,7 @@ static double legend_height(const struct curve *c)
     struct results_text word;
 
     results_text_init(&word);
-    for (uint32_t s = 0; c->series != SURVEY_NONE && s < c->n_series; s++) {
+    for (uint32_t s = 0; has_legend(c) && s < c->n_series; s++) {
         const char *string;
         double width;
 
@@ -302,7 +356,7 @@ static double legend_height(const struct curve *c)
         x += width;
     }
     results_text_release(&word);
-    return c->series == SURVEY_NONE ? 0 : height;
+    return has_legend(c) ? height : 0;
 }
 
 static void draw_legend(const struct curve *c)
@@ -312,7 +366,7 @@ static void draw_legend(const struct curve *c)
 
     results_text_init(&word);
     drawing_legend_begin(&legend, 0, 12);
-    for (uint32_t s = 0; c->series != SURVEY_NONE && s < c->n_series; s++) {
+    for (uint32_t s = 0; has_legend(c) && s < c->n_series; s++) {
         label_series(c, s, &word);
         drawing_legend_add(c->drawing, &legend, s, NULL, results_text_string(&word));
     }
@@ -331,9 +385,10 @@ static void draw(struct curve *c)
     results_scale_span(&c->y, c->bottom, c->top);
     (void)snprintf(label, sizeof(label), "Mean %s against %.60s", fact->title,
                    survey_axis_title(&c->survey->axes[c->axis]));
-    drawing_begin(c->drawing, height, label);
+    drawing_begin(c->drawing, height + (count_name_rows(c) - 1) * NAME_ROW, label);
     draw_legend(c);
-    drawing_axis_y(c->drawing, &c->y, c->left, c->drawing->width - 18, fact->axis);
+    (void)snprintf(label, sizeof(label), "%s%s", fact->axis, c->y.logarithmic ? ", log scale" : "");
+    drawing_axis_y(c->drawing, &c->y, c->left, c->drawing->width - 18, label);
     draw_values(c);
     for (uint32_t s = 0; s < c->n_series; s++) {
         draw_series(c, s);
@@ -341,21 +396,25 @@ static void draw(struct curve *c)
     drawing_end(c->drawing);
 }
 
-bool figure_axis(struct drawing *drawing, const struct figure_focus *focus, uint32_t axis,
-                 uint32_t series, enum survey_metric metric)
+bool figure_axis(struct drawing *drawing, const struct figure_lines *lines,
+                 enum survey_metric metric)
 {
-    const struct survey *survey = focus->survey;
-    struct curve c = {.drawing = drawing,
-                      .survey = survey,
-                      .axis = axis,
-                      .series = series,
+    struct drawing noted = *drawing;
+    struct results_text note = {0};
+    struct curve c = {.drawing = &noted,
+                      .lines = lines,
+                      .survey = lines->survey,
+                      .axis = lines->axis,
                       .metric = metric,
-                      .focus = focus};
-    bool drawn = survey->axes[axis].n_groups > 0 && estimate_all(&c);
+                      .n_series = lines->n};
+    bool drawn = c.survey->axes[c.axis].n_groups > 0 && estimate_all(&c);
 
     if (drawn) {
+        figure_explain_lines(lines, &note);
+        noted.note = results_text_string(&note);
         draw(&c);
     }
+    results_text_release(&note);
     free(c.estimates);
     free(c.selected);
     return drawn;

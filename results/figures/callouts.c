@@ -9,7 +9,8 @@
 #define LINE_HEIGHT 14.0
 #define OPTIONS_MAX 3u // lines in a label; the last one counts any further options
 #define COLUMNS_MAX 30u
-#define TEXT_WIDTH 6.8 // of a character, allowing for bold text
+#define TEXT_WIDTH 6.8 // of a character
+#define BOLD_WIDTH 7.8 // in the first line
 
 struct box {
     double x, y, width, height;
@@ -45,8 +46,8 @@ static void write_lines(const struct figure_focus *focus, uint32_t index, struct
         for (uint32_t a = 0; a < survey->n_axes; a++) {
             const struct survey_axis *axis = &survey->axes[a];
             char value[RESULTS_UNITS_SIZE];
-            if (!focus->is_shown[a] || point->values[a] == SURVEY_NONE ||
-                (pass == 0 && !differs_among_marks(focus, a))) {
+            if (!focus->is_shown[a] || figure_is_condition(survey, a) ||
+                point->values[a] == SURVEY_NONE || (pass == 0 && !differs_among_marks(focus, a))) {
                 continue;
             }
             if (++n > OPTIONS_MAX) {
@@ -69,7 +70,7 @@ static void write_lines(const struct figure_focus *focus, uint32_t index, struct
     callout->box.height = callout->n_lines * LINE_HEIGHT;
     for (uint32_t i = 0; i < callout->n_lines; i++) {
         double columns = fmin((double)callout->lines[i].size, COLUMNS_MAX);
-        callout->box.width = fmax(callout->box.width, columns * TEXT_WIDTH);
+        callout->box.width = fmax(callout->box.width, columns * (i == 0 ? BOLD_WIDTH : TEXT_WIDTH));
     }
 }
 

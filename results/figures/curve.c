@@ -20,7 +20,7 @@ struct crash_curve {
     const struct survey *survey;
     enum survey_metric metric;
     uint32_t n_series;
-    uint32_t series[2]; // points; SURVEY_NONE: all of them
+    uint32_t series[2]; // points; SURVEY_NONE: all of the focused condition
     uint32_t n_bins;
     double first;
     double last;
@@ -36,7 +36,10 @@ static double value_of(const struct crash_curve *c, const struct survey_crash *c
 
 static bool belongs(const struct crash_curve *c, uint32_t series, const struct survey_crash *crash)
 {
+    const struct survey_point *points = c->survey->points;
+
     return (c->series[series] == SURVEY_NONE || c->series[series] == crash->point) &&
+           points[crash->point].condition == points[c->focus->center].condition &&
            isfinite(value_of(c, crash));
 }
 
@@ -56,7 +59,8 @@ static void choose(struct crash_curve *c)
     const struct survey *survey = c->survey;
 
     c->n_series = 1;
-    c->series[0] = survey->tuning > 0 ? c->focus->center : SURVEY_NONE;
+    c->series[0] =
+        survey->tuning > 0 || !c->focus->has_alternatives ? c->focus->center : SURVEY_NONE;
     if (c->focus->center != c->focus->contrast &&
         crashes_of(survey, c->focus->center) >= SERIES_CRASHES &&
         crashes_of(survey, c->focus->contrast) >= SERIES_CRASHES) {

@@ -10,6 +10,7 @@
 
 struct differences {
     struct drawing *drawing;
+    const struct figure_focus *focus;
     const struct survey *survey;
     uint32_t least;
     uint32_t n;
@@ -35,8 +36,11 @@ static bool collect(struct differences *d)
     for (uint32_t i = 0; i < n; i++) {
         struct survey_estimate e;
 
+        if (i == d->least || !figure_is_compared(d->focus, i)) {
+            continue;
+        }
         survey_difference(d->survey, i, d->least, SURVEY_LOST_WORK, &e);
-        if (i != d->least && e.n > 1 && !d->survey->points[i].is_stopped) {
+        if (e.n > 1) {
             points[d->n_all] = i;
             means[d->n_all] = e.mean;
             found[d->n_all++] = e;
@@ -132,7 +136,8 @@ static void draw(struct differences *d)
 
 bool figure_difference(struct drawing *drawing, const struct figure_focus *focus)
 {
-    struct differences d = {.drawing = drawing, .survey = focus->survey, .least = focus->least};
+    struct differences d = {
+        .drawing = drawing, .focus = focus, .survey = focus->survey, .least = focus->least};
     bool drawn = collect(&d);
 
     if (drawn) {

@@ -372,6 +372,7 @@ double drawing_word_width(const char *word)
     size_t size = strlen(word);
 
     size = size < LEGEND_WORD_MAX ? size : LEGEND_WORD_MAX;
+    size += strchr(word, '=') != NULL ? 1 : 0; // it is twice as wide as most characters
     return LEGEND_MARK + (double)size * DRAWING_CHARACTER + LEGEND_GAP;
 }
 

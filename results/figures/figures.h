@@ -12,9 +12,16 @@
 #define FIGURE_VALUES_MAX 12u // of an axis that is drawn by its values; more: by its numbers
 
 #define FIGURE_MARKS_MAX 4u
+#define FIGURE_LINES_MAX 6u      // more are hard to tell apart
+#define FIGURE_IO_CHANGE_MIN 0.1 // share of its maximum by which I/O must change to get a chart
 
-struct figure_focus { // what the figures emphasize; points are indices
+// What the figures emphasize. Points are indices in the whole survey, and all but `centers` belong
+// to one condition.
+struct figure_focus {
     const struct survey *survey;
+    const uint32_t *centers; // by condition: its `center`; SURVEY_NONE if it has no runs
+    bool has_alternatives;   // the condition has settings to choose from, or is the only one
+    uint32_t current, fixed; // as in the condition's survey
     struct {
         const char *label; // "Current"
         uint32_t point;
@@ -31,8 +38,18 @@ struct figure_focus { // what the figures emphasize; points are indices
 
 struct figure_cell { // a group of values on each of two axes; `other` may be SURVEY_NONE
     uint32_t axis, group, other, other_group;
-    uint32_t anchor;   // the point whose values the remaining axes have in a tuning sweep
+    uint32_t anchor;   // the point whose values the remaining settings have in a tuning sweep
+    uint32_t like;     // the same for the remaining conditions in any sweep; SURVEY_NONE: all
     bool with_stopped; // includes the points that stopped early
+};
+
+struct figure_lines { // of a chart along one axis
+    const struct survey *survey;
+    uint32_t axis;
+    struct figure_cell cells[FIGURE_LINES_MAX]; // by line, without their `group`
+    uint32_t n, n_all;
+    bool are_conditions; // otherwise they are the values of another setting, or there is one line
+    bool is_pooled;      // the conditions come from a sample, and the lines average over them
 };
 
 struct figure_scatter {
@@ -42,18 +59,22 @@ struct figure_scatter {
 
 // Whether charts show a point. One that stopped early has too few failure times to be comparable.
 bool figure_is_drawn(const struct survey_point *point);
+// Whether a point is drawn, and may be compared with the focused ones: it has their condition.
+// Without alternatives, the figures show all conditions and prefer none.
+bool figure_is_compared(const struct figure_focus *focus, uint32_t point);
 // In a tuning sweep, anchors each axis at the line of points that has most of its values, and hides
 // the axes without such a line. `center` and `is_shown` must be set.
 void figure_choose_lines(struct figure_focus *focus);
 // Whether the sweep has a line along `axis` for each value of `other`.
 bool figure_is_crossed(const struct figure_focus *focus, uint32_t axis, uint32_t other);
-// The anchor of a figure over two axes: of those with the most cells, the nearest to `center`.
-uint32_t figure_plane_anchor(const struct figure_focus *focus, uint32_t axis, uint32_t other);
-// Appends the values of an anchor that differ from the recommended ones, except on the two axes.
-void figure_name_held(const struct figure_focus *focus, uint32_t anchor, uint32_t axis,
+// The anchor of a figure over one or two axes. In a tuning sweep, it is the point nearest to
+// `center` among those of its condition that give the most cells. Otherwise it is `center`.
+uint32_t figure_anchor(const struct survey *survey, uint32_t center, uint32_t axis, uint32_t other);
+// Appends the settings of an anchor that differ from those of `center`, except on the two axes.
+void figure_name_held(const struct survey *survey, uint32_t anchor, uint32_t center, uint32_t axis,
                       uint32_t other, struct results_text *text);
 // Averages the points of a cell. `points` is scratch space for all points' indices.
-void figure_average(const struct figure_focus *focus, const struct figure_cell *cell,
+void figure_average(const struct survey *survey, const struct figure_cell *cell,
                     enum survey_metric metric, uint32_t *points, struct survey_estimate *estimate);
 // Appends the labels of a point's marks, or its number if it has none.
 void figure_name_marks(const struct figure_focus *focus, uint32_t point, struct results_text *text);
@@ -67,16 +88,41 @@ bool figure_is_marked(const struct figure_focus *focus, uint32_t point);
 void figure_callouts(struct drawing *drawing, const struct figure_focus *focus,
                      const struct figure_scatter *plot);
 
+// Whether an axis, which may be SURVEY_NONE, divides the survey into conditions.
+bool figure_is_condition(const struct survey *survey, uint32_t axis);
+// Whether two points have the same conditions, except on two axes that may be SURVEY_NONE.
+bool figure_is_alike(const struct survey *survey, uint32_t a, uint32_t b, uint32_t axis,
+                     uint32_t other);
+// Whether the conditions on all other axes come from a sample, so that a figure over these two axes
+// can only average over them.
+bool figure_must_pool(const struct figure_focus *focus, uint32_t axis, uint32_t other);
+// Appends a point's conditions on all other axes: "size=240, store=s3", or "240, s3" without names.
+// For SURVEY_NONE, it appends only the names.
+void figure_name_conditions(const struct survey *survey, uint32_t axis, uint32_t other,
+                            uint32_t point, bool with_names, struct results_text *text);
+// Chooses the lines along an axis: one for each condition or, if there are no others, for each
+// value of the setting with the largest effect.
+void figure_lines_init(struct figure_lines *lines, const struct figure_focus *focus, uint32_t axis);
+// Appends the label of a line. It is empty if the chart needs no legend.
+void figure_name_line(const struct figure_lines *lines, uint32_t line, struct results_text *text);
+// Appends a line of text for each way in which the lines omit or average conditions.
+void figure_explain_lines(const struct figure_lines *lines, struct results_text *text);
+// The largest change of a metric along any line, as a share of that line's maximum.
+double figure_lines_change(const struct figure_lines *lines, enum survey_metric metric);
+
+// Makes a logarithmic scale if the values are 2 to 300 times apart. Returns whether it did.
+bool figure_scale_logarithmic(struct results_scale *scale, enum results_quantity quantity,
+                              double low, double high);
+
 // Lost work against I/O, with the Pareto front and the marked settings.
 bool figure_pareto(struct drawing *drawing, const struct figure_focus *focus,
                    enum survey_metric io);
-// A metric against the values of an axis, with one line per value of `series` (an axis, or
-// SURVEY_NONE).
-bool figure_axis(struct drawing *drawing, const struct figure_focus *focus, uint32_t axis,
-                 uint32_t series, enum survey_metric metric);
+// A metric against the values of an axis.
+bool figure_axis(struct drawing *drawing, const struct figure_lines *lines,
+                 enum survey_metric metric);
 // The paired difference in lost work between each point and `least`, with intervals.
 bool figure_difference(struct drawing *drawing, const struct figure_focus *focus);
-// A metric over two axes. A note explains the cells that are empty or stopped early.
+// A metric over two axes. Notes name its condition, and the cells that are empty or stopped early.
 bool figure_heat(struct drawing *drawing, const struct figure_focus *focus, uint32_t across,
                  uint32_t down, enum survey_metric metric);
 // Mean lost work per run by cause, and mean outage per failover by phase, a bar per point.
@@ -89,15 +135,16 @@ bool figure_is_spread(const struct survey_point *point);
 bool figure_curve(struct drawing *drawing, const struct figure_focus *focus,
                   enum survey_metric metric);
 
-// Gets the smallest and the largest mean among the values of an axis. Returns their difference.
-double figure_axis_range(const struct figure_focus *focus, uint32_t axis, enum survey_metric metric,
-                         double *low, double *high);
-// The two axes that move the mean of a metric most (the second may be SURVEY_NONE). The axis of the
-// fixes comes last.
+// Gets the smallest and the largest mean along a line. `low` exceeds `high` if it has none.
+void figure_line_range(const struct survey *survey, const struct figure_cell *line,
+                       enum survey_metric metric, double *low, double *high);
+// How far an axis moves the mean of a metric over all conditions, for ranking the axes.
+double figure_axis_range(const struct figure_focus *focus, uint32_t axis,
+                         enum survey_metric metric);
+// The two axes that move the mean of a metric most (the second may be SURVEY_NONE). Settings come
+// before conditions, and the axis of the fixes is the last.
 void figure_axes(const struct figure_focus *focus, enum survey_metric metric, uint32_t *first,
                  uint32_t *second);
-// The other axis with the largest effect on lost work, if it has few values; or SURVEY_NONE.
-uint32_t figure_series(const struct figure_focus *focus, uint32_t axis);
 // "job delay, where it was computed, else makespan".
 enum survey_metric figure_time_metric(const struct survey *survey);
 

@@ -21,13 +21,21 @@ bool figure_is_drawn(const struct survey_point *point)
     return point->n_runs > 0 && !point->is_stopped;
 }
 
-// The number of axes, except `axis` and `other`, in which two points differ.
+bool figure_is_compared(const struct figure_focus *focus, uint32_t point)
+{
+    const struct survey_point *points = focus->survey->points;
+    return figure_is_drawn(&points[point]) &&
+           (!focus->has_alternatives || points[point].condition == points[focus->center].condition);
+}
+
+// The number of settings, except `axis` and `other`, in which two points differ.
 static uint32_t count_differences(const struct survey *survey, uint32_t a, uint32_t b,
                                   uint32_t axis, uint32_t other)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < survey->n_axes; i++) {
-        n += i != axis && i != other && survey->points[a].values[i] != survey->points[b].values[i];
+        n += i != axis && i != other && !figure_is_condition(survey, i) &&
+             survey->points[a].values[i] != survey->points[b].values[i];
     }
     return n;
 }
@@ -39,23 +47,26 @@ static uint32_t count_through(const struct survey *survey, uint32_t through, uin
     uint32_t n = 0;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         n += figure_is_drawn(&survey->points[i]) &&
+             figure_is_alike(survey, i, through, axis, other) &&
              count_differences(survey, i, through, axis, other) == 0;
     }
     return n;
 }
 
-// Of the lines or planes with the most points, the one that is nearest to `center`.
-static uint32_t find_anchor(const struct survey *survey, uint32_t center, uint32_t axis,
-                            uint32_t other)
+uint32_t figure_anchor(const struct survey *survey, uint32_t center, uint32_t axis, uint32_t other)
 {
+    if (survey->tuning == 0) {
+        return center;
+    }
     uint32_t anchor = center;
     uint32_t most = count_through(survey, anchor, axis, other);
     uint32_t nearest = 0;
     bool is_complete = most >= (uint64_t)survey->axes[axis].n_values *
                                    (other != SURVEY_NONE ? survey->axes[other].n_values : 1);
     for (uint32_t i = 0; !is_complete && i < survey->n_points; i++) {
-        uint32_t n =
-            figure_is_drawn(&survey->points[i]) ? count_through(survey, i, axis, other) : 0;
+        bool is_candidate = figure_is_drawn(&survey->points[i]) &&
+                            survey->points[i].condition == survey->points[center].condition;
+        uint32_t n = is_candidate ? count_through(survey, i, axis, other) : 0;
         uint32_t distance = count_differences(survey, i, center, axis, other);
         if (n > most || (n == most && distance < nearest)) {
             anchor = i;
@@ -70,44 +81,38 @@ void figure_choose_lines(struct figure_focus *focus)
 {
     const struct survey *survey = focus->survey;
     for (uint32_t a = 0; survey->tuning > 0 && a < survey->n_axes; a++) {
-        focus->anchors[a] = find_anchor(survey, focus->center, a, SURVEY_NONE);
+        focus->anchors[a] = figure_anchor(survey, focus->center, a, SURVEY_NONE);
         focus->is_shown[a] =
             focus->is_shown[a] && count_through(survey, focus->anchors[a], a, SURVEY_NONE) > 1;
     }
 }
 
-uint32_t figure_plane_anchor(const struct figure_focus *focus, uint32_t axis, uint32_t other)
-{
-    return focus->survey->tuning > 0 ? find_anchor(focus->survey, focus->center, axis, other)
-                                     : focus->center;
-}
-
-void figure_name_held(const struct figure_focus *focus, uint32_t anchor, uint32_t axis,
+void figure_name_held(const struct survey *survey, uint32_t anchor, uint32_t center, uint32_t axis,
                       uint32_t other, struct results_text *text)
 {
-    const struct survey *survey = focus->survey;
     size_t start = text->size;
     for (uint32_t a = 0; survey->tuning > 0 && a < survey->n_axes; a++) {
         uint32_t value = survey->points[anchor].values[a];
         char words[RESULTS_UNITS_SIZE];
-        if (a != axis && a != other && value != SURVEY_NONE &&
-            value != survey->points[focus->center].values[a]) {
+        if (a != axis && a != other && !figure_is_condition(survey, a) && value != SURVEY_NONE &&
+            value != survey->points[center].values[a]) {
             results_text_format(text, "%s%s=%s", text->size > start ? ", " : "",
                                 survey->axes[a].name, survey_value(&survey->axes[a], value, words));
         }
     }
 }
 
-void figure_average(const struct figure_focus *focus, const struct figure_cell *cell,
+void figure_average(const struct survey *survey, const struct figure_cell *cell,
                     enum survey_metric metric, uint32_t *points, struct survey_estimate *estimate)
 {
-    const struct survey *survey = focus->survey;
     uint32_t n = 0;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         if ((cell->with_stopped ? point->n_runs > 0 : figure_is_drawn(point)) &&
             is_in_group(survey, point, cell->axis, cell->group) &&
             is_in_group(survey, point, cell->other, cell->other_group) &&
+            (cell->like == SURVEY_NONE ||
+             figure_is_alike(survey, i, cell->like, cell->axis, cell->other)) &&
             (survey->tuning == 0 ||
              count_differences(survey, i, cell->anchor, cell->axis, cell->other) == 0)) {
             points[n++] = i;
@@ -127,9 +132,10 @@ bool figure_is_crossed(const struct figure_focus *focus, uint32_t axis, uint32_t
     for (uint32_t line = 0; is_crossed && line < survey->axes[other].n_groups; line++) {
         uint32_t n = 0;
         for (uint32_t group = 0; group < survey->axes[axis].n_groups; group++) {
-            struct figure_cell cell = {axis, group, other, line, focus->anchors[axis], false};
+            struct figure_cell cell = {axis,          group, other, line, focus->anchors[axis],
+                                       focus->center, false};
             struct survey_estimate e;
-            figure_average(focus, &cell, SURVEY_LOST_WORK, points, &e);
+            figure_average(survey, &cell, SURVEY_LOST_WORK, points, &e);
             n += e.n > 0;
         }
         is_crossed = n > 1;
@@ -141,7 +147,7 @@ bool figure_is_crossed(const struct figure_focus *focus, uint32_t axis, uint32_t
 const char *figure_fixes_phrase(const struct figure_focus *focus, uint32_t point)
 {
     const struct survey *survey = focus->survey;
-    if (survey->current == SURVEY_NONE || survey->fixed == SURVEY_NONE) {
+    if (focus->current == SURVEY_NONE || focus->fixed == SURVEY_NONE) {
         return NULL;
     }
     for (uint32_t m = 0; m < focus->n_marks; m++) {
@@ -150,9 +156,9 @@ const char *figure_fixes_phrase(const struct figure_focus *focus, uint32_t point
         }
     }
     for (uint32_t a = 0; a < survey->n_axes; a++) {
-        uint32_t applied = survey->points[survey->fixed].values[a];
+        uint32_t applied = survey->points[focus->fixed].values[a];
         if (strcmp(survey->axes[a].path, SCENARIO_SWEEP_FIXES_AXIS) == 0 &&
-            survey->points[survey->current].values[a] != applied) {
+            survey->points[focus->current].values[a] != applied) {
             return survey->points[point].values[a] == applied ? "with fixes" : "without fixes";
         }
     }

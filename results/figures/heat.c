@@ -20,7 +20,8 @@ struct heat {
     const struct survey_axis *across;
     const struct survey_axis *down;
     enum survey_metric metric;
-    uint32_t anchor;
+    bool across_is_condition, down_is_condition;
+    uint32_t anchor, like;   // as in struct figure_cell
     struct heat_cell *cells; // [down * across->n_groups + across]
     uint32_t n_empty, n_stopped;
     double low;
@@ -39,14 +40,18 @@ static bool fill(struct heat *h, uint32_t across, uint32_t down)
     h->low = (double)INFINITY;
     h->high = -(double)INFINITY;
     for (uint32_t i = 0; i < n_cells; i++) {
-        struct figure_cell cell = {across, i % h->across->n_groups, down, i / h->across->n_groups,
-                                   h->anchor, false};
+        struct figure_cell cell = {.axis = across,
+                                   .group = i % h->across->n_groups,
+                                   .other = down,
+                                   .other_group = i / h->across->n_groups,
+                                   .anchor = h->anchor,
+                                   .like = h->like};
         struct survey_estimate *e = &h->cells[i].estimate;
 
-        figure_average(h->focus, &cell, h->metric, points, e);
+        figure_average(h->focus->survey, &cell, h->metric, points, e);
         if (e->n == 0) {
             cell.with_stopped = true;
-            figure_average(h->focus, &cell, h->metric, points, e);
+            figure_average(h->focus->survey, &cell, h->metric, points, e);
             h->cells[i].is_stopped = e->n > 0;
         }
         h->n_empty += e->n == 0;
@@ -65,19 +70,31 @@ static bool is_comparable(const struct heat_cell *cell)
     return cell->estimate.n > 0 && !cell->is_stopped;
 }
 
-// Whether no other cell has a smaller mean. Of equal ones, the first counts.
+// Whether the cells of a row, a column or the whole map are alternatives under one condition.
+static bool has_least(const struct heat *h)
+{
+    return h->like != SURVEY_NONE && !(h->across_is_condition && h->down_is_condition) &&
+           !(h->across_is_condition && h->across->n_groups < h->across->n_values) &&
+           !(h->down_is_condition && h->down->n_groups < h->down->n_values);
+}
+
+// Whether no other cell of its condition has a smaller mean. Of equal ones, the first counts.
 static bool is_least(const struct heat *h, uint32_t cell)
 {
     double mean = h->cells[cell].estimate.mean;
+    uint32_t n = h->across->n_groups;
 
-    for (uint32_t i = 0; i < h->across->n_groups * h->down->n_groups; i++) {
+    for (uint32_t i = 0; i < n * h->down->n_groups; i++) {
         double other = h->cells[i].estimate.mean;
+        bool is_alternative = (!h->across_is_condition || i % n == cell % n) &&
+                              (!h->down_is_condition || i / n == cell / n);
 
-        if (is_comparable(&h->cells[i]) && (i < cell ? other <= mean : other < mean)) {
+        if (is_alternative && is_comparable(&h->cells[i]) &&
+            (i < cell ? other <= mean : other < mean)) {
             return false;
         }
     }
-    return is_comparable(&h->cells[cell]);
+    return has_least(h) && is_comparable(&h->cells[cell]);
 }
 
 static uint32_t shade_of(const struct heat *h, double value)
@@ -165,8 +182,10 @@ static void draw_legend(const struct heat *h)
     (void)results_quantity(value, quantity, h->high);
     drawing_text(h->drawing, "legend", x, 12, DRAWING_START, value);
     x += (double)strlen(value) * DRAWING_CHARACTER + 22;
-    drawing_box(h->drawing, "best", x, 3, 12, 10, NULL);
-    drawing_text(h->drawing, "legend", x + 18, 12, DRAWING_START, "least");
+    if (has_least(h)) {
+        drawing_box(h->drawing, "best", x, 3, 12, 10, NULL);
+        drawing_text(h->drawing, "legend", x + 18, 12, DRAWING_START, "least");
+    }
 }
 
 static double label_width(const struct survey_axis *axis, double most)
@@ -207,9 +226,21 @@ static void draw(struct heat *h)
 
 static void explain(const struct heat *h, uint32_t across, uint32_t down, struct results_text *note)
 {
+    const struct survey *survey = h->focus->survey;
     struct results_text held = {0};
 
-    figure_name_held(h->focus, h->anchor, across, down, &held);
+    figure_name_conditions(survey, across, down, h->like, true, &held);
+    if (held.size > 0) {
+        results_text_format(note, "%s %s.\n",
+                            h->like != SURVEY_NONE ? "Condition:" : "Averaged over all values of",
+                            results_text_string(&held));
+    }
+    if (has_least(h) && (h->across_is_condition || h->down_is_condition)) {
+        results_text_format(note, "The least value is marked for each %s.\n",
+                            survey_axis_title(h->across_is_condition ? h->across : h->down));
+    }
+    results_text_clear(&held);
+    figure_name_held(survey, h->anchor, h->focus->center, across, down, &held);
     if (held.size > 0) {
         results_text_format(note, "Simulated with %s.\n", results_text_string(&held));
     }
@@ -245,7 +276,10 @@ bool figure_heat(struct drawing *drawing, const struct figure_focus *focus, uint
     }
     h.across = &survey->axes[across];
     h.down = &survey->axes[down];
-    h.anchor = figure_plane_anchor(focus, across, down);
+    h.across_is_condition = figure_is_condition(survey, across);
+    h.down_is_condition = figure_is_condition(survey, down);
+    h.anchor = figure_anchor(survey, focus->center, across, down);
+    h.like = figure_must_pool(focus, across, down) ? SURVEY_NONE : focus->center;
     drawn = fill(&h, across, down);
     if (drawn) {
         explain(&h, across, down, &note);

@@ -37,11 +37,19 @@ struct pareto {
 
 static enum kind kind_of(const struct pareto *p, const struct survey_point *point)
 {
-    return point->outcomes.bad > 0 ? KIND_FAILS : point->front[p->io] ? KIND_FRONT : KIND_OTHER;
+    if (point->outcomes.bad > 0) {
+        return KIND_FAILS;
+    }
+    return p->focus->has_alternatives && point->front[p->io] ? KIND_FRONT : KIND_OTHER;
 }
 
-// Makes a logarithmic scale if the values are far apart. results_scale_init needs a wider range.
-static bool scale_logarithmic(struct results_scale *scale, enum results_quantity quantity,
+static const char *name_of(const struct pareto *p, enum kind kind)
+{
+    return kind == KIND_OTHER && !p->focus->has_alternatives ? "conditions" : kinds[kind].name;
+}
+
+// results_scale_init needs a wider range.
+bool figure_scale_logarithmic(struct results_scale *scale, enum results_quantity quantity,
                               double low, double high)
 {
     static const double steps[] = {1, 2, 5, 10, 20, 50, 100, 200, 500};
@@ -81,7 +89,7 @@ static bool measure(struct pareto *p)
         struct survey_estimate io = point->all[p->io];
         struct survey_estimate lost = point->all[SURVEY_LOST_WORK];
         p->cost[i] = p->lost_ns[i] = (double)NAN;
-        if (figure_is_drawn(point) && io.n > 0 && lost.n > 0) {
+        if (figure_is_compared(p->focus, i) && io.n > 0 && lost.n > 0) {
             p->cost[i] = io.mean;
             p->lost_ns[i] = lost.mean;
             low = fmin(low, io.mean);
@@ -93,12 +101,12 @@ static bool measure(struct pareto *p)
         }
     }
     enum results_quantity quantity = survey_metric_fact(p->io)->quantity;
-    if (!scale_logarithmic(&p->x, quantity, low, high)) {
+    if (!figure_scale_logarithmic(&p->x, quantity, low, high)) {
         results_scale_init(&p->x, quantity, low * 0.97, high * 1.03, true,
                            p->drawing->width > 500 ? 7 : 4);
     }
     if (top < 3 * LOG_RATIO_MIN * bottom ||
-        !scale_logarithmic(&p->y, RESULTS_QUANTITY_SLOT_TIME, bottom / 1.2, top)) {
+        !figure_scale_logarithmic(&p->y, RESULTS_QUANTITY_SLOT_TIME, bottom / 1.2, top)) {
         results_scale_init(&p->y, RESULTS_QUANTITY_SLOT_TIME, 0, top, false, 6);
     }
     return isfinite(low);
@@ -153,7 +161,7 @@ static void draw_front(const struct pareto *p)
     for (;;) {
         uint32_t next = SURVEY_NONE;
         for (uint32_t i = 0; i < p->survey->n_points; i++) {
-            if (p->survey->points[i].front[p->io] && p->cost[i] > passed &&
+            if (kind_of(p, &p->survey->points[i]) == KIND_FRONT && p->cost[i] > passed &&
                 (next == SURVEY_NONE || p->cost[i] < p->cost[next])) {
                 next = i;
             }
@@ -177,7 +185,7 @@ static void draw_legend(const struct pareto *p)
     for (uint32_t k = KINDS; k-- > 0;) {
         if (p->counts[k] > 0) {
             drawing_legend_add(p->drawing, &legend, kinds[k].series,
-                               k == KIND_FRONT ? NULL : kinds[k].class, kinds[k].name);
+                               k == KIND_FRONT ? NULL : kinds[k].class, name_of(p, k));
         }
     }
 }
@@ -190,7 +198,7 @@ static void draw(struct pareto *p)
     uint32_t n_names = 0;
     char label[160];
     for (uint32_t k = KINDS; k-- > 0;) {
-        names[n_names] = kinds[k].name;
+        names[n_names] = name_of(p, k);
         n_names += p->counts[k] > 0 ? 1 : 0;
     }
     struct figure_scatter plot = {.x = p->at_x,

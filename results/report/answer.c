@@ -1,64 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The opening of the report in HTML and Markdown. Its selections, sentences and numbers are those
-// of results/recommend/tradeoff.h; this file only adds markup.
-#include <sqlite3.h>
+// of results/recommend/study.h; this file only adds markup.
 #include <string.h>
 
 #include "flink/hazards/print.h"
 #include "results/report/parts.h"
-#include "scenarios/loader/sweep/sweep.h"
-
-int overview_init(struct overview *overview, const struct survey *survey, const char *program,
-                  const char *today)
-{
-    struct tradeoff *tradeoff = &overview->tradeoff;
-    struct figure_focus *focus = &overview->focus;
-    struct tradeoff_column columns[TRADEOFF_COLUMNS_MAX];
-    _Static_assert(TRADEOFF_COLUMNS_MAX <= FIGURE_MARKS_MAX, "every column can be marked");
-    *overview = (struct overview){.survey = survey, .program = program};
-    int code = study_init(&overview->study, survey);
-    code = code == SQLITE_OK ? tradeoff_find(tradeoff, survey) : code;
-    if (code != SQLITE_OK) {
-        return code;
-    }
-    *focus = (struct figure_focus){.survey = survey,
-                                   .least = tradeoff->least,
-                                   .center = tradeoff->balanced,
-                                   .contrast = survey->current};
-    if (focus->contrast == SURVEY_NONE || focus->contrast == focus->center) {
-        focus->contrast = survey->worst;
-    }
-    uint32_t n = survey->n_points > 1 ? tradeoff_columns(tradeoff, columns) : 0;
-    for (uint32_t c = 0; c < n; c++) {
-        // A label has room for two names. The first and the last column say the most.
-        if (c > 0 && c + 1 < n &&
-            (columns[c].point == columns[n - 1].point || columns[c].point == columns[0].point)) {
-            continue;
-        }
-        focus->marks[focus->n_marks].label = columns[c].label;
-        focus->marks[focus->n_marks].names_fixes = strcmp(columns[c].name, "fixed") == 0;
-        focus->marks[focus->n_marks++].point = (uint32_t)(columns[c].point - survey->points);
-    }
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        focus->is_shown[a] = survey->axes[a].n_values > 1 && !tradeoff->has_no_effect[a] &&
-                             strcmp(survey->axes[a].path, SCENARIO_SWEEP_FIXES_AXIS) != 0;
-    }
-    figure_choose_lines(focus);
-    // The terminal's width decides how many digits a table has, and both must show the same.
-    const struct results_style style = {.utf8 = true, .width = 80};
-    if (!sweep_tables_init(&overview->tables, &overview->study, &style)) {
-        return SQLITE_NOMEM;
-    }
-    return study_changes_init(&overview->changes, &overview->study, NULL, today);
-}
-
-void overview_release(struct overview *overview)
-{
-    sweep_tables_release(&overview->tables);
-    tradeoff_changes_release(&overview->changes);
-    study_release(&overview->study);
-}
 
 // --- markup --------------------------------------------------------------------------------------
 

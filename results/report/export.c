@@ -218,15 +218,26 @@ static void json_estimates(const struct survey_point *point, unsigned filter,
     results_json_end_object(json);
 }
 
+// The index of a condition's best point in the whole survey; SURVEY_NONE if it has no runs.
+static uint32_t best_of(const struct survey *survey, uint32_t c)
+{
+    const struct survey_condition *condition = &survey->conditions[c];
+
+    return condition->survey->best != SURVEY_NONE ? condition->points[condition->survey->best]
+                                                  : SURVEY_NONE;
+}
+
 static void json_point(const struct survey *survey, uint32_t index, struct results_json *json)
 {
     const struct survey_point *point = &survey->points[index];
+    uint32_t best = best_of(survey, point->condition);
     struct survey_estimate difference;
 
     results_json_object(json);
     results_json_put_u64(json, "number", index + UINT64_C(1));
     results_json_put_string(json, "point", point->label);
     json_axes(survey, point, json);
+    results_json_put_string(json, "condition", survey->conditions[point->condition].label);
     results_json_put_u64(json, "runs", point->n_runs);
     if (!point->pending) {
         results_json_put_string(json, "flagged",
@@ -238,9 +249,9 @@ static void json_point(const struct survey *survey, uint32_t index, struct resul
     results_json_put_bool(json, "front", point->front[SURVEY_BYTES]);
     results_json_put_bool(json, "near_front", point->near[SURVEY_BYTES]);
     json_estimates(point, 0, json);
-    if (index != survey->best) {
-        survey_difference_runs(point, &survey->points[survey->best], SURVEY_LOST_WORK,
-                               SURVEY_NOT_HUNG, &difference);
+    if (index != best && best != SURVEY_NONE) {
+        survey_difference_runs(point, &survey->points[best], SURVEY_LOST_WORK, SURVEY_NOT_HUNG,
+                               &difference);
         json_estimate(json, "lost_work_less_best_ns", &difference);
     }
     results_json_put_object(json, "given_failover");
@@ -274,13 +285,28 @@ static void json_run(const struct survey *survey, sqlite3_stmt *row, struct resu
     results_json_end_object(json);
 }
 
-static void json_head(const struct survey *survey, struct results_json *json)
+static void json_conditions(const struct survey *survey, struct results_json *json)
+{
+    results_json_put_array(json, "conditions");
+    for (uint32_t c = 0; c < survey->n_conditions; c++) {
+        uint32_t best = best_of(survey, c);
+
+        results_json_object(json);
+        results_json_put_string(json, "condition", survey->conditions[c].label);
+        results_json_put_optional(json, "best", best != SURVEY_NONE, best + INT64_C(1));
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}
+
+static void json_head(const struct survey *survey, uint32_t shown, struct results_json *json)
 {
     results_json_put_i64(json, "schema", 1);
     results_json_put_string(json, "sweep", survey->name);
     results_json_put_string(json, "about", survey->about);
     results_json_put_string(json, "recoup", survey->versions);
-    results_json_put_u64(json, "best", survey->best + UINT64_C(1));
+    results_json_put_u64(json, "best", best_of(survey, shown) + UINT64_C(1));
+    json_conditions(survey, json);
     results_json_put_array(json, "points");
     for (uint32_t i = 0; i < survey->n_points; i++) {
         json_point(survey, i, json);
@@ -292,9 +318,16 @@ int overview_json(struct survey *survey, struct results_text *text)
 {
     struct results_statement s;
     struct results_json json;
+    struct study study;
+    int code = study_init(&study, survey);
+    uint32_t shown = study.shown;
 
+    study_release(&study);
+    if (code != SQLITE_OK) {
+        return code;
+    }
     results_json_begin(&json, text);
-    json_head(survey, &json);
+    json_head(survey, shown, &json);
     results_json_put_array(&json, "runs");
     prepare(survey, &s);
     while (results_statement_row(&s)) {

@@ -3,6 +3,7 @@
 // The report as one page that opens offline and is complete without scripts. The answer comes
 // first, then the effect of each option. Everything else is collapsed.
 #include <inttypes.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +14,8 @@
 #include "util/allocate.h"
 
 #define CHART_WIDTH 600.0 // next to the answer
+#define ANSWER_ROWS_MAX 12u // of a table above the options to paste
+#define OPEN_ROWS_MAX 30u   // conditions in a table that is not folded
 #define CHART_CAPTION "Lower left is better. Bars are 95% confidence intervals."
 
 struct html {
@@ -83,8 +86,9 @@ static void axis_facts(struct html *page)
         escaped(page, survey_axis_title(axis));
         add(page, "</dt><dd><code>");
         escaped(page, axis->path);
-        results_text_format(page->text, "</code>, %u value%s: ", axis->n_values,
-                            axis->n_values == 1 ? "" : "s");
+        results_text_format(page->text, "</code>, %s%u value%s: ",
+                            figure_is_condition(page->survey, a) ? "a condition with " : "",
+                            axis->n_values, axis->n_values == 1 ? "" : "s");
         for (uint32_t v = 0; v < axis->n_values; v++) {
             if (axis->n_values > FIGURE_VALUES_MAX && v == 3) {
                 add(page, " \xe2\x80\xa6 ");
@@ -140,7 +144,10 @@ static void about(struct html *page)
     query(page, "all settings", OVERVIEW_FIGURES);
     for (enum overview_figure figure = 0; figure <= OVERVIEW_TIMELINE; figure++) {
         // These two average over the other axes, which the figures of a tuning sweep hold fixed.
-        if (survey->tuning == 0 || (figure != OVERVIEW_AXIS && figure != OVERVIEW_HEAT)) {
+        bool averages = figure == OVERVIEW_AXIS || figure == OVERVIEW_HEAT;
+        bool compares = figure == OVERVIEW_PARETO || figure == OVERVIEW_DIFFERENCE;
+
+        if (!(averages && survey->tuning > 0) && (!compares || page->overview->study.has_choice)) {
             query(page, overview_figure_name(figure), figure);
         }
     }
@@ -154,6 +161,7 @@ struct request {
     enum survey_metric metric;
     uint32_t axis;
     uint32_t other;
+    const struct figure_lines *lines; // of OVERVIEW_AXIS
     double width; // on a wide page; 0 for the default
     const struct timeline *timeline;
 };
@@ -167,7 +175,7 @@ static bool draw(const struct figure_focus *focus, const struct request *request
     case OVERVIEW_PRICE:
         return figure_pareto(drawing, focus, request->metric);
     case OVERVIEW_AXIS:
-        return figure_axis(drawing, focus, request->axis, request->other, request->metric);
+        return figure_axis(drawing, request->lines, request->metric);
     case OVERVIEW_DIFFERENCE:
         return figure_difference(drawing, focus);
     case OVERVIEW_HEAT:
@@ -193,13 +201,25 @@ static void plot_data(struct html *page, const struct request *request)
         return;
     }
     if (request->figure == OVERVIEW_PARETO) {
-        overview_plot_pareto(page->survey, request->metric, page->text);
+        overview_plot_pareto(&page->overview->focus, request->metric, page->text);
     } else if (request->figure == OVERVIEW_AXIS) {
-        overview_plot_axis(&page->overview->focus, request->axis, request->other, request->metric,
-                           page->text);
+        overview_plot_axis(request->lines, request->metric, page->text);
     } else if (request->figure == OVERVIEW_CURVE && page->survey->tuning == 0) {
-        overview_plot_curve(page->survey, request->metric, page->text);
+        overview_plot_curve(&page->overview->focus, request->metric, page->text);
     }
+}
+
+static void add_caption(struct html *page, enum overview_figure figure, const char *caption)
+{
+    const char *condition = overview_figure_note(page->overview, figure);
+
+    add(page, "<figcaption>");
+    if (condition != NULL) {
+        add(page, "<strong>");
+        escaped(page, condition);
+        add(page, "</strong> ");
+    }
+    results_text_format(page->text, "%s</figcaption>\n", caption);
 }
 
 // Appends a figure for both page widths. Returns false if it has nothing to show.
@@ -224,7 +244,7 @@ static bool figure(struct html *page, const struct request *request, const char 
         add(page, "</div>");
         plot_data(page, request);
         if (caption[0] != '\0') {
-            results_text_format(page->text, "<figcaption>%s</figcaption>\n", caption);
+            add_caption(page, request->figure, caption);
         }
         add(page, "</figure>\n");
     }
@@ -252,13 +272,103 @@ static uint32_t count_stopped(const struct survey *survey)
     return n;
 }
 
-static void answer(struct html *page)
+// How far the compared points differ in a metric, as a share of its maximum.
+static double spread_of(const struct figure_focus *focus, enum survey_metric metric)
 {
+    double low = (double)INFINITY;
+    double high = 0;
+
+    for (uint32_t i = 0; i < focus->survey->n_points; i++) {
+        const struct survey_estimate *e = &focus->survey->points[i].all[metric];
+
+        if (figure_is_compared(focus, i) && e->n > 0) {
+            low = fmin(low, e->mean);
+            high = fmax(high, e->mean);
+        }
+    }
+    return high > 0 ? (high - low) / high : 0;
+}
+
+// The first chart shows bytes, unless the settings change only the requests.
+static enum survey_metric main_io(const struct figure_focus *focus)
+{
+    return spread_of(focus, SURVEY_BYTES) < FIGURE_IO_CHANGE_MIN &&
+                   spread_of(focus, SURVEY_REQUESTS) >= FIGURE_IO_CHANGE_MIN
+               ? SURVEY_REQUESTS
+               : SURVEY_BYTES;
+}
+
+// Many tables would push the charts out of sight, so only the shown condition's stay open.
+static bool is_folded(const struct html *page, const struct sweep_table *table)
+{
+    const struct study *study = &page->overview->study;
+
+    return study->n_with_runs > FIGURE_LINES_MAX && table->condition != SURVEY_NONE &&
+           table->condition != study->shown;
+}
+
+static void further_table(struct html *page, const struct sweep_tables *tables, uint32_t i)
+{
+    if (i > 0 && tables->tables[i].condition != tables->tables[i - 1].condition) {
+        add(page, "<hr>\n");
+    }
+    overview_table(&tables->tables[i], OVERVIEW_HTML, page->text);
+}
+
+static void further_tables(struct html *page, const struct sweep_tables *tables, uint32_t first)
+{
+    bool has_folded = false;
+
+    results_text_format(page->text, "<section id=\"values\">\n<h2>Results by %s</h2>\n",
+                        tables->tables[first].condition != SURVEY_NONE ? "condition" : "setting");
+    for (uint32_t i = first; i < tables->n; i++) {
+        if (is_folded(page, &tables->tables[i])) {
+            has_folded = true;
+        } else {
+            further_table(page, tables, i);
+        }
+    }
+    if (has_folded) {
+        fold(page, "other-conditions", "Other conditions", false);
+        for (uint32_t i = first; i < tables->n; i++) {
+            if (is_folded(page, &tables->tables[i])) {
+                further_table(page, tables, i);
+            }
+        }
+        add(page, "</details>\n");
+    }
+    add(page, "</section>\n");
+}
+
+// A whole grid would push the options and the chart off the first screen, so it follows them.
+static uint32_t count_tables_above(const struct html *page, const struct sweep_table *first)
+{
+    const struct results_text *cells = &first->cells.cells;
+    size_t n_cells = 0;
+
+    for (size_t at = 0; at < cells->size; at++) {
+        n_cells += cells->data[at] == '\0';
+    }
+    bool is_long = n_cells > (1 + ANSWER_ROWS_MAX) * strlen(first->alignment);
+    return is_long && page->survey->n_conditions == 1 && page->overview->study.has_choice ? 0 : 1;
+}
+
+static void answer(struct html *page, const struct sweep_tables *tables)
+{
+    uint32_t n_above = count_tables_above(page, &tables->tables[0]);
+    bool is_long = page->overview->study.n_with_runs > OPEN_ROWS_MAX;
     struct request chart = {
-        .figure = OVERVIEW_PARETO, .metric = SURVEY_BYTES, .width = CHART_WIDTH};
+        .figure = OVERVIEW_PARETO, .metric = main_io(&page->overview->focus), .width = CHART_WIDTH};
+    const char *stopped = CHART_CAPTION " The charts omit the settings that stopped early.";
 
     add(page, "<section id=\"answer\" aria-label=\"Recommendation\">\n<div>\n");
-    overview_tables(page->overview, OVERVIEW_HTML, 0, 1, page->text);
+    if (is_long) {
+        fold(page, "all-conditions", "Table of all conditions", false);
+    }
+    if (n_above > 0) {
+        overview_table(&tables->tables[0], OVERVIEW_HTML, page->text);
+    }
+    add(page, is_long ? "</details>\n" : "");
     add(page, "<div id=\"changes\">\n");
     overview_changes(page->overview, OVERVIEW_HTML, page->text);
     if (page->overview->changes.plan.n_findings ==
@@ -266,66 +376,88 @@ static void answer(struct html *page)
         notes(page);
     }
     add(page, "</div>\n</div>\n");
-    (void)figure(page, &chart,
-                 count_stopped(page->survey) > 0 ? CHART_CAPTION
-                     " The charts omit the settings that stopped early."
-                                                 : CHART_CAPTION);
+    if (page->overview->focus.has_alternatives) {
+        (void)figure(page, &chart, count_stopped(page->survey) > 0 ? stopped : CHART_CAPTION);
+    }
     add(page, "</section>\n");
-    if (page->overview->tables.n > 1) {
-        add(page, "<section id=\"values\">\n<h2>Results by setting</h2>\n");
-        overview_tables(page->overview, OVERVIEW_HTML, 1, UINT32_MAX, page->text);
-        add(page, "</section>\n");
+    if (tables->n > n_above) {
+        further_tables(page, tables, n_above);
     }
 }
 
-// Names the values in the curve of an axis that differ from the recommended ones.
-static void held_values(struct html *page, uint32_t axis)
+// The terminal omits some of many conditions, and refers to this page for them.
+static void answer_for_all_conditions(struct html *page)
 {
-    const struct figure_focus *focus = &page->overview->focus;
+    const struct results_style style = {.utf8 = true, .width = 80, .verbose = true};
+    struct sweep_tables tables;
+
+    if (!sweep_tables_init(&tables, &page->overview->study, &style)) {
+        util_out_of_memory();
+    }
+    answer(page, &tables);
+    sweep_tables_release(&tables);
+}
+
+// Names the settings of each line that differ from those recommended for its condition.
+static void held_values(struct html *page, const struct figure_lines *lines)
+{
+    const struct survey *survey = page->survey;
+    bool is_by_line = lines->are_conditions && !figure_is_condition(survey, lines->axis);
     struct results_text line = {0};
 
-    figure_name_held(focus, focus->anchors[axis], axis, SURVEY_NONE, &line);
-    overview_lines(OVERVIEW_HTML, "<p class=\"aside\">Simulated with ", ".</p>\n", &line,
-                   page->text);
+    for (uint32_t i = 0; i < (is_by_line ? lines->n : 1); i++) {
+        const struct figure_cell *cell = &lines->cells[i];
+
+        figure_name_held(survey, cell->anchor,
+                         is_by_line ? cell->like : page->overview->focus.center, cell->axis,
+                         cell->other, &line);
+        if (is_by_line && line.size > 0) {
+            results_text_format(&line, " for %s",
+                                survey->conditions[survey->points[cell->like].condition].label);
+        }
+        overview_lines(OVERVIEW_HTML, "<p class=\"aside\">Simulated with ", ".</p>\n", &line,
+                       page->text);
+    }
 }
 
-// The pause mostly changes the bytes, and the flush interval the requests.
-static enum survey_metric io_metric(const struct figure_focus *focus, uint32_t axis)
+// The pause mostly changes the bytes, and the flush interval the requests. If neither changes much,
+// one flat chart shows that.
+static void io_charts(struct html *page, struct request *request)
 {
-    double low;
-    double bytes;
-    double requests;
+    double bytes = figure_lines_change(request->lines, SURVEY_BYTES);
+    double requests = figure_lines_change(request->lines, SURVEY_REQUESTS);
 
-    if (focus->survey->tuning == 0) {
-        return focus->survey->cost;
+    request->metric = SURVEY_BYTES;
+    if (bytes >= FIGURE_IO_CHANGE_MIN || bytes >= requests) {
+        (void)figure(page, request, "");
     }
-    double bytes_range = figure_axis_range(focus, axis, SURVEY_BYTES, &low, &bytes);
-    double requests_range = figure_axis_range(focus, axis, SURVEY_REQUESTS, &low, &requests);
-    return requests_range * bytes > bytes_range * requests ? SURVEY_REQUESTS : SURVEY_BYTES;
+    request->metric = SURVEY_REQUESTS;
+    if (requests >= FIGURE_IO_CHANGE_MIN || requests > bytes) {
+        (void)figure(page, request, "");
+    }
 }
 
 static void effect(struct html *page, uint32_t axis)
 {
-    const struct figure_focus *focus = &page->overview->focus;
     const struct survey_axis *shown = &page->survey->axes[axis];
-    const enum survey_metric metrics[] = {SURVEY_LOST_WORK, figure_time_metric(page->survey),
-                                          io_metric(focus, axis)};
+    struct figure_lines lines;
     struct request request = {.figure = OVERVIEW_AXIS,
-                              .axis = axis,
-                              .other = figure_series(focus, axis),
+                              .metric = SURVEY_LOST_WORK,
+                              .lines = &lines,
                               .width = DRAWING_NARROW};
 
+    figure_lines_init(&lines, &page->overview->focus, axis);
     add(page, "<h3>");
     escaped(page, shown->name);
     add(page, " <code>");
     escaped(page, shown->key != NULL ? shown->key : shown->path);
     add(page, "</code></h3>\n");
-    held_values(page, axis);
+    held_values(page, &lines);
     add(page, "<div class=\"charts\">\n");
-    for (size_t m = 0; m < sizeof(metrics) / sizeof(metrics[0]); m++) {
-        request.metric = metrics[m];
-        (void)figure(page, &request, "");
-    }
+    (void)figure(page, &request, "");
+    io_charts(page, &request);
+    request.metric = figure_time_metric(page->survey);
+    (void)figure(page, &request, "");
     add(page, "</div>\n");
 }
 
@@ -341,35 +473,30 @@ static void sensitivity(const struct html *page, const struct survey *survey)
     }
 }
 
-static void effects(struct html *page)
+// The number of axes with charts that are conditions, or that are settings.
+static uint32_t count_shown(const struct figure_focus *focus, bool are_conditions)
+{
+    uint32_t n = 0;
+
+    for (uint32_t a = 0; a < focus->survey->n_axes; a++) {
+        n += focus->is_shown[a] && figure_is_condition(focus->survey, a) == are_conditions;
+    }
+    return n;
+}
+
+// Appends the charts of the conditions, or of the settings, with the largest effect first.
+static void ranked_effects(struct html *page, bool are_conditions)
 {
     const struct figure_focus *focus = &page->overview->focus;
     const struct survey *survey = page->survey;
     double ranges[SURVEY_AXES_MAX]; // negative if the axis is not, or already, shown
-    double low;
-    double high;
-    uint32_t n = 0;
 
     for (uint32_t a = 0; a < survey->n_axes; a++) {
-        ranges[a] =
-            focus->is_shown[a] ? figure_axis_range(focus, a, SURVEY_LOST_WORK, &low, &high) : -1;
-        n += focus->is_shown[a] ? 1 : 0;
+        ranges[a] = focus->is_shown[a] && figure_is_condition(survey, a) == are_conditions
+                        ? figure_axis_range(focus, a, SURVEY_LOST_WORK)
+                        : -1;
     }
-    add(page, n + survey->n_sensitivities > 0
-                  ? "<section id=\"effects\">\n<h2>Effect of each option</h2>\n"
-                  : "<section id=\"effects\">\n");
-    if (page->overview->changes.plan.n_findings > 0) {
-        notes(page);
-    }
-    if (n > 0 && survey->n_axes > 1) {
-        add(page,
-            survey->tuning > 0
-                ? "<p class=\"aside\">Largest effect first. Other options have their recommended "
-                  "values, unless a chart names others.</p>\n"
-                : "<p class=\"aside\">Largest effect first, averaged over the other "
-                  "options.</p>\n");
-    }
-    for (; n > 0; n--) {
+    for (uint32_t n = count_shown(focus, are_conditions); n > 0; n--) {
         uint32_t next = 0;
 
         for (uint32_t a = 1; a < survey->n_axes; a++) {
@@ -378,9 +505,61 @@ static void effects(struct html *page)
         effect(page, next);
         ranges[next] = -1;
     }
+}
+
+static uint32_t count_varied_settings(const struct survey *survey)
+{
+    uint32_t n = 0;
+
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        n += survey->axes[a].n_values > 1 && !figure_is_condition(survey, a);
+    }
+    return n;
+}
+
+static void setting_effects(struct html *page)
+{
+    const struct survey *survey = page->survey;
+    uint32_t n = count_shown(&page->overview->focus, false);
+
+    add(page, n + survey->n_sensitivities > 0
+                  ? "<section id=\"effects\">\n<h2>Effect of each option</h2>\n"
+                  : "<section id=\"effects\">\n");
+    if (page->overview->changes.plan.n_findings > 0) {
+        notes(page);
+    }
+    if (n > 0 && count_varied_settings(survey) > 1) {
+        add(page,
+            survey->tuning > 0
+                ? "<p class=\"aside\">Largest effect first. Other options have their recommended "
+                  "values, unless a chart names others.</p>\n"
+                : "<p class=\"aside\">Largest effect first, averaged over the options that a "
+                  "chart does not name.</p>\n");
+    }
+    ranked_effects(page, false);
     for (uint32_t i = 0; i < survey->n_sensitivities; i++) {
         sensitivity(page, &survey->sensitivities[i]);
     }
+    add(page, "</section>\n");
+}
+
+static void condition_effects(struct html *page)
+{
+    const struct survey *survey = page->survey;
+
+    if (count_shown(&page->overview->focus, true) == 0) {
+        return;
+    }
+    add(page, "<section id=\"conditions\">\n<h2>Effect of each condition</h2>\n");
+    if (count_varied_settings(survey) > 0 && survey->tuning == 0) {
+        add(page, "<p class=\"aside\">Averaged over the options that a chart does not name.</p>\n");
+    } else if (page->overview->study.has_choice) {
+        add(page, "<p class=\"aside\">Options that a chart does not name have the values "
+                  "recommended for ");
+        escaped(page, survey->conditions[page->overview->study.shown].label);
+        add(page, ".</p>\n");
+    }
+    ranked_effects(page, true);
     add(page, "</section>\n");
 }
 
@@ -420,7 +599,9 @@ static void failovers(struct html *page)
 static void comparisons(struct html *page)
 {
     const struct figure_focus *focus = &page->overview->focus;
-    struct request chart = {.figure = OVERVIEW_PARETO, .metric = SURVEY_REQUESTS};
+    bool has_bytes = main_io(focus) == SURVEY_BYTES;
+    struct request chart = {.figure = OVERVIEW_PARETO,
+                            .metric = has_bytes ? SURVEY_REQUESTS : SURVEY_BYTES};
     struct request heat = {.figure = OVERVIEW_HEAT, .metric = SURVEY_LOST_WORK};
     bool is_priced = false;
 
@@ -428,13 +609,16 @@ static void comparisons(struct html *page)
         is_priced = is_priced || page->survey->points[i].all[SURVEY_COST].mean > 0;
     }
     fold(page, "comparisons", "More comparisons", false);
-    (void)figure(page, &chart, "Lost work against storage requests.");
+    (void)figure(page, &chart,
+                 has_bytes ? "Lost work against storage requests."
+                           : "Lost work against bytes written.");
     chart.metric = SURVEY_COST;
     if (is_priced) {
-        (void)figure(page, &chart, "Lost work against the price of these requests.");
+        (void)figure(page, &chart, "Lost work against the price of the requests.");
     }
     figure_axes(focus, SURVEY_LOST_WORK, &heat.axis, &heat.other);
     if (heat.other != SURVEY_NONE && focus->is_shown[heat.axis] && focus->is_shown[heat.other] &&
+        !figure_is_condition(page->survey, heat.other) &&
         figure_is_crossed(focus, heat.axis, heat.other)) {
         (void)figure(page, &heat, "Mean lost work for the two options with the largest effect.");
     }
@@ -511,9 +695,16 @@ void overview_html(const struct overview *overview, struct results_text *text)
     add(&page, " <span class=\"kind\">Recoup report</span></h1>\n");
     overview_headline(overview, OVERVIEW_HTML, text);
     add(&page, "</header>\n<main>\n");
+    if (survey->n_conditions > 1) {
+        answer_for_all_conditions(&page);
+    } else if (survey->n_points > 1) {
+        answer(&page, &overview->tables);
+    }
     if (survey->n_points > 1) {
-        answer(&page);
-        effects(&page);
+        setting_effects(&page);
+        condition_effects(&page);
+    }
+    if (survey->n_points > 1 && overview->focus.has_alternatives) {
         comparisons(&page);
     }
     diagnostics(&page);

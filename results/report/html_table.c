@@ -136,37 +136,38 @@ static void trouble_cell(const struct survey_point *point, struct results_text *
     results_text_init(&words);
     for (uint32_t b = 0; b < SURVEY_BROKEN; b++) {
         if (point->n_broken[b] > 0) {
-            results_text_format(&words, "%u %s ", point->n_broken[b],
+            results_text_format(&words, ", %u %s", point->n_broken[b],
                                 survey_broken_name((enum survey_broken)b));
             broken += point->n_broken[b];
         }
     }
     if (point->flagged != NULL) {
-        results_text_format(&words, "%s ", point->flagged->name);
+        results_text_format(&words, ", %s", point->flagged->name);
     }
     if (point->n_bugs > 0) {
-        results_text_format(&words, "%u with bugs ", point->n_bugs);
+        results_text_format(&words, ", %u with bugs", point->n_bugs);
     }
     if (point->n_findings > 0) {
-        results_text_format(&words, "%u with violations ", point->n_findings);
+        results_text_format(&words, ", %u with violations", point->n_findings);
     }
     results_text_format(text, "<td%s data-sort=\"%u\">", words.size > 0 ? " class=\"trouble\"" : "",
                         point->n_findings + broken + point->n_bugs);
-    results_markup(text, words.size > 0 ? results_text_string(&words) : "none");
+    results_markup(text, words.size > 0 ? results_text_string(&words) + strlen(", ") : "none");
     results_text_add(text, "</td>");
     results_text_release(&words);
 }
 
 // A page of thousands of commands would be twice as large: there the front has them, and the query
 // below the table gives all.
-static void command_cell(const struct overview *overview, uint32_t index, struct results_text *text)
+static void command_cell(const struct overview *overview, uint32_t index, bool is_marked,
+                         struct results_text *text)
 {
     const struct survey *survey = overview->survey;
     const struct survey_point *point = &survey->points[index];
     struct results_text command;
 
-    if (survey->n_points > COMMANDS_MAX && !point->front[SURVEY_BYTES] &&
-        !figure_is_marked(&overview->focus, index)) {
+    if (survey->n_points > COMMANDS_MAX && !is_marked &&
+        strcmp(overview_front_tag(overview, index), "front") != 0) {
         results_text_add(text, "<td></td></tr>\n");
         return;
     }
@@ -183,17 +184,21 @@ static void row(const struct overview *overview, uint32_t index, const bool *sho
 {
     const struct survey *survey = overview->survey;
     const struct survey_point *point = &survey->points[index];
+    const char *tag = overview_front_tag(overview, index);
     char words[RESULTS_UNITS_SIZE];
+    struct figure_focus focus;
 
-    results_text_format(text, "<tr%s><th scope=\"row\" data-sort=\"%u\">%s%s",
-                        index == overview->focus.center ? " class=\"best\"" : "", index + 1,
-                        point->short_name,
-                        point->front[SURVEY_BYTES]  ? " <span class=\"tag\">front</span>"
-                        : point->near[SURVEY_BYTES] ? " <span class=\"tag near\">near</span>"
-                                                    : "");
-    if (figure_is_marked(&overview->focus, index)) {
+    overview_focus(overview, index, &focus);
+    results_text_format(text, "<tr%s><th scope=\"row\" data-sort=\"%u\">%s",
+                        focus.has_alternatives && index == focus.center ? " class=\"best\"" : "",
+                        index + 1, point->short_name);
+    if (tag[0] != '\0') {
+        results_text_format(text, " <span class=\"tag%s\">%s</span>",
+                            strcmp(tag, "near") == 0 ? " near" : "", tag);
+    }
+    if (figure_is_marked(&focus, index)) {
         results_text_add(text, "<small>");
-        figure_name_point(&overview->focus, index, text);
+        figure_name_point(&focus, index, text);
         results_text_add(text, "</small>");
     }
     results_text_add(text, point->is_stopped ? "<small>stopped early</small></th>" : "</th>");
@@ -212,7 +217,7 @@ static void row(const struct overview *overview, uint32_t index, const bool *sho
         estimate_cell(text, &point->hit[SURVEY_LOST_WORK], RESULTS_QUANTITY_SLOT_TIME);
     }
     trouble_cell(point, text);
-    command_cell(overview, index, text);
+    command_cell(overview, index, figure_is_marked(&focus, index), text);
 }
 
 void overview_html_table(const struct overview *overview, struct results_text *text)
@@ -227,8 +232,13 @@ void overview_html_table(const struct overview *overview, struct results_text *t
         text, "<div class=\"scroll\" role=\"region\" aria-label=\"All settings\" "
               "tabindex=\"0\"><table class=\"sortable\">\n"
               "<caption><span>Lost work is slot time. Values are means per run with 95% confidence "
-              "intervals. \"front\" marks the "
-              "Pareto front, and \"near\" a setting that is not clearly worse.</span></caption>\n");
+              "intervals.");
+    if (overview->study.has_choice) {
+        results_text_add(text, " \"front\" marks the Pareto front of lost work and bytes, and "
+                               "\"near\" a setting that is not clearly worse.");
+        results_text_add(text, survey->n_conditions > 1 ? " Marks apply within a condition." : "");
+    }
+    results_text_add(text, "</span></caption>\n");
     head(survey, shown, text);
     results_text_add(text, "<tbody>\n");
     for (uint32_t i = 0; i < survey->n_points; i++) {

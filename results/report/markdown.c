@@ -19,8 +19,8 @@ static void cell(struct results_text *text, const struct survey_estimate *e, enu
                         e->n > 0 ? results_cost_format(mean, cost, llround(e->mean)) : "-");
 }
 
-static void row(const struct figure_focus *focus, uint32_t index, enum survey_metric time,
-                struct results_text *text)
+static void row(const struct overview *overview, const struct figure_focus *focus, uint32_t index,
+                enum survey_metric time, struct results_text *text)
 {
     const struct survey_point *point = &focus->survey->points[index];
 
@@ -38,10 +38,7 @@ static void row(const struct figure_focus *focus, uint32_t index, enum survey_me
     cell(text, &point->hit[SURVEY_LOST_WORK], RESULTS_COST_LOST_WORK);
     cell(text, &point->all[SURVEY_BYTES], RESULTS_COST_BYTES);
     cell(text, &point->all[SURVEY_REQUESTS], RESULTS_COST_REQUESTS);
-    results_text_format(text, " %s |\n",
-                        point->front[SURVEY_BYTES]  ? "front"
-                        : point->near[SURVEY_BYTES] ? "near"
-                                                    : "");
+    results_text_format(text, " %s |\n", overview_front_tag(overview, index));
 }
 
 // The header identifies the file as a report that may be replaced (util/output_file.c).
@@ -59,11 +56,14 @@ static void table(const struct overview *overview, struct results_text *text)
     // If there are too many, the marked settings come first, then the front.
     for (uint32_t pass = 0; pass < 3; pass++) {
         for (uint32_t i = 0; i < survey->n_points && shown < ROWS_MAX; i++) {
-            bool is_first = survey->n_points <= ROWS_MAX || figure_is_marked(&overview->focus, i);
+            struct figure_focus focus;
+
+            overview_focus(overview, i, &focus);
+            bool is_first = survey->n_points <= ROWS_MAX || figure_is_marked(&focus, i);
             uint32_t rank = is_first ? 0 : survey->points[i].front[SURVEY_BYTES] ? 1 : 2;
 
             if (rank == pass && !survey->points[i].is_stopped) {
-                row(&overview->focus, i, time, text);
+                row(overview, &focus, i, time, text);
                 shown++;
             }
         }
@@ -95,7 +95,9 @@ void overview_markdown(const struct overview *overview, struct results_text *tex
     results_text_add(text, "\n\n");
     overview_headline(overview, OVERVIEW_MARKDOWN, text);
     if (survey->n_points > 1) {
-        overview_tables(overview, OVERVIEW_MARKDOWN, 0, UINT32_MAX, text);
+        for (uint32_t i = 0; i < overview->tables.n; i++) {
+            overview_table(&overview->tables.tables[i], OVERVIEW_MARKDOWN, text);
+        }
         overview_changes(overview, OVERVIEW_MARKDOWN, text);
         study_describe_notes(&overview->study, &lines);
         overview_lines(OVERVIEW_MARKDOWN, "", "\n\n", &lines, text);
@@ -113,7 +115,7 @@ void overview_markdown(const struct overview *overview, struct results_text *tex
     overview_command(survey, &survey->points[overview->focus.center], overview->program, &lines);
     if (is_plain(results_text_string(&lines))) {
         results_text_format(text, "\nTo reproduce one run%s:\n\n```sh\n%s\n```\n",
-                            survey->n_points > 1 ? " of the recommended setting" : "",
+                            overview->focus.n_marks > 0 ? " of the recommended setting" : "",
                             results_text_string(&lines));
     }
     results_text_add(text, "\n</details>\n");
@@ -133,8 +135,13 @@ static bool svg_of_axes(const struct figure_focus *focus, const struct overview_
     }
     *why = "it needs an axis with at least two values, and there is none";
     if (choice->figure == OVERVIEW_AXIS) {
-        return first != SURVEY_NONE &&
-               figure_axis(drawing, focus, first, figure_series(focus, first), choice->metric);
+        struct figure_lines lines;
+
+        if (first == SURVEY_NONE) {
+            return false;
+        }
+        figure_lines_init(&lines, focus, first);
+        return figure_axis(drawing, &lines, choice->metric);
     }
     *why = "it needs two axes with at least two values each";
     return figure_heat(drawing, focus, first, second, choice->metric);
@@ -160,7 +167,10 @@ bool overview_svg(const struct overview *overview, const struct overview_choice 
                   struct results_text *text, const char **why)
 {
     const struct figure_focus *focus = &overview->focus;
-    struct drawing drawing = {.text = text, .width = DRAWING_WIDE, .alone = true};
+    struct drawing drawing = {.text = text,
+                              .width = DRAWING_WIDE,
+                              .alone = true,
+                              .note = overview_figure_note(overview, choice->figure)};
 
     switch (choice->figure) {
     case OVERVIEW_PARETO:

@@ -33,10 +33,12 @@ struct overview { // must not be moved
     const struct survey *survey;
     const char *program; // its name in the commands that are shown
     struct study study;
-    struct tradeoff tradeoff;
     struct tradeoff_changes changes;
     struct sweep_tables tables;
-    struct figure_focus focus;
+    uint32_t *centers;          // as in struct figure_focus
+    struct figure_focus focus;  // on the study's shown condition
+    const char *condition_note; // names that condition; NULL if there is no other
+    struct results_text texts;  // owns it
 };
 
 // Selects the settings to show. The arguments are borrowed; `today` is as in struct hazard_context.

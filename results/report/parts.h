@@ -8,6 +8,14 @@
 
 enum overview_markup { OVERVIEW_HTML, OVERVIEW_MARKDOWN };
 
+// Gets the points and marks of a point's condition, without its axes. One without runs has no
+// marks.
+void overview_focus(const struct overview *overview, uint32_t point, struct figure_focus *focus);
+// The note that names the condition of a figure which shows only one; or NULL.
+const char *overview_figure_note(const struct overview *overview, enum overview_figure figure);
+// "front", "near" or "": a point's place among the settings of its condition.
+const char *overview_front_tag(const struct overview *overview, uint32_t point);
+
 // Appends each of the lines, escaped, between `before` and `after`. Empties `lines`.
 void overview_lines(enum overview_markup markup, const char *before, const char *after,
                     struct results_text *lines, struct results_text *text);
@@ -17,9 +25,9 @@ void overview_code(enum overview_markup markup, const char *code, size_t size,
 // Appends the failures, the result and the alerts.
 void overview_headline(const struct overview *overview, enum overview_markup markup,
                        struct results_text *text);
-// Appends the sweep's tables with an index from `from` up to, but not including, `to`.
-void overview_tables(const struct overview *overview, enum overview_markup markup, uint32_t from,
-                     uint32_t to, struct results_text *text);
+// Appends a table with its caption and notes.
+void overview_table(const struct sweep_table *table, enum overview_markup markup,
+                    struct results_text *text);
 // Appends the options to paste, if there are any.
 void overview_changes(const struct overview *overview, enum overview_markup markup,
                       struct results_text *text);
@@ -38,11 +46,11 @@ void overview_query(const struct survey *survey, enum overview_figure figure,
 void overview_query_points(const struct survey *survey, struct results_text *text);
 
 // Data for the interactive plots, as JSON that is safe within a script element.
-void overview_plot_pareto(const struct survey *survey, enum survey_metric io,
+void overview_plot_pareto(const struct figure_focus *focus, enum survey_metric io,
                           struct results_text *text);
-void overview_plot_axis(const struct figure_focus *focus, uint32_t axis, uint32_t series,
-                        enum survey_metric metric, struct results_text *text);
-void overview_plot_curve(const struct survey *survey, enum survey_metric metric,
+void overview_plot_axis(const struct figure_lines *lines, enum survey_metric metric,
+                        struct results_text *text);
+void overview_plot_curve(const struct figure_focus *focus, enum survey_metric metric,
                          struct results_text *text);
 
 // Appends the table of all settings.

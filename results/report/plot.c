@@ -85,10 +85,11 @@ static void end_series(struct results_json *json)
     results_json_end_object(json);
 }
 
-void overview_plot_pareto(const struct survey *survey, enum survey_metric io,
+void overview_plot_pareto(const struct figure_focus *focus, enum survey_metric io,
                           struct results_text *text)
 {
     static const char *const labels[] = {"Pareto front", "other settings", "some runs fail"};
+    const struct survey *survey = focus->survey;
     const struct survey_metric_fact *fact = survey_metric_fact(io);
     struct results_text data;
     struct results_json json;
@@ -107,7 +108,7 @@ void overview_plot_pareto(const struct survey *survey, enum survey_metric io,
             uint32_t of = point->front[io] ? 0 : point->outcomes.bad > 0 ? 2 : 1;
             struct results_text label;
 
-            if (of != kind || !figure_is_drawn(point)) {
+            if (of != kind || !figure_is_compared(focus, i)) {
                 continue;
             }
             results_text_init(&label);
@@ -124,41 +125,35 @@ void overview_plot_pareto(const struct survey *survey, enum survey_metric io,
     results_text_release(&data);
 }
 
-static void put_axis_series(struct results_json *json, const struct figure_focus *focus,
-                            uint32_t axis, uint32_t other, uint32_t value,
-                            enum survey_metric metric, uint32_t *points)
+static void put_axis_series(struct results_json *json, const struct figure_lines *lines,
+                            uint32_t line, enum survey_metric metric, uint32_t *points)
 {
-    const struct survey *survey = focus->survey;
-    struct results_text label;
+    const struct survey_axis *axis = &lines->survey->axes[lines->axis];
+    struct figure_cell cell = lines->cells[line];
+    struct results_text label = {0};
 
-    results_text_init(&label);
-    if (other == SURVEY_NONE) {
-        results_text_add(&label, survey_metric_fact(metric)->title);
-    } else {
-        results_text_format(&label, "%s = %s", survey_axis_title(&survey->axes[other]),
-                            survey->axes[other].group_texts[value]);
-    }
-    begin_series(json, results_text_string(&label));
-    for (uint32_t v = 0; v < survey->axes[axis].n_groups; v++) {
-        struct figure_cell cell = {axis, v, other, value, focus->anchors[axis], false};
+    figure_name_line(lines, line, &label);
+    begin_series(json,
+                 label.size > 0 ? results_text_string(&label) : survey_metric_fact(metric)->title);
+    for (cell.group = 0; cell.group < axis->n_groups; cell.group++) {
         struct survey_estimate e;
 
-        figure_average(focus, &cell, metric, points, &e);
+        figure_average(lines->survey, &cell, metric, points, &e);
         if (e.n > 0) {
-            put_place(json, v, &e, survey->axes[axis].group_texts[v]);
+            put_place(json, cell.group, &e, axis->group_texts[cell.group]);
         }
     }
     end_series(json);
     results_text_release(&label);
 }
 
-void overview_plot_axis(const struct figure_focus *focus, uint32_t axis, uint32_t series,
-                        enum survey_metric metric, struct results_text *text)
+void overview_plot_axis(const struct figure_lines *lines, enum survey_metric metric,
+                        struct results_text *text)
 {
-    const struct survey *survey = focus->survey;
+    const struct survey *survey = lines->survey;
+    uint32_t axis = lines->axis;
     const struct survey_metric_fact *fact = survey_metric_fact(metric);
     uint32_t *points = util_malloc(((size_t)survey->n_points + 1) * sizeof(*points));
-    uint32_t n = series == SURVEY_NONE ? 1 : survey->axes[series].n_groups;
     struct results_text data;
     struct results_json json;
 
@@ -170,8 +165,8 @@ void overview_plot_axis(const struct figure_focus *focus, uint32_t axis, uint32_
     results_json_put_strings(&json, "values", survey->axes[axis].group_texts,
                              survey->axes[axis].n_groups);
     results_json_put_array(&json, "series");
-    for (uint32_t s = 0; s < n; s++) {
-        put_axis_series(&json, focus, axis, series, s, metric, points);
+    for (uint32_t s = 0; s < lines->n; s++) {
+        put_axis_series(&json, lines, s, metric, points);
     }
     results_json_end_array(&json);
     results_json_end_object(&json);
@@ -180,10 +175,28 @@ void overview_plot_axis(const struct figure_focus *focus, uint32_t axis, uint32_
     free(points);
 }
 
-void overview_plot_curve(const struct survey *survey, enum survey_metric metric,
+static bool is_focused(const struct figure_focus *focus, const struct survey_crash *crash)
+{
+    const struct survey_point *points = focus->survey->points;
+
+    return points[crash->point].condition == points[focus->center].condition;
+}
+
+static uint32_t count_focused(const struct figure_focus *focus)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < focus->survey->n_crashes; i++) {
+        n += is_focused(focus, &focus->survey->crashes[i]);
+    }
+    return n;
+}
+
+void overview_plot_curve(const struct figure_focus *focus, enum survey_metric metric,
                          struct results_text *text)
 {
-    uint32_t every = survey->n_crashes / CRASHES_MAX + 1;
+    const struct survey *survey = focus->survey;
+    uint32_t every = count_focused(focus) / CRASHES_MAX + 1;
     struct results_text label;
     struct results_text data;
     struct results_json json;
@@ -204,12 +217,12 @@ void overview_plot_curve(const struct survey *survey, enum survey_metric metric,
     begin_series(&json, results_text_string(&label));
     results_text_release(&label);
     // Of very many every k-th: more dots show no more, and the page must stay one that loads.
-    for (uint32_t i = 0; i < survey->n_crashes; i += every) {
+    for (uint32_t i = 0, seen = 0; i < survey->n_crashes; i++) {
         const struct survey_crash *crash = &survey->crashes[i];
         double value = metric == SURVEY_DELAY ? crash->delay_ns : crash->lost_ns;
         struct survey_estimate e = {.n = 1, .mean = value, .low = (double)NAN};
 
-        if (isfinite(value)) {
+        if (is_focused(focus, crash) && seen++ % every == 0 && isfinite(value)) {
             put_place(&json, crash->at_ns, &e, survey->points[crash->point].short_name);
         }
     }

@@ -67,13 +67,10 @@ static void add_markdown(const struct sweep_table *table, struct results_text *t
     results_text_char(text, '\n');
 }
 
-void overview_tables(const struct overview *overview, enum overview_markup markup, uint32_t from,
-                     uint32_t to, struct results_text *text)
+void overview_table(const struct sweep_table *table, enum overview_markup markup,
+                    struct results_text *text)
 {
-    for (uint32_t i = from; i < to && i < overview->tables.n; i++) {
-        const struct sweep_table *table = &overview->tables.tables[i];
-        add_sentences(markup, &table->caption, text);
-        (markup == OVERVIEW_HTML ? add_html : add_markdown)(table, text);
-        add_sentences(markup, &table->notes, text);
-    }
+    add_sentences(markup, &table->caption, text);
+    (markup == OVERVIEW_HTML ? add_html : add_markdown)(table, text);
+    add_sentences(markup, &table->notes, text);
 }

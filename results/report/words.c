@@ -106,7 +106,10 @@ void overview_alerts(const struct overview *overview, struct results_text *text)
 {
     const struct survey *survey = overview->survey;
     const struct hazard_report *plan = &overview->changes.plan;
+    size_t start = text->size;
 
+    study_describe_model(survey, text);
+    results_text_add(text, text->size > start ? "\n" : "");
     warn_plan(survey, text);
     if (survey->n_bugs > 0) {
         results_text_format(text,
@@ -295,9 +298,37 @@ void overview_query_points(const struct survey *survey, struct results_text *tex
                  ")\n ORDER BY point_id, metric", text);
 }
 
-// The front that the page shows first.
+// Appends an expression that is equal for the points of one condition.
+static void query_condition(const struct survey *survey, const char *point,
+                            struct results_text *text)
+{
+    const char *separator = "";
+
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        if (figure_is_condition(survey, a)) {
+            results_text_format(text,
+                                "%s\n    coalesce((SELECT text FROM axis_value WHERE point_id = %s"
+                                " AND axis_id = %" PRId64 "), '')",
+                                separator, point, survey->axes[a].id);
+            separator = " || ', ' ||";
+        }
+    }
+}
+
+// Appends a last column `condition`, if the sweep has several.
+static void query_condition_column(const struct survey *survey, struct results_text *text)
+{
+    if (survey->n_conditions > 1) {
+        results_text_char(text, ',');
+        query_condition(survey, "point.id", text);
+        results_text_add(text, " AS condition");
+    }
+}
+
+// The front that the page shows first, for each condition.
 static void query_front(const struct survey *survey, struct results_text *text)
 {
+    bool has_conditions = survey->n_conditions > 1;
     uint32_t stopped_runs = 0; // the most of a point that stopped early
 
     for (uint32_t i = 0; i < survey->n_points; i++) {
@@ -307,17 +338,55 @@ static void query_front(const struct survey *survey, struct results_text *text)
     }
     results_text_format(text,
                         "WITH mean AS (SELECT point_id, avg(job_lost_work_ns) AS lost_work_ns,\n"
-                        "    avg(%s) AS cost\n"
-                        "  FROM run JOIN point ON point.id = point_id WHERE ",
+                        "    avg(%s) AS cost",
                         survey_metric_expression(survey, SURVEY_BYTES));
+    query_condition_column(survey, text);
     results_text_format(
         text,
-        "%s\n  GROUP BY point_id HAVING min(job_outcome = 'finished') AND count(*) > %u)\n"
+        "\n  FROM run JOIN point ON point.id = point_id WHERE %s\n"
+        "  GROUP BY point_id HAVING min(job_outcome = 'finished') AND count(*) > %u)\n"
         "SELECT * FROM mean AS a WHERE NOT EXISTS (SELECT 1 FROM mean AS b\n"
-        "    WHERE b.lost_work_ns <= a.lost_work_ns AND b.cost <= a.cost\n"
+        "    WHERE %sb.lost_work_ns <= a.lost_work_ns AND b.cost <= a.cost\n"
         "      AND (b.lost_work_ns < a.lost_work_ns OR b.cost < a.cost))\n"
-        "  ORDER BY cost;",
-        survey->where, stopped_runs);
+        "  ORDER BY %scost;",
+        survey->where, stopped_runs, has_conditions ? "b.condition = a.condition AND " : "",
+        has_conditions ? "condition, " : "");
+}
+
+static void query_differences(const struct survey *survey, struct results_text *text)
+{
+    results_text_format(
+        text,
+        "SELECT a.point_id, b.point_id, avg(a.job_lost_work_ns - b.job_lost_work_ns)\n"
+        "  FROM run a JOIN run b ON b.seed = a.seed AND b.point_id != a.point_id\n"
+        "  JOIN point ON point.id = a.point_id WHERE %s\n"
+        "   AND b.point_id IN (SELECT id FROM point p WHERE p.sweep_id = point.sweep_id)",
+        survey->where);
+    if (survey->n_conditions > 1) {
+        results_text_add(text, " AND");
+        query_condition(survey, "a.point_id", text);
+        results_text_add(text, " =");
+        query_condition(survey, "b.point_id", text);
+    }
+    results_text_add(text, "\n GROUP BY a.point_id, b.point_id;");
+}
+
+// The means for each value of one axis, or for each pair of values of two, under each condition.
+static void query_means(const struct survey *survey, bool has_two_axes, struct results_text *text)
+{
+    results_text_add(text, has_two_axes ? "SELECT a.text, b.text, avg(job_lost_work_ns)"
+                                        : "SELECT axis.name, a.text, avg(job_lost_work_ns),\n"
+                                          "       avg(effective_delay_ns)");
+    query_condition_column(survey, text);
+    results_text_format(
+        text,
+        "\n  FROM run JOIN point ON point.id = run.point_id\n"
+        "  JOIN axis_value a ON a.point_id = point.id\n  JOIN %s\n  WHERE %s\n GROUP BY %s%s;",
+        has_two_axes ? "axis_value b ON b.point_id = point.id AND b.axis_id > a.axis_id"
+                     : "axis ON axis.id = a.axis_id",
+        survey->where, survey->n_conditions > 1 ? "condition, " : "",
+        has_two_axes ? "a.axis_id, b.axis_id, a.text, b.text"
+                     : "axis.id, a.text ORDER BY axis.n, a.value");
 }
 
 void overview_query(const struct survey *survey, enum overview_figure figure,
@@ -327,29 +396,10 @@ void overview_query(const struct survey *survey, enum overview_figure figure,
         const char *head;
         const char *tail;
     } queries[OVERVIEW_FIGURES] = {
-        {"", ""}, // query_front
-        {"SELECT a.point_id, b.point_id, avg(a.job_lost_work_ns - b.job_lost_work_ns)\n"
-         "  FROM run a JOIN run b ON b.seed = a.seed AND b.point_id != a.point_id\n"
-         "  JOIN point ON point.id = a.point_id WHERE ",
-         "\n   AND b.point_id IN (SELECT id FROM point p WHERE p.sweep_id = point.sweep_id)\n"
-         " GROUP BY a.point_id, b.point_id"},
-        {"SELECT axis.name, axis_value.text, avg(job_lost_work_ns),\n"
-         "       avg(effective_delay_ns)\n"
-         "  FROM run JOIN point ON point.id = run.point_id\n"
-         "  JOIN axis_value ON axis_value.point_id = point.id\n"
-         "  JOIN axis ON axis.id = axis_value.axis_id\n"
-         "  WHERE ",
-         "\n GROUP BY axis.id, axis_value.text ORDER BY axis.n, axis_value.value"},
-        {"SELECT a.text, b.text, avg(job_lost_work_ns)\n"
-         "  FROM run JOIN point ON point.id = run.point_id\n"
-         "  JOIN axis_value a ON a.point_id = point.id\n"
-         "  JOIN axis_value b ON b.point_id = point.id AND b.axis_id > a.axis_id\n"
-         "  WHERE ",
-         "\n GROUP BY a.axis_id, b.axis_id, a.text, b.text"},
-        {"SELECT run.point_id, cause, sum(ns) FROM lost_work\n"
-         "  JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id\n"
-         "  WHERE ",
-         "\n GROUP BY run.point_id, cause"},
+        [OVERVIEW_CAUSES] = {"SELECT run.point_id, cause, sum(ns) FROM lost_work\n"
+                             "  JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id\n"
+                             "  WHERE ",
+                             "\n GROUP BY run.point_id, cause"},
         {"SELECT run.point_id, avg(detect_ns), avg(elect_ns), avg(start_ns), avg(replay_ns),\n"
          "       avg(wait_workers_ns), avg(reconcile_ns), avg(redeploy_ns) FROM failover\n"
          "  JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id\n"
@@ -368,7 +418,11 @@ void overview_query(const struct survey *survey, enum overview_figure figure,
     SIM_ASSERT(figure <= OVERVIEW_TIMELINE);
     if (figure == OVERVIEW_PARETO) {
         query_front(survey, text);
-        return;
+    } else if (figure == OVERVIEW_DIFFERENCE) {
+        query_differences(survey, text);
+    } else if (figure == OVERVIEW_AXIS || figure == OVERVIEW_HEAT) {
+        query_means(survey, figure == OVERVIEW_HEAT, text);
+    } else {
+        append_query(survey, queries[figure].head, queries[figure].tail, text);
     }
-    append_query(survey, queries[figure].head, queries[figure].tail, text);
 }

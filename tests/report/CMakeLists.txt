@@ -4,6 +4,9 @@
 add_test(NAME report.command COMMAND ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/test_report.py --recoup $<TARGET_FILE:recoup>
     --source ${PROJECT_SOURCE_DIR})
+add_test(NAME report.conditions COMMAND ${Python3_EXECUTABLE}
+    ${CMAKE_CURRENT_SOURCE_DIR}/test_conditions.py --recoup $<TARGET_FILE:recoup>
+    --source ${PROJECT_SOURCE_DIR})
 add_test(NAME report.page COMMAND ${Python3_EXECUTABLE}
     ${CMAKE_CURRENT_SOURCE_DIR}/test_page.py --recoup $<TARGET_FILE:recoup>
     --source ${PROJECT_SOURCE_DIR})

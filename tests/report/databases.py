@@ -4,6 +4,7 @@
 A real run gives the schema of the program under test, whatever its version; its row is then
 multiplied by SQL, so that a database of thousands of runs takes a moment.
 """
+import contextlib
 import sqlite3
 import subprocess
 
@@ -12,7 +13,13 @@ AXES = {
     'flush-interval': ('ns', ['100 ms', '1 s', '10 s', '1 min'],
                        [10**8, 10**9, 10**10, 6 * 10**10]),
     'store': ('text', ['hdfs', 's3'], [None, None]),
+    'size': ('count', ['60', '240', '960'], [60, 240, 960]),
+    'slots': ('count', ['2', '4'], [2, 4]),
+    'workers': ('count', [str(n) for n in range(1, 51)], list(range(1, 51))),
 }
+
+CONDITIONS = {'size': 'job.stages.0.parallelism', 'slots': 'cluster.slots',
+              'workers': 'cluster.workers'}
 
 KEYS = {
     'min-pause': 'execution.batch.job-recovery.snapshot.min-pause',
@@ -36,7 +43,8 @@ def add_axes(connection, names):
     for n, name in enumerate(names):
         insert(connection, 'axis', {
             'id': n + 1, 'sweep_id': 1, 'n': n, 'name': name,
-            'path': 'config.' + KEYS.get(name, name), 'kind': AXES[name][0], 'unit': ''})
+            'path': CONDITIONS.get(name, 'config.' + KEYS.get(name, name)), 'kind': AXES[name][0],
+            'unit': '', 'role': 'condition' if name in CONDITIONS else 'setting'})
 
 
 def insert(connection, table, row):
@@ -60,6 +68,14 @@ def noise(point, seed):
     return (point * 7919 + seed * 104729 + point * seed * 31) % 1000
 
 
+def set_origin(path, current, own):
+    """Marks the points whose labels contain `current`, and the condition that contains `own`."""
+    with contextlib.closing(sqlite3.connect(path)) as connection, connection:
+        connection.execute("INSERT INTO point_origin SELECT id, instr(label, ?1) > 0,"
+                           " instr(label, ?1) > 0, instr(label || ',', ?2 || ',') > 0 FROM point",
+                           (current, own))
+
+
 def grow(path, points, seeds, axes=(), about='A question?', name='grown'):
     """Makes of the database of one run a sweep of points with these seeds each.
 
@@ -71,7 +87,7 @@ def grow(path, points, seeds, axes=(), about='A question?', name='grown'):
     lost, failover = row_of(connection, 'lost_work'), row_of(connection, 'failover')
     connection.execute('PRAGMA foreign_keys = OFF')
     for table in ('summary', 'lost_work', 'failover', 'finding', 'execution', 'run', 'plan',
-                  'point'):
+                  'point_origin', 'point'):
         connection.execute('DELETE FROM ' + table)
     add_axes(connection, axes)
     for p in range(points):

@@ -37,12 +37,12 @@ window.addEventListener("load", function () {
     });
   };
   window.onerror = function (message) { seen.errors.push(String(message)); };
-  var parts = [".verdict", "#answer .values", "#changes pre", "#answer figure"];
+  var parts = [".verdict", "#changes pre", "#answer figure"];
   seen.answer = parts.map(function (name) {
     return document.querySelector(name).getBoundingClientRect().bottom;
   });
   seen.open = $("details[open]").length;
-  seen.broken = $("#answer .values td").filter(function (cell) {
+  seen.broken = $(".values td").filter(function (cell) {
     var range = document.createRange();
     range.selectNodeContents(cell);
     return range.getClientRects().length > 1;
@@ -297,7 +297,7 @@ class Page(unittest.TestCase):
         seen = self.probe(self.phone(self.probed), height=6000)
         self.check(seen)
         self.assertEqual(seen['width'][1], 390)
-        self.assertLess(max(seen['answer'][:3]), 720, 'only the chart needs scrolling')
+        self.assertLess(max(seen['answer'][:2]), 720, 'only the chart needs scrolling')
         self.assertTrue(seen['narrow'] and not seen['wide'])
         self.assertLess(seen['caption'], 390, 'the words above a wide table are read at once')
 
@@ -330,6 +330,14 @@ class Page(unittest.TestCase):
         stored = os.path.join(self.source, 'tests/compatibility/release-0.5.0/unclear.db.xz')
         with lzma.open(stored) as packed, open(path, 'wb') as stream:
             shutil.copyfileobj(packed, stream)
+        self.assert_tables_fit(path)
+
+    def test_tables_of_conditions_fit(self):
+        path = os.path.join(self.folder, 'conditions.db')
+        shutil.copyfile(os.path.join(self.folder, 'one.db'), path)
+        databases.grow(path, 144, 2, ('min-pause', 'flush-interval', 'store', 'size', 'slots'))
+        databases.set_origin(path, 'min-pause=3 min, flush-interval=1 s, store=s3',
+                             'size=240, slots=4')
         self.assert_tables_fit(path)
 
     def test_a_table_that_cannot_fit_is_stacked(self):

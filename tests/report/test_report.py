@@ -302,7 +302,7 @@ class Report(unittest.TestCase):
         for words in ('1 of 24 runs failed and 1 hung', 'Means include failed and hung runs',
                       '1 runs violated an invariant', '2 planned runs have no result: crashed',
                       'not run yet', 'gave a different result', '2 crashed',
-                      '1 with bugs 1 with violations'):
+                      '1 with bugs, 1 with violations'):
             self.assertIn(words, page.text())
         self.change(path, "UPDATE run SET state = 'FAILED' WHERE id IN (2, 3)")
         self.assertIn('>3 of 12<', self.page(path)[1])
@@ -324,7 +324,7 @@ class Report(unittest.TestCase):
         page, text = self.page(path)
         self.assertRegex(page.text(), r'flush-interval: (No clear effect|Equally good)')
         self.assertEqual(re.findall(r'<h3>(\S+)', text), ['min-pause'])
-        self.assertNotIn('flush-interval =', text)
+        self.assertNotIn('flush-interval', text[text.index('<h3>'):text.index('id="comparisons"')])
 
     def test_a_tuning_sweep(self):
         with open(os.path.join(self.folder, 'tuned.yaml'), 'w') as stream:
@@ -402,6 +402,7 @@ class Report(unittest.TestCase):
             self.assertEqual('<title>#%s ' % number in chart, 'stopped early' not in row)
         self.assertNotRegex(table + chart, '~|estimate')
         self.assertIn('The charts omit the settings that stopped early', page.text())
+        self.assertIn('These results come from model version', page.text())
 
     def test_each_curve_of_a_sparse_sweep_follows_its_longest_line(self):
         with open(os.path.join(self.folder, 'sparse-job.yaml'), 'w') as stream:

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The lines of a chart along one axis. A mean over different jobs or storage systems describes none
+// of them, so each condition gets a line of its own. A chart that cannot show them all says so.
+#include <stdlib.h>
+
+#include "results/figures/figures.h"
+#include "util/allocate.h"
+
+#define SETTING_LINES_MAX 4u // they often lie close together
+#define SEARCHED_MAX 1024u   // more combinations than this come from a sample
+
+bool figure_is_condition(const struct survey *survey, uint32_t axis)
+{
+    return axis != SURVEY_NONE && survey->n_conditions > 1 && survey->axes[axis].is_condition &&
+           survey->axes[axis].n_values > 1;
+}
+
+bool figure_is_alike(const struct survey *survey, uint32_t a, uint32_t b, uint32_t axis,
+                     uint32_t other)
+{
+    for (uint32_t i = 0; i < survey->n_axes; i++) {
+        if (i != axis && i != other && figure_is_condition(survey, i) &&
+            survey->points[a].values[i] != survey->points[b].values[i]) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static uint32_t count_other_conditions(const struct survey *survey, uint32_t axis, uint32_t other)
+{
+    uint32_t n = 0;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        n += a != axis && a != other && figure_is_condition(survey, a);
+    }
+    return n;
+}
+
+// Lists a point for each combination of the conditions on the other axes. `found` has room for all
+// conditions. Returns their number, or 0 for a sample, whose combinations do not repeat.
+static uint32_t list_combinations(const struct figure_focus *focus, uint32_t axis, uint32_t other,
+                                  uint32_t *found)
+{
+    const struct survey *survey = focus->survey;
+    bool spans = figure_is_condition(survey, axis) || figure_is_condition(survey, other);
+    uint32_t n = 0;
+    for (uint32_t c = 0; c < survey->n_conditions; c++) {
+        bool is_new = focus->centers[c] != SURVEY_NONE;
+        for (uint32_t i = 0; is_new && spans && i < n; i++) {
+            is_new = !figure_is_alike(survey, found[i], focus->centers[c], axis, other);
+        }
+        if (is_new) {
+            found[n++] = focus->centers[c];
+        }
+        if (spans && n > SEARCHED_MAX) {
+            return 0;
+        }
+    }
+    uint32_t n_markers = spans ? survey->n_conditions : survey->n_points;
+    return n > FIGURE_LINES_MAX && n > n_markers / 2 ? 0 : n;
+}
+
+bool figure_must_pool(const struct figure_focus *focus, uint32_t axis, uint32_t other)
+{
+    if (count_other_conditions(focus->survey, axis, other) == 0) {
+        return false;
+    }
+    uint32_t *found = util_calloc(focus->survey->n_conditions, sizeof(*found));
+    uint32_t n = list_combinations(focus, axis, other, found);
+    free(found);
+    return n == 0;
+}
+
+// Takes evenly spaced combinations. The focused one replaces its nearest neighbour.
+static void choose_conditions(struct figure_lines *lines, const struct figure_focus *focus,
+                              const uint32_t *found)
+{
+    const struct survey *survey = focus->survey;
+    uint32_t axis = lines->axis;
+    uint32_t last = lines->n_all - 1;
+    uint32_t own = 0;
+    while (own < last && !figure_is_alike(survey, found[own], focus->center, axis, SURVEY_NONE)) {
+        own++;
+    }
+    lines->n = lines->n_all < FIGURE_LINES_MAX ? lines->n_all : FIGURE_LINES_MAX;
+    uint32_t steps = lines->n - 1;
+    for (uint32_t i = 0; i < lines->n; i++) {
+        bool is_own = last == 0 || i == (own * steps + last / 2) / last;
+        uint32_t like = found[is_own ? own : i * last / steps];
+        uint32_t anchor = figure_is_condition(survey, axis)
+                              ? focus->anchors[axis]
+                              : figure_anchor(survey, like, axis, SURVEY_NONE);
+        lines->cells[i] = (struct figure_cell){
+            .axis = axis, .other = SURVEY_NONE, .anchor = anchor, .like = like};
+    }
+}
+
+// The other setting with the largest effect on lost work, if it has few values; or SURVEY_NONE.
+static uint32_t find_setting(const struct figure_focus *focus, uint32_t axis)
+{
+    const struct survey *survey = focus->survey;
+    uint32_t best = SURVEY_NONE;
+    double most = -1;
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        uint32_t n = survey->axes[a].n_groups;
+        if (a == axis || !focus->is_shown[a] || figure_is_condition(survey, a) || n < 2 ||
+            n > SETTING_LINES_MAX || !figure_is_crossed(focus, axis, a)) {
+            continue;
+        }
+        double range = figure_axis_range(focus, a, SURVEY_LOST_WORK);
+        best = range > most ? a : best;
+        most = range > most ? range : most;
+    }
+    return best;
+}
+
+void figure_lines_init(struct figure_lines *lines, const struct figure_focus *focus, uint32_t axis)
+{
+    const struct survey *survey = focus->survey;
+    *lines = (struct figure_lines){.survey = survey, .axis = axis};
+    if (count_other_conditions(survey, axis, SURVEY_NONE) > 0) {
+        uint32_t *found = util_calloc(survey->n_conditions, sizeof(*found));
+        lines->n_all = list_combinations(focus, axis, SURVEY_NONE, found);
+        lines->is_pooled = lines->n_all == 0;
+        lines->are_conditions = lines->n_all > 0;
+        if (lines->are_conditions) {
+            choose_conditions(lines, focus, found);
+        }
+        free(found);
+    }
+    if (!lines->are_conditions) {
+        uint32_t other = find_setting(focus, axis);
+        lines->n = lines->n_all = other != SURVEY_NONE ? survey->axes[other].n_groups : 1;
+        for (uint32_t i = 0; i < lines->n; i++) {
+            lines->cells[i] = (struct figure_cell){.axis = axis,
+                                                   .other = other,
+                                                   .other_group = i,
+                                                   .anchor = focus->anchors[axis],
+                                                   .like = SURVEY_NONE};
+        }
+    }
+}
+
+void figure_name_conditions(const struct survey *survey, uint32_t axis, uint32_t other,
+                            uint32_t point, bool with_names, struct results_text *text)
+{
+    const char *separator = "";
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        if (a == axis || a == other || !figure_is_condition(survey, a)) {
+            continue;
+        }
+        uint32_t value = point != SURVEY_NONE ? survey->points[point].values[a] : SURVEY_NONE;
+        char words[RESULTS_UNITS_SIZE];
+        results_text_format(
+            text, "%s%s%s%s", separator, with_names ? survey_axis_title(&survey->axes[a]) : "",
+            with_names && value != SURVEY_NONE ? "=" : "",
+            value != SURVEY_NONE ? survey_value(&survey->axes[a], value, words) : "");
+        separator = ", ";
+    }
+}
+
+// With several axes, their names would fill the legend. The note has them.
+static bool has_names(const struct figure_lines *lines)
+{
+    return count_other_conditions(lines->survey, lines->axis, SURVEY_NONE) == 1;
+}
+
+void figure_name_line(const struct figure_lines *lines, uint32_t line, struct results_text *text)
+{
+    const struct figure_cell *cell = &lines->cells[line];
+    if (lines->are_conditions) {
+        figure_name_conditions(lines->survey, lines->axis, SURVEY_NONE, cell->like,
+                               has_names(lines), text);
+    } else if (cell->other != SURVEY_NONE) {
+        const struct survey_axis *other = &lines->survey->axes[cell->other];
+        results_text_format(text, "%s=%s", survey_axis_title(other), other->group_texts[line]);
+    }
+}
+
+void figure_explain_lines(const struct figure_lines *lines, struct results_text *text)
+{
+    const struct survey *survey = lines->survey;
+    const struct survey_axis *axis = &survey->axes[lines->axis];
+    if (lines->is_pooled || (lines->are_conditions && !has_names(lines))) {
+        results_text_add(text,
+                         lines->is_pooled ? "Averaged over all values of " : "The legend gives ");
+        figure_name_conditions(survey, lines->axis, SURVEY_NONE, SURVEY_NONE, true, text);
+        results_text_add(text, ".\n");
+    }
+    if (lines->n < lines->n_all) {
+        results_text_format(text, "%u of %u conditions are drawn.\n", lines->n, lines->n_all);
+    }
+    if (figure_is_condition(survey, lines->axis) && axis->n_groups < axis->n_values) {
+        results_text_format(text, "Each marker is the mean over a range of %s.\n",
+                            survey_axis_title(axis));
+    }
+}
+
+double figure_lines_change(const struct figure_lines *lines, enum survey_metric metric)
+{
+    double most = 0;
+    for (uint32_t i = 0; i < lines->n; i++) {
+        double low;
+        double high;
+        figure_line_range(lines->survey, &lines->cells[i], metric, &low, &high);
+        if (high > 0 && (high - low) / high > most) {
+            most = (high - low) / high;
+        }
+    }
+    return most;
+}

@@ -1,0 +1,217 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The report of a sweep with conditions compares settings only within each condition."""
+import argparse
+import contextlib
+import html
+import json
+import os
+import re
+import shutil
+import sqlite3
+import subprocess
+import sys
+import tempfile
+import unittest
+
+import databases
+from test_report import HOSTILE, Page
+
+# The first condition loses least and writes least, whatever the pause. Under each condition, a
+# longer pause loses more and writes less.
+BY_SIZE = """UPDATE run SET
+    job_lost_work_ns = 1000000000 * (seed + 100 * (3 * (n / 3) + 1) * (n % 3 + 1)),
+    io_event_store_bytes = 10000 * (n / 3 + 1) * (n / 3 + 1) * (n / 3 + 1) * (3 - n % 3)
+    FROM point WHERE point.id = point_id"""
+
+
+def sql(path, statement, *values):
+    with contextlib.closing(sqlite3.connect(path)) as connection, connection:
+        return connection.execute(statement, values).fetchall()
+
+
+def charts(text, axis):
+    """The drawings under the heading of an axis, by the name of their metric."""
+    section = re.search(r'<h3>%s <(.*?)(<h3>|</section>)' % axis, text, re.S)[1]
+    return {found[2]: found[1] for found in re.finditer(
+        r'(<svg[^>]*aria-label="Mean (.*?) against.*?</svg>)', section, re.S)}
+
+
+def legend(svg):
+    return re.findall(r'class="legend"[^>]*>([^<]*)', svg)
+
+
+def notes(svg):
+    return ' '.join(re.findall(r'class="note"[^>]*>([^<]*)', svg))
+
+
+class Conditions(unittest.TestCase):
+    recoup = source = None
+
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = tempfile.mkdtemp()
+        cls.addClassCleanup(shutil.rmtree, cls.folder)
+        cls.one = databases.single_run(cls.recoup, cls.source + '/scenarios/ideal/trim.yaml',
+                                       os.path.join(cls.folder, 'one.db'))
+
+    def grow(self, points, seeds, *axes):
+        path = shutil.copyfile(self.one, os.path.join(self.folder, self.id() + '.db'))
+        databases.grow(path, points, seeds, axes)
+        return path
+
+    def sizes(self):
+        path = self.grow(9, 20, 'min-pause', 'size')
+        sql(path, BY_SIZE)
+        databases.set_origin(path, 'min-pause=3 min', 'size=240')
+        return path
+
+    def call(self, *arguments):
+        done = subprocess.run([self.recoup, *arguments], capture_output=True, text=True)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stdout
+
+    def page(self, path):
+        text = self.call('report', path, '-o', '-')
+        self.assertEqual(Page(text).errors, [])
+        return text
+
+    def query(self, path, name):
+        found = re.search(r'SQL: %s</summary><pre[^>]*>([^<]*)' % name, self.page(path))
+        return sql(path, html.unescape(found[1]))
+
+    def test_each_condition_has_its_own_line(self):
+        drawn = charts(self.page(self.sizes()), 'min-pause')
+        self.assertEqual(list(drawn), ['lost work', 'bytes', 'effective delay'])
+        for svg in drawn.values():
+            self.assertEqual(legend(svg), ['size=60', 'size=240', 'size=960'])
+            self.assertEqual(svg.count('<polyline'), 3)
+        self.assertIn('<title>min-pause=0 s, size=240: 234 KiB', drawn['bytes'])
+        self.assertIn('log scale', drawn['bytes'])
+
+    def test_a_setting_gets_charts_of_the_io_that_it_changes(self):
+        path = self.grow(12, 5, 'min-pause', 'flush-interval')
+        sql(path, 'UPDATE run SET io_event_store_bytes = 10000 * (3 - n % 3),'
+                  ' io_server_requests = 400 - 100 * (n / 3) FROM point WHERE point.id = point_id')
+        text = self.page(path)
+        self.assertEqual(list(charts(text, 'min-pause'))[1:-1], ['bytes'])
+        self.assertEqual(list(charts(text, 'flush-interval'))[1:-1], ['requests'])
+        sql(path, 'UPDATE run SET io_event_store_bytes = 100 * io_server_requests')
+        self.assertEqual(list(charts(self.page(path), 'flush-interval'))[1:-1],
+                         ['bytes', 'requests'])
+
+    def test_settings_that_change_only_requests(self):
+        path = self.grow(3, 5, 'min-pause')
+        sql(path, 'UPDATE run SET job_lost_work_ns = 1000000000 * seed, job_delay_ns = 0,'
+                  ' io_event_store_bytes = 1000, io_server_requests = 100 * point_id')
+        text = self.page(path)
+        self.assertIn('requests', charts(text, 'min-pause'))
+        self.assertEqual(re.search(r'Mean lost work against (\w+)', text)[1], 'requests')
+
+    def test_every_named_value_is_labelled(self):
+        path = self.grow(5, 3, 'workers')
+        sql(path, "UPDATE axis SET kind = 'text'")
+        sql(path, "UPDATE axis_value SET text = 'a-long-name-' || text, value = NULL")
+        sql(path, "UPDATE point SET label = replace(label, '=', '=a-long-name-')")
+        svg = charts(self.page(path), 'workers')['lost work']
+        self.assertEqual(len(re.findall(r'class="tick"[^>]*>a-long-name-\d<', svg)), 5)
+
+    def test_figures_that_compare_stay_within_the_condition_of_the_scenario(self):
+        path = self.sizes()
+        for figure, numbers in ('pareto', '456'), ('requests', '456'), ('difference', '56'):
+            svg = self.call('report', path, '--figure', figure)
+            self.assertEqual(sorted(re.findall(r'<title>#(\d+)', svg)), list(numbers))
+            self.assertEqual(notes(svg), 'Condition: size=240.')
+        svg = self.call('report', path, '--figure', 'curve')
+        self.assertEqual((notes(svg), legend(svg)[0]), ('Condition: size=240.', 'Recommended'))
+        self.assertIn('<figcaption><strong>Condition: size=240.</strong> Lower', self.page(path))
+        heat = self.call('report', path, '--figure', 'heat')
+        self.assertEqual(heat.count('class="best"'), 3 + 1, 'one for each size, and the legend')
+
+    def test_each_condition_has_its_own_marks_and_front(self):
+        path = self.sizes()
+        rows = re.findall(r'<tr[^>]*><th scope="row" data-sort.*', self.page(path))
+        markdown = re.findall(r'(?m)^\| \d \| min-pause.*',
+                              self.call('report', path, '--format', 'md'))
+        for table in rows, markdown:
+            self.assertEqual(['Recommended' in row for row in table], [True, False, False] * 3)
+            self.assertEqual(['Current' in row for row in table], [False, False, True] * 3)
+            self.assertTrue(all('front' in row for row in table))
+        self.assertEqual(len(self.query(path, 'pareto')), 9)
+        self.assertEqual(len(self.query(path, 'difference')), 3 * 6)
+        self.assertEqual(len([row for row in self.query(path, 'axis') if row[0] == 'min-pause']), 9)
+
+    def test_json_compares_with_the_best_point_of_the_condition(self):
+        data = json.loads(self.call('report', self.sizes(), '--format', 'json'))
+        self.assertEqual(data['best'], 4)
+        self.assertEqual([(c['condition'], c['best']) for c in data['conditions']],
+                         [('size=60', 1), ('size=240', 4), ('size=960', 7)])
+        self.assertEqual([p['lost_work_less_best_ns']['mean'] for p in data['points'][2::3]],
+                         [n * 10**9 for n in (200, 800, 1400)])
+        self.assertEqual(data['points'][8]['condition'], 'size=960')
+
+    def test_the_report_has_every_line_of_recommend(self):
+        path = self.sizes()
+        lines = self.call('recommend', path).splitlines()
+        self.assertGreater(len(lines), 20)
+        for report in Page(self.page(path)).text(), self.call('report', path, '--format', 'md'):
+            for line in lines:
+                self.assertIn(re.sub(r'\W', '', line), re.sub(r'\W', '', html.unescape(report)))
+
+    def test_many_conditions(self):
+        path = self.grow(150, 3, 'min-pause', 'workers')
+        sql(path, BY_SIZE)
+        databases.set_origin(path, 'min-pause=3 min', 'workers=13')
+        text = self.page(path)
+        svg = charts(text, 'min-pause')['lost work']
+        self.assertEqual(legend(svg), ['workers=%d' % n for n in (1, 13, 20, 30, 40, 50)])
+        self.assertEqual(notes(svg), '6 of 50 conditions are drawn.')
+        self.assertEqual(len(re.findall(r'<p class="aside">workers=\d+[:,]', text)), 50)
+        self.assertIn('mean over a range of workers', notes(charts(text, 'workers')['lost work']))
+
+    def test_a_sample_of_conditions_is_averaged_openly(self):
+        path = self.grow(50, 3, 'workers')
+        sql(path, "INSERT INTO axis(id, sweep_id, n, name, path, kind, unit, role)"
+                  " VALUES(2, 1, 1, 'slots', 'cluster.slots', 'count', '', 'condition')")
+        sql(path, 'INSERT INTO axis_value SELECT id, 2, id * 7 % 53, id * 7 % 53 FROM point')
+        svg = charts(self.page(path), 'workers')['lost work']
+        self.assertIn('Averaged over all values of slots.', notes(svg))
+        self.assertNotIn('class="best"', self.call('report', path, '--figure', 'heat'))
+
+    def test_only_conditions(self):
+        path = self.grow(6, 5, 'size', 'slots')
+        text = self.page(path)
+        self.assertEqual(legend(charts(text, 'size')['lost work']), ['slots=2', 'slots=4'])
+        self.assertEqual(legend(charts(text, 'slots')['bytes']),
+                         ['size=60', 'size=240', 'size=960'])
+        body = text[text.index('<body>'):text.index('<footer>')]
+        outputs = [self.call('report', path, '--figure', name) for name in ('pareto', 'heat')]
+        for output in body, *outputs:
+            self.assertNotRegex(output, 'Recommended|Pareto front<|class="(best|tag)|Add to')
+        self.assertNotRegex(self.call('report', path, '--format', 'md'),
+                            r'Recommended|recommended setting|\| front')
+
+    def test_a_condition_without_runs(self):
+        path = self.sizes()
+        sql(path, "DELETE FROM run WHERE point_id IN (SELECT id FROM point WHERE n / 3 = 1)")
+        self.assertEqual(legend(charts(self.page(path), 'min-pause')['lost work']),
+                         ['size=60', 'size=960'])
+        self.assertEqual(json.loads(self.call('report', path, '--format', 'json'))['best'], 1)
+        self.call('report', path, '--format', 'md')
+
+    def test_names_of_conditions_stay_text(self):
+        path = self.grow(18, 3, 'min-pause', 'size', 'slots')
+        sql(path, "UPDATE axis SET name = ? || id WHERE role = 'condition'", HOSTILE)
+        sql(path, 'UPDATE axis_value SET text = ? || text WHERE axis_id > 1', HOSTILE)
+        for output in (self.page(path), self.call('report', path, '--format', 'md'),
+                       self.call('report', path, '--figure', 'pareto')):
+            self.assertNotRegex(output, '<b |[\x01\x7f]')
+
+
+if __name__ == '__main__':
+    parser = argparse.ArgumentParser()
+    parser.add_argument('--recoup', required=True, type=os.path.abspath)
+    parser.add_argument('--source', required=True, type=os.path.abspath)
+    known, rest = parser.parse_known_args()
+    Conditions.recoup, Conditions.source = known.recoup, known.source
+    unittest.main(argv=[sys.argv[0]] + rest)
