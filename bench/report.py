@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How long `recoup report` takes, and how much memory, for 10,000 and 100,000 runs, and how both
-grow with the points of a sample, each of which has values of its own.
+"""How long `recoup report` and `recoup recommend` take, and how much memory, for 10,000 and 100,000
+runs, also in 50 conditions, and how both grow with the points of a sample, each of which has values
+of its own.
 
     report.py --recoup BINARY [--quick]
 
@@ -9,7 +10,6 @@ Databases are one real run, multiplied by SQL (tests/report/databases.py). Media
 """
 import argparse
 import os
-import resource
 import sqlite3
 import statistics
 import subprocess
@@ -21,12 +21,13 @@ ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 sys.path.insert(0, os.path.join(ROOT, 'tests', 'report'))
 import databases  # noqa: E402
 
-SIZES = ((24, 417, ('min-pause', 'flush-interval', 'store')), (500, 200, ()), (2000, 1, None),
-         (10000, 1, None), (20000, 1, None))  # None: a sample
-QUICK = ((6, 5, ('min-pause',)), (40, 1, None))
+SIZES = ((24, 417, ('min-pause', 'flush-interval', 'store')), (500, 200, ()),
+         (600, 167, ('min-pause', 'flush-interval', 'workers')),  # 50 conditions
+         (2000, 1, None), (10000, 1, None), (20000, 1, None))  # None: a sample
+QUICK = ((6, 5, ('min-pause',)), (150, 2, ('min-pause', 'workers')), (40, 1, None))
 
 
-def sample(path):
+def sample(path: str) -> None:
     """Gives the points two axes on which no two have the same value."""
     with sqlite3.connect(path) as connection:
         for axis, factor in ((1, 7919), (2, 104729)):
@@ -37,24 +38,32 @@ def sample(path):
                                " (id * ? % 1000003) * 1000000 FROM point", (axis, factor, factor))
 
 
-def measure(recoup, path, form, rounds):
-    seconds = []
-    output = path + '.' + form
+def measure(recoup: str, path: str, form: str, rounds: int) -> tuple[float, int, int]:
+    """Returns the median seconds, the size of the output and the peak memory in KiB."""
+    command = ([recoup, 'recommend', path] if form == 'recommend' else
+               [recoup, 'report', path, '--format', form, '-o', '-'])
+    seconds, memory = [], 0
     for _ in range(rounds):
-        started = time.monotonic()
-        subprocess.run([recoup, 'report', path, '--format', form, '-o', output], check=True,
-                       stderr=subprocess.DEVNULL)
-        seconds.append(time.monotonic() - started)
-    return statistics.median(seconds), os.path.getsize(output)
+        with open(path + '.' + form, 'wb') as output:
+            started = time.monotonic()
+            process = subprocess.Popen(command, stdout=output)
+            _, status, usage = os.wait4(process.pid, 0)
+            seconds.append(time.monotonic() - started)
+        process.returncode = os.waitstatus_to_exitcode(status)
+        if process.returncode != 0:
+            raise subprocess.CalledProcessError(process.returncode, command)
+        memory = max(memory, usage.ru_maxrss)
+    return statistics.median(seconds), os.path.getsize(path + '.' + form), memory
 
 
-def main():
+def main() -> None:
+    """Prints a row for each size and form."""
     parser = argparse.ArgumentParser(description=__doc__.split('\n')[0])
     parser.add_argument('--recoup', required=True)
     parser.add_argument('--quick', action='store_true')
     arguments = parser.parse_args()
     recoup = os.path.abspath(arguments.recoup)
-    print('  runs points  form  seconds  mb of file  mb of memory, most so far')
+    print('  runs points conditions  form       seconds  mb of file  mb of memory')
     with tempfile.TemporaryDirectory() as folder:
         for points, seeds, axes in QUICK if arguments.quick else SIZES:
             path = os.path.join(folder, '%d.db' % points)
@@ -63,11 +72,13 @@ def main():
             databases.grow(path, points, seeds, axes or ())
             if axes is None:
                 sample(path)
-            for form in ('html', 'csv'):
-                seconds, size = measure(recoup, path, form, 1 if arguments.quick else 5)
-                memory = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss
-                print('%6d %6d  %-4s  %7.2f  %10.2f  %8.1f' % (
-                    points * seeds, points, form, seconds, size / 1e6, memory / 1024))
+            conditions = 50 if 'workers' in (axes or ()) else 1
+            if conditions > 1:
+                databases.set_origin(path, 'min-pause=3 min', 'workers=10')
+            for form in 'html', 'csv', 'recommend':
+                seconds, size, memory = measure(recoup, path, form, 1 if arguments.quick else 5)
+                print('%6d %6d %10d  %-9s  %7.2f  %10.2f  %12.1f' % (
+                    points * seeds, points, conditions, form, seconds, size / 1e6, memory / 1024))
 
 
 if __name__ == '__main__':
