@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "results/figures/figures.h"
+#include "sim/assert.h"
 #include "util/allocate.h"
 
 #define SHADES 7u
@@ -136,6 +137,7 @@ static void draw_cells(const struct heat *h, double top)
     uint32_t n = h->across->n_groups;
     uint32_t columns = (uint32_t)(h->cell_width / DRAWING_CHARACTER);
 
+    SIM_ASSERT(n > 0);
     for (uint32_t i = 0; i < n * h->down->n_groups; i++) {
         double x = h->left + (i % n) * h->cell_width;
         double y = top + (i / n) * h->cell_height;

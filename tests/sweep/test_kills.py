@@ -100,6 +100,19 @@ def has_computed(process):
         return False
 
 
+def check_group_signals(advise, sweep, folder, is_whole):
+    """Exits if a signal to all processes is reported as a crash, or harms the resumed sweep."""
+    for number in signal.SIGTERM, signal.SIGINT, signal.SIGHUP:
+        database = number.name + '.db'
+        for command in advise, sweep(database):
+            said = signal_group(command, folder, number)
+            if re.search(r'crashed|signal \d', said):
+                sys.exit('%s to %s: %s' % (number.name, command[1], said))
+        subprocess.run(sweep(database), cwd=folder, check=True, stdout=subprocess.DEVNULL)
+        if not is_whole(database):
+            sys.exit('after %s the content differs' % number.name)
+
+
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument('--recoup', required=True, type=os.path.abspath)
@@ -125,18 +138,8 @@ def main():
         subprocess.run(sweep('whole.db'), cwd=folder, check=True, stdout=subprocess.DEVNULL,
                        stderr=subprocess.DEVNULL)
         whole, kills, sweeps = digest('whole.db'), 0, 0
-        for number in signal.SIGTERM, signal.SIGINT, signal.SIGHUP:
-            database = number.name + '.db'
-            advise = [options.recoup, 'advise', 'slow.yaml', '--runs', '1000', '-j', '2']
-            for command in advise, sweep(database):
-                said = signal_group(command, folder, number)
-                if re.search(r'crashed|signal \d', said):
-                    print('%s to %s: %s' % (number.name, command[1], said))
-                    return 1
-            subprocess.run(sweep(database), cwd=folder, check=True, stdout=subprocess.DEVNULL)
-            if digest(database) != whole:
-                print('after %s the content differs' % number.name)
-                return 1
+        advise = [options.recoup, 'advise', 'slow.yaml', '--runs', '1000', '-j', '2']
+        check_group_signals(advise, sweep, folder, lambda database: digest(database) == whole)
         while kills < options.kills:
             sweeps += 1
             database = os.path.join(folder, '%d.db' % sweeps)
