@@ -140,14 +140,15 @@ static void draw_cells(const struct heat *h, double top)
     SIM_ASSERT(n > 0);
     for (uint32_t i = 0; i < n * h->down->n_groups; i++) {
         double x = h->left + (i % n) * h->cell_width;
-        double y = top + (i / n) * h->cell_height;
+        uint32_t row = i / n;
+        double y = top + row * h->cell_height;
 
         if (h->cells[i].estimate.n > 0) {
             draw_cell(h, i, x, y);
         }
         if (i % n == 0) {
             drawing_text_cut(h->drawing, "tick", h->left - 6, y + h->cell_height / 2 + 4,
-                             DRAWING_END, h->down->group_texts[i / n],
+                             DRAWING_END, h->down->group_texts[row],
                              (uint32_t)(h->left / DRAWING_CHARACTER));
         }
         if (i < n && columns >= 3) {
@@ -157,9 +158,11 @@ static void draw_cells(const struct heat *h, double top)
         }
     }
     for (uint32_t i = 0; i < n * h->down->n_groups; i++) { // last, so that no cell covers a frame
+        uint32_t row = i / n;
+
         if (is_least(h, i)) {
             drawing_box(h->drawing, "best", h->left + (i % n) * h->cell_width,
-                        top + (i / n) * h->cell_height, h->cell_width, h->cell_height, NULL);
+                        top + row * h->cell_height, h->cell_width, h->cell_height, NULL);
         }
     }
 }
