@@ -9,6 +9,7 @@
 #include "util/allocate.h"
 
 #define SHADES 7u
+#define COLUMNS_MAX 7u // of a wide map whose cells have room for their values
 
 struct heat_cell {
     struct survey_estimate estimate;
@@ -125,9 +126,10 @@ static void draw_cell(const struct heat *h, uint32_t i, double x, double y)
     (void)snprintf(class, sizeof(class), "h%u cell", shade);
     drawing_box(h->drawing, class, x, y, h->cell_width, h->cell_height,
                 results_text_string(&title));
-    if ((double)strlen(value) * DRAWING_CHARACTER < h->cell_width - 2) {
+    bool fits = (double)strlen(value) * DRAWING_CHARACTER < h->cell_width - 2;
+    if (fits || h->cells[i].is_stopped) {
         drawing_text(h->drawing, shade >= SHADES - 2 ? "on-high" : "on-low", x + h->cell_width / 2,
-                     y + h->cell_height / 2 + 4, DRAWING_MIDDLE, value);
+                     y + h->cell_height / 2 + 4, DRAWING_MIDDLE, fits ? value : "*");
     }
     results_text_release(&title);
 }
@@ -272,8 +274,9 @@ bool figure_heat(struct drawing *drawing, const struct figure_focus *focus, uint
     if (across == SURVEY_NONE || down == SURVEY_NONE) {
         return false;
     }
-    // The longer axis runs down where the page is narrow.
-    if (drawing->width < 500 && survey->axes[across].n_groups > survey->axes[down].n_groups) {
+    // The longer axis runs down where the cells would be narrow.
+    if ((drawing->width < 500 || survey->axes[across].n_groups > COLUMNS_MAX) &&
+        survey->axes[across].n_groups > survey->axes[down].n_groups) {
         uint32_t swap = across;
 
         across = down;

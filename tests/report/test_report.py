@@ -377,6 +377,7 @@ class Report(unittest.TestCase):
                 self.assertEqual(len(cells), n)
                 self.assertTrue(all('min-pause' in c and 'flush-interval' in c for c in cells))
                 self.assertIn(note, words)
+                self.assertEqual(words.count('slot-h'), 2 * n + 2, 'as tooltip and as text')
 
     def test_heat_map_of_varied_options(self):
         path = os.path.join(self.folder, 'varied.db')
